@@ -101,7 +101,7 @@ function attributeOf(name: string, schema: AttributeSchema): AttributeDescriptio
     min: 'min' in schema ? (schema.min ?? null) : null,
     max: 'max' in schema ? (schema.max ?? null) : null,
     step: 'step' in schema ? (schema.step ?? null) : null,
-    words: schema.type === 'keyword' ? schema.words : null,
+    words: 'words' in schema ? schema.words : null,
     to: 'to' in schema ? schema.to : null,
     keyed_by: schema.keyed ?? null,
     required: schema.required === true,

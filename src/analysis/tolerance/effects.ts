@@ -1,5 +1,6 @@
 /** The table of failure tolerance: what each fault, and each combination, does to each service. */
 import type { Cluster } from '../../model/cluster';
+import { mustSurvive } from '../../model/must-survive';
 import { countOfSets, faultCombinations, someSubset } from '../failures/combinations';
 import type { FaultKind } from '../../model/kinds';
 import { faultsKey, isCabledNetwork, isRedundant, possibleFaults, type Fault } from '../failures/faults';
@@ -93,7 +94,7 @@ function countCombinations(count: number, failures: number): number {
  */
 export function planEffects(cluster: Cluster, { failures, kinds }: EffectsRequest): EffectsPlan {
   const faults = possibleFaults(cluster, kinds).filter(
-    (fault) => !isCabledNetwork(cluster, fault) && !isRedundant(cluster, fault),
+    (fault) => mustSurvive(cluster, fault) || (!isCabledNetwork(cluster, fault) && !isRedundant(cluster, fault)),
   );
   const together = kinds
     .map((kind) => ({ kind, count: faults.filter((one) => one.kind === kind).length }))

@@ -1,6 +1,7 @@
 /** Simulates each fault alone, and finds the single points of failure. */
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
+import { mustSurvive } from '../../model/must-survive';
 import { failsWith } from '../../model/needs/failures';
 import { endState } from '../../run/state';
 import { declaredSubjects, holderOfReplica } from '../../run/subjects';
@@ -93,8 +94,10 @@ export function* listSingleFaults(
   { searchesSteps = false, onOutcome }: SingleFaultOptions = {},
 ): Generator<Progress, SingleFaults, undefined> {
   const { cluster, atRest, runsAtRest } = simulator;
-  const all = possibleFaults(cluster, kinds).filter((fault) => !isCabledNetwork(cluster, fault));
-  const redundant = new Set(all.filter((fault) => isRedundant(cluster, fault)));
+  const all = possibleFaults(cluster, kinds).filter(
+    (fault) => !isCabledNetwork(cluster, fault) || mustSurvive(cluster, fault),
+  );
+  const redundant = new Set(all.filter((fault) => isRedundant(cluster, fault) && !mustSurvive(cluster, fault)));
   const others = all.filter((fault) => !redundant.has(fault));
   const skipped = kinds.filter((kind) => others.filter((fault) => fault.kind === kind).length > maxFaultsOfKind);
   const faults = others.filter(({ kind }) => !skipped.includes(kind));

@@ -25,6 +25,8 @@ export interface VerifyRequest {
 
 /** The result of a verification. */
 export interface Verification extends VerifyRequest {
+  /** Set if elements of the other kinds have only failed alone. */
+  readonly combinesOnlyNodes?: true;
   /** Number of sets of one to `failures` faults. */
   readonly checked: number;
   /** Number of sets that contain neither a counterexample nor untested faults. */

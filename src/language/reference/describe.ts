@@ -26,6 +26,7 @@ export function describeType(schema: AttributeSchema): string {
     case 'string':
       return 'text';
     case 'strings':
+      if (schema.words) return `list of ${schema.words.join(', ')}`;
       return schema.keyed === undefined ? 'list of texts' : `text or list of texts, once for each ${schema.keyed}`;
     case 'dependency':
       return 'names joined by and, or and parentheses';

@@ -56,6 +56,16 @@ export const clusterBlocks = {
         doc: 'Servers or virtual machines that provide Active Directory and DNS to the cluster.',
         source: sources.domainControllers,
       },
+      must_survive: {
+        label: 'Must survive',
+        section: 'Capacity',
+        type: 'strings',
+        words: ['node', 'disk', 'storage', 'network', 'witness', 'site', 'rack', 'switch', 'adapter', 'server', 'link'],
+        need: 'none',
+        defaultText: 'nodes; capacity also keeps what is survived today',
+        unknownIfAbsent: false,
+        doc: 'Kinds of elements of which any one may fail, such as [node, site]. For nodes, tolerates gives the number.',
+      },
       growth: {
         label: 'Growth in %',
         section: 'Capacity',

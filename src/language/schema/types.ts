@@ -35,8 +35,8 @@ interface Marked {
 type ValueType =
   /** `isLabel`: a name or number needs no quotation marks. */
   | { readonly type: 'string'; readonly isLabel?: true }
-  /** Also names of elements that have no block, such as virtual switches, so it has a mark. */
-  | ({ readonly type: 'strings' } & Marked)
+  /** Also names of elements that have no block, such as virtual switches, so it has a mark. `words`: the only entries. */
+  | ({ readonly type: 'strings'; readonly words?: readonly string[] } & Marked)
   | ({ readonly type: 'path' } & Marked)
   | { readonly type: 'boolean' }
   | { readonly type: 'integer'; readonly min?: number; readonly max?: number }

@@ -53,8 +53,11 @@ export function readValue(schema: AttributeSchema, value: Value, context: ReadCo
       return readText(schema.isLabel === true, value, context);
     case 'path':
       return readPath(value, context);
-    case 'strings':
+    case 'strings': {
+      const { words } = schema;
+      if (words) return readList(value, context, (item) => readKeyword(words, item, context), 'words');
       return readList(value, context, (item) => (isWordValue(item) ? item.text : undefined), 'texts');
+    }
     case 'reference':
       return readReference(schema.to, value, context);
     case 'references':

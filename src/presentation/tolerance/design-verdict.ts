@@ -22,6 +22,7 @@ import { partsAmong } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { elementKinds, locationKinds, type FaultKind } from '../../model/kinds';
+import { mustSurvive } from '../../model/must-survive';
 import { distinct } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber, paragraph } from '../../util/text';
 import { describeUnprotected } from '../verdict';
@@ -45,7 +46,7 @@ interface TestedFailures {
 
 export interface DesignVerdict {
   /**
-   * Red: it does not survive the nodes that it should tolerate. Amber: only the loss of something else keeps a service
+   * Red: it does not survive `tolerates` or `must_survive`. Amber: only the loss of something else keeps a service
    * down, or one is not protected. None: there is nothing to judge.
    */
   readonly mark: 'green' | 'amber' | 'red' | 'none';
@@ -188,7 +189,16 @@ export function designVerdict(cluster: Cluster, tested: TestedFailures): DesignV
     });
   const survived = describeSurvived(cluster, tested);
   const ofNodes = fatal.filter((one) => isOfNodes(one) && one.faults.length <= Math.max(1, cluster.tolerates));
-  const named = namedAmong(cluster, ofNodes.length > 0 ? ofNodes : fatal);
+  const isRequired = ({ faults }: Pick<Outcome, 'faults'>): boolean =>
+    faults.length === 1 && faults.every((fault) => mustSurvive(cluster, fault));
+  const ofRequired = fatal.filter(isRequired);
+  const isMissed = (ofNodes.length > 0 && cluster.tolerates > 0) || ofRequired.length > 0;
+  const open = tested.untested.filter(isRequired).flatMap(({ faults }) => faults);
+  if (!isMissed && open.length > 0) {
+    const loss = `the loss of ${formatAlternatives(open, all)}`;
+    return verdict('red', `must survive ${loss}, which is not tested`, [], { survived, brief: ['Not tested', loss] });
+  }
+  const named = namedAmong(cluster, [ofNodes, ofRequired].find(({ length }) => length > 0) ?? fatal);
   const worst = worstOutcome(named);
   const except = unprotected.length > 0 ? `except for ${formatServiceCount(unprotected, 'VM')}` : '';
   if (!worst) {
@@ -205,7 +215,7 @@ export function designVerdict(cluster: Cluster, tested: TestedFailures): DesignV
     describeWorst(cluster, worst, named.length === 1),
     except && describeServices('unprotected', unprotected, maxNamed),
   ];
-  const mark = ofNodes.length > 0 && cluster.tolerates > 0 ? 'red' : 'amber';
+  const mark = isMissed ? 'red' : 'amber';
   const survivesOne = !ofNodes.some((one) => one.faults.length === 1);
   if (!survivesOne || mark === 'red' || survived === undefined) {
     const brief = ['Does not survive', notSurvived] as const;

@@ -19,6 +19,7 @@ import {
   redundantData,
   untestedFailures,
 } from '../assumptions';
+import { formatTolerated } from '../capacity/sentences';
 import { describeUncountedMemory, describeUnprotected, formatAction, formatFault } from '../verdict';
 import { designVerdict } from './design-verdict';
 import { describeChecked } from './verdict';
@@ -112,7 +113,8 @@ function moveLines(moves: readonly MoveTest[]): readonly string[] {
 
 /** The answer comes first, so an output that ends with status 1 never begins with what is survived. */
 function verdictLines({ cluster, services }: FailureSimulator, verification: Verification): readonly string[] {
-  const { failures, ordered, checked, kinds, counterexamples, untested, unprotected } = verification;
+  const { ordered, checked, kinds, counterexamples, untested, unprotected } = verification;
+  const failures = verification.combinesOnlyNodes ? 1 : verification.failures;
   const faults = possibleFaults(cluster, kinds);
   const verdict = designVerdict(cluster, { faults, failures, ordered, fatal: counterexamples, untested, unprotected });
   const { mark, predicate, survived, notSurvived } = verdict;
@@ -151,7 +153,10 @@ export function verificationText(
   const isChecked = checked > 0 && counterexamples[0]?.faults.length !== 0;
   const failedMoves = (moves ?? []).filter(({ why }) => why !== undefined).length;
   const ofMoves = `${formatNumber(failedMoves)} of ${formatCount(moves?.length ?? 0, 'move')} in ${cluster.name} ${failedMoves === 1 ? 'fails' : 'fail'}.`;
-  const sum = `${describeChecked(checked, failures, possibleFaults(cluster, kinds), ordered)}: ${formatNumber(survived)} survived.`;
+  const tried = verification.combinesOnlyNodes
+    ? `Checked ${formatCount(checked, 'way')} to lose ${formatTolerated(verification)}`
+    : describeChecked(checked, failures, possibleFaults(cluster, kinds), ordered);
+  const sum = `${tried}: ${formatNumber(survived)} survived.`;
   return [
     ...(failedMoves > 0 && counterexamples.length === 0 ? [ofMoves] : []),
     ...verdictLines(simulator, verification),

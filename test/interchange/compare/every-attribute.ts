@@ -62,7 +62,7 @@ function valuesOf(kind: string, name: string, schema: AttributeSchema): readonly
       return [write(one), write(other)];
     }
     case 'strings':
-      return ['["one"]', '["two"]'];
+      return schema.words ? [`[${schema.words[0]}]`, `[${schema.words[1]}]`] : ['["one"]', '["two"]'];
     case 'dependency':
       return ['IP', '"IP 2"'];
     default:

@@ -134,6 +134,11 @@ function listOf(items: readonly string[]): TypedValue {
   return { written: `[${items.join(', ')}]`, items };
 }
 
+function readWords(text: string, words: readonly string[]): TypedValue {
+  const read = entriesOf(text).map((entry) => readWord(entry, words));
+  return read.find((one) => 'refused' in one) ?? listOf(read.flatMap((one) => ('written' in one ? one.written : [])));
+}
+
 /** Names with spaces need no quotes, unless they contain an operator or a parenthesis and are not alone. */
 function readDependency(text: string, context: TypingContext): TypedValue {
   const parts = findName(text, context)
@@ -164,6 +169,7 @@ function translate(text: string, schema: AttributeSchema, context: TypingContext
     case 'path':
       return { written: writeString(withoutQuotes(text)) };
     case 'strings':
+      if (schema.words) return readWords(text, schema.words);
       return listOf(entriesOf(text).map((entry) => writeString(withoutQuotes(entry))));
     case 'reference':
     case 'witness': {

@@ -221,8 +221,9 @@ export function valueProposals(
       return defaultProposal(schema, question);
     case 'percentage':
       return unitProposals(typed, { '%': 1 });
-    case 'string':
     case 'strings':
+      return schema.words?.map((word) => wordProposal(word)) ?? stringProposals(attribute, question);
+    case 'string':
       return stringProposals(attribute, question);
   }
 }

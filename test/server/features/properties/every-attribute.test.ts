@@ -140,6 +140,11 @@ function samplesFor(schema: AttributeSchema): readonly [Sample, Sample] {
         ['a "b" # {c}', 'a "b" # {c}'],
       ];
     case 'strings':
+      if (schema.words)
+        return [
+          ['node', ['node']],
+          ['Site, rack', ['site', 'rack']],
+        ];
       return [
         ['a', ['a']],
         ['b c, "d, e"', ['b c', 'd, e']],

@@ -1,0 +1,36 @@
+/** Verifies what a design says it must survive. */
+import { requiredKinds } from '../../model/must-survive';
+import { isFatal } from '../failures/outcome';
+import type { FailureSimulator } from '../failures/simulator';
+import type { Progress } from '../progress';
+import { verifyTolerance, type Verification, type VerifyRequest } from './verify';
+
+interface VerifyChoices extends Pick<VerifyRequest, 'ordered'> {
+  readonly failures: number | undefined;
+  readonly kinds: VerifyRequest['kinds'] | undefined;
+}
+
+/** Without choices, `tolerates` nodes fail together, and each other element of `must_survive` fails alone. */
+export function* verifyRequired(
+  simulator: FailureSimulator,
+  chosen: VerifyChoices,
+): Generator<Progress, Verification, undefined> {
+  const { cluster, atRest } = simulator;
+  const others = requiredKinds(cluster) ?? [];
+  const { failures = cluster.tolerates, kinds = ['node' as const, ...others], ordered } = chosen;
+  if ((chosen.failures ?? chosen.kinds) !== undefined || others.length === 0 || failures === 1)
+    return yield* verifyTolerance(simulator, { failures, kinds, ordered });
+  const alone = yield* verifyTolerance(simulator, { failures: 1, kinds: others, ordered });
+  if (failures === 0 || isFatal(atRest)) return alone;
+  const nodes = yield* verifyTolerance(simulator, { failures, kinds: ['node'], ordered });
+  return {
+    ...nodes,
+    kinds,
+    combinesOnlyNodes: true,
+    checked: nodes.checked + alone.checked,
+    survived: nodes.survived + alone.survived,
+    tolerates: alone.counterexamples.length > 0 ? 0 : nodes.tolerates,
+    counterexamples: [...alone.counterexamples, ...nodes.counterexamples],
+    untested: [...nodes.untested, ...alone.untested],
+  };
+}
