@@ -2,6 +2,9 @@
 import { clusterBlocks } from '../language/schema/cluster';
 import { sizeUnits } from '../language/schema/units';
 import type { Cluster } from './cluster';
+import type { VirtualMachine } from './elements';
+import { runningMemory } from './memory';
+import { hasDevices } from './ties';
 
 /** Per cent of a volume that stays empty, unless the design states `free_space`. */
 export const usualFreeSpace: number = clusterBlocks.cluster.attributes.free_space.default;
@@ -9,6 +12,11 @@ export const usualFreeSpace: number = clusterBlocks.cluster.attributes.free_spac
 /** Returns the per cent of each volume that stays empty. */
 export function freeSpaceOf({ settings }: Pick<Cluster, 'settings'>): number {
   return settings?.values.free_space ?? usualFreeSpace;
+}
+
+/** Returns the bytes that Hyper-V reserves on disk for the default stop action, Save. A virtual machine with devices cannot be saved. */
+export function savedMemoryOf(machine: VirtualMachine): number {
+  return machine.values.state === 'off' || hasDevices(machine) ? 0 : runningMemory(machine);
 }
 
 /** Returns the space of which `contents` leave `freeSpace` per cent empty. */

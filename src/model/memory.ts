@@ -16,7 +16,7 @@ const bufferPercent = 20;
  * Returns the memory in bytes that a virtual machine has while it runs: its startup memory or, if more, its demand with the buffer.
  * That much is placed, migrated and saved.
  */
-export function runningMemory({ values }: VirtualMachine): number {
+export function runningMemory({ values }: { readonly values: Partial<VirtualMachine['values']> }): number {
   const { memory = 0, memory_demand: demand, maximum_memory: maximum = Infinity } = values;
   if (demand === undefined) return memory;
   return Math.max(memory, Math.min((demand * (100 + bufferPercent)) / 100, maximum));

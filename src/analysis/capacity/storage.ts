@@ -1,7 +1,7 @@
 /** The disk space that a design needs: on each disk, in each site, and in all. Sizes in bytes. */
 import type { Cluster } from '../../model/cluster';
 import type { Disk, VirtualMachine } from '../../model/elements';
-import { volumeSizeFor, withFreeSpace } from '../../model/free-space';
+import { savedMemoryOf, volumeSizeFor, withFreeSpace } from '../../model/free-space';
 import { filePathsOf, providersOf, providersOfPath, type StorageProvider } from '../../model/needs/storage';
 import { resolvePath } from '../../model/paths';
 import { storagesOf } from '../../model/replicas';
@@ -23,6 +23,10 @@ export interface StoragePurchase {
   /** What it holds after growth. */
   readonly contents: number;
   readonly toBuy: number;
+  /** The sizes of the volumes in use. */
+  readonly declared: number;
+  /** Whether all contents are on volumes with a size. */
+  readonly isAllDeclared: boolean;
 }
 
 export interface StorageTotals extends StoragePurchase {
@@ -46,9 +50,9 @@ function diskKeys(providers: readonly StorageProvider[]): ReadonlySet<string> {
   return new Set(providers.flatMap(({ kind, key }) => (kind === 'disk' ? key : [])));
 }
 
-/** Returns the disks that are in use, and hold no file of a virtual machine. */
-function wholeDisks(cluster: Cluster, candidates: readonly Disk[]): readonly Disk[] {
-  if (candidates.length === 0) return [];
+/** Of some disks, returns those with files of a virtual machine, and the `whole` ones that are otherwise in use. */
+function disksInUse(cluster: Cluster, candidates: readonly Disk[]): Record<'withFiles' | 'whole', readonly Disk[]> {
+  if (candidates.length === 0) return { withFiles: [], whole: [] };
   const machines = cluster.virtualMachines.all;
   const users = [...cluster.resources.all, ...machines.filter(({ group }) => group === '')];
   const inUse = diskKeys(users.flatMap((user) => providersOf(cluster, user)));
@@ -57,7 +61,10 @@ function wholeDisks(cluster: Cluster, candidates: readonly Disk[]): readonly Dis
       filePathsOf(cluster, one).flatMap(({ text }) => providersOfPath(cluster, text, one.group)),
     ),
   );
-  return candidates.filter(({ key }) => inUse.has(key) && !withFiles.has(key));
+  return {
+    withFiles: candidates.filter(({ key }) => withFiles.has(key)),
+    whole: candidates.filter(({ key }) => inUse.has(key) && !withFiles.has(key)),
+  };
 }
 
 /** Returns the site of each copy of a disk. */
@@ -79,11 +86,24 @@ function sitesOfFile(
   return [hasPlace ? siteOf(cluster, holder) : undefined];
 }
 
+function diskOfPath(cluster: Cluster, path: string): Disk | undefined {
+  const found = resolvePath(cluster, path);
+  return found.kind === 'volume' ? found.disk : undefined;
+}
+
+/** Returns the file for the memory of a virtual machine. It is with its configuration, by default beside its first disk. */
+function memoryFiles(cluster: Cluster, machine: VirtualMachine) {
+  const { group, values, vhds } = machine;
+  const configuration = cluster.resources.get(values.configuration?.key);
+  const folder = group === '' ? values.configuration_path : configuration && filePathsOf(cluster, configuration)[0];
+  const [path, size] = [(folder ?? vhds[0]?.path)?.text, savedMemoryOf(machine)];
+  return path === undefined || size === 0 ? [] : [{ machine, path, disk: diskOfPath(cluster, path), size }];
+}
+
 function sizedFiles(cluster: Cluster) {
   const files = cluster.virtualMachines.all.flatMap((machine) =>
     machine.vhds.flatMap(({ path: { text: path }, values: { used_size: used, size = used } }) => {
-      const found = resolvePath(cluster, path);
-      const disk = found.kind === 'volume' ? found.disk : undefined;
+      const disk = diskOfPath(cluster, path);
       // Several virtual machines can share a file, but the same path on the local drives of two hosts is two files.
       const id = `${!disk && machine.group === '' ? machine.key : ''} ${path.toLowerCase()}`;
       return size === undefined ? [] : [[id, { machine, path, disk, size, used }] as const];
@@ -94,9 +114,12 @@ function sizedFiles(cluster: Cluster) {
 
 export function storageTotals(cluster: Cluster, { growth, freeSpace }: Margins): StorageTotals {
   const files = sizedFiles(cluster);
-  const onDisks = groupBy(files, ({ disk }) => disk);
+  // A design that states no size of a disk gets no figure from its memory alone.
+  const machines = cluster.virtualMachines.all.filter((one) => files.length + one.passthroughDisks.length > 0);
+  const stored = [...files, ...machines.flatMap((machine) => memoryFiles(cluster, machine))];
+  const onDisks = groupBy(stored, ({ disk }) => disk);
   const witness = cluster.quorum?.values.witness?.key;
-  const whole = wholeDisks(
+  const { withFiles, whole } = disksInUse(
     cluster,
     cluster.disks.all.filter((disk) => !onDisks.has(disk) && disk.key !== witness),
   );
@@ -105,22 +128,25 @@ export function storageTotals(cluster: Cluster, { growth, freeSpace }: Margins):
       sumBy(some, ({ size }) => size),
       growth,
     );
-  const ofFiles = (some: typeof files, sites: readonly (string | undefined)[]) =>
-    sites.map((site) => ({ site, contents: grown(some), toBuy: withFreeSpace(grown(some), freeSpace) }));
+  const ofFiles = (some: typeof stored, sites: readonly (string | undefined)[], declared?: number) =>
+    sites.map((site) => ({ site, declared, contents: grown(some), toBuy: withFreeSpace(grown(some), freeSpace) }));
   const copies = [
     ...[...onDisks].flatMap(([disk, some]) =>
       disk
-        ? ofFiles(some, sitesOfDisk(cluster, disk))
+        ? ofFiles(some, sitesOfDisk(cluster, disk), disk.values.size)
         : some.flatMap((file) => ofFiles([file], sitesOfFile(cluster, file.machine, file.path))),
     ),
+    ...withFiles.flatMap((disk) => ofFiles([], sitesOfDisk(cluster, disk), disk.values.size)),
     ...whole.flatMap((disk) => {
       const { size = 0 } = disk.values;
-      return sitesOfDisk(cluster, disk).map((site) => ({ site, contents: size, toBuy: size }));
+      return sitesOfDisk(cluster, disk).map((site) => ({ site, declared: size, contents: size, toBuy: size }));
     }),
   ];
-  const purchaseOf = (some: readonly StoragePurchase[]): StoragePurchase => ({
+  const purchaseOf = (some: typeof copies): StoragePurchase => ({
     contents: sumBy(some, ({ contents }) => contents),
     toBuy: sumBy(some, ({ toBuy }) => toBuy),
+    declared: sumBy(some, ({ declared }) => declared),
+    isAllDeclared: some.every(({ declared }) => declared !== undefined),
   });
   const fixed = sumBy(whole, ({ values }) => values.size);
   const inUse = files.map(({ size, used = size }) => ({ size: used }));

@@ -1,9 +1,8 @@
 /** Facts about disks, volumes and the files on them. */
 
 import { isDiskResource, type VirtualMachine } from '../../model/elements';
-import { runningMemory } from '../../model/memory';
+import { savedMemoryOf } from '../../model/free-space';
 import { resolvePath, type Resolution } from '../../model/paths';
-import { hasDevices } from '../../model/ties';
 import { ofEach } from '../../util/arrays';
 import { disksByStorage, isLettered, isPartlyConnected, mountHostOf } from '../queries/disks';
 import { allGroupsIn, disksIn, elementsIn, groupsIn, machinesIn, ofResources } from '../queries/elements';
@@ -30,9 +29,9 @@ export const storageFacts: FactTable<StorageFacts> = {
     about: ['virtual_machine'],
     collect: (bound, design) =>
       ofEach(machinesIn(bound), (machine) => {
-        const folder =
-          machine.values.state === 'off' || hasDevices(machine) ? undefined : configurationVolumeOf(machine, design);
-        return folder?.kind === 'volume' ? [[folder.disk.key, runningMemory(machine)] as const] : noFacts;
+        const bytes = savedMemoryOf(machine);
+        const folder = bytes === 0 ? undefined : configurationVolumeOf(machine, design);
+        return folder?.kind === 'volume' ? [[folder.disk.key, bytes] as const] : noFacts;
       }),
   },
   childrenOfDisk: {

@@ -116,9 +116,9 @@ describe('hostsNeeded', () => {
     ['the memory for a cache', `${busy}storage P { kind = storage_spaces_direct  cache_size = 6TB }`, {}, 3, 'memory'],
     ['a pool that is exactly full', sizedPool('6TB'), {}, 3, 'design'],
     ['a larger volume', sizedPool('10TB'), {}, 5, 'storage'],
-    ['growth that fits in its volume', sizedPool('6TB', 'size = 4TB'), { growth: 20 }, 3, 'design'],
-    ['free space beyond its volume', sizedPool('6TB', 'size = 4TB'), { freeSpace: 50 }, 4, 'storage'],
-    ['growth beyond its volume', sizedPool('6TB', 'size = 4TB'), { growth: 100, freeSpace: 0 }, 4, 'storage'],
+    ['growth that fits in its volume', sizedPool('6TB', 'size = 4088GB'), { growth: 20 }, 3, 'design'],
+    ['free space beyond its volume', sizedPool('6TB', 'size = 4088GB'), { freeSpace: 50 }, 4, 'storage'],
+    ['growth beyond its volume', sizedPool('6TB', 'size = 4088GB'), { growth: 100, freeSpace: 0 }, 4, 'storage'],
     ['a volume that no pool holds', sizedPool('100TB'), {}, undefined, 'storage'],
   ])('counts %s', (_, text, choices, count, limiting) => {
     const needed = neededFor(clusterOf(text), choices);

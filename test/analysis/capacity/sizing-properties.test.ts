@@ -33,7 +33,10 @@ type Inventory = typeof inventory extends fc.Arbitrary<infer T> ? T : never;
 /** Writes the design with a number of nodes, and with all virtual machines and their volume larger by `growth` per cent. */
 function designText(plan: Inventory, nodes: number, growth: number): string {
   const grown = (gb: number): string => `${Math.ceil(gb * 1024 * (1 + growth / 100))}MB`;
-  const volumeGb = plan.machines.reduce((sum, { diskGb }) => sum + diskGb, 0);
+  const volumeGb = plan.machines.reduce(
+    (sum, { diskGb, memoryGb, demandGb }) => sum + diskGb + Math.max(memoryGb, demandGb * 1.2),
+    0,
+  );
   const pool = `kind = storage_spaces_direct  drives = ${plan.drives ?? 0}  drive_size = 2TB  cache_size = ${plan.cacheTb}TB`;
   return [
     `cluster C { version = "2025"  tolerates = ${plan.failures}  processor_ratio = ${plan.ratio}  quorum { witness = "cloud" } }`,

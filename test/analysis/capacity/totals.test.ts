@@ -61,8 +61,8 @@ describe('the disk space of a design', () => {
 describe('the storage to buy', () => {
   const sites = `site E\nsite W\nstorage SE { site = E }\nstorage SW { site = W }\n`;
   const onDisk = (inDisk: string): string =>
-    `${sites}disk D { ${inDisk}  volume "G:" }\n${machine('V', 'vhd "G:\\v.vhdx" { size = 80GB }')}`;
-  const onShare = `site E\nstorage NAS { kind = smb  site = E }\n${machine('V', String.raw`vhd "\\NAS\s\v.vhdx" { size = 80GB }`)}`;
+    `${sites}disk D { ${inDisk}  volume "G:" }\n${machine('V', 'vhd "G:\\v.vhdx" { size = 79GB }')}`;
+  const onShare = `site E\nstorage NAS { kind = smb  site = E }\n${machine('V', String.raw`vhd "\\NAS\s\v.vhdx" { size = 79GB }`)}`;
 
   it.each<readonly [string, string, growth: number, toBuyGb: number, sites: string]>([
     ['keeps the free space', onDisk('storage = SAN'), 0, 100, ''],
@@ -76,4 +76,22 @@ describe('the storage to buy', () => {
     const said = totals.sites.map(({ site, toBuy }) => `${site} ${toBuy / sizeUnits.GB}`).join(', ');
     expect([totals.toBuy / sizeUnits.GB, said]).toEqual([toBuyGb, inSites]);
   });
+});
+
+it.each<readonly [string, dataGb: number, otherGb: number, declaredGb: number]>([
+  ['', 41, 0, 500],
+  ['state = saved', 41, 0, 500],
+  ['state = off', 40, 0, 500],
+  ['assigned_devices = ["GPU"]', 40, 0, 500],
+  ['configuration = Files', 40, 1, 600],
+])('saved memory is with the configuration: %j', (inner, ...expected) => {
+  const cluster = clusterOf(`${head}disk Other { storage = SAN  size = 100GB  volume "G:" }
+group V {
+  ${expected[1] > 0 ? 'virtual_machine_configuration Files { path = "G:/V" }' : ''}
+  virtual_machine V { memory = 1GB  ${inner}  vhd "F:/v.vhdx" { size = 40GB } }
+}`);
+  const { byDisk, declared } = demandTotalsOf(cluster);
+  expect([byDisk.get('data'), byDisk.get('other'), declared].map((bytes = 0) => bytes / sizeUnits.GB)).toEqual(
+    expected,
+  );
 });
