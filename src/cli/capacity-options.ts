@@ -25,7 +25,7 @@ export function withCapacityOptions(command: Command): Command {
     )
     .option(
       '--kinds <kinds>',
-      'kinds of failures to survive, for example node,site (default: nodes, and the sites and racks that are survived now)',
+      'kinds of failures to survive, for example node,site (default: must_survive in the design, or nodes and the sites and racks that are survived now)',
       parseFaultKinds,
     )
     .option('--vm-memory <size>', 'memory of each further virtual machine (default: the most common size)', parseMemory)

@@ -33,10 +33,11 @@ export interface SizingForm {
   readonly perCoreToday?: number | null;
 }
 
-/** The values that the user has chosen. The server fills in the missing ones. */
-export interface CapacityValues extends SizingValues {
+/** The sizes that the user tries. What a report depends on is in the design. */
+export interface CapacityValues {
   /** Memory of each additional virtual machine. */
   readonly vmMemory?: number;
+  readonly vmProcessors?: number | undefined;
   /** The selected size of new nodes. Without memory, the nodes are like those of the design; without cores, they get enough. */
   readonly newMemory?: number | undefined;
   readonly newCores?: number | undefined;
@@ -51,13 +52,15 @@ export interface CapacityMore {
   readonly answer: string;
   readonly why: PlanReason;
   readonly vmMemory: number;
+  /** Undefined if they are not counted. */
+  readonly vmProcessors: number | undefined;
   readonly more: number;
   /** The number with which the design no longer survives. */
   readonly tooMany: number;
   /** Whether the failure that prevents one more can be simulated in a copy of the design. */
   readonly canStepThrough: boolean;
   /** Virtual machines of different sizes, to choose one like them. */
-  readonly like: readonly { readonly name: string; readonly memory: number }[];
+  readonly like: readonly { readonly name: string; readonly memory: number; readonly processors: number }[];
 }
 
 /** The demand for memory, processors or storage, and the supply after the loss of nodes. */
@@ -92,6 +95,8 @@ export interface CapacityHosts {
   /** The values for which this was calculated. */
   readonly values: CapacityValues;
   readonly form: SizingForm;
+  /** Whether the nodes of the design have the limit for processors that new ones get. */
+  readonly hasOneLimit: boolean;
   /** What the design states. */
   readonly settings: Readonly<Record<'growth' | 'freeSpace' | 'perCore', number | undefined>>;
   readonly size: NodeSizeView;
@@ -137,4 +142,11 @@ export type CapacityResult = CapacityMore | CapacityHosts | CapacityAlternatives
 
 /** The buttons of the capacity page, and its fields that edit the design. */
 export type CapacityAction =
-  'useNodes' | 'showNodes' | 'addMachines' | 'stepThroughMore' | 'setGrowth' | 'setFreeSpace' | 'setPerCore';
+  | 'useNodes'
+  | 'showNodes'
+  | 'addMachines'
+  | 'stepThroughMore'
+  | 'setTolerance'
+  | 'setGrowth'
+  | 'setFreeSpace'
+  | 'setPerCore';

@@ -9,8 +9,6 @@ export interface MaintenanceValues {
   readonly order?: readonly string[];
   /** Updates and restart of one host. */
   readonly updateMinutes?: number;
-  /** Speed of the networks for live migrations, Gbit/s. */
-  readonly speed?: number;
   /** Whether live moves free the memory that a drain lacks. */
   readonly moveFirst?: boolean;
   /** Time of day at which the maintenance starts: `22:00`. */
@@ -103,5 +101,5 @@ export interface MaintenanceView {
   }[];
 }
 
-/** The buttons of the maintenance page. */
-export type MaintenanceAction = 'stepThroughPlan' | 'raisePriority' | 'addScenario' | 'saveChecklist';
+/** The buttons of the maintenance page, and its field that edits the design. */
+export type MaintenanceAction = 'stepThroughPlan' | 'raisePriority' | 'addScenario' | 'saveChecklist' | 'setSpeed';

@@ -47,7 +47,7 @@ export interface PlanActionParams {
   readonly uri: string;
   readonly action: PlanAction;
   readonly values: PlanValues;
-  /** The number in a field that edits the design; undefined if it is empty. */
+  /** The number in a field that edits the design, or the index of its choice; undefined if it is empty. */
   readonly typed?: number | undefined;
 }
 export type PlanActionResult =

@@ -23,7 +23,7 @@ const machine = (name: string, inner: string): string =>
 describe('the storage that is needed with 30% growth', () => {
   const volume = (size: string): string =>
     `storage SAN\ndisk D { storage = SAN  size = ${size}  shared_volume = true  volume "C:\\ClusterStorage\\D" }\n`;
-  const sized = machine('V', String.raw`vhd "C:\ClusterStorage\D\v.vhdx" { size = 100GB }`);
+  const sized = machine('V', String.raw`vhd "C:\ClusterStorage\D\v.vhdx" { size = 99GB }`);
   const unsized = machine('W', String.raw`vhd "C:\ClusterStorage\D\w.vhdx"`);
   const passthrough = (size: string): string =>
     `storage SAN\ndisk P { storage = SAN  ${size} }\n${machine('X', 'passthrough_disk P')}`;
@@ -38,9 +38,16 @@ describe('the storage that is needed with 30% growth', () => {
       ['To keep 20% free after the growth, enlarge D to 163 GB.'],
     ],
     ['that advice, followed', volume('163GB') + sized, /and 163 GB of storage$/, 'online', []],
+    [
+      'a larger volume',
+      volume('1TB') + sized,
+      /and 163 GB/,
+      'online',
+      ['As the volumes are declared, they take 1 TB.'],
+    ],
     ['files without sizes', volume('100GB') + unsized, /8 cores$/, 'online', partly],
-    ['some files without sizes', volume('1TB') + sized + unsized, /and at least 163 GB/, 'online', partly],
-    ['a VM without disks', volume('1TB') + sized + machine('W', ''), /and at least 163 GB/, 'online', partly],
+    ['some files without sizes', volume('165GB') + sized + unsized, /and at least 165 GB/, 'online', partly],
+    ['a VM without disks', volume('163GB') + sized + machine('W', ''), /and at least 163 GB/, 'online', partly],
     ['a pass-through disk', passthrough('size = 500GB'), /and 500 GB of storage$/, 'online', []],
     ['one without a size', passthrough(''), /8 cores$/, 'online', ['No storage is counted for disk P.']],
   ])('for %s', (_, blocks, title, state, notes) => {

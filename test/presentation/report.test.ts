@@ -79,7 +79,7 @@ describe('the report of a design', () => {
       'why a failover takes minutes',
       designOf(2, ['4GB', '4GB']),
       [
-        'When one of the 2 nodes fails, its virtual machines are back on the others after 5 min 42 s at most, including 4 min in which Windows waits for the node to return.',
+        'When one of the 2 nodes fails, its virtual machines are back on the others after about 5 min 42 s, including 4 min in which Windows waits for the node to return.',
       ],
     ],
     [

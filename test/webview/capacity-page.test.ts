@@ -71,8 +71,7 @@ describe.skipIf(!hasBrowser)('the capacity page in a browser (needs scripts/work
     await expect.poll(() => lastSent(page)).toEqual({ type: 'change', values: { vmMemory: 16 } });
     await page.locator('.sizing select').focus();
     await page.keyboard.press('ArrowUp');
-    const values = { vmMemory: 16, failures: 0, kinds: [] };
-    await expect.poll(() => lastSent(page)).toEqual({ type: 'change', values });
+    await expect.poll(() => lastSent(page)).toEqual({ type: 'act', action: 'setTolerance', typed: 0 });
   });
 
   it('takes the alternative that is selected, once the verdict is about it', async () => {

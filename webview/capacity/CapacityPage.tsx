@@ -1,6 +1,7 @@
 /** The page *Capacity*: which nodes and storage are needed, and how many more virtual machines fit. */
 import type { VNode } from 'preact';
-import type { CapacityHosts } from '../../src/protocol/capacity';
+import { useEffect, useState } from 'preact/hooks';
+import type { CapacityHosts, SizingValues } from '../../src/protocol/capacity';
 import { Assumptions } from '../shared/Assumptions';
 import { usePlan, type PlanHost } from '../shared/plan-state';
 import { PlanPage } from '../shared/planning';
@@ -11,12 +12,22 @@ import { Pool, Remark, Resources } from './Needed';
 import type { PartProps } from './part';
 import './capacity.css';
 
-/** The numbers are attributes of the cluster, so typing one edits the design. */
-function Fields({ hosts, values, change, act }: PartProps & { readonly hosts: CapacityHosts }): VNode {
-  const { form, settings, isSized, hasMachines } = hosts;
+/** The fields are attributes of the cluster, so changing one edits the design. */
+function Fields({ hosts, act }: PartProps & { readonly hosts: CapacityHosts }): VNode {
+  const { form, settings, isSized, hasMachines, hasOneLimit } = hosts;
+  // A choice is shown until the answer for the edited design arrives.
+  const [chosen, setChosen] = useState<SizingValues>({});
+  useEffect(() => setChosen({}), [form]);
   return (
     <div class="sizing margins">
-      <ToleranceField form={form} values={values} change={change} />
+      <ToleranceField
+        form={form}
+        values={chosen}
+        change={(values, index) => {
+          setChosen(values);
+          act('setTolerance', index);
+        }}
+      />
       {(isSized || hasMachines) && (
         <>
           <OptionalNumber
@@ -40,7 +51,7 @@ function Fields({ hosts, values, change, act }: PartProps & { readonly hosts: Ca
           <OptionalNumber
             label="Virtual per core"
             unit=""
-            usual={String(form.perCore)}
+            usual={hasOneLimit ? String(form.perCore) : 'auto'}
             range={[1, 64]}
             value={settings.perCore}
             waits

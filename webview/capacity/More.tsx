@@ -13,7 +13,8 @@ const title = 'How many more VMs fit';
 export function More({ part, values, change, act }: PartProps & { readonly part: CapacityMore }): VNode {
   const { like, more } = part;
   const memory = values.vmMemory ?? part.vmMemory;
-  const alike = like.find((one) => one.memory === memory);
+  const processors = values.vmProcessors ?? part.vmProcessors;
+  const alike = like.find((one) => one.memory === memory && one.processors === (processors ?? one.processors));
   return (
     <Fold title={title}>
       <section class="question" aria-label={title}>
@@ -28,7 +29,7 @@ export function More({ part, values, change, act }: PartProps & { readonly part:
               ]}
               onChange={(name) => {
                 const chosen = like.find((one) => one.name === name);
-                if (chosen) change({ vmMemory: chosen.memory });
+                if (chosen) change({ vmMemory: chosen.memory, vmProcessors: chosen.processors });
               }}
             />
           )}
@@ -37,7 +38,7 @@ export function More({ part, values, change, act }: PartProps & { readonly part:
             unit="GB"
             value={memory}
             max={maxMemory}
-            onChange={(vmMemory) => change({ vmMemory })}
+            onChange={(vmMemory) => change({ vmMemory, vmProcessors: undefined })}
           />
         </div>
         <p role="status">{part.answer}</p>

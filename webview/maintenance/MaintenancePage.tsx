@@ -17,7 +17,7 @@ import './maintenance.css';
 const max = { minutes: 10_080, speed: 1000 } as const;
 
 /** Performs an action with the whole plan, or with the plan for one node. */
-type Act = (action: PlanAction, host?: string) => void;
+type Act = (action: PlanAction, host?: string, typed?: number) => void;
 
 interface PartProps {
   readonly plan: MaintenanceView;
@@ -27,7 +27,7 @@ interface PartProps {
 
 const timeOfDay = /^([01]?\d|2[0-3]):[0-5]\d$/;
 
-function Fields({ plan, values, change }: PartProps): VNode {
+function Fields({ plan, values, change, act }: PartProps & { readonly act: Act }): VNode {
   const [start, setStart] = useState(values.start ?? plan.start);
   return (
     <div class="assumptions">
@@ -50,9 +50,10 @@ function Fields({ plan, values, change }: PartProps): VNode {
       <NumberField
         label="Live migration speed"
         unit="Gbit/s"
-        value={values.speed ?? plan.speed}
+        value={plan.speed}
         max={max.speed}
-        onChange={(speed) => change({ speed })}
+        waits
+        onChange={(speed) => act('setSpeed', undefined, speed)}
       />
     </div>
   );
@@ -332,7 +333,7 @@ function Plan({ plan, values, change, act }: PartProps & { readonly act: Act }):
           Save Checklist…
         </Button>
       </div>
-      <Fields plan={plan} values={values} change={change} />
+      <Fields plan={plan} values={values} change={change} act={act} />
       <TimeLine {...plan} shown={shown} />
       {length}
       {plan.left.length > 0 && (
@@ -370,7 +371,13 @@ export function MaintenancePage({ host }: { readonly host: PlanHost }): VNode {
   const [shown, change] = usePlan(host);
   const { answers, values = {} } = shown;
   const plan = answers.maintenance;
-  const act: Act = (action, node) => host.send({ type: 'act', action, ...(node !== undefined && { host: node }) });
+  const act: Act = (action, node, typed) =>
+    host.send({
+      type: 'act',
+      action,
+      ...(node !== undefined && { host: node }),
+      ...(typed !== undefined && { typed }),
+    });
   return (
     <PlanPage host={host} shown={shown} verdict={plan?.verdict} waiting="Simulating the maintenance of each node…">
       {plan && <Plan plan={plan} values={values} change={change} act={act} />}

@@ -63,7 +63,11 @@ interface SizingProps {
   readonly change: (values: SizingValues) => void;
 }
 
-export function ToleranceField({ form, values, change }: SizingProps): VNode {
+interface ToleranceProps extends Omit<SizingProps, 'change'> {
+  readonly change: (values: SizingValues, index: number) => void;
+}
+
+export function ToleranceField({ form, values, change }: ToleranceProps): VNode {
   const { tolerances } = form;
   const { failures = form.failures, kinds = form.kinds } = values;
   const chosen = tolerances.find((one) => one.failures === failures && one.kinds.join() === kinds.join());
@@ -74,7 +78,7 @@ export function ToleranceField({ form, values, change }: SizingProps): VNode {
         value={chosen?.label}
         onChange={({ currentTarget }) => {
           const next = tolerances.find(({ label }) => label === currentTarget.value);
-          if (next) change({ failures: next.failures, kinds: next.kinds });
+          if (next) change({ failures: next.failures, kinds: next.kinds }, tolerances.indexOf(next));
         }}
       >
         {tolerances.map(({ label }) => (

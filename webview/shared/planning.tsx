@@ -51,6 +51,8 @@ export function PlanPage({ host, shown, verdict, waiting, children }: PlanPagePr
 }
 
 interface NumberFieldProps {
+  /** Whether a number only counts after Enter, an arrow or leaving the field. */
+  readonly waits?: boolean;
   readonly label: string;
   readonly unit: string;
   readonly value: number;
@@ -59,13 +61,16 @@ interface NumberFieldProps {
 }
 
 /** A number with its unit. `onChange` is only called for valid numbers, and other text stays in the field. */
-export function NumberField({ label, unit, value, max, onChange }: NumberFieldProps): VNode {
+export function NumberField({ label, unit, value, max, waits, onChange }: NumberFieldProps): VNode {
   const [text, setText] = useState(String(value));
   useEffect(() => {
     setText((typed) => (Number(typed) === value ? typed : String(value)));
   }, [value]);
+  const commit = (typed: string): void => {
+    if (Number(typed) > 0 && Number(typed) <= max) onChange(Number(typed));
+  };
   return (
-    <div class="amount">
+    <div class="amount" onChange={() => waits && commit(text)}>
       <InputField
         label={label}
         unit={unit}
@@ -73,7 +78,7 @@ export function NumberField({ label, unit, value, max, onChange }: NumberFieldPr
         value={text}
         onInput={(typed) => {
           setText(typed);
-          if (Number(typed) > 0 && Number(typed) <= max) onChange(Number(typed));
+          if (!waits) commit(typed);
         }}
       />
     </div>

@@ -9,6 +9,7 @@ import { distinct } from '../../util/arrays';
 import type { Progress } from '../progress';
 import type { CapacityLimit } from './limit';
 import { findGivenUp, lossesToday, type GivenUp } from './location-losses';
+import { missingSettings } from './missing-settings';
 import { isAsToday, NodeCounts, type NodeShortage, type Requirements } from './node-counts';
 import { findBoundary } from './search';
 import { spreadKinds, toleranceOf, type ToleranceRequest } from './tolerance';
@@ -85,6 +86,21 @@ function* countWithWitness(cluster: Cluster, requirements: Requirements): Genera
   return (witnessed.count ?? Infinity) < count ? { ...witnessed, withoutWitness: needed } : needed;
 }
 
+/** Nodes get the settings that they lack, as far as these save a node. */
+function* countWithSettings(cluster: Cluster, requirements: Requirements): Generator<Progress, HostsNeeded, undefined> {
+  const needed = yield* countWithWitness(cluster, requirements);
+  const missing = needed.shortage?.kind === 'failure' ? missingSettings(cluster) : [];
+  if (missing.length === 0) return needed;
+  let best = yield* countWithWitness(cluster, { ...requirements, corrections: missing });
+  if ((best.count ?? Infinity) >= (needed.count ?? Infinity)) return needed;
+  for (const setting of missing) {
+    const corrections = best.corrections?.filter((one) => one !== setting);
+    const without = yield* countWithWitness(cluster, { ...requirements, corrections });
+    if (without.count === best.count) best = without;
+  }
+  return best;
+}
+
 /**
  * Finds the fewest nodes that survive what is asked for, and have enough processors and pool space. If no number keeps
  * what runs after the loss of a site or rack today, the answer does without that and lists it in `givenUp`.
@@ -92,11 +108,11 @@ function* countWithWitness(cluster: Cluster, requirements: Requirements): Genera
 export function* hostsNeeded(cluster: Cluster, request: SizingRequest): Generator<Progress, HostsNeeded, undefined> {
   const { node, growth, freeSpace, ratio, perCore } = request;
   const requirements = { node, growth, freeSpace, ratio, perCore, ...(yield* toleranceOf(cluster, request)) };
-  let needed = yield* countWithWitness(cluster, requirements);
+  let needed = yield* countWithSettings(cluster, requirements);
   while (needed.count === undefined && needed.kept?.length) {
     const limit = needed.shortage?.kind === 'failure' ? needed.shortage.limit : undefined;
     const kept = limit?.today ? needed.kept.filter(({ fault }) => !limit.after.includes(fault)) : [];
-    needed = yield* countWithWitness(cluster, { ...requirements, kept });
+    needed = yield* countWithSettings(cluster, { ...requirements, kept });
   }
   const { count, kinds, kept, built } = needed;
   if (count === undefined || isAsToday(cluster, count, needed)) return needed;

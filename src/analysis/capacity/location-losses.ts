@@ -75,11 +75,16 @@ export function fullRecoveries(cluster: Cluster, kinds: readonly FaultKind[]): r
   return possibleFaults(cluster, kinds).map((fault) => ({ fault, running: new Set(), restored, isWanted: true }));
 }
 
+/** Checks whether every protected service comes back after a loss. */
+export function isFullyRecovered(cluster: Cluster, { running, restored }: LocationLoss): boolean {
+  const comesBack = (service: Service): boolean => running.has(keyOf(service)) || restored.has(keyOf(service));
+  return servicesOf(cluster).every((service) => service.unprotected !== undefined || comesBack(service));
+}
+
 /** If everything comes back after a loss today, further virtual machines have to come back too. */
 export function withFurtherMachines(cluster: Cluster, loss: LocationLoss, names: readonly string[]): LocationLoss {
   const { running, restored } = loss;
-  const comesBack = (service: Service): boolean => running.has(keyOf(service)) || restored.has(keyOf(service));
-  if (!servicesOf(cluster).every((service) => service.unprotected !== undefined || comesBack(service))) return loss;
+  if (!isFullyRecovered(cluster, loss)) return loss;
   const further = names.map((name) => keyOf({ kind: 'virtual_machine', name }));
   return restored.size > 0
     ? { ...loss, restored: new Set([...restored, ...further]) }

@@ -11,6 +11,7 @@ import { FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
 import { equalNodes, nodeSizeOf, type EqualNodes, type NodeSize } from './equal-nodes';
 import { createLimitFinder, type CapacityLimit, type LimitFinder } from './limit';
+import { withSettings, type MissingSetting } from './missing-settings';
 import { resourceShortages, type ResourceShortage } from './resources';
 import { findBoundary, type SearchBoundary } from './search';
 import type { Margins } from './storage';
@@ -20,6 +21,8 @@ import { demandTotalsOf, withGrownMemory, type DemandTotals } from './totals';
 /** The size of the nodes to count, and the requirements that they must meet. */
 export interface Requirements extends Tolerance, Margins, ProcessorLimit {
   readonly node: NodeSize;
+  /** The settings that nodes of the design get first. */
+  readonly corrections?: readonly MissingSetting[] | undefined;
 }
 
 /** Why a number of nodes is not enough. `left`: the nodes that remain after the worst loss. */
@@ -124,12 +127,13 @@ export class NodeCounts {
     readonly cluster: Cluster,
     readonly requirements: Requirements,
   ) {
-    const { growth } = requirements;
-    this.#grown = equalNodes(withGrownMemory(cluster, growth), requirements);
-    this.#today = growth === 0 ? undefined : equalNodes(cluster, requirements);
+    const { growth, corrections } = requirements;
+    const corrected = withSettings(cluster, corrections);
+    this.#grown = equalNodes(withGrownMemory(corrected, growth), requirements);
+    this.#today = growth === 0 ? undefined : equalNodes(corrected, requirements);
     this.#findLimit = createLimitFinder(requirements);
-    const shared = knownRuns.get(cluster) ?? new KnownRuns();
-    knownRuns.set(cluster, shared);
+    const shared = knownRuns.get(corrected) ?? new KnownRuns();
+    knownRuns.set(corrected, shared);
     this.#known = requirements.kept?.length ? new KnownRuns() : shared;
     this.totals = demandTotalsOf(cluster, requirements);
     this.largest = this.build(maxNodes(cluster));

@@ -19,7 +19,7 @@ import { demandTotalsOf } from './totals';
 /** The user's choices for the sizing. Memory in bytes, margins in per cent. */
 export interface SizingChoices {
   readonly failures?: number | undefined;
-  /** Undefined: nodes, and the sites and racks that the design survives today. */
+  /** Undefined: `must_survive`, or else nodes and the sites and racks that the design survives today. */
   readonly kinds?: readonly FaultKind[] | undefined;
   readonly memory?: number | undefined;
   readonly reserve?: number | undefined;

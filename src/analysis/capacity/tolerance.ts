@@ -3,13 +3,14 @@ import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
 import { locationKinds, type FaultKind, type LocationKind } from '../../model/kinds';
 import { locationOfNode } from '../../model/locations';
+import { requiredKinds } from '../../model/must-survive';
 import { groupBy } from '../../util/arrays';
 import { possibleFaults } from '../failures/faults';
 import { FailureSimulator } from '../failures/simulator';
 import { untestedAmong } from '../failures/untested';
 import type { Progress } from '../progress';
 import { verifyTolerance } from '../tolerance/verify';
-import { lossesToday, type LocationLoss } from './location-losses';
+import { isFullyRecovered, lossesToday, type LocationLoss } from './location-losses';
 
 /** Any `failures` nodes at once, or any one element of the other `kinds`. */
 export interface Tolerance {
@@ -26,10 +27,11 @@ export interface ToleranceRequest extends Omit<Tolerance, 'kinds'> {
 
 /** Returns the chosen number of node failures, or else `tolerates` but at least one; none if the chosen kinds leave nodes out. */
 export function nodeFailuresOf(
-  { tolerates }: Cluster,
+  { tolerates, settings }: Cluster,
   { failures, kinds }: Pick<ToleranceRequest, 'kinds'> & { readonly failures?: number | undefined },
 ): number {
-  return failures ?? (kinds?.includes('node') === false ? 0 : Math.max(1, tolerates));
+  const least = (kinds ?? settings?.values.must_survive)?.includes('node') === false ? 0 : 1;
+  return failures ?? (kinds && least === 0 ? 0 : Math.max(least, tolerates));
 }
 
 /** Returns the kinds of which one element may fail. */
@@ -57,7 +59,8 @@ export function spreadKinds(cluster: Cluster): readonly LocationKind[] {
 
 const survivedByCluster = new WeakMap<Cluster, readonly LocationKind[]>();
 
-function* survivedLocationKinds(cluster: Cluster): Generator<Progress, readonly LocationKind[], undefined> {
+/** Returns the kinds of locations of which the design survives the loss of any one. */
+export function* survivedLocationKinds(cluster: Cluster): Generator<Progress, readonly LocationKind[], undefined> {
   const known = survivedByCluster.get(cluster);
   if (known) return known;
   const survived: LocationKind[] = [];
@@ -71,20 +74,22 @@ function* survivedLocationKinds(cluster: Cluster): Generator<Progress, readonly 
   return survived;
 }
 
-/** Returns the kinds of elements whose loss can move the roles of several nodes at once. A lost link moves no more than a lost site. */
+/** Returns the kinds of devices whose loss can move the roles of several nodes at once. A lost link moves no more than a lost site. */
 function movingKinds(cluster: Cluster): readonly FaultKind[] {
   const hasReplica = cluster.disks.all.some(({ replica }) => replica);
-  return [...spreadKinds(cluster), ...(hasReplica ? (['storage'] as const) : []), 'switch'];
+  return [...(hasReplica ? (['storage'] as const) : []), 'switch'];
 }
 
-/** Completes a request with what the design survives today. Kinds of which it has no element are left out. */
+/** Completes a request with what the design must survive, or else survives today. Kinds of which it has no element are left out. */
 export function* toleranceOf(
   cluster: Cluster,
   { failures, kinds, kept }: ToleranceRequest,
 ): Generator<Progress, Tolerance, undefined> {
-  const asked = kinds ?? (failures === 0 ? [] : yield* survivedLocationKinds(cluster));
+  const required = requiredKinds(cluster);
+  const asked = kinds ?? required ?? (failures === 0 ? [] : yield* survivedLocationKinds(cluster));
   const others = [...new Set(asked)].filter((kind) => kind !== 'node' && possibleFaults(cluster, [kind]).length > 0);
-  const partly = kinds || failures === 0 ? [] : movingKinds(cluster).filter((kind) => !others.includes(kind));
+  const moving = [...(required ? [] : spreadKinds(cluster)), ...movingKinds(cluster)];
+  const partly = kinds || failures === 0 ? [] : moving.filter((kind) => !others.includes(kind));
   return {
     failures,
     kinds: failures > 0 ? ['node', ...others] : others,
@@ -95,6 +100,16 @@ export function* toleranceOf(
 /** Returns the kinds of locations whose loss need not be survived, but must leave running what it does today. */
 export function keptKinds({ kept = [] }: Tolerance): readonly LocationKind[] {
   return locationKinds.filter((kind) => kept.some(({ fault }) => fault.kind === kind));
+}
+
+/** Adds the kinds of locations after whose loss everything has to come back, if only with an administrator. */
+export function withRecoveredKinds(cluster: Cluster, { failures, kinds, kept = [] }: Tolerance): Tolerance {
+  const recovered = spreadKinds(cluster).filter((kind) =>
+    locationsWithNodes(cluster, kind).every(({ name }) =>
+      kept.some((loss) => loss.fault.kind === kind && loss.fault.name === name && isFullyRecovered(cluster, loss)),
+    ),
+  );
+  return { failures, kinds: [...kinds, ...recovered] };
 }
 
 /** Returns the kinds of which every failure can be judged. Only these may be called survived. */

@@ -50,7 +50,8 @@ export function isLoadKnown(cluster: Cluster): boolean {
 
 /** Elements that leave out the same fact. */
 export interface Uncounted {
-  readonly missing: 'load' | 'vhd_size' | 'disk_size' | 'volume_size' | 'drives' | 'processors' | 'cores';
+  readonly missing:
+    'load' | 'vhd_size' | 'disk_size' | 'volume_size' | 'replica_log' | 'drives' | 'processors' | 'cores';
   readonly elements: readonly { readonly kind: string; readonly name: string }[];
 }
 
@@ -71,6 +72,7 @@ export function uncountedIn(cluster: Cluster, { whole }: StorageTotals): readonl
     },
     { missing: 'disk_size', elements: whole.filter(({ values }) => values.size === undefined) },
     { missing: 'volume_size', elements: [...new Set(inPools)].filter(({ values }) => values.size === undefined) },
+    { missing: 'replica_log', elements: cluster.disks.all.filter(({ replica }) => replica) },
     {
       missing: 'drives',
       elements: pools

@@ -7,6 +7,7 @@ import { blocks } from '../../language/schema/schema';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import type { Scenario } from '../../model/elements';
+import { requiredKinds } from '../../model/must-survive';
 import { processorLimitOf } from '../../model/processors';
 import { distinct, groupBy } from '../../util/arrays';
 import type { Progress } from '../progress';
@@ -16,8 +17,9 @@ import { perCoreOf } from './alternatives';
 import type { HostsNeeded } from './hosts-needed';
 import { createLimitFinder, type CapacityLimit } from './limit';
 import { findGivenUp, lossesToday, type GivenUp } from './location-losses';
+import type { MissingSetting } from './missing-settings';
 import { resourceShortages } from './resources';
-import { otherKinds, spreadKinds, unlocatedNodes } from './tolerance';
+import { otherKinds, spreadKinds, toleranceOf, unlocatedNodes } from './tolerance';
 import { withGrownMemory } from './totals';
 
 /** The design with the nodes of an answer. */
@@ -29,8 +31,12 @@ export interface UsedNodes extends ReplacedNodes {
   readonly givenUp: readonly GivenUp[];
 }
 
-/** Why the design is not changed: the edit is not possible, its result has an error, or does not survive. */
-export type NodesNotUsed = Refusal | { readonly error: Finding } | { readonly limit: CapacityLimit };
+/** Why the design is not changed: the edit is not possible, a node lacks a setting, the result has an error, or does not survive. */
+export type NodesNotUsed =
+  | Refusal
+  | { readonly corrections: readonly MissingSetting[] }
+  | { readonly error: Finding }
+  | { readonly limit: CapacityLimit };
 
 function* findingsOf(design: Design): Generator<Progress, readonly Finding[], undefined> {
   const found = checkDesign(design);
@@ -65,9 +71,11 @@ function* tryNodes(
   before: readonly Finding[],
   keepsOwners: boolean,
 ): Generator<Progress, (ReplacedNodes & Pick<UsedNodes, 'warnings'>) | NodesNotUsed, undefined> {
+  const stated = requiredKinds(design.cluster) && (yield* toleranceOf(design.cluster, { failures: 0 }));
   const replaced = replaceNodes(design, {
     target: needed.built,
     tolerates: needed.failures,
+    mustSurvive: stated && stated.kinds.join() !== otherKinds(needed).join() ? needed.kinds : undefined,
     perCore: statedPerCore(design.cluster, needed),
     growth: needed.growth,
     freeSpace: needed.freeSpace,
@@ -109,6 +117,7 @@ export function* useNodes(
   if (answer.count === undefined) return { refused: 'No number of these nodes is enough. Choose another size.' };
   const [unlocated] = unlocatedNodes(design.cluster, answer);
   if (unlocated) return { refused: `${unlocated.node.name} names no ${unlocated.kind}. Set ${unlocated.kind}.` };
+  if (answer.corrections?.length) return { corrections: answer.corrections };
   const needed = yield* keepingTolerates(design.cluster, answer);
   const before = yield* findingsOf(design);
   let result = yield* tryNodes(design, needed, before, true);

@@ -27,6 +27,8 @@ interface NodeReplacement {
   /** A variant of its cluster with equal nodes. A further node has the block of the one that it copies. */
   readonly target: Cluster;
   readonly tolerates: number;
+  /** Undefined: `must_survive` stays. */
+  readonly mustSurvive?: readonly string[] | undefined;
   /** Virtual processors for each core; undefined: the limit of the design stays. */
   readonly perCore: number | undefined;
   /** Per cent. */
@@ -192,16 +194,18 @@ const addWitness: Step = ({ cluster }, { target }) => {
   };
 };
 
-const changeSettings: Step = ({ cluster }, { tolerates, perCore, growth, freeSpace }) => {
+const changeSettings: Step = ({ cluster }, { tolerates, mustSurvive, perCore, growth, freeSpace }) => {
   const isOtherLimit = perCore !== undefined && perCore !== cluster.settings?.values.processors_per_core;
   const values = {
     ...(tolerates !== cluster.tolerates && { tolerates: String(tolerates) }),
+    ...(mustSurvive && { must_survive: `[${mustSurvive.join(', ')}]` }),
     ...(isOtherLimit && { processors_per_core: String(perCore), processor_ratio: undefined }),
     ...(growth !== (cluster.settings?.values.growth ?? 0) && { growth: String(growth) }),
     ...(freeSpace !== freeSpaceOf(cluster) && { free_space: String(freeSpace) }),
   };
   const changes = [
     ...(values.tolerates ? [`tolerates from ${cluster.tolerates} to ${tolerates}`] : []),
+    ...(values.must_survive ? [`must_survive to ${values.must_survive}`] : []),
     ...(isOtherLimit ? [`processors_per_core to ${perCore}`] : []),
     ...(values.growth ? [`growth to ${growth}`] : []),
     ...(values.free_space ? [`free_space to ${freeSpace}`] : []),

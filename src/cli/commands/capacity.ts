@@ -114,6 +114,7 @@ function resourcesReport(hosts: HostsNeeded): object {
       provisioned_mb: toMb(totals.provisioned),
       in_use_mb: totals.inUse === undefined ? null : toMb(totals.inUse),
       to_buy_mb: toMb(totals.toBuy),
+      declared_mb: totals.declared > totals.toBuy ? toMb(totals.declared) : null,
       ...(built.sites.all.length > 0 && {
         sites: totals.sites.map(({ site, toBuy }) => ({ site, to_buy_mb: toMb(toBuy) })),
       }),
@@ -165,6 +166,7 @@ function* report(
     hosts_needed_with_witness: needed.count ?? null,
     hosts_needed_with_recommended_reserve: (remarks.recommendedReserve ?? needed).count ?? null,
     hosts_needed_with_usual_ratio: (remarks.usualRatio ?? needed).count ?? null,
+    corrections: needed.corrections ?? [],
     decided_by: remarks.decisive.map(decisiveReport),
     gives_up: givenUpReport(needed),
     hosts_for_quorum: isLimitedByQuorum(hosts),

@@ -1,13 +1,13 @@
 /** *Plan Capacity*: which nodes and storage are needed, and how many more virtual machines fit. */
 import type { CapacityValues } from '../../protocol/capacity';
 import { numbersWithin, type PlanPageOptions } from '../shared/plan-page';
-import { parseSizingValues } from '../shared/sizing-values';
 
 /** GB; more than any server has. */
 const maxMemory = 1_048_576;
 
 const limits = {
   vmMemory: [1 / 64, maxMemory],
+  vmProcessors: [1, 2048],
   newMemory: [1, maxMemory],
   newCores: [1, 1024],
   otherMemory: [1, maxMemory],
@@ -17,10 +17,15 @@ const limits = {
 /** The answers, buttons and values of the capacity page. */
 export const capacityPlan: PlanPageOptions = {
   parts: ['hosts', 'alternatives', 'more'],
-  actions: ['useNodes', 'showNodes', 'addMachines', 'stepThroughMore', 'setGrowth', 'setFreeSpace', 'setPerCore'],
-  // Growth and the limit for processors come from the design, also if an earlier release has saved others.
-  parseValues: ({ failures, kinds, ...values }): CapacityValues => ({
-    ...parseSizingValues({ failures, kinds }),
-    ...numbersWithin(values, limits),
-  }),
+  actions: [
+    'useNodes',
+    'showNodes',
+    'addMachines',
+    'stepThroughMore',
+    'setTolerance',
+    'setGrowth',
+    'setFreeSpace',
+    'setPerCore',
+  ],
+  parseValues: (values): CapacityValues => numbersWithin(values, limits),
 };

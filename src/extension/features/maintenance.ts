@@ -3,15 +3,15 @@ import type { MaintenanceValues } from '../../protocol/maintenance';
 import { isStringList } from '../../protocol/parse';
 import { numbersWithin, type PlanPageOptions } from '../shared/plan-page';
 
-/** Updates of up to a week, and a speed in Gbit/s. */
-const limits = { updateMinutes: [1, 10_080], speed: [1 / 1000, 1000] } as const;
+/** Updates of up to a week. */
+const limits = { updateMinutes: [1, 10_080] } as const;
 
 const timeOfDay = /^\d\d:\d\d$/;
 
 /** The answer, buttons and values of the maintenance page. */
 export const maintenancePlan: PlanPageOptions = {
   parts: ['maintenance'],
-  actions: ['stepThroughPlan', 'raisePriority', 'addScenario', 'saveChecklist'],
+  actions: ['stepThroughPlan', 'raisePriority', 'addScenario', 'saveChecklist', 'setSpeed'],
   parseValues: (values): MaintenanceValues => {
     const { order, start, moveFirst } = values;
     return {

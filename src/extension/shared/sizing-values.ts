@@ -1,4 +1,4 @@
-/** Validates the values of the form that Import and Capacity share. */
+/** Validates the values of the form for the new nodes of an import. */
 import type { SizingValues } from '../../protocol/capacity';
 import { numbersWithin } from './plan-page';
 

@@ -20,7 +20,7 @@ import { formatCount, formatNumber, formatSome, paragraph } from '../../util/tex
 import { assumed } from '../assumptions';
 import { columnLines } from '../columns';
 import type { ReportSection, ReportTable } from '../report/document';
-import { describeGivenUp, describeStopped, limitLabel } from './remarks';
+import { describeCorrections, describeGivenUp, describeStopped, limitLabel } from './remarks';
 import { describeLimit, describeUnknownLoad, formatNodeSize, formatTested } from './sentences';
 
 /** A row of the table. `origin`: a usual size, one that the user has typed, or that of the design. */
@@ -82,6 +82,7 @@ function alternativeRow({ needed, origin, decisive }: Alternative): AlternativeR
     remark: [
       ...(withoutWitness ? ['and a witness'] : []),
       ...(originLabels[origin] ? [originLabels[origin]] : []),
+      ...(needed.corrections ? ['with added settings'] : []),
       ...(needed.preempts ? ['with preemption'] : []),
       ...distinct(needed.givenUp.map(({ fault }) => `less without a ${fault.kind}`)),
     ].join(', '),
@@ -192,6 +193,7 @@ export function describeUsedNodes(needed: HostsNeeded, used: UsedNodes): string 
 export function describeNodesNotUsed(result: NodesNotUsed): string {
   const lead = 'The nodes cannot be written into the design';
   if ('refused' in result) return `${lead}. ${result.refused}`;
+  if ('corrections' in result) return paragraph(`${lead}.`, describeCorrections(result));
   return 'error' in result
     ? `${lead}, because it would then have an error: ${result.error.message} Change that first, or edit the nodes by hand.`
     : `${lead}, because it would not survive with them. ${describeLimit(result.limit)} Edit the nodes by hand.`;

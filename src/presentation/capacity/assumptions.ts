@@ -45,6 +45,7 @@ const gaps: Readonly<Record<Exclude<Uncounted['missing'], 'load'>, readonly [tex
   vhd_size: ['Storage is not fully counted for', 'Give each virtual hard disk a size.'],
   disk_size: ['No storage is counted for disk', 'Set size.'],
   volume_size: ['In the pool, only the files are counted of', 'Set size.'],
+  replica_log: ['The logs of Storage Replica are not counted for', 'Order a log volume for each copy.'],
   drives: ['The space is not checked in pool', 'Set drives and drive_size.'],
   processors: ['One virtual processor each is assumed for', 'Set processors.'],
   cores: ['No limit for processors is checked on', 'Set cores.'],
@@ -55,7 +56,8 @@ export function describeUncounted(cluster: Cluster, { totals }: HostsNeeded): re
   const isSized = isLoadKnown(cluster);
   return uncountedIn(cluster, totals).flatMap(({ missing, elements }): readonly Assumption[] => {
     const [first] = elements;
-    if (!first || missing === 'load' || (!isSized && (missing === 'vhd_size' || missing === 'disk_size'))) return [];
+    if (!first || missing === 'load' || (!isSized && ['vhd_size', 'disk_size', 'replica_log'].includes(missing)))
+      return [];
     const [text, advice] = gaps[missing];
     const fix = { action: 'goToText', kind: first.kind, name: first.name } as const;
     return [{ text: `${text} ${formatSome(elements.map(({ name }) => name))}.`, advice, untested: 0, fix }];

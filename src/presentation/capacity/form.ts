@@ -8,6 +8,11 @@ import { formatTolerated } from './sentences';
 
 const sizedKinds: readonly SizedKind[] = ['node', 'site', 'rack'];
 
+/** Returns the kinds that the form does not offer. They are part of every choice. */
+export function unlistedKinds(kinds: Tolerance['kinds']): Tolerance['kinds'] {
+  return kinds.filter((kind) => !sizedKinds.some((one) => one === kind));
+}
+
 /** `chosen`: what the answer survives. A site or rack is only offered if nodes are in several. */
 export function sizingForm(cluster: Cluster, chosen: Tolerance): SizingForm {
   const kinds = sizedKinds.filter((kind) => chosen.kinds.includes(kind));
@@ -18,7 +23,11 @@ export function sizingForm(cluster: Cluster, chosen: Tolerance): SizingForm {
     ...[1, 2].flatMap((failures) => combinations.map((others) => ({ failures, kinds: ['node' as const, ...others] }))),
     { failures: chosen.failures, kinds },
   ];
-  const labeled = offered.map((one) => ({ ...one, label: one.failures === 0 ? 'no failure' : formatTolerated(one) }));
+  const others = unlistedKinds(chosen.kinds);
+  const labeled = offered.map((one) => {
+    const all = [...one.kinds, ...others];
+    return { ...one, label: all.length === 0 ? 'no failure' : formatTolerated({ ...one, kinds: all }) };
+  });
   return {
     tolerances: [...new Map(labeled.map((one) => [one.label, one])).values()],
     failures: chosen.failures,

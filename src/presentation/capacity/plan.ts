@@ -1,13 +1,15 @@
 /** Converts the results of the capacity analysis to the views of the page *Plan Capacity*. */
 import { perCoreOf } from '../../analysis/capacity/alternatives';
 import { tooManyOf, type Capacity, type CapacityRequest } from '../../analysis/capacity/more-machines';
-import type { ExplainedSizing } from '../../analysis/capacity/sizing';
+import { sizingRequest, type ExplainedSizing } from '../../analysis/capacity/sizing';
 import { isLoadKnown } from '../../analysis/capacity/uncounted';
 import type { Cluster } from '../../model/cluster';
 import { bytesPerMb, mbPerGb } from '../../model/memory';
 import { isStated } from '../../model/stated';
+import { hasDevices } from '../../model/ties';
 import type { CapacityHosts, CapacityMore, CapacityValues } from '../../protocol/capacity';
 import type { PageVerdictView } from '../../protocol/interchange';
+import { groupBy } from '../../util/arrays';
 import { capitalised, formatCount, formatNumber, paragraph } from '../../util/text';
 import { assumed } from '../assumptions';
 import { describeUncountedMemory } from '../verdict';
@@ -16,7 +18,14 @@ import { describeStorageUnits, nodeAssumptions } from './assumptions';
 import { sizingForm } from './form';
 import { remarksOf } from './remarks';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
-import { describePlacement, describeWhyNotMore, formatMachineSize, whyNotFewer, whyNotToday } from './sentences';
+import {
+  describePlacement,
+  describeWhyNotMore,
+  formatMachineSize,
+  formatNotCounting,
+  whyNotFewer,
+  whyNotToday,
+} from './sentences';
 import { formatNeed, sizingVerdict } from './verdict';
 
 const bytesPerGb = mbPerGb * bytesPerMb;
@@ -24,19 +33,13 @@ const bytesPerGb = mbPerGb * bytesPerMb;
 /** Maximum number of virtual machine sizes to choose from. */
 const maxSizes = 12;
 
-/** Returns one virtual machine of each of the most common sizes. */
+/** Returns one virtual machine of each of the most common sizes. A further one has no devices, so it is like none that has. */
 function sizesIn({ virtualMachines }: Cluster): CapacityMore['like'] {
-  const bySize = new Map<number, { readonly name: string; count: number }>();
-  for (const { name, values } of virtualMachines.all) {
-    if (!values.memory) continue;
-    const size = bySize.get(values.memory) ?? { name, count: 0 };
-    size.count += 1;
-    bySize.set(values.memory, size);
-  }
-  return [...bySize]
-    .toSorted(([, one], [, other]) => other.count - one.count)
+  const machines = virtualMachines.all.filter((one) => one.values.memory && !hasDevices(one));
+  return [...groupBy(machines, ({ values }) => [values.memory, values.processors].join()).values()]
+    .toSorted((one, other) => other.length - one.length)
     .slice(0, maxSizes)
-    .map(([memory, { name }]) => ({ name, memory: memory / bytesPerGb }))
+    .map(([{ name, values }]) => ({ name, memory: (values.memory ?? 0) / bytesPerGb, processors: values.processors }))
     .toSorted((one, other) => one.memory - other.memory);
 }
 
@@ -52,12 +55,13 @@ export function moreMachinesView(
   const fit = `${more === 0 ? 'No more VMs' : formatCount(more, 'more VM')} of ${formatMachineSize(request)} ${more === 1 ? 'fits' : 'fit'}`;
   return {
     part: 'more',
-    answer: paragraph(`${fit} today${more > 0 ? ', not counting disk space' : ''}.`, describePlacement(found)),
+    answer: paragraph(`${fit} today${more > 0 ? `, ${formatNotCounting(cluster)}` : ''}.`, describePlacement(found)),
     why: {
       question: survives ? `Why not ${formatNumber(tooMany)}?` : 'Why?',
       text: describeWhyNotMore(found, request),
     },
     vmMemory: request.vmMemory / bytesPerGb,
+    vmProcessors: request.vmProcessors,
     more,
     tooMany,
     canStepThrough,
@@ -91,7 +95,9 @@ export function hostsNeededView(cluster: Cluster, sizing: ExplainedSizing, value
     part: 'hosts',
     values,
     verdict: pageVerdict(cluster, sizing),
-    form: needed.node.processors === undefined ? form : { ...form, perCore: Number(perCoreOf(needed).toFixed(2)) },
+    form,
+    hasOneLimit:
+      sizingRequest(cluster).node.processors === undefined || perCoreOf(sizingRequest(cluster)) === form.perCore,
     settings: { growth: stated('growth'), freeSpace: stated('free_space'), perCore: stated('processors_per_core') },
     size: nodeSizeView(needed),
     isSized,

@@ -17,6 +17,8 @@ import { lacksProcessors, usualPerCore } from '../../model/processors';
 import { distinct } from '../../util/arrays';
 import { formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { formatFault } from '../verdict';
+import { describeDeclared } from './resources';
+import { formatInAll } from './sentences';
 
 /** Further losses are only counted. */
 const maxGivenUp = 2;
@@ -35,6 +37,19 @@ export function describeGivenUp(givenUp: readonly GivenUp[]): string {
       ),
     others > 0 && `${formatCount(others, 'other loss', 'other losses')} would be worse too.`,
   );
+}
+
+const settingNouns = {
+  feature: 'the feature',
+  virtual_switch: 'virtual switch',
+  network: 'network',
+  storage: 'a path to',
+} as const;
+
+/** Names the settings that an answer counts on; undefined if the nodes have them all. */
+export function describeCorrections({ corrections = [] }: Pick<HostsNeeded, 'corrections'>): string | undefined {
+  const parts = corrections.map(({ kind, name, nodes }) => `${settingNouns[kind]} ${name} on ${formatSome(nodes)}`);
+  return parts.length > 0 ? `First add ${parts.join('; ')}.` : undefined;
 }
 
 export function describePreemption({ preempts }: HostsNeeded): string | undefined {
@@ -61,7 +76,7 @@ export function describeSmallDisks({ built, totals, growth, freeSpace }: HostsNe
 /** Says what decides the number of nodes, and how many would do without it. */
 function describeDecisive(needed: HostsNeeded, one: Decisive): string {
   const { withoutWitness, growth, node } = needed;
-  const wouldDo = `${formatCount(one.count, 'node')}${withoutWitness ? ' and a witness' : ''} would do`;
+  const wouldDo = `${formatCount(one.count, 'node')}${formatInAll(needed)}${withoutWitness ? ' and a witness' : ''} would do`;
   switch (one.kind) {
     case 'machines': {
       const memory = `${one.names.length === 1 ? '' : 'up to '}${formatMemory(one.memoryMb)}${growth > 0 ? ' with growth' : ''}`;
@@ -90,9 +105,10 @@ function describeDecisive(needed: HostsNeeded, one: Decisive): string {
 }
 
 /** Returns `you need 5 nodes`. */
-function formatOtherNeed({ count, withoutWitness }: HostsNeeded): string {
+function formatOtherNeed(needed: HostsNeeded): string {
+  const { count, withoutWitness } = needed;
   if (count === undefined) return 'no number of these nodes is enough';
-  return `you need ${formatCount(count, 'node')}${withoutWitness ? ' and a witness' : ''}`;
+  return `you need ${formatCount(count, 'node')}${formatInAll(needed)}${withoutWitness ? ' and a witness' : ''}`;
 }
 
 /** No number of nodes helps a virtual machine that has more processors than one of them. */
@@ -116,9 +132,11 @@ export function remarksOf(
     decisive.find(({ kind }) => kind === 'administrator' || kind === 'priority') ??
     decisive.toSorted((one, other) => one.count - other.count)[0];
   return [
+    describeCorrections(needed),
     describeGivenUp(givenUp),
     describePreemption(needed),
     describeStopped(needed),
+    describeDeclared(needed),
     describeSmallDisks(needed),
     withoutWitness && `Without a witness, ${formatOtherNeed(withoutWitness)}.`,
     usualRatio &&
@@ -147,7 +165,8 @@ export function limitLabel(needed: HostsNeeded, decisive: readonly Decisive[] = 
   const machines = decisive.find((one) => one.kind === 'machines');
   if (decisive.some(({ kind }) => kind === 'rule')) return 'a rule';
   if (machines?.needs === 'devices') return 'devices';
-  if (machines) return machines.names.length === 1 ? 'one large VM' : 'large VMs';
+  if (machines && needed.shortage?.kind === 'failure')
+    return machines.names.length === 1 ? 'one large VM' : 'large VMs';
   if (needed.shortage?.kind === 'volume') return 'resiliency';
   if (isLimitedByQuorum(needed)) return 'quorum';
   const { shortage } = needed;

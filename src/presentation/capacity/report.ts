@@ -12,8 +12,8 @@ import type { ReportSection } from '../report/document';
 import { describeUncountedMemory } from '../verdict';
 import type { Alternative } from './alternatives';
 import { describeStorageUnits, describeUncounted, nodeAssumptions } from './assumptions';
-import { describeGivenUp, describePreemption, remarksOf } from './remarks';
-import { poolSteps, resourceRows, resourcesTitle } from './resources';
+import { describeCorrections, describeGivenUp, describePreemption, remarksOf } from './remarks';
+import { describeDeclared, poolSteps, resourceRows, resourcesTitle } from './resources';
 import { describeLimiting, reasonLines } from './sentences';
 import { describeNeedAlone, sizingVerdict } from './verdict';
 
@@ -62,6 +62,8 @@ export function sizingSentences(cluster: Cluster, sizing: ExplainedSizing | unde
   return [
     paragraph(
       describeNeedAlone(cluster, sizing),
+      describeCorrections(needed),
+      describeDeclared(needed),
       describeLimiting(needed),
       describeGivenUp(needed.givenUp),
       describePreemption(needed),

@@ -8,14 +8,14 @@ import {
 } from '../../analysis/capacity/hosts-needed';
 import { poolSpaces, processorSupply } from '../../analysis/capacity/resources';
 import type { StorageTotals } from '../../analysis/capacity/storage';
-import { afterWorstLoss } from '../../analysis/capacity/tolerance';
+import { afterWorstLoss, withRecoveredKinds } from '../../analysis/capacity/tolerance';
 import { isLoadKnown } from '../../analysis/capacity/uncounted';
 import { machineOverheadMb, nodeMb, formatMemory } from '../../model/memory';
 import { formatSpace, usualMirrorShare, type PoolSpace, type VolumeSpace } from '../../model/pool-space';
 import type { Pool } from '../../model/pools';
 import type { PoolSteps, ResourceRow } from '../../protocol/capacity';
 import { distinct, sumBy } from '../../util/arrays';
-import { formatCount, formatNumber, formatSome, paragraph } from '../../util/text';
+import { formatCount, formatList, formatNumber, formatSome, paragraph } from '../../util/text';
 import { formatLoss, formatUnequalRacks } from './sentences';
 
 type Row = Omit<ResourceRow, 'isLimit'>;
@@ -26,7 +26,7 @@ function shareOf(needed: number, available: number): number {
 
 function memoryRow(needed: HostsNeeded): Row {
   const { totals, built, usableMb } = needed;
-  const haveMb = afterWorstLoss(built, needed, (node) => Math.max(0, nodeMb(node))).amount;
+  const haveMb = afterWorstLoss(built, withRecoveredKinds(built, needed), (node) => Math.max(0, nodeMb(node))).amount;
   const { running, memoryMb } = totals;
   return {
     name: 'Memory',
@@ -43,7 +43,7 @@ function memoryRow(needed: HostsNeeded): Row {
 
 function processorsRow(needed: HostsNeeded): Row {
   const { totals, built } = needed;
-  const supply = processorSupply(built, needed);
+  const supply = processorSupply(built, { ...needed, ...withRecoveredKinds(built, needed) });
   const [name, demand] = ['Processors', formatNumber(totals.processors)];
   if (!supply)
     return { name, needed: `${demand} virtual`, available: null, share: null, why: 'The nodes state no cores.' };
@@ -66,29 +66,44 @@ export function buyingSites({ sites, contents }: StorageTotals): StorageTotals['
   return sites.length > 1 && sumBy(sites, (one) => one.contents) === contents ? sites : [];
 }
 
-/** Checks whether several sites buy the same. */
-export function areSitesAlike(sites: StorageTotals['sites']): boolean {
-  return distinct(sites.map(({ toBuy }) => formatToBuy(toBuy))).length === 1;
+/** Checks whether several sites buy, or declare, the same. */
+export function areSitesAlike(sites: StorageTotals['sites'], figure: 'toBuy' | 'declared' = 'toBuy'): boolean {
+  return distinct(sites.map((site) => formatToBuy(site[figure]))).length === 1;
+}
+
+/** Gives the size of the volumes in use if that is more than the storage to buy, because they get built. */
+export function describeDeclared({ built, totals }: HostsNeeded): string | undefined {
+  const sites = buyingSites(totals);
+  const isLarger = (sites.length > 0 ? sites : [totals]).some(
+    ({ declared, toBuy }) => toBuy > 0 && declared > toBuy && formatToBuy(declared) !== formatToBuy(toBuy),
+  );
+  if (!isLarger || !isLoadKnown(built)) return undefined;
+  const ofSites =
+    sites[0] && areSitesAlike(sites, 'declared')
+      ? `${formatToBuy(sites[0].declared)} in each site`
+      : formatList(sites.map(({ site, declared }) => `${formatToBuy(declared)} in ${site}`));
+  return `As the volumes are declared, they take ${ofSites || formatToBuy(totals.declared)}.`;
 }
 
 function storageRows({ totals, freeSpace }: HostsNeeded): readonly Row[] {
   const { whole } = totals;
   const sites = buyingSites(totals);
-  const ofSites = areSitesAlike(sites)
-    ? sites.slice(0, 1).map((one) => ({ ...one, name: 'Storage in each site' }))
-    : sites.map((one) => ({ ...one, name: `Storage in ${one.site}` }));
+  const ofSites =
+    areSitesAlike(sites) && areSitesAlike(sites, 'declared')
+      ? sites.slice(0, 1).map((one) => ({ ...one, name: 'Storage in each site' }))
+      : sites.map((one) => ({ ...one, name: `Storage in ${one.site}` }));
   const purchases = sites.length > 0 ? ofSites : [{ ...totals, name: 'Storage' }];
   const why = paragraph(
-    `The virtual hard disks and any replicas, with ${freeSpace}% of each volume free.`,
+    `The virtual hard disks, saved memory and any replicas, with ${freeSpace}% of each volume free.`,
     whole.length > 0 && `Counted with their size: ${formatSome(whole.map(({ name }) => name))}.`,
   );
   return purchases
     .filter(({ toBuy }) => toBuy > 0)
-    .map(({ name, contents, toBuy }) => ({
+    .map(({ name, toBuy, declared, isAllDeclared }) => ({
       name,
-      needed: formatSpace(contents, Math.round),
-      available: formatToBuy(toBuy),
-      share: shareOf(contents, toBuy),
+      needed: formatToBuy(toBuy),
+      available: isAllDeclared ? formatToBuy(declared) : null,
+      share: isAllDeclared ? shareOf(toBuy, declared) : null,
       why,
     }));
 }
@@ -154,6 +169,6 @@ export function poolSteps({ built, totals }: HostsNeeded): readonly PoolSteps[] 
 /** Returns `6 nodes, after the loss of a site`, the caption of `resourceRows`. */
 export function resourcesTitle(needed: HostsNeeded): string {
   const { built, failures, growth } = needed;
-  const lost = formatLoss(afterWorstLoss(built, needed).loss, failures);
+  const lost = formatLoss(afterWorstLoss(built, withRecoveredKinds(built, needed)).loss, failures);
   return `${formatCount(built.nodes.all.length, 'node')}${growth > 0 ? ' with growth' : ''}${lost ? `, after the loss of ${lost}` : ''}`;
 }

@@ -36,6 +36,7 @@ import { bytesPerMb, formatMemory, machineOverheadMb, mbPerGb, serverMemoryGb } 
 import { formatSpace, limitingRacks, type PoolSpace } from '../../model/pool-space';
 import { coresOf } from '../../model/processors';
 import { hasAvailabilityGroup } from '../../model/replicas';
+import { hasDevices } from '../../model/ties';
 import type { PlanReason } from '../../protocol/pages';
 import { formatCount, formatList, formatNumber, formatSome, paragraph } from '../../util/text';
 import { describeUnprotected } from '../verdict';
@@ -149,6 +150,11 @@ export function describePlacement(found: Capacity): string | undefined {
   return `This needs a certain placement: ${formatList(counts)}. If the cluster places them, ${without}.`;
 }
 
+/** Returns ` in all` to follow a number of nodes in several sites, because the headline can give that of each. */
+export function formatInAll({ built }: HostsNeeded): string {
+  return locationsWithNodes(built, 'site').length > 1 ? ' in all' : '';
+}
+
 /** A server reports up to this share less memory than it is sold with. */
 const firmwareShare = 0.01;
 
@@ -164,6 +170,11 @@ export function formatNodeSize(size: Omit<NodeSize, 'reserve'>): string {
 export function formatMachineSize({ vmMemory, vmProcessors }: MachineSize): string {
   const processors = vmProcessors === undefined ? '' : ` and ${formatCount(vmProcessors, 'processor')}`;
   return `${formatMemory(vmMemory / bytesPerMb)}${processors}`;
+}
+
+/** Says what further virtual machines are counted without. */
+export function formatNotCounting({ virtualMachines }: Cluster): string {
+  return `not counting disk space${virtualMachines.all.some(hasDevices) ? ' or assigned devices' : ''}`;
 }
 
 function describeProcessorShortage(supply: ProcessorSupply, needed: string, failures: number): string {
@@ -248,7 +259,7 @@ function describeNested({ count, built }: HostsNeeded): string | undefined {
 function describeHalves({ count, shortage, built }: HostsNeeded): string | undefined {
   const kind = locationKinds.find((one) => locationsWithNodes(built, one).length === 2);
   const isSkipped = count !== undefined && shortage !== undefined && shortage.count < count - 1;
-  return kind && isSkipped ? `Both ${kind}s need the same number of nodes.` : undefined;
+  return kind && isSkipped ? `Both ${kind}s get the same number of nodes.` : undefined;
 }
 
 /** Says why the next smaller cluster is not enough; undefined if no smaller cluster tolerates the failures at all. */
@@ -256,7 +267,7 @@ export function whyNotFewer({ needed, countAsPlaced }: Sizing): PlanReason | und
   const { shortage, count, growth } = needed;
   if (!shortage) return undefined;
   return {
-    question: `Why not ${count === undefined ? 'even ' : ''}${shortage.count}${growth > 0 ? ' with growth' : ''}${countAsPlaced === undefined ? '' : ', if the cluster places the roles'}?`,
+    question: `Why not ${count === undefined ? 'even ' : ''}${shortage.count}${formatInAll(needed)}${growth > 0 ? ' with growth' : ''}${countAsPlaced === undefined ? '' : ', if the cluster places the roles'}?`,
     text: paragraph(describeShortage(shortage, needed), describeNested(needed), describeHalves(needed)),
   };
 }

@@ -20,6 +20,7 @@ import {
   describeUnknownLoad,
   describeWhyNotMore,
   formatMachineSize,
+  formatNotCounting,
   reasonLines,
 } from './sentences';
 import { sizingVerdict } from './verdict';
@@ -37,7 +38,7 @@ function moreText(cluster: Cluster, found: Capacity, request: CapacityRequest, i
   if (more === 0)
     return `no more virtual machines of ${size} fit.${isAsked ? `\n${describeWhyNotMore(found, request)}` : ''}`;
   const answer = paragraph(
-    `${formatCount(more, 'more virtual machine')} of ${size} ${more === 1 ? 'fits' : 'fit'}, not counting disk space.`,
+    `${formatCount(more, 'more virtual machine')} of ${size} ${more === 1 ? 'fits' : 'fit'}, ${formatNotCounting(cluster)}.`,
     describePlacement(found),
   );
   if (!isAsked) return answer;

@@ -18,9 +18,16 @@ import type { Cluster } from '../../model/cluster';
 import type { PageVerdictView } from '../../protocol/interchange';
 import { distinct } from '../../util/arrays';
 import { capitalised, countOf, formatCount, formatList, formatSome, paragraph } from '../../util/text';
-import { describeSmallDisks, remarksOf } from './remarks';
+import { describeCorrections, describeSmallDisks, remarksOf } from './remarks';
 import { areSitesAlike, buyingSites, formatToBuy } from './resources';
-import { describeFailure, describeUnknownLoad, formatNodeSize, formatSurvives, whyNotFewer } from './sentences';
+import {
+  formatInAll,
+  describeFailure,
+  describeUnknownLoad,
+  formatNodeSize,
+  formatSurvives,
+  whyNotFewer,
+} from './sentences';
 
 /** The nodes of more sites or racks do not fit into a headline. */
 const maxListed = 6;
@@ -39,14 +46,22 @@ function formatSpread({ built }: HostsNeeded): string | undefined {
     : `spread over ${locations.length} ${kind}s${isComplete && locations.length <= maxListed ? ` as ${locations.map(({ count }) => count).join(' + ')}` : ''}`;
 }
 
+/** Returns the number of nodes in each site, if all sites get the same nodes and storage. */
+function nodesInEachSite({ built, totals }: HostsNeeded): number | undefined {
+  const [sites, locations] = [buyingSites(totals), nodesByLocation(built, 'site')];
+  const each = built.nodes.all.length / sites.length;
+  const isEven = sites.every(({ site }) => locations.some(({ name, count }) => name === site && count === each));
+  return isEven && areSitesAlike(sites) ? each : undefined;
+}
+
 /** Returns `142 TB of storage` or `7.5 TB in each site`; undefined if the design states no sizes. */
-function formatStorage({ built, totals }: HostsNeeded): string | undefined {
+function formatStorage({ built, totals }: HostsNeeded, isForEachSite: boolean): string | undefined {
   if (totals.toBuy === 0) return undefined;
   const isPartial = uncountedIn(built, totals).some(({ missing }) => missing === 'vhd_size' || missing === 'disk_size');
   const sites = buyingSites(totals);
   const amounts = sites.map(({ site, toBuy }) => `${formatToBuy(toBuy)} in ${site}`);
   const inAll = sites.length === 2 ? formatList(amounts) : `${formatToBuy(totals.toBuy)} of storage`;
-  const amount = sites[0] && areSitesAlike(sites) ? `${formatToBuy(sites[0].toBuy)} in each site` : inAll;
+  const amount = sites[0] && isForEachSite ? `${formatToBuy(sites[0].toBuy)} in each site` : inAll;
   return `${isPartial ? 'at least ' : ''}${amount}`;
 }
 
@@ -62,11 +77,13 @@ export function formatNeed(needed: HostsNeeded): string {
   const nodes = `${formatCount(count, 'node')}${withoutWitness ? ' and a witness' : ''}`;
   const spread = formatSpread(needed);
   if (size === undefined) return `you need ${nodes}${spread ? `: ${spread}` : ''}`;
-  const storage = formatStorage(needed);
-  const isEven = distinct(nodesByLocation(built, 'site').map((one) => one.count)).length === 1;
+  const each = nodesInEachSite(needed);
+  const storage = formatStorage(needed, each !== undefined);
+  if (each !== undefined && storage)
+    return `you need ${formatCount(each, 'node')} and ${storage}, with ${size} in each node${withoutWitness ? ', and a witness' : ''}`;
   const parts = [
     withoutWitness ? `${nodes}, with ${size} in each node` : `${nodes} of ${size}`,
-    !(isEven && areSitesAlike(buyingSites(needed.totals))) && spread,
+    spread,
     storage && `and ${storage}`,
   ];
   return `you need ${parts.filter(Boolean).join(', ')}`;
@@ -108,14 +125,15 @@ function isEnoughToday({ limit, shortages }: Sizing): boolean {
 type OwnVerb = 'have' | 'plan';
 
 /** Returns `You have 4 nodes`, with their size if it is not that of the answer. */
-function describeOwnNodes(cluster: Cluster, { node, growth, withoutWitness }: HostsNeeded, verb: OwnVerb): string {
+function describeOwnNodes(cluster: Cluster, needed: HostsNeeded, verb: OwnVerb): string {
+  const { node, growth, withoutWitness } = needed;
   const nodes = cluster.nodes.all;
   const own = nodeSizeOf(cluster);
   const size = hasOnly(cluster, node) ? '' : ` of ${hasOnly(cluster, own) ? formatNodeSize(own) : 'different sizes'}`;
   const away = nodes
     .filter(({ values }) => values.state !== 'up')
     .map(({ name, values }) => `${name} is ${values.state}`);
-  return `${growth > 0 ? 'Today you' : 'You'} ${verb} ${formatCount(nodes.length, 'node')}${size}${withoutWitness ? ' without a witness' : ''}${away.length > 0 ? `, of which ${formatList(away)}` : ''}`;
+  return `${growth > 0 ? 'Today you' : 'You'} ${verb} ${formatCount(nodes.length, 'node')}${size}${formatInAll(needed)}${withoutWitness ? ' without a witness' : ''}${away.length > 0 ? `, of which ${formatList(away)}` : ''}`;
 }
 
 const lacking = { processors: 'too few processors', pool: 'too little space in the pool' } as const;
@@ -140,7 +158,7 @@ function describeToday(cluster: Cluster, sizing: Sizing, verb: OwnVerb): string 
   if (limit) {
     const isByOwners = limit.why === 'memory' && cluster.groups.all.some(({ values }) => values.owner);
     const areAlike = hasOnly(cluster, node) && nodes.every(({ values }) => values.state === 'up');
-    return isByOwners && areAlike && count <= nodes.length
+    return isByOwners && areAlike && !needed.corrections && count <= nodes.length
       ? `${have}, but as the roles are placed now, ${describeFailure(limit)}.`
       : `${have}, and ${describeFailure(limit)}.`;
   }
@@ -210,7 +228,12 @@ export function* capacitySummary(cluster: Cluster): Generator<Progress, PageVerd
   return {
     ...verdict,
     title: shortTitle(cluster, sizing),
-    detail: paragraph(`${verdict.title}.`, verdict.detail, describeSmallDisks(sizing.needed)),
+    detail: paragraph(
+      `${verdict.title}.`,
+      verdict.detail,
+      describeCorrections(sizing.needed),
+      describeSmallDisks(sizing.needed),
+    ),
   };
 }
 
@@ -240,8 +263,8 @@ export function* reviewVerdict(
   if (incomplete) return { verdict: incomplete, reasons: [] };
   if (nodes === 'kept') {
     const sizing = yield* sizeCluster(cluster, sizingRequest(cluster, choices));
-    const disks = describeSmallDisks(sizing.needed);
-    return { verdict: sizingVerdict(cluster, sizing), reasons: disks ? [disks] : [] };
+    const reasons = [describeCorrections(sizing.needed), describeSmallDisks(sizing.needed)].flatMap((one) => one ?? []);
+    return { verdict: sizingVerdict(cluster, sizing), reasons };
   }
   const sizing = yield* explainSizing(cluster, choices);
   const verdict = sizingVerdict(cluster, sizing, 'plan');

@@ -4,18 +4,21 @@ import { describeServices, formatServiceNames } from '../../analysis/failures/wo
 import type { ReportedFailures } from '../../analysis/tolerance/report';
 import { formatBytes } from '../../diagram/labels';
 import type { Diagnostic } from '../../interchange/diagnostics';
+import { sizeUnits } from '../../language/schema/units';
 import { adaptersOf, hasAdapters } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
+import { formatRounded } from '../../model/duration';
 import { isOtherRole, type Adapter, type Server, type Switch } from '../../model/elements';
 import { runningMemory } from '../../model/memory';
 import { disksUsedBy } from '../../model/needs/storage';
 import { isConnected } from '../../model/networks';
 import { logicalProcessorsOf } from '../../model/processors';
 import { availabilityGroupOf } from '../../model/replicas';
-import { isAssumed, type AnyElement } from '../../model/stated';
+import { isAssumed, isStated, type AnyElement } from '../../model/stated';
 import { countOf, formatList, formatSome, paragraph } from '../../util/text';
 import { alternativesSections } from '../capacity/alternatives';
 import { capacitySection, sizingSections, sizingSentences, type ReportedSizing } from '../capacity/report';
+import { formatToBuy } from '../capacity/resources';
 import {
   describeFailures,
   describeSinglePoints,
@@ -113,6 +116,8 @@ function replicaRows({ disks, groups }: Cluster): readonly (readonly string[])[]
 function inventorySection(cluster: Cluster, { hosts, owners }: ReportedFailures): ReportSection {
   const { nodes, networks, disks, groups, virtualMachines } = cluster;
   const formatSize = (bytes: number | undefined): string => (bytes === undefined ? '' : formatBytes(bytes));
+  const formatDiskSize = (bytes: number | undefined): string =>
+    bytes !== undefined && bytes >= sizeUnits.TB ? formatToBuy(bytes) : formatSize(bytes);
   const names = (elements: readonly { readonly name: string }[]): string => elements.map(({ name }) => name).join(', ');
   const nameOf = (one: AnyElement & { readonly name: string }): string => markAssumed(one.name, isElementAssumed(one));
   const tables = [
@@ -143,7 +148,7 @@ function inventorySection(cluster: Cluster, { hosts, owners }: ReportedFailures)
       numbers: [1],
       rows: disks.all.map((disk) => [
         nameOf(disk),
-        formatSize(disk.values.size),
+        formatDiskSize(disk.values.size),
         markAssumed(disk.values.storage?.name ?? '', isElementAssumed(cluster.storages.get(disk.values.storage?.key))),
       ]),
     },
@@ -170,9 +175,16 @@ function inventorySection(cluster: Cluster, { hosts, owners }: ReportedFailures)
   return reportSection('Inventory', { tables });
 }
 
+function describeBootTime(cluster: Cluster): readonly string[] {
+  const machine = cluster.virtualMachines.all.find((one) => !isStated(cluster, one, 'boot_time'));
+  if (!machine) return [];
+  return [`A virtual machine without boot_time starts in ${formatRounded(machine.values.boot_time)}.`];
+}
+
 function assumptionsSection(cluster: Cluster, failures: ReportedFailures): ReportSection {
   const list = [
     ...[...assumptionsOfFailures(cluster, failures), ...failures.assumptions].map(({ text }) => text),
+    ...describeBootTime(cluster),
     `Processor load, storage performance and ${hasAdapters(cluster) ? 'the network beyond its switches' : 'switches and cables'} are not part of the design.`,
     'Failures are simulated, not provoked on a real cluster.',
   ];

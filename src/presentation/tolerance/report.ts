@@ -64,7 +64,7 @@ function describeOneNode({ nodes }: ReportedFailures, worst: Outcome): string {
   const preempted = distinct(nodes.flatMap((one) => one.preempted));
   if (preempted.length > 0)
     return `${when}, all ${others}${noun}s come back, and the longest outage lasts ${formatRounded(longest)}${wait}. That can also affect the other nodes, where ${describeServices('preempted', preempted, 2)}.`;
-  return `${when}, its ${others}${noun}s are back on the others after ${formatRounded(longest)} at most${wait}.`;
+  return `${when}, its ${others}${noun}s are back on the others after about ${formatRounded(longest)}${wait}.`;
 }
 
 function describeTwoNodes(cluster: Cluster, { pairs }: ReportedFailures): readonly string[] {

@@ -2,13 +2,11 @@
 import { findAlternatives, newNodesNeeded } from '../../analysis/capacity/alternatives';
 import { answerSizing, withNodes } from '../../analysis/capacity/answers';
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
-import type { ExplainedSizing, SizingChoices } from '../../analysis/capacity/sizing';
-import { toleranceOf } from '../../analysis/capacity/tolerance';
+import type { ExplainedSizing } from '../../analysis/capacity/sizing';
 import { isLoadKnown } from '../../analysis/capacity/uncounted';
 import { useNodes, type NodesNotUsed, type UsedNodes } from '../../analysis/capacity/use-nodes';
 import type { Document } from '../../language/document';
 import { sizeUnits } from '../../language/schema/units';
-import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import {
   alternativesView,
@@ -19,19 +17,8 @@ import {
   type Alternative,
 } from '../../presentation/capacity/alternatives';
 import { hostsNeededView } from '../../presentation/capacity/plan';
-import type { CapacityAlternatives, CapacityHosts, CapacityValues, SizingValues } from '../../protocol/capacity';
+import type { CapacityAlternatives, CapacityHosts, CapacityValues } from '../../protocol/capacity';
 import { createCache, type PlanWork } from './planner';
-
-function* formValues(cluster: Cluster, values: SizingValues): PlanWork<SizingChoices> {
-  const { failures, growth, perCore } = values;
-  return { failures, kinds: yield* chosenKinds(cluster, values), growth, perCore };
-}
-
-/** The kinds that the form shows at first mean the same when they are chosen again: they keep what a loss leaves running today. */
-export function* chosenKinds(cluster: Cluster, { kinds }: SizingValues): PlanWork<SizingValues['kinds']> {
-  const usual = kinds && (yield* toleranceOf(cluster, { failures: 1 }));
-  return usual?.kinds.join() === kinds?.join() ? undefined : kinds;
-}
 
 /** The files that get the nodes of an answer. */
 interface NodesChange {
@@ -48,20 +35,19 @@ export class NodesPlanner {
   constructor(private readonly design: Design) {}
 
   /** `gb`: the memory of new nodes; undefined for nodes like those of the design. */
-  *#sizing(values: SizingValues, gb?: number, chosenCores?: number): PlanWork<ExplainedSizing> {
+  *#sizing(gb?: number, chosenCores?: number): PlanWork<ExplainedSizing> {
     const { design } = this;
-    const form = yield* formValues(design.cluster, values);
-    return yield* this.#sizings([form, gb, gb && chosenCores], function* () {
-      if (gb === undefined) return yield* answerSizing(design, form);
+    return yield* this.#sizings([gb, gb && chosenCores], function* () {
+      if (gb === undefined) return yield* answerSizing(design, {});
       const memory = Math.round(gb * 1024) * sizeUnits.MB;
-      const cores = chosenCores ?? (yield* newNodesNeeded(withNodes(design).cluster, form, memory)).node.cores;
-      return yield* answerSizing(design, { ...form, memory, cores: cores && Math.floor(cores), isNew: true });
+      const cores = chosenCores ?? (yield* newNodesNeeded(withNodes(design).cluster, {}, memory)).node.cores;
+      return yield* answerSizing(design, { memory, cores: cores && Math.floor(cores), isNew: true });
     });
   }
 
   #selected(values: CapacityValues): PlanWork<ExplainedSizing> {
     // A size can have been selected before the design got a role of unknown load.
-    return this.#sizing(values, isLoadKnown(this.design.cluster) ? values.newMemory : undefined, values.newCores);
+    return this.#sizing(isLoadKnown(this.design.cluster) ? values.newMemory : undefined, values.newCores);
   }
 
   *hosts(values: CapacityValues): PlanWork<CapacityHosts> {
@@ -77,8 +63,8 @@ export class NodesPlanner {
       decisive: remarks.decisive,
     });
     const own = [
-      ...(otherMemory === undefined ? [] : [rowOf('typed', yield* this.#sizing(values, otherMemory, otherCores))]),
-      rowOf(cluster === this.design.cluster ? 'design' : 'usual', yield* this.#sizing(values)),
+      ...(otherMemory === undefined ? [] : [rowOf('typed', yield* this.#sizing(otherMemory, otherCores))]),
+      rowOf(cluster === this.design.cluster ? 'design' : 'usual', yield* this.#sizing()),
     ];
     const selected = rowOf('typed', yield* this.#selected(values));
     // A selected row stays, also if other values have made another size better.
@@ -88,9 +74,8 @@ export class NodesPlanner {
       if (!same) return listAlternatives(usual, [...own, selected]);
       return rows.map((row) => (row === same ? { ...selected, origin: row.origin } : row));
     };
-    const form = yield* formValues(cluster, values);
-    const usual = yield* this.#usual(form, function* () {
-      const work = findAlternatives(cluster, form);
+    const usual = yield* this.#usual([], function* () {
+      const work = findAlternatives(cluster, {});
       for (let next = work.next(); ; next = work.next()) {
         if (next.done) return next.value;
         const { found, ...progress } = next.value;
@@ -104,7 +89,7 @@ export class NodesPlanner {
   *change(values: CapacityValues): PlanWork<NodesChange | { readonly refused: string }> {
     const { design } = this;
     const { needed } = yield* this.#selected(values);
-    const key = [yield* formValues(design.cluster, values), needed.node, needed.ratio];
+    const key = [needed.node, needed.ratio];
     const used = yield* this.#used(key, () => useNodes(withNodes(design), needed));
     if (!('design' in used)) return { refused: describeNodesNotUsed(used) };
     const files = design.documents.flatMap((document, index) => {

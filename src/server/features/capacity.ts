@@ -6,19 +6,24 @@ import {
   type Capacity,
   type CapacityRequest,
 } from '../../analysis/capacity/more-machines';
-import { inLineBreaksOf, withValues } from '../../checks/edits/new-blocks';
+import { sizingRequest } from '../../analysis/capacity/sizing';
+import { survivedLocationKinds, toleranceOf } from '../../analysis/capacity/tolerance';
+import { withValues } from '../../checks/edits/new-blocks';
 import { blocks } from '../../language/schema/schema';
 import { createDesignReader, type Design } from '../../model/design';
 import { bytesPerMb, mbPerGb } from '../../model/memory';
+import { requiredKinds } from '../../model/must-survive';
+import { sizingForm, unlistedKinds } from '../../presentation/capacity/form';
 import { moreMachinesView } from '../../presentation/capacity/plan';
 import { formatAction } from '../../presentation/verdict';
 import type { CapacityMore, CapacityAction, CapacityValues } from '../../protocol/capacity';
 import type { PlanActionResult } from '../../protocol/planning';
-import { editsTo, placedEdits } from '../lsp/edits';
-import { chosenKinds, NodesPlanner } from './alternatives';
+import { editsTo } from '../lsp/edits';
+import { NodesPlanner } from './alternatives';
 import {
   appendDeclarations,
   createCache,
+  fieldEdit,
   planOutdated,
   type PlanActionContext,
   type PlanActions,
@@ -43,19 +48,14 @@ export class CapacityPlanner {
     this.nodes = new NodesPlanner(design);
   }
 
-  request({ failures, kinds, perCore, vmMemory }: CapacityValues): CapacityRequest {
-    return capacityRequest(this.design.cluster, {
-      failures,
-      kinds,
-      perCore,
-      vmMemory: vmMemory && vmMemory * bytesPerGb,
-    });
+  request({ vmMemory, vmProcessors }: CapacityValues): CapacityRequest {
+    return capacityRequest(this.design.cluster, { vmMemory: vmMemory && vmMemory * bytesPerGb, vmProcessors });
   }
 
   /** The capacity of the design as it is. */
   *capacity(values: CapacityValues): PlanWork<Capacity> {
-    const { cluster, documents } = this.design;
-    const request = this.request({ ...values, kinds: yield* chosenKinds(cluster, values) });
+    const { documents } = this.design;
+    const request = this.request(values);
     return yield* this.#capacities(request, () => findCapacity(documents, request, this.#reader));
   }
 
@@ -70,14 +70,13 @@ export class CapacityPlanner {
 
 /** Returns the action of a field: it sets an attribute of the cluster, or removes it if the field is empty. */
 function setting(name: 'growth' | 'free_space' | 'processors_per_core') {
-  return ({ design }: CapacityPlanner, { typed, edit }: PlanActionContext): PlanActionResult => {
+  return ({ design }: CapacityPlanner, context: PlanActionContext): PlanActionResult => {
+    const { typed } = context;
     const { min, max } = blocks.cluster.attributes[name];
     if (typed !== undefined && !(typed >= min && typed <= max)) return { refused: `${name} must be ${min} to ${max}.` };
     const { settings } = design.cluster;
     const values = { [name]: typed === undefined ? undefined : String(Number(typed.toFixed(2))) };
-    const edits = settings && placedEdits(inLineBreaksOf(design, withValues(settings, values)), design.documents);
-    const result = edits ? edit(edits) : planOutdated;
-    return 'files' in result && result.kind === 'edit' ? { ...result, isTyped: true } : result;
+    return settings ? fieldEdit(design, withValues(settings, values), context) : planOutdated;
   };
 }
 
@@ -111,6 +110,20 @@ export const capacityActions: PlanActions<CapacityAction, CapacityPlanner> = {
       text: `${document.text()}\n${lines.join('')}`,
       actions: limit?.actions.map(formatAction) ?? [],
     };
+  },
+  *setTolerance({ design }, context) {
+    const { cluster } = design;
+    const form = sizingForm(cluster, yield* toleranceOf(cluster, sizingRequest(cluster)));
+    const chosen = form.tolerances[context.typed ?? -1];
+    if (!chosen || !cluster.settings) return planOutdated;
+    const kinds = [...chosen.kinds, ...unlistedKinds(requiredKinds(cluster) ?? [])];
+    // Without must_survive, the nodes also keep what an administrator can recover today.
+    const isDefault = kinds.join() === 'node' && (yield* survivedLocationKinds(cluster)).length === 0;
+    const values = {
+      tolerates: String(chosen.failures),
+      must_survive: isDefault ? undefined : `[${kinds.join(', ')}]`,
+    };
+    return fieldEdit(design, withValues(cluster.settings, values), context);
   },
   setGrowth: setting('growth'),
   setFreeSpace: setting('free_space'),

@@ -1,9 +1,12 @@
 /** The cache for analyses and the context of buttons, which the planners of capacity and maintenance share. */
 import type { Progress } from '../../analysis/progress';
+import { inLineBreaksOf } from '../../checks/edits/new-blocks';
+import type { Edit } from '../../language/declaration';
 import type { Document } from '../../language/document';
+import type { Design } from '../../model/design';
 import { outdatedText } from '../../protocol/files';
 import type { PlanActionResult, PlanResult, PlanValues } from '../../protocol/planning';
-import type { PlacedEdit } from '../lsp/edits';
+import { placedEdits, type PlacedEdit } from '../lsp/edits';
 
 /** An analysis that reports its progress, and perhaps the answer as far as it is known. */
 export type PlanWork<T> = Generator<Progress & { readonly answer?: PlanResult }, T, undefined>;
@@ -22,7 +25,7 @@ export function createCache<T>(): (key: unknown, work: () => PlanWork<T>) => Pla
 /** The input of a button on a page. */
 export interface PlanActionContext {
   readonly values: PlanValues;
-  /** The number in a field that edits the design; undefined if it is empty. */
+  /** The number in a field that edits the design, or the index of its choice; undefined if it is empty. */
   readonly typed?: number | undefined;
   /** The first file of the design. */
   readonly document: Document;
@@ -44,4 +47,11 @@ export function appendDeclarations(document: Document, text: string): readonly P
   const end = document.positionAt(before.length);
   const gap = before === '' || before.endsWith('\n') ? '\n' : '\n\n';
   return [{ uri: document.file, range: { start: end, end }, newText: `${gap}${text.trimEnd()}\n` }];
+}
+
+/** Returns the result of a field that edits the design. */
+export function fieldEdit(design: Design, edits: readonly Edit[], { edit }: PlanActionContext): PlanActionResult {
+  const placed = placedEdits(inLineBreaksOf(design, edits), design.documents);
+  const result = placed ? edit(placed) : planOutdated;
+  return 'files' in result && result.kind === 'edit' ? { ...result, isTyped: true } : result;
 }

@@ -61,7 +61,9 @@ describe('the figures of capacity', () => {
     const figuresOf = (text: string) => {
       const design = designOf(text);
       const { count = Infinity, totals } = runToEnd(answerSizing(design, {})).needed;
-      const missing = uncountedIn(design.cluster, totals).map((one) => one.missing);
+      const missing = uncountedIn(design.cluster, totals)
+        .map((one) => one.missing)
+        .filter((one) => one !== 'replica_log');
       return { count, toBuy: totals.toBuy, processors: totals.processors, missing };
     };
     const property = fc.property(anySizedDesign, fc.constantFrom(...omissions), (text, omitted) => {

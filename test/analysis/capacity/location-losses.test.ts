@@ -29,21 +29,21 @@ describe('what the loss of a site leaves running today', () => {
       mixed,
       {},
       4,
-      /^3 nodes would do, but less would come back after the loss of site Leeds/,
+      /^3 nodes in all would do, but less would come back after the loss of site Leeds/,
     ],
     [
       'is kept on larger nodes',
       mixed,
       { memory: 512 * sizeUnits.GB, reserve: 0 },
       4,
-      /^3 nodes would do, but less would come back after the loss of site Leeds/,
+      /^3 nodes in all would do, but less would come back after the loss of site Leeds/,
     ],
     [
       'is kept if it needs an administrator',
       recovery,
       {},
       4,
-      /^3 nodes would do, but less would come back after the loss of site Leeds/,
+      /^3 nodes in all would do, but less would come back after the loss of site Leeds/,
     ],
     [
       'is named if other kinds give it up',
@@ -57,7 +57,7 @@ describe('what the loss of a site leaves running today', () => {
       stretched(['synchronous', 'synchronous', 'asynchronous'], ['Y1']),
       { kinds: ['node', 'site'] },
       undefined,
-      /^With the steps of an administrator after such a loss, [4-9] nodes would do/,
+      /^With the steps of an administrator after such a loss, [4-9] nodes in all would do/,
     ],
   ])('%s', (_, text, choices, count, remark) => {
     const cluster = clusterOf(text);

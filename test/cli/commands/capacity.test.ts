@@ -22,9 +22,10 @@ const owned = designWith((host) =>
   host === 'A' ? 'memory = 30GB  possible_owners = [A, B]' : `memory = ${host === 'B' ? '52' : '4'}GB`,
 );
 
-/** 4 nodes with 8 processors and 8 TB each; 24 virtual processors, and 4 TB of files of which 1 TB is in use. */
+/** 4 nodes with 8 processors and 8 TB each; 24 virtual processors, and 4 TB of files with saved memory, of which 1 TB is in use. */
 const sized = designWith(
-  (host) => `memory = 4GB  processors = 6  vhd "C:\\ClusterStorage\\V\\${host}.vhdx" { size = 1TB  used_size = 256GB }`,
+  (host) =>
+    `memory = 4GB  processors = 6  vhd "C:\\ClusterStorage\\V\\${host}.vhdx" { size = 1020GB  used_size = 256GB }`,
 )
   .replace('quorum', 'processor_ratio = 2  quorum')
   .replaceAll('memory_reserve', 'processors = 8  memory_reserve')
@@ -53,7 +54,7 @@ describe('hacluster capacity', () => {
       reason: null,
       processors: { needed: 36, ratio: 2, available: 48 },
       storage: {
-        provisioned_mb: 6 * tb,
+        provisioned_mb: 6 * 1020 * 1024,
         in_use_mb: 1.5 * tb,
         to_buy_mb: 7.5 * tb,
         pools: [
@@ -109,7 +110,7 @@ describe('hacluster capacity', () => {
       [],
       /Drives +24 TB .*\n +Reserve +6 TB .*\n +Volumes +15 TB .*\n +Free +3 TB .*\n +Usable +6 TB /,
     ],
-    ['the storage to buy', sized, ['--free-space', '50'], /Storage(?: \(limit\))? +4 TB of 8 TB\n/],
+    ['the storage to buy', sized, ['--free-space', '50'], /Storage(?: \(limit\))? +8 TB of 4 TB\n/],
     [
       'first what was asked: more virtual machines',
       soundDesign,
@@ -120,7 +121,7 @@ describe('hacluster capacity', () => {
       'first what was asked: other nodes',
       soundDesign,
       ['--host-memory', '16GB'],
-      /^You need 2 nodes of 16 GB, and 100 GB of storage\.\nYou have 2 nodes of 8 GB, /,
+      /^You need 2 nodes of 16 GB, and 105 GB of storage\.\nYou have 2 nodes of 8 GB, /,
     ],
     [
       'the placement that they need, and the number without it',
@@ -159,7 +160,7 @@ ${['N', 'S'].map((site) => `site ${site}\nnode ${site}1 { memory = 128GB  site =
 disk C1 { storage = NS  shared_volume = true  volume "C:\\ClusterStorage\\V1"  replica SS { mode = asynchronous } }
 group E { owner = N1  virtual_machine E { memory = 16GB  vhd "C:\\ClusterStorage\\V1\\e.vhdx" } }`,
       [],
-      /the loss of N1\.\n\nWhy not 2\? After the loss of N1, .* Both sites need the same number of nodes\./,
+      /the loss of N1\.\n\nWhy not 2 in all\? After the loss of N1, .* Both sites get the same number of nodes\./,
     ],
     [
       'that one more node is not enough with these owners either',
@@ -234,7 +235,7 @@ group E { owner = N1  virtual_machine E { memory = 16GB  vhd "C:\\ClusterStorage
       'grown storage without an error of rounding',
       sized,
       ['--growth', '20'],
-      /, and 6 TB of storage\.[^]* 4\.8 TB of 6 TB/,
+      /, and 6 TB of storage\.[^]* 6 TB of 4 TB/,
     ],
     [
       'how many nodes a volume needs',

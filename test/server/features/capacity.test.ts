@@ -30,7 +30,6 @@ describe('the answers of Plan Capacity', () => {
     [{ newMemory: 64, newCores: 8 }, 'You need 2 nodes of 64 GB and 8 cores', 'online'],
     [{ newMemory: 64 }, 'You need 2 nodes of 64 GB and 16 cores', 'online'],
     [{ newMemory: 128 }, 'You need 2 nodes of 128 GB and 16 cores', 'online'],
-    [{ growth: 50 }, 'You need 4 nodes of 32 GB', 'pending'],
     [{ newMemory: 8, newCores: 8 }, 'No number of nodes of 8 GB and 8 cores is enough', 'pending'],
   ])('counts the nodes that are needed for %o', (values, title, state) => {
     const found = runToEnd(new CapacityPlanner(designWith([12, 12, 12])).nodes.hosts(values));

@@ -107,11 +107,9 @@ describe('the answers of Plan Maintenance', () => {
   it.each([
     ['with a network', 'network LAN { speed = 10Gbps }', 10],
     ['without a network', '', 1],
-  ])('shows the speed that it assumes %s, and takes another from the page', (_, network, speed) => {
+  ])('shows the speed that it assumes %s', (_, network, speed) => {
     const machine = machineGroup({ name: 'VM1', group: 'owner = HV-01', memory: '16GB' });
     const design = designOf([headOf({ nodes: 3, version: '2022' }), network, machine].join('\n'));
-    const [assumed, chosen] = [viewOf(design, {}), viewOf(design, { speed: 25 })];
-    expect([assumed.speed, chosen.speed]).toEqual([speed, 25]);
-    expect(chosen.steps.map(({ drain }) => drain)).not.toEqual(assumed.steps.map(({ drain }) => drain));
+    expect(viewOf(design, {}).speed).toBe(speed);
   });
 });

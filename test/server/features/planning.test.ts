@@ -20,7 +20,6 @@ describe('the buttons of the capacity and maintenance pages', () => {
   it.each<readonly [PlanAction, PlanValues, RegExp]>([
     ['addMachines', { vmMemory: 16 }, /^\\n\\ngroup \\"NEW-1\\" \{ owner = \\"HV-02\\"/],
     ['addScenario', {}, /^\\n\\nscenario \\"Maintenance\\" \{\\n {2}at 0s drain node/],
-    ['addScenario', { speed: 25 }, /# These times are for the design's 10 Gbit\/s. For 25 Gbit/],
     ['stepThroughMore', { vmMemory: 16 }, /0s fail node/],
     ['stepThroughPlan', {}, /0s drain node/],
     ['raisePriority', {}, /^medium$/],

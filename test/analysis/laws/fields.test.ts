@@ -1,0 +1,118 @@
+/** Law 4 for the fields of the planning pages: whatever a saved answer depends on is in the design. */
+import { expect, it } from 'vitest';
+import { FailureSimulator } from '../../../src/analysis/failures/simulator';
+import { verifyRequired } from '../../../src/analysis/tolerance/required';
+import { blocks } from '../../../src/language/schema/schema';
+import { readDesign, type Design } from '../../../src/model/design';
+import { faultKinds } from '../../../src/model/kinds';
+import { capacitySummary } from '../../../src/presentation/capacity/verdict';
+import { clusterReport } from '../../../src/presentation/report/content';
+import { simulateForReport } from '../../../src/presentation/report/report';
+import type { PlanAction, PlanValues } from '../../../src/protocol/planning';
+import { CapacityPlanner } from '../../../src/server/features/capacity';
+import { MaintenancePlanner } from '../../../src/server/features/maintenance';
+import type { PlanActionContext } from '../../../src/server/features/planner';
+import { planAction } from '../../../src/server/features/planning';
+import { runToEnd } from '../../../src/util/slices';
+import { designOf, documentOf } from '../../support/design';
+
+const metro = (settings = '', gb = 40, networks = 'network LAN { speed = 10Gbps }'): string => `
+cluster C { version = "2022"  ${settings}  quorum { witness = "account" } }
+site N
+site S
+${networks}
+${['N1', 'N2', 'S1', 'S2'].map((name) => `node ${name} { memory = 64GB  cores = 8  site = ${name[0]} }`).join('\n')}
+storage A { kind = sas  site = N  nodes = [N1, N2] }
+storage B { kind = sas  site = S  nodes = [S1, S2] }
+disk D { storage = A  size = 2TB  shared_volume = true  volume "C:/ClusterStorage/D"  replica B }
+${['X', 'Y', 'Z'].map((name) => `group ${name} { virtual_machine ${name} { memory = ${gb}GB  processors = 12  vhd "C:/ClusterStorage/D/${name}.vhdx" { size = 160GB } } }`).join('\n')}
+`;
+
+/** Returns the design after an action of a page. */
+function edited(text: string, action: PlanAction, typed?: number, values: PlanValues = {}): Design {
+  let document = documentOf(text);
+  const design = readDesign([document]);
+  const edit: PlanActionContext['edit'] = (edits) => {
+    document = edits
+      .toSorted(
+        ({ range: one }, { range: other }) =>
+          one.start.line - other.start.line || one.start.character - other.start.character,
+      )
+      .reduceRight((one, { range, newText }) => one.change(range, newText), document);
+    return { kind: 'edit', files: [] };
+  };
+  const planners = { capacity: new CapacityPlanner(design), maintenance: new MaintenancePlanner(design) };
+  runToEnd(planAction(planners, action, { values, typed, document, edit }));
+  return readDesign([document]);
+}
+
+function reportOf(design: Design) {
+  const { cluster, failures, sizing } = runToEnd(simulateForReport(design, []));
+  return clusterReport(cluster, failures, [], sizing);
+}
+
+const pageOf = (design: Design) => runToEnd(new CapacityPlanner(design).nodes.hosts({}));
+
+it.each<readonly [PlanAction, number, string]>([
+  ['setTolerance', 0, 'need 3 nodes of'],
+  ['setTolerance', 1, 'need 2 nodes and 750 GB in each site'],
+  ['setTolerance', 2, 'need 3 nodes and 750 GB in each site'],
+  ['setGrowth', 20, 'and 900 GB in each site'],
+  ['setFreeSpace', 0, 'and 600 GB in each site'],
+  ['setPerCore', 1, 'need 3 nodes and 750 GB in each site'],
+])('after %s %d, page, side bar and report say "%s"', (action, typed, need) => {
+  const design = edited(metro(), action, typed);
+  expect(pageOf(design).verdict.title).toContain(need);
+  expect(runToEnd(capacitySummary(design.cluster)).detail).toContain(need);
+  expect(JSON.stringify(reportOf(design).answers)).toContain(need);
+});
+
+it.each([metro(), metro('', 8), metro('must_survive = [node, witness]')])(
+  'every choice of Must survive is stored (%#)',
+  (text) => {
+    const { tolerances } = pageOf(designOf(text)).form;
+    for (const [index, { failures, kinds }] of tolerances.entries())
+      expect(pageOf(edited(text, 'setTolerance', index)).form).toMatchObject({ failures, kinds, tolerances });
+  },
+);
+
+it.each([
+  ['', 40, false],
+  ['must_survive = [node, site]', 40, true],
+  ['must_survive = [site]  tolerates = 0', 40, true],
+  ['must_survive = [node, site]  tolerates = 2', 8, false],
+  ['must_survive = [disk]', 8, true],
+])('verify and the verdict agree on "%s" with %d GB', (settings, gb, isRed) => {
+  const design = designOf(metro(settings, gb));
+  const choices = { failures: undefined, kinds: undefined, ordered: false };
+  const { counterexamples } = runToEnd(verifyRequired(new FailureSimulator(design.cluster), choices));
+  expect([counterexamples.length > 0, reportOf(design).mark === 'red']).toEqual([isRed, isRed]);
+});
+
+it('a failure that must be survived and is not tested makes the verdict red', () => {
+  const { mark, verdict } = reportOf(designOf(`${metro('must_survive = [site]', 8)}node X1 { memory = 64GB }`));
+  expect([mark, verdict]).toEqual(['red', 'C must survive the loss of site N or site S, which is not tested']);
+});
+
+it('must_survive takes every kind of failure', () => {
+  expect(blocks.cluster.attributes.must_survive.words).toEqual(faultKinds);
+});
+
+it.each([
+  ['', 25, [25_000]],
+  ['network A { speed = 10Gbps }\nnetwork B', 25, [25_000, 1000]],
+  [
+    'network A { speed = 25Gbps }\nnetwork B { speed = 10Gbps }\nnetwork I { role = none  speed = 10Gbps }',
+    5,
+    [5000, 5000, 10_000],
+  ],
+])('the speed of Maintenance is stored in %j', (networks, typed, speeds) => {
+  const design = edited(metro('', 8, networks), 'setSpeed', typed);
+  expect(design.cluster.networks.all.map(({ values }) => values.speed)).toEqual(speeds);
+  expect(runToEnd(new MaintenancePlanner(design).view({})).speed).toBe(typed);
+});
+
+it('further virtual machines are written with the size that the page shows', () => {
+  const { cluster } = edited(metro('', 8), 'addMachines', undefined, { vmMemory: 32, vmProcessors: 3 });
+  expect(cluster.virtualMachines.get('new-1')?.values).toMatchObject({ memory: 32 * 1024 ** 3, processors: 3 });
+});
