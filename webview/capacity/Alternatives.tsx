@@ -28,8 +28,8 @@ function selectedRow({ part, values, hosts }: AlternativesProps): AlternativeRow
   return same.find(({ origin }) => origin !== 'design') ?? same[0];
 }
 
-function sizingKey({ failures, kinds, newMemory, newCores }: CapacityValues): string {
-  return JSON.stringify([failures, kinds ?? [], newMemory, newCores]);
+function sizingKey({ newMemory, newCores }: CapacityValues): string {
+  return JSON.stringify([newMemory, newCores]);
 }
 
 function OtherSize({ values, change }: PartProps): VNode {
