@@ -3,6 +3,7 @@
 import { sources } from '../sources';
 import { assumedAttribute } from './assumed';
 import { computerName, plausible } from './constraints';
+import { rulesBlock } from './rules';
 import type { BlockSchema } from './types';
 import { versions } from './version';
 
@@ -356,52 +357,5 @@ export const clusterBlocks = {
       assumed: assumedAttribute,
     },
   },
-  rules: {
-    noun: 'rules',
-    label: 'none',
-    single: true,
-    doc: 'Severity of findings in this design, in the editor and on the command line.',
-    attributes: {
-      off: {
-        label: 'Not reported',
-        section: 'Findings',
-        type: 'strings',
-        need: 'none',
-        unknownIfAbsent: false,
-        doc: 'Codes that are not reported.',
-      },
-      error: {
-        label: 'Errors',
-        section: 'Findings',
-        type: 'strings',
-        need: 'none',
-        unknownIfAbsent: false,
-        doc: 'Codes reported as errors.',
-      },
-      warning: {
-        label: 'Warnings',
-        section: 'Findings',
-        type: 'strings',
-        need: 'none',
-        unknownIfAbsent: false,
-        doc: 'Codes reported as warnings.',
-      },
-      info: {
-        label: 'Information',
-        section: 'Findings',
-        type: 'strings',
-        need: 'none',
-        unknownIfAbsent: false,
-        doc: 'Codes reported as information.',
-      },
-      hint: {
-        label: 'Hints',
-        section: 'Findings',
-        type: 'strings',
-        need: 'none',
-        unknownIfAbsent: false,
-        doc: 'Codes reported as hints.',
-      },
-    },
-  },
+  rules: rulesBlock,
 } as const satisfies Readonly<Record<string, BlockSchema>>;
