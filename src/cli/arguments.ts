@@ -126,10 +126,10 @@ interface VerifyOptions extends Pick<VerifyCall, 'format' | 'kinds'> {
   readonly moves?: boolean;
 }
 
-function kindsOption(): Option {
+function kindsOption(defaultText = ''): Option {
   return new Option(
     '--kinds <kinds>',
-    `kinds of elements that can fail, separated by commas: ${faultKinds.join(', ')}`,
+    `kinds of elements that can fail, separated by commas: ${faultKinds.join(', ')}${defaultText}`,
   ).argParser(parseFaultKinds);
 }
 
@@ -144,7 +144,7 @@ function addVerify(program: Command, onCall: OnCall): void {
       'maximum number of failures in a combination (default: tolerates in the design)',
       wholeNumber,
     )
-    .addOption(kindsOption().default(['node'], 'node'))
+    .addOption(kindsOption(' (default: node, and must_survive in the design)'))
     .option('--ordered', 'failures happen one after another, each when the cluster has settled (default: all at once)')
     .option('--moves', 'also move every role to each of its possible owners, and report those that do not start')
     .action((file: string, { format, failures, kinds: kindNames, ordered = false, moves = false }: VerifyOptions) => {

@@ -56,7 +56,8 @@ export interface VerifyCall {
   readonly format: 'text' | 'json';
   /** Maximum number of faults in a combination; undefined: `tolerates` of the design. */
   readonly failures: number | undefined;
-  readonly kinds: readonly FaultKind[];
+  /** Undefined: nodes, and `must_survive` of the design. */
+  readonly kinds: readonly FaultKind[] | undefined;
   /** Whether faults happen one after another and not at the same time. */
   readonly ordered: boolean;
   /** Whether planned moves are tested too. */

@@ -5,6 +5,7 @@ import type { UntestedFaults } from '../analysis/failures/outcome';
 import type { Finding } from '../language/declaration';
 import type { Cluster } from '../model/cluster';
 import { elementKinds, locationKinds, type FaultKind } from '../model/kinds';
+import { mustSurvive } from '../model/must-survive';
 import { sharedPlacesOf } from '../model/needs/unnamed-files';
 import type { Assumption } from '../protocol/assumptions';
 import type { AssumptionFix } from '../protocol/pages';
@@ -206,7 +207,7 @@ export function untestedFailures(untested: readonly UntestedFaults[]): readonly 
 
 /** Says what a failure means for those of some storages and disks whose data is in several places. */
 export function redundantData(cluster: Cluster, faults: readonly Fault[]): readonly Assumption[] {
-  const redundant = faults.filter((fault) => isRedundant(cluster, fault));
+  const redundant = faults.filter((fault) => isRedundant(cluster, fault) && !mustSurvive(cluster, fault));
   if (redundant.length === 0) return [];
   const kinds = formatList(distinct(redundant.map(({ kind }) => kind)), 'or');
   const hasReplica = redundant.some(({ kind, key }) => kind === 'disk' && cluster.disks.get(key)?.replica);

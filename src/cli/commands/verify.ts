@@ -2,9 +2,10 @@
 
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import { tryMoves, type MoveTest } from '../../analysis/moves/moves';
+import { verifyRequired } from '../../analysis/tolerance/required';
 import { checkReserve } from '../../analysis/tolerance/reserve';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
-import { verifyTolerance as verifyDesign, type Verification } from '../../analysis/tolerance/verify';
+import type { Verification } from '../../analysis/tolerance/verify';
 import type { Finding } from '../../language/declaration';
 import { describeErrors, designAssumptions } from '../../presentation/assumptions';
 import { verificationText } from '../../presentation/tolerance/text';
@@ -59,7 +60,7 @@ export function verifyCommand(call: VerifyCall, stdin: Uint8Array, onProgress: O
   if (errors.length > 0) return notRunOutcome(call.format, documents[0]?.file ?? call.file, errors);
   const { kinds, ordered } = call;
   const simulator = new FailureSimulator(cluster);
-  const work = verifyDesign(simulator, { failures: call.failures ?? cluster.tolerates, kinds, ordered });
+  const work = verifyRequired(simulator, { failures: call.failures, kinds, ordered });
   const found = runWithProgress(work, ordered ? 'sequences checked' : 'combinations checked', onProgress);
   const moves = call.moves ? runWithProgress(tryMoves(cluster), 'moves tested', onProgress) : undefined;
   const lacksNodes = cluster.nodes.all.length === 0 && cluster.virtualMachines.all.length > 0;

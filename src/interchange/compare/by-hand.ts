@@ -31,6 +31,7 @@ const settings: Readonly<Record<string, string>> = {
   repair_time: planned,
   processor_ratio: planned,
   processors_per_core: planned,
+  must_survive: planned,
   growth: planned,
   free_space: planned,
   memory_demand: planned,

@@ -61,7 +61,13 @@ export function withPlanning(
   return {
     ...cluster,
     notes: notes.filter((note) => !(isChosen && note.startsWith('tolerates:'))),
-    values: { ...values, ...(isChosen && { tolerates }), growth, processors_per_core: perCore ?? usualPerCore },
+    values: {
+      ...values,
+      ...(isChosen && { tolerates }),
+      ...(tolerates === 0 && { must_survive: { written: '[]' } }),
+      growth,
+      processors_per_core: perCore ?? usualPerCore,
+    },
   };
 }
 

@@ -60,9 +60,9 @@ describe('an import onto new nodes', () => {
   });
 
   it.each([
-    [undefined, [125, 50], 'New volumes hold their virtual disks and keep 20% free: SSD and SAS.'],
-    [20, [150, 60], 'after the growth of 20% and'],
-  ])('keeps free space on volumes for 100 and 40 GB, with a growth of %s', (growth, sizes, said) => {
+    [undefined, [165, 50], 'New volumes hold their virtual disks and saved memory and keep 20% free: SSD and SAS.'],
+    [20, [198, 60], 'after the growth of 20% and'],
+  ])('keeps free space on volumes for 132 and 40 GB, with a growth of %s', (growth, sizes, said) => {
     const result = importSheets(whole, { hosts: { ...hosts, growth } });
     const { disks } = designOf(result).cluster;
     expect(disks.all.map(({ values }) => values.size)).toEqual(sizes.map((gb) => gb * 2 ** 30));

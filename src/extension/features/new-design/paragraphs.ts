@@ -179,9 +179,12 @@ function diskOnSan(name: string, lun: number, size: string, volume: string): Par
 
 const vhdGb = 40;
 
+/** Hyper-V reserves a file for the memory of a virtual machine, which is at most this in a new design. */
+const savedMemoryGb = 4;
+
 /** Returns the size of a volume for some virtual machines and one more, with a fifth left free. */
 function volumeSize(machines: number): string {
-  return `${Math.ceil(((machines + 1) * vhdGb * 1.25) / 1024)}TB`;
+  return `${Math.ceil(((machines + 1) * (vhdGb + savedMemoryGb) * 1.25) / 1024)}TB`;
 }
 
 function fileShare(answers: NewDesignAnswers): readonly Disk[] {

@@ -84,7 +84,7 @@ export const scriptCoverage: { readonly [B in BlockName]: BlockCoverage<Attribut
       ...each('scripted', 'quarantine_duration', 'auto_balancer_mode', 'auto_balancer_level'),
       maximum_parallel_migrations: 'scripted',
       ...each('planning', 'tolerates', 'domain_controllers', 'processor_ratio', 'witness_site', 'regroup_time'),
-      ...each('planning', 'growth', 'free_space', 'processors_per_core'),
+      ...each('planning', 'must_survive', 'growth', 'free_space', 'processors_per_core'),
     },
   },
   quorum: { block: 'scripted', attributes: { model: 'scripted', witness: 'scripted', local_account: 'own note' } },

@@ -1,8 +1,10 @@
 /** Turns the disks and datastores of an inventory into virtual hard disks and Cluster Shared Volumes. */
 import { usualFreeSpace, volumeSizeFor } from '../../../model/free-space';
-import { groupBy } from '../../../util/arrays';
+import { runningMemory } from '../../../model/memory';
+import { groupBy, sumBy } from '../../../util/arrays';
 import { formatList, formatNumber } from '../../../util/text';
 import { shareBlocks } from '../cluster/disks';
+import { demandFor } from '../cluster/machines';
 import type { Draft } from '../draft';
 import type { NewHosts } from '../hosts';
 import type { ImportReport } from '../remark';
@@ -36,6 +38,11 @@ function datastoreOf({ path = '' }: InventoryDisk): string | undefined {
 }
 
 const sizeOf = (disks: readonly InventoryDisk[]): number => disks.reduce((sum, { size = 0 }) => sum + size, 0);
+
+/** Returns the size of the file that Hyper-V reserves for the memory of a virtual machine. */
+function memoryFileSize({ state, memory, assignedMemory }: InventoryMachine): number {
+  return state === 'off' ? 0 : runningMemory({ values: { memory, memory_demand: demandFor(memory, assignedMemory) } });
+}
 
 /**
  * Returns the part of each disk that is in use, if that is known and not all of it. An inventory has one figure for each virtual machine. It is
@@ -96,6 +103,7 @@ export class InventoryStorage {
       const { size, isRaw, isThin, shared, path = '' } = disk;
       const known = this.#shared.get(shared ?? '');
       const raw = `${name} raw disk ${this.#rawDisks.length - before + 1}`;
+      const saved = vhds.length === 0 ? memoryFileSize(machine) : 0;
       if (isRaw && !known) {
         const blocks: readonly Draft[] = shared === undefined ? [] : [{ keyword: 'volume', label: volumePath(raw) }];
         this.#rawDisks.push({
@@ -104,7 +112,7 @@ export class InventoryStorage {
           values:
             shared === undefined
               ? { storage, size }
-              : { storage, size: size && this.#newVolumeSize(raw, size), shared_volume: true },
+              : { storage, size: size && this.#newVolumeSize(raw, size + saved), shared_volume: true },
           blocks,
         });
       }
@@ -123,8 +131,8 @@ export class InventoryStorage {
         },
       };
       const volume = (datastoreOf(disk) ?? defaultVolume).toLowerCase();
-      if (!known && !isRaw && !onShare.test(path))
-        this.#stored.set(volume, (this.#stored.get(volume) ?? 0) + (size ?? NaN));
+      if (!isRaw && !onShare.test(path))
+        this.#stored.set(volume, (this.#stored.get(volume) ?? 0) + saved + (known ? 0 : (size ?? NaN)));
       if (shared) this.#shared.set(shared, vhd);
       vhds.push(vhd);
     }
@@ -157,7 +165,8 @@ export class InventoryStorage {
     this.report.collect(
       'assumed',
       name,
-      (names) => `New volumes hold their virtual disks${grown} and keep ${usualFreeSpace}% free: ${names}.`,
+      (names) =>
+        `New volumes hold their virtual disks and saved memory${grown} and keep ${usualFreeSpace}% free: ${names}.`,
     );
     return volumeSizeFor(contents * (1 + growth / 100));
   }
@@ -186,11 +195,11 @@ export class InventoryStorage {
       this.report.add('missing', 'datastores', `The size of ${formatList(unsized)} is not in the input. ${advice}`);
     const unlisted = machines.reduce((sum, { unlistedStorage = 0 }) => sum + unlistedStorage, 0);
     if (all.length === 0 && unlisted > 0) {
-      all.push({ name: defaultVolume, size: volumeSizeFor(unlisted) });
+      all.push({ name: defaultVolume, size: volumeSizeFor(unlisted + sumBy(machines, memoryFileSize)) });
       this.report.add(
         'assumed',
         defaultVolume,
-        `Without their disks, the virtual machines are not assigned to datastores: all are on one Cluster Shared Volume, ${defaultVolume}, which holds all provisioned storage and keeps ${usualFreeSpace}% free.`,
+        `Without their disks, the virtual machines are not assigned to datastores: all are on one Cluster Shared Volume, ${defaultVolume}, which holds all provisioned storage and saved memory, and keeps ${usualFreeSpace}% free.`,
       );
     }
     return all.map(({ name, size }): Draft => ({
