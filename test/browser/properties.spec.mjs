@@ -98,4 +98,15 @@ describe('the Properties view', () => {
     for (const part of [/memory += 12GB/, /priority += high/, /SQL01\\os\.vhdx/, /size = 500GB/])
       assert.match(text, part);
   });
+
+  it('saves what is being typed, with Caps Lock and with a Cyrillic keyboard', async () => {
+    const { folder } = window();
+    const file = path.join(folder, readdirSync(folder)[0] ?? '');
+    for (const [key, size] of Object.entries({ S: '11GB', ы: '13GB', s: '12GB' })) {
+      await textbox('Memory').fill(size);
+      await textbox('Memory').dispatchEvent('keydown', { key, keyCode: 83, ctrlKey: true });
+      await until(`${size} in the file`, async () => readFileSync(file, 'utf8').includes(`= ${size}`));
+      await shows('Memory', size.replace('GB', ' GB'));
+    }
+  });
 });

@@ -8,6 +8,7 @@ import type { ToPanel } from '../../src/protocol/diagram-panel';
 import { menuContext } from '../../src/protocol/element-menu';
 import { Button, LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
+import { isShortcut } from '../shared/keys';
 import { RunActions } from '../simulation/RunActions';
 import { RunControls } from '../simulation/RunControls';
 import { Headline, layoutOf, Simulation } from '../simulation/Simulation';
@@ -47,7 +48,7 @@ function useConnection(host: PanelHost, act: (action: PanelAction) => void): voi
     });
     host.send({ type: 'ready' });
     window.addEventListener('keydown', (event) => {
-      if (event.key !== 'f' || !(event.ctrlKey || event.metaKey)) return;
+      if (!isShortcut(event, 'f')) return;
       event.preventDefault();
       act({ type: 'search', search: '' });
     });

@@ -5,6 +5,7 @@ import { useContext, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { BlockStep, FormAction, FormField, FormFinding, FormRefusal } from '../../src/protocol/properties';
 import { IconButton, LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
+import { isShortcut } from '../shared/keys';
 import { ChoiceControl, TextControl } from './controls';
 
 export interface FormServices {
@@ -26,11 +27,6 @@ export function useForm(): FormServices {
   const services = useContext(FormContext);
   if (!services) throw new Error('A field is outside a form.');
   return services;
-}
-
-/** Checks for Ctrl or Cmd with a letter. AltGr is reported as Ctrl and Alt. */
-export function isShortcut({ key, ctrlKey, metaKey, altKey }: KeyboardEvent, letter: string): boolean {
-  return key === letter && (ctrlKey || metaKey) && !altKey;
 }
 
 const severityNames = { error: 'Error', warning: 'Warning', info: 'Note', hint: 'Hint' } as const;

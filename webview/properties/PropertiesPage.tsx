@@ -15,7 +15,8 @@ import { Button, IconButton, LinkButton } from '../shared/controls';
 import { KindIcon } from '../shared/drawing';
 import type { PageHost } from '../shared/host';
 import { Icon } from '../shared/icons';
-import { Field, Findings, FormContext, isShortcut, useForm, type FormServices } from './Field';
+import { isShortcut } from '../shared/keys';
+import { Field, Findings, FormContext, useForm, type FormServices } from './Field';
 
 type Message<T> = Extract<ToPropertiesPage, { readonly type: T }>;
 

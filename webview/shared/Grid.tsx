@@ -2,6 +2,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { useViewport } from './measure';
+import { letterOfKey } from './keys';
 import './grid.css';
 
 /** Height of a row and width of a narrow table in px, as in grid.css; number of rows and columns drawn outside the view. */
@@ -117,7 +118,7 @@ export function Grid(props: GridProps): VNode {
     else {
       const numbers = lines.filter((line) => typeof line === 'number');
       const cells: GridCells = { rows: numbers, columns: heads.length, selected, isFailure };
-      const next = cellAfter(cells, key, { ctrl: ctrlKey || metaKey, shift: shiftKey });
+      const next = cellAfter(cells, letterOfKey(event) ?? key, { ctrl: ctrlKey || metaKey, shift: shiftKey });
       if (!next) return;
       onSelect(next);
     }

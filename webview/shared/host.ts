@@ -2,6 +2,7 @@
 import { useEffect, useReducer } from 'preact/hooks';
 import type { KeepMessage, PageMessage } from '../../src/protocol/pages';
 import { isRecord } from '../../src/protocol/parse';
+import { isShortcut } from './keys';
 
 interface VsCodeApi {
   postMessage(message: unknown): void;
@@ -38,7 +39,7 @@ function isKeep(data: unknown): data is KeepMessage {
 function keepUndoInFields(event: KeyboardEvent): void {
   const [target] = event.composedPath();
   const isText = target instanceof HTMLInputElement && ['text', 'search', 'number'].includes(target.type);
-  if (isText && event.key.toLowerCase() === 'z' && (event.ctrlKey || event.metaKey)) event.stopPropagation();
+  if (isText && (isShortcut(event, 'z') || isShortcut(event, 'z', { shift: true }))) event.stopPropagation();
 }
 
 /** Connects to the extension. Can only be called once, because VS Code provides its interface only once. */

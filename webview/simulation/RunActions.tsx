@@ -44,8 +44,6 @@ function Action({ action, isOnly, refused, send }: ActionProps): VNode {
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key === 'Enter') commit();
-    // VS Code would undo the last change of the design instead of the typing.
-    if (event.key === 'z' && (event.ctrlKey || event.metaKey)) event.stopPropagation();
     if (event.key !== 'Escape' || !draft) return;
     setDraft(undefined);
     event.stopPropagation();
