@@ -3,7 +3,7 @@
 import { assignmentAdvice, poolAdvice } from '../export/powershell/machine-devices';
 import type { RoleCreator } from '../export/powershell/roles';
 import { propertyAttributes } from '../export/powershell/settings';
-import { commentText } from '../export/powershell/text';
+import { manualFix, type ManualFix } from './command';
 import type { ComparedElement } from './elements';
 
 const planned = 'Only designs have this setting, for planning. Change it there.';
@@ -118,49 +118,50 @@ export function isForPlanning(setting: string | undefined): boolean {
 }
 
 /** Says what to do about a setting that the cluster has and the design leaves out. */
-export function clearByHand(setting: string): string {
-  return isForPlanning(setting) ? `# ${planned}` : '# The design leaves this open. Add the value there.';
+export function clearByHand(setting: string): ManualFix {
+  return manualFix(isForPlanning(setting) ? planned : 'The design leaves this open. Add the value there.');
 }
 
 /** Says what to do about an element that the cluster lacks. */
-export function addByHand({ kind }: ComparedElement): string {
-  return `# ${elements[kind] ?? elements['resource'] ?? ''}`;
+export function addByHand({ kind }: ComparedElement): ManualFix {
+  return manualFix(elements[kind] ?? elements['resource'] ?? '');
 }
 
 /** Says what to do about a role that the cluster lacks and another tool creates. */
-export function addRoleByHand({ advice }: RoleCreator): string {
-  return `# ${advice}: that creates the role with its name and addresses. Then compare again.`;
+export function addRoleByHand({ advice }: RoleCreator): ManualFix {
+  return manualFix(`${advice}: that creates the role with its name and addresses. Then compare again.`);
 }
 
 /** Says what to do about a resource that such a role lacks. */
-export function addToRoleByHand({ name }: RoleCreator): string {
-  return `# ${name} creates this resource. If the role has it under another name, correct the design. If not, add it by hand.`;
+export function addToRoleByHand({ name }: RoleCreator): ManualFix {
+  return manualFix(
+    `${name} creates this resource. If the role has it under another name, correct the design. If not, add it by hand.`,
+  );
 }
 
 /** Says what to do about a setting that no command changes. */
-export function changeByHand({ kind }: ComparedElement, setting: string): string | undefined {
+export function changeByHand({ kind }: ComparedElement, setting: string): ManualFix | undefined {
   const isClusteredOnly = kind === 'virtual_machine' && clusteredOnly.has(setting);
   const text = settings[`${kind} ${setting}`] ?? settings[setting] ?? (isClusteredOnly ? noEffect : undefined);
-  return text && `# ${text}`;
+  return text === undefined ? undefined : manualFix(text);
 }
 
-export const changeShare =
-  '# A file share is not a resource of the cluster. Change it with the cmdlets for SMB shares.';
+export const changeShare = manualFix(
+  'A file share is not a resource of the cluster. Change it with the cmdlets for SMB shares.',
+);
 
-export const checkName = '# An import has made up this name. Correct it in the design, and remove assumed.';
+export const checkName = manualFix('An import has made up this name. Correct it in the design, and remove assumed.');
 
-export const completeInput = '# The input lacks the name that this has in the cluster. Collect the settings again.';
+export const completeInput = manualFix(
+  'The input lacks the name that this has in the cluster. Collect the settings again.',
+);
 
-/** Turns commands into comments, after the reason why no script runs them. */
-export function commentedOut(reason: string, commands: string): string {
-  return [reason, ...commands.split('\n')].map((line) => `# ${commentText(line)}`).join('\n');
-}
+export const changeInside = manualFix('This is inside virtual machines. Change it there.');
 
-export const changeInside = '# This is inside virtual machines. Change it there.';
+export const mergeByHand = manualFix(
+  'The virtual machine has a checkpoint. Delete it in Hyper-V Manager, which merges the files, and compare again.',
+);
 
-export const mergeByHand =
-  '# The virtual machine has a checkpoint. Delete it in Hyper-V Manager, which merges the files, and compare again.';
-
-export function addVolumeFirst(folder: string): string {
-  return `# The cluster lacks the volume ${commentText(folder)}. Add its disk first, then compare again.`;
+export function addVolumeFirst(folder: string): ManualFix {
+  return manualFix(`The cluster lacks the volume ${folder}. Add its disk first, then compare again.`);
 }

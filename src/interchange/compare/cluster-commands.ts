@@ -8,10 +8,13 @@ import {
   exchangeNames,
   findNetwork,
   listedNames,
+  manualFix,
   refName,
   setOwners,
   unlessExists,
   type CommandWriter,
+  type FixKind,
+  type FixWriter,
 } from './command';
 import type { ComparedElement } from './elements';
 
@@ -117,9 +120,13 @@ const setRuleGroups: CommandWriter = (object, _, real, designed) => {
   ].join('\n');
 };
 
+export function moveKindOf(group: ComparedElement): FixKind {
+  return group.inner.some(({ kind }) => kind === 'virtual_machine') ? 'liveMigration' : 'move';
+}
+
 /** Moves a group. Only running virtual machines can be live migrated, and any other kind of move would stop them. */
-export const moveGroupCommand: CommandWriter = (object, node, { inner }) =>
-  inner.some(({ kind }) => kind === 'virtual_machine')
+export const moveGroupCommand: CommandWriter = (object, node, group) =>
+  moveKindOf(group) === 'liveMigration'
     ? [
         `$group = ${object}`,
         "if ('Online', 'Offline' -notcontains [string] $group.State) { throw \"Group $group is $($group.State). Move it yourself.\" }",
@@ -188,15 +195,15 @@ const startAfter: CommandWriter = (_, __, real, designed) => {
   return changeStartOrder(real.name, added, removed);
 };
 
-const upgrade: CommandWriter = (_, __, real, designed) => {
+const upgrade: FixWriter = (_, __, real, designed) => {
   const [from, to] = [real, designed].map(({ values }) => versions.findIndex((one) => one === values['version']));
   return Number(from) < Number(to)
-    ? '# Upgrade the nodes one at a time, then run Update-ClusterFunctionalLevel.'
-    : '# A cluster cannot return to an earlier release. Correct the design.';
+    ? manualFix('Upgrade the nodes one at a time, then run Update-ClusterFunctionalLevel.')
+    : manualFix('A cluster cannot return to an earlier release. Correct the design.');
 };
 
 /** Commands for settings that are not in the table of properties. */
-export const clusterSettingCommands: Readonly<Record<string, CommandWriter>> = {
+export const clusterSettingCommands: Readonly<Record<string, FixWriter>> = {
   'cluster version': upgrade,
   'cluster preferred_site': setSite,
   'cluster lower_quorum_priority_node': (object, node) =>
@@ -215,7 +222,9 @@ export const clusterSettingCommands: Readonly<Record<string, CommandWriter>> = {
     const names = literals(added.map((name) => name.replaceAll('_', '-')));
     return added.length > 0
       ? `Install-WindowsFeature -ComputerName ${literal(real.name)} -Name ${names}  # Then restart the node.`
-      : '# The node has more features than designed. Add them to the design, or remove them with Uninstall-WindowsFeature.';
+      : manualFix(
+          'The node has more features than designed. Add them to the design, or remove them with Uninstall-WindowsFeature.',
+        );
   },
   'rack site': setDomain,
   'disk shared_volume': (object) => `${object} | Add-ClusterSharedVolume`,

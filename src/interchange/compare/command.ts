@@ -1,14 +1,37 @@
 /** Building blocks of the PowerShell commands in a comparison. */
 
-import { literal } from '../export/powershell/text';
+import { commentText, literal } from '../export/powershell/text';
 import type { ComparedElement } from './elements';
+
+/**
+ * What a script must know about a fix to order and describe it. A `manual` one has only comments. `liveMigration` and `move` take the role to
+ * another node before the change.
+ */
+export type FixKind = 'manual' | 'liveMigration' | 'move' | 'disableFailback';
 
 /** What to do about a difference. */
 export interface PowerShellFix {
+  /** Undefined for all other commands. */
+  readonly kind?: FixKind | undefined;
   /** Commands, or comments that say what to do by hand. */
   readonly text: string;
   /** Whether the commands have worked, as an expression in the script. It can use their variables. */
   readonly check?: string | undefined;
+}
+
+export interface ManualFix extends PowerShellFix {
+  readonly kind: 'manual';
+}
+
+/** Returns advice as a comment, followed by the commands that no script may run. */
+export function manualFix(advice: string, commands?: string): ManualFix {
+  const lines = [advice, ...(commands?.split('\n') ?? [])];
+  return { kind: 'manual', text: lines.map((line) => `# ${commentText(line)}`).join('\n') };
+}
+
+/** Adds the read-back to commands. A manual fix has none. */
+export function withReadBack(commands: string | ManualFix, check: string | undefined): PowerShellFix {
+  return typeof commands === 'string' ? { text: commands, check } : commands;
 }
 
 /**
@@ -16,6 +39,9 @@ export interface PowerShellFix {
  * design.
  */
 export type CommandWriter = (object: string, value: string, real: ComparedElement, designed: ComparedElement) => string;
+
+/** Writes a command, or says what to do by hand. */
+export type FixWriter = (...parameters: Parameters<CommandWriter>) => string | ManualFix;
 
 /** Names in a list that an element has as an attribute. */
 export function listedNames(element: ComparedElement, attribute: string): readonly string[] {

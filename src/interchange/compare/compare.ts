@@ -4,7 +4,7 @@ import type { Edit, Place } from '../../language/declaration';
 import { impliedOfflineAction } from '../export/powershell/machine-devices';
 import { adoptElement, adoptionOf, adoptSetting } from './adopt';
 import { clusteredOnly } from './by-hand';
-import type { PowerShellFix } from './command';
+import type { FixKind, PowerShellFix } from './command';
 import { comparedElements, type ComparedElement } from './elements';
 import { fixOf } from './fix';
 import { otherNames, withOtherKeys } from './other-names';
@@ -42,6 +42,7 @@ export interface SettingDifference {
   readonly places: { readonly a: Place | undefined; readonly b: Place | undefined };
   /** PowerShell that makes the real cluster as designed; undefined if there is none. */
   readonly fix: string | undefined;
+  readonly fixKind: FixKind | undefined;
   /** A PowerShell expression for the script that says whether the fix has worked; undefined if it is a comment. */
   readonly check: string | undefined;
   /** The edit that gives the first side the value of the second; undefined if more than one element would change. */
@@ -189,6 +190,7 @@ export function compareSettings(a: ComparisonSide, b: ComparisonSide): Compariso
       part: around && element,
       places: { a: placeOf(left, setting), b: placeOf(right, setting) },
       fix: fix?.text,
+      fixKind: fix?.kind,
       check: fix?.check,
       adoption: adoptionFor(context, pair, found, place),
     });

@@ -25,10 +25,26 @@ import { initialParameters, resourceTypeOf } from '../export/powershell/paramete
 import { comesWithRole, optionalTypesOf, roleCreatorOf } from '../export/powershell/roles';
 import { defaultSettingOf, hashtable, statedProperties, type Property } from '../export/powershell/settings';
 import { indented, literal, literals } from '../export/powershell/text';
-import { findPool, isStorageSpace, layoutOf, newVolume, rackSteps, volumeName } from '../export/powershell/volumes';
-import { addRoleByHand, addToRoleByHand, commentedOut } from './by-hand';
+import {
+  findPool,
+  isStorageSpace,
+  layoutOf,
+  newVolume,
+  rackSteps,
+  volumeName,
+  volumeObstacle,
+} from '../export/powershell/volumes';
+import { addRoleByHand, addToRoleByHand } from './by-hand';
 import { changeStartOrder, setClasses } from './cluster-commands';
-import { findByName, findMachineResource, machineNamed, setOwners, type PowerShellFix } from './command';
+import {
+  findByName,
+  findMachineResource,
+  machineNamed,
+  manualFix,
+  setOwners,
+  type ManualFix,
+  type PowerShellFix,
+} from './command';
 import type { ComparedElement } from './elements';
 import { createMachine } from './machine-commands';
 import { nameInOtherCluster, pathInOtherCluster, type OtherNames } from './other-names';
@@ -185,7 +201,7 @@ function startResource(resource: Resource, group: Group, target: Target): readon
 /** Adds a resource to a group that the cluster has. */
 export function newResource(resource: Resource, group: Group, target: Target, origin: Origin): PowerShellFix {
   const creator = roleCreatorOf(group);
-  if (creator && comesWithRole(resource, group)) return { text: addToRoleByHand(creator) };
+  if (creator && comesWithRole(resource, group)) return addToRoleByHand(creator);
   const create = isVirtualMachine(resource)
     ? [createMissing(resource, group, target, origin), ...addMachine(resource, target, false)]
     : createResource(resource, group, target);
@@ -230,7 +246,7 @@ function requireType(type: string): string {
 /** Creates a group with its resources and settings. Virtual machines are not started: their disks are new. */
 export function newGroup(group: Group, origin: Origin): PowerShellFix {
   const creator = roleCreatorOf(group);
-  if (creator) return { text: addRoleByHand(creator) };
+  if (creator) return addRoleByHand(creator);
   const { name, values } = group;
   const type = groupTypeOf(group, origin.cluster);
   const target: Target = { name, owner: values.owner?.name };
@@ -267,9 +283,9 @@ export function newGroup(group: Group, origin: Origin): PowerShellFix {
 }
 
 /** Disks that the cmdlets cannot add. */
-const others: Readonly<Record<string, string>> = {
-  smb: '# Create the file share on its server: it is not a disk of the cluster.',
-  third_party: '# Add the disk with the software of its storage: Windows has no command for it.',
+const others: Readonly<Record<string, ManualFix>> = {
+  smb: manualFix('Create the file share on its server: it is not a disk of the cluster.'),
+  third_party: manualFix('Add the disk with the software of its storage: Windows has no command for it.'),
 };
 
 /** Makes `$disk` a Cluster Shared Volume with the folder in the design. It has no files yet, so it can be renamed. */
@@ -295,18 +311,18 @@ function share(disk: Disk, design: Cluster): readonly string[] {
 }
 
 /** Says what to do about a volume in a pool that is spread over two racks; undefined if a script can create it. */
-function volumeByHand(disk: Disk, design: Cluster): string | undefined {
-  const command = newVolume(disk, design);
-  if (command.startsWith('#')) return command;
+function volumeByHand(disk: Disk, design: Cluster): ManualFix | undefined {
+  const obstacle = volumeObstacle(disk, design);
+  if (obstacle !== undefined) return manualFix(obstacle);
   if (layoutOf(disk, design).resiliency !== 'four_copies') return undefined;
-  return commentedOut(
+  return manualFix(
     'Four copies need an update of the pool, which cannot be undone. Run these commands one at a time, then compare again:',
-    [...findPool, ...rackSteps([disk], design), command].join('\n'),
+    [...findPool, ...rackSteps([disk], design), newVolume(disk, design)].join('\n'),
   );
 }
 
 /** Adds a disk to the cluster. Only the administrator knows which one it is, so the command lists those that are free. */
-export function newDisk(disk: Disk, design: Cluster): string {
+export function newDisk(disk: Disk, design: Cluster): string | ManualFix {
   const { size, storage, shared_volume: isShared } = disk.values;
   const isSpace = isStorageSpace(disk, design);
   const byHand = isSpace ? volumeByHand(disk, design) : others[design.storages.get(storage?.key)?.values.kind ?? ''];

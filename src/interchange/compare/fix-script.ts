@@ -5,6 +5,7 @@ import type { Dependency } from '../../model/values';
 import { usedDefinitions } from '../export/powershell/library';
 import { firstCommands, readBackFunctions, requirements } from '../export/powershell/preamble';
 import { commentText, indented, literal, scriptText } from '../export/powershell/text';
+import type { FixKind } from './command';
 import { designAndReal, type Comparison, type SettingDifference, type ComparisonSide } from './compare';
 import { oldestRelease } from './releases';
 import type { ShownValue } from './setting';
@@ -26,10 +27,9 @@ function valueText(value: ShownValue): string {
  * Describes the side effect of a step: the cluster refuses to exclude the node on which a group runs, so the group
  * moves.
  */
-function sideEffect({ setting, fix = '' }: SettingDifference): string {
-  if (setting !== 'possible_owners') return '';
-  if (fix.includes(' | Move-ClusterVirtualMachineRole ')) return ', after a live migration';
-  return fix.includes(' | Move-ClusterGroup ') ? ', after a move that interrupts the role' : '';
+function sideEffect({ fixKind }: SettingDifference): string {
+  if (fixKind === 'liveMigration') return ', after a live migration';
+  return fixKind === 'move' ? ', after a move that interrupts the role' : '';
 }
 
 /**
@@ -37,14 +37,14 @@ function sideEffect({ setting, fix = '' }: SettingDifference): string {
  * before the settings of others refer to them. A group fails back only while its hours are set. Files, virtual machines and then groups are renamed
  * last, because all other steps use the names they have.
  */
-function rankOf({ fix = '#', setting, subject, part }: SettingDifference): number {
-  if (fix.startsWith('#')) return 8;
+function rankOf({ fixKind, setting, subject, part }: SettingDifference): number {
+  if (fixKind === 'manual') return 8;
   if (setting === 'name')
     return part?.kind === 'vhd' ? 5 : part || subject.kind === 'virtual_machine' ? 6 : subject.kind === 'group' ? 7 : 1;
   if (setting === undefined) return subject.kind === 'affinity_rule' ? 3 : 2;
   if (subject.kind === 'disk' || subject.kind === 'network' || part?.kind === 'physical_disk') return 0;
   if (subject.kind === 'node' && setting === 'virtual_switches') return 1;
-  if (setting === 'auto_failback') return fix.endsWith(' = 0') ? 1 : 4;
+  if (setting === 'auto_failback') return fixKind === 'disableFailback' ? 1 : 4;
   return 3;
 }
 
@@ -93,12 +93,13 @@ function orderIn(design: Cluster, real: Cluster): (difference: SettingDifference
 
 /** The differences with the same fix. */
 interface Step {
+  readonly kind: FixKind | undefined;
   readonly titles: string[];
   readonly checks: Set<string>;
 }
 
-function stepLines(fix: string, { titles, checks }: Step): readonly string[] {
-  if (fix.startsWith('#')) return [...titles.map((title) => `# ${title}`), fix];
+function stepLines(fix: string, { kind, titles, checks }: Step): readonly string[] {
+  if (kind === 'manual') return [...titles.map((title) => `# ${title}`), fix];
   const check = [...checks].map((one) => (checks.size > 1 ? `(${one})` : one)).join(' -and\n');
   return [`Step ${literal(titles.join('; '))} {`, ...indented([fix]), '} {', ...indented([check]), '}'];
 }
@@ -130,7 +131,7 @@ export function fixScript(
   const name = clusters[real].toLowerCase() === unnamedCluster ? clusters[design] : clusters[real];
   const titleOf = (one: SettingDifference): string => {
     const element = elementOf(one);
-    if (one.setting === undefined) return one.fix?.startsWith('#') === false ? `add ${element}` : element;
+    if (one.setting === undefined) return one.fixKind === 'manual' ? element : `add ${element}`;
     const values = [one.a, one.b].map(valueText);
     return `${one.setting} of ${element}: from ${values[real] ?? ''} to ${values[design] ?? ''}${sideEffect(one)}`;
   };
@@ -146,7 +147,7 @@ export function fixScript(
   )) {
     const { fix, verdict, check = '$false' } = one;
     if (fix === undefined || verdict === 'unknown') continue;
-    const step = steps.get(fix) ?? { titles: [], checks: new Set() };
+    const step = steps.get(fix) ?? { kind: one.fixKind, titles: [], checks: new Set() };
     step.titles.push(commentText(titleOf(one)));
     step.checks.add(check);
     steps.set(fix, step);

@@ -17,7 +17,6 @@ import {
   changeShare,
   checkName,
   clearByHand,
-  commentedOut,
   completeInput,
   mergeByHand,
 } from './by-hand';
@@ -28,6 +27,7 @@ import {
   clusterSettingCommands,
   exchangeDisks,
   moveGroupCommand,
+  moveKindOf,
   newAffinityRule,
 } from './cluster-commands';
 import {
@@ -35,8 +35,11 @@ import {
   findByName,
   findMachineResource,
   listedNames,
+  manualFix,
   refName,
   setOwners,
+  withReadBack,
+  type ManualFix,
   type PowerShellFix,
 } from './command';
 import { missingVolume, newDisk, newGroup, newResource, pathAttributes, realDependencies } from './create';
@@ -133,8 +136,9 @@ function resourceFix(deviation: Deviation, setting: string, object: string): Pow
   if (setting === 'possible_owners') {
     const owners = typeof value === 'object' && value ? value : undefined;
     const nodes = owners ? literals(owners) : '(Get-ClusterNode).Name';
-    const text = [...moveAway(around?.real, owners ?? []), setOwners(object, nodes)].join('\n');
-    return { text, check: hasOwners(object, nodes, false) };
+    const move = moveAway(around?.real, owners ?? []);
+    const kind = around && move.length > 0 ? moveKindOf(around.real) : undefined;
+    return { kind, text: [...move, setOwners(object, nodes)].join('\n'), check: hasOwners(object, nodes, false) };
   }
   if (setting === 'depends_on') {
     const dependencies = realDependencies(resource, group, deviation);
@@ -171,19 +175,19 @@ function settingFix(
   const name = `${kind} ${setting}`;
   const command = clusterSettingCommands[name];
   if (command)
-    return {
-      text: command(object, expressionOf(value, setting), real, designed),
-      check: readBackSetting(name, object, real, designed),
-    };
+    return withReadBack(
+      command(object, expressionOf(value, setting), real, designed),
+      readBackSetting(name, object, real, designed),
+    );
   const isParameter = kind === 'virtual_machine' && propertyAttributes.machine.includes(setting);
   const own = new Map(Object.entries(propertyAttributes)).get(kind) ?? propertyAttributes.resource;
   if (!isParameter && !own.includes(setting)) return resourceFix(deviation, setting, object);
   // Whether the release has the property is checked for all fixes together.
   const property = clusterPropertyOf(kind, setting, values[setting], versions.at(-1) ?? design.version);
   if (!property) return undefined;
-  return isParameter
-    ? setParameters(object, hashtable([property]) ?? '')
-    : { text: `(${object}).${property.join(' = ')}`, check: hasProperty(object, property) };
+  if (isParameter) return setParameters(object, hashtable([property]) ?? '');
+  const fix = { text: `(${object}).${property.join(' = ')}`, check: hasProperty(object, property) };
+  return setting === 'auto_failback' && values[setting] === false ? { ...fix, kind: 'disableFailback' } : fix;
 }
 
 /** The command that returns the real virtual machine which an element is or belongs to. */
@@ -203,7 +207,11 @@ function machineOf({ designed, real, around }: Deviation): string | undefined {
 }
 
 /** The commands that add an element other than a group or resource; undefined if there are none. */
-function addCommands(deviation: Deviation, designed: ComparedElement, machine: string | undefined): string | undefined {
+function addCommands(
+  deviation: Deviation,
+  designed: ComparedElement,
+  machine: string | undefined,
+): string | ManualFix | undefined {
   const { design, realNames } = deviation;
   const { kind, key } = designed;
   if (machine && kind === 'vhd')
@@ -222,7 +230,7 @@ function addElement(deviation: Deviation, designed: ComparedElement): PowerShell
   const { design, around } = deviation;
   const { kind, key } = designed;
   const group = design.groups.get(around?.designed.key ?? key);
-  if (isAssumed(designed) || (kind === 'group' && group && hasAssumedName(group))) return { text: checkName };
+  if (isAssumed(designed) || (kind === 'group' && group && hasAssumedName(group))) return checkName;
   if (kind === 'group' && group) return newGroup(group, deviation);
   const resource = around && group?.resources.find((one) => one.kind === kind && one.name === designed.name);
   if (around && group && resource && kind !== 'file_share')
@@ -233,8 +241,8 @@ function addElement(deviation: Deviation, designed: ComparedElement): PowerShell
       deviation,
     );
   const machine = machineOf(deviation);
-  const text = addCommands(deviation, designed, machine) ?? addByHand(designed);
-  return { text, check: readBackElement(designed, machine ?? '') };
+  const commands = addCommands(deviation, designed, machine) ?? addByHand(designed);
+  return withReadBack(commands, readBackElement(designed, machine ?? ''));
 }
 
 /**
@@ -285,17 +293,14 @@ function surplusFix(
     (setting === 'shared_volume' && value === false) ||
     (setting === 'virtual_switches' && listChanges(designed, real, setting).added.length === 0);
   const removal = isSurplus && removeSetting(name, object, real, designed, machine ?? '');
-  if (removal) return { text: removal };
+  if (removal) return removal;
   if (value !== null || setting === 'witness') return undefined;
   if (setting === 'depends_on') return setDependencies(object, "''");
   const isBound = machine !== undefined && setting.endsWith('imum_memory');
   const text = isBound
     ? disableDynamicMemory(machine, real, designed)
     : clearingCommands[name]?.(object, '', real, designed);
-  return {
-    text: text ?? clearByHand(setting),
-    check: readBackSetting(name, isBound ? machine : object, real, designed),
-  };
+  return withReadBack(text ?? clearByHand(setting), readBackSetting(name, isBound ? machine : object, real, designed));
 }
 
 /** Returns the fix that would make the cluster match the design, even if the design only has a default. */
@@ -303,21 +308,21 @@ function anyFix(deviation: Deviation): PowerShellFix | undefined {
   const { setting, value, real, around, realNames } = deviation;
   const designed = deviation.designed && withRealNames(deviation.designed, realNames);
   const top = around?.designed ?? designed ?? real;
-  if (guests.has(top?.kind ?? '') && (around ?? setting) !== undefined) return { text: changeInside };
+  if (guests.has(top?.kind ?? '') && (around ?? setting) !== undefined) return changeInside;
   const element = designed ?? real;
   const advice = top && element && infrastructureAdvice({ element, top, setting });
-  if (advice !== undefined) return { text: `# ${advice}` };
+  if (advice !== undefined) return manualFix(advice);
   const machine = machineOf(deviation);
   const name = `${(real ?? designed)?.kind ?? ''} ${setting ?? ''}`;
   if (real && (!designed || (name === 'disk clustered' && value === false)))
-    return { text: removeElement(real, objectOf(real, around?.real), machine ?? '', around?.real.kind === 'group') };
+    return removeElement(real, objectOf(real, around?.real), machine ?? '', around?.real.kind === 'group');
   if (!designed) return undefined;
   const hasFiles = withFiles.has(designed.kind) && (!real || places.has(setting ?? ''));
   const volume = hasFiles ? missingVolume(designed, deviation.cluster, realNames) : undefined;
-  if (volume !== undefined) return { text: addVolumeFirst(volume) };
+  if (volume !== undefined) return addVolumeFirst(volume);
   if (!real || setting === undefined || name === 'disk clustered') return addElement(deviation, designed);
-  if (isCheckpoint(real)) return { text: mergeByHand };
-  if (real.kind === 'file_share') return { text: changeByHand(designed, setting) ?? changeShare };
+  if (isCheckpoint(real)) return mergeByHand;
+  if (real.kind === 'file_share') return changeByHand(designed, setting) ?? changeShare;
   const folder = real.inner.find(({ key }) => key === sharedVolumeFolder(real))?.name;
   if (name === 'disk name' && folder !== undefined && isTaken(realNames, designed))
     return {
@@ -328,13 +333,12 @@ function anyFix(deviation: Deviation): PowerShellFix | undefined {
   if (surplus) return surplus;
   const command = machineCommands[name];
   if (machine && command)
-    return {
-      text: command(machine, expressionOf(value, setting), real, designed),
-      check: readBackSetting(name, machine, real, designed),
-    };
+    return withReadBack(
+      command(machine, expressionOf(value, setting), real, designed),
+      readBackSetting(name, machine, real, designed),
+    );
   const fix = top && top.kind in lookupCmdlets ? settingFix(deviation, setting, designed, real) : undefined;
-  const byHand = changeByHand(designed, setting);
-  return fix ?? (byHand === undefined ? undefined : { text: byHand });
+  return fix ?? changeByHand(designed, setting);
 }
 
 /** Whether a difference is about a name that an import has made up. */
@@ -355,7 +359,7 @@ function lackingProviderOf(deviation: Deviation): string | undefined {
   return lackingProvider(designed.key, group, around.real, (key) => {
     const provider = around.designed.inner.find((one) => one.key === key);
     const fix = anyFix({ ...deviation, designed: provider, real: undefined, setting: undefined });
-    return fix?.text.startsWith('#') === false;
+    return fix !== undefined && fix.kind !== 'manual';
   });
 }
 
@@ -372,27 +376,25 @@ function isStatedChange({ designed, setting, states }: Deviation): boolean {
  */
 export function fixOf(deviation: Deviation): PowerShellFix | undefined {
   const fix = anyFix(deviation);
-  if (!fix || fix.text.startsWith('#')) return fix && { text: fix.text };
-  if (isAboutAssumedName(deviation)) return { text: checkName };
+  if (!fix || fix.kind === 'manual') return fix;
+  if (isAboutAssumedName(deviation)) return checkName;
   // A virtual machine is found by way of its group.
   const targets = [deviation.real, deviation.around?.real];
-  if (targets.some((one) => one && one.kind !== 'virtual_machine' && isAssumed(one))) return { text: completeInput };
+  if (targets.some((one) => one && one.kind !== 'virtual_machine' && isAssumed(one))) return completeInput;
   const version = oldestRelease(deviation.design, deviation.cluster);
   const lacking = firstUnsupportedWord(version, fix.text);
   if (lacking !== undefined)
-    return {
-      text: `# Windows Server ${version} does not have ${lacking}. Make this change by hand, or correct the design.`,
-    };
+    return manualFix(
+      `Windows Server ${version} does not have ${lacking}. Make this change by hand, or correct the design.`,
+    );
   const provider = lackingProviderOf(deviation);
   if (provider !== undefined)
-    return { text: commentedOut(`This needs ${provider}, which the role lacks. Add that first, then run:`, fix.text) };
+    return manualFix(`This needs ${provider}, which the role lacks. Add that first, then run:`, fix.text);
   const tie = tieAgainst({ ...deviation, group: deviation.around?.real ?? deviation.real });
-  if (tie !== undefined) return { text: commentedOut(tie, fix.text) };
+  if (tie !== undefined) return manualFix(tie, fix.text);
   if (isStatedChange(deviation)) return fix;
-  return {
-    text: commentedOut(
-      'The design does not state this, so no script changes it. Write the value into the design, or run:',
-      fix.text,
-    ),
-  };
+  return manualFix(
+    'The design does not state this, so no script changes it. Write the value into the design, or run:',
+    fix.text,
+  );
 }

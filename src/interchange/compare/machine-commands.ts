@@ -6,7 +6,7 @@ import type { VirtualMachine } from '../../model/elements';
 import { certificateAdvice, randomMacAddress } from '../export/powershell/machine-devices';
 import { machineCreationCommands, diskSharingParameters } from '../export/powershell/machines';
 import { indented, literal, literals } from '../export/powershell/text';
-import { listChanges, machineNamed, pathText, type CommandWriter } from './command';
+import { listChanges, machineNamed, manualFix, pathText, type CommandWriter, type FixWriter } from './command';
 import type { ComparedElement } from './elements';
 import { pathInOtherCluster, type OtherNames } from './other-names';
 import { configurationFolder } from './setting';
@@ -104,10 +104,10 @@ export function addPassthroughDisk(machine: string, { name }: ComparedElement): 
 }
 
 /** Enlarges a virtual disk. Making it smaller would cut off files. */
-const resizeDisk: CommandWriter = (machine, _, real, designed) => {
+const resizeDisk: FixWriter = (machine, _, real, designed) => {
   const { size } = designed.values;
   if (typeof size !== 'number' || size < Number(real.values['size'] ?? 0))
-    return '# Make the volume in the virtual machine smaller first, then its disk with Resize-VHD.';
+    return manualFix('Make the volume in the virtual machine smaller first, then its disk with Resize-VHD.');
   return `${machine} | ForEach-Object { Resize-VHD -ComputerName $_.ComputerName -Path ${literal(real.name)} -SizeBytes ${size} }`;
 };
 
@@ -156,14 +156,17 @@ function whileOff(machine: string, commands: readonly string[]): string {
 }
 
 /** Adds a virtual TPM. No command removes one or replaces its key protector: the guest would lose its keys. */
-const addTpm: CommandWriter = (machine, _, real, designed) => {
+const addTpm: FixWriter = (machine, _, real, designed) => {
   const [from, to] = [real.values['virtual_tpm'], designed.values['virtual_tpm']];
   if (to === 'off')
-    return `# The guest can keep the keys of its disks in this TPM. Write virtual_tpm = ${String(from)} into the design.`;
-  if (from === 'shared') return '# Every node has the certificates. Write virtual_tpm = shared into the design.';
-  if (from === 'local') return `# The certificates were not seen on every node. ${certificateAdvice}`;
+    return manualFix(
+      `The guest can keep the keys of its disks in this TPM. Write virtual_tpm = ${String(from)} into the design.`,
+    );
+  if (from === 'shared')
+    return manualFix('Every node has the certificates. Write virtual_tpm = shared into the design.');
+  if (from === 'local') return manualFix(`The certificates were not seen on every node. ${certificateAdvice}`);
   if (real.values['generation'] !== 2)
-    return '# A virtual TPM needs generation 2. Create the virtual machine again, or correct the design.';
+    return manualFix('A virtual TPM needs generation 2. Create the virtual machine again, or correct the design.');
   return whileOff(machine, [
     '# A key protector that exists stays: with a new one, the guest would lose its keys.',
     '$bytesWithoutProtector = 4',
@@ -176,7 +179,7 @@ const addTpm: CommandWriter = (machine, _, real, designed) => {
 };
 
 /** Makes the addresses static that a virtual machine has, so that its guest notices no change. */
-const keepMacAddresses: CommandWriter = (machine, _, __, { values }) =>
+const keepMacAddresses: FixWriter = (machine, _, __, { values }) =>
   values['static_mac_address'] === true
     ? whileOff(machine, [
         'foreach ($adapter in @($vm | Get-VMNetworkAdapter | Where-Object DynamicMacAddressEnabled)) {',
@@ -185,12 +188,14 @@ const keepMacAddresses: CommandWriter = (machine, _, __, { values }) =>
         '    $adapter | Set-VMNetworkAdapter -StaticMacAddress $address',
         '}',
       ])
-    : '# With other addresses, the guest can lose its network. Write static_mac_address = true into the design.';
+    : manualFix(
+        'With other addresses, the guest can lose its network. Write static_mac_address = true into the design.',
+      );
 
 const states: Readonly<Record<string, string>> = { running: 'Start-VM', off: 'Stop-VM', saved: 'Save-VM' };
 
 /** Commands for the Hyper-V settings of a virtual machine. Their first argument is the command that returns it. */
-export const machineCommands: Readonly<Record<string, CommandWriter>> = {
+export const machineCommands: Readonly<Record<string, FixWriter>> = {
   'virtual_machine group': (machine, group) =>
     `Add-ClusterVirtualMachineRole -VMId (${machine}).Id -Name ${group}\n# Compare again afterwards: the role has the default settings.`,
   'virtual_machine name': (machine, name) => `${machine} | Rename-VM -NewName ${name}`,

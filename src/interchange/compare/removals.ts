@@ -1,8 +1,7 @@
 /** The commands that remove what only the real cluster has. They are written as comments, with their effect. */
 
 import { literal } from '../export/powershell/text';
-import { commentedOut } from './by-hand';
-import { listChanges, findByName } from './command';
+import { listChanges, findByName, manualFix, type ManualFix } from './command';
 import type { ComparedElement } from './elements';
 
 /** The effect of a removal, and its command. */
@@ -121,8 +120,8 @@ const settings: Readonly<Record<string, (designed: ComparedElement) => Removal>>
 };
 
 /** Nothing is removed by the script: only the administrator knows whether it is still needed. So the commands are comments. */
-function comment({ effect }: Removal, commands: string): string {
-  return commentedOut(`Only the cluster has this. Add it to the design, or remove it: ${effect}.`, commands);
+function comment({ effect }: Removal, commands: string): ManualFix {
+  return manualFix(`Only the cluster has this. Add it to the design, or remove it: ${effect}.`, commands);
 }
 
 /** Elements that no command removes. */
@@ -141,9 +140,9 @@ function removalOf({ kind, inner }: ComparedElement, isInGroup: boolean): Remova
 }
 
 /** What to do about an element that only the cluster has. `object` returns it, `machine` the virtual machine that it is or belongs to. */
-export function removeElement(real: ComparedElement, object: string, machine: string, isInGroup: boolean): string {
+export function removeElement(real: ComparedElement, object: string, machine: string, isInGroup: boolean): ManualFix {
   const reason = byHand[real.kind];
-  if (reason !== undefined) return `# ${reason}`;
+  if (reason !== undefined) return manualFix(reason);
   const removal = removalOf(real, isInGroup);
   return comment(removal, removal.command(object, real, machine));
 }
@@ -155,7 +154,7 @@ export function removeSetting(
   real: ComparedElement,
   designed: ComparedElement,
   machine: string,
-): string | undefined {
+): ManualFix | undefined {
   const removal = settings[name]?.(designed);
   return removal && comment(removal, removal.command(object, real, machine));
 }

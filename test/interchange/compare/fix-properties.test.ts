@@ -20,6 +20,7 @@ function fixesFor(values: (own: readonly [string, string]) => readonly [string |
     const found = differencesOf(designed, real).find(
       (one) => one.setting === name && (one.part ?? one.subject).kind === kind,
     );
+    expect(found?.fixKind === 'manual', name).toBe(found?.fix?.startsWith('#') === true);
     return { kind, name, isFound: found !== undefined, fix: found?.fix, check: found?.check };
   });
   const byHand = new Map<string, string[]>();

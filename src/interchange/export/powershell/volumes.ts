@@ -74,14 +74,22 @@ export function rackSteps(volumes: readonly Disk[], cluster: Cluster): readonly 
     : [];
 }
 
+/** Says why the pool cannot have a volume; undefined if it can. */
+export function volumeObstacle(disk: Disk, cluster: Cluster): string | undefined {
+  const { resiliency, ...pool } = layoutOf(disk, cluster);
+  if (lacksRacks(resiliency, pool))
+    return `${disk.name}: parity needs four racks. Choose three_way_mirror in the design.`;
+  if (pool.racks && resiliency === 'three_way_mirror')
+    return `${disk.name}: a three-way mirror needs three racks. Choose two_way_mirror or four_copies in the design.`;
+  return undefined;
+}
+
 /** The command that creates a volume in `$pool` and adds it to the cluster, or a comment that says why there is none. */
 export function newVolume(disk: Disk, cluster: Cluster): string {
   const { size, shared_volume: isShared } = disk.values;
-  const { resiliency, ...pool } = layoutOf(disk, cluster);
-  if (lacksRacks(resiliency, pool))
-    return `# ${commentText(disk.name)}: parity needs four racks. Choose three_way_mirror in the design.`;
-  if (pool.racks && resiliency === 'three_way_mirror')
-    return `# ${commentText(disk.name)}: a three-way mirror needs three racks. Choose two_way_mirror or four_copies in the design.`;
+  const obstacle = volumeObstacle(disk, cluster);
+  if (obstacle !== undefined) return `# ${commentText(obstacle)}`;
+  const { resiliency } = layoutOf(disk, cluster);
   const system = isShared ? 'CSVFS_ReFS' : 'ReFS';
   const layout = layouts[resiliency](size === undefined ? '(Read-Host Size)' : writeSize(size));
   return `New-Volume -StoragePoolFriendlyName $pool -FriendlyName ${literal(volumeName(disk))} -FileSystem ${system} ${layout}`;
