@@ -41,6 +41,20 @@ describe('a second list', () => {
     expect(text).toContain('cores = 16');
   });
 
+  it.each<readonly [columns: string, cells: string, processors: number]>([
+    ['sockets,cores_per_socket,threads_per_core', '2,8,2', 32],
+    ['Socket(s),Core(s) per socket,Thread(s) per core', '2,8,1', 16],
+    ['Sockel,Kerne pro Sockel,Threads pro Kern', '2,8,2', 32],
+    ['Nb cores,Threads/Core', '16,2', 32],
+    ['Cores,Threads,Threads per core', '16,24,2', 24],
+    ['Cores,Hyper-Threading', '16,Enabled', 32],
+    ['Cores,SMT', '16,off', 16],
+  ])('of hosts with %s = %s has %i logical processors', (columns, cells, processors) => {
+    const result = importSheets({ Servers: rowsOf(plain), Hosts: rowsOf(`Name,RAM GB,${columns} / X,256,${cells}`) });
+    expect(result.text).toContain(`processors = ${processors}  cores = 16`);
+    expect(reportOf(result)).not.toContain('which hosts use hyper-threading');
+  });
+
   it('is not read if it has no names, because it can be a summary', () => {
     const result = importSheets({ Servers: rowsOf(plain), Sums: rowsOf('Team,vCPU,RAM GB / Sales,4,16') });
     expect(result.totals.vms).toBe(2);
@@ -62,6 +76,17 @@ describe('a list', () => {
     ['vCPU,Sockets,Cores per CPU', '8,2,4', 8],
     ['Sockets,Cores', '4,2', 8],
     ['cpu,maxcpu', '1,8', 8],
+    ['CPUNb', '3', 3],
+    ['Nbre de processeurs', '3', 3],
+    ['N° vCPU', '3', 3],
+    ['Anz. Kerne', '3', 3],
+    ['NbProc', '4', 4],
+    ['Liczba CPU,CPU usage', '4,20', 4],
+    ['CPU MHz', '100', 1],
+    ['CPU Ready', '4', 1],
+    ['Zużycie CPU', '37', 1],
+    ['CPU old,CPU new', '2,4', 1],
+    ['Score', '4', 1],
   ])('with %s = %s has %i processors', (columns, cells, processors) => {
     expect(importRows(`Name,RAM GB,${columns} / A,16,${cells}`).totals.processors).toBe(processors);
   });

@@ -1,4 +1,4 @@
-/** The column names and units of inventories. To read one more spelling of a column, or one more tool, add it to a table here. */
+/** The column names and units of inventories. To read one more spelling of a column, add it to a table here. */
 
 /** Units of sizes, each 1024 times the one before it. */
 export const inventoryUnits = ['bytes', 'KB', 'MB', 'GB', 'TB'] as const;
@@ -58,7 +58,7 @@ const sockets = {
   title: 'sockets',
   isCount: true,
   isLoose: true,
-  names: 'Sockets, CPU Sockets, Num Sockets, vSockets',
+  names: 'Sockets, CPU Sockets, Num Sockets, vSockets, Sockel',
 } as const;
 
 const processors = {
@@ -67,7 +67,18 @@ const processors = {
   isLoose: true,
   names:
     `${virtualProcessors}, Processor Count, CPU Count, Num CPU, ` +
-    'Num CPUs, Number of CPUs, CPUs, CPU, Max CPU, Processors, vCores, Cores, CPU Cores, Num Cores, Number of Cores, Prozessoren, Kerne',
+    'Num CPUs, Number of CPUs, CPUs, CPU, Max CPU, Processors, vCores, Cores, CPU Cores, Num Cores, Number of Cores, Prozessoren, Kerne, ' +
+    'Processeurs, Procesadores, Cœurs, Coeurs, Núcleos',
+} as const;
+
+const coresPerProcessor = 'Cores per CPU, Cores per Processor, Kerne pro CPU, Kerne pro Prozessor';
+const coresPerSocket = 'Cores per Socket, Cores Socket, Cores p/s, Kerne pro Sockel';
+
+const threadsPerCore = {
+  title: 'threads of each core',
+  isCount: true,
+  isLoose: true,
+  names: 'Threads per Core, Thread per Core, Threads Core, Threads pro Kern, Threads par Cœur, Threads par Coeur',
 } as const;
 
 const memory = {
@@ -120,15 +131,15 @@ export const inventoryFields = {
       title: 'cores of each processor',
       isCount: true,
       isLoose: true,
-      names: 'Cores per vCPU, Cores per CPU, Cores per Processor, Cores vCPU, Kerne pro CPU, Kerne pro Prozessor',
+      names: `Cores per vCPU, Cores vCPU, ${coresPerProcessor}`,
     },
     coresPerSocket: {
       title: 'cores of each socket',
       isCount: true,
       isLoose: true,
-      names: 'Cores per Socket, vCPUs per Socket, CPUs per Socket, Cores Socket, Cores p/s, Kerne pro Sockel',
+      names: `${coresPerSocket}, vCPUs per Socket, CPUs per Socket`,
     },
-    threadsPerCore: { title: 'threads of each core', isCount: true, isLoose: true, names: 'Threads per Core' },
+    threadsPerCore,
     memory,
     assignedMemory: { title: 'memory in use', usual: machineMemory, names: 'Memory Assigned, Assigned Memory' },
     storage: {
@@ -174,13 +185,17 @@ export const inventoryFields = {
     lun: { names: 'Raw LUN ID' },
   },
   hosts: {
-    name: { title: 'name', isLoose: true, names: 'Host, Host Name, Name, Host IP, Node, Server, Server Name' },
+    name: {
+      title: 'name',
+      isLoose: true,
+      names: 'Host, Host Name, Name, Host IP, Node, Server, Server Name, Nom, Nombre',
+    },
     ...place,
     memory: {
       ...memory,
       usual: hostMemory,
       names:
-        '# Memory, Memory, Memory Size, Memory Total, Total Memory, Memory Capacity, RAM, Max Mem, Mem, Arbeitsspeicher',
+        '# Memory, Memory, Memory Size, Memory Total, Total Memory, Memory Capacity, RAM, Max Mem, Mem, Arbeitsspeicher, Mémoire, Memoria',
     },
     threads: {
       title: 'logical processors',
@@ -188,15 +203,21 @@ export const inventoryFields = {
       isLoose: true,
       names: 'CPU Threads, Threads, Logical Processors, Logical Processor Count, Logical CPUs, Logical Cores',
     },
-    cores: { title: 'cores', isCount: true, isLoose: true, names: '# Cores, Num CPU Cores, CPU Cores, Cores, Kerne' },
+    cores: {
+      title: 'cores',
+      isCount: true,
+      isLoose: true,
+      names: '# Cores, Num CPU Cores, CPU Cores, Cores, Kerne, Cœurs, Coeurs, Núcleos',
+    },
     sockets: { ...sockets, names: `${sockets.names}, # CPU, CPUs` },
     coresPerSocket: {
       title: 'cores of each socket',
       isCount: true,
       isLoose: true,
-      names: 'Cores per Socket, Cores per CPU, Cores per Processor',
+      names: `${coresPerSocket}, ${coresPerProcessor}`,
     },
-    hasHyperThreading: { names: 'HT Active, Hyperthreading Active' },
+    threadsPerCore,
+    hasHyperThreading: { names: 'HT Active, Hyperthreading Active, Hyperthreading Enabled, Hyperthreading, HT, SMT' },
     processorModel: { names: 'CPU Model, CPU Description, Processor Type' },
     isInMaintenance: { names: 'In Maintenance Mode, Maintenance Mode' },
   },
@@ -222,7 +243,8 @@ export const fillerWords = {
   hosts: 'Host, Node, Server, Physical, Installed, ESX, ESXi, Hypervisor',
   any: 'Total, Configured, Allocated, Assigned, Provisioned, Current, Max, Maximum, Of',
   figures: 'General, Hardware, Compute, Config, Configuration, Resources, Sizing',
-  counts: 'Num, Number, No, Count, Qty, Anzahl, CPU, Processor',
+  counts:
+    'Num, Number, No, N, Nb, Nbr, Nbre, Nr, Nro, Nombre, Número, De, Count, Cnt, Qty, Qté, Quantity, Cant, Cantidad, Anzahl, Anz, Aantal, CPU, Processor',
   sizes: 'Size, Capacity, Amount, Space, Allocation',
 } as const;
 
@@ -303,37 +325,6 @@ export const tableSigns: Readonly<Record<TableKind, TableSigns>> = {
 /** Sheets that say nothing about the design, although some have the name of a virtual machine and a size. Partitions are a last resort. */
 export const ignoredSheets =
   /(?:vPartition|vNetwork|vCD|vUSB|vSnapshot|vTools|vSource|vRP|vHBA|vNIC|vSwitch|vPort|vSC_VMK|vMultiPath|vLicense|vFileInfo|vHealth|vMetaData|(?:VM|ESX) Performance|Host Devices)$/i;
-
-/** A program that writes inventories. */
-export interface InventoryTool {
-  /** Completes "The file is …". */
-  readonly title: string;
-  /** Sets of columns. The tool's list of virtual machines has all columns of one set. */
-  readonly columns: readonly string[];
-  /** The units of its columns that do not state one, by their names. */
-  readonly units?: Readonly<Partial<Record<InventoryUnit, string>>>;
-}
-
-export const rvtools: InventoryTool = {
-  title: 'an RVTools export',
-  columns: ['VM, Power State, Memory, CPUs', 'VM, VM ID', 'VM Name, VI SDK Server'],
-  units: { MB: 'Memory, # Memory, Memory Size, Size, Provisioned, In Use, Capacity' },
-};
-
-/** The known tools. A file is attributed to the first one whose columns it has. */
-export const inventoryTools: readonly InventoryTool[] = [
-  { title: 'a Nutanix Collector export', columns: ['VM Name, MOID'] },
-  { title: 'a Live Optics export', columns: ['VM Name, MOB ID', 'VM Name, Virtual CPU, Provisioned Memory'] },
-  { title: 'a list for Azure Migrate', columns: ['Server Name, Cores, Memory, OS Name'] },
-  {
-    title: 'a list from Virtual Machine Manager',
-    columns: ['Virtual Machine State', 'CPU Count, Is Highly Available'],
-    units: { MB: 'Memory', bytes: 'Total Size' },
-  },
-  { title: 'a list from Proxmox', columns: ['VM ID, Max Mem'], units: { bytes: 'Max Mem, Max Disk' } },
-  { title: 'a list from PowerCLI', columns: ['Name, Num CPU'] },
-  rvtools,
-];
 
 /** The words for the state of a virtual machine, in lower case and without spaces. A paused one keeps its memory. */
 export const powerStateWords = {

@@ -2,7 +2,8 @@
 import { formatSome } from '../../../util/text';
 import type { Sheet } from '../read/csv';
 import { ImportError, type ImportReport } from '../remark';
-import { rvtools, type TableKind, type InventoryTool } from './columns';
+import type { TableKind } from './columns';
+import { rvtools, type InventoryTool } from './tools';
 import { describePossibleSizes } from './disk-sheets';
 import type { Inventory, InventoryCluster, InventoryHost, InventoryNote } from './elements';
 import { idKey, vcenterOf } from './join';
@@ -109,29 +110,32 @@ const noHyperThreading: InventoryNote = [
   (names) => `The input does not say which hosts use hyper-threading (${names}): each core counts as one processor.`,
 ];
 
+function threadsPerCoreOf(hasHyperThreading: boolean | undefined): number | undefined {
+  if (hasHyperThreading === undefined) return undefined;
+  return hasHyperThreading ? 2 : 1;
+}
+
 function hostOf(row: InventoryRow<'hosts'>, clusterNames: ReadonlyMap<string, string>): readonly InventoryHost[] {
   const name = row.text('name');
   if (name === undefined) return [];
   const [sockets, perSocket] = [row.number('sockets'), row.number('coresPerSocket')];
-  const [threads, cores, hasHyperThreading] = [
-    row.number('threads'),
-    row.number('cores') ?? (sockets && perSocket && sockets * perSocket),
-    row.flag('hasHyperThreading'),
-  ];
+  const cores = row.number('cores') ?? (sockets && perSocket && sockets * perSocket);
+  const threads = row.number('threads');
+  const perCore = row.number('threadsPerCore') ?? threadsPerCoreOf(row.flag('hasHyperThreading'));
   const model = row.text('processorModel') ?? '';
   const cluster = row.text('cluster');
   return [
     {
       name,
       memory: row.number('memory'),
-      processors: threads ?? (cores && cores * (hasHyperThreading ? 2 : 1)),
+      processors: threads ?? (cores && cores * (perCore ?? 1)),
       cores,
       isPaused: row.flag('isInMaintenance') === true,
       cluster: clusterNames.get(cluster ?? '') ?? cluster,
       vcenter: vcenterOf(row),
       datacenter: row.text('datacenter'),
       vendor: /intel/i.test(model) ? 'intel' : /amd/i.test(model) ? 'amd' : undefined,
-      notes: threads === undefined && cores !== undefined && hasHyperThreading === undefined ? [noHyperThreading] : [],
+      notes: threads === undefined && cores !== undefined && perCore === undefined ? [noHyperThreading] : [],
     },
   ];
 }

@@ -2,6 +2,7 @@
 import { nodeKey } from '../cluster/records';
 import { ImportError, type ImportReport } from '../remark';
 import { columnKey, deviceColumns, listSigns } from './columns';
+import { processorColumn } from './processor-column';
 import {
   cellText,
   describeLackingColumn,
@@ -82,6 +83,12 @@ function withNames(list: InventorySheet): InventorySheet {
   return { ...list, columns: new Map([...list.columns].filter(([name]) => name !== 'name')) };
 }
 
+function withProcessors(list: InventorySheet): InventorySheet {
+  if (list.columns.has('processors') || list.columns.has('sockets')) return list;
+  const column = processorColumn(list, unreadColumns(list));
+  return column ? withColumn(list, 'processors', column) : list;
+}
+
 /**
  * Returns the tables of an input with their final kinds. A list without names is only read if it is the only kind of list: beside one with names,
  * it is more likely a summary of that. Throws `ImportError`.
@@ -114,7 +121,7 @@ export function settleLists(tables: readonly InventorySheet[], report: ImportRep
   return settled.flatMap((table) => {
     if (table.kind !== 'machines') return table;
     const host = table.columns.has('host') ? undefined : columnNaming(table, hostNames, true);
-    const list = host ? withColumn(table, 'host', host) : table;
+    const list = withProcessors(host ? withColumn(table, 'host', host) : table);
     if (list.sheet.rows.length === 0 || namesOf(list).length > 0) return list;
     if (!hasNamedList && list.columns.has('processors')) return withNames(list);
     const lacking = list.columns.has('name')

@@ -43,7 +43,7 @@ function processorFactors(rows: readonly Row[], { columns }: InventorySheet): re
 }
 
 /** Columns for the processors that can also mean the cores of one socket. */
-const coreColumns = columnKeys('Cores, CPU Cores, Num Cores, Number of Cores, Kerne');
+const coreColumns = columnKeys('Cores, CPU Cores, Num Cores, Number of Cores, Kerne, Cœurs, Coeurs, Núcleos');
 
 function withAllProcessors(rows: readonly Row[], source: InventorySheet, report: ImportReport): readonly Row[] {
   const { columns, sheet } = source;

@@ -9,16 +9,14 @@ import {
   columnKeys,
   listSigns,
   parseHeader,
-  rvtools,
   tableSigns,
-  inventoryTools,
   unitNamed,
   usageColumns,
   type InventoryField,
   type ColumnHeader,
   type TableKind,
-  type InventoryTool,
 } from './columns';
+import { rvtools, inventoryTools, type InventoryTool } from './tools';
 import { diskSizeColumn, storageColumn } from './size-columns';
 
 const kinds = Object.keys(tableSigns) as TableKind[];

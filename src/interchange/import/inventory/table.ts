@@ -14,13 +14,16 @@ import {
   type InventoryField,
   type FieldName,
   type TableKind,
-  type InventoryTool,
   type InventoryUnit,
 } from './columns';
+import type { InventoryTool } from './tools';
 import { NumberColumn, figureInCell, numberInCell, type DecimalSign } from './numbers';
 import { cellText, isWorkbook, sheetLabel, type Column, type InventorySheet } from './sheets';
 
 const megabyte = 1024 ** 2;
+
+/** What people type for true. */
+const typedYes = /^(?:y|on|enabled|active|ja|oui|s[iíì])$/i;
 
 /** A row of an inventory. Each value is from the first column of the field that has one. */
 export interface InventoryRow<Kind extends TableKind> {
@@ -140,7 +143,7 @@ export class TableReader<Kind extends TableKind> {
       },
       flag: (name) => {
         const value = text(name);
-        return value === undefined ? undefined : isTrueWord(value);
+        return value === undefined ? undefined : isTrueWord(value) || typedYes.test(value);
       },
     };
   }
