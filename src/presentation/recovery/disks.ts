@@ -177,10 +177,15 @@ export function diskFailbackInstructions(cluster: Cluster, disks: readonly [Disk
   const remaining = inPowerShell(to.node, [
     '(Get-SRGroup).Replicas | Format-Table DataVolume, ReplicationStatus, NumOfBytesRemaining',
   ]);
+  // The values of ReplicationStatus in MSFT_WvrReplica.
+  const statuses = [
+    ...(asynchronous.length < disks.length ? ['ContinuouslyReplicating'] : []),
+    ...(asynchronous.length > 0 ? ['ContinuouslyReplicating_InRPO'] : []),
+  ];
   const wait = instruction({
     title: `Wait for the replication to ${to.storage}`,
     ...remaining,
-    expect: 'ContinuouslyReplicating, and NumOfBytesRemaining is 0.',
+    expect: `${statuses.join(' or ')}, and NumOfBytesRemaining is 0.`,
   });
   const stop = instruction({
     title: `Stop writing to ${namesOf(asynchronous)}`,
