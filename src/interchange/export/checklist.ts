@@ -183,7 +183,7 @@ export function maintenanceChecklist(cluster: Cluster, plan: Maintenance, obstac
     "Write-Host 'This is the end of the checklist.'",
   ];
   return scriptText([
-    `# Maintenance of ${commentText(cluster.name)}. Run or paste all of this in Windows PowerShell, as administrator on a node of the cluster.`,
+    `# Maintenance of ${commentText(cluster.name)}. Run or paste all of this in Windows PowerShell 5.1, as administrator on a node of the cluster.`,
     '# It asks before each drain and waits for each update. It stops at the first error, and if nobody answers.',
     ...(obstacles.length > 0 ? [`# WARNING: ${outageHeadline(plan)}.`] : []),
     ...obstacles.map((obstacle) => `# ${commentText(obstacle)}.`),
