@@ -143,7 +143,10 @@ export function singleFaultRows(
 ): readonly SingleFaultRow[] {
   const total = servicesOf(cluster).length;
   const parts = partsOfPoints(cluster, results);
-  const sorted = results.toSorted((one, other) => rankOf(one) - rankOf(other) || worstFirst(one, other));
+  const sorted = results.toSorted(
+    (one, other) =>
+      rankOf(one) - rankOf(other) || worstFirst(one, other) || other.interrupted.length - one.interrupted.length,
+  );
   const alike = groupBy(sorted, (one) =>
     [
       one.fault.kind,
