@@ -4,6 +4,9 @@ import { createDocument, type Document } from '../../language/document';
 import { fileKeyOf } from '../../util/file-key';
 import type { FileReader, LoadedText } from './files';
 
+/** The start of the URI of a share on `\\localhost`. With a drive letter, it is an ordinary local path. */
+export const localShare = /^file:\/\/localhost\/(?![a-z](?::|%3a))/i;
+
 function encoded(path: string): string {
   return path.split('/').map(encodeURIComponent).join('/');
 }
@@ -21,8 +24,11 @@ export function includedUriOf(uri: string, file: string): string | undefined {
   return resolved(encoded(path), uri);
 }
 
+/** URLs drop the host of a share on `\\localhost`, so it has another name while a path is resolved. */
 function resolved(address: string, base: string | undefined): string | undefined {
-  return URL.canParse(address, base) ? new URL(address, base).href : undefined;
+  const placeholder = 'file://localhost.invalid/';
+  const [from, to] = [base?.replace(localShare, placeholder), address.replace(localShare, placeholder)];
+  return URL.canParse(to, from) ? new URL(to, from).href.replace(placeholder, 'file://localhost/') : undefined;
 }
 
 /** The content of a file, the reason why it is missing, or a note that it is being read for the first time. */

@@ -5,9 +5,25 @@ import { decodeText, notAFile, describeSystemError } from '../../io/text-files';
 import { legacyEncoding } from '../../language/file-problems';
 import { describeTooLarge, sizeLimitOf } from '../../util/limits';
 import { designExtension, searchLimits, type FileReader, type FileText } from './files';
+import { localShare } from './includes';
 
 /** Folders without designs but often with many files. */
 const skippedFolders: ReadonlySet<string> = new Set(['node_modules']);
+
+const isWindows = process.platform === 'win32';
+
+/** Like `fileURLToPath`, but also for a share on `\\localhost`. URLs drop that host, so it is converted under another name. */
+export function pathOfFileUri(uri: string, windows = isWindows): string {
+  if (!windows || !localShare.test(uri)) return fileURLToPath(uri, { windows });
+  return fileURLToPath(uri.replace(localShare, 'file://host/'), { windows }).replace('host', 'localhost');
+}
+
+/** The reverse of {@link pathOfFileUri}. */
+export function fileUriOfPath(file: string, windows = isWindows): string {
+  const share = windows ? /^\\\\localhost\\(.*)/i.exec(file)?.[1] : undefined;
+  if (share === undefined) return pathToFileURL(file, { windows }).href;
+  return pathToFileURL(`\\\\host\\${share}`, { windows }).href.replace('host', 'localhost');
+}
 
 function isFileAddress(uri: string): boolean {
   return uri.toLowerCase().startsWith('file:');
@@ -29,7 +45,7 @@ async function bytesOf(file: FileHandle, maxBytes: number): Promise<Uint8Array> 
 
 /** Checks the type of the file before opening it, because opening a pipe blocks until a program writes to it. */
 async function readFile(uri: string): Promise<FileText> {
-  const name = fileURLToPath(uri);
+  const name = pathOfFileUri(uri);
   const status = await stat(name);
   if (status.isDirectory()) return { missing: 'it is a directory: name a .hacluster file in it.' };
   if (!status.isFile()) return { missing: notAFile };
@@ -56,7 +72,7 @@ async function search(folder: string, depth: number, found: string[]): Promise<v
     const inside = path.join(folder, entry.name);
     if (entry.isDirectory()) {
       if (!entry.name.startsWith('.') && !skippedFolders.has(entry.name)) await search(inside, depth + 1, found);
-    } else if (entry.name.endsWith(designExtension)) found.push(pathToFileURL(inside).href);
+    } else if (entry.name.endsWith(designExtension)) found.push(fileUriOfPath(inside));
   }
 }
 
@@ -73,7 +89,7 @@ export function nodeFiles(others: FileReader): FileReader {
     },
     find: async (folders) => {
       const found: string[] = [];
-      for (const folder of folders.filter(isFileAddress)) await search(fileURLToPath(folder), 0, found);
+      for (const folder of folders.filter(isFileAddress)) await search(pathOfFileUri(folder), 0, found);
       const elsewhere = folders.filter((folder) => !isFileAddress(folder));
       return elsewhere.length === 0 ? found : [...found, ...(await others.find(elsewhere))];
     },

@@ -5,7 +5,8 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
 import { noFiles, type FileReader } from '../../../src/server/workspace/files';
-import { nodeFiles } from '../../../src/server/workspace/node-files';
+import { includedUriOf } from '../../../src/server/workspace/includes';
+import { fileUriOfPath, nodeFiles, pathOfFileUri } from '../../../src/server/workspace/node-files';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-'));
 const folderUri = pathToFileURL(folder).href;
@@ -83,5 +84,24 @@ describe('local files', () => {
     };
     expect(await nodeFiles(editor).read('vfs://a/b')).toEqual({ text: 'vfs://a/b' });
     expect(await nodeFiles(editor).find(['vfs://a'])).toEqual(['vfs://a/x.hacluster']);
+  });
+});
+
+describe('a path on Windows', () => {
+  it.each([
+    [String.raw`\\localhost\host\a b#.hacluster`, 'file://localhost/host/a%20b%23.hacluster'],
+    [String.raw`\\localhost\c$\a`, 'file://localhost/c$/a'],
+    [String.raw`\\localhost2\share\a`, 'file://localhost2/share/a'],
+    [String.raw`C:\localhost\a`, 'file:///C:/localhost/a'],
+  ])('%s is %s', (file, uri) => {
+    expect([pathOfFileUri(uri, true), fileUriOfPath(file, true)]).toEqual([file, uri]);
+  });
+
+  it.each([
+    ['file://localhost/share/a', 'b', 'file://localhost/share/b'],
+    ['file://localhost/share/a', String.raw`\\srv\share\b`, 'file://srv/share/b'],
+    ['file:///c%3A/a', String.raw`\\LOCALHOST\share\b`, 'file://localhost/share/b'],
+  ])('in %s, the include %s is %s', (uri, file, included) => {
+    expect(includedUriOf(uri, file)).toBe(included);
   });
 });
