@@ -50,10 +50,7 @@ describe('a branch', () => {
     await vscode.commands.executeCommand('hacluster.branchHere', design, run.session.id);
     const other = await until('the branch', () => branch);
     started.dispose();
-    const [tab] = await until('both runs', () =>
-      tabsOf(branchPanelType).length > 0 ? tabsOf(branchPanelType) : undefined,
-    );
-    assert.equal(tab?.label, 'Side by Side: Fail HostA');
+    await until('the actions in the tab', () => tabsOf(branchPanelType)[0]?.label === 'Side by Side: HostA fails');
     await until('the branch to stand', () =>
       other.customRequest('evaluate', { expression: 'HostB.state' }).then(
         () => true,

@@ -27,7 +27,7 @@ class BranchPanel extends PagePanel<ToBranchPage> {
   readonly uri: vscode.Uri;
 
   constructor(services: Services, pair: RunPair, onActivity: () => void) {
-    const title = `Side by Side: ${pair.own.name}`;
+    const title = 'Side by Side';
     super(services, { bundle: 'branch', title, panel: besideEditor(branchPanelType), onActivity });
     this.uri = vscode.Uri.parse(String(pair.own.configuration['program']));
 
@@ -40,15 +40,18 @@ class BranchPanel extends PagePanel<ToBranchPage> {
       this.post(message);
     };
     let lead: Side = 'other';
+    let isClosed = false;
+    this.add({ dispose: () => (isClosed = true) });
     const compare = latestOnly(async () => {
       if (last.ended) return;
       try {
         const params = { session: pair.own.id, other: pair.other.id, lead };
         const difference = await server.request(differenceRequest, params);
         // If one of the runs has not started yet, another comparison follows.
-        if (!difference) return;
+        if (!difference || isClosed) return;
         delete last.failed;
         names = { own: difference.own.title, other: `${difference.other.title}, a branch` };
+        this.setTitle(`${title}: ${names.own}`);
         show({ type: 'difference', names, difference });
       } catch (error) {
         log.error(`Comparing two runs of ${this.uri.toString()}:`, error instanceof Error ? error : String(error));
