@@ -90,7 +90,23 @@ describe('a paused run', () => {
 
   it('is branched from its panel', async () => {
     await fromMenu(frame, 'Branch Here');
-    await window().page.locator('.tab', { hasText: 'Side by Side' }).waitFor();
+    await window()
+      .page.locator('.tab', { hasText: /Side by Side: .*VM1/ })
+      .waitFor();
+  });
+});
+
+describe('the context menu of the text', () => {
+  const window = useWindow();
+
+  it('has the less frequent commands in a submenu', async () => {
+    const { page } = window();
+    await openFile(page, name);
+    await page.keyboard.press('Shift+F10');
+    await page.getByRole('menuitem', { name: 'Simulate Failover…' }).waitFor();
+    await page.getByRole('menuitem', { name: 'HA Cluster' }).hover();
+    await pickFromMenu(page, 'Show Storage Ownership');
+    await drawn(page, 'storage');
   });
 });
 
