@@ -1,21 +1,23 @@
 // Runs the tests inside the extension host of VS Code: in the workbench from npm or, with --desktop, in one that
 // @vscode/test-electron downloads (or the one in VSCODE_EXECUTABLE).
 //   testing traces            only some files: test/host/testing.test.ts, test/host/traces.test.ts
-import { createWriteStream, mkdirSync } from 'node:fs';
+//   --vscode oldest           the version to download: stable (default), a number, or the oldest that package.json allows
+import { createWriteStream, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { build } from 'esbuild';
 import { copyInto, scratchFolder } from './workbench/files.mjs';
+import { quietSettings } from './workbench/settings.mjs';
 import { removeTree } from './lib/file-tree.mjs';
 import { installWorkbench } from './lib/prepare.mjs';
-import { examplesFolder, inProject, root } from './lib/project.mjs';
-import { runMain } from './lib/run.mjs';
+import { examplesFolder, inProject, manifest, root } from './lib/project.mjs';
+import { runMain, runToEnd } from './lib/run.mjs';
 
 /** Prefix of the lines that belong to the test results. The extension host prints many others. */
 const mark = '[host] ';
 const hostLog = inProject('out/logs/host.log');
 const { values: flags, positionals: names } = parseArgs({
-  options: { desktop: { type: 'boolean' } },
+  options: { desktop: { type: 'boolean' }, vscode: { type: 'string', default: 'stable' } },
   allowPositionals: true,
 });
 const executable = process.env['VSCODE_EXECUTABLE'];
@@ -46,15 +48,37 @@ function openLog() {
   };
 }
 
-/** @param {string} workspace */
-async function runOnDesktop(workspace) {
-  const { runTests } = await import('@vscode/test-electron');
-  return runTests({
-    ...(executable ? { vscodeExecutablePath: executable } : {}),
-    extensionDevelopmentPath: root,
-    extensionTestsPath: inProject('out/host/index.js'),
-    launchArgs: [workspace, '--disable-extensions', '--disable-workspace-trust'],
-  });
+/** Returns the path of the program. @vscode/test-electron stays at version 2, because 3 needs Node.js 22. */
+async function downloadDesktop() {
+  const { downloadAndUnzipVSCode } = await import('@vscode/test-electron');
+  const version = flags.vscode === 'oldest' ? manifest().engines.vscode.replace('^', '') : flags.vscode;
+  const program = await downloadAndUnzipVSCode(version);
+  // On macOS, version 2 returns Electron, which is called Code since VS Code 1.110.
+  return existsSync(program) ? program : path.join(path.dirname(program), 'Code');
+}
+
+/**
+ * Starts VS Code without `runTests`, whose shell on Windows splits paths at spaces.
+ * @param {string} workspace
+ * @param {string} profile folder for settings and extensions
+ */
+async function runOnDesktop(workspace, profile) {
+  mkdirSync(path.join(profile, 'User'));
+  writeFileSync(path.join(profile, 'User/settings.json'), JSON.stringify(quietSettings));
+  return runToEnd(executable || (await downloadDesktop()), [
+    workspace,
+    '--no-sandbox',
+    '--disable-gpu-sandbox',
+    '--disable-updates',
+    '--disable-extensions',
+    '--disable-workspace-trust',
+    '--skip-welcome',
+    '--skip-release-notes',
+    `--user-data-dir=${profile}`,
+    `--extensions-dir=${path.join(profile, 'extensions')}`,
+    `--extensionDevelopmentPath=${root}`,
+    `--extensionTestsPath=${inProject('out/host/index.js')}`,
+  ]);
 }
 
 /** @param {string} workspace */
@@ -78,7 +102,9 @@ await runMain(async () => {
   const scratch = scratchFolder('host');
   try {
     const workspace = copyInto(examplesFolder, scratch.folder);
-    process.exitCode = await (flags.desktop || executable ? runOnDesktop(workspace) : runWithoutDesktop(workspace));
+    process.exitCode = await (flags.desktop || executable
+      ? runOnDesktop(workspace, scratch.folder)
+      : runWithoutDesktop(workspace));
   } finally {
     scratch.remove();
   }

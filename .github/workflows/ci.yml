@@ -7,13 +7,13 @@ jobs:
   test:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
           node-version: 20
       - run: npm test -- --all --strict
       - run: npm run lint
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         if: always()
         with:
           name: screenshots
@@ -25,8 +25,8 @@ jobs:
     env:
       HACLUSTER_SEED: ${{ github.run_id }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
           node-version: 20
       - run: npm test -- --strict --only unit,properties
@@ -35,10 +35,10 @@ jobs:
     runs-on: windows-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           path: Jürgen Müller/project
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v6
         with:
           node-version: 24
       - name: npm start
@@ -63,15 +63,17 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, windows-latest]
+        vscode: [oldest, stable]
     runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
           node-version: 24
       - run: npm ci
       - run: npm run build
       - if: runner.os == 'Linux'
-        run: xvfb-run -a node scripts/test-host.mjs --desktop
+        run: xvfb-run -a node scripts/test-host.mjs --desktop --vscode ${{ matrix.vscode }}
       - if: runner.os == 'Windows'
-        run: node scripts/test-host.mjs --desktop
+        run: node scripts/test-host.mjs --desktop --vscode ${{ matrix.vscode }}

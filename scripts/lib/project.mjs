@@ -18,7 +18,7 @@ export const workbenchFolder = inProject('scripts/workbench');
 /** The example designs. */
 export const examplesFolder = inProject('examples');
 
-/** @returns {{ name: string, version: string, displayName: string }} */
+/** @returns {{ name: string, version: string, displayName: string, engines: { vscode: string } }} */
 export const manifest = () => JSON.parse(readFileSync(inProject('package.json'), 'utf8'));
 
 /** @returns {string} the absolute path of the VSIX file that `npm run package` creates */
