@@ -101,9 +101,6 @@ function scriptsFor(version: Version): Readonly<Record<string, string>> {
   return Object.fromEntries(scripts.map((script, index) => [`${index}.ps1`, script]));
 }
 
-/** Commands of runbooks that the reference has for no release. They are only parsed. */
-const unchecked = ['Get-Service', 'Set-Service', 'Stop-Service', 'Test-NetConnection', 'Set-SRPartnership', 'sqlcmd'];
-
 const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-cmdlets-'));
 afterAll(() => {
   rmSync(folder, { recursive: true });
@@ -117,6 +114,7 @@ describe.runIf(isInstalled && hasTool)('the scripts', () => {
     const { stdout, stderr } = runScript(tool, folder);
     const lines = (stdout + stderr).trim().split(/\r?\n/);
     expect(lines.pop()).toMatch(/^\d{4,} passed, /);
-    expect(lines.filter((line) => !unchecked.some((name) => line.includes(`: ${name} does not exist`)))).toEqual([]);
+    // sqlcmd is a program, not a cmdlet.
+    expect(lines.filter((line) => !line.includes(': sqlcmd does not exist'))).toEqual([]);
   }, 900_000);
 });
