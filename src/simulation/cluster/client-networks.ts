@@ -24,7 +24,7 @@ import {
   missingClientNetwork,
   neverHasClients,
 } from '../questions/networks';
-import { liveObstacle } from '../questions/obstacles';
+import { liveObstacle, networkObstacle } from '../questions/obstacles';
 import { firstWithProtectedNetworks, ruleDetails } from '../rules';
 import { record, type Engine } from '../state/engine';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
@@ -33,13 +33,12 @@ import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
  * Returns why a queued live migration no longer makes sense: the network that the node had lost is back, or the target
  * has lost one, too.
  */
-function whyUnnecessary(engine: Engine, { owner, live, machines }: GroupRun): string | undefined {
+function whyUnnecessary(engine: Engine, group: GroupRun): string | undefined {
+  const { owner, live } = group;
   if (!owner || !live) return undefined;
   const { lostNetwork, target } = live;
   if (lostNetwork && hasNetwork(engine, owner, lostNetwork)) return `network ${lostNetwork.name} is available again`;
-  const lost = lostProtectedNetwork(engine, machines, target);
-  // Without the network on either node, the move is as good as staying.
-  return lost && hasNetwork(engine, owner, lost) ? `${target.subject.name} has lost network ${lost.name}` : undefined;
+  return networkObstacle(engine, group, target)?.text;
 }
 
 const noGroups: ReadonlySet<GroupRun> = new Set();
@@ -211,9 +210,7 @@ export function leaveLostNetwork(engine: Engine, group: GroupRun, retried = 0): 
     return;
   }
   const suits = (node: NodeRun): boolean =>
-    inContact(engine, owner, node) &&
-    lostProtectedNetwork(engine, running, node) === undefined &&
-    liveObstacle(engine, group, owner, node) === undefined;
+    inContact(engine, owner, node) && liveObstacle(engine, group, owner, node) === undefined;
   const placement =
     network && canMoveLive(engine, group)
       ? placeGroup(engine, group, { trigger: 'best possible', suits, tried: [owner] })

@@ -10,7 +10,7 @@ import { newRivalOn } from '../placement/affinity';
 import { placeGroup, recordPlacement, rejectionOf, whyNoOtherNode, type Placement } from '../placement/placement';
 import { drawbackOf, inContact } from '../questions/networks';
 import { hasLostAllContact, isUp, waitsToJoin } from '../questions/nodes';
-import { addressObstacle, liveObstacle, suitsProcessors } from '../questions/obstacles';
+import { addressObstacle, liveObstacle, networkObstacle, suitsProcessors } from '../questions/obstacles';
 import { whyNoPartner, whyNotPrimary, type FailoverMode } from '../questions/replicas';
 import { record, type Engine } from '../state/engine';
 import { cancel } from '../state/planning';
@@ -182,6 +182,9 @@ function planMove(engine: Engine, group: GroupRun, order: MoveOrder): Plan | Ref
   const placement = placeForMove(engine, group, order, live);
   const { target } = placement;
   if (!target) return { why: whyNot(engine, group, placement, order), placement };
+  // Only an administrator can order a quick migration to a node without the network.
+  const lost = !live && !order.target && networkObstacle(engine, group, target);
+  if (lost) return { why: lost.text, reason: lost.why };
   const obstacle = live ? obstacleToLiveMigration(engine, group, target, order.mayQueue ?? false) : undefined;
   return obstacle ?? { target, live, placement };
 }

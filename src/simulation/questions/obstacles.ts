@@ -16,7 +16,7 @@ import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
 import type { ResourcePart } from '../structure/groups';
 import { cannotAuthenticate, lacksDomain } from './domain';
 import { isActive, isAntiAffinityEnforced, neededMb, usedMb } from './groups';
-import { clientLoss, inContact, lostClientNetworks } from './networks';
+import { clientLoss, hasNetworkFaults, inContact, lostClientNetworks, lostProtectedNetwork } from './networks';
 import { availableMb, freeMb, haveLostContact, isUp, takesGroups, uncommittedMb } from './nodes';
 import { whyNotPrimary, type FailoverMode } from './replicas';
 import { canUse, describeDisk, hasPathToDisk, lostSharedDisk, missingFile, restrictedShares } from './storage';
@@ -311,6 +311,12 @@ interface LiveObstacle {
   readonly resource?: string;
 }
 
+/** Returns an obstacle if the node has lost a protected network of a running virtual machine (KB 4558514). */
+export function networkObstacle(engine: Engine, { machines }: GroupRun, node: NodeRun): LiveObstacle | undefined {
+  const lost = hasNetworkFaults(engine) ? lostProtectedNetwork(engine, machines.filter(isActive), node) : undefined;
+  return lost && { why: 'no_network', text: `${node.subject.name} has lost network ${lost.name}` };
+}
+
 /** Returns why a TPM or device keeps a group from moving live. Its virtual machine can have started during the migration. */
 function tieToSource(engine: Engine, group: GroupRun, to: NodeRun): LiveObstacle | undefined {
   const withDevices = machineWithDevices(group);
@@ -322,7 +328,7 @@ function tieToSource(engine: Engine, group: GroupRun, to: NodeRun): LiveObstacle
 
 /**
  * Returns why virtual machines cannot keep running when they move to another node, regardless of memory: no domain
- * controller, a TPM or device, unsuitable processors, or an unavailable file or disk; undefined if they can.
+ * controller, a TPM or device, unsuitable processors, or an unavailable network, file or disk; undefined if they can.
  */
 export function obstacleBesidesMemory(
   engine: Engine,
@@ -336,6 +342,8 @@ export function obstacleBesidesMemory(
     return { why: 'no_domain', text: `${withoutDomain.subject.name} reaches no domain controller` };
   const tie = group.part.hasTies ? tieToSource(engine, group, to) : undefined;
   if (tie) return tie;
+  const network = networkObstacle(engine, group, to);
+  if (network) return network;
   for (const { part } of group.machines) {
     const difference = unsuitableProcessors(part, from, to);
     if (difference !== undefined)
