@@ -9,11 +9,11 @@ import { roleState } from './subjects';
 import { subjectOf, type Outage, type StateValue, type Subject, type SubjectKind } from './trace';
 import type { Wait, WaitLog } from './waits';
 
-/** A period in which requests waited and failed in the end. An outage that begins in it counts from its start. */
+/** A period in which requests got no answer, before the cluster reacted. An outage that begins in it counts from its start. */
 export interface Stall {
-  readonly subjects: readonly Subject[];
+  subjects: readonly Subject[];
   readonly from_ms: number;
-  readonly to_ms: number;
+  to_ms: number;
 }
 
 /** A run from the state before the first event to its end. */
@@ -73,13 +73,15 @@ export function gapsAtStart(cluster: Cluster, initial: ClusterState): readonly S
   return gaps;
 }
 
-/** Returns a function that moves the start of an outage back to the start of the stall in which it begins. */
+/** Returns a function that moves the start of an outage back to the start of the first stall in which it begins. */
 export function createBackdater(stalls: readonly Stall[]): (subject: Subject, time_ms: number) => number {
   if (stalls.length === 0) return (_, time_ms) => time_ms;
   const bySubject = createTable((): Stall[] => []);
   for (const stall of stalls) for (const subject of stall.subjects) bySubject.of(subject).push(stall);
   return (subject, time_ms) =>
-    bySubject.of(subject).find(({ from_ms, to_ms }) => from_ms <= time_ms && time_ms <= to_ms)?.from_ms ?? time_ms;
+    bySubject
+      .of(subject)
+      .reduce((first, { from_ms, to_ms }) => (time_ms <= to_ms ? Math.min(first, from_ms) : first), time_ms);
 }
 
 /** An outage while it is collected. `order` is how many had begun before. */

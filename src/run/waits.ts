@@ -17,7 +17,7 @@ const temporaryReasons = [
   'retry',
   /** The replica of its disk is taking over. */
   'takeover',
-  /** It waits for an answer of its storage, which fails in the end. */
+  /** Its storage or network does not answer, and the cluster has yet to notice that. */
   'held_io',
 ] as const;
 

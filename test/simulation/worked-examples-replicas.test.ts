@@ -127,7 +127,7 @@ const databases: readonly Case[] = [
     says: 'a primary that is cut off cannot declare the others outdated',
     design: sql,
     actions: ['0s isolate node DB1'],
-    outages: { Sales: [[5, 33]] },
+    outages: { Sales: [[0, 33]] },
     never: ['replica AG on DB2, to outdated'],
   },
   {

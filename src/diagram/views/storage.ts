@@ -1,8 +1,9 @@
 /** The Storage view: one matrix, in which nodes are columns and disks are rows inside their storage. */
 
 import type { Storage } from '../../model/elements';
+import { wholeStoragesOf } from '../../model/needs/storage';
 import { unique, groupBy } from '../../util/arrays';
-import { formatCount, formatList } from '../../util/text';
+import { formatCount, formatList, formatSome } from '../../util/text';
 import { locationKey, type PathRoot } from '../files';
 import { mergeAlike, type MergedEntry } from '../filter/merge';
 import { formatNameRange, joinDetails, formatBytes, formatUsage } from '../labels';
@@ -207,6 +208,9 @@ function storageFrame(storage: Storage | undefined, disks: readonly OwnedDisk[],
     keep: isUsedBySelection,
   });
   const rows = entries.map((entry) => diskRow(entry, storage, input.width - 2 * matrixInset, matrix));
+  const guests = input.cluster.guestClusters.all.filter(
+    (guest) => storage && wholeStoragesOf(input.cluster, guest).includes(storage),
+  );
   const replicas = storage ? diskReplicaCards(storage, input) : [];
   const card: Card = {
     ...base,
@@ -214,6 +218,12 @@ function storageFrame(storage: Storage | undefined, disks: readonly OwnedDisk[],
       stateDetail(base.state)?.detail,
       base.detail,
       disks.length > 0 ? countDisks(disks) : replicas.length > 0 ? 'only replicas' : 'no disks',
+      guests.length > 0
+        ? `used by ${formatSome(
+            guests.map(({ name }) => name),
+            2,
+          )}`
+        : undefined,
     ),
     style: 'frame',
   };

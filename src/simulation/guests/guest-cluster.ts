@@ -294,6 +294,10 @@ function isAbout({ kind, name, cluster }: Subject, guest: string): boolean {
 /** Reports whether a guest cluster is available, if that has changed. */
 export function reportAvailability(host: Engine, { guest, subject, members, engine }: GuestRun): void {
   const { state, log } = host.recorder;
+  for (const stall of engine.infrastructure.stalls.splice(0)) {
+    stall.subjects = [subject, ...stall.subjects];
+    host.infrastructure.stalls.push(stall);
+  }
   const from = state.get('guest_cluster', guest.name, 'state');
   const storage = lostStorageOf(host, guest, engine);
   const byGroups = guestClusterState(guest, state);

@@ -11,6 +11,7 @@ import {
 } from '../../model/needs/storage';
 import { carriesClients, isConnected } from '../../model/networks';
 import { reaches } from '../../model/owners';
+import { isPool } from '../../model/pools';
 import { storagesOf } from '../../model/replicas';
 import { networksBySwitch } from '../../model/virtual-switches';
 import { subjectOf } from '../../run/trace';
@@ -216,6 +217,11 @@ const throughHost: ReadonlySet<Storage['values']['kind']> = new Set<Storage['val
   'storage_spaces_direct',
 ]);
 
+/** Other hosts forward a Cluster Shared Volume, but not what a guest reaches with virtual Fibre Channel or iSCSI. */
+export function isForwarded({ isCsv, provider }: DiskPart): boolean {
+  return isCsv && (provider?.kind !== 'storage' || isPool(provider));
+}
+
 function providersOfGuest(host: Cluster, guest: GuestCluster): readonly StorageProvider[] {
   return distinct([...ownProviders(host, guest), ...providersOfWitness(host, guest.quorum)]);
 }
@@ -285,11 +291,11 @@ function pathsLostWithLinks(host: Engine, { guest, members }: GuestRun): readonl
           },
         ]
       : storagesIn(host.cluster, provider).map((storage) => ({ key: storage.key, at: storage }));
-    const isForwarded = throughHosts.includes(provider) && host.structure.disks.ofProvider(provider).isCsv;
+    const isShared = throughHosts.includes(provider) && isForwarded(host.structure.disks.ofProvider(provider));
     return members.flatMap(({ node, machine }) => {
       const on = hostOf(host, machine);
       if (!on) return [];
-      const hosts = isForwarded ? [on, ...host.nodeList.filter(isUp)] : [on];
+      const hosts = isShared ? [on, ...host.nodeList.filter(isUp)] : [on];
       return targets
         .filter(({ at }) => hosts.every((one) => lackSiteLink(host, one.node, at)))
         .map(({ key }) => pathKey(node.node.key, key));
@@ -348,8 +354,7 @@ export function followHostPaths(host: Engine, guest: GuestRun): void {
     const member = members.find(({ node }) => node.node.key === key);
     const on = member && hostOf(host, member.machine);
     if (on === undefined) return true;
-    // Other hosts forward a Cluster Shared Volume.
-    return (disk.isCsv ? host.nodeList : [on]).some((node) => hasPathToDisk(host, node, disk));
+    return (isForwarded(disk) ? host.nodeList : [on]).some((node) => hasPathToDisk(host, node, disk));
   });
   const lost = new Set([...withHosts, ...pathsLostWithLinks(host, guest)]);
   const changed = changedPaths(host.cluster, guest, paths, lost);

@@ -15,6 +15,7 @@ import { cancel, rankOf } from '../state/planning';
 import type { ResourceRun, WorkloadRun } from '../state/records';
 import type { DiskPart } from '../structure/structure';
 import { failResource } from './resource';
+import { beginStall, endStall } from './stalls';
 
 /** Returns the time of the next check after `now`; checks come every `step` ms from `since` on. */
 function nextOf(step: number, since: number, now: number): number {
@@ -42,7 +43,9 @@ export function atNextHealthCheck(engine: Engine, resource: ResourceRun, detect:
   resource.healthCheck = engine.queue.add(nextHealthCheck(engine, resource), rankOf(resource), () => {
     resource.healthCheck = undefined;
     detect();
+    endStall(engine, resource);
   });
+  beginStall(engine, resource, resource.healthCheck.time_ms);
 }
 
 const polled = { rule: 'polls-from-online' } as const;
@@ -91,6 +94,7 @@ export function checkAddresses(engine: Engine, cause: number): void {
     };
     if (resource.state === 'online_pending') fail({});
     else if (lost()) atNextHealthCheck(engine, resource, () => fail(polled));
+    else endStall(engine, resource);
   }
 }
 

@@ -32,6 +32,7 @@ import { ruleDetails, type RuleId } from '../rules';
 import type { Engine } from '../state/engine';
 import { cancel, rankOf, schedule } from '../state/planning';
 import type { GroupRun, MachineRun, ResourceRun } from '../state/records';
+import { endStall } from './stalls';
 
 /** A new state of a resource, and the reason. */
 interface Transition {
@@ -65,6 +66,7 @@ function setState(
   const { recorder, now } = engine;
   cancel(resource.transition);
   cancel(resource.healthCheck);
+  endStall(engine, resource);
   // Finished and canceled tasks are released: there are hundreds of thousands.
   resource.transition = undefined;
   resource.healthCheck = undefined;

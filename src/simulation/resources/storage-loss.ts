@@ -14,6 +14,7 @@ import type { ResourceRun } from '../state/records';
 import type { DiskPart } from '../structure/structure';
 import { atNextHealthCheck, loseDisk } from './health';
 import { comeOnline, failResource, terminate, turnOffWithoutStorage } from './resource';
+import { endStall } from './stalls';
 
 function describeVolumes(engine: Engine, { part }: ResourceRun): string {
   return part.sharedDisks(engine.cluster).some(({ isCsv }) => isCsv) ? 'Cluster Shared Volume' : 'file share';
@@ -103,7 +104,8 @@ export function followMachineStorage(engine: Engine, resource: ResourceRun, caus
     else if (!resource.transition) comeOnline(engine, resource, changed);
   } else if (resource.part.machine && isAtLeast(engine.cluster.version, firstWithStorageResiliency)) {
     pauseWithoutStorage(engine, resource, loss, changed);
-  } else if (loss !== undefined && !isCheckedNow(engine, resource)) {
+  } else if (loss === undefined) endStall(engine, resource);
+  else if (!isCheckedNow(engine, resource)) {
     atNextHealthCheck(engine, resource, () => {
       const left = lossOf(engine, resource);
       if (left !== undefined) fail(left, { rule: 'polls-from-online' });
@@ -143,8 +145,10 @@ export function checkResource(
   const { disk } = resource.part;
   const { owner } = resource.group;
   if (disk !== undefined && owner && isActive(resource)) {
-    if (canUse(engine, owner, disk)) cancel(resource.healthCheck);
-    else loseDisk(engine, resource, disk, events.get(disk.key) ?? cause);
+    if (canUse(engine, owner, disk)) {
+      cancel(resource.healthCheck);
+      endStall(engine, resource);
+    } else loseDisk(engine, resource, disk, events.get(disk.key) ?? cause);
   }
   followMachineStorage(engine, resource, cause, events);
 }

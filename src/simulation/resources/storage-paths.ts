@@ -7,7 +7,7 @@ import { formatDuration } from '../../model/duration';
 import type { Storage } from '../../model/elements';
 import { reaches } from '../../model/owners';
 import type { Stall } from '../../run/outages';
-import { subjectOf, type Subject } from '../../run/trace';
+import { subjectOf } from '../../run/trace';
 import { formatList } from '../../util/text';
 import { lackSiteLink } from '../questions/links';
 import { hasLink } from '../questions/networks';
@@ -15,7 +15,8 @@ import { canUse, lostLocalDisk, lostSharedDisk, lostUndeclaredNeed, pathKey } fr
 import { ruleDetails, type RuleId } from '../rules';
 import { record, type Engine } from '../state/engine';
 import { schedule } from '../state/planning';
-import type { LocalMachine, MachineRun, NodeRun, ResourceRun } from '../state/records';
+import type { LocalMachine, NodeRun, ResourceRun } from '../state/records';
+import { subjectsOfGroup, subjectsOfMachine } from './stalls';
 
 /** Brings `faults.paths` up to date for some nodes and a storage, and lets their users react. */
 export function applyPathChanges(engine: Engine, nodes: readonly string[], storage: string, cause: number): void {
@@ -43,30 +44,6 @@ function lacksDisk(engine: Engine, resource: ResourceRun): boolean {
   return lostSharedDisk(engine, resource) !== undefined || lostUndeclaredNeed(engine, resource) !== undefined;
 }
 
-/** Returns a virtual machine with its applications, and the guest clusters and NLB clusters that it is a member of, with their roles. */
-function subjectsOfMachine({ cluster }: Engine, { subject, machine, workloads }: MachineRun): readonly Subject[] {
-  const nested = [...cluster.guestClusters.all, ...cluster.nlbClusters.all].filter(({ values }) =>
-    values.members?.some(({ key }) => key === machine.key),
-  );
-  const inside = nested.flatMap((one) => (one.kind === 'guest_cluster' ? one.groups : []));
-  return [
-    subject,
-    ...workloads.map((one) => one.subject),
-    ...[...nested, ...inside].map(({ kind, name }) => subjectOf(kind, name)),
-    ...inside.flatMap(({ resources }) => resources.map(({ name }) => subjectOf('resource', name))),
-  ];
-}
-
-/** Returns what stops with a resource: its group, and everything in that. */
-function subjectsOfGroup(engine: Engine, { group }: ResourceRun): readonly Subject[] {
-  const machines = group.machines.flatMap(({ part }) => engine.machines.get(part.resource.key) ?? []);
-  return [
-    group.subject,
-    ...group.resources.map(({ subject }) => subject),
-    ...machines.flatMap((machine) => subjectsOfMachine(engine, machine)),
-  ];
-}
-
 /** Returns since when I/O on some paths has had no answer: now, or since the last of them began to hold I/O that has just failed. */
 export function unansweredSince(
   { infrastructure, recorder, pathsChanged, now }: Engine,
@@ -86,7 +63,11 @@ export function stallsOfChange(engine: Engine, from_ms: number, changePaths: () 
   changePaths();
   return served
     .filter((one) => lacksDisk(engine, one))
-    .map((one) => ({ subjects: subjectsOfGroup(engine, one), from_ms, to_ms: one.healthCheck?.time_ms ?? engine.now }));
+    .map((one) => ({
+      subjects: subjectsOfGroup(engine, one.group),
+      from_ms,
+      to_ms: one.healthCheck?.time_ms ?? engine.now,
+    }));
 }
 
 /** Disconnects nodes whose I/O was held since an event. What loses its disks now has been unavailable since then. */

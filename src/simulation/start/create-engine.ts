@@ -172,6 +172,7 @@ function resourceRun(part: ResourcePart, group: GroupRun, state: ResourceState):
     lacksMemory: false,
     transition: undefined,
     healthCheck: undefined,
+    stall: undefined,
     retry: undefined,
     machine: undefined,
     lastEvent: null,

@@ -15,7 +15,7 @@ import { runToEnd } from '../../util/slices';
 import { countWithVerb } from '../../util/text';
 import { consequences } from '../consequences';
 import { guestClusterState } from '../guests/guest-cluster';
-import { doSomeHostsLackPaths, pathsLostWithHosts } from '../guests/host-faults';
+import { doSomeHostsLackPaths, isForwarded, pathsLostWithHosts } from '../guests/host-faults';
 import { hasWitnessVote, mayBeMember, voters } from '../questions/quorum';
 import { isAccessible, isDiskWorking } from '../questions/storage';
 import type { Engine } from '../state/engine';
@@ -214,7 +214,7 @@ function computeGuestStart(
     const machine = host.virtualMachines.get(member);
     const on = machine?.group ? initial.get('group', machine.group, 'owner') : machine?.values.host?.key;
     const position = structureOf(host).nodes.findIndex(({ key }) => key === String(on).toLowerCase());
-    return disk.isCsv || disk.reachedBy?.[position] !== 0;
+    return isForwarded(disk) || disk.reachedBy?.[position] !== 0;
   });
   const start = runToEnd(computeStart(model, state, { lostPaths: lost, lostPools, lostVolumes }));
   writeGroups(structureOf(model), start, state);

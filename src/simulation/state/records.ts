@@ -6,6 +6,7 @@
  * an event is its id. Times are in ms.
  */
 import type { ClusterNode, Network, VirtualMachine, Workload } from '../../model/elements';
+import type { Stall } from '../../run/outages';
 import type { GroupState, Rejection, ResourceState, Subject } from '../../run/trace';
 import type { Reason } from '../../run/waits';
 import type { GroupPart, ResourcePart } from '../structure/groups';
@@ -306,6 +307,7 @@ export interface ResourceRun {
   wasOnline: boolean;
   /** The health check that will detect its failure. */
   healthCheck: Task | undefined;
+  stall: Stall | undefined;
   /** How often it was tried again after its retry period, each time with all its restarts. */
   retries: number;
   /** There was not enough memory when it last tried to start. */
