@@ -72,7 +72,7 @@ export class DowntimeEstimate {
     readonly subjects: readonly Subject[],
     readonly start_ms: number,
   ) {
-    this.#downAnyway = downAtEnd(simulator.atRest.run);
+    this.#downAnyway = new Set([...downAtEnd(simulator.atRest.run), ...simulator.atRest.down.map(keyOf)]);
     this.#lengthsAtRest = outageLengths(simulator.atRest.run, 0);
     for (const key of this.#downAnyway)
       this.#add(key, { faults: [], downtime_ms: year_ms, times: 0, needsAdministrator: false });

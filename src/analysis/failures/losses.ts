@@ -1,6 +1,6 @@
 /** A service that stays down, with the last reason that the engine has recorded for it. */
 import { subjectKey, type Outage, type Run } from '../../run/trace';
-import type { WaitReason } from '../../run/waits';
+import { isTemporary, type Wait, type WaitReason } from '../../run/waits';
 import { distinct, groupBy } from '../../util/arrays';
 import { shortListOf } from '../../util/text';
 import { downReasonOf, downReasonTexts, type DownReason } from './reasons';
@@ -27,9 +27,17 @@ function openOutageOf(run: Run, { kind, name }: Service): Outage | undefined {
   return open.get(subjectKey({ kind, name }));
 }
 
-/** Returns the loss of a service that is down at the end of a run of the engine. */
-export function lossIn(run: Run, service: Service): Loss {
-  const wait = openOutageOf(run, service)?.waits.at(-1);
+/** With these reasons, a service only waits for virtual machines that start or move. */
+const followingOthers: ReadonlySet<WaitReason> = new Set<WaitReason>(['guest_quorum', 'too_few_hosts', 'preempted']);
+
+/** Returns what first kept a service from starting during an outage; undefined if its start only took time. */
+export function obstacleDuring({ waits }: Outage): Wait | undefined {
+  return waits.find(({ why }) => !isTemporary(why) && !followingOthers.has(why));
+}
+
+/** Returns the loss of a service that is down at the end of a run of the engine, or else was for an earlier obstacle. */
+export function lossIn(run: Run, service: Service, obstacle?: Wait): Loss {
+  const wait = openOutageOf(run, service)?.waits.at(-1) ?? obstacle;
   if (!wait) throw new Error(`The simulation has recorded no reason why ${service.name} is down.`);
   return {
     service,

@@ -21,7 +21,7 @@ import {
   type FailedElements,
   type Fault,
 } from './faults';
-import { lossIn, type Loss } from './losses';
+import { lossIn, obstacleDuring, type Loss } from './losses';
 import { worstOutcome, type Outcome } from './outcome';
 import { disksLostInRun, needsAnyDisk, type DownReason } from './reasons';
 import { exemptServices, findService, servicesOf, type Service } from './services';
@@ -86,6 +86,20 @@ function outageKey({ subject, from_ms, to_ms }: Outage): string {
   return `${subject.kind} ${subject.name} ${from_ms} ${to_ms ?? ''}`;
 }
 
+/** A service that cannot start as designed counts as down at rest, even if a later attempt happens to succeed. */
+function withFailedStarts(cluster: Cluster, atRest: FailureOutcome): FailureOutcome {
+  const { run, interrupted } = atRest;
+  const obstacles = new Map(
+    run.outages.filter(obstacleDuring).map((outage) => [findService(cluster, outage.subject), obstacleDuring(outage)]),
+  );
+  const late = interrupted.filter(({ service }) => !obstacles.has(service));
+  if (late.length === interrupted.length) return atRest;
+  const stayingDown = new Set(atRest.down);
+  const down = servicesOf(cluster).filter((service) => obstacles.has(service) || stayingDown.has(service));
+  const lossOf = (service: Service): Loss => lossIn(run, service, obstacles.get(service));
+  return { ...atRest, interrupted: late, down, lost: down.map(lossOf), lossOf, whyDown: (one) => lossOf(one).why };
+}
+
 /** Simulates faults in one cluster, with everything that `hacluster simulate` runs, and finds out what they do to its services. */
 export class FailureSimulator {
   readonly services: readonly Service[];
@@ -113,9 +127,11 @@ export class FailureSimulator {
       replicatedElements(cluster).length > 0 ||
       cluster.guestClusters.all.some(({ groups }) => groups.some(availabilityGroupOf));
     const run = this.run([]);
-    this.atRest = this.evaluate(run, []);
+    this.atRest = withFailedStarts(cluster, this.evaluate(run, []));
     this.#downAtRest = new Set(this.atRest.down);
-    this.#outagesAtRest = new Set(run.outages.filter(({ to_ms }) => to_ms !== null).map(outageKey));
+    this.#outagesAtRest = new Set(
+      run.outages.filter((one) => one.to_ms !== null && !obstacleDuring(one)).map(outageKey),
+    );
     const settled_ms = (Math.floor(run.end_ms / timings.hour) + 1) * timings.hour;
     this.starts = run.end_ms > 0 && this.atRest.down.length === 0 ? [0, settled_ms] : [0];
   }

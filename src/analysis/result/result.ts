@@ -28,8 +28,8 @@ import { untestedAmong } from '../failures/untested';
 import { endsOutageOfFailure, outageReason, type OutageReason } from './reasons';
 
 /**
- * `red`: something stays down. `amber`: everything runs, but data may be lost, an administrator had to step in, an action
- * was refused, an expectation failed, or the run does not show everything. Otherwise `green`.
+ * `red`: something stays down. `amber`: everything runs, but not from the start, or data may be lost, an administrator
+ * had to step in, an action was refused, an expectation failed, or the run does not show everything. Otherwise `green`.
  */
 export type Mark = 'green' | 'amber' | 'red';
 
@@ -60,6 +60,8 @@ export interface RunResult {
   readonly affected: readonly Affected[];
   /** Those of `affected` that stay down. */
   readonly down: readonly Affected[];
+  /** The services that are down before any action, and come online later. */
+  readonly downAtStart: readonly Affected[];
   readonly reasonOf: (affected: Affected) => OutageReason;
   readonly isClusterRunning: boolean;
   /** The failovers to a replica that may lack data. */
@@ -202,12 +204,17 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
     const isLonger = outage_ms > totalDuration(ofMachine);
     return isLonger ? [{ subject, service: undefined, outages: own, outage_ms, isUnprotected: false }] : [];
   });
+  // The outcome leaves out the outages that no fault has caused.
+  const interrupted = distinct([...outcome.interrupted, ...simulator.atRest.interrupted].map(({ service }) => service))
+    .map((service) => ofService(service, totalDuration(outages.get(subjectKey(service)) ?? [])))
+    .filter(({ outage_ms }) => outage_ms > 0 && outage_ms < Infinity);
+  const downAtStart = interrupted.filter((one) => one.outages[0]?.began === null);
   const downSince = ({ outages: own, outage_ms }: Affected) =>
     outage_ms === Infinity ? (own.at(-1)?.from_ms ?? 0) : 0;
   const affected = [
     ...outcome.down.map((service) => ofService(service, Infinity)),
     ...outcome.unprotected.map((service) => ofService(service, Infinity, true)),
-    ...outcome.interrupted.map(({ service, outage_ms }) => ofService(service, outage_ms)),
+    ...interrupted,
     ...applications,
   ].sort((one, other) =>
     one.outage_ms === other.outage_ms ? downSince(one) - downSince(other) : other.outage_ms - one.outage_ms,
@@ -221,7 +228,8 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
   const dataLoss = dataLossIn(run);
   const failedExpectations = run.verdicts.filter(({ passed }) => !passed).length;
   const { isClusterRunning, untested } = outcome;
-  const isClean = dataLoss.length + recoverySteps.length + refused.length + failedExpectations === 0;
+  const isClean =
+    dataLoss.length + recoverySteps.length + refused.length + downAtStart.length + failedExpectations === 0;
   const isComplete = !untested && !isCutShort;
   return {
     outcome,
@@ -229,6 +237,7 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
     services: simulator.services,
     affected,
     down,
+    downAtStart,
     reasonOf: ({ service, outages: own }) =>
       outageReason(
         run,

@@ -160,6 +160,7 @@ function describeFailedExpectations({ verdicts }: Run, { failedExpectations }: R
 
 function cautionsOfRun(run: Run, result: RunResult): readonly Caution[] {
   const { untested } = result.outcome;
+  const late = result.downAtStart.map(({ subject }) => subject);
   const limit = run.bounded ? 'at the maximum number of events' : `after ${formatRounded(run.end_ms)}`;
   const failed = run.verdicts.find(({ passed }) => !passed);
   const brief = describeFailedExpectations(run, result);
@@ -168,6 +169,9 @@ function cautionsOfRun(run: Run, result: RunResult): readonly Caution[] {
     ...describeResumed(run, result.dataLoss).map((text) => ({ brief: 'data may be lost', text })),
     ...(untested
       ? [{ brief: 'a failure is not tested', text: describeWhyUntested(untested), isAboutUntested: true as const }]
+      : []),
+    ...(late.length > 0
+      ? [{ brief: 'not everything ran at the start', text: `${withVerb(late, 'is', 'are')} down before any failure.` }]
       : []),
     ...(result.isCutShort
       ? [{ brief: 'the run is incomplete', text: `The run was stopped ${limit}. More would have happened.` }]
