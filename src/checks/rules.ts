@@ -53,6 +53,7 @@ import { roleUnsupported } from './rules/network/role-unsupported';
 import { sameSubnet } from './rules/network/same-subnet';
 import { singlePath } from './rules/network/single-path';
 import { slowMigration } from './rules/network/slow-migration';
+import { subnetChanges } from './rules/network/subnet-changes';
 import { subnetUnusable } from './rules/network/subnet-unusable';
 import { networkSwitchMissing } from './rules/network/switch-missing';
 import { networkTooSlow } from './rules/network/too-slow';
@@ -173,6 +174,7 @@ export const allRules: readonly Rule[] = [
   roleUnsupported,
   networkRoleMismatch,
   networkTooSlow,
+  subnetChanges,
   noClusterNetwork,
   addressOutsideSubnet,
   addressUnusable,

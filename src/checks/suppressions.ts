@@ -335,9 +335,10 @@ function isCovered(design: Design, { declaration, start, end }: SuppressedRange,
   );
 }
 
-function isAfter({ documents }: Design, one: Declaration, other: Declaration): boolean {
+function isAfter({ documents, bound }: Design, one: Declaration, other: Declaration): boolean {
   const document = documents.find(({ file }) => file === other.file);
-  return (document?.lineOf(one) ?? 0) > (document?.lineOf(other) ?? 0);
+  if (document) return (document.lineOf(one) ?? 0) > (document.lineOf(other) ?? 0);
+  return bound.find(({ declaration }) => declaration === one || declaration === other)?.declaration === other;
 }
 
 /** A code in a comment. */

@@ -2,6 +2,7 @@
 import { assumptionsOf, evenlyDividedLinks } from '../analysis/failures/assumptions';
 import { isCabledNetwork, isRedundant, type Fault } from '../analysis/failures/faults';
 import type { UntestedFaults } from '../analysis/failures/outcome';
+import { startWarnings } from '../checks/start-warnings';
 import type { Finding } from '../language/declaration';
 import type { Cluster } from '../model/cluster';
 import { elementKinds, locationKinds, type FaultKind } from '../model/kinds';
@@ -42,6 +43,10 @@ const gaps: Readonly<Record<UntestedFaults['missing'], Gap>> = {
     why: (names, verb) => `${names} ${verb} no files`,
     advice: 'Add a vhd to a virtual machine, or a path to a resource or share.',
   },
+  database_storage: {
+    why: (names) => `${names} can be on a disk that nothing else uses`,
+    advice: 'Set path in a resource, or storage in a guest cluster. Keep replicas on different storages.',
+  },
   site: { why: (names, verb) => `${names} ${verb} no site`, advice: 'Set site.' },
   rack: { why: (names, verb) => `${names} ${verb} no rack`, advice: 'Set rack.' },
 };
@@ -80,7 +85,16 @@ export function designAssumptions(cluster: Cluster, kinds: readonly FaultKind[])
   const settings = { kind: 'cluster', name: cluster.name };
   const outside = (kind: string) => (names: string, choose: (one: string, many: string) => string) =>
     `${names} ${choose('has', 'have')} no ${kind}, so no failure of a ${kind} affects ${choose('it', 'them')}.`;
+  const [warning, ...otherWarnings] = startWarnings(cluster);
+  const more = otherWarnings.length > 0 ? ` and ${otherWarnings.length} more` : '';
   return [
+    ...(warning ? [assumed(`Roles count as able to start despite this warning${more}: ${warning.message}`)] : []),
+    ...about(
+      found.changingSubnet,
+      (names, choose) =>
+        `${names} ${choose('counts', 'count')} as reachable after a failover into another subnet, where a fixed IP address does not work.`,
+      'Use DHCP in the guests, or one subnet for all nodes.',
+    ),
     ...about(
       sites.storages,
       (names, choose) =>
@@ -110,8 +124,8 @@ export function designAssumptions(cluster: Cluster, kinds: readonly FaultKind[])
     ...about(found.withoutRack, outside('rack'), 'Set rack.'),
     ...about(
       found.undeclaredComputers.map((name) => ({ kind: 'server', name })),
-      (names) => `No failure of a site or rack affects the shares of ${names}.`,
-      'Declare a server of that name.',
+      (names) => `No failure affects the shares of ${names}, which the design does not declare.`,
+      'Correct the path, or declare a server of that name.',
       () => null,
     ),
     ...about(
@@ -125,6 +139,13 @@ export function designAssumptions(cluster: Cluster, kinds: readonly FaultKind[])
       (names, choose) =>
         `${names} ${choose('names no files, so it counts', 'name no files, so they count')} as on ${sharedPlacesOf(cluster).only?.name ?? ''}.`,
       gaps.files.advice,
+    ),
+    ...about(
+      found.onLocalDrives,
+      (names, choose) =>
+        `${names} ${choose('names no storage, so its', 'name no storage, so their')} data counts as on local drives.`,
+      '',
+      () => null,
     ),
     ...about(
       found.uncabledServers,

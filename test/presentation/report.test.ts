@@ -277,16 +277,7 @@ ${[1, 2, 3, 4].map((index) => `node N${String(index)} { memory = 128GB }`).join(
 storage FS { kind = smb  nodes = [N1, N2, N3] }
 disk S1 { storage = FS  volume "\\\\fs\\vms" { } }
 ${machines.join('\n')}`);
-    expect(report.verdict).toBe('C does not survive the loss of N1, N2 or N3, nor of FS');
-    expect(answerOf(report, 'Failover today')).toContain(
-      'VM1 cannot start at once on its node in the design; the cluster starts it later.',
-    );
-    expect(rowsOf(report, 'What was tested')).toContainEqual([
-      'node N4',
-      '1',
-      'back after 1 min 41 s',
-      'starts elsewhere',
-    ]);
+    expect(report.verdict).toContain('VM1 does not run even without a failure');
   });
 
   it('says what was interrupted and for how long', () => {

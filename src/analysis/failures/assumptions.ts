@@ -20,10 +20,13 @@ import { countVotes, isSharePath, quorumSetup, witnessNeedsDomain } from '../../
 import { providersOfShare } from '../../model/shares';
 import { siteLinks, type SiteLink } from '../../model/links';
 import { siteOf } from '../../model/sites';
+import { changingSubnet } from '../../model/subnet-changes';
 import { tieOf } from '../../model/ties';
 import { structureOf } from '../../simulation/structure/structure';
 import { distinct, ofEach, unique } from '../../util/arrays';
 import { elementsFailedBy, isAssumedMirrored, possibleFaults } from './faults';
+import { initiallyRunningMachines } from './services';
+import { databasesOnLocalDrives } from './unknown-databases';
 import { withoutFiles } from './unknown-files';
 
 /** Elements that name no site in a cluster with several, so that no failure of a site takes them down. */
@@ -62,12 +65,16 @@ export interface Assumptions {
   readonly sites: MissingSites;
   /** Elements that count as outside every rack. */
   readonly withoutRack: readonly (Storage | Switch | Server)[];
-  /** Computers with shares in use that are not declared, and so count as outside every site and rack. */
+  /** Computers with shares in use that are not declared, and so never fail. */
   readonly undeclaredComputers: readonly string[];
   /** Virtual machines that others need or that may be unable to leave their node, and whose node the order of the file decides. */
   readonly withoutOwner: readonly VirtualMachine[];
   /** Virtual machines and SQL Server instances that name no files, and so count as in the only place for them. */
   readonly withoutFiles: readonly Resource[];
+  /** Databases that name no storage, and so count as on the drives of their nodes. */
+  readonly onLocalDrives: readonly Resource[];
+  /** Virtual machines that count as reachable after a failover into another subnet. */
+  readonly changingSubnet: readonly VirtualMachine[];
   /** Servers that count as connected to the outside. */
   readonly uncabledServers: readonly Server[];
   /** Storages that count as connected to every switch that carries their networks. */
@@ -94,25 +101,28 @@ function lacksSwitches(cluster: Cluster, storage: Storage): boolean {
   return storage.values.kind !== 'sas' && known.length < cluster.switches.all.length;
 }
 
-/** Returns the paths of shares that hold files, or are the witness of a guest cluster. */
-function sharesInUse(cluster: Cluster): readonly string[] {
+/** Returns the paths of shares that hold files and, if asked for, of the witnesses of guest clusters. */
+function sharesInUse(cluster: Cluster, withWitnesses: boolean): readonly string[] {
   const local = cluster.virtualMachines.all.filter(({ group }) => group === '');
   const files = ofEach([...cluster.resources.all, ...local], (resource) => filePathsOf(cluster, resource));
   const witnesses = cluster.guestClusters.all.flatMap(({ quorum }) => quorum?.values.witness ?? []);
-  return [...files, ...witnesses].map(({ text }) => text).filter(isSharePath);
+  return [...files, ...(withWitnesses ? witnesses : [])].map(({ text }) => text).filter(isSharePath);
 }
 
 /** A verdict about sites names the witness of the cluster itself among the missing sites. */
 function undeclaredComputers(cluster: Cluster, kinds: readonly FaultKind[]): readonly string[] {
-  const applying = locationKinds.filter(
+  const applying = ([...locationKinds, 'storage', 'server', 'disk'] as const).filter(
     (kind) => kinds.includes(kind) && collectionOfKind(cluster, kind).all.length > 0,
   );
   if (applying.length === 0) return [];
-  const witness = applying.some((kind) => kind !== 'site') ? witnessShareOf(cluster) : undefined;
-  const computers = [...(witness === undefined ? [] : [witness]), ...sharesInUse(cluster)].flatMap((path) => {
-    const found = resolvePath(cluster, path);
-    return found.kind === 'share' && providersOfShare(cluster, path).length === 0 ? found.server : [];
-  });
+  const witness = applying.includes('rack') ? witnessShareOf(cluster) : undefined;
+  const hasPlaces = locationKinds.some((kind) => applying.includes(kind));
+  const computers = [...(witness === undefined ? [] : [witness]), ...sharesInUse(cluster, hasPlaces)].flatMap(
+    (path) => {
+      const found = resolvePath(cluster, path);
+      return found.kind === 'share' && providersOfShare(cluster, path).length === 0 ? found.server : [];
+    },
+  );
   return unique(computers, (name) => name.toLowerCase());
 }
 
@@ -192,6 +202,7 @@ export function evenlyDividedLinks(cluster: Cluster): readonly SiteLink[] {
 export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[]): Assumptions {
   const { nodes, storages, switches, servers, guestClusters, quorum } = cluster;
   const hasRacks = kinds.includes('rack') && nodes.all.some(({ values }) => values.rack);
+  const hasStorage = kinds.includes('storage') || kinds.includes('disk');
   const hasSwitches = canFailSwitch(cluster, kinds);
   const standing = [...storages.all.filter((storage) => !isPool(storage)), ...switches.all, ...servers.all];
   const needingDomain = [{ kind: 'cluster', name: cluster.name, quorum } as const, ...guestClusters.all].filter(
@@ -207,10 +218,9 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[]): As
     withoutRack: hasRacks ? standing.filter(({ values }) => !values.rack) : [],
     undeclaredComputers: undeclaredComputers(cluster, kinds),
     withoutOwner: kinds.some((kind) => kind === 'node' || canSplit[kind]) ? placedByOrder(cluster, kinds) : [],
-    withoutFiles:
-      kinds.includes('storage') || kinds.includes('disk')
-        ? withoutFiles(cluster).flatMap(([one]) => (onlyPlaceOf(cluster, one) ? one : []))
-        : [],
+    withoutFiles: hasStorage ? withoutFiles(cluster).flatMap(([one]) => (onlyPlaceOf(cluster, one) ? one : [])) : [],
+    onLocalDrives: hasStorage ? databasesOnLocalDrives(cluster) : [],
+    changingSubnet: changingSubnet(cluster, initiallyRunningMachines(cluster)),
     uncabledServers: hasSwitches ? servers.all.filter(({ values }) => !values.switch) : [],
     withoutSwitches: hasSwitches ? storages.all.filter((storage) => lacksSwitches(cluster, storage)) : [],
     nodeWithoutVote: nodeWithoutVote(cluster, kinds),

@@ -22,6 +22,7 @@ export interface UntestedFaults {
     | 'address_network'
     | 'subnet_adapter'
     | 'files'
+    | 'database_storage'
     | 'site'
     | 'rack';
   /** What it does not say that about. */

@@ -1,7 +1,7 @@
 /** Finds the faults that can take files which the design does not name. */
 import { losesSwitches } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
-import { isDiskResource, type Disk, type Resource, type Server, type Storage } from '../../model/elements';
+import { isDiskResource, type Disk, type Group, type Resource, type Server, type Storage } from '../../model/elements';
 import { guestDisks } from '../../model/guest-clusters';
 import type { FaultKind } from '../../model/kinds';
 import { failsWith } from '../../model/needs/failures';
@@ -19,14 +19,17 @@ import { servicesOf, type Service } from './services';
 type Place = Disk | Storage | Server;
 
 /** A resource that names no files, and its service. */
-type User = readonly [Resource, Service];
+export type User = readonly [Resource, Service];
+
+/** Returns the role of a service, or the roles of a guest cluster. */
+export function rolesOf({ guestClusters }: Cluster, { kind, name, group }: Service): readonly Group[] {
+  return kind === 'guest_cluster' ? (guestClusters.get(name.toLowerCase())?.groups ?? []) : present(group);
+}
 
 /** Returns the virtual machines, SQL Server instances, shares and file servers that should run and name no files. */
 export function withoutFiles(cluster: Cluster): readonly User[] {
   return servicesOf(cluster).flatMap((service) => {
-    const { kind, name, machine, group } = service;
-    const guest = kind === 'guest_cluster' ? cluster.guestClusters.get(name.toLowerCase()) : undefined;
-    const resources = machine ? [machine] : (guest?.groups ?? present(group)).flatMap((one) => one.resources);
+    const resources = service.machine ? [service.machine] : rolesOf(cluster, service).flatMap((one) => one.resources);
     return resources.filter((one) => lacksFiles(cluster, one)).map((one) => [one, service] as const);
   });
 }
@@ -42,7 +45,7 @@ function fileServers(cluster: Cluster, isLastResort: boolean): readonly Server[]
 }
 
 /** Returns what can hold files of any role. Without such disks, any storage whose disks are not declared can. */
-function placesForFiles(cluster: Cluster): readonly Place[] {
+export function placesForFiles(cluster: Cluster): readonly Place[] {
   const { disks, storages, diskResources, guestClusters } = cluster;
   const [ofGuests, witness] = [guestDisks(cluster), quorumSetup(cluster).disk];
   const isFree = ({ key, volumes }: Disk): boolean =>
@@ -92,7 +95,7 @@ export function filesGap(users: readonly User[]): Omit<UntestedFaults, 'faults'>
 }
 
 /** Returns the storages and servers that a fault leaves without a node or a switch, or that a link cuts off from some nodes. */
-function placesCutOff(cluster: Cluster, fault: Fault, failedNodes: ReadonlySet<string>): readonly Place[] {
+export function placesCutOff(cluster: Cluster, fault: Fault, failedNodes: ReadonlySet<string>): readonly Place[] {
   const ends = fault.sites?.map((name) => name.toLowerCase()) ?? [];
   const { devices } = failsWith(cluster, fault);
   return [...cluster.storages.all, ...cluster.servers.all].filter(

@@ -27,6 +27,7 @@ import { faultOfPart, faultsKey, possibleFaults, type Fault } from './faults';
 import type { UntestedFaults } from './outcome';
 import { needsAnyDisk } from './reasons';
 import { findService, servicesOf, type Service } from './services';
+import { databaseGap } from './unknown-databases';
 import { filesGap, possibleUsersFinder } from './unknown-files';
 
 /** Networks of which some services may need one. */
@@ -93,11 +94,15 @@ function storageSwitches(cluster: Cluster): readonly UntestedFaults[] {
 /** Files that are not named need the networks of every storage that they can be on. */
 function fileNetworks(cluster: Cluster): readonly PossibleNeed[] {
   const usersOf = possibleUsersFinder(cluster);
+  const databases = databaseGap(cluster);
   return cluster.storages.all.flatMap((storage) => {
     const named = pathNetworksOf(storage).flatMap(({ key }) => cluster.networks.get(key) ?? []);
     const sets = isPool(storage) ? [] : named.length > 0 ? [named] : possibleNetworks(cluster, storage);
-    const gap = filesGap(usersOf([providerKey(storage)]));
-    return sets.map((networks) => ({ ...gap, networks }));
+    const gaps = [
+      filesGap(usersOf([providerKey(storage)])),
+      ...(databases.storages.includes(storage) ? [databases.gap] : []),
+    ];
+    return gaps.flatMap((gap) => sets.map((networks) => ({ ...gap, networks })));
   });
 }
 

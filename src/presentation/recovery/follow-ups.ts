@@ -9,6 +9,7 @@ import {
 } from '../../simulation/cluster/interventions';
 import { distinct, groupBy } from '../../util/arrays';
 import { formatList, formatSome, paragraph } from '../../util/text';
+import { addressInstructions } from './addresses';
 import {
   addReplicaInstructions,
   connectInstruction,
@@ -72,6 +73,7 @@ export function failbackInstructions({
       cluster,
       reversedDisks.filter(({ replica }) => !replica?.isSynchronous),
     ),
+    ...addressInstructions(cluster, movedRoles),
     ...changed.map(({ groups, first, now }) => connectInstruction(cluster, groups, now, first)),
   ];
 }

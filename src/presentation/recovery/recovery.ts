@@ -15,6 +15,7 @@ import {
 } from '../../simulation/cluster/interventions';
 import { distinct, groupBy } from '../../util/arrays';
 import { formatList, formatSome, paragraph } from '../../util/text';
+import { addressInstructions } from './addresses';
 import {
   connectInstruction,
   forceGroupsInstruction,
@@ -266,13 +267,13 @@ export function describeRecovery(situation: Situation, steps: readonly Intervent
   const all = grouped.flat();
   const firstForced = all.find(({ kind }) => kind === 'force quorum' || kind === 'force failover');
   const warning = commentText(describeLoss(situation, all));
-  return grouped.map((alike) => {
+  return grouped.map((alike, index) => {
     const [step] = alike;
     const main = stepInstruction(situation, alike);
-    const [first = main, ...rest] = withChecks(situation, alike, main, all);
-    const before = all.indexOf(step);
+    const addresses = alike === grouped.at(-1) ? addressInstructions(cluster, situation.movedRoles) : [];
+    const [first = main, ...rest] = [...withChecks(situation, alike, main, all), ...addresses];
     return {
-      number: distinct([before + 1, before + alike.length]).join('–'),
+      number: String(index + 1),
       title: main.title,
       caution: commentText(cautionOf(cluster, step)),
       mayLoseData: isFailover(step) && step.risk !== undefined,

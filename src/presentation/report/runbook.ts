@@ -18,6 +18,7 @@ import { isFailover } from '../../simulation/cluster/interventions';
 import { distinct, groupBy, unique } from '../../util/arrays';
 import { capitalised, formatList, formatSome, paragraph } from '../../util/text';
 import { describeAssumption, skippedKinds, untestedFailures } from '../assumptions';
+import { addressInstructions } from '../recovery/addresses';
 import { groupPreparations } from '../recovery/availability-groups';
 import { describeFollowUps } from '../recovery/follow-ups';
 import { maxNames, namesWithVerb } from '../recovery/instruction';
@@ -134,6 +135,12 @@ function procedureSection(alike: readonly [Procedure, ...Procedure[]]): ReportSe
   });
 }
 
+function addressSections(cluster: Cluster): readonly ReportSection[] {
+  const steps = addressInstructions(cluster, cluster.groups.all);
+  const lead = 'It runs, but clients cannot reach it at its old IP address.';
+  return steps.length > 0 ? [reportSection('A virtual machine has moved to another subnet', { lead, steps })] : [];
+}
+
 function preparationSections(cluster: Cluster, hasSteps: boolean): readonly ReportSection[] {
   const forGroups = groupPreparations(cluster);
   const place = cluster.sites.all.length > 1 ? 'in each site' : 'outside the cluster';
@@ -209,7 +216,11 @@ export function* runbookSection(
   const alike = groupBy(found.recoverable, keyOfSteps);
   const gaps =
     simulator.services.length > 0 ? gapsOf(failures, found.notSearched) : ['The design has no role that runs.'];
-  const withSteps = [...[...alike.values()].map(procedureSection), ...failbackSections(simulator, failures.results)];
+  const withSteps = [
+    ...[...alike.values()].map(procedureSection),
+    ...addressSections(cluster),
+    ...failbackSections(simulator, failures.results),
+  ];
   const copies =
     failures.redundant.length > 0 ? [`The loss of all copies of ${formatFaults(failures.redundant)}.`] : [];
   return reportSection('Runbook', {

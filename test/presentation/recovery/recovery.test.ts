@@ -160,7 +160,7 @@ describe('the instructions of a recovery', () => {
       /'DB3'.*MANUAL.*\n.*'DB3'.*= ASYNC.*\n.*'DR'.*= SYNC[^]*'DR'.*= ASYNC.*\n.*'DB3'.*= SYNC.*\n.*'DB3'.*AUTOMATIC/,
     ],
     ['a running replica resumed at once', twoInLeeds, london, /Resume Sales on DR\n[^]*The way back/],
-    ['alike failovers together', twoGroups, london, /2–3\. Force Sales and Stock to DR/],
+    ['alike failovers together', twoGroups, london, /2\. Force Sales and Stock to DR/],
     [
       'the new primary repaired first',
       sql,

@@ -1,0 +1,94 @@
+/** Databases that name no storage: they can be on any disk that nothing else uses, and otherwise count as on local drives. */
+import type { Cluster } from '../../model/cluster';
+import {
+  isAvailabilityGroup,
+  isDiskResource,
+  isSqlServer,
+  type Disk,
+  type Group,
+  type Resource,
+  type Storage,
+} from '../../model/elements';
+import { allGroups } from '../../model/guest-clusters';
+import type { FaultKind } from '../../model/kinds';
+import { disksUsedBy, filePathsOf, lacksFiles, providerKey, providersOf } from '../../model/needs/storage';
+import { reaches } from '../../model/owners';
+import { storagesOf } from '../../model/replicas';
+import { siteOf } from '../../model/sites';
+import { ofEach, present } from '../../util/arrays';
+import { elementsFailedBy, possibleFaults } from './faults';
+import type { UntestedFaults } from './outcome';
+import { servicesOf } from './services';
+import { filesGap, placesCutOff, placesForFiles, rolesOf, type User } from './unknown-files';
+
+/** A resource of any other type can be a database, too. */
+function unplacedDatabaseOf(cluster: Cluster, { resources }: Group): Resource | undefined {
+  const instance = resources.find((one) => isSqlServer(one) && lacksFiles(cluster, one));
+  if (instance) return instance;
+  if (resources.some((one) => filePathsOf(cluster, one).length + providersOf(cluster, one).length > 0))
+    return undefined;
+  return resources.find(isAvailabilityGroup) ?? resources.find((one) => one.kind === 'resource' && one.values.type);
+}
+
+function unplacedDatabases(cluster: Cluster): readonly User[] {
+  return servicesOf(cluster)
+    .filter(({ machine }) => !machine)
+    .flatMap((service) =>
+      rolesOf(cluster, service).flatMap((role) =>
+        present(unplacedDatabaseOf(cluster, role)).map((one): User => [one, service]),
+      ),
+    );
+}
+
+function unusedDisks(cluster: Cluster): readonly Disk[] {
+  const users = [
+    ...allGroups(cluster).flatMap(({ resources }) => resources),
+    ...cluster.virtualMachines.all.filter(({ group }) => group === ''),
+    ...[cluster, ...cluster.guestClusters.all].flatMap(({ quorum }) => present(quorum)),
+  ];
+  const used = new Set(ofEach(users, (user) => disksUsedBy(cluster, user)));
+  return cluster.disks.all.filter((disk) => !used.has(disk));
+}
+
+/** What is missing about these databases, and where they can be. */
+interface DatabaseGap {
+  readonly gap: Omit<UntestedFaults, 'faults'>;
+  readonly disks: readonly Disk[];
+  readonly storages: readonly Storage[];
+}
+
+export function databaseGap(cluster: Cluster): DatabaseGap {
+  const databases = unplacedDatabases(cluster);
+  const disks = databases.length > 0 ? unusedDisks(cluster) : [];
+  const storages = [...new Set(disks.flatMap((disk) => storagesOf(cluster, disk)))];
+  return { gap: { ...filesGap(databases), missing: 'database_storage' }, disks, storages };
+}
+
+/** Returns the faults that take an unused disk from a node that keeps running. */
+export function unknownDatabases(cluster: Cluster, kinds: readonly FaultKind[]): readonly UntestedFaults[] {
+  const { gap, disks, storages } = databaseGap(cluster);
+  if (disks.length === 0) return [];
+  return possibleFaults(cluster, kinds).flatMap((fault) => {
+    const failed = elementsFailedBy(cluster, [fault]);
+    const cutOff = placesCutOff(cluster, fault, failed.nodes);
+    const isLost = (storage: Storage): boolean =>
+      (failed.disks.has(providerKey(storage)) || cutOff.includes(storage)) &&
+      cluster.nodes.all
+        .filter((node) => !failed.nodes.has(node.key) && reaches(node, storage))
+        .some((node) => fault.kind !== 'link' || siteOf(cluster, node) !== siteOf(cluster, storage));
+    const isUnknown = fault.kind === 'disk' ? disks.some(({ key }) => key === fault.key) : storages.some(isLost);
+    return isUnknown ? { ...gap, faults: [fault] } : [];
+  });
+}
+
+/** Returns the databases that count as on the drives of their nodes when a storage without unused disks fails. */
+export function databasesOnLocalDrives(cluster: Cluster): readonly Resource[] {
+  const { storages } = databaseGap(cluster);
+  if (storages.length > 0 && storages.length === cluster.storages.all.length) return [];
+  // An instance of the host cluster is taken to be on its shared disks.
+  const isShared = ([resource, { group }]: User): boolean =>
+    group !== undefined &&
+    isSqlServer(resource) &&
+    (group.resources.some(isDiskResource) || placesForFiles(cluster).length > 0);
+  return unplacedDatabases(cluster).flatMap((user) => (isShared(user) ? [] : user[0]));
+}
