@@ -55,7 +55,7 @@ export interface ToleranceRow {
   readonly detail: string;
   /** Number of services that stay down; for several failures the highest. Null: its effect was not tested. */
   readonly down: number | null;
-  /** `Sales stays down: 2 steps recover it`; empty if no step of an administrator helps, and for combinations. */
+  /** `Sales stays down: manual steps recover it`; empty if no step of an administrator helps, and for combinations. */
   readonly recovery: string;
   /** Only of the services that it affects, the worst first. */
   readonly cells: readonly ToleranceCell[];

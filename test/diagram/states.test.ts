@@ -102,7 +102,7 @@ describe('the votes', () => {
   it.each([
     [exampleText('guests'), ['0s fail node APP-HV1'], 'now 3 of 3 votes'],
     [threeNodes, ['0s fail node A'], 'now 3 of 3 votes'],
-    [lab, [...lost, '10m force quorum on node LAB-03'], 'forced: 1 of '],
+    [lab, [...lost, '10m force quorum on node LAB-03'], 'forced quorum'],
   ])('say why they differ from the design, case %#', async (text, actions, expected) => {
     const { shapes } = await diagramAfter(text, actions, { view: 'overview' });
     expect(shapes.find(({ kind }) => kind === 'witness')?.accessibleName).toContain(expected);

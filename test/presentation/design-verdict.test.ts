@@ -46,7 +46,7 @@ const cases: readonly (readonly [name: string, design: string, mark: string, hea
   ['a node that need not be tolerated', designWith({ settings: 'tolerates = 0', nodes: ['', ''], memory: '20GB' }), 'amber', 'Does not survive the loss of N1 or N2', /^If N1/],
   ['fewer nodes than promised', designWith({ settings: 'tolerates = 2', memory: '20GB' }), 'red', 'Does not survive the loss of N1 and N2 together', /^If N1 and N2 fail/],
   ['two even sites', designWith({ nodes: [north, south], rest: sites }), 'green', 'Survives any one node or site', /^The longest/],
-  ['two uneven sites', designWith({ nodes: [north, north, south], rest: sites }), 'amber', 'Survives any one node. The loss of North needs an administrator', /^If site North fails, 2 VMs stay down because the cluster has lost quorum; 1 step recovers them\.$/],
+  ['two uneven sites', designWith({ nodes: [north, north, south], rest: sites }), 'amber', 'Survives any one node. The loss of North needs an administrator', /^If site North fails, 2 VMs stay down because the cluster has lost quorum; manual steps recover them\.$/],
   ['a machine outside the cluster', designWith({ rest: 'virtual_machine L { host = N3  memory = 1GB }' }), 'amber', 'Survives any one node, except 1 VM that is not protected: L', /^The longest/],
   ['machines that never start', designWith({ memory: '40GB' }), 'red', 'A and B do not run even without a failure', /^A is down because/],
 ];

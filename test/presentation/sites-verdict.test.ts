@@ -85,13 +85,13 @@ describe('the verdict on a design with sites', () => {
 
   // prettier-ignore
   it.each([
-    [sql, 'London', 'Sales stays down: 2 steps recover it, data may be lost', true],
+    [sql, 'London', 'Sales stays down: manual steps recover it, data may be lost', true],
     [sql, 'Leeds', 'No outage; the replica on DR falls behind', false],
     [sql, 'Link of the sites', 'No outage; the replica on DR falls behind', false],
     [wide('witness_site = West'), 'Link of the sites', 'No outage', false],
     [wide(''), 'Link of the sites', 'APP stays down (if East keeps quorum)', false],
     [wide('witness_site = West'), 'West', 'APP stays down', false],
-    [wide('witness_site = East'), 'East', 'APP stays down: 1 step recovers it', true],
+    [wide('witness_site = East'), 'East', 'APP stays down: manual steps recover it', true],
     [`${wide('witness_site = West')}\nsite North`, 'Link East to North', 'No outage', false],
   ].map(([design, ...rest]) => [...rest, design] as [string, string, boolean, string]))('has the row %s: %s', (label, text, needsAdministrator, design) => {
     expect(answersOf(design).rows.find((row) => row.label === label)).toMatchObject({ text, needsAdministrator });
@@ -100,7 +100,7 @@ describe('the verdict on a design with sites', () => {
   it('says in the table which failures need an administrator', () => {
     const rows = answersOf(sql).table.rows.filter(({ recovery }) => recovery !== '');
     expect(rows).toMatchObject([
-      { name: 'London', recovery: 'Sales stays down: 2 steps recover it, data may be lost' },
+      { name: 'London', recovery: 'Sales stays down: manual steps recover it, data may be lost' },
     ]);
   });
 

@@ -93,7 +93,7 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
   it('lists the failures that need an administrator', async () => {
     const page = await open(toleranceTable(1, resultsOf(clusterOf(stretched), ['node', 'site', 'link'])).table);
     await page
-      .getByText('North needs an administrator. Archive stays down: 1 step recovers it, data may be lost.')
+      .getByText('North needs an administrator. Archive stays down: manual steps recover it, data may be lost.')
       .waitFor();
     await screenshot(page, 'tolerance-sites');
     expect(await overflowOf(page)).toBe(0);

@@ -123,15 +123,15 @@ export function describeCondition({ faults, isAfterSettling }: Outcome): string 
   return `If ${names} ${faults.length === 1 ? 'fails' : 'fail at once'}${isAfterSettling ? ` ${afterSettling}` : ''}`;
 }
 
-/** Returns `2 steps recover it, data may be lost` after `lead`, or `; data may be lost`; empty if neither applies. */
+/** Returns `manual steps recover it, data may be lost` after `lead`, or `; data may be lost`; empty if neither applies. */
 export function describeStepsAndData(outcome: Outcome, lead: string): string {
   const { recovery, dataAtRisk } = outcome;
   const data = dataAtRisk.length > 0 ? `${recovery ? ',' : ';'} data may be lost` : '';
   if (!recovery) return data;
-  const { steps, restores } = recovery;
+  const { restores } = recovery;
   const all = restores.length === 1 ? 'it' : 'them';
   const what = needingRepair(outcome).length > 0 ? `${formatNumber(restores.length)} of them` : all;
-  return `${lead}${formatCount(steps, 'step')} ${steps === 1 ? 'recovers' : 'recover'} ${what}${data}`;
+  return `${lead}manual steps recover ${what}${data}`;
 }
 
 interface DescribedOutcome extends Outcome {
@@ -155,7 +155,7 @@ export function outcomeCell(outcome: DescribedOutcome): string {
   return `${preempted.length > 0 ? `down for up to ${time}, with preemption` : `back after ${time}`}${data}`;
 }
 
-/** The form beside the name of a fault: `3 VMs stay down: 2 steps recover them`. `total`: the services of the design. */
+/** The form beside the name of a fault: `3 VMs stay down: manual steps recover them`. `total`: the services of the design. */
 export function outcomeRow(outcome: DescribedOutcome, total?: number): string {
   const { down, interrupted, untested, notTested, preempted = [] } = outcome;
   const [stopped, end] = [allDown(outcome), describeStepsAndData(outcome, ': ')];

@@ -119,6 +119,11 @@ export function bestTargets(orders: readonly Failover[]): readonly Failover[] {
   );
 }
 
+/** An administrator orders failovers with the same target and risk together. */
+function areOneStep(one: Failover, other: Failover): boolean {
+  return one.of === other.of && one.to === other.to && one.risk === other.risk;
+}
+
 /** Orders to prefer or to leave out in one attempt, by their keys. */
 interface Choices {
   /** The node on which to force quorum; by default the best. */
@@ -225,8 +230,7 @@ class RecoverySearch {
     const steps: RecoveryStep[] = [];
     const taken = new Set(choices.excluded);
     let otherSides: readonly string[] = [];
-    while (steps.length < maxSteps) {
-      const time_ms = this.#start_ms + steps.length * stepInterval_ms;
+    for (let time_ms = this.#start_ms; steps.length < maxSteps; time_ms += stepInterval_ms) {
       yield* run.runInSlices(time_ms - 1);
       const move = run.moveForMemory(maxMoves - steps.filter(({ kind }) => kind === 'move group').length);
       const orders = this.#openOrders([...run.interventions().map(preferPlanned), ...present(move)], taken);
@@ -234,11 +238,16 @@ class RecoverySearch {
       const order = sides.find(({ node }) => node === choices.quorumOn) ?? sides[0] ?? orders[0];
       if (!order) break;
       if (sides.length > 0) otherSides = sides.slice(1).map(({ node }) => node);
-      const action = interventionAction(order, time_ms);
-      steps.push({ ...order, action, mayLoseData: order.kind === 'force failover' && order.risk !== undefined });
+      const together = isFailover(order) ? orders.filter(isFailover).filter((one) => areOneStep(one, order)) : [order];
+      const added = together.slice(0, maxSteps - steps.length).map((one) => ({
+        ...one,
+        action: interventionAction(one, time_ms),
+        mayLoseData: one.kind === 'force failover' && one.risk !== undefined,
+      }));
+      steps.push(...added);
       // A second failover would undo the first, and could lose more.
-      taken.add(isFailover(order) ? keyOfAnyTarget(order) : action.text);
-      run.perform([action]);
+      for (const step of added) taken.add(isFailover(step) ? keyOfAnyTarget(step) : step.action.text);
+      run.perform(added.map(({ action }) => action));
       yield;
     }
     if (steps.length === 0) return undefined;
@@ -258,8 +267,8 @@ class RecoverySearch {
       );
       const orders = open.every(isFailover) ? bestTargets(open.filter(({ isDown }) => isDown)) : open;
       if (kind === 'force quorum' && orders.length > 0) return orders;
-      const order = orders.find((one) => this.#servicesFor(one, this.#down)?.length !== 0);
-      if (order) return [order];
+      const helpful = orders.filter((one) => this.#servicesFor(one, this.#down)?.length !== 0);
+      if (helpful.length > 0) return helpful;
     }
     return [];
   }

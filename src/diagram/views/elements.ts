@@ -215,8 +215,8 @@ export function votesOf(input: ViewInput): ShownVotes {
       cluster.nodes.all.some(
         ({ name }) => run.initial.get('node', name, 'votes') !== state?.get('node', name, 'votes'),
       ));
-  const prefix = isForced ? 'forced: ' : isRecounted ? 'now ' : '';
-  return { ...votes, isForced, text: `${prefix}${present} of ${formatCount(total, 'vote')}` };
+  const count = `${isRecounted ? 'now ' : ''}${present} of ${formatCount(total, 'vote')}`;
+  return { ...votes, isForced, text: isForced ? 'forced quorum' : count };
 }
 
 /** Whether a guest cluster has stopped in a run, which its members do not show. */

@@ -110,7 +110,7 @@ function quorumRow(cluster: Cluster, history: History): Row {
       Number(state.get('cluster', cluster.name, property));
     const isRunning = state.get('cluster', cluster.name, 'state') !== 'stopped';
     const isForced = isRunning && count('present') < count('needed');
-    const text = `${isForced ? 'forced, ' : ''}${count('present')} of ${countOf(count('votes'), 'vote')}`;
+    const text = isForced ? 'forced' : `${count('present')} of ${countOf(count('votes'), 'vote')}`;
     return { state: isForced ? 'partial_online' : isRunning ? 'online' : 'down', text };
   });
   return { kind: 'quorum', name: 'Quorum', bars, outage_ms: undefined };

@@ -193,7 +193,7 @@ function stateWords({
     const parts = [
       place === undefined ? formatState(now) : `${formatState(now)} on ${place}`,
       word('status') === observed ? undefined : word('status'),
-      votes === undefined ? undefined : isForced ? `forced: ${count}` : `${count}, ${word('needed') ?? '0'} needed`,
+      votes === undefined ? undefined : isForced ? 'forced quorum' : `${count}, ${word('needed') ?? '0'} needed`,
       left === undefined ? undefined : describeFreeMemory(left),
     ];
     return { text: parts.flatMap((part) => (part ? [formatState(part)] : [])).join(' · '), tone: tones[now] ?? 'out' };

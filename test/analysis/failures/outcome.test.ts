@@ -62,15 +62,15 @@ describe('an outcome in words', () => {
     ['back after 9 s, data may be lost', '2 VMs are back within 9 s; data may be lost', withDataLoss(back(5, 9))],
     ['A is not protected', 'A stays down (not protected)', unprotected],
     ['A stays down, maybe more', 'A stays down, maybe more', { ...down(1), untested, notTested: services.slice(1) }],
-    ['A needs an administrator, data may be lost', 'A stays down: 2 steps recover it, data may be lost', withDataLoss(down(1, 1))],
-    ['3 VMs stay down', 'All 3 VMs stay down: 2 steps recover 1 of them', down(3, 1)],
+    ['A needs an administrator, data may be lost', 'A stays down: manual steps recover it, data may be lost', withDataLoss(down(1, 1))],
+    ['3 VMs stay down', 'All 3 VMs stay down: manual steps recover 1 of them', down(3, 1)],
   ])('%s', (cell, row, outcome) => {
     expect([outcomeCell(outcome), outcomeRow(outcome, services.length)]).toEqual([cell, row]);
   });
 
   it.each<readonly [headline: string, outcome: Outcome]>([
     ['A is down because the cluster has lost quorum', { ...down(1), faults: [] }],
-    ['If site East fails, 2 VMs stay down because the cluster has lost quorum; 2 steps recover them', down(2, 2)],
+    ['If site East fails, 2 VMs stay down because the cluster has lost quorum; manual steps recover them', down(2, 2)],
   ])('%s', (headline, outcome) => {
     expect(outcomeHeadline(outcome)).toBe(headline);
   });

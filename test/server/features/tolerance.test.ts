@@ -94,7 +94,7 @@ describe('the table of failures', () => {
     expect(table.verdict.state).toBe('failed');
     expect(table.singlePoints.facts.map(({ name, text }) => `${name}: ${text}`)).toEqual([
       'SAN: All 4 VMs stay down',
-      'HV-01: Big stays down: 1 step recovers it',
+      'HV-01: Big stays down: manual steps recover it',
     ]);
     expect(table.singlePoints.facts.map(({ causes }) => causes.join(' '))).toEqual([
       expect.stringMatching(
@@ -105,7 +105,7 @@ describe('the table of failures', () => {
     expect(table.singlePoints.facts.map(({ fix }) => fix?.action)).toEqual(['acceptPoint', 'fixCapacity']);
     expect(table.downtimes.rows.map(({ members }) => members).join()).toContain('Big');
     expect(table.verdict.detail).toBe(
-      'If HV-01 fails, Big stays down because no node has enough free memory; 1 step recovers it; Tied is not protected.',
+      'If HV-01 fails, Big stays down because no node has enough free memory; manual steps recover it; Tied is not protected.',
     );
   });
 
@@ -123,7 +123,7 @@ describe('the table of failures', () => {
       expect.stringMatching(
         /^It needs 24\.1 GB\. Free memory when the cluster tried to place it: HV-02 .* GB and HV-03 .* GB\.$/,
       ),
-      'It needs an administrator: 1 step recovers it.',
+      'It needs an administrator: manual steps recover it.',
     ]);
     expect(details.links.map(({ label }) => label)).toEqual(['node HV-01', 'role Big']);
     expect(details.sets).toEqual(['HV-01', 'SAN', 'Big disk']);
