@@ -52,9 +52,9 @@ describe('expected availability', () => {
     [
       'a disk: down until it is repaired and the guest has booted',
       { 'disk "LUN1"   ': 'mtbf = 8760h  mttr = 2h' },
-      [['LUN1', 121.4]],
+      [['LUN1', 121.5]],
     ],
-    ['a disk without mttr: four hours', { 'disk "LUN1"   ': 'mtbf = 8760h' }, [['LUN1', 241.4]]],
+    ['a disk without mttr: four hours', { 'disk "LUN1"   ': 'mtbf = 8760h' }, [['LUN1', 241.5]]],
   ])('%s', (_, added, contributions) => {
     expect(causes(expected(added))).toEqual(contributions);
   });

@@ -58,7 +58,7 @@ describe('what is down', () => {
   ])('%s, while B lacks the network: %s %s', (action, inGroup, inMachine, owner) => {
     const cluster = clusterOf(base + machine('VM', `owner = A  ${inGroup}`, inMachine));
     const run = runOf(cluster, ['0s disconnect node B from network LAN', `1m ${action}`]);
-    expect(run.final.get('group', 'VM', 'owner')).toBe(owner);
+    expect(run.final?.get('group', 'VM', 'owner')).toBe(owner);
   });
 
   it('is forced to one replica in one step', () => {
