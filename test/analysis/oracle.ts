@@ -1,5 +1,6 @@
 /** The definition of *survives*, written a second time on plain `simulate`, without the analyses and their shortcuts. */
 import type { Fault } from '../../src/analysis/failures/faults';
+import { obstacleDuring } from '../../src/analysis/failures/losses';
 import { inputOfActions } from '../../src/cli/commands/common';
 import type { Cluster } from '../../src/model/cluster';
 import { isOtherRole, type Group } from '../../src/model/elements';
@@ -21,9 +22,11 @@ function waysOf([first, ...rest]: readonly Fault[]): readonly (readonly Fault[])
   return own.flatMap((one) => waysOf(rest).map((others) => [one, ...others]));
 }
 
-function downIn({ outages }: Run): readonly Subject[] {
+/** Without any action, a service also counts as down if an obstacle has delayed its start. */
+export function downIn({ outages, input }: Run): readonly Subject[] {
   return outages
-    .filter(({ subject, to_ms }) => to_ms === null && subject.kind !== 'workload')
+    .filter((outage) => outage.to_ms === null || (input.actions.length === 0 && obstacleDuring(outage)))
+    .filter(({ subject }) => subject.kind !== 'workload')
     .map(({ subject }) => subject);
 }
 
@@ -131,7 +134,7 @@ export class Oracle {
       name === subject.name &&
       property === 'state' &&
       (before === 'serving' || before === 'online');
-    const at = run.events.findLastIndex(({ time_ms, changes }) => time_ms === from_ms && changes.some(isLost));
+    const at = run.events.findLastIndex(({ time_ms, changes }) => time_ms >= from_ms && changes.some(isLost));
     const before = endState({ initial: run.initial, events: run.events.slice(0, Math.max(at, 0)) });
     const node = String(group ? before.get('group', group.name, 'owner') : machine?.values.host?.name);
     const { site, rack } = cluster.nodes.get(node.toLowerCase())?.values ?? {};

@@ -23,7 +23,7 @@ import { runToEnd } from '../../src/util/slices';
 import { designOf } from '../support/design';
 import { propertyRuns } from '../support/property-runs';
 import { anyDesignWithInfrastructure, anyPlainDesign } from './any-design';
-import { Oracle } from './oracle';
+import { downIn, Oracle } from './oracle';
 
 function names(elements: readonly { readonly name: string }[]): string {
   return elements.map(({ name }) => name).join(' ');
@@ -103,8 +103,8 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     for (const ordered of [false, true]) {
       for (const { actions, lost } of runToEnd(verifyTolerance(simulator, { failures: 2, kinds: ['node'], ordered }))
         .counterexamples) {
-        const { outages } = simulate(simulator.cluster, inputOfActions(actions.map(formatAction), '--at'));
-        const down = outages.filter(({ to_ms }) => to_ms === null).map(({ subject }) => subject.name);
+        const run = simulate(simulator.cluster, inputOfActions(actions.map(formatAction), '--at'));
+        const down = downIn(run).map(({ name }) => name);
         expect(down).toEqual(expect.arrayContaining(lost.map(({ service }) => service.name)));
       }
     }
