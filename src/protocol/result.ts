@@ -45,7 +45,6 @@ export interface Instruction {
 
 /** One simulated step, or several alike, with the checks before and after. */
 export interface StepView {
-  /** `1`, or `2–4` for several. */
   readonly number: string;
   readonly title: string;
   /** What must be known before the instructions are read; can be empty. */

@@ -19,6 +19,7 @@ import {
   outcomeHeadline,
 } from '../../analysis/failures/wording';
 import { partsAmong } from '../../analysis/tolerance/single-faults';
+import { startWarnings } from '../../checks/start-warnings';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { elementKinds, locationKinds, type FaultKind } from '../../model/kinds';
@@ -186,7 +187,9 @@ export function designVerdict(cluster: Cluster, tested: TestedFailures): DesignV
     return verdict('none', 'runs no virtual machine or role, so it has nothing to lose', [], {
       brief: ['No roles yet', ''],
     });
-  const survived = describeSurvived(cluster, tested);
+  const failures = describeSurvived(cluster, tested);
+  const condition = failures && startWarnings(cluster).length > 0 ? ' if all roles can start' : '';
+  const survived = failures && failures + condition;
   const ofNodes = fatal.filter((one) => isOfNodes(one) && one.faults.length <= Math.max(1, cluster.tolerates));
   const named = namedAmong(cluster, ofNodes.length > 0 ? ofNodes : fatal);
   const worst = worstOutcome(named);
@@ -196,7 +199,7 @@ export function designVerdict(cluster: Cluster, tested: TestedFailures): DesignV
       return verdict('none', 'has failures that cannot be tested', ['No other failure keeps a role down']);
     const predicate = `survives ${survived}${describeUnprotected(unprotected, 'VM')}`;
     const brief = [`Survives ${survived}`, except] as const;
-    return verdict(except ? 'amber' : 'green', predicate, [describeLongest(tested)], { survived, brief });
+    return verdict(except || condition ? 'amber' : 'green', predicate, [describeLongest(tested)], { survived, brief });
   }
 
   const notSurvived =
