@@ -3,7 +3,7 @@
 import { unique } from '../util/arrays';
 import { addressInSubnet, readSubnet } from './addresses';
 import type { Cluster } from './cluster';
-import type { ClusterNode, Network, VirtualMachine } from './elements';
+import type { Group, ClusterNode, Network, VirtualMachine } from './elements';
 import { carriesClients, isConnected } from './networks';
 import { possibleOwners } from './owners';
 import { networksBySwitch, ofClients } from './virtual-switches';
@@ -40,6 +40,7 @@ function defaultNetworks({ networks }: Cluster): readonly Network[] {
 /** Returns a function that finds the change of a virtual machine; undefined if the networks allow none. */
 export function subnetChangeFinder(
   cluster: Cluster,
+  ownersOf = (group: Group): readonly ClusterNode[] => possibleOwners(cluster, group),
 ): ((machine: VirtualMachine) => SubnetChange | undefined) | undefined {
   const networks = defaultNetworks(cluster);
   if (networks.filter((network) => !cluster.nodes.all.every((node) => isConnected(node, network))).length < 2)
@@ -48,7 +49,7 @@ export function subnetChangeFinder(
   return (machine) => {
     const group = cluster.groups.get(machine.group);
     if (!group) return undefined;
-    const owners = possibleOwners(cluster, group);
+    const owners = ownersOf(group);
     const key = JSON.stringify([
       machine.values.virtual_switches,
       owners !== cluster.nodes.all && owners.map(({ id }) => id),

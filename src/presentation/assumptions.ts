@@ -79,6 +79,16 @@ function about(
   return [{ text, advice, untested: 0, fix: fixOf(first) }];
 }
 
+/** Says that virtual machines count as reachable after they have changed their subnet. */
+export function inOtherSubnet(machines: readonly Named[]): readonly Assumption[] {
+  return about(
+    machines,
+    (names, choose) =>
+      `${names} ${choose('counts', 'count')} as reachable in another subnet, where a fixed IP address does not work.`,
+    'Use DHCP in the guests, or one subnet for all nodes.',
+  );
+}
+
 /** Lists what a verdict about some kinds of failures assumes in place of what the design leaves out. */
 export function designAssumptions(cluster: Cluster, kinds: readonly FaultKind[]): readonly Assumption[] {
   const found = assumptionsOf(cluster, kinds);
@@ -90,12 +100,7 @@ export function designAssumptions(cluster: Cluster, kinds: readonly FaultKind[])
   const more = otherWarnings.length > 0 ? ` and ${otherWarnings.length} more` : '';
   return [
     ...(warning ? [assumed(`Roles count as able to start despite this warning${more}: ${warning.message}`)] : []),
-    ...about(
-      found.changingSubnet,
-      (names, choose) =>
-        `${names} ${choose('counts', 'count')} as reachable after a failover into another subnet, where a fixed IP address does not work.`,
-      'Use DHCP in the guests, or one subnet for all nodes.',
-    ),
+    ...inOtherSubnet(found.changingSubnet),
     ...about(
       sites.storages,
       (names, choose) =>

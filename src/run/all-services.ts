@@ -6,7 +6,7 @@ import { distinct } from '../util/arrays';
 import { formatSome } from '../util/text';
 import type { RunInput } from './input';
 import { gapsAtStart, isAvailable, outagesOf, type RunRecord } from './outages';
-import { subjectKey, type Outage, type Subject } from './trace';
+import { type TraceEvent, eventOf, subjectKey, type Outage, type Subject } from './trace';
 
 interface AllServicesVerdict {
   readonly passed: boolean;
@@ -22,6 +22,13 @@ function outagesOfServices(run: RunRecord): readonly Outage[] {
     ({ subject }) =>
       isAvailable(run.initial.get(subject.kind, subject.name, 'state')) || downAtStart.has(subjectKey(subject)),
   );
+}
+
+/** Returns the time of the first cause of an outage. That of a shutdown, for example, begins later. */
+export function causedAt(events: readonly TraceEvent[], { began, from_ms }: Outage): number {
+  let first = began === null ? undefined : eventOf(events, began);
+  while (first && first.cause !== null) first = eventOf(events, first.cause);
+  return Math.min(from_ms, first?.time_ms ?? from_ms);
 }
 
 function endOf({ to_ms }: Outage): number {
@@ -65,7 +72,7 @@ export function checkAllServices(
   }
   for (const { time_ms } of actions) {
     if (time_ms <= period.from_ms || time_ms > Math.min(period.to_ms, run.end_ms)) continue;
-    const begun = outages.filter(({ from_ms }) => from_ms < time_ms);
+    const begun = outages.filter((outage) => causedAt(run.log.all(), outage) < time_ms);
     if (lastEnd(begun) < time_ms) return verdictAt(begun, time_ms);
   }
   const settled_ms = Math.min(period.to_ms, Math.max(run.end_ms, period.from_ms));

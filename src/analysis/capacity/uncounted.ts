@@ -48,6 +48,11 @@ export function isLoadKnown(cluster: Cluster): boolean {
   return rolesOfUnknownLoad(cluster).length === 0;
 }
 
+/** Checks whether an answer names storage to buy. That of virtual machines does not depend on the load of other roles. */
+export function isStorageSized(cluster: Cluster): boolean {
+  return cluster.virtualMachines.all.length > 0 || isLoadKnown(cluster);
+}
+
 /** Elements that leave out the same fact. */
 export interface Uncounted {
   readonly missing:

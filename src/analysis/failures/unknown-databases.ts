@@ -21,13 +21,19 @@ import type { UntestedFaults } from './outcome';
 import { servicesOf } from './services';
 import { filesGap, placesCutOff, placesForFiles, rolesOf, type User } from './unknown-files';
 
+/** Types of Windows that keep no data, and a resource without a type. */
+const withoutData = /^$|(?:network name|address|broker|witness|cluster wmi|health service|task scheduler)$/i;
+
 /** A resource of any other type can be a database, too. */
 function unplacedDatabaseOf(cluster: Cluster, { resources }: Group): Resource | undefined {
   const instance = resources.find((one) => isSqlServer(one) && lacksFiles(cluster, one));
   if (instance) return instance;
   if (resources.some((one) => filePathsOf(cluster, one).length + providersOf(cluster, one).length > 0))
     return undefined;
-  return resources.find(isAvailabilityGroup) ?? resources.find((one) => one.kind === 'resource' && one.values.type);
+  return (
+    resources.find(isAvailabilityGroup) ??
+    resources.find((one) => one.kind === 'resource' && !withoutData.test(one.values.type ?? ''))
+  );
 }
 
 function unplacedDatabases(cluster: Cluster): readonly User[] {
@@ -79,6 +85,17 @@ export function unknownDatabases(cluster: Cluster, kinds: readonly FaultKind[]):
     const isUnknown = fault.kind === 'disk' ? disks.some(({ key }) => key === fault.key) : storages.some(isLost);
     return isUnknown ? { ...gap, faults: [fault] } : [];
   });
+}
+
+/** If the design has no place for the shared data of a SQL Server instance, that data can be in any site with nodes. */
+export function unknownDatabaseSites(cluster: Cluster, kinds: readonly FaultKind[]): readonly UntestedFaults[] {
+  const instances = unplacedDatabases(cluster).filter(
+    ([resource, { group }]) => isSqlServer(resource) && group?.resources.some(isDiskResource) === false,
+  );
+  if (instances.length === 0 || placesForFiles(cluster).length > 0) return [];
+  return possibleFaults(cluster, kinds)
+    .filter((fault) => fault.kind === 'link' || elementsFailedBy(cluster, [fault]).nodes.size > 0)
+    .map((fault) => ({ ...filesGap(instances), faults: [fault] }));
 }
 
 /** Returns the databases that count as on the drives of their nodes when a storage without unused disks fails. */

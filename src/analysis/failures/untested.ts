@@ -9,7 +9,7 @@ import { append, distinct, groupBy, present } from '../../util/arrays';
 import { faultsKey, possibleFaults, type Fault } from './faults';
 import type { UntestedFaults } from './outcome';
 import { servicesOf, storageUserOf, type Service } from './services';
-import { unknownDatabases } from './unknown-databases';
+import { unknownDatabaseSites, unknownDatabases } from './unknown-databases';
 import { unknownFiles } from './unknown-files';
 import { unknownAddressNodes, unknownNetworks } from './unknown-networks';
 
@@ -77,6 +77,7 @@ const searches: readonly (readonly [Search, readonly FaultKind[]])[] = [
   [unknownAddressNodes, ['node', 'site', 'rack']],
   [unknownFiles, ['node']],
   [unknownFiles, ['disk', 'storage', 'server', 'switch', 'site', 'rack', 'link']],
+  [unknownDatabaseSites, ['site', 'link']],
   [unknownDatabases, ['disk', 'storage', 'switch', 'site', 'rack', 'link']],
 ];
 

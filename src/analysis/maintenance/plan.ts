@@ -266,7 +266,9 @@ export function* planMaintenance(
     interrupted,
     breakdowns,
     downAtRest,
-    displaced: displacedIn(cluster, start, run),
+    displaced: displacedIn(cluster, start, run).filter(
+      ({ group }) => !downAtRest.some(({ service }) => service.group?.name === group),
+    ),
     isBalanced: run.events.some(({ code }) => code === 'load_balancing'),
     isCutOff: run.bounded,
     actions: run.input.actions,

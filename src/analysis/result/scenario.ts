@@ -7,6 +7,7 @@ import { writeDuration } from '../../language/schema/units';
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
+import { causedAt } from '../../run/all-services';
 import type { TimedAction } from '../../run/input';
 import { isAvailable } from '../../run/outages';
 import { endState } from '../../run/state';
@@ -104,6 +105,7 @@ function expectAllBack(outages: readonly Outage[], since_ms: number): string {
 
 function expectationsOfAll(cluster: Cluster, run: Run): readonly string[] {
   const { affected, down } = runResult(cluster, run);
+  if (run.outages.length === 0) return ['expect all services serving always'];
   return [
     ...affected.slice(0, maxExpected).flatMap((one) => expectedNode(cluster, run, one)),
     expectAllBack(run.outages, run.input.actions.at(-1)?.time_ms ?? 0) + (down.length > 0 ? notYet : ''),
@@ -111,10 +113,10 @@ function expectationsOfAll(cluster: Cluster, run: Run): readonly string[] {
 }
 
 /** If all serve before the next action, that is expected too: a later repair must not hide a failover that fails. */
-function actionLines({ input: { actions }, outages }: Run): readonly string[] {
+function actionLines({ input: { actions }, outages, events }: Run): readonly string[] {
   return actions.flatMap(({ time_ms, text }, index) => {
     const next_ms = actions[index + 1]?.time_ms ?? time_ms;
-    const begun = outages.filter(({ from_ms }) => from_ms < next_ms);
+    const begun = outages.filter((outage) => causedAt(events, outage) < next_ms);
     const areBack = next_ms > time_ms && begun.every(({ to_ms }) => (to_ms ?? Infinity) < next_ms);
     return [`at ${writeDuration(time_ms)} ${text}`, ...(areBack ? [expectAllBack(begun, time_ms)] : [])];
   });

@@ -9,6 +9,7 @@ import type { Progress } from '../progress';
 import { unsatisfiableAfter } from './affinity/unsatisfiable-after';
 import { notTolerant } from './capacity/not-tolerant';
 import { ruleMissesPlacement } from './capacity/rule-misses-placement';
+import { missedRequirements } from './design/must-survive';
 import { notVerified, unexplainedFailures } from './design/not-tolerant';
 import { singlePointsOfFailure } from './design/single-point-of-failure';
 import { sitesMissing } from './design/site-missing';
@@ -34,6 +35,7 @@ export function* simulationFindings(
     ...unsatisfiableAfter(cluster, tolerance),
     ...(yield* ruleMissesPlacement(design, tolerance)),
     ...(yield* unexplainedFailures(design, tolerance, shown)),
+    ...(yield* missedRequirements(simulator)),
     ...notVerified(cluster, tolerance),
     ...(yield* singlePointsOfFailure(design, simulator, tolerance)),
     ...sitesMissing(cluster),

@@ -1,5 +1,7 @@
 /** Verifies what a design says it must survive. */
+import type { Cluster } from '../../model/cluster';
 import { requiredKinds } from '../../model/must-survive';
+import { possibleFaults } from '../failures/faults';
 import { isFatal } from '../failures/outcome';
 import type { FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
@@ -10,7 +12,12 @@ interface VerifyChoices extends Pick<VerifyRequest, 'ordered'> {
   readonly kinds: VerifyRequest['kinds'] | undefined;
 }
 
-/** Without choices, `tolerates` nodes fail together, and each other element of `must_survive` fails alone. */
+/** Returns the kinds in `must_survive` of which the design has no element. */
+export function undeclaredKinds(cluster: Cluster): VerifyRequest['kinds'] {
+  return (requiredKinds(cluster) ?? []).filter((kind) => possibleFaults(cluster, [kind]).length === 0);
+}
+
+/** Unless kinds are chosen, only nodes fail together, and each other element of `must_survive` fails alone. */
 export function* verifyRequired(
   simulator: FailureSimulator,
   chosen: VerifyChoices,
@@ -18,7 +25,7 @@ export function* verifyRequired(
   const { cluster, atRest } = simulator;
   const others = requiredKinds(cluster) ?? [];
   const { failures = cluster.tolerates, kinds = ['node' as const, ...others], ordered } = chosen;
-  if ((chosen.failures ?? chosen.kinds) !== undefined || others.length === 0 || failures === 1)
+  if (chosen.kinds !== undefined || chosen.failures === 0 || others.length === 0 || failures === 1)
     return yield* verifyTolerance(simulator, { failures, kinds, ordered });
   const alone = yield* verifyTolerance(simulator, { failures: 1, kinds: others, ordered });
   if (failures === 0 || isFatal(atRest)) return alone;

@@ -9,12 +9,12 @@ import { formatDuration, formatRounded } from '../../model/duration';
 import { stepInstruction } from '../../presentation/recovery/recovery';
 import { situationAfter } from '../../presentation/recovery/situation';
 import { recoveryLines } from '../../presentation/recovery/text';
+import { runAssumptions } from '../../presentation/result/assumptions';
 import { describeResult } from '../../presentation/result/headline';
 import { describeOutageReason, formatOutageTotal } from '../../presentation/result/reasons';
 import { recoveryView } from '../../presentation/result/recovery';
 import type { RunInput } from '../../run/input';
 import type { Run, TraceEvent } from '../../run/trace';
-import { assumptionsIn } from '../../simulation/rules';
 import { simulate as run } from '../../simulation/simulate';
 import { groupBy } from '../../util/arrays';
 import { runToEnd } from '../../util/slices';
@@ -144,7 +144,7 @@ function runText(cluster: Cluster, run: Run): string {
     ...section('Expected:', verdictLines),
     ...section(
       'Assumptions:',
-      assumptionsIn(events, run.choices).map(({ text, page }) => `  ${text} See docs/${page}`),
+      runAssumptions(cluster, run).map(({ text, page }) => `  ${text} See docs/${page}`),
     ),
     '',
   ].join('\n');

@@ -14,6 +14,7 @@ import {
 import { resultToJson, scenarioResult, type ExpectationResult, type ScenarioResult } from '../../interchange/run-json';
 import type { Cluster } from '../../model/cluster';
 import { describeErrors, describeWhyUntested } from '../../presentation/assumptions';
+import { assumedOfDesign } from '../../presentation/result/assumptions';
 import { describeRefusal, describeResult } from '../../presentation/result/headline';
 import type { Run } from '../../run/trace';
 import { countOf } from '../../util/text';
@@ -27,6 +28,7 @@ function withNotes(cluster: Cluster, run: Run, result: ScenarioResult, strict: b
   const untested = result.passed ? runResult(cluster, run).outcome.untested : undefined;
   const notes = [
     ...runResult(cluster, run).refused.map(describeRefusal),
+    ...(result.passed ? assumedOfDesign(cluster, run) : []),
     ...result.expectations.flatMap(({ text, note }) => (note === undefined ? [] : `expect ${text}: ${note}`)),
   ];
   return {

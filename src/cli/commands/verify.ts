@@ -2,11 +2,13 @@
 
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import { tryMoves, type MoveTest } from '../../analysis/moves/moves';
-import { verifyRequired } from '../../analysis/tolerance/required';
+import { undeclaredKinds, verifyRequired } from '../../analysis/tolerance/required';
 import { checkReserve } from '../../analysis/tolerance/reserve';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
 import type { Verification } from '../../analysis/tolerance/verify';
+import { startWarnings } from '../../checks/start-warnings';
 import type { Finding } from '../../language/declaration';
+import type { Cluster } from '../../model/cluster';
 import { describeErrors, designAssumptions } from '../../presentation/assumptions';
 import { verificationText } from '../../presentation/tolerance/text';
 import { formatAction } from '../../presentation/verdict';
@@ -54,6 +56,12 @@ function verificationJson(
   };
 }
 
+function whyNotTested(cluster: Cluster, { checked, untested }: Verification, moves: number): string | undefined {
+  if (untested.length + undeclaredKinds(cluster).length > 0) return 'some failures are not tested';
+  if (checked + moves === 0) return 'nothing was tested';
+  return startWarnings(cluster).length > 0 ? 'a role may be unable to start' : undefined;
+}
+
 export function verifyCommand(call: VerifyCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
   const { design, errors } = readToRun(readSource(call.file, stdin));
   const { cluster, documents } = design;
@@ -71,8 +79,7 @@ export function verifyCommand(call: VerifyCall, stdin: Uint8Array, onProgress: O
     call.format === 'json'
       ? formatJson(verificationJson(simulator, found, moves, findings))
       : verificationText(simulator, found, moves, call.file, findings);
-  const isTested = found.checked + (moves?.length ?? 0) > 0 && found.untested.length === 0;
-  if (!isSuccess || isTested || !call.strict) return printedOutcome(text, isSuccess);
-  const why = found.untested.length > 0 ? 'some failures are not tested' : 'nothing was tested';
+  const why = isSuccess && call.strict ? whyNotTested(cluster, found, moves?.length ?? 0) : undefined;
+  if (why === undefined) return printedOutcome(text, isSuccess);
   return { ...printedOutcome(text, false), stderr: `hacluster: --strict fails, because ${why}.\n` };
 }

@@ -1,7 +1,7 @@
 /** What an answer of `capacity` assumes, and what it does not count. */
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { keptKinds, otherKinds, spreadKinds, unlocatedNodes } from '../../analysis/capacity/tolerance';
-import { isLoadKnown, uncountedIn, type Uncounted } from '../../analysis/capacity/uncounted';
+import { isStorageSized, uncountedIn, type Uncounted } from '../../analysis/capacity/uncounted';
 import { withGroupValues } from '../../analysis/capacity/variants';
 import { possibleFaults } from '../../analysis/failures/faults';
 import { untestedAmong } from '../../analysis/failures/untested';
@@ -53,7 +53,7 @@ const gaps: Readonly<Record<Exclude<Uncounted['missing'], 'load'>, readonly [tex
 
 export function describeUncounted(cluster: Cluster, { totals }: HostsNeeded): readonly Assumption[] {
   // Without a size, only what can change the number of nodes matters.
-  const isSized = isLoadKnown(cluster);
+  const isSized = isStorageSized(cluster);
   return uncountedIn(cluster, totals).flatMap(({ missing, elements }): readonly Assumption[] => {
     const [first] = elements;
     if (!first || missing === 'load' || (!isSized && ['vhd_size', 'disk_size', 'replica_log'].includes(missing)))
@@ -66,7 +66,7 @@ export function describeUncounted(cluster: Cluster, { totals }: HostsNeeded): re
 
 /** Says how the storage to buy is ordered; nothing if the answer names none. A binary TB is 1.0995 decimal ones. */
 export function describeStorageUnits({ built, totals }: HostsNeeded): readonly string[] {
-  return totals.toBuy > 0 && isLoadKnown(built)
+  return totals.toBuy > 0 && isStorageSized(built)
     ? ['Storage sizes are binary: in a vendor’s decimal TB, order 10% more.']
     : [];
 }

@@ -9,7 +9,7 @@ import {
 import { poolSpaces, processorSupply } from '../../analysis/capacity/resources';
 import type { StorageTotals } from '../../analysis/capacity/storage';
 import { afterWorstLoss, withRecoveredKinds } from '../../analysis/capacity/tolerance';
-import { isLoadKnown } from '../../analysis/capacity/uncounted';
+import { isLoadKnown, isStorageSized } from '../../analysis/capacity/uncounted';
 import { machineOverheadMb, nodeMb, formatMemory } from '../../model/memory';
 import { formatSpace, usualMirrorShare, type PoolSpace, type VolumeSpace } from '../../model/pool-space';
 import type { Pool } from '../../model/pools';
@@ -77,7 +77,7 @@ export function describeDeclared({ built, totals }: HostsNeeded): string | undef
   const isLarger = (sites.length > 0 ? sites : [totals]).some(
     ({ declared, toBuy }) => toBuy > 0 && declared > toBuy && formatToBuy(declared) !== formatToBuy(toBuy),
   );
-  if (!isLarger || !isLoadKnown(built)) return undefined;
+  if (!isLarger || !isStorageSized(built)) return undefined;
   const ofSites =
     sites[0] && areSitesAlike(sites, 'declared')
       ? `${formatToBuy(sites[0].declared)} in each site`

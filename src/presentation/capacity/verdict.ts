@@ -10,7 +10,7 @@ import {
 } from '../../analysis/capacity/sizing';
 import { tooSmallDisks } from '../../analysis/capacity/storage';
 import { isTested, spreadKinds } from '../../analysis/capacity/tolerance';
-import { isLoadKnown, uncountedIn } from '../../analysis/capacity/uncounted';
+import { isLoadKnown, isStorageSized, uncountedIn } from '../../analysis/capacity/uncounted';
 import { servicesOf } from '../../analysis/failures/services';
 import type { Progress } from '../../analysis/progress';
 import { withoutMemory } from '../../analysis/tolerance/compare';
@@ -76,7 +76,10 @@ export function formatNeed(needed: HostsNeeded): string {
   }
   const nodes = `${formatCount(count, 'node')}${withoutWitness ? ' and a witness' : ''}`;
   const spread = formatSpread(needed);
-  if (size === undefined) return `you need ${nodes}${spread ? `: ${spread}` : ''}`;
+  if (size === undefined) {
+    const space = isStorageSized(built) && formatStorage(needed, false);
+    return `you need ${space ? `${space}, and ` : ''}${nodes}${spread ? `: ${spread}` : ''}`;
+  }
   const each = nodesInEachSite(needed);
   const storage = formatStorage(needed, each !== undefined);
   if (each !== undefined && storage)

@@ -19,12 +19,13 @@ import { carriesHeartbeats } from '../../model/networks';
 import { startingMachines } from '../../model/owners';
 import { isPool } from '../../model/pools';
 import { availabilityGroupOf } from '../../model/replicas';
+import { changingSubnet } from '../../model/subnet-changes';
 import { hasDevices, tieOf } from '../../model/ties';
 import type { Assumption } from '../../protocol/assumptions';
 import { groupBy } from '../../util/arrays';
 import { formatCount, formatList, formatSome } from '../../util/text';
 import { timings } from '../../simulation/rules';
-import { assumed, kindsOfPlaces, skippedKinds, untestedFailures } from '../assumptions';
+import { inOtherSubnet, assumed, kindsOfPlaces, skippedKinds, untestedFailures } from '../assumptions';
 import type { MachineWord } from '../capacity/sentences';
 
 export const megabitsPerGigabit = 1000;
@@ -261,7 +262,9 @@ export function describeMoves(moves: readonly MemoryMove[]): string {
 
 /** Lists the rates behind the times of a plan, as far as it uses them. */
 export function maintenanceAssumptions(cluster: Cluster, { steps }: Maintenance): readonly Assumption[] {
-  const modes = new Set(steps.flatMap(({ moves, atShutdown }) => [...moves, ...atShutdown]).map(({ mode }) => mode));
+  const allMoves = steps.flatMap(({ moves, atShutdown }) => [...moves, ...atShutdown]);
+  const modes = new Set(allMoves.map(({ mode }) => mode));
+  const moved = new Set(allMoves.flatMap(({ machine }) => cluster.virtualMachines.get(machine.toLowerCase()) ?? []));
   const live = {
     ...assumed(
       `Live migrations share a network of ${migrationSpeed(cluster) / megabitsPerGigabit} Gbit/s and take ${formatLiveRate(cluster)}.`,
@@ -270,6 +273,7 @@ export function maintenanceAssumptions(cluster: Cluster, { steps }: Maintenance)
   };
   const isSaved = steps.some(({ savingInDrain, savingInReturn }) => savingInDrain ?? savingInReturn);
   return [
+    ...inOtherSubnet(changingSubnet(cluster, [...moved])),
     ...(modes.has('live') ? [live] : []),
     ...(isSaved ? [assumed(savedRate)] : []),
     ...untestedFailures(untestedAmong(cluster, possibleFaults(cluster, ['node']))),

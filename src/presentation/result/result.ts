@@ -11,7 +11,6 @@ import type { ExpectationRow } from '../../protocol/common';
 import type { RecoveryView, RemedyRow, ReportOptions, ResultView } from '../../protocol/result';
 import { candidatesOf } from '../../run/placements';
 import { causesOf, type Run, type TraceEvent } from '../../run/trace';
-import { assumptionsIn } from '../../simulation/rules';
 import { countOf, formatNumber } from '../../util/text';
 import {
   recoveryParts,
@@ -24,6 +23,7 @@ import {
 import { htmlReport, markdownReport } from '../report/render';
 import { candidateRows, expectationsAt } from '../timeline/event-details';
 import { describeRun } from '../timeline/story';
+import { runAssumptions } from './assumptions';
 import { describeResult, formatAffected } from './headline';
 import { describeOutageReason, formatOutageTotal } from './reasons';
 
@@ -111,7 +111,7 @@ export function resultView(
     isRecovered: runResult(cluster, run).recoverySteps.length > 0,
     expectations: expectationsAt(run, run.events.length, where),
     wait: rejectedNodes(cluster, run, runResult(cluster, run)),
-    assumptions: assumptionsIn(run.events, run.choices),
+    assumptions: runAssumptions(cluster, run),
   };
 }
 

@@ -18,6 +18,7 @@ import {
   formatServices,
   outcomeHeadline,
 } from '../../analysis/failures/wording';
+import { undeclaredKinds } from '../../analysis/tolerance/required';
 import { partsAmong } from '../../analysis/tolerance/single-faults';
 import { startWarnings } from '../../checks/start-warnings';
 import type { Cluster } from '../../model/cluster';
@@ -197,6 +198,11 @@ export function designVerdict(cluster: Cluster, tested: TestedFailures): DesignV
   const ofRequired = fatal.filter(isRequired);
   const isMissed = (ofNodes.length > 0 && cluster.tolerates > 0) || ofRequired.length > 0;
   const open = tested.untested.filter(isRequired).flatMap(({ faults }) => faults);
+  const undeclared = formatList(undeclaredKinds(cluster), 'or');
+  if (!isMissed && undeclared !== '') {
+    const brief = ['Not tested', `no ${undeclared} is declared`] as const;
+    return verdict('red', `must survive any one ${undeclared}, but declares none`, [], { survived, brief });
+  }
   if (!isMissed && open.length > 0) {
     const loss = `the loss of ${formatAlternatives(open, all)}`;
     return verdict('red', `must survive ${loss}, which is not tested`, [], { survived, brief: ['Not tested', loss] });

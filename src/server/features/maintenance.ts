@@ -25,8 +25,9 @@ const defaults = { updateMinutes: 20, start: '22:00' } as const;
 function speedEdits(design: Design, speed: number): readonly Edit[] {
   const { cluster } = design;
   const value = writeSpeed(speed);
-  const least = Math.min(speed, migrationSpeed(cluster));
-  const networks = cluster.networks.all.filter((one) => carriesHeartbeats(one) && one.values.speed >= least);
+  const networks = cluster.networks.all.filter(
+    (one) => carriesHeartbeats(one) && one.values.speed === migrationSpeed(cluster),
+  );
   const label = new UnusedValues(cluster).name('LAN');
   return networks.length > 0
     ? networks.map((network) => setAttribute(network, 'speed', value))
@@ -66,7 +67,13 @@ export const maintenanceActions: PlanActions<MaintenanceAction, MaintenancePlann
   },
   setSpeed({ design }, context) {
     const speed = Math.round((context.typed ?? 0) * megabitsPerGigabit);
-    return speed > 0 ? fieldEdit(design, speedEdits(design, speed), context) : { refused: 'Enter a speed above 0.' };
+    if (speed <= 0) return { refused: 'Enter a speed above 0.' };
+    const fastest = migrationSpeed(design.cluster);
+    const next = design.cluster.networks.all
+      .filter(carriesHeartbeats)
+      .find(({ values }) => values.speed > speed && values.speed < fastest);
+    if (next) return { refused: `Live migrations would use ${next.name}, which is faster. Change its speed first.` };
+    return fieldEdit(design, speedEdits(design, speed), context);
   },
   *raisePriority(planner, { values, edit }) {
     const { cluster, documents } = planner.design;

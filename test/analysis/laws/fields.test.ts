@@ -103,8 +103,8 @@ it.each([
   ['network A { speed = 10Gbps }\nnetwork B', 25, [25_000, 1000]],
   [
     'network A { speed = 25Gbps }\nnetwork B { speed = 10Gbps }\nnetwork I { role = none  speed = 10Gbps }',
-    5,
-    [5000, 5000, 10_000],
+    20,
+    [20_000, 10_000, 10_000],
   ],
 ])('the speed of Maintenance is stored in %j', (networks, typed, speeds) => {
   const design = edited(metro('', 8, networks), 'setSpeed', typed);

@@ -139,7 +139,7 @@ describe('edits of a design', () => {
       'a new scenario is named after its failure, and uses the tabs of the file',
       'node A {\n\tmemory = 8GB\n}\nstorage S\n',
       adding('scenario', { values: { failure: '"fail storage S"' } }),
-      'node A {\n\tmemory = 8GB\n}\nstorage S\n\nscenario "S fails" {\n\tat 0s fail storage S\n\texpect cluster running\n}\n',
+      'node A {\n\tmemory = 8GB\n}\nstorage S\n\nscenario "S fails" {\n\tat 0s fail storage S\n\texpect cluster running\n\texpect all services serving within 10m\n}\n',
     ],
     [
       'a further file goes beside the first',

@@ -32,7 +32,7 @@ describe('the single faults of a design', () => {
 
   it('follow an edit', async () => {
     await client.request(singleFaultsRequest, { uri });
-    client.change(uri, 2, [{ text: twoNodes.replace(/(node "HostB" \{ memory = )\w+/, '$13GB') }]);
+    client.change(uri, 2, [{ text: twoNodes.replace(/(node "HostB" \{ memory = )\w+/, '$17GB') }]);
     const answer = await client.request(singleFaultsRequest, { uri });
     expect(answer).toMatchObject({
       version: 2,

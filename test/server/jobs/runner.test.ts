@@ -5,6 +5,7 @@ import { build } from 'esbuild';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { bundles } from '../../../scripts/lib/bundles.mjs';
 import { simulationFindings } from '../../../src/analysis/rules/rules';
+import { failedExpectations } from '../../../src/analysis/rules/scenario/failed-expectation';
 import { createDocument } from '../../../src/language/document';
 import { readDesign, type Design } from '../../../src/model/design';
 import { moveRowsInSlices, type FinishedMoveRows } from '../../../src/presentation/moves';
@@ -66,7 +67,7 @@ describe.each<readonly [string, () => JobRunner]>([
     const found = await createRunner().runOnce('findings', { design: overfull });
     const restored = found === 'canceled' ? [] : found.map((one) => restoreFinding(overfull, one));
     expect(restored.map((one) => one?.code)).toContain('capacity/not-tolerant');
-    expect(restored).toEqual(runToEnd(simulationFindings(overfull)));
+    expect(restored).toEqual([...runToEnd(simulationFindings(overfull)), ...runToEnd(failedExpectations(overfull))]);
   });
 
   it('runs jobs that have no design', async () => {

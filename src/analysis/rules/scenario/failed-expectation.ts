@@ -1,5 +1,5 @@
 /** The rule `scenario/failed-expectation`. Only the editor runs it: commands and reports have the results of the scenarios. */
-import { checkDesign } from '../../../checks/check';
+import { blockingFindings } from '../../../checks/check';
 import { analysisFinding, blocksScenario } from '../../../checks/codes';
 import { shownSimulationFindings } from '../../../checks/suppressions';
 import type { Finding } from '../../../language/declaration';
@@ -18,7 +18,7 @@ export function* failedExpectations(design: Design): Generator<unknown, readonly
     const attempt = yield* runScenarioInSlices(cluster, scenario);
     const failed = 'run' in attempt ? attempt.run.verdicts.filter(({ passed }) => !passed) : [];
     if (failed.length === 0) continue;
-    checked ??= checkDesign(design);
+    checked ??= blockingFindings(design);
     if (checked.some((finding) => blocksScenario(finding, scenario.name))) continue;
     for (const { place, detail } of failed)
       found.push(analysisFinding(code, { place, message: `This expectation fails: ${detail}.` }));

@@ -5,7 +5,7 @@ const aboutProcessors = /cpu|pro[cz]es+(?:or|eur|ador)|procs?$|^v?proc(?!e)|(?<!
 
 /** Load, speed, scheduling, hardware and prices. */
 const otherFigures =
-  /%|pct|cent|us[aeo]|util|load|last|charge|carga|avg|average|mean|peak|min|p9|demand|ready|wait|stop|idle|free|time|hz|speed|freq|share|weight|unit|prio|limit|cap|reserv|ratio|overall|entitle|hot|affinity|compat|numa|host|gen|model|type|per|\/|cost|price|licen/i;
+  /%|pct|cent|us[aeo]|util|load|last|charge|carga|avg|average|mean|peak|min|p9|demand|ready|wait|stop|idle|free|time|hz|speed|freq|share|weight|unit|prio|limit|cap|reserv|ratio|overall|entitle|hot|affinity|compat|numa|host|phys|pcpu|node|esx|cluster|gen|model|type|per|\/|cost|price|licen/i;
 
 const maxUsualCount = 128;
 

@@ -1,0 +1,38 @@
+/** What the result of a run assumes. */
+import type { Cluster } from '../../model/cluster';
+import { subnetChangeFinder } from '../../model/subnet-changes';
+import type { Run } from '../../run/trace';
+import { assumptionsIn } from '../../simulation/rules';
+import { append } from '../../util/arrays';
+import { designAssumptions, inOtherSubnet } from '../assumptions';
+
+function movedToOtherSubnet(cluster: Cluster, run: Run): Cluster['virtualMachines']['all'] {
+  const owners = new Map<string, unknown[]>();
+  const changeOf = subnetChangeFinder(cluster, ({ name }) =>
+    cluster.nodes.all.filter((node) => owners.get(name)?.includes(node.name)),
+  );
+  if (!changeOf) return [];
+  for (const { subject, property, before, after } of run.events.flatMap(({ changes }) => changes))
+    if (subject.kind === 'group' && property === 'owner')
+      for (const node of [before, after]) append(owners, subject.name, node);
+  return cluster.virtualMachines.all.filter(changeOf);
+}
+
+/** What fails with these depends on facts that a design can leave out. */
+const kindsWithContents = ['site', 'rack', 'storage'] as const;
+
+/** Returns the sentences about what a run assumes in place of what the design leaves out. */
+export function assumedOfDesign(cluster: Cluster, run: Run): readonly string[] {
+  const kinds = kindsWithContents.filter((kind) =>
+    run.input.actions.some(({ phrase }) => phrase.form === `fail ${kind}`),
+  );
+  const assumptions =
+    kinds.length > 0 ? designAssumptions(cluster, kinds) : inOtherSubnet(movedToOtherSubnet(cluster, run));
+  return assumptions.map(({ text }) => text);
+}
+
+/** Returns these and the assumptions of the engine, each with its page of the manual. */
+export function runAssumptions(cluster: Cluster, run: Run): ReturnType<typeof assumptionsIn> {
+  const page = 'simulation.md#what-survives-means';
+  return [...assumedOfDesign(cluster, run).map((text) => ({ text, page })), ...assumptionsIn(run.events, run.choices)];
+}
