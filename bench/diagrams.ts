@@ -72,7 +72,12 @@ export async function measureDiagrams(nodes: number, machines: number): Promise<
   };
 
   const figures: Figure[] = [];
-  const starts = new Starts(() => undefined, console.error);
+  const starts = new Starts(
+    () => undefined,
+    (error) => {
+      throw error;
+    },
+  );
   const afterKeystroke = (run: number): DiagramSource => {
     document = type(run, document);
     const design = reader.read([document]);

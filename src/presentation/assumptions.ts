@@ -154,6 +154,12 @@ export function designAssumptions(cluster: Cluster, kinds: readonly FaultKind[])
       () => null,
     ),
     ...about(
+      found.withoutSharedStorage,
+      (names, choose) =>
+        `${names} ${choose('has no shared storage, but its', 'have no shared storage, but their')} data counts as reachable from every node.`,
+      'Add a physical_disk to the role, or set path.',
+    ),
+    ...about(
       found.uncabledServers,
       (names, choose) => `No failure of a switch cuts off ${names}, which ${choose('names', 'name')} none.`,
       'Set switch in the server.',

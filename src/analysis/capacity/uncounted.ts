@@ -1,6 +1,7 @@
 /** What the figures of capacity do not count, because the design does not state it. */
 import type { Cluster } from '../../model/cluster';
-import type { Group, Resource } from '../../model/elements';
+import { isSqlServer, type Disk, type Group, type Resource } from '../../model/elements';
+import { filePathsOf, providersOf } from '../../model/needs/storage';
 import { shouldRun } from '../../model/owners';
 import { poolsWithReplicas } from '../../model/pool-space';
 import { coresOf } from '../../model/processors';
@@ -56,8 +57,22 @@ export function isStorageSized(cluster: Cluster): boolean {
 /** Elements that leave out the same fact. */
 export interface Uncounted {
   readonly missing:
-    'load' | 'vhd_size' | 'disk_size' | 'volume_size' | 'replica_log' | 'drives' | 'processors' | 'cores';
+    'load' | 'vhd_size' | 'role_data' | 'disk_size' | 'volume_size' | 'replica_log' | 'drives' | 'processors' | 'cores';
   readonly elements: readonly { readonly kind: string; readonly name: string }[];
+}
+
+/** With these gaps, the storage to buy is only a lower limit. */
+export const storageGaps: ReadonlySet<Uncounted['missing']> = new Set(['vhd_size', 'role_data', 'disk_size'] as const);
+
+/** Only a disk that counts as a whole includes the data of a role. A share is taken to serve the virtual machines. */
+function hasUncountedData(cluster: Cluster, { resources }: Group, whole: readonly Disk[]): boolean {
+  const isOnWholeDisk = (one: Resource): boolean =>
+    providersOf(cluster, one).some((provider) => provider.kind === 'disk' && whole.includes(provider));
+  return resources
+    .filter((one) => hasUnknownLoad(one) && one.kind !== 'file_share')
+    .some((one) =>
+      filePathsOf(cluster, one).length > 0 ? !isOnWholeDisk(one) : isSqlServer(one) && !resources.some(isOnWholeDisk),
+    );
 }
 
 export function uncountedIn(cluster: Cluster, { whole }: StorageTotals): readonly Uncounted[] {
@@ -74,6 +89,10 @@ export function uncountedIn(cluster: Cluster, { whole }: StorageTotals): readonl
         ({ vhds, passthroughDisks }) =>
           vhds.length + passthroughDisks.length === 0 || vhds.some(({ values }) => values.size === undefined),
       ),
+    },
+    {
+      missing: 'role_data',
+      elements: rolesOfUnknownLoad(cluster).filter((role) => hasUncountedData(cluster, role, whole)),
     },
     { missing: 'disk_size', elements: whole.filter(({ values }) => values.size === undefined) },
     { missing: 'volume_size', elements: [...new Set(inPools)].filter(({ values }) => values.size === undefined) },

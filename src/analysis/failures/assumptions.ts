@@ -26,7 +26,7 @@ import { structureOf } from '../../simulation/structure/structure';
 import { distinct, ofEach, unique } from '../../util/arrays';
 import { elementsFailedBy, isAssumedMirrored, possibleFaults } from './faults';
 import { initiallyRunningMachines } from './services';
-import { databasesOnLocalDrives } from './unknown-databases';
+import { databasesOnLocalDrives, instancesWithoutStorage } from './unknown-databases';
 import { withoutFiles } from './unknown-files';
 
 /** Elements that name no site in a cluster with several, so that no failure of a site takes them down. */
@@ -73,6 +73,8 @@ export interface Assumptions {
   readonly withoutFiles: readonly Resource[];
   /** Databases that name no storage, and so count as on the drives of their nodes. */
   readonly onLocalDrives: readonly Resource[];
+  /** SQL Server instances, which cannot fail over without shared storage. */
+  readonly withoutSharedStorage: readonly Resource[];
   /** Virtual machines that count as reachable after a failover into another subnet. */
   readonly changingSubnet: readonly VirtualMachine[];
   /** Servers that count as connected to the outside. */
@@ -220,6 +222,7 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[]): As
     withoutOwner: kinds.some((kind) => kind === 'node' || canSplit[kind]) ? placedByOrder(cluster, kinds) : [],
     withoutFiles: hasStorage ? withoutFiles(cluster).flatMap(([one]) => (onlyPlaceOf(cluster, one) ? one : [])) : [],
     onLocalDrives: hasStorage ? databasesOnLocalDrives(cluster) : [],
+    withoutSharedStorage: instancesWithoutStorage(cluster).map(([one]) => one),
     changingSubnet: changingSubnet(cluster, initiallyRunningMachines(cluster)),
     uncabledServers: hasSwitches ? servers.all.filter(({ values }) => !values.switch) : [],
     withoutSwitches: hasSwitches ? storages.all.filter((storage) => lacksSwitches(cluster, storage)) : [],

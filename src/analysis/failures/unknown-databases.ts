@@ -12,6 +12,7 @@ import {
 import { allGroups } from '../../model/guest-clusters';
 import type { FaultKind } from '../../model/kinds';
 import { disksUsedBy, filePathsOf, lacksFiles, providerKey, providersOf } from '../../model/needs/storage';
+import { sharedPlacesOf } from '../../model/needs/unnamed-files';
 import { reaches } from '../../model/owners';
 import { storagesOf } from '../../model/replicas';
 import { siteOf } from '../../model/sites';
@@ -87,11 +88,21 @@ export function unknownDatabases(cluster: Cluster, kinds: readonly FaultKind[]):
   });
 }
 
+function isHostInstance([resource, { group }]: User): boolean {
+  return group !== undefined && isSqlServer(resource);
+}
+
+/** Returns the SQL Server instances whose shared storage the design lacks: neither their role nor all nodes have any. */
+export function instancesWithoutStorage(cluster: Cluster): readonly User[] {
+  if (sharedPlacesOf(cluster).all.length > 0) return [];
+  return unplacedDatabases(cluster)
+    .filter(isHostInstance)
+    .filter(([, { group }]) => !group?.resources.some(isDiskResource));
+}
+
 /** If the design has no place for the shared data of a SQL Server instance, that data can be in any site with nodes. */
 export function unknownDatabaseSites(cluster: Cluster, kinds: readonly FaultKind[]): readonly UntestedFaults[] {
-  const instances = unplacedDatabases(cluster).filter(
-    ([resource, { group }]) => isSqlServer(resource) && group?.resources.some(isDiskResource) === false,
-  );
+  const instances = instancesWithoutStorage(cluster);
   if (instances.length === 0 || placesForFiles(cluster).length > 0) return [];
   return possibleFaults(cluster, kinds)
     .filter((fault) => fault.kind === 'link' || elementsFailedBy(cluster, [fault]).nodes.size > 0)
@@ -102,10 +113,5 @@ export function unknownDatabaseSites(cluster: Cluster, kinds: readonly FaultKind
 export function databasesOnLocalDrives(cluster: Cluster): readonly Resource[] {
   const { storages } = databaseGap(cluster);
   if (storages.length > 0 && storages.length === cluster.storages.all.length) return [];
-  // An instance of the host cluster is taken to be on its shared disks.
-  const isShared = ([resource, { group }]: User): boolean =>
-    group !== undefined &&
-    isSqlServer(resource) &&
-    (group.resources.some(isDiskResource) || placesForFiles(cluster).length > 0);
-  return unplacedDatabases(cluster).flatMap((user) => (isShared(user) ? [] : user[0]));
+  return unplacedDatabases(cluster).flatMap((user) => (isHostInstance(user) ? [] : user[0]));
 }

@@ -134,6 +134,10 @@ function excessOf(own: KindVerdict, other: KindVerdict, scopes: Scopes): Excess 
   return (byRank.length > 0 ? byRank : [together]).find((one) => one?.isWorse);
 }
 
+function atWorst(verdict: KindVerdict): KindVerdict {
+  return { ...verdict, failures: verdict.failures.map((one) => ({ ...one, down: [...one.down, ...one.notTested] })) };
+}
+
 /** Says whether `own` is worse than `other` in one kind of failure. */
 function weaknessIn(
   own: KindVerdict,
@@ -151,7 +155,8 @@ function weaknessIn(
     return isSurvived ? { isKnown: false } : undefined;
   if (own.result === 'not_survived' && (isSurvived || other.result === 'none')) return { isKnown: true };
   const excess = own.result === other.result && own.count === 1 ? excessOf(own, other, scopes) : undefined;
-  return excess && { isKnown: true, excess };
+  // What a design leaves untested may do the same harm.
+  return excess && excessOf(atWorst(own), atWorst(other), scopes) && { isKnown: true, excess };
 }
 
 function verdictPairs(own: Safety, other: Safety): readonly (readonly [KindVerdict, KindVerdict])[] {

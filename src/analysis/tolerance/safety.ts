@@ -9,6 +9,7 @@ import { isCabledNetwork, possibleFaults, type Fault } from '../failures/faults'
 import { isFatal, isUntested, type Outcome } from '../failures/outcome';
 import type { Service } from '../failures/services';
 import { FailureSimulator } from '../failures/simulator';
+import { instancesWithoutStorage } from '../failures/unknown-databases';
 import type { Progress } from '../progress';
 import { checkNodeFailures } from './node-failures';
 import { listSingleFaults, type SingleFault, type SingleFaults } from './single-faults';
@@ -51,7 +52,8 @@ function resultWithoutElements({ cluster, services }: FailureSimulator, kind: Fa
   const holdsFiles = kind === 'storage' || kind === 'disk' || kind === 'server';
   const hasUnknownFiles = ({ machine, group }: Service): boolean =>
     !!machine && !!group && storageKeysOf(cluster, group).size === 0;
-  return holdsFiles && !services.some(hasUnknownFiles) ? 'none' : 'undeclared';
+  const isDescribed = !services.some(hasUnknownFiles) && instancesWithoutStorage(cluster).length === 0;
+  return holdsFiles && isDescribed ? 'none' : 'undeclared';
 }
 
 function singleVerdict(simulator: FailureSimulator, single: SingleFaults, kind: FaultKind): KindVerdict {

@@ -1,17 +1,18 @@
 /** What an answer of `capacity` assumes, and what it does not count. */
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { keptKinds, otherKinds, spreadKinds, unlocatedNodes } from '../../analysis/capacity/tolerance';
-import { isStorageSized, uncountedIn, type Uncounted } from '../../analysis/capacity/uncounted';
+import { isStorageSized, storageGaps, uncountedIn, type Uncounted } from '../../analysis/capacity/uncounted';
 import { withGroupValues } from '../../analysis/capacity/variants';
 import { possibleFaults } from '../../analysis/failures/faults';
 import { untestedAmong } from '../../analysis/failures/untested';
+import { undeclaredKinds } from '../../analysis/tolerance/required';
 import { adaptersOf } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import { locationKinds } from '../../model/kinds';
 import type { Assumption } from '../../protocol/assumptions';
 import { distinct, groupBy } from '../../util/arrays';
 import { formatCount, formatList, formatSome } from '../../util/text';
-import { assumed, designAssumptions, untestedFailures } from '../assumptions';
+import { assumed, designAssumptions, skippedKinds, untestedFailures } from '../assumptions';
 
 /** Further nodes are simulated as copies of an existing one, which a direct cable does not allow. */
 function describeDirectCables(cluster: Cluster, { count = 0 }: HostsNeeded): readonly string[] {
@@ -43,6 +44,7 @@ function describeDevices(cluster: Cluster, { built }: HostsNeeded): readonly str
 /** The verdict itself names an unknown load. */
 const gaps: Readonly<Record<Exclude<Uncounted['missing'], 'load'>, readonly [text: string, advice: string]>> = {
   vhd_size: ['Storage is not fully counted for', 'Give each virtual hard disk a size.'],
+  role_data: ['No storage is counted for the data of', 'Give it a disk of its own.'],
   disk_size: ['No storage is counted for disk', 'Set size.'],
   volume_size: ['In the pool, only the files are counted of', 'Set size.'],
   replica_log: ['The logs of Storage Replica are not counted for', 'Order a log volume for each copy.'],
@@ -56,7 +58,7 @@ export function describeUncounted(cluster: Cluster, { totals }: HostsNeeded): re
   const isSized = isStorageSized(cluster);
   return uncountedIn(cluster, totals).flatMap(({ missing, elements }): readonly Assumption[] => {
     const [first] = elements;
-    if (!first || missing === 'load' || (!isSized && ['vhd_size', 'disk_size', 'replica_log'].includes(missing)))
+    if (!first || missing === 'load' || (!isSized && (storageGaps.has(missing) || missing === 'replica_log')))
       return [];
     const [text, advice] = gaps[missing];
     const fix = { action: 'goToText', kind: first.kind, name: first.name } as const;
@@ -92,6 +94,7 @@ export function nodeAssumptions(cluster: Cluster, needed: HostsNeeded): readonly
   return [
     ...describeUncounted(cluster, needed),
     ...texts.map(assumed),
+    ...skippedKinds(undeclaredKinds(cluster), 'the design declares none'),
     ...(kinds.length > 0 ? designAssumptions(owned, kinds) : []),
     ...untestedFailures(untestedAmong(cluster, possibleFaults(cluster, distinct([...needed.kinds, ...unlocated])))),
   ];

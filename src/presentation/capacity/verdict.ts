@@ -10,7 +10,7 @@ import {
 } from '../../analysis/capacity/sizing';
 import { tooSmallDisks } from '../../analysis/capacity/storage';
 import { isTested, spreadKinds } from '../../analysis/capacity/tolerance';
-import { isLoadKnown, isStorageSized, uncountedIn } from '../../analysis/capacity/uncounted';
+import { isLoadKnown, isStorageSized, storageGaps, uncountedIn } from '../../analysis/capacity/uncounted';
 import { servicesOf } from '../../analysis/failures/services';
 import type { Progress } from '../../analysis/progress';
 import { withoutMemory } from '../../analysis/tolerance/compare';
@@ -57,7 +57,7 @@ function nodesInEachSite({ built, totals }: HostsNeeded): number | undefined {
 /** Returns `142 TB of storage` or `7.5 TB in each site`; undefined if the design states no sizes. */
 function formatStorage({ built, totals }: HostsNeeded, isForEachSite: boolean): string | undefined {
   if (totals.toBuy === 0) return undefined;
-  const isPartial = uncountedIn(built, totals).some(({ missing }) => missing === 'vhd_size' || missing === 'disk_size');
+  const isPartial = uncountedIn(built, totals).some(({ missing }) => storageGaps.has(missing));
   const sites = buyingSites(totals);
   const amounts = sites.map(({ site, toBuy }) => `${formatToBuy(toBuy)} in ${site}`);
   const inAll = sites.length === 2 ? formatList(amounts) : `${formatToBuy(totals.toBuy)} of storage`;

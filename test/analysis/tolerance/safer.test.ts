@@ -43,6 +43,20 @@ const spread = `${large}guest_cluster ERP { members = [V1, V2]  quorum { witness
 const farm = `${large}nlb_cluster Shop { members = [V1, V2]  minimum = 1 }`;
 const together = (text: string): string => text.replace('owner = N2', 'owner = N1');
 
+describe('a design that leaves a fact out', () => {
+  const iscsi = `${large.replace('fibre_channel', 'iscsi').replaceAll('30GB', '30GB  virtual_switches = ["G"]')}
+network LAN { virtual_switches = ["G"] }\nnetwork HB { role = cluster }\nnetwork I { role = none }`;
+  const instance = (before: string, more = ''): string =>
+    `${base.slice(0, base.indexOf(before))}group SQL { resource S { type = "SQL Server"  ${more} } }`;
+
+  it.each([
+    ['the network of a storage', iscsi, iscsi.replace('iscsi', 'iscsi  networks = [I]')],
+    ['the storage of SQL Server', instance('storage'), instance('group', 'path = "C:\\ClusterStorage\\Volume1\\D"')],
+  ])('is not safer without %s', (_, silent, stated) => {
+    expect(compare(silent, stated).safer).not.toBe('a');
+  });
+});
+
 describe('a much longer interruption', () => {
   // prettier-ignore
   it.each<readonly [what: string, a: string, b: string, title: string, detail: RegExp]>([

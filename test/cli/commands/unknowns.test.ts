@@ -29,7 +29,10 @@ it.each([
   ['maintenance', 0, 'V counts as reachable in another subnet', head() + subnets],
   ['test', 0, 'SAN has no site', head() + sites + stored + scenario('fail site E')],
   ['test', 1, 'Y is down', head() + tooSmall + scenario('shutdown node A', 'at 5s pause node D')],
-  ['capacity', 0, '100 GB of storage, and 2 nodes', head() + nodes + stored + sql],
+  ['verify', 0, 'Engine has no shared storage', head() + nodes + sql],
+  ['capacity', 0, 'Failures of sites are left out', head('must_survive = [site]') + nodes + machine],
+  ['capacity', 0, 'need 200 GB', `${head() + nodes + stored}disk S { storage = SAN  size = 100GB }\n${sql.replace('{', '{ physical_disk S')}`],
+  ['capacity', 0, 'at least 100 GB of storage, and 2 nodes', head() + nodes + stored + sql],
 ])('%s exits with %d and says: %s', async (command, status, said, text) => {
   const outcome = await run([...command.split(' '), '-'], text);
   expect([outcome.status, outcome.stdout]).toEqual([status, expect.stringContaining(said)]);
