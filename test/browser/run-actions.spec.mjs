@@ -77,6 +77,7 @@ describe('the actions of a run', () => {
 
   it('keep a time that cannot be read in its field, until Escape', async () => {
     const { page } = window();
+    await timeOf('HV-1 is repaired').click();
     await type('soon');
     await list().getByRole('alert').getByText('Type a time').waitFor();
     await shows('0 s: HV-1 fails', 'soon: HV-1 is repaired');
