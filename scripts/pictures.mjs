@@ -103,7 +103,7 @@ const panels = {
   'docs/images/recovery': async (page) => {
     await diagram(page, 'sql-two-sites', 'overview');
     await (
-      await fail(page, '2 steps recover it', 'Stops')
+      await fail(page, 'steps recover it', 'Stops')
     )
       .getByRole('button', { name: 'Step Through Recovery' })
       .waitFor();
