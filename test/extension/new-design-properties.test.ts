@@ -98,9 +98,12 @@ function problemsOf(answers: NewDesignAnswers): readonly string[] {
   );
   const { cluster } = design;
   const untested = untestedAmong(cluster, possibleFaults(cluster, faultKinds));
+  // The language cannot state that the replicas of an availability group are on local drives.
+  const { onLocalDrives, ...others } = assumptionsOf(cluster, faultKinds);
+  const assumed = { ...others, onLocalDrives: onLocalDrives.filter(({ kind }) => kind !== 'availability_group') };
   return [
     ...untested.map(({ missing }) => `Not tested: ${missing}`),
-    ...(contentsOf(assumptionsOf(cluster, faultKinds)).length === 0 ? [] : ['Something is assumed.']),
+    ...(contentsOf(assumed).length === 0 ? [] : ['Something is assumed.']),
     ...findings.filter(({ severity }) => severity === 'error' || severity === 'warning').map(({ message }) => message),
     ...(format(document) === document.text() ? [] : ['It is not formatted.']),
     ...(verdicts.length > 0 && verdicts.every(({ passed }) => passed) ? [] : ['Its scenario does not pass.']),

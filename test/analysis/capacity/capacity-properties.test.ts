@@ -22,13 +22,13 @@ import { runToEnd } from '../../../src/util/slices';
 import { clusterOf, designOf, documentOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
 import { anyDesign } from '../any-design';
-import { Oracle } from '../oracle';
+import { Oracle, downIn } from '../oracle';
 
 function staysDown(cluster: Cluster, actions: readonly TimedAction[]): readonly string[] {
-  const { outages } = simulate(cluster, { scenario: '', seed: 1, actions, expectations: [], until_ms: undefined });
-  return outages
-    .filter(({ subject, to_ms }) => to_ms === null && findService(cluster, subject))
-    .map(({ subject }) => subject.name);
+  const run = simulate(cluster, { scenario: '', seed: 1, actions, expectations: [], until_ms: undefined });
+  return downIn(run)
+    .filter((subject) => findService(cluster, subject))
+    .map(({ name }) => name);
 }
 
 function passesVerify(cluster: Cluster, { failures, kinds }: Tolerance): boolean {
