@@ -48,11 +48,10 @@ export type PlanningPageName = (typeof planningPageNames)[number];
 /** The views that the head of the planning tab offers, in its order, and the page that shows each. */
 export const planningViews = {
   tolerance: { label: 'Tolerance', page: 'tolerance' },
-  singlePoints: { label: 'Single Points', page: 'tolerance' },
   availability: { label: 'Availability', page: 'tolerance' },
-  moves: { label: 'Moves', page: 'moves' },
   capacity: { label: 'Capacity', page: 'capacity' },
   maintenance: { label: 'Maintenance', page: 'maintenance' },
+  moves: { label: 'Moves', page: 'moves' },
 } as const satisfies Record<string, { label: string; page: PlanningPageName }>;
 export type PlanningView = keyof typeof planningViews;
 

@@ -80,12 +80,13 @@ export interface ToleranceVerdict {
   readonly detail: string;
 }
 
-/** The view of the single points of failure. */
+/** The single points of failure, the worst first. */
 export interface ToleranceList {
-  readonly verdict: ToleranceVerdict;
-  readonly assumptions: readonly Assumption[];
+  /** `2 single points of failure`; empty if nothing can be said about them. */
+  readonly title: string;
   readonly facts: readonly ToleranceFact[];
-  readonly notes: readonly string[];
+  /** Says how many are left out, if any. */
+  readonly note: string;
 }
 
 /** The results of a verification so far. */

@@ -67,7 +67,6 @@ describe('the planning pages of a design', () => {
 
   for (const [command, view, verdict] of [
     ['Verify Failure Tolerance', 'Tolerance', /^Survives any one node, but not/],
-    ['Find Single Points of Failure', 'Single Points', /^\d single points? of failure/],
     ['Estimate Availability', 'Availability', /^Down about/],
     ['Verify Moves', 'Moves', /^Every role starts/],
     ['Plan Maintenance', 'Maintenance', /^All 3 nodes are updated/],

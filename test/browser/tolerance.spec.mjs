@@ -34,9 +34,8 @@ describe('finding single points of failure', () => {
     await focusEditor(page, name);
     await runCommand(page, 'HA Cluster: Find Single Points of Failure');
     const frame = panel(page);
-    await frame.getByRole('heading', { name: /^2 single points of failure: .*SAN1/ }).waitFor();
+    await frame.getByRole('heading', { name: '2 single points of failure' }).waitFor();
     await frame.getByText(/^After the loss of storage SAN1 with its 3 disks, .* is down: disk CSV/).waitFor();
-    await frame.getByRole('button', { name: 'Tolerance' }).click();
     await cellOf(frame, 'WARD-1', '1 min').first().click();
     await frame.getByText('Why so long').click();
     await frame.getByRole('list', { name: 'Why so long' }).getByText('has booted').waitFor();
@@ -73,7 +72,7 @@ describe('verifying the failure tolerance', () => {
 
   it('steps through the failure', async () => {
     const { page } = window();
-    await frame.getByRole('button', { name: 'Step Through' }).click();
+    await frame.getByRole('region', { name: 'Selected cell' }).getByRole('button', { name: 'Step Through' }).click();
     await drawn(page, 'overview');
     // The keyboard is in the panel, where F1 is the panel's.
     await focusEditor(page, name);

@@ -113,7 +113,7 @@ describe('the planning tab', () => {
 
   it.each([
     ['verifyTolerance', 'tolerance', 'tolerance'],
-    ['findSinglePoints', 'singlePoints', 'tolerance'],
+    ['findSinglePoints', 'tolerance', 'tolerance'],
     ['estimateAvailability', 'availability', 'tolerance'],
     ['verifyMoves', 'moves', 'moves'],
     ['planCapacity', 'capacity', 'capacity'],
@@ -156,13 +156,14 @@ describe('the planning tab', () => {
       'tolerance {"failures":2}',
     ],
     ['a page of version 0.2.0', 'capacity', { uri, values: {} }, `capacity {"uri":"${uri}","values":{}}`],
+    ['a view that no longer exists', 'planning', { uri, view: 'singlePoints', pages: {} }, 'tolerance {}'],
     ['its own state in a panel of version 0.2.0', 'capacity', { uri, view: 'moves', pages: {} }, 'moves {}'],
   ])('is restored from %s', async (_, type, state, started) => {
     const panel = await restore(type, state);
     expect([panel.isClosed, calls[0]]).toEqual([false, `start ${started}`]);
   });
 
-  it.each([[undefined], [{ uri: '' }], [{ uri, view: 'toString', pages: {} }]])(
+  it.each([[undefined], [{ uri: '' }], [{ uri, view: 'moves' }]])(
     'closes a panel with the state %j',
     async (state) => {
       expect((await restore('planning', state)).isClosed).toBe(true);

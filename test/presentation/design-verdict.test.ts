@@ -114,7 +114,7 @@ describe('the verdict on a design', () => {
       const [state, tone] = looks[verdict.mark];
       expect([table.verdict.title, table.verdict.state, sideBar[0]?.tone]).toEqual([verdict.headline, state, tone]);
       if (table.singlePoints.facts.length > 0)
-        expect([table.singlePoints.verdict.state, sideBar[1]?.tone]).toEqual([state, tone]);
+        expect([sideBar[1]?.label, sideBar[1]?.tone]).toEqual([table.singlePoints.title, tone]);
       expect(sideBar[1]?.rows?.length ?? 0).toBe(table.singlePoints.facts.length);
     },
   );

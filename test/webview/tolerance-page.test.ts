@@ -92,9 +92,7 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
 
   it('lists the failures that need an administrator', async () => {
     const page = await open(toleranceTable(1, resultsOf(clusterOf(stretched), ['node', 'site', 'link'])).table);
-    await page
-      .getByText('North needs an administrator. Archive stays down: manual steps recover it, data may be lost.')
-      .waitFor();
+    await page.getByText('Archive stays down: manual steps recover it, data may be lost', { exact: true }).waitFor();
     await screenshot(page, 'tolerance-sites');
     expect(await overflowOf(page)).toBe(0);
   });
@@ -161,7 +159,7 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
   it('steps through a failure, and saves it as a scenario', async () => {
     const page = await open();
     const cell = await select(page);
-    await page.getByRole('button', { name: 'Step Through' }).click();
+    await page.getByRole('button', { name: 'Step Through' }).last().click();
     await expect.poll(() => lastSent(page)).toEqual({ type: 'simulate', ...cell });
     await page.getByRole('button', { name: 'Add Scenario' }).click();
     await expect.poll(() => lastSent(page)).toEqual({ type: 'save', ...cell });
@@ -178,25 +176,22 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
     await expect.poll(() => lastSent(page)).toEqual(message);
   });
 
-  it.each(
-    allThemes.flatMap((theme) => [
-      ['singlePoints', theme, table.singlePoints.verdict, '.facts summary', table.singlePoints.facts] as const,
-      ['availability', theme, table.downtimes.verdict, '.rate', table.downtimes.missing] as const,
-    ]),
-  )('opens the view %s with its own verdict, in the %s theme', async (view, theme, verdict, selector, entries) => {
+  it.each(allThemes)('opens Availability with its own verdict, in the %s theme', async (theme) => {
     const page = await open(table, theme);
-    await sendToTab(page, { type: 'view', view });
-    await page.getByText(verdict.title).waitFor();
-    expect(await page.locator(selector).count()).toBe(entries.length);
-    await screenshot(page, `${view}-${theme}`);
+    await sendToTab(page, { type: 'view', view: 'availability' });
+    await page.getByText(table.downtimes.verdict.title).waitFor();
+    expect(await page.locator('.rate').count()).toBe(table.downtimes.missing.length);
+    await screenshot(page, `availability-${theme}`);
     await expect.poll(() => accessibilityProblems(page)).toEqual([]);
   });
 
-  it('steps through a single point of failure', async () => {
+  it('steps through a single point of failure, and accepts its risk', async () => {
     const page = await open();
-    await page.getByRole('button', { name: 'Single Points' }).click();
     await page.locator('.facts .link-button').first().click();
     await expect.poll(() => lastSent(page)).toEqual({ type: 'simulate', ...table.singlePoints.facts[0]?.cell });
+    await page.getByRole('button', { name: 'Accept the Risk' }).click();
+    const fix = { action: 'acceptPoint', kind: 'storage', name: 'SAN' };
+    await expect.poll(() => sentByTab(page)).toContainEqual({ type: 'fix', fix });
   });
 
   it('keeps its selection and search while the tab shows another page', async () => {

@@ -12,6 +12,7 @@ import { useViewport } from '../shared/measure';
 import { VerdictLine } from '../shared/parts';
 import { FailingKinds, FailureCount, OptionsFold, type TableProps } from './Options';
 import { ToleranceSide } from './Side';
+import { SinglePoints } from './SinglePoints';
 import { isFailure, type ToleranceAction, type ToleranceState } from './state';
 import { foldOf, visibleCell, visibleColumns, type VisibleCell } from './visible';
 
@@ -119,15 +120,6 @@ function Failures({ state: { selected, words }, table, send, dispatch }: Failure
           {fold.title}
         </button>
       )}
-      {rows
-        .filter(({ recovery }) => recovery !== '')
-        .slice(0, maxRows)
-        .map(({ id, name, recovery }) => (
-          <p key={id} class="recovery">
-            <b>{name}</b>
-            {` needs an administrator. ${recovery}.`}
-          </p>
-        ))}
       {table.notes.map((note) => (
         <p key={note} class="quiet">
           {note}
@@ -137,7 +129,7 @@ function Failures({ state: { selected, words }, table, send, dispatch }: Failure
   );
 }
 
-/** Shows the verdict, what it assumes, the options, the table and the details of its selected cell. */
+/** Shows the verdict, the single points of failure, the options, the table and the details of its selected cell. */
 export function FailureTable(props: FailureTableProps): VNode {
   const { state, table, send, dispatch } = props;
   const { words } = state;
@@ -151,8 +143,9 @@ export function FailureTable(props: FailureTableProps): VNode {
     <main class="tolerance" style={{ '--table-width': `${width}px` }}>
       <div class="opening">
         <VerdictLine verdict={table.verdict} />
+        <SinglePoints table={table} send={send} />
         <Assumptions assumptions={table.assumptions} />
-        <OptionsFold title="Options and search" table={table}>
+        <OptionsFold table={table}>
           <FailureCount table={table} send={send} />
           <FilterField value={words} placeholder="Find by name" onInput={find} icon={<Icon name="find" size={14} />} />
           <FailingKinds table={table} send={send} />

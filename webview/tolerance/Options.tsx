@@ -24,19 +24,18 @@ export function verifyFailures({ table, send }: TableProps, failures: number): v
 }
 
 interface OptionsFoldProps extends Pick<TableProps, 'table'> {
-  readonly title: string;
   readonly children: ComponentChildren;
 }
 
 /** Keeps the controls out of the way. Its title says how they differ from the usual choice. */
-export function OptionsFold({ title, table, children }: OptionsFoldProps): VNode {
+export function OptionsFold({ table, children }: OptionsFoldProps): VNode {
   const chosen = chosenKinds(table).length;
   const choices = [
     ...(table.failures > 1 ? [`${table.failures} failures at once`] : []),
     ...(chosen < table.kinds.length ? [`${chosen} of ${table.kinds.length} kinds of elements`] : []),
   ];
   return (
-    <Fold title={title} count={choices.join(', ')}>
+    <Fold title="Options and search" count={choices.join(', ')}>
       <div class="options">{children}</div>
     </Fold>
   );

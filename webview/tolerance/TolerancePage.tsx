@@ -1,4 +1,4 @@
-/** The page behind three views of the same results: failure tolerance, single points of failure and availability. */
+/** The page behind two views of the same results: failure tolerance and availability. */
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { PlanningView } from '../../src/protocol/pages';
@@ -7,7 +7,6 @@ import { usePageState, type PageHost } from '../shared/host';
 import { NotVerified, Notice, Outdated, WorkStatus } from '../shared/parts';
 import { Availability } from './Availability';
 import { FailureTable } from './FailureTable';
-import { FactList } from './FactList';
 import { initialToleranceState, reduceTolerance } from './state';
 import './tolerance.css';
 
@@ -16,7 +15,7 @@ interface TolerancePageProps {
   readonly view: PlanningView;
 }
 
-/** Shows what each failure does to each role, or one of the two views that follow from it. */
+/** Shows what each failure does to each role, or the availability that follows from it. */
 export function TolerancePage({ host, view }: TolerancePageProps): VNode {
   const [state, dispatch] = usePageState(host, reduceTolerance, initialToleranceState);
   const { send } = host;
@@ -42,13 +41,10 @@ export function TolerancePage({ host, view }: TolerancePageProps): VNode {
         <NotVerified refused={refused} failed={failed} goTo={(place) => send({ type: 'place', ...place })} />
       )}
       {!isRefused && !table && <Notice>Reading the design…</Notice>}
-      {table && view === 'singlePoints' && <FactList list={table.singlePoints} table={table} send={send} />}
       {table && view === 'availability' && (
         <Availability view={table.downtimes} refusals={state.refusals} send={send} />
       )}
-      {table && view !== 'singlePoints' && view !== 'availability' && (
-        <FailureTable state={state} table={table} send={send} dispatch={dispatch} />
-      )}
+      {table && view !== 'availability' && <FailureTable state={state} table={table} send={send} dispatch={dispatch} />}
     </>
   );
 }

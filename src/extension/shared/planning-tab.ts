@@ -50,7 +50,6 @@ type PlanningPages = Readonly<Record<PlanningPageName, PlanningPage>>;
 /** The command that opens each view. `task` completes the sentence "Could not …". */
 const viewCommands: Readonly<Record<PlanningView, { readonly command: CommandId; readonly task: string }>> = {
   tolerance: { command: commands.verifyTolerance, task: 'verify the failure tolerance' },
-  singlePoints: { command: commands.findSinglePoints, task: 'find the single points of failure' },
   availability: { command: commands.estimateAvailability, task: 'estimate the availability' },
   moves: { command: commands.verifyMoves, task: 'verify the moves' },
   capacity: { command: commands.planCapacity, task: 'plan the capacity' },
@@ -77,7 +76,7 @@ function parsePlanningState(state: unknown, page?: PlanningPageName): PlanningSt
   if (!isRecord(state)) return undefined;
   const { uri, view, pages } = state;
   if (typeof uri !== 'string' || uri === '') return undefined;
-  if (isView(view) && isRecord(pages)) return { uri, view, pages };
+  if (isRecord(pages)) return { uri, view: isView(view) ? view : 'tolerance', pages };
   return page && { uri, view: page, pages: { [page]: state } };
 }
 
@@ -226,6 +225,11 @@ export function planningFeature(pages: PlanningPages): Feature {
       const { command, task } = viewCommands[view];
       disposables.add(registerCommand(log, command, task, (given) => show(designs.pick(given), view)));
     }
+    disposables.add(
+      registerCommand(log, commands.findSinglePoints, 'find the single points of failure', (given) =>
+        show(designs.pick(given), 'tolerance'),
+      ),
+    );
     for (const page of [undefined, ...planningPageNames]) {
       disposables.add(
         vscode.window.registerWebviewPanelSerializer(page ? `hacluster.${page}` : planningPanelType, {

@@ -1,4 +1,4 @@
-/** The views *Single Points* and *Availability*: both follow from the results of failure tolerance. */
+/** The single points of failure and the availability: both follow from the results of failure tolerance. */
 import type { Fault } from '../../analysis/failures/faults';
 import { describeReason } from '../../analysis/failures/losses';
 import { worstFirst } from '../../analysis/failures/outcome';
@@ -9,13 +9,13 @@ import { partsOfPoints, singlePointsAmong } from '../../analysis/tolerance/singl
 import type { AvailabilityView } from '../../protocol/availability';
 import type { ToleranceFact, ToleranceList, ToleranceVerdict } from '../../protocol/tolerance';
 import { present } from '../../util/arrays';
-import { formatCount, formatList, formatNumber } from '../../util/text';
+import { formatCount, formatNumber } from '../../util/text';
 import { availabilityView } from '../availability';
-import { faultLabel, faultName, formatFault } from '../verdict';
+import { faultLabel, formatFault } from '../verdict';
 import type { TableGrouping } from './grouping';
-import { describeParts, toleranceAssumptions, unselectedKinds, untestedIn, type ToleranceResults } from './verdict';
+import { describeParts, unselectedKinds, untestedIn, type ToleranceResults } from './verdict';
 
-const maxShown = { facts: 50, names: 3 } as const;
+const maxPoints = 50;
 
 type SinglePoint = TableOutcome & {
   readonly fault: Fault;
@@ -24,7 +24,7 @@ type SinglePoint = TableOutcome & {
 };
 
 /** Returns the single points of failure found so far, the worst first. */
-export function singlePointsIn({ cluster, found }: ToleranceResults): readonly SinglePoint[] {
+function singlePointsIn({ cluster, found }: ToleranceResults): readonly SinglePoint[] {
   const parts = partsOfPoints(cluster, found);
   return singlePointsAmong(cluster, found)
     .map((point) => ({ ...point, parts: describeParts(cluster, point.fault, parts) }))
@@ -55,44 +55,28 @@ function pointFact(results: ToleranceResults, { columns }: TableGrouping, point:
 }
 
 /** `overall` is the verdict of failure tolerance. Roles can stay down without a single point, for example if they never start. */
-function pointsVerdict(
-  results: ToleranceResults,
-  points: readonly SinglePoint[],
-  overall: ToleranceVerdict,
-): ToleranceVerdict {
+function pointsTitle(results: ToleranceResults, count: number, overall: ToleranceVerdict): string {
   const { found, state } = results;
-  if (typeof state === 'object' || !['online', 'pending', 'failed'].includes(overall.state)) return overall;
-  if (points.length > 0) {
-    const names = points.length > maxShown.names ? '' : `: ${formatList(points.map(({ fault }) => faultName(fault)))}`;
-    return {
-      state: overall.state,
-      title: `${formatCount(points.length, 'single point of failure', 'single points of failure')}${names}`,
-      detail: `${overall.title}.`,
-    };
-  }
-  if (found.some((failure) => failure.faults.length <= 1 && servicesDown(failure).length > 0)) return overall;
+  const isComplete = typeof state !== 'object' && ['online', 'pending', 'failed'].includes(overall.state);
+  if (count > 0)
+    return `${formatCount(count, 'single point of failure', 'single points of failure')}${isComplete ? '' : ' so far'}`;
+  if (!isComplete || found.some((failure) => failure.faults.length <= 1 && servicesDown(failure).length > 0)) return '';
   const gaps = [unselectedKinds(results), untestedIn({ ...results, failures: 1 })];
-  const isPartial = gaps.some(({ length }) => length > 0);
-  return {
-    state: isPartial && overall.state === 'online' ? 'information' : overall.state,
-    title: `No single point of failure${isPartial ? ' among those tested' : ''}`,
-    detail: `${overall.title}.`,
-  };
+  return `No single point of failure${gaps.some(({ length }) => length > 0) ? ' among those tested' : ''}`;
 }
 
-/** Returns the view of the single points of failure. */
+/** Returns the rows of the single points of failure. */
 export function singlePointList(
   results: ToleranceResults,
   grouping: TableGrouping,
-  points: readonly SinglePoint[],
   overall: ToleranceVerdict,
 ): ToleranceList {
-  const more = points.length - maxShown.facts;
+  const points = singlePointsIn(results);
+  const more = points.length - maxPoints;
   return {
-    verdict: pointsVerdict(results, points, overall),
-    assumptions: toleranceAssumptions({ ...results, failures: 1 }),
-    facts: points.slice(0, maxShown.facts).map((point) => pointFact(results, grouping, point)),
-    notes: more > 0 ? [`The table under Tolerance has the other ${formatNumber(more)}.`] : [],
+    title: pointsTitle(results, points.length, overall),
+    facts: points.slice(0, maxPoints).map((point) => pointFact(results, grouping, point)),
+    note: more > 0 ? `and ${formatNumber(more)} in the table` : '',
   };
 }
 

@@ -17,7 +17,7 @@ import { groupBy, present } from '../../util/arrays';
 import { formatNumber } from '../../util/text';
 import { faultLabel } from '../verdict';
 import { groupTable, type TableGrouping } from './grouping';
-import { downtimeView, singlePointList, singlePointsIn } from './lists';
+import { downtimeView, singlePointList } from './lists';
 import { pluralOfKind, toleranceAssumptions, toleranceVerdict, untestedIn, type ToleranceResults } from './verdict';
 
 const maxRows = 500;
@@ -162,7 +162,6 @@ export function toleranceTable(
   const shown = searched(results);
   const kindOf = (failure: TableOutcome): string => failure.faults.map(({ kind }) => kind).join('+');
   const grouping = downFirst(results, groupTable(shown.found, kindOf, shown.services));
-  const points = singlePointsIn(results);
   const verdict = toleranceVerdict(results);
   const table = {
     id,
@@ -175,7 +174,7 @@ export function toleranceTable(
     isWorking: state === 'working',
     columns: grouping.columns.map((column) => columnOf(plan, column)),
     rows: rowsOf(results, grouping),
-    singlePoints: singlePointList(results, grouping, points, verdict),
+    singlePoints: singlePointList(results, grouping, verdict),
     downtimes: downtimeView(results, verdict),
     notes: notesOf(grouping),
   };
