@@ -65,6 +65,8 @@ export interface TimelineRow {
   readonly bars: readonly TimelineBar[];
   /** The total outage: a duration, `none` or `stays down`. Empty for elements without outages, such as nodes. */
   readonly outage: string;
+  /** The rows into which a merged row unfolds. */
+  readonly members?: readonly TimelineRow[];
 }
 
 /** The choice of a node for a role. */

@@ -1,7 +1,7 @@
 /** The time line: a row of bars for each affected element. In the result, each row ends with its outage. */
 
 import type { VNode } from 'preact';
-import { useMemo, useRef } from 'preact/hooks';
+import { useMemo, useRef, useState } from 'preact/hooks';
 import type { ShapeKind } from '../../src/diagram/diagram';
 import { formatDuration } from '../../src/diagram/labels';
 import { stateLook } from '../../src/diagram/paint/states';
@@ -9,6 +9,7 @@ import { textWidth } from '../../src/diagram/paint/text';
 import type { RunView, TimelineRow } from '../../src/protocol/timeline';
 import { KindIcon } from '../shared/drawing';
 import { axisOf, shrinkAxis, type Axis } from '../shared/axis';
+import { Icon } from '../shared/icons';
 import { useViewport } from '../shared/measure';
 import { ticksOf } from '../shared/ticks';
 
@@ -89,7 +90,14 @@ export function Timeline({ view, step, time_ms, goTo, isResult, onlyAffected }: 
   const scale = useRef<HTMLDivElement>(null);
   const { width } = useViewport(scale);
   const axis = useMemo(() => shrinkAxis(axisOf(view, width), width), [view, width]);
-  const bars = useMemo(() => new Map(view.rows.map((row) => [row, barsOf(row, view, axis)])), [view, axis]);
+  const [unfolded, setUnfolded] = useState<readonly TimelineRow[]>([]);
+  const withMembers = (row: TimelineRow) => (unfolded.includes(row) ? [row, ...(row.members ?? [])] : [row]);
+  const toggle = (row: TimelineRow): void =>
+    setUnfolded(unfolded.includes(row) ? unfolded.filter((other) => other !== row) : [...unfolded, row]);
+  const bars = useMemo(
+    () => new Map(view.rows.flatMap(withMembers).map((row) => [row, barsOf(row, view, axis)])),
+    [view, axis, unfolded],
+  );
   const services = view.rows.filter(({ kind }) => kind !== 'node' && (isResult || kind !== 'rest'));
   const rows = (isResult || onlyAffected) && services.length > 0 ? services : view.rows;
   const now = isResult ? undefined : time_ms;
@@ -107,14 +115,26 @@ export function Timeline({ view, step, time_ms, goTo, isResult, onlyAffected }: 
         {width > 0 && <Scale axis={axis} now={now} />}
       </div>
       <ul>
-        {rows.map((row, index) => {
+        {rows.flatMap(withMembers).map((row, index) => {
           const current = row.bars.findLast((bar) => bar.step <= step);
           return (
             <li key={index} data-state={current?.state}>
-              <span class="with-icon name">
-                <KindIcon kind={iconOf(row)} />
-                {row.name}
-              </span>
+              {row.members ? (
+                <button
+                  type="button"
+                  class="with-icon name"
+                  aria-expanded={unfolded.includes(row)}
+                  onClick={() => toggle(row)}
+                >
+                  <Icon name={unfolded.includes(row) ? 'down' : 'right'} />
+                  {row.name}
+                </button>
+              ) : (
+                <span class={rows.includes(row) ? 'with-icon name' : 'with-icon name member'}>
+                  <KindIcon kind={iconOf(row)} />
+                  {row.name}
+                </span>
+              )}
               <span class="unseen">{current?.text}</span>
               <span class="bars" aria-hidden="true" onClick={onClick}>
                 {width > 0 && bars.get(row)}

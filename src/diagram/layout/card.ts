@@ -1,5 +1,6 @@
 /** A card: an icon, a whole name, a detail and a state. This file sets its text to a width; texts wrap and are never cut. */
 
+import { formatNumber } from '../../util/text';
 import type { Shape, ShapeKind } from '../diagram';
 import { textWidth, wrapText, type TextStyle } from '../paint/text';
 import type { ColorRole } from '../paint/theme';
@@ -27,12 +28,21 @@ export type CardStyle =
   | 'adapter'
   | 'adapter-name';
 
+/** The first `names` of the `count` elements in a merged card, and how many lines they may take. */
+export interface NameList {
+  readonly names: readonly string[];
+  readonly count: number;
+  readonly maxLines: number;
+}
+
 /** The content of a shape, before it has a size and a place. */
 export interface Card {
   readonly id: string;
   readonly element?: string | undefined;
   /** The elements in a merged card. */
   readonly members?: readonly { readonly id: string }[] | undefined;
+  /** Shown below the title, as far as it fits. */
+  readonly list?: NameList | undefined;
   readonly kind: ShapeKind;
   readonly name: string;
   readonly detail?: string | undefined;
@@ -67,6 +77,8 @@ export interface CardText {
   readonly top?: number;
   readonly height: number;
   readonly lines: readonly TextLine[];
+  /** The lines of `Card.list`, and their part of the height. */
+  readonly list?: { readonly height: number; readonly lines: readonly TextLine[] };
 }
 
 export const detailStyle: TextStyle = { size: 11 };
@@ -119,8 +131,67 @@ export function wordWidth(card: Card): number {
   return Math.max(...card.name.split(' ').map((name) => nameWidth({ ...card, name })));
 }
 
+/** Space left and right of a list of names. */
+export const listInset = 8;
+
+/** No card has room for more names. */
+const maxListed = 60;
+
+/** Returns the list of a merged card; undefined if it is unfolded, or not merged. */
+export function nameListOf<T>(
+  { members, toggle }: { readonly members: readonly T[]; readonly toggle: Shape['toggle'] },
+  nameOf: (member: T) => string,
+): NameList | undefined {
+  if (toggle?.unfolded !== false) return undefined;
+  return { names: members.slice(0, maxListed).map(nameOf), count: members.length, maxLines: 4 };
+}
+
+/** Returns a card whose list has at most `maxLines`. */
+export function withListLines(card: Card, maxLines: number): Card {
+  return card.list ? { ...card, list: { ...card.list, maxLines } } : card;
+}
+
+/** Fills the lines of a list with whole names. The detail of the last line counts the others. */
+function fillList({ names, count, maxLines }: NameList, width: number): readonly Pick<TextLine, 'text' | 'detail'>[] {
+  const widthOf = (row: readonly string[]): number => textWidth(`${row.join(', ')},`, detailStyle);
+  const rows: string[][] = [];
+  for (const name of names) {
+    const row = rows.at(-1);
+    if (row && widthOf([...row, name]) <= width) row.push(name);
+    else if (rows.length === maxLines) break;
+    else if (widthOf([name]) <= width) rows.push([name]);
+  }
+  const more = (): string => `and ${formatNumber(count - rows.flat().length)} more`;
+  const isComplete = rows.flat().length === count;
+  const isFull = (row: readonly string[] = []): boolean =>
+    row.length > 0 && widthOf(row) + detailGap + textWidth(more(), detailStyle) > width;
+  while (!isComplete && isFull(rows.at(-1))) {
+    if (rows.length < maxLines) rows.push([]);
+    else rows.at(-1)?.pop();
+  }
+  if (rows.flat().length === 0) return [];
+  return rows.map((row, index) => ({
+    text: row.join(', ') + (rows[index + 1]?.length ? ',' : ''),
+    detail: isComplete || index < rows.length - 1 ? undefined : more(),
+  }));
+}
+
 /** Sets the text of a card to a width. `reserved`: px at the right that something else uses. */
 export function layOutText(card: Card, width: number, reserved = 0): CardText {
+  const title = layOutTitle(card, width, reserved);
+  const rows = card.list ? fillList(card.list, width - listInset - 2) : [];
+  if (rows.length === 0) return title;
+  const lines = rows.map((row, index) => ({
+    ...detailStyle,
+    ...row,
+    isDetail: false,
+    y: title.height + 7 + index * lineHeight,
+  }));
+  const height = lines.length * lineHeight;
+  return { ...title, height: title.height + height, list: { height, lines } };
+}
+
+function layOutTitle(card: Card, width: number, reserved: number): CardText {
   const { name, detail = '', detailPlace = 'auto' } = card;
   const [left, right, oneLine] = metrics[card.style ?? 'card'];
   const available = width - left - right - reserved;

@@ -1,6 +1,6 @@
 /** Paints a card, relative to its top left corner. */
 
-import { detailGap, detailStyle, type CardStyle, type CardText, type TextLine } from '../layout/card';
+import { detailGap, detailStyle, listInset, type CardStyle, type CardText, type TextLine } from '../layout/card';
 import type { PlacedCard } from '../layout/blocks';
 import type { FindingCount } from '../diagram';
 import { icon } from './icons';
@@ -75,7 +75,12 @@ function paintLine(card: PlacedCard, x: number, { text, y, size, bold, isDetail,
   const detailColor = card.detailColor ?? 'muted';
   const plain: ColorRole = isFormer(card) ? 'muted' : card.style === 'link' ? 'accent-text' : 'text';
   const color = isDetail ? detailColor : isInverted(card) ? 'canvas' : plain;
-  const behind = { dx: detailGap, 'font-size': detailStyle.size, 'font-weight': 400, fill: ink(detailColor) };
+  const behind = {
+    dx: text === '' ? 0 : detailGap,
+    'font-size': detailStyle.size,
+    'font-weight': 400,
+    fill: ink(detailColor),
+  };
   const place =
     card.style === 'gate'
       ? { x: card.width / 2, 'text-anchor': 'middle' }
@@ -136,10 +141,12 @@ export function paintCard(card: PlacedCard, { findings, isSelected, isMatch }: C
   const { text, width, height } = card;
   const parts = [...paintBox(card)];
   if (text) {
+    const head = { ...text, height: text.height - (text.list?.height ?? 0) };
     const title = [
-      ...paintIcon(card, text),
+      ...paintIcon(card, head),
       ...text.lines.map((line) => paintLine(card, text.x, line)),
-      ...paintState(card, text),
+      ...paintState(card, head),
+      ...(text.list?.lines ?? []).map((line) => paintLine({ ...card, detailColor: 'accent-text' }, listInset, line)),
     ];
     parts.push(...(text.top ? [element('g', { transform: `translate(0 ${text.top})` }, title)] : title));
   }

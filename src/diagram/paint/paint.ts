@@ -24,7 +24,11 @@ function accessibleName(card: PlacedCard, findings: FindingCount | undefined): s
   const { kind, name, state, detail, description } = card;
   const problems = findings && countOf(findings.count, findings.severity === 'info' ? 'note' : findings.severity);
   const title = card.element === undefined || card.style === 'pill' ? name : `${kindNames[kind]} ${name}`;
-  const parts = [title, stateLook(state)?.word, detail, description, problems];
+  const listed = card.text?.list?.lines
+    .flatMap((line) => [line.text, line.detail])
+    .filter(Boolean)
+    .join(' ');
+  const parts = [title, stateLook(state)?.word, detail, listed, description, problems];
   return [...new Set(parts.filter((part) => part !== undefined && part !== ''))].join(', ');
 }
 

@@ -20,7 +20,7 @@ import {
   type LayoutBlock,
   type Canvas,
 } from '../layout/blocks';
-import { detailStyle, nameWidth, naturalWidth, wordWidth, type Card } from '../layout/card';
+import { detailStyle, nameWidth, naturalWidth, withListLines, wordWidth, type Card } from '../layout/card';
 import { moveArrows, type MoveEnd } from '../layout/moves';
 import { label, memoryBar } from '../paint/marks';
 import { worstState } from '../paint/states';
@@ -237,9 +237,11 @@ export function nodeArea(
   /** The entries of the roles on each node card, by the id of the card. */
   const shown = new Map<string, readonly MergedEntry<Role>[]>();
 
+  const listLines = folding.secondLines === true || hosts.length > maxNodes.inRun ? 2 : source.run ? 4 : 8;
   const cardsOf = (entries: readonly MergedEntry<Role>[], width: number): readonly Card[] =>
     entries.map((entry) => {
-      const card = isGhost(entry.members[0]) ? ghostCard(entry) : movableRoleCard(entry, input);
+      const lines = folding.storage === true && !entry.members[0].isAffected ? 0 : listLines;
+      const card = isGhost(entry.members[0]) ? ghostCard(entry) : withListLines(movableRoleCard(entry, input), lines);
       const isMachine = card.kind === 'virtual_machine';
       if (card.kind === 'availability_group' && hasReplicaLines(input)) return primaryLine(card);
       if (entry.members[0].problem !== undefined) return card;

@@ -24,7 +24,7 @@ import {
   stack,
   type LayoutBlock,
 } from '../layout/blocks';
-import { detailStyle, type Card } from '../layout/card';
+import { detailStyle, nameListOf, type Card } from '../layout/card';
 import { label } from '../paint/marks';
 import { worstState } from '../paint/states';
 import { wrapText } from '../paint/text';
@@ -243,6 +243,7 @@ export function storageArea(input: ViewInput, folding: Folding): StorageArea {
         toggle,
         kind: 'storage',
         name: `${members.length} storage systems`,
+        list: nameListOf({ members, toggle }, ({ name }) => name),
         detail,
         state,
         bold: true,

@@ -18,7 +18,7 @@ import type { ShapeKind } from '../diagram';
 import type { MergedEntry } from '../filter/merge';
 import { ids, machineId, roleId, soleMachineOf } from '../ids';
 import { joinDetails, formatBytes } from '../labels';
-import type { Card } from '../layout/card';
+import { nameListOf, type Card } from '../layout/card';
 import { stateLook, worstState } from '../paint/states';
 import type { ColorRole as Color } from '../paint/theme';
 import { stateFor, type StateView } from '../state-view';
@@ -322,6 +322,7 @@ export function roleCard({ id, members, toggle }: MergedEntry<Role>, cluster: Cl
     toggle,
     kind: noun === 'VM' ? 'virtual_machine' : 'group',
     name: formatCount(shown.length, noun),
+    list: nameListOf({ members: shown, toggle }, ({ info }) => info.name),
     ...(change ?? { detail: off > 0 ? `+ ${formatNumber(off)} off` : undefined }),
   };
 }

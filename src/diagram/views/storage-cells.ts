@@ -20,11 +20,14 @@ import { element } from '../paint/tree';
 import { countDisks, hasWorkingPath, hasPathToCopy, type OwnedDisk } from './elements';
 import type { ViewInput } from './input';
 import { ghostCard, ghostOf, isOff, roleCard, roleKey, roleNoun, type Role } from './roles';
+import { describeSpace } from './storage-contents';
 
 /** One disk, several that are merged, or a place that is not a disk. */
 export interface StorageRow {
   readonly id: string;
   readonly disks: readonly OwnedDisk[];
+  /** The keys of its locations. */
+  readonly keys: readonly string[];
   readonly users: readonly Role[];
   /** undefined if the paths of the nodes do not matter, as for a disk of a guest cluster. */
   readonly storage: Storage | undefined;
@@ -145,7 +148,9 @@ function roleCards(
   return entries.map((entry) => {
     const card = roleCard(entry, input.cluster);
     const id = entry.toggle ? card.id : `${row.id}>${card.id}`;
-    return cardBlock({ ...card, id, style: 'card', detailPlace: 'behind' }, width);
+    const detail =
+      entry.toggle || card.detailColor ? card.detail : describeSpace(entry.members[0].info, row.keys, input.cluster);
+    return cardBlock({ ...card, id, detail, style: 'card', detailPlace: 'behind' }, width);
   });
 }
 

@@ -38,6 +38,17 @@ export function locationsOf(cluster: Cluster, { group, machines }: RoleInfo): re
   return distinctLocations(found);
 }
 
+/** Returns the size of the virtual hard disks that a role has in some locations; undefined unless all state one. */
+export function describeSpace({ machines }: RoleInfo, keys: readonly string[], cluster: Cluster): string | undefined {
+  const files = machines
+    .flatMap((machine) => locatedFilesOf(cluster, machine))
+    .filter(
+      ({ role, location }) => role !== 'configuration' && role !== 'parent' && keys.includes(locationKey(location)),
+    );
+  if (files.length === 0 || files.some(({ size }) => size === undefined)) return undefined;
+  return formatBytes(files.reduce((sum, { size = 0 }) => sum + size, 0));
+}
+
 /** A line of the list that unfolds under a disk. `depth` counts the parents of a differencing disk. */
 interface DiskContent extends Card {
   readonly depth: number;

@@ -8,7 +8,7 @@ import { locationKey, type PathRoot } from '../files';
 import { mergeAlike, type MergedEntry } from '../filter/merge';
 import { formatNameRange, joinDetails, formatBytes, formatUsage } from '../labels';
 import { cardBlock, cardGrid, frame, stack, type LayoutBlock } from '../layout/blocks';
-import { naturalWidth, layOutText, type Card } from '../layout/card';
+import { naturalWidth, layOutText, withListLines, type Card } from '../layout/card';
 import { legend, type LegendItem } from '../layout/legend';
 import { filledBox, pathRing, stroke } from '../paint/marks';
 import { stateGlyph, stateLook } from '../paint/states';
@@ -26,7 +26,7 @@ import {
 import type { View, ViewInput } from './input';
 import { diskReplicaCards } from './replicas';
 import { replicationArrows } from './storage-replication';
-import { roleCard, roleKey, roleNoun, roleOf, rolesOf, stateDetail, type Role } from './roles';
+import { roleCard, roleKey, roleOf, rolesOf, stateDetail, type Role } from './roles';
 import {
   describePaths,
   listedCells,
@@ -36,11 +36,18 @@ import {
   type StorageRow,
 } from './storage-cells';
 import { columnHeads, matrixInset, storageColumnsOf } from './storage-columns';
-import { contentList, diskContentsOf, countContents, locationsOf, mountPointsOf } from './storage-contents';
+import {
+  contentList,
+  describeSpace,
+  diskContentsOf,
+  countContents,
+  locationsOf,
+  mountPointsOf,
+} from './storage-contents';
 
 /** All sizes are in px. */
 const rowGap = 5;
-/** Up to this many roles are named below cells that hold only counts. */
+/** Up to this many roles have cards of their own below cells that hold only counts. */
 const maxAlwaysListed = 4;
 /** More disks are merged. */
 const maxRows = 16;
@@ -72,7 +79,7 @@ function describeDisk(owned: OwnedDisk, usedBytes: number, matrix: Matrix): stri
   );
 }
 
-/** Names the roles below cells with counts: all if they are few or unfolded, else the selected and found ones. */
+/** Names the roles below cells with counts. Of many roles in a run, a folded row names the affected ones. */
 function roleList(
   row: StorageRow,
   isUnfolded: boolean,
@@ -80,16 +87,18 @@ function roleList(
   { input, columns }: Matrix,
 ): LayoutBlock | undefined {
   if (columns?.hasNames === true) return undefined;
-  const roles =
-    isUnfolded || row.users.length <= maxAlwaysListed ? row.users : row.users.filter(({ id }) => input.pinned.has(id));
-  const cards = mergeAlike(roles, input, { scope: `roles:${row.id}`, over: 12, keyOf: roleKey }).map((entry): Card => {
+  const isComplete = isUnfolded || !input.source.run || row.users.length <= maxAlwaysListed;
+  const roles = isComplete ? row.users : row.users.filter(({ id, isAffected }) => isAffected || input.pinned.has(id));
+  const over = isUnfolded ? 12 : maxAlwaysListed;
+  const cards = mergeAlike(roles, input, { scope: `roles:${row.id}`, over, keyOf: roleKey }).map((entry): Card => {
     const card = roleCard(entry, input.cluster);
     return entry.toggle
-      ? card
+      ? withListLines(card, input.source.run || row.disks.length > 1 ? 1 : 4)
       : {
           ...card,
           id: `${row.id}>${card.id}`,
-          detail: card.description,
+          detail: joinDetails(describeSpace(entry.members[0].info, row.keys, input.cluster), card.description),
+          description: undefined,
           detailColor: card.style === 'moved' ? 'accent-text' : undefined,
         };
   });
@@ -106,14 +115,12 @@ function rowBlock(
 ): LayoutBlock {
   const { input, columns } = matrix;
   const id = `contents:${row.id}`;
-  const hasNames = columns?.hasNames === true || row.users.length <= maxAlwaysListed;
   const isUnfolded = input.unfolded.has(id) || input.options.unmerged === true;
-  const name = hasNames ? countContents(contents) : formatCount(row.users.length, roleNoun(row.users));
-  const canUnfold = !title.toggle && (contents.length > 0 || !hasNames);
+  const canUnfold = !title.toggle && contents.length > 0;
   const link: Card = {
     id,
     kind: 'lane',
-    name,
+    name: countContents(contents),
     style: 'link',
     description: `on ${title.name}`,
     toggle: { id, unfolded: isUnfolded },
@@ -157,6 +164,7 @@ function diskRow(
   const row: StorageRow = {
     id,
     disks: members,
+    keys: members.map((member) => member.disk.key),
     users: isInGuest ? [] : users,
     storage: isInGuest ? undefined : storage,
   };
@@ -250,7 +258,8 @@ function rootsFrame(roots: readonly PathRoot[], matrix: Matrix): LayoutBlock | u
         name: toggle ? formatCount(members.length, 'volume') : name,
         detail,
       };
-      return rowBlock(title, { id, disks: [], users, storage: undefined }, contents, width, matrix);
+      const keys = members.map((member) => member.key);
+      return rowBlock(title, { id, disks: [], keys, users, storage: undefined }, contents, width, matrix);
     },
   );
   return frame(

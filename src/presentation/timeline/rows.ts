@@ -16,11 +16,14 @@ import type { ClusterState } from '../../run/state';
 import { declaredSubjects, holderOfReplica } from '../../run/subjects';
 import { subjectKey, subjectOf, type Run, type Subject } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
-import { countOf, formatCount, formatState } from '../../util/text';
+import { countOf, formatState, shortListOf } from '../../util/text';
 import { formatOutageTotal } from '../result/reasons';
 
 /** More rows of a kind than this are merged. */
 const maxRows = { node: 3, device: 2, replica: 2, role: 6, workload: 3 } as const;
+
+/** A merged row unfolds into this many rows at most, and one for the others. */
+const maxMembers = 200;
 
 /** Number of roles to read before other requests can run. */
 const rolesInSlice = 500;
@@ -28,7 +31,8 @@ const rolesInSlice = 500;
 type Reading = Omit<TimelineBar, 'step'>;
 
 /** A row with the total duration of its outages in ms. */
-interface Row extends Omit<TimelineRow, 'outage'> {
+interface Row extends Omit<TimelineRow, 'outage' | 'members'> {
+  readonly members?: readonly Row[];
   readonly outage_ms: number | undefined;
 }
 
@@ -142,37 +146,45 @@ function mergedBars(members: readonly Row[], slowest: Row): readonly TimelineBar
   return bars;
 }
 
-/** If there are too many rows, merges those that end alike. */
-function merged(rows: readonly Row[], max: number, noun: string, plural?: string): readonly Row[] {
-  if (rows.length <= max) return rows;
-  const alike = new Map<string, Row[]>();
-  for (const row of rows) {
-    const key = `${row.bars.at(-1)?.state ?? ''} ${String(row.outage_ms === 0)}`;
-    const members = alike.get(key) ?? [];
-    alike.set(key, members);
-    members.push(row);
-  }
+/** Returns one row for several. It names the one that changes last. */
+function mergedRow(rows: readonly Row[]): Row {
   const lastStep = ({ bars }: Row): number => bars.at(-1)?.step ?? 0;
-  return [...alike.values()].map((members) => {
-    const slowest = members.reduce((one, other) => (lastStep(other) > lastStep(one) ? other : one));
-    if (members.length === 1) return slowest;
-    const longest = members.reduce((max, { outage_ms = 0 }) => Math.max(max, outage_ms), 0);
-    return {
-      ...slowest,
-      bars: mergedBars(members, slowest),
-      name: formatCount(members.length, noun, plural),
-      outage_ms: slowest.outage_ms === undefined ? undefined : longest,
-    };
-  });
+  const slowest = rows.reduce((last, row) => (lastStep(row) > lastStep(last) ? row : last));
+  if (rows.length === 1) return slowest;
+  const longest = rows.reduce((max, { outage_ms = 0 }) => Math.max(max, outage_ms), 0);
+  return {
+    ...slowest,
+    bars: mergedBars(rows, slowest),
+    name: rows.length === 2 ? rows.map(({ name }) => name).join(', ') : shortListOf([slowest.name], 1, rows.length),
+    outage_ms: slowest.outage_ms === undefined ? undefined : longest,
+  };
 }
 
-function withOutage({ outage_ms, ...row }: Row): TimelineRow {
+function foldedRow(rows: readonly Row[]): Row {
+  if (rows.length === 1) return mergedRow(rows);
+  const others = rows.length > maxMembers ? [mergedRow(rows.slice(maxMembers))] : [];
+  return { ...mergedRow(rows), members: [...rows.slice(0, maxMembers), ...others] };
+}
+
+/** If there are too many rows, merges those that end alike. */
+function merged(rows: readonly Row[], max: number): readonly Row[] {
+  if (rows.length <= max) return rows;
+  const alike = groupBy(rows, ({ bars, outage_ms }) => `${bars.at(-1)?.state ?? ''} ${String(outage_ms === 0)}`);
+  return [...alike.values()].map(foldedRow);
+}
+
+function withOutage({ outage_ms, members, ...own }: Row): TimelineRow {
+  const row = { ...own, ...(members && { members: members.map(withOutage) }) };
   if (outage_ms === undefined) return { ...row, outage: '' };
   // A role that never gets a node does not wait: it is down.
   const isLost = (bar: TimelineBar): boolean =>
     outage_ms === Infinity && bar === row.bars.at(-1) && stateLook(bar.state)?.glyph === 'queued';
   const bars = row.bars.map((bar) => (isLost(bar) ? { ...bar, state: 'stays_down', text: 'stays down' } : bar));
   return { ...row, bars, outage: formatOutageTotal(outage_ms) };
+}
+
+function asNotTested(row: TimelineRow): TimelineRow {
+  return { ...row, outage: 'not tested', ...(row.members && { members: row.members.map(asNotTested) }) };
 }
 
 /** Shows the outage that an administrator ends at a step as one bar. */
@@ -244,35 +256,27 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
   // A replica that has become the primary needs no row: the row of its role shows that.
   const outdated = affectedRows('replica').filter(({ bars }) => bars.some(({ state }) => state === 'outdated'));
   const affected = [
-    ...merged(affectedRows('switch'), maxRows.device, 'switch', 'switches'),
-    ...merged(affectedRows('adapter'), maxRows.device, 'adapter'),
-    ...merged(affectedRows('server'), maxRows.device, 'server'),
-    ...merged(nodes.filter(isAffected), maxRows.node, 'node'),
+    ...merged(affectedRows('switch'), maxRows.device),
+    ...merged(affectedRows('adapter'), maxRows.device),
+    ...merged(affectedRows('server'), maxRows.device),
+    ...merged(nodes.filter(isAffected), maxRows.node),
     ...(quorum.bars.some(({ state }) => state === 'down') ? [quorum] : []),
-    ...merged(outdated, maxRows.replica, 'replica'),
+    ...merged(outdated, maxRows.replica),
     ...merged(
       roles.filter((row) => isAffected(row) && !isInGuests(row)),
       maxRows.role,
-      'role',
     ),
     ...merged(
       roles.filter((row) => isAffected(row) && isInGuests(row)),
       maxRows.role,
-      'guest role',
     ),
     ...clusters.filter(isAffected),
     ...merged(
       workloads.map(({ name }) => serviceRow('workload', name)),
       maxRows.workload,
-      'application',
     ),
   ];
-  const [other] = others;
-  const name = formatCount(others.length, others.length === roles.length && clusters.length === 0 ? 'role' : 'other');
-  const rest: readonly Row[] = other ? [{ ...other, kind: 'rest', name: others.length === 1 ? other.name : name }] : [];
+  const rest: readonly Row[] = others.length > 0 ? [{ ...foldedRow(others), kind: 'rest' }] : [];
   const isTested = runResult(cluster, run).outcome.notTested.length === 0;
-  return [
-    ...affected.map(withOutage),
-    ...rest.map(withOutage).map((row) => (isTested ? row : { ...row, outage: 'not tested' })),
-  ];
+  return [...affected.map(withOutage), ...rest.map(withOutage).map((row) => (isTested ? row : asNotTested(row)))];
 }

@@ -162,10 +162,10 @@ describe('the last phase', () => {
 describe('the rows of the time line', () => {
   // prettier-ignore
   const table: readonly (readonly [Design, actions: string, rows: readonly string[]])[] = [
-    ['lab', '0s fail node LAB-02', ['LAB-02: down', 'WEB-02: online …', 'BUILD-01: online …', '2 others: online none']],
-    ['lab', '0s fail witness', ['4 roles: online none']],
-    ['unswitched', '0s fail network LAN', ['2 roles: online not tested']],
-    ['twoNodes', '0s fail workload "Order entry"', ['Order entry: failed stays down', '2 roles: online none']],
+    ['lab', '0s fail node LAB-02', ['LAB-02: down', 'WEB-02: online …', 'BUILD-01: online …', 'WEB-01, SQL-01: online none']],
+    ['lab', '0s fail witness', ['WEB-01 and 3 more: online none']],
+    ['unswitched', '0s fail network LAN', ['VM1, VM2: online not tested']],
+    ['twoNodes', '0s fail workload "Order entry"', ['Order entry: failed stays down', 'VM1, VM2: online none']],
     ['twoNodes', '0s fail node HostA, 2m fail witness', ['HostA: down', 'HostB: up, but no quorum', 'Quorum: 1 of 3 votes', 'VM1: down stays down', 'VM2: down stays down']],
   ];
   it.each(table)('of %s with “%s” end as expected', (design, actions, expected) => {
@@ -178,7 +178,11 @@ describe('the rows of the time line', () => {
   it('merge many that end alike', () => {
     const actions = campus.nodes.all.slice(0, 7).map(({ name }) => `0s fail node ${name}`);
     const rows = runToEnd(timelineRows(campus, runOf(campus, actions)));
-    expect(rows.map(({ name }) => name)).toEqual(['7 nodes', '7 roles', '9 others']);
+    expect(rows.map(({ name, members }) => [name, members?.length])).toEqual([
+      ['CAMPUS-07 and 6 more', 7],
+      ['CRM-DB and 6 more', 7],
+      ['INTRANET-02 and 8 more', 9],
+    ]);
   });
 
   it('show each outage in a merged row', () => {
@@ -186,7 +190,7 @@ describe('the rows of the time line', () => {
     const actions = nodes.flatMap((name, at) => [`${2 * at}h fail node ${name}`, `${2 * at + 1}h repair node ${name}`]);
     const [row] = runToEnd(timelineRows(campus, runOf(campus, actions)));
     const down = row?.bars.filter(({ state }) => state === 'down').map(({ text }) => text);
-    expect([row?.name, down]).toEqual(['4 nodes', nodes.map((name) => `${name} down`)]);
+    expect([row?.name, down]).toEqual(['CAMPUS-04 and 3 more', nodes.map((name) => `${name} down`)]);
   });
 });
 
