@@ -48,6 +48,8 @@ const cases: readonly (readonly [name: string, design: string, mark: string, hea
   ['two even sites', designWith({ nodes: [north, south], rest: sites }), 'green', 'Survives any one node or site', /^The longest/],
   ['two uneven sites', designWith({ nodes: [north, north, south], rest: sites }), 'amber', 'Survives any one node. The loss of North needs an administrator', /^If site North fails, 2 VMs stay down because the cluster has lost quorum; manual steps recover them\.$/],
   ['a machine outside the cluster', designWith({ rest: 'virtual_machine L { host = N3  memory = 1GB }' }), 'amber', 'Survives any one node, except 1 VM that is not protected: L', /^The longest/],
+  ['long names of nodes', designWith({ nodes: ['', ''], memory: '20GB', rest: onArray }).replaceAll(/N(\d)/g, 'FRANKFURT-HYPERV-PROD-0$1'), 'red', 'Does not survive the loss of FRANKFURT-HYPERV-PROD-01 or 2 other failures', /^If FRANKFURT/],
+  ['long names outside the cluster', designWith({ rest: ['Print', 'Backup'].map((name) => `virtual_machine ${name}-Frankfurt { host = N3  memory = 1GB }`).join('\n') }), 'amber', 'Survives any one node, but 2 VMs are not protected', /^The longest/],
   ['machines that never start', designWith({ memory: '40GB' }), 'red', 'A and B do not run even without a failure', /^A is down because/],
 ];
 

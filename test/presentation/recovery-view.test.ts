@@ -56,6 +56,12 @@ describe('what to do about a run', () => {
       'ERP and Sales stay down; an administrator can bring back Sales. Data may be lost',
       'ERP still stays down: disk CSV1 is unavailable. Repair disk CSV1.',
     ],
+    [
+      manual.replaceAll('ERP', 'Bookkeeping'),
+      'at 0s fail disk CSV1; at 0s fail node N1',
+      '2 services stay down. Data may be lost',
+      'Bookkeeping still stays down: disk CSV1 is unavailable. Repair disk CSV1.',
+    ],
   ])('case %#', (design, statements, ...words) => {
     const view = runToEnd(recoveryView(...runOf(design, statements)));
     const plan = view?.plan ? [view.plan.headline] : [];

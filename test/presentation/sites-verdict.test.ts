@@ -67,8 +67,8 @@ describe('the verdict on a design with sites', () => {
   // prettier-ignore
   it.each([
     ['an availability group', sql, 'Survives any one node. The loss of London needs an administrator'],
-    ['an asynchronous replica', replicated, 'Survives any one node. The loss of NorthSAN, North or the link between North and South needs an administrator'],
-    ['a storage that nothing replaces', withSingleArray, 'Survives any one node, but not the loss of Old, site South or the link between North and South. The loss of NorthSAN or North needs an administrator'],
+    ['an asynchronous replica', replicated, 'Survives any one node. 3 other failures need an administrator'],
+    ['a storage that nothing replaces', withSingleArray, 'Survives any one node, but not the loss of Old or 4 other failures'],
   ])('is the same on the page and in the side bar: %s', (_, design, headline) => {
     const { verdict, table, sideBar } = answersOf(design);
     expect(verdict).toMatchObject({ mark: 'amber', headline });

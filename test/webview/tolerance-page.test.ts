@@ -92,7 +92,7 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
 
   it('lists the failures that need an administrator', async () => {
     const page = await open(toleranceTable(1, resultsOf(clusterOf(stretched), ['node', 'site', 'link'])).table);
-    await page.getByText('Archive stays down: manual steps recover it, data may be lost', { exact: true }).waitFor();
+    await page.getByText('Archive stays down: manual steps recover it, data may be lost').first().waitFor();
     await screenshot(page, 'tolerance-sites');
     expect(await overflowOf(page)).toBe(0);
   });

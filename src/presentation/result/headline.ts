@@ -18,6 +18,7 @@ import { distinct } from '../../util/arrays';
 import { capitalised, countOf, formatCount, formatList, formatSome } from '../../util/text';
 import { isClusterStop } from '../timeline/phases';
 import { describeWhyUntested } from '../assumptions';
+import { fittingHeadline } from '../headline-length';
 import { describeOutageReason, reasonsOfDown } from './reasons';
 import {
   describeAsynchronousPrimaries,
@@ -45,8 +46,8 @@ type Words = Pick<ResultWords, 'label' | 'headline' | 'sentence'>;
 const maxNotes = 5;
 
 /** Returns `A`, `A and B`, `12 VMs` or `3 roles and 1 application`. */
-function formatSubjects(subjects: readonly Subject[]): string {
-  if (subjects.length <= 2) return formatList(subjects.map(({ name }) => name));
+function formatSubjects(subjects: readonly Subject[], maxNames = 2): string {
+  if (subjects.length <= maxNames) return formatList(subjects.map(({ name }) => name));
   const services = subjects.filter((one): one is Subject & { kind: ServiceKind } => one.kind in serviceNouns);
   const applications = subjects.length - services.length;
   return formatList([
@@ -250,26 +251,33 @@ function describeHelp(recovery: Recovery | undefined): string {
     : `; an administrator can bring back ${formatSubjects(restores)}`;
 }
 
+/** `brief`: the headline without what an administrator can do, and with a count for several names. */
 function describeRed(
   cluster: Cluster,
   run: Run,
   result: RunResult,
   recovery: Recovery | undefined,
-): Words & { readonly more: readonly string[] } {
+): Words & { readonly more: readonly string[]; readonly brief: string } {
   const { down, isClusterRunning } = result;
   const stop = isClusterRunning ? undefined : run.events.findLast(isClusterStop);
   const isOpen = down.some((one) => result.reasonOf(one).kind === 'open');
   const subjects = down.map(({ subject }) => subject);
-  const headline = isOpen
-    ? `${withVerb(subjects, 'is', 'are')} still down at ${formatRounded(run.end_ms)}`
-    : `${describeState('down', formatSubjects(subjects), subjects.length)}${describeHelp(recovery)}`;
+  const describeDown = (who: string): string =>
+    isOpen
+      ? `${who} ${subjects.length === 1 ? 'is' : 'are'} still down at ${formatRounded(run.end_ms)}`
+      : describeState('down', who, subjects.length);
+  const headline = describeDown(formatSubjects(subjects)) + (isOpen ? '' : describeHelp(recovery));
+  const brief = describeDown(formatSubjects(subjects, 1));
   if (stop) {
     const words = describeStop(cluster, run, stop, down.length > 0 && !recovery ? headline : '');
-    return recovery ? { ...words, headline, sentence: `${words.headline}.`, more: [] } : { ...words, more: [] };
+    return recovery
+      ? { ...words, headline, brief, sentence: `${words.headline}.`, more: [] }
+      : { ...words, brief: 'The cluster stopped', more: [] };
   }
   if (down.length === 0) {
     const sentence = `${capitalised(downReasonTexts.quorum)}.`;
-    return { label: 'Stops', headline: 'The cluster is not running', sentence, more: [] };
+    const stopped = 'The cluster is not running';
+    return { label: 'Stops', headline: stopped, brief: stopped, sentence, more: [] };
   }
   const reasons = whyDown(run, result);
   const [sentence, others] = [reasons.slice(0, 2).join(' '), reasons.slice(2)];
@@ -278,7 +286,7 @@ function describeRed(
     ...others.slice(0, maxNotes),
     ...(unprotected.length > 0 ? [`Not protected: ${namesOf(unprotected)}.`] : []),
   ];
-  return { label: isOpen ? 'Down' : 'Stays down', headline, sentence, more };
+  return { label: isOpen ? 'Down' : 'Stays down', headline, brief, sentence, more };
 }
 
 /** Ends a headline about what stays down. The data that may be lost is named, because it can be that of another role. */
@@ -303,11 +311,20 @@ export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery):
   const notesOf = (some: readonly Pick<Caution, 'text'>[]) =>
     some.map(({ text }): ResultNote => ({ mark: 'amber', text }));
   if (mark === 'red') {
-    const { more, headline, ...words } = describeRed(cluster, run, result, recovery);
+    const { more, headline, brief, ...words } = describeRed(cluster, run, result, recovery);
     const open = outcome.notTested.length > 0 ? `; ${withVerb(outcome.notTested, 'is', 'are')} not tested` : '';
     const notes = [...more.map((text): ResultNote => ({ mark, text })), ...notesOf(cautions)];
     const failed = result.failedExpectations > 0 ? `; ${describeFailedExpectations(run, result)}` : '';
-    return { ...words, mark, headline: headline + describeAlsoLost(outcome, recovery) + open + failed, notes };
+    const lost = describeAlsoLost(outcome, recovery);
+    const full = headline + lost + open + failed;
+    // What the shorter wordings leave out is in the notes, or in the steps of an administrator.
+    const end = `${open && '; not all is tested'}${lost && '. Data may be lost'}`;
+    return {
+      ...words,
+      mark,
+      headline: fittingHeadline(full, headline + failed + end, brief + failed + end, brief + end),
+      notes,
+    };
   }
   const [first, ...others] = cautions;
   const back = describeBack(
@@ -323,7 +340,7 @@ export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery):
   const words = { mark, sentence: first.text, notes: notesOf(others) };
   if (first.isAboutUntested)
     return { ...words, label: 'Not tested', headline: 'The design does not say what this failure does' };
-  const headline = `${back}, but ${first.brief}`;
+  const headline = fittingHeadline(`${back}, but ${first.brief}`, `All roles are back, but ${first.brief}`);
   const { recoverySteps, dataLoss, refused } = result;
   const [longest] = affected;
   if (recoverySteps.length === 0 || refused.length > 0 || !longest || isForcedWithoutOutage(run, recoverySteps))

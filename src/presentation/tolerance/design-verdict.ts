@@ -27,6 +27,7 @@ import { elementKinds, locationKinds, type FaultKind } from '../../model/kinds';
 import { mustSurvive } from '../../model/must-survive';
 import { distinct } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber, paragraph } from '../../util/text';
+import { fittingHeadline } from '../headline-length';
 import { describeUnprotected } from '../verdict';
 
 /** What was simulated, and its results. */
@@ -54,7 +55,7 @@ export interface DesignVerdict {
   readonly mark: 'green' | 'amber' | 'red' | 'none';
   /** `Survives any one node, but not the loss of SAN`, or `Survives any one node. The loss of London needs an administrator` */
   readonly headline: string;
-  /** The headline as it follows the name of the cluster: `survives any one node, but …`. */
+  /** The verdict at full length, as it follows the name of the cluster: `survives any one node, but …`. */
   readonly predicate: string;
   /** The headline for a narrow row, and its rest: `Survives any one node` and `but not SAN`. */
   readonly brief: readonly [label: string, rest: string];
@@ -143,6 +144,14 @@ export function describeLoss(named: readonly Outcome[], all: readonly Fault[], o
   return `the loss of ${formatLost(named, all, ordered)}`;
 }
 
+/** Returns `the loss of SAN or 4 other failures`, and the same without a name. `count` includes the worst. */
+function shortLosses(worst: Outcome, count: number, ordered?: boolean): readonly [named: string, counted: string] {
+  const others = count > 1 ? ` or ${formatCount(count - 1, 'other failure')}` : '';
+  const { length } = worst.faults;
+  const counted = length > 1 ? `a combination of ${length} failures${others}` : formatCount(count, 'single failure');
+  return [describeLoss([worst], [], ordered) + others, counted];
+}
+
 /** The headline already names the only storage that is not survived. */
 function describeWorst(cluster: Cluster, worst: Outcome, isOnly: boolean): string {
   const { faults, down, lost, recovery } = worst;
@@ -162,13 +171,15 @@ function describeLongest({ outcomes }: TestedFailures): string {
   return `The longest interruption takes ${formatRounded(longest_ms)}: ${service.name} after the loss of ${formatList(slowest.faults.map(formatFailed))}`;
 }
 
+/** `shorter`: headlines for a predicate that is too long for one. */
 function verdict(
   mark: DesignVerdict['mark'],
   predicate: string,
   clauses: readonly string[],
-  more: Partial<DesignVerdict> = {},
+  { shorter = [], ...more }: Partial<DesignVerdict> & { readonly shorter?: readonly string[] } = {},
 ): DesignVerdict {
-  const [headline, text] = [capitalised(predicate), clauses.filter((clause) => clause !== '').join('; ')];
+  const headline = fittingHeadline(capitalised(predicate), ...shorter);
+  const text = clauses.filter((clause) => clause !== '').join('; ');
   return { mark, headline, predicate, brief: [headline, ''], sentence: text && `${text}.`, ...more };
 }
 
@@ -181,9 +192,10 @@ export function designVerdict(cluster: Cluster, tested: TestedFailures): DesignV
     });
   const atRest = fatal.find((one) => one.faults.length === 0);
   if (atRest) {
-    const headline = describeServices('atRest', atRest.down, maxNamed);
+    const down = describeServices('atRest', atRest.down, maxNamed);
+    const headline = fittingHeadline(down, describeServices('atRest', atRest.down));
     const brief = [`${formatServiceCount(atRest.down, 'VM')} cannot run`, formatServiceNames(atRest.down)] as const;
-    return verdict('red', `is not fully online: ${headline}`, [outcomeHeadline(atRest)], { headline, brief });
+    return verdict('red', `is not fully online: ${down}`, [outcomeHeadline(atRest)], { headline, brief });
   }
   if (servicesOf(cluster).length === 0 && fatal.length === 0)
     return verdict('none', 'runs no virtual machine or role, so it has nothing to lose', [], {
@@ -205,7 +217,12 @@ export function designVerdict(cluster: Cluster, tested: TestedFailures): DesignV
   }
   if (!isMissed && open.length > 0) {
     const loss = `the loss of ${formatAlternatives(open, all)}`;
-    return verdict('red', `must survive ${loss}, which is not tested`, [], { survived, brief: ['Not tested', loss] });
+    const shorter = [`Must survive ${formatCount(open.length, 'failure that is', 'failures that are')} not tested`];
+    return verdict('red', `must survive ${loss}, which is not tested`, [], {
+      survived,
+      shorter,
+      brief: ['Not tested', loss],
+    });
   }
   const named = namedAmong(cluster, [ofNodes, ofRequired].find(({ length }) => length > 0) ?? fatal);
   const worst = worstOutcome(named);
@@ -215,7 +232,15 @@ export function designVerdict(cluster: Cluster, tested: TestedFailures): DesignV
       return verdict('none', 'has failures that cannot be tested', ['No other failure keeps a role down']);
     const predicate = `survives ${survived}${describeUnprotected(unprotected, 'VM')}`;
     const brief = [`Survives ${survived}`, except] as const;
-    return verdict(except || condition ? 'amber' : 'green', predicate, [describeLongest(tested)], { survived, brief });
+    const shorter = [
+      `Survives ${survived}${except && `, but ${describeServices('unprotected', unprotected)}`}`,
+      paragraph(...brief),
+    ];
+    return verdict(except || condition ? 'amber' : 'green', predicate, [describeLongest(tested)], {
+      survived,
+      brief,
+      shorter,
+    });
   }
 
   const notSurvived =
@@ -224,6 +249,8 @@ export function designVerdict(cluster: Cluster, tested: TestedFailures): DesignV
     describeWorst(cluster, worst, named.length === 1),
     except && describeServices('unprotected', unprotected, maxNamed),
   ];
+  const losses = shortLosses(worst, distinct([...named, ...singlesAmong(cluster, fatal)]).length, ordered);
+  const denials = losses.map((loss) => `Does not survive ${loss}`);
   const mark = isMissed ? 'red' : 'amber';
   const survivesOne = !ofNodes.some((one) => one.faults.length === 1);
   if (!survivesOne || mark === 'red' || survived === undefined) {
@@ -231,6 +258,7 @@ export function designVerdict(cluster: Cluster, tested: TestedFailures): DesignV
     return verdict(mark, `does not survive ${notSurvived}`, clauses, {
       notSurvived,
       brief,
+      shorter: denials,
       ...(survivesOne && { survived }),
     });
   }
@@ -244,5 +272,11 @@ export function designVerdict(cluster: Cluster, tested: TestedFailures): DesignV
   const steps = withSteps && describeState('administrator', withSteps, 1);
   const predicate = `survives ${paragraph(survived, except)}${not && `, but not the loss of ${not}`}${steps && `. The loss of ${steps}`}`;
   const rest = [[except, not && `but not ${not}`].filter(Boolean).join(', '), steps].filter(Boolean).join('. ');
-  return verdict(mark, predicate, clauses, { survived, notSurvived, brief: [`Survives ${survived}`, rest] });
+  const lead = `Survives ${paragraph(survived, except)}`;
+  const counted = formatCount(named.length, 'other failure');
+  const ends = not
+    ? [`, but not ${losses[0]}`, ...(named.length > 1 ? [`, but not ${counted}`] : [])]
+    : [`. ${describeState('administrator', counted, named.length)}`];
+  const shorter = [...ends.map((end) => lead + end), ...denials];
+  return verdict(mark, predicate, clauses, { survived, notSurvived, shorter, brief: [`Survives ${survived}`, rest] });
 }
