@@ -30,7 +30,16 @@ export const layers = {
   },
   'src/cli': {
     layers: [...core, 'src/io'],
-    packages: ['commander', 'diff', '@resvg/resvg-wasm', '@expo-google-fonts/open-sans', 'node:', 'package.json'],
+    packages: [
+      'commander',
+      '@modelcontextprotocol/server',
+      'zod',
+      'diff',
+      '@resvg/resvg-wasm',
+      '@expo-google-fonts/open-sans',
+      'node:',
+      'package.json',
+    ],
   },
   'src/extension': {
     layers: ['src/util', 'src/protocol'],

@@ -43,7 +43,7 @@ export const bundles = [
     outfile: 'dist/cli.js',
     ...node,
     banner: { js: '#!/usr/bin/env node' },
-    plugins: [besideBundle(/\/worker$/, 'cli-worker.js')],
+    plugins: [besideBundle(/\/worker$/, 'cli-worker.js'), besideBundle(/\/mcp\/server$/, 'mcp.js')],
     // Loads other bundles with `require`, which is twice as fast.
     supported: { 'dynamic-import': false },
   },
@@ -53,6 +53,7 @@ export const bundles = [
     ...node,
     plugins: [elkBesideBundle, besideBundle(/\/png$/, 'png.js')],
   },
+  { entryPoints: ['src/cli/mcp/server.ts'], outfile: 'dist/mcp.js', ...node },
   // Draws without a browser, so it contains a renderer and fonts.
   { entryPoints: ['src/cli/png.ts'], outfile: 'dist/png.js', ...node, loader: { '.wasm': 'binary', '.ttf': 'binary' } },
   { entryPoints: ['elkjs/lib/elk.bundled.js'], outfile: 'dist/elk.js', ...node, plugins: [elkInside] },

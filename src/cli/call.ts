@@ -68,6 +68,12 @@ export interface VerifyCall {
   readonly strict?: boolean | undefined;
 }
 
+/** The default of the chat tool `verify`. The command line does not offer it. */
+export interface OverviewCall {
+  readonly command: 'overview';
+  readonly file: string;
+}
+
 export interface CutSetsCall {
   readonly command: 'cutsets';
   readonly file: string;
@@ -195,6 +201,7 @@ export type Call =
   | FormatCall
   | SimulateCall
   | TestCall
+  | OverviewCall
   | VerifyCall
   | CutSetsCall
   | AvailabilityCall

@@ -28,6 +28,8 @@ async function dispatch(call: Call, stdin: Uint8Array, onProgress: OnProgress): 
       return (await import('./commands/simulate')).simulateCommand(call, stdin);
     case 'test':
       return (await import('./commands/test')).testCommand(call, stdin);
+    case 'overview':
+      return (await import('./commands/overview')).overviewCommand(call, stdin, onProgress);
     case 'verify':
       return (await import('./commands/verify')).verifyCommand(call, stdin, onProgress);
     case 'cutsets':

@@ -5,7 +5,6 @@
 import { statSync } from 'node:fs';
 import { constants } from 'node:os';
 import path from 'node:path';
-import { Worker } from 'node:worker_threads';
 import { importLimits } from '../util/limits';
 import {
   calledFiles,
@@ -13,17 +12,17 @@ import {
   describeCall,
   readsStandardInput,
   usageErrorOutcome,
+  UsageError,
   type Call,
   type CommandOutcome,
   type OnProgress,
 } from './call';
+import { resolveFolder } from './io/folders';
 import { writeFiles } from './io/write';
 import { escapeControls } from './output';
 import { parseArguments } from './parse';
-import { isOutcome, isReport, type CommandWork } from './worker-messages';
-
-/** The bundle that holds the commands. */
-const workerFile = path.join(__dirname, 'cli-worker.js');
+import type { CommandWork } from './worker-messages';
+import { runInWorker } from './worker-thread';
 
 /** The bundle of the language server; only `lsp` loads it. */
 const serverFile = path.join(__dirname, 'server.js');
@@ -64,26 +63,6 @@ function watchOutput(): void {
     );
     process.exitCode = status;
     process.stderr.write(stderr);
-  });
-}
-
-/**
- * Runs a call on a worker thread. A computing thread does not react to Ctrl-C, so the main thread stays free for it.
- */
-function runInWorker(work: CommandWork, onProgress: OnProgress): Promise<CommandOutcome> {
-  return new Promise((resolve) => {
-    const broken = (error: unknown): void => {
-      resolve(internalErrorOutcome(error, describeCall(work.call)));
-    };
-    const worker = new Worker(workerFile, { workerData: work });
-    worker.on('message', (message: unknown) => {
-      if (isReport(message)) onProgress(message.progress);
-      if (isOutcome(message)) resolve(message);
-    });
-    worker.once('error', broken);
-    worker.once('exit', () => {
-      broken('it ended without an answer');
-    });
   });
 }
 
@@ -144,6 +123,11 @@ async function serveEditor(): Promise<void> {
   await import(serverFile);
 }
 
+async function serveChat(names: readonly string[]): Promise<void> {
+  const folders = (names.length > 0 ? names : ['.']).map(resolveFolder);
+  (await import('./mcp/server')).serveMcp(folders);
+}
+
 async function main(): Promise<void> {
   watchOutput();
   const parsed = parseArguments(process.argv.slice(2));
@@ -152,7 +136,7 @@ async function main(): Promise<void> {
     return;
   }
   if ('serve' in parsed) {
-    await serveEditor();
+    await (parsed.serve === 'lsp' ? serveEditor() : serveChat(parsed.folders));
     return;
   }
   const { call } = parsed;
@@ -174,5 +158,5 @@ async function main(): Promise<void> {
 }
 
 main().catch((error: unknown) => {
-  end(internalErrorOutcome(error, 'hacluster'));
+  end(error instanceof UsageError ? usageErrorOutcome(error.message) : internalErrorOutcome(error, 'hacluster'));
 });

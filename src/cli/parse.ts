@@ -5,19 +5,30 @@ import { usageErrorOutcome, type Call, type CommandOutcome } from './call';
 import { wholeNumber } from './option-values';
 import { version } from './version';
 
-/** Result of reading arguments: a call to run, a finished answer (help, version or an error), or a request to start the language server. */
-type ParsedArguments = { readonly call: Call } | { readonly outcome: CommandOutcome } | { readonly serve: true };
+type ServerRequest = { readonly serve: 'lsp' } | { readonly serve: 'mcp'; readonly folders: readonly string[] };
 
-function addServer(program: Command, serve: () => void): void {
+/** Result of reading arguments: a call to run, a finished answer (help, version or an error), or a request to start a server. */
+type ParsedArguments = { readonly call: Call } | { readonly outcome: CommandOutcome } | ServerRequest;
+
+function addServers(program: Command, serve: (request: ServerRequest) => void): void {
   program
     .command('lsp')
     .description('start the language server for an editor')
     .option('--stdio', 'use standard input and output (always on; accepted because editors pass it)')
     .option('--clientProcessId <id>', 'process ID of the editor; the server ends with that process', wholeNumber)
-    .action(serve);
+    .action(() => serve({ serve: 'lsp' }));
+  program
+    .command('mcp')
+    .description('start the MCP server, which lets a chat check and simulate designs')
+    .argument('[folders...]', 'folders whose designs it may read (default: the current one)')
+    .action((folders: string[]) => serve({ serve: 'mcp', folders }));
 }
 
-function createProgram(take: (call: Call) => void, serve: () => void, write: (text: string) => void): Command {
+function createProgram(
+  take: (call: Call) => void,
+  serve: (request: ServerRequest) => void,
+  write: (text: string) => void,
+): Command {
   const program = new Command('hacluster')
     .description('Check, simulate and draw designs of Windows failover clusters with Hyper-V.')
     .version(version, '--version', 'print the version')
@@ -25,7 +36,7 @@ function createProgram(take: (call: Call) => void, serve: () => void, write: (te
     .configureOutput({ writeOut: write, writeErr: () => undefined })
     .addHelpText('after', '\nExit status: 0 success, 1 problems found, 2 invalid arguments or unreadable file.');
   addCommands(program, take);
-  addServer(program, serve);
+  addServers(program, serve);
   return program;
 }
 
@@ -44,7 +55,7 @@ export function parseArguments(args: readonly string[]): ParsedArguments {
   let help = '';
   const program = createProgram(
     (call) => results.push({ call }),
-    () => results.push({ serve: true }),
+    (request) => results.push(request),
     (text) => {
       help += text;
     },

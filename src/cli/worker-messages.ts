@@ -1,12 +1,15 @@
 /** Messages between the main thread of the command and its worker thread. */
 
 import type { Call, CommandOutcome } from './call';
+import type { Folder } from './io/folders';
 
 /** The message to the worker thread. It answers with a `CommandOutcome`. */
 export interface CommandWork {
   readonly call: Call;
   /** Standard input, if the call reads it. */
   readonly stdin: Uint8Array;
+  /** If set, only the designs in these folders are read. */
+  readonly folders?: readonly Folder[];
 }
 
 export function isWork(value: unknown): value is CommandWork {

@@ -3,6 +3,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { parentPort, workerData } from 'node:worker_threads';
 import { runCall } from './commands';
+import { restrictReading } from './io/folders';
 import { isWork, type WorkerMessage } from './worker-messages';
 
 // Node.js 20 spends a third of a command on optimizing code that soon ends. Later versions do not have this flag.
@@ -16,4 +17,7 @@ function onProgress(progress: string): void {
 export { runCall };
 
 const work: unknown = workerData;
-if (isWork(work)) void runCall(work.call, work.stdin, onProgress).then((outcome) => parentPort?.postMessage(outcome));
+if (isWork(work)) {
+  if (work.folders) restrictReading(work.folders);
+  void runCall(work.call, work.stdin, onProgress).then((outcome) => parentPort?.postMessage(outcome));
+}

@@ -62,8 +62,12 @@ function versionOf({ packageJSON }: vscode.Extension<unknown>): string {
   return typeof manifest === 'object' && manifest !== null && 'version' in manifest ? String(manifest.version) : '';
 }
 
-/** Registers all features of the extension. `createClient` differs between desktop and browser. */
-export function registerFeatures(context: vscode.ExtensionContext, createClient: CreateClient): void {
+/** Registers all features of the extension. `createClient` and `platformFeatures` differ between desktop and browser. */
+export function registerFeatures(
+  context: vscode.ExtensionContext,
+  createClient: CreateClient,
+  platformFeatures: readonly Feature[] = [],
+): void {
   const log = vscode.window.createOutputChannel('HA Cluster', { log: true });
   const server = createDesignServer(createClient, log, rulePagesOf(context.extensionUri));
   const { extension, extensionUri } = context;
@@ -76,7 +80,7 @@ export function registerFeatures(context: vscode.ExtensionContext, createClient:
   const memory = context.workspaceState;
   const services = { extensionUri, version, log, server, designs, selection, history, changes, properties, memory };
   context.subscriptions.push(log, server, designs, selection, history, changes, properties);
-  context.subscriptions.push(...features.map((register) => register(services)));
+  context.subscriptions.push(...[...features, ...platformFeatures].map((register) => register(services)));
 
   const startFor = (document: vscode.TextDocument): void => {
     if (isDesign(document)) void guard(log, 'start the language server', () => server.start());

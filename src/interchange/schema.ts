@@ -158,13 +158,16 @@ function attributeLine(name: string, schema: AttributeSchema): string {
   return `  ${name} = ${describeType(schema)}${more === '' ? '' : ` (${more})`}\n      ${schema.doc}`;
 }
 
+export function blockToText(keyword: string, schema: BlockSchema): string {
+  const lines = Object.entries(schema.attributes).map(([name, attribute]) => attributeLine(name, attribute));
+  return [`${keyword}: ${schema.doc}`, ...lines].join('\n');
+}
+
 /** Returns the language as text: a paragraph for each block, two lines for each attribute. */
 export function schemaToText(): string {
   const paragraphs = keywords.flatMap((keyword) => {
     const schema = blockSchema(keyword);
-    if (!schema) return [];
-    const lines = Object.entries(schema.attributes).map(([name, attribute]) => attributeLine(name, attribute));
-    return [[`${keyword}: ${schema.doc}`, ...lines].join('\n')];
+    return schema ? [blockToText(keyword, schema)] : [];
   });
   return `${paragraphs.join('\n\n')}\n`;
 }

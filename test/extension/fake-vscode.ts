@@ -61,6 +61,10 @@ export class Uri {
     [this.scheme, this.authority, this.path] = [scheme, authority, path];
   }
 
+  get fsPath(): string {
+    return this.path;
+  }
+
   static parse(text: string): Uri {
     return new Uri(text);
   }
@@ -88,6 +92,7 @@ export const workbench = {
   errors: [] as string[],
   commands: new Map<string, (given: unknown) => Promise<unknown>>(),
   serializers: new Map<string, Serializer>(),
+  mcpProviders: new Map<string, { provideMcpServerDefinitions(): Promise<unknown> }>(),
   documentClosed: createEvent(),
 };
 
@@ -103,6 +108,7 @@ const initial = () => ({
   calls: [] as string[],
   documents: [] as { readonly uri: Uri }[],
   folders: [] as readonly string[],
+  missing: [] as readonly string[],
   /** The folder that the user selects. */
   selected: undefined as string | undefined,
   /** Settings by folder. */
@@ -146,7 +152,8 @@ export const workspace = {
   }),
   fs: {
     isWritableFileSystem: () => true,
-    stat: () => Promise.resolve({ type: 1 }),
+    stat: (uri: Uri) =>
+      desktop.missing.includes(uri.toString()) ? Promise.reject(new Error('not found')) : Promise.resolve({ type: 1 }),
     readDirectory: () => Promise.resolve([]),
     writeFile: (uri: Uri) => called(`write ${uri.toString()}`, undefined),
     rename: () => Promise.resolve(),
@@ -170,6 +177,15 @@ export const window = {
   showTextDocument: () => Promise.resolve(),
   showErrorMessage: (message: string): Promise<unknown> => Promise.resolve(workbench.errors.push(message)),
 };
+export const lm = { registerMcpServerDefinitionProvider: register(workbench.mcpProviders) };
+export class McpStdioServerDefinition {
+  constructor(
+    readonly label: string,
+    readonly command: string,
+    readonly args: readonly string[],
+    readonly env: object,
+  ) {}
+}
 export const UIKind = { Desktop: 1 };
 export const env = { uiKind: UIKind.Desktop, openExternal: () => called('openExternal', desktop.hasBrowser) };
 export const Range = Object;

@@ -14,6 +14,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { copyTree } from '../../scripts/lib/file-tree.mjs';
 import { isInstalled } from '../../scripts/lib/install.mjs';
+import { verdictOverMcp } from '../support/mcp';
 
 const root = path.resolve(__dirname, '../..');
 const windows = process.platform === 'win32';
@@ -35,7 +36,8 @@ function versionInstalledFrom(name: string, address: string): string {
 }
 
 /** Packages that are not needed for the build. Without them, npm takes only seconds. */
-const tools = /^@types\/|^@eslint\/|eslint|typescript|prettier|vitest|vsce|test|mocha|axe-core|fast-check|globals/;
+const tools =
+  /^@types\/|^@eslint\/|eslint|typescript|prettier|vitest|vsce|test|mocha|axe-core|fast-check|globals|modelcontextprotocol|zod/;
 
 interface Dependencies {
   devDependencies: Record<string, string>;
@@ -106,9 +108,11 @@ describe('the npm package', () => {
   });
 
   it(
-    'installs a working command from a tarball',
-    () => {
+    'installs a working command and MCP server from a tarball',
+    async () => {
       expect(versionInstalledFrom('from-tarball', tarball)).toBe(version);
+      const program = path.join(scratch, 'from-tarball/node_modules/ha-cluster-designer/dist/cli.js');
+      expect(await verdictOverMcp(program, scratch)).toMatch(/^Lab survives any one node/);
     },
     limit,
   );

@@ -1,11 +1,13 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { writeVsix } from '../../scripts/lib/vsix.mjs';
 import { knownCodes, rulePageFile } from '../../src/checks/codes';
+import { temporaryFolder } from '../cli/run';
+import { verdictOverMcp } from '../support/mcp';
 
 const root = path.resolve(__dirname, '../..');
 const vsce = path.join(path.dirname(createRequire(import.meta.url).resolve('@vscode/vsce/package.json')), 'vsce');
@@ -65,20 +67,26 @@ describe('the VSIX', () => {
     expect(packed).toContain(file);
   });
 
-  it.each(['README.md', 'media/readme/failover.png', 'dist/cli.js', 'dist/cli-worker.js', 'dist/png.js'])(
+  it.each(['README.md', 'media/readme/failover.png', 'dist/png.js'])(
     'leaves out %s, which only the project or the command line uses',
     (file) => {
       expect(packed).not.toContain(file);
     },
   );
 
-  it('is packed with all these files, and without a warning', () => {
-    const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-vsix-'));
-    const said = writeVsix(path.join(folder, 'extension.vsix'));
-    rmSync(folder, { recursive: true });
+  const folder = temporaryFolder();
+  it('is packed with all these files and without a warning, and its MCP server runs', async () => {
+    const vsix = path.join(folder, 'extension.vsix');
+    const said = writeVsix(vsix);
     // vsce adds a manifest and a list of content types.
     expect(said).toContain(`(${packed.length + 2} files,`);
     expect(said).not.toContain('WARNING');
+    for (const [name, bytes] of Object.entries(unzipSync(readFileSync(vsix)))) {
+      mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
+      writeFileSync(path.join(folder, name), bytes);
+    }
+    const program = path.join(folder, 'extension/dist/cli.js');
+    expect(await verdictOverMcp(program, folder)).toMatch(/^Lab survives any one node/);
   });
 
   it('has a README whose links and pictures work in the extension page of VS Code, which opens public addresses only', () => {

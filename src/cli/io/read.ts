@@ -22,6 +22,7 @@ import { createDesignReader, type Design, type DesignReader } from '../../model/
 import { collectDesignFiles, type DesignFiles } from '../../model/includes';
 import { fileLimits, importLimits } from '../../util/limits';
 import { UsageError, type NewContent } from '../call';
+import { allowedPath } from './folders';
 import { addNote } from './notes';
 
 /** Bytes read at a time. */
@@ -106,7 +107,7 @@ export function importHint(name: string): string | undefined {
 
 function readFile(file: string, mayBePipe: boolean): SourceFile {
   try {
-    return decoded(file, readBytes(file, mayBePipe));
+    return decoded(file, readBytes(allowedPath(file), mayBePipe));
   } catch (error) {
     if (error instanceof UsageError) throw error;
     throw new UsageError(`cannot read ${file}: ${describeSystemError(error)}.`);

@@ -150,8 +150,7 @@ scenario "North fails" {
   },
 };
 
-/** The sections before the tables of blocks. */
-export const setupsAndSyntax = `## Common setups
+export const setupsSection = `## Common setups
 
 | in your cluster | in the design | limit |
 | --- | --- | --- |
@@ -174,8 +173,9 @@ export const setupsAndSyntax = `## Common setups
 | GPU or another device that a virtual machine has to itself (Discrete Device Assignment) | \`devices\` on each node, and \`assigned_devices\` on the virtual machine | it [never migrates live](simulation.md#a-tpm-or-a-device); GPU partitions are not described |
 | virtual TPM, as Windows 11 needs one | \`virtual_tpm = local\`, or \`shared\` if every node has [its certificates](rules/vm/tpm-local.md) | a Host Guardian Service is not described: use \`shared\` |
 | anything without a block or attribute on this page, such as encryption or shielding | leave it out; restrict \`possible_owners\` to the nodes that have it | it is neither checked nor simulated |
+`;
 
-## Syntax
+export const syntaxSection = `## Syntax
 
 - A design consists of blocks: \`keyword NAME { attribute = value }\`. Put each attribute on a line of its own, or separate attributes
   with a space or \`;\`.

@@ -9,7 +9,8 @@ import {
   infrastructureSections,
   moreDesigns,
   scenarioStatements,
-  setupsAndSyntax,
+  setupsSection,
+  syntaxSection,
 } from './introduction';
 
 const keywords: readonly string[] = Object.keys(blocks);
@@ -75,7 +76,7 @@ function attributeTable(attributes: Shared['attributes']): readonly string[] {
   ];
 }
 
-const labels: Readonly<Record<BlockSchema['label'], string>> = {
+export const blockLabels: Readonly<Record<BlockSchema['label'], string>> = {
   none: '',
   name: ' NAME',
   path: ' "PATH"',
@@ -95,14 +96,14 @@ function blockSection(keyword: string, schema: BlockSchema): readonly string[] {
   return [
     `### ${keyword}`,
     '',
-    `\`${keyword}${labels[schema.label]}\` ${places.join(' or ')}. ${schema.doc}`,
+    `\`${keyword}${blockLabels[schema.label]}\` ${places.join(' or ')}. ${schema.doc}`,
     '',
     ...attributeTable(own),
   ];
 }
 
 /** Writes the pattern of an action for readers, with optional parts in brackets. */
-function patternOf(pattern: string): string {
+export function formatActionPattern(pattern: string): string {
   return pattern
     .split(' ')
     .map((part) => {
@@ -131,7 +132,8 @@ function referenceMarkdown(): string {
       '',
       text,
     ]),
-    setupsAndSyntax,
+    setupsSection,
+    syntaxSection,
     '## Blocks',
     '',
     'Attributes that several blocks have, such as `depends_on` and `mtbf`, are under [Shared attributes](#shared-attributes).',
@@ -146,7 +148,7 @@ function referenceMarkdown(): string {
     scenarioStatements,
     row(['action', 'what happens']),
     row(['---', '---']),
-    ...actionForms.map((form) => row([`\`${patternOf(form.pattern)}\``, form.doc])),
+    ...actionForms.map((form) => row([`\`${formatActionPattern(form.pattern)}\``, form.doc])),
     '',
   ].join('\n');
 }

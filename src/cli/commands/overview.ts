@@ -1,0 +1,28 @@
+/** Prints the editor's verdict on a design, and its list *If it fails*. */
+
+import { FailureSimulator } from '../../analysis/failures/simulator';
+import { designFailures } from '../../analysis/tolerance/single-faults';
+import { assumptionLines, describeErrors } from '../../presentation/assumptions';
+import { assumptionsOfFailures, singleFaultRows, verdictOnFailures } from '../../presentation/tolerance/single-faults';
+import { paragraph } from '../../util/text';
+import { printedOutcome, type CommandOutcome, type OnProgress, type OverviewCall } from '../call';
+import { readSource, readToRun } from '../io/read';
+import { designErrors, notRunOutcome, runWithProgress } from './common';
+
+export function overviewCommand({ file }: OverviewCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
+  const { design, errors } = readToRun(readSource(file, stdin));
+  if (errors.length > 0) return notRunOutcome('text', file, errors);
+  const { cluster } = design;
+  const failures = runWithProgress(designFailures(new FailureSimulator(cluster)), 'failures checked', onProgress);
+  const { mark, predicate, sentence } = verdictOnFailures(cluster, failures);
+  const rows = singleFaultRows(cluster, failures).map(
+    ({ label, text, detail, action }) => `  ${paragraph(`${label}: ${text}.`, detail, `[${action}]`)}`,
+  );
+  const lines = [
+    paragraph(`${cluster.name} ${predicate}.`, sentence),
+    ...describeErrors(designErrors(design)),
+    ...(rows.length > 0 ? ['', 'If it fails [the action to simulate]:', ...rows] : []),
+    ...assumptionLines(assumptionsOfFailures(cluster, failures)),
+  ];
+  return printedOutcome(`${lines.join('\n')}\n`, mark !== 'red');
+}

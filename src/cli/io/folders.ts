@@ -1,0 +1,60 @@
+/** Limits reading to the designs in some folders, for commands that a chat calls. */
+
+import { realpathSync, statSync } from 'node:fs';
+import path from 'node:path';
+import { describeSystemError } from '../../io/text-files';
+import { formatList } from '../../util/text';
+import { UsageError } from '../call';
+
+/** The absolute paths of a folder: as it was named, and without links, junctions, mapped drives and short names. */
+export interface Folder {
+  readonly named: string;
+  readonly real: string;
+}
+
+function realPath(name: string): string {
+  try {
+    return realpathSync.native(path.resolve(name));
+  } catch (error) {
+    throw new UsageError(`cannot read ${name}: ${describeSystemError(error)}.`);
+  }
+}
+
+/** Throws `UsageError` if there is no such folder. */
+export function resolveFolder(name: string): Folder {
+  const real = realPath(name);
+  if (!statSync(real).isDirectory()) throw new UsageError(`${name} is not a folder. Name the folder of your designs.`);
+  return { named: path.resolve(name), real };
+}
+
+/** Compares only the names. Those of Windows ignore case, and no relative path leads to another drive. */
+export function isInFolder(folder: string, file: string, paths = path): boolean {
+  const relative = paths.relative(folder, file);
+  return !paths.isAbsolute(relative) && relative.split(paths.sep)[0] !== '..';
+}
+
+/** Returns the real path of a design within the folders. Throws `UsageError` for any other file. */
+export function designInFolders(file: string, folders: readonly Folder[]): string {
+  const [named, real] = [folders.map((folder) => folder.named), folders.map((folder) => folder.real)];
+  const allow = (name: string, roots: readonly string[]): string => {
+    if (/\.hacluster$/i.test(name) && roots.some((root) => isInFolder(root, name))) return name;
+    throw new UsageError(
+      `cannot read ${file}: only .hacluster files stored within ${formatList(named, 'or')} are read. Put the design there.`,
+    );
+  };
+  // The name is checked first, because merely resolving \\server\share signs in to that server.
+  allow(file, [...named, ...real]);
+  return allow(realPath(file), real);
+}
+
+let allowedFolders: readonly Folder[] | undefined;
+
+/** Applies to all designs that this thread reads from now on. */
+export function restrictReading(folders: readonly Folder[]): void {
+  allowedFolders = folders;
+}
+
+/** Returns the path under which to open a design. Throws `UsageError` if this thread may not read it. */
+export function allowedPath(file: string): string {
+  return allowedFolders ? designInFolders(file, allowedFolders) : file;
+}

@@ -1,0 +1,29 @@
+/** Runs a call on a worker thread, so that the main thread stays free for Ctrl-C and for cancellation. */
+
+import path from 'node:path';
+import { Worker } from 'node:worker_threads';
+import { describeCall, internalErrorOutcome, type CommandOutcome, type OnProgress } from './call';
+import { isOutcome, isReport, type CommandWork } from './worker-messages';
+
+/** The bundle that holds the commands. */
+const workerFile = path.join(__dirname, 'cli-worker.js');
+
+/** `signal` ends the thread. */
+export function runInWorker(work: CommandWork, onProgress: OnProgress, signal?: AbortSignal): Promise<CommandOutcome> {
+  return new Promise((resolve) => {
+    signal?.throwIfAborted();
+    const broken = (error: unknown): void => {
+      resolve(internalErrorOutcome(error, describeCall(work.call)));
+    };
+    const worker = new Worker(workerFile, { workerData: work });
+    signal?.addEventListener('abort', () => void worker.terminate());
+    worker.on('message', (message: unknown) => {
+      if (isReport(message)) onProgress(message.progress);
+      if (isOutcome(message)) resolve(message);
+    });
+    worker.once('error', broken);
+    worker.once('exit', () => {
+      broken('it ended without an answer');
+    });
+  });
+}
