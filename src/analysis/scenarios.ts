@@ -63,6 +63,8 @@ const isListed: Readonly<Record<SubjectKind, boolean>> = {
   workload: true,
   guest_cluster: true,
   nlb_cluster: true,
+  // No event is about it.
+  application: false,
   // These share their block: the adapters of all nodes one in `defaults`, a link that of a site, and a copy that of its disk.
   adapter: false,
   link: false,

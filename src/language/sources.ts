@@ -93,6 +93,10 @@ export const sources = {
   multipath: { title: 'Set-MPIOSetting', url: `${learn}/powershell/module/mpio/set-mpiosetting` },
   planVolumes: { title: 'Plan volumes', url: `${learn}/windows-server/storage/storage-spaces/plan-volumes` },
   scaleOutFileServer: { title: 'Scale-Out File Server overview', url: `${clustering}/sofs-overview` },
+  hyperVReplica: {
+    title: 'Hyper-V Replica overview',
+    url: `${learn}/windows-server/virtualization/hyper-v/replication-overview`,
+  },
   storageReplica: {
     title: 'Storage Replica overview',
     url: `${learn}/windows-server/storage/storage-replica/storage-replica-overview`,

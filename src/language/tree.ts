@@ -110,6 +110,8 @@ export type ExpectTerm =
   | { readonly kind: 'owned'; readonly subject: SubjectPhrase; readonly by: Word }
   | { readonly kind: 'outage'; readonly subject: SubjectPhrase; readonly below: NumberValue }
   | { readonly kind: 'no_outage'; readonly subject: SubjectPhrase }
+  | { readonly kind: 'no_data_loss' }
+  | { readonly kind: 'no_data_loss'; readonly subject: SubjectPhrase }
   | { readonly kind: 'cluster'; readonly state: Word }
   | { readonly kind: 'all_services'; readonly state: Word };
 

@@ -56,6 +56,10 @@ export function buildCluster(
     affinityRules: collect('affinityRules'),
     guestClusters: collect('guestClusters'),
     nlbClusters: collect('nlbClusters'),
+    applications: collect('applications'),
+    tiers: collect('tiers'),
+    replications: collect('replications'),
+    backups: collect('backups'),
     scenarios: collect('scenarios'),
   };
   const nodes = withCacheReserves(numbered(declaredOnly.unnumberedNodes, before), declaredOnly.storages.all);
@@ -176,6 +180,10 @@ function assemble(
     workloads: collections.workloads,
     guestClusters: collections.guestClusters,
     nlbClusters: collections.nlbClusters,
+    applications: collections.applications,
+    tiers: collections.tiers,
+    replications: collections.replications,
+    backups: collections.backups,
     scenarios: collections.scenarios,
     diskResources: collections.diskResources,
     paths,

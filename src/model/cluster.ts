@@ -3,6 +3,10 @@
 import type { Version } from '../language/schema/version';
 import type { BoundDeclaration } from './bind/declaration';
 import type {
+  Application,
+  Tier,
+  Replication,
+  Backup,
   Adapter,
   AffinityRule,
   ClusterNode,
@@ -78,6 +82,10 @@ export interface Cluster {
   readonly workloads: Collection<Workload & { readonly machine: string }>;
   readonly guestClusters: Collection<GuestCluster>;
   readonly nlbClusters: Collection<NlbCluster>;
+  readonly applications: Collection<Application>;
+  readonly tiers: Collection<Tier>;
+  readonly replications: Collection<Replication>;
+  readonly backups: Collection<Backup>;
   readonly scenarios: Collection<Scenario>;
   /**
    * Resources that represent a disk, by the key of the disk. Disks in Available Storage, Cluster Shared Volumes and

@@ -156,6 +156,10 @@ export interface GuestCluster extends Element<'guest_cluster'> {
 }
 
 export type NlbCluster = Element<'nlb_cluster'>;
+export type Application = Element<'application'>;
+export type Tier = Element<'tier'>;
+export type Replication = Element<'replication'>;
+export type Backup = Element<'backup'>;
 
 export interface Scenario extends Element<'scenario'> {
   readonly statements: readonly (AtStatement | ExpectStatement)[];

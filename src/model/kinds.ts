@@ -21,7 +21,7 @@ interface KindRow {
    *
    * - `location`: nodes are in it, and fail with it.
    * - `fault`: it can fail. Verdicts try `fail KIND`, or for a link `disconnect site`.
-   * - `state`: it has a state in a run, and events can be about it.
+   * - `state`: it has a state in a run, and events or outages can be about it.
    * - `none`: a run is never about it.
    */
   readonly inRun: 'location' | 'fault' | 'state' | 'none';
@@ -50,6 +50,10 @@ export const elementKinds = {
   guest_cluster:   { label: 'guest cluster',   plural: 'guest clusters',   collection: 'guestClusters',   slot: null,              inRun: 'state' },
   nlb_cluster:     { label: 'NLB cluster',     plural: 'NLB clusters',     collection: 'nlbClusters',     slot: null,              inRun: 'state' },
   replica:         { label: 'replica',         plural: 'replicas',         collection: null,              slot: null,              inRun: 'state' },
+  application:     { label: 'application',     plural: 'applications',     collection: 'applications',    slot: null,              inRun: 'state' },
+  tier:            { label: 'tier',            plural: 'tiers',            collection: 'tiers',           slot: null,              inRun: 'none' },
+  replication:     { label: 'replication',     plural: 'replications',     collection: 'replications',    slot: null,              inRun: 'none' },
+  backup:          { label: 'backup',          plural: 'backups',          collection: 'backups',         slot: null,              inRun: 'none' },
   scenario:        { label: 'scenario',        plural: 'scenarios',        collection: 'scenarios',       slot: null,              inRun: 'none' },
 } as const satisfies Readonly<Record<string, KindRow>>;
 

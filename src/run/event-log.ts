@@ -25,6 +25,8 @@ interface StatePeriod {
   /** Infinity for the last period. */
   readonly to_ms: number;
   readonly state: ClusterState;
+  /** The id of the last event before it. */
+  readonly lastEvent: number;
 }
 
 /** No cause, in a column of numbers: an event is never its own cause. */
@@ -301,7 +303,7 @@ export class EventLog {
       const end = this.#firstChangeOf(next);
       this.#apply(words, applied, end);
       const to_ms = next <= this.length ? this.timeOf(next) : Infinity;
-      yield { from_ms, to_ms, state };
+      yield { from_ms, to_ms, state, lastEvent: next - 1 };
       [from_ms, applied] = [to_ms, end];
     }
   }

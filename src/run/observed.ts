@@ -8,6 +8,7 @@ import type { Cluster } from '../model/cluster';
 import { isVirtualMachine, type Group, type GuestCluster, type VirtualMachine } from '../model/elements';
 import { findGroup, guestOf } from '../model/guest-clusters';
 import { shouldRun } from '../model/owners';
+import { servingIn } from './applications';
 import type { ClusterState } from './state';
 import { holderOfReplica, roleState } from './subjects';
 import type { Run, StateProperty, StateValue, Subject, SubjectKind } from './trace';
@@ -141,6 +142,10 @@ export function observedState(cluster: Cluster, state: ClusterState, { kind, nam
     case 'guest_cluster': {
       const guest = cluster.guestClusters.get(name.toLowerCase());
       return guest && guestClusterState(cluster, state, guest);
+    }
+    case 'application': {
+      const application = cluster.applications.get(name.toLowerCase());
+      return application && (servingIn(cluster, state)(application) ? 'online' : 'down');
     }
     case 'nlb_cluster':
       return recorded === 'serving' ? 'online' : recorded === 'offline' ? 'down' : recorded;

@@ -26,7 +26,7 @@ export interface RunRecord {
   readonly end_ms: number;
 }
 
-function shouldServe(cluster: Cluster, machine: VirtualMachine | undefined): boolean {
+export function shouldServe(cluster: Cluster, machine: VirtualMachine | undefined): boolean {
   if (machine?.values.state !== 'running') return false;
   if (machine.group === '') return machine.values.host !== undefined;
   const group = cluster.groups.get(machine.group);
@@ -57,6 +57,7 @@ export const kindsWithOutages: ReadonlySet<SubjectKind> = new Set<SubjectKind>([
   'workload',
   'guest_cluster',
   'nlb_cluster',
+  'application',
 ]);
 
 const knownGaps = new WeakMap<ClusterState, readonly Subject[]>();
@@ -172,6 +173,38 @@ export function outagesOf(run: RunRecord): readonly Outage[] {
       const lacksDisk = subject.kind === 'group' && waits.some(({ why }) => storageReasons.has(why));
       return { subject, from_ms, to_ms, reason: lacksDisk ? 'disk' : 'cut_off', began, ended, waits };
     });
+}
+
+/** Returns the total duration of some outages in ms; Infinity if one lasts until the end. */
+export function totalDuration(outages: readonly Outage[]): number {
+  return outages.reduce((sum, { from_ms, to_ms }) => sum + (to_ms ?? Infinity) - from_ms, 0);
+}
+
+/** Returns the periods in which `serves` was false, for subjects whose outages the engine does not record. */
+export function gapsOf<S extends Subject>(
+  run: RunRecord,
+  subjects: readonly S[],
+  serves: (state: ClusterState, subject: S) => boolean,
+): readonly Outage[] {
+  if (subjects.length === 0) return [];
+  const gaps: { -readonly [K in keyof Outage]: Outage[K] }[] = [];
+  const latest = new Map<S, (typeof gaps)[number]>();
+  const backdate = createBackdater(run.stalls);
+  for (const { from_ms: time_ms, state, lastEvent } of run.log.periods(run.initial))
+    for (const element of subjects) {
+      const last = latest.get(element);
+      if (serves(state, element)) {
+        if (last?.to_ms === null) [last.to_ms, last.ended] = [time_ms, lastEvent];
+      } else if (last?.to_ms !== null) {
+        const subject = subjectOf(element.kind, element.name);
+        const from_ms = Math.max(backdate(subject, time_ms), last?.to_ms ?? 0);
+        const began = time_ms > 0 || serves(run.initial, element) ? lastEvent : null;
+        const gap = { subject, from_ms, to_ms: null, began, ended: null, waits: [] };
+        gaps.push(gap);
+        latest.set(element, gap);
+      }
+    }
+  return gaps;
 }
 
 const storageReasons: ReadonlySet<Wait['why']> = new Set<Wait['why']>(['disk', 'takeover', 'no_replica']);

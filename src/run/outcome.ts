@@ -7,9 +7,11 @@ import { durationOf, formatRounded } from '../model/duration';
 import { machinesOf } from '../model/owners';
 import { formatState } from '../util/text';
 import { checkAllServices } from './all-services';
+import { allOutagesOf } from './applications';
+import { checkNoDataLoss } from './data-loss';
 import type { RunInput, TimedExpectation } from './input';
 import { observedState } from './observed';
-import { createBackdater, isAvailable, kindsWithOutages, outageReasons, outagesOf, type RunRecord } from './outages';
+import { gapsOf, isAvailable, kindsWithOutages, outageReasons, outagesOf, type RunRecord } from './outages';
 import type { ClusterState } from './state';
 import {
   findSubject,
@@ -22,24 +24,6 @@ import {
   stateOf,
 } from './subjects';
 import { subjectOf, type StateValue, type Subject } from './trace';
-
-/** Returns the periods in which `serves` was false, for subjects without outages. */
-function gapsOf(
-  run: RunRecord,
-  subject: Subject,
-  serves: (state: ClusterState) => boolean,
-): readonly { readonly from_ms: number; readonly to_ms: number | null }[] {
-  const gaps: { from_ms: number; to_ms: number | null }[] = [];
-  const backdate = createBackdater(run.stalls);
-  for (const { from_ms, state } of run.log.periods(run.initial)) {
-    const last = gaps.at(-1);
-    const open = last?.to_ms === null ? last : undefined;
-    if (serves(state)) {
-      if (open) open.to_ms = from_ms;
-    } else if (!open) gaps.push({ from_ms: Math.max(backdate(subject, from_ms), last?.to_ms ?? 0), to_ms: null });
-  }
-  return gaps;
-}
 
 export interface ExpectationVerdict {
   readonly text: string;
@@ -81,7 +65,16 @@ function describerOf(cluster: Cluster, subject: Subject, expected: string): Clai
   };
 }
 
-function claimOf(cluster: Cluster, term: ExpectTerm): Claim | undefined {
+/** An application either serves or is down. */
+function claimOfApplication(run: RunRecord, subject: Subject, expected: string): Claim {
+  const gaps = gapsFor(run, subject);
+  const describe: Claim['describe'] = (_, time_ms) =>
+    gaps.some(({ from_ms, to_ms }) => from_ms <= time_ms && time_ms < to_ms) ? 'down' : 'serving';
+  return { holds: (state, time_ms) => describe(state, time_ms) === expected, describe };
+}
+
+function claimOf(run: RunRecord, term: ExpectTerm): Claim | undefined {
+  const { cluster } = run;
   if (term.kind === 'cluster') {
     const stateNow = (state: ClusterState): string => String(state.get('cluster', cluster.name, 'state'));
     return {
@@ -100,6 +93,7 @@ function claimOf(cluster: Cluster, term: ExpectTerm): Claim | undefined {
     };
   }
   const { on } = term;
+  if (subject.kind === 'application' && !on) return claimOfApplication(run, subject, term.state.text);
   return {
     holds: (state) =>
       isInState(cluster, state, subject, term.state.text) &&
@@ -143,8 +137,8 @@ function gapsFor(run: RunRecord, subject: Subject): readonly Window[] {
   const machine = machineSubject(cluster, subject);
   const own = machine ?? (kindsWithOutages.has(subject.kind) ? subject : undefined);
   const gaps = own
-    ? outagesOf(run).filter((outage) => outage.subject.kind === own.kind && outage.subject.name === own.name)
-    : gapsOf(run, subject, (state) => isServing(cluster, state, subject));
+    ? allOutagesOf(run).outages.filter((outage) => outage.subject.kind === own.kind && outage.subject.name === own.name)
+    : gapsOf(run, [subject], (state) => isServing(cluster, state, subject));
   return gaps.map(({ from_ms, to_ms }) => ({ from_ms, to_ms: to_ms ?? Infinity }));
 }
 
@@ -274,7 +268,12 @@ function checkTerm(
   const { since_ms, statement } = expectation;
   const window = windowOf(statement.time, since_ms, run.end_ms);
   if (term.kind === 'all_services') return checkAllServices(run, statement.time, window, input);
-  const claim = claimOf(run.cluster, term);
+  if (term.kind === 'no_data_loss') {
+    if (!('subject' in term)) return checkNoDataLoss(run, undefined);
+    const subject = findSubject(run.cluster, term.subject);
+    return subject && checkNoDataLoss(run, subject);
+  }
+  const claim = claimOf(run, term);
   if (claim && statement.time?.kind === 'within') return checkWithin(run, term, claim, window, input);
   if (claim) return look(run, claim, window, statement.time?.kind !== 'always');
   const timed = statement.time !== undefined && statement.time.kind !== 'always';
@@ -312,7 +311,7 @@ function describeUnreported(
 ): string | undefined {
   if (term?.kind !== 'state' || term.state.text !== 'online' || time?.kind === 'within') return undefined;
   const subject = findSubject(run.cluster, term.subject);
-  const reported = claimOf(run.cluster, term);
+  const reported = claimOf(run, term);
   if (!subject || !reported) return undefined;
   const found = look(
     run,

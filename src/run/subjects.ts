@@ -100,6 +100,7 @@ export const declaredSubjects: Readonly<Record<SubjectKind, (cluster: Cluster) =
   workload: ({ workloads }) => workloads,
   guest_cluster: ({ guestClusters }) => guestClusters,
   nlb_cluster: ({ nlbClusters }) => nlbClusters,
+  application: ({ applications }) => applications,
   switch: ({ switches }) => switches,
   adapter: declaredAdapters,
   server: ({ servers }) => servers,

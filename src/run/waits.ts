@@ -58,7 +58,7 @@ export const waitReasons = [
   'dependency',
   /** An action has stopped it. */
   'stopped',
-  /** A resource or an application has failed, and is not restarted or fails each time. */
+  /** A resource or a workload has failed, and is not restarted or fails each time. */
   'failed',
   /** A resource needs longer to start than its pending timeout. */
   'timeout',
@@ -68,8 +68,10 @@ export const waitReasons = [
   'not_clustered',
   'guest_quorum',
   'too_few_hosts',
-  /** It is an application, and its virtual machine is down. */
+  /** It is a workload, and its virtual machine is down. */
   'machine',
+  /** It is an application, and some of its members are down. */
+  'members',
 ] as const;
 
 export type WaitReason = (typeof waitReasons)[number];
@@ -79,7 +81,7 @@ export interface Reason {
   readonly why: WaitReason;
   /** The storage or witness that it lacks, the role that has preempted it, or the resource that has failed. */
   readonly names?: readonly string[] | undefined;
-  /** The members of a guest cluster or NLB cluster that are down. */
+  /** The members of a guest cluster, NLB cluster or application that are down. */
   readonly members?: readonly string[] | undefined;
   /** The event that has stopped it or made it fail, or in which its guest cluster has lost quorum. */
   readonly event?: number | undefined;

@@ -1,11 +1,11 @@
 /** The main loop of a run, and its result. */
 import type { Cluster } from '../model/cluster';
 import type { ClusterNode } from '../model/elements';
+import { allOutagesOf } from '../run/applications';
 import type { RunInput, TimedAction } from '../run/input';
-import { outagesOf } from '../run/outages';
 import { checkExpectations } from '../run/outcome';
 import type { ClusterState } from '../run/state';
-import type { Outage, Run, TraceEvent } from '../run/trace';
+import type { Run, TraceEvent } from '../run/trace';
 import { work } from '../run/work';
 import { runToEnd } from '../util/slices';
 import { planActions } from './actions';
@@ -94,7 +94,7 @@ function endRun({ engine, initial, end }: StartedRun, input: RunInput, bounded: 
     .map(({ text }) => text);
   const recorded = { cluster, log, initial, stalls: engine.infrastructure.stalls, waits: engine.waits, end_ms };
   let final: ClusterState | undefined;
-  let outages: readonly Outage[] | undefined;
+  const derived = allOutagesOf(recorded);
   end();
   const verdicts = input.expectations.map((expectation) => checkExpectations(recorded, expectation, input));
   return {
@@ -108,7 +108,10 @@ function endRun({ engine, initial, end }: StartedRun, input: RunInput, bounded: 
       return (final ??= log.stateAfter(initial));
     },
     get outages() {
-      return (outages ??= outagesOf(recorded));
+      return derived.outages;
+    },
+    get unlistedOutages() {
+      return derived.unlistedOutages;
     },
     choices: log.choices,
     verdicts,

@@ -11,6 +11,18 @@ export interface Interruption {
   readonly outage_ms: number;
 }
 
+/** What faults do to an application. It is never counted among the services. */
+export interface ApplicationEffect {
+  readonly name: string;
+  /** Infinity if it stays down. */
+  readonly outage_ms: number;
+  /** It stays down, but the steps of `recovery` bring it back. */
+  readonly needsAdministrator: boolean;
+  readonly mayLoseData: boolean;
+  /** False if the answer depends on a service that is not tested. */
+  readonly isTested: boolean;
+}
+
 /** Faults whose joint effect the simulation cannot judge. They are neither survived nor a counterexample. */
 export interface UntestedFaults {
   readonly faults: readonly Fault[];
@@ -31,7 +43,7 @@ export interface UntestedFaults {
   readonly services: readonly Service[];
 }
 
-/** Services that are in none of the lists keep running. Each list is in the order of the services. */
+/** Services that are in none of the lists keep running. Each list is in the order of the services. `WaysBack` adds downtimes. */
 export interface Outcome {
   /** In the order in which they happen; none for the design at rest. */
   readonly faults: readonly Fault[];
@@ -50,6 +62,10 @@ export interface Outcome {
   readonly recovery?: { readonly steps: number; readonly restores: readonly Service[] } | undefined;
   /** The disks and availability groups that may lose data, by the faults or by the steps. */
   readonly dataAtRisk: readonly string[];
+  /** The services whose data that is. */
+  readonly losingData: readonly Service[];
+  /** Those that are affected or not tested. */
+  readonly applications: readonly ApplicationEffect[];
   /** Those of the faults whose effect the design does not describe, and the further services that they may keep down. */
   readonly untested: UntestedFaults | undefined;
   readonly notTested: readonly Service[];
@@ -65,6 +81,8 @@ export const noOutage: Outcome = {
   lost: [],
   unprotected: [],
   dataAtRisk: [],
+  losingData: [],
+  applications: [],
   notTested: [],
 };
 
@@ -82,6 +100,8 @@ export function narrowOutcome(outcome: Outcome, isKept: (service: Service) => bo
     unprotected: outcome.unprotected.filter(isKept),
     recovery: recovery && restores.length > 0 ? { ...recovery, restores } : undefined,
     dataAtRisk,
+    losingData: outcome.losingData.filter(isKept),
+    applications: outcome.applications,
     untested,
     notTested: outcome.notTested.filter(isKept),
   };

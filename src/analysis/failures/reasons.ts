@@ -30,6 +30,7 @@ const outputWords = {
   failed: 'dependency',
   timeout: 'dependency',
   machine: 'dependency',
+  members: 'dependency',
 } as const satisfies Partial<Record<WaitReason, DownReason>>;
 
 function hasOutputWord(why: WaitReason): why is keyof typeof outputWords {

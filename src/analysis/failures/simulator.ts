@@ -4,13 +4,15 @@
  */
 import type { Cluster } from '../../model/cluster';
 import { availabilityGroupOf, replicatedElements } from '../../model/replicas';
+import { dataLossIn } from '../../run/data-loss';
 import type { TimedAction } from '../../run/input';
 import { isAvailable } from '../../run/outages';
 import { endState, type ClusterState } from '../../run/state';
-import type { Outage, Run, TraceEvent } from '../../run/trace';
+import type { Outage, Run } from '../../run/trace';
 import { timings } from '../../simulation/rules';
 import { simulate } from '../../simulation/simulate';
 import { distinct } from '../../util/arrays';
+import { applicationEffects, servicesLosingData } from './applications';
 import {
   elementsFailedBy,
   faultAction,
@@ -35,11 +37,6 @@ export interface FailureOutcome extends Outcome {
   readonly whyDown: (service: Service) => DownReason;
   /** Returns the same with the storage that the service lacks. */
   readonly lossOf: (service: Service) => Loss;
-}
-
-/** Returns the failovers of a run to a replica that may lack data. */
-export function dataLossIn({ events }: Run): readonly TraceEvent[] {
-  return events.filter(({ details }) => details?.['may_lose_data'] === true);
 }
 
 const minute_ms = 60_000;
@@ -117,6 +114,7 @@ export class FailureSimulator {
   readonly #mayHaveReplicas: boolean;
   /** Outages that end and that no fault causes, such as the wait of a virtual machine that starts late. */
   readonly #outagesAtRest: ReadonlySet<string> = new Set();
+  readonly #runAtRest: Run | undefined;
   /** What stays down after each single fault that has been simulated. */
   readonly #downByFault = new Map<string, readonly Service[]>();
 
@@ -128,6 +126,7 @@ export class FailureSimulator {
       cluster.guestClusters.all.some(({ groups }) => groups.some(availabilityGroupOf));
     const run = this.run([]);
     this.atRest = withFailedStarts(cluster, this.evaluate(run, []));
+    this.#runAtRest = run;
     this.#downAtRest = new Set(this.atRest.down);
     this.#outagesAtRest = new Set(
       run.outages.filter((one) => one.to_ms !== null && !obstacleDuring(one)).map(outageKey),
@@ -236,6 +235,9 @@ export class FailureSimulator {
     const down = stopped.filter((service) => !unprotected.has(service));
     const mayHaveReplicas = this.#mayHaveReplicas;
     let lost: readonly Loss[] | undefined;
+    const [open, usual] = [leftOpen(untested, down), this.#runAtRest];
+    let applications: Outcome['applications'] | undefined;
+    let losingData: Outcome['losingData'] | undefined;
     let dataAtRisk: readonly string[] | undefined;
     return {
       faults,
@@ -250,7 +252,13 @@ export class FailureSimulator {
       get dataAtRisk() {
         return (dataAtRisk ??= mayHaveReplicas ? distinct(dataLossIn(run).map(({ subject }) => subject.name)) : []);
       },
-      ...leftOpen(untested, down),
+      get losingData() {
+        return (losingData ??= this.dataAtRisk.length > 0 ? servicesLosingData(cluster, run) : []);
+      },
+      get applications() {
+        return (applications ??= applicationEffects(cluster, run, usual, open.notTested));
+      },
+      ...open,
       run,
       get isClusterRunning() {
         return isRunning(cluster, run);

@@ -1,17 +1,10 @@
 /** Databases that name no storage: they can be on any disk that nothing else uses, and otherwise count as on local drives. */
 import type { Cluster } from '../../model/cluster';
-import {
-  isAvailabilityGroup,
-  isDiskResource,
-  isSqlServer,
-  type Disk,
-  type Group,
-  type Resource,
-  type Storage,
-} from '../../model/elements';
+import { isDiskResource, isSqlServer, type Disk, type Resource, type Storage } from '../../model/elements';
 import { allGroups } from '../../model/guest-clusters';
 import type { FaultKind } from '../../model/kinds';
-import { disksUsedBy, filePathsOf, lacksFiles, providerKey, providersOf } from '../../model/needs/storage';
+import { unplacedDatabaseOf } from '../../model/needs/data';
+import { disksUsedBy, providerKey } from '../../model/needs/storage';
 import { sharedPlacesOf } from '../../model/needs/unnamed-files';
 import { reaches } from '../../model/owners';
 import { storagesOf } from '../../model/replicas';
@@ -21,21 +14,6 @@ import { elementsFailedBy, possibleFaults } from './faults';
 import type { UntestedFaults } from './outcome';
 import { servicesOf } from './services';
 import { filesGap, placesCutOff, placesForFiles, rolesOf, type User } from './unknown-files';
-
-/** Types of Windows that keep no data, and a resource without a type. */
-const withoutData = /^$|(?:network name|address|broker|witness|cluster wmi|health service|task scheduler)$/i;
-
-/** A resource of any other type can be a database, too. */
-function unplacedDatabaseOf(cluster: Cluster, { resources }: Group): Resource | undefined {
-  const instance = resources.find((one) => isSqlServer(one) && lacksFiles(cluster, one));
-  if (instance) return instance;
-  if (resources.some((one) => filePathsOf(cluster, one).length + providersOf(cluster, one).length > 0))
-    return undefined;
-  return (
-    resources.find(isAvailabilityGroup) ??
-    resources.find((one) => one.kind === 'resource' && !withoutData.test(one.values.type ?? ''))
-  );
-}
 
 function unplacedDatabases(cluster: Cluster): readonly User[] {
   return servicesOf(cluster)

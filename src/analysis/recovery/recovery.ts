@@ -179,9 +179,10 @@ class RecoverySearch {
     readonly cluster: Cluster,
     readonly run: Run,
     down: readonly Service[],
+    from_ms = 0,
   ) {
     this.#down = new Set(down);
-    this.#start_ms = firstStepTime(run);
+    this.#start_ms = Math.max(firstStepTime(run), from_ms);
   }
 
   *find(): Generator<undefined, SearchResult> {
@@ -349,6 +350,16 @@ export function lossesDespiteFailover(cluster: Cluster, run: Run): readonly Loss
 /** Returns the nodes on which a forced failover fails by the assumption `no-partner`. */
 export function targetsWithoutPartner(cluster: Cluster, run: Run): readonly string[] {
   return runToEnd(search(cluster, run)).withoutPartner ?? [];
+}
+
+/** Like {@link findRecoveryInSlices}, with no step before a time. */
+export function* findRecoveryFrom(
+  cluster: Cluster,
+  run: Run,
+  from_ms: number,
+): Generator<undefined, Recovery | undefined> {
+  const down = isCutShort(cluster, run) ? [] : servicesDownIn(cluster, run);
+  return down.length > 0 ? (yield* new RecoverySearch(cluster, run, down, from_ms).find()).recovery : undefined;
 }
 
 /** Like {@link findRecovery}, in slices of some milliseconds. */

@@ -5,7 +5,9 @@
 
 import type { Cluster } from '../../model/cluster';
 import { faultKinds } from '../../model/kinds';
+import { dataLossIn } from '../../run/data-loss';
 import { historyOf } from '../../run/history';
+import { totalDuration } from '../../run/outages';
 import { candidatesOf } from '../../run/placements';
 import { endState, type ClusterState } from '../../run/state';
 import {
@@ -23,7 +25,7 @@ import { distinct, groupBy } from '../../util/arrays';
 import { faultsKey, possibleFaults, type Fault } from '../failures/faults';
 import type { Outcome, UntestedFaults } from '../failures/outcome';
 import type { Service } from '../failures/services';
-import { dataLossIn, FailureSimulator, nodesLostIn } from '../failures/simulator';
+import { FailureSimulator, nodesLostIn } from '../failures/simulator';
 import { untestedAmong } from '../failures/untested';
 import { endsOutageOfFailure, outageReason, type OutageReason } from './reasons';
 
@@ -72,11 +74,6 @@ export interface RunResult {
   readonly failedExpectations: number;
   /** More would have happened after its end. */
   readonly isCutShort: boolean;
-}
-
-/** Returns the total duration of some outages in ms; Infinity if one lasts until the end. */
-export function totalDuration(outages: readonly Outage[]): number {
-  return outages.reduce((sum, { from_ms, to_ms }) => sum + (to_ms ?? Infinity) - from_ms, 0);
 }
 
 function refusedActions(run: Run): readonly RefusedAction[] {

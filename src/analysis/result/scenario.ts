@@ -9,12 +9,12 @@ import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import { causedAt } from '../../run/all-services';
 import type { TimedAction } from '../../run/input';
-import { isAvailable } from '../../run/outages';
+import { totalDuration, isAvailable } from '../../run/outages';
 import { endState } from '../../run/state';
 import { declaredSubject, locationOfSubject, stateOf } from '../../run/subjects';
 import { formOf, subjectKey, type Outage, type Run, type Subject } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
-import { runResult, totalDuration, type Affected } from './result';
+import { runResult, type Affected } from './result';
 
 /** Maximum number of services with an outage that get an expectation, and of those without. */
 const maxExpected = 10;

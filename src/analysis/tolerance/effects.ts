@@ -22,8 +22,8 @@ export interface TableOutcome extends Outcome {
 type Numbered<T> = T extends Service ? number : T extends object ? { readonly [K in keyof T]: Numbered<T[K]> } : T;
 
 /** A row with positions in place of its services, so that a thread can send it. */
-type SentOutcome = Numbered<Pick<Outcome, 'interrupted' | 'lost' | 'unprotected' | 'recovery'>> &
-  Pick<TableOutcome, 'id' | 'effects' | 'faults' | 'actions' | 'isAfterSettling' | 'dataAtRisk'>;
+type SentOutcome = Numbered<Pick<Outcome, 'interrupted' | 'lost' | 'unprotected' | 'recovery' | 'losingData'>> &
+  Pick<TableOutcome, 'id' | 'effects' | 'faults' | 'actions' | 'isAfterSettling' | 'dataAtRisk' | 'applications'>;
 
 function toSent(id: string, outcome: Outcome, effects: readonly Effect[]): SentOutcome {
   const { faults, actions, isAfterSettling, dataAtRisk, interrupted, lost, unprotected, recovery } = outcome;
@@ -34,6 +34,8 @@ function toSent(id: string, outcome: Outcome, effects: readonly Effect[]): SentO
     actions,
     isAfterSettling,
     dataAtRisk,
+    applications: outcome.applications,
+    losingData: outcome.losingData.map(({ position }) => position),
     interrupted: interrupted.map((one) => ({ ...one, service: one.service.position })),
     lost: lost.map((one) => ({ ...one, service: one.service.position })),
     unprotected: unprotected.map(({ position }) => position),
@@ -52,6 +54,7 @@ export function receiveOutcome(cluster: Cluster, sent: SentOutcome): TableOutcom
     down,
     lost,
     unprotected,
+    losingData: at(sent.losingData),
     interrupted: sent.interrupted.flatMap((one) => at([one.service]).map((service) => ({ ...one, service }))),
     recovery: sent.recovery && { ...sent.recovery, restores: at(sent.recovery.restores) },
     ...leftOpen(untestedAmong(cluster, sent.faults), down),

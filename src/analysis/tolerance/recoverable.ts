@@ -1,6 +1,7 @@
 /** What an administrator can do about a failure that keeps services down. */
 import type { Cluster } from '../../model/cluster';
 import { distinct } from '../../util/arrays';
+import { applicationEffects, servicesLosingData } from '../failures/applications';
 import { elementsFailedBy, type Fault } from '../failures/faults';
 import { type Outcome, allDown, narrowOutcome, worstFirst, worstOutcome } from '../failures/outcome';
 import { needsAnyDisk, type DownReason } from '../failures/reasons';
@@ -20,12 +21,18 @@ export function* withRecovery<Progress>(
   const search = findRecoveryInSlices(cluster, simulated.run);
   let step = search.next();
   for (; !step.done; step = search.next()) yield progress;
-  const { steps = [], restores: all = [] } = step.value ?? {};
+  const { steps = [], restores: all = [], run = simulated.run } = step.value ?? {};
   const restores = all.filter(runsAtRest);
   if (restores.length === 0) return outcome;
   const forced = steps.flatMap((one) => (one.kind === 'force failover' && one.mayLoseData ? [one.name] : []));
   const dataAtRisk = distinct([...outcome.dataAtRisk, ...forced]);
-  return { ...outcome, recovery: { steps: steps.length, restores }, dataAtRisk };
+  const after = new Map(applicationEffects(cluster, run, undefined, []).map((effect) => [effect.name, effect]));
+  const applications = outcome.applications.map((effect) => {
+    const { outage_ms, mayLoseData } = after.get(effect.name) ?? effect;
+    return { ...effect, mayLoseData, needsAdministrator: effect.outage_ms === Infinity && outage_ms < Infinity };
+  });
+  const losingData = servicesLosingData(cluster, run).filter(runsAtRest);
+  return { ...outcome, recovery: { steps: steps.length, restores }, dataAtRisk, losingData, applications };
 }
 
 /**

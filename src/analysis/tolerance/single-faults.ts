@@ -83,6 +83,14 @@ function preemptedAmong({ run, interrupted }: FailureOutcome): readonly Service[
 interface SingleFaultOptions {
   /** Whether to search for the steps of an administrator, which takes further runs. */
   readonly searchesSteps?: boolean;
+  /** Whether a pool of Storage Spaces Direct also fails as a whole. */
+  readonly includesPools?: boolean;
+  /** Gets each outcome of a fault, not only the worst, and can simulate more. */
+  readonly readOutcome?: (
+    fault: Fault,
+    outcome: FailureOutcome,
+    progress: Progress,
+  ) => Generator<Progress, void, undefined>;
   /** Can read more from each run. */
   readonly onOutcome?: ((result: SingleFault, simulated: FailureOutcome) => void) | undefined;
 }
@@ -91,13 +99,15 @@ interface SingleFaultOptions {
 export function* listSingleFaults(
   simulator: FailureSimulator,
   kinds: readonly FaultKind[],
-  { searchesSteps = false, onOutcome }: SingleFaultOptions = {},
+  { searchesSteps = false, includesPools = false, readOutcome, onOutcome }: SingleFaultOptions = {},
 ): Generator<Progress, SingleFaults, undefined> {
   const { cluster, atRest, runsAtRest } = simulator;
   const all = possibleFaults(cluster, kinds).filter(
     (fault) => !isCabledNetwork(cluster, fault) || mustSurvive(cluster, fault),
   );
-  const redundant = new Set(all.filter((fault) => isRedundant(cluster, fault) && !mustSurvive(cluster, fault)));
+  const isWanted = (fault: Fault): boolean =>
+    mustSurvive(cluster, fault) || (includesPools && fault.kind === 'storage');
+  const redundant = new Set(all.filter((fault) => isRedundant(cluster, fault) && !isWanted(fault)));
   const others = all.filter((fault) => !redundant.has(fault));
   const skipped = kinds.filter((kind) => others.filter((fault) => fault.kind === kind).length > maxFaultsOfKind);
   const faults = others.filter(({ kind }) => !skipped.includes(kind));
@@ -106,6 +116,7 @@ export function* listSingleFaults(
     const progress = { done, total: faults.length };
     yield progress;
     const outcomes = simulator.outcomes([fault]);
+    if (readOutcome) for (const outcome of outcomes) yield* readOutcome(fault, outcome, progress);
     const worst = worstOutcome(outcomes);
     const [outcome, simulated] = searchesSteps
       ? yield* worstWithRecovery(simulator, outcomes, progress)

@@ -34,7 +34,19 @@ import { successorOf, UnusedValues } from './unused-values';
 
 /** The keyword of a block, or a role that has none. `quorum` is the witness. A virtual machine brings its own configuration. */
 export type AddableKind =
-  Exclude<BlockName, 'cluster' | 'rules' | 'defaults' | 'include' | 'virtual_machine_configuration'> | 'sql_server';
+  | Exclude<
+      BlockName,
+      | 'cluster'
+      | 'rules'
+      | 'defaults'
+      | 'include'
+      | 'virtual_machine_configuration'
+      | 'application'
+      | 'tier'
+      | 'replication'
+      | 'backup'
+    >
+  | 'sql_server';
 
 type KindRow = readonly [noun: string, template: TemplateOf];
 

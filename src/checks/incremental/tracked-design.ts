@@ -73,6 +73,10 @@ class TrackedCluster implements Cluster {
   readonly workloads: Cluster['workloads'];
   readonly guestClusters: Cluster['guestClusters'];
   readonly nlbClusters: Cluster['nlbClusters'];
+  readonly applications: Cluster['applications'];
+  readonly tiers: Cluster['tiers'];
+  readonly replications: Cluster['replications'];
+  readonly backups: Cluster['backups'];
   readonly scenarios: Cluster['scenarios'];
   readonly paths: PathIndex;
 
@@ -102,6 +106,10 @@ class TrackedCluster implements Cluster {
     this.workloads = watched('workloads', cluster.workloads);
     this.guestClusters = watched('guestClusters', cluster.guestClusters);
     this.nlbClusters = watched('nlbClusters', cluster.nlbClusters);
+    this.applications = watched('applications', cluster.applications);
+    this.tiers = watched('tiers', cluster.tiers);
+    this.replications = watched('replications', cluster.replications);
+    this.backups = watched('backups', cluster.backups);
     this.scenarios = watched('scenarios', cluster.scenarios);
     this.paths = new TrackedPaths(cluster.paths, tracker);
   }

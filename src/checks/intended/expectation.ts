@@ -17,6 +17,7 @@ const ownStates: Readonly<Record<SubjectKind, Readonly<Record<string, string>>>>
   disk: { up: 'online', down: 'failed' },
   workload: ofServices,
   guest_cluster: ofServices,
+  application: { ...ofServices, offline: 'down', failed: 'down' },
   nlb_cluster: { ...ofServices, down: 'offline' },
 };
 

@@ -146,6 +146,7 @@ const stateProperties: Readonly<Record<SubjectKind, readonly StateProperty[]>> =
   cluster: ['state', 'votes', 'present', 'needed'],
   guest_cluster: ['state', 'votes', 'present', 'needed'],
   nlb_cluster: ['state', 'present', 'needed'],
+  application: [],
   network: ['state'],
   storage: ['state'],
   witness: ['state', 'votes'],

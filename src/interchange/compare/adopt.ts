@@ -147,7 +147,7 @@ export function isInherited({ defaults }: Adoption, keyword: string, name: strin
 function kindNamed(schema: AttributeSchema): string | undefined {
   if (schema.type === 'path') return 'path';
   if ('to' in schema) return schema.to === 'resource' ? 'disk' : schema.to;
-  return schema.type === 'witness' || schema.type === 'dependency' ? 'disk' : undefined;
+  return schema.type === 'witness' ? 'disk' : undefined;
 }
 
 type Named = Pick<Word, 'span' | 'text'>;

@@ -157,6 +157,7 @@ const subjectKind = word<SubjectKind>({
   workload: true,
   guest_cluster: true,
   nlb_cluster: true,
+  application: true,
   site: true,
   rack: true,
   switch: true,

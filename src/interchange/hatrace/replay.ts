@@ -93,6 +93,7 @@ export function replayedRun(trace: SavedTrace, cluster: Cluster, canSimulate: bo
     initial: initialOf(trace, canSimulate ? startRun(cluster).initial : emptyState()),
     final: undefined,
     outages: [],
+    unlistedOutages: [],
     choices: trace.choices ?? [],
     verdicts: trace.expectations.flatMap((verdict) => {
       const place = present?.expectations.find(({ text }) => text === verdict.text)?.place ?? instead;

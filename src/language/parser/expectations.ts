@@ -20,7 +20,7 @@ export function parseExpect(cursor: Cursor): ExpectStatement {
   const start = cursor.next().start;
   const line = takeLine(cursor);
   const term = parseTerm(line);
-  const time = term ? parseTime(line) : undefined;
+  const time = term && term.kind !== 'no_data_loss' ? parseTime(line) : undefined;
   if (term) finishLine(line);
   return { kind: 'expect', span: { start, end: cursor.lastEnd() }, term: line.failed ? undefined : term, time };
 }
@@ -42,6 +42,10 @@ function parseTerm(line: ParsedLine): ExpectTerm | undefined {
     const subject = parseSubject(line);
     return subject && { kind: 'no_outage', subject };
   }
+  if (peekInLine(line)?.text === 'no' && next?.text === 'data') {
+    line.at += 2;
+    return parseNoDataLoss(line);
+  }
   if (peekInLine(line)?.text === 'cluster' && (next?.text === 'running' || next?.text === 'stopped')) {
     line.at += 2;
     return { kind: 'cluster', state: wordOfToken(next) };
@@ -50,6 +54,13 @@ function parseTerm(line: ParsedLine): ExpectTerm | undefined {
   if (!isStateWord(next?.text ?? '') && takeWord(line, 'all')) return parseAllServices(line);
   const subject = parseSubject(line);
   return subject && parseState(line, subject);
+}
+
+function parseNoDataLoss(line: ParsedLine): ExpectTerm | undefined {
+  if (!takeWord(line, 'loss')) return reportLineProblem(line, `Expected 'loss', found ${describeCurrentToken(line)}.`);
+  if (!takeWord(line, 'of')) return { kind: 'no_data_loss' };
+  const subject = parseSubject(line);
+  return subject && { kind: 'no_data_loss', subject };
 }
 
 function parseAllServices(line: ParsedLine): ExpectTerm | undefined {

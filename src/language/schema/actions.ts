@@ -154,8 +154,8 @@ const forms = [
     pattern: 'save virtual_machine VIRTUAL_MACHINE',
     doc: 'The state of the virtual machine is saved.',
   },
-  { id: 'fail workload', pattern: 'fail workload WORKLOAD', doc: 'The application in the virtual machine fails.' },
-  { id: 'repair workload', pattern: 'repair workload WORKLOAD', doc: 'The application is repaired.' },
+  { id: 'fail workload', pattern: 'fail workload WORKLOAD', doc: 'The workload in the virtual machine fails.' },
+  { id: 'repair workload', pattern: 'repair workload WORKLOAD', doc: 'The workload is repaired.' },
   {
     id: 'move group',
     pattern: 'move group GROUP ?to:NODE ?live|quick',
@@ -215,6 +215,7 @@ export const subjectKinds = [
   'virtual_machine',
   'nlb_cluster',
   'guest_cluster',
+  'application',
 ] as const;
 
 /** Checks whether a word is one of these kinds. */

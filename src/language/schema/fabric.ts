@@ -24,7 +24,7 @@ export const reliabilityAttributes = {
     plausible: plausible.period,
     atMost: { attribute: 'mtbf', isOftenSwapped: true, reason: 'The element would be down most of the time.' },
     unknownIfAbsent: 'figure',
-    doc: 'Mean time to repair, for the availability calculation.',
+    doc: 'Mean time to repair or replace it, for availability and recovery targets.',
   },
 } as const;
 

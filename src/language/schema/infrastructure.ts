@@ -105,6 +105,16 @@ export const infrastructureBlocks = {
         default: 0,
         doc: 'Time from a repair or restart until the server answers.',
       },
+      memory: {
+        label: 'Memory for replicas',
+        section: 'Recovery',
+        type: 'size',
+        min: 1,
+        plausible: plausible.nodeMemory,
+        defaultText: 'assumed to be enough',
+        unknownIfAbsent: 'figure',
+        doc: 'Memory that is free for the virtual machines that Hyper-V Replica copies to the server.',
+      },
       site: {
         label: 'Site',
         position: 8,
@@ -154,6 +164,15 @@ export const infrastructureBlocks = {
         unknownIfAbsent: false,
         doc: 'Whether the replica takes over by itself, or waits for an administrator.',
         source: sources.failoverModes,
+      },
+      lag: {
+        label: 'Lag',
+        position: 4,
+        type: 'duration',
+        min: 1,
+        plausible: plausible.period,
+        unknownIfAbsent: 'figure',
+        doc: 'How far an asynchronous replica can be behind. A failover to it can lose the data of this period.',
       },
       repair_time: {
         label: 'Time to catch up',

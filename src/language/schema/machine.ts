@@ -3,6 +3,7 @@
 import { sources } from '../sources';
 import { commonResourceAttributes } from './resource';
 import { plausible } from './constraints';
+import { recoveryAttributes } from './targets';
 import type { BlockSchema } from './types';
 
 const memoryOrder = 'Hyper-V requires that minimum, startup and maximum memory rise in this order.';
@@ -239,6 +240,7 @@ export const machineBlocks = {
         property: 'State',
         doc: 'State of the virtual machine at the start of a simulation.',
       },
+      ...recoveryAttributes,
       host: {
         label: 'Node',
         position: 3,
@@ -369,14 +371,14 @@ export const machineBlocks = {
     noun: 'workload',
     section: 'Workloads',
     label: 'name',
-    doc: 'An application in the virtual machine, and whether it is monitored.',
+    doc: 'A program in the virtual machine, and whether it is monitored.',
     attributes: {
       monitored: {
         label: 'Monitored',
         position: 1,
         type: 'boolean',
         default: false,
-        doc: 'Whether the cluster notices a failure of the application.',
+        doc: 'Whether the cluster notices a failure of the workload.',
       },
       online_time: {
         label: 'Time to come online',
@@ -384,7 +386,7 @@ export const machineBlocks = {
         min: 0,
         plausible: plausible.delay,
         default: 0,
-        doc: 'Time the application needs to start after the operating system responds.',
+        doc: 'Time the workload needs to start after the operating system responds.',
       },
     },
   },

@@ -14,6 +14,7 @@ export const commonResourceAttributes = {
     position: 7,
     type: 'dependency',
     need: 'all',
+    to: 'resource',
     property: 'Dependencies (Set-ClusterResourceDependency)',
     unknownIfAbsent: false,
     doc: 'Resources that have to be online before this one: names with and, or and parentheses.',

@@ -9,6 +9,7 @@ import { infrastructureBlocks } from './infrastructure';
 import { machineBlocks } from './machine';
 import { resourceBlocks } from './resource';
 import { storageBlocks } from './storage';
+import { targetBlocks } from './targets';
 import type { AttributeSchema, BlockSchema } from './types';
 
 /**
@@ -24,6 +25,7 @@ export const blocks = {
   ...resourceBlocks,
   ...machineBlocks,
   ...guestBlocks,
+  ...targetBlocks,
   ...fileBlocks,
 } as const;
 

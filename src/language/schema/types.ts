@@ -15,7 +15,14 @@ export type RefKind =
   | 'rack'
   | 'virtual_machine'
   | 'switch'
-  | 'server';
+  | 'server'
+  | 'workload'
+  | 'guest_cluster'
+  | 'nlb_cluster'
+  | 'application'
+  | 'tier'
+  | 'replication'
+  | 'backup';
 
 /**
  * What an element needs of the elements that an attribute or a label leads to. src/model/needs/ reads these marks.
@@ -29,6 +36,12 @@ export type NeedMark = 'all' | 'any' | 'location' | 'none';
 
 interface Marked {
   readonly need: NeedMark;
+}
+
+/** Where the names in a value are looked up: in `to`, and then in `orTo`. */
+export interface Referring extends Marked {
+  readonly to: RefKind;
+  readonly orTo?: readonly RefKind[];
 }
 
 /** The type of an attribute's value. Sizes are stored in bytes, durations in ms and speeds in Mbit/s. */
@@ -46,10 +59,9 @@ type ValueType =
   | { readonly type: 'speed'; readonly min?: number; readonly max?: number }
   | { readonly type: 'percentage' }
   | { readonly type: 'keyword'; readonly words: readonly string[] }
-  | ({ readonly type: 'reference'; readonly to: RefKind } & Marked)
-  /** `orTo`: a second namespace, for names that the first one lacks. */
-  | ({ readonly type: 'references'; readonly to: RefKind; readonly orTo?: RefKind } & Marked)
-  | ({ readonly type: 'dependency' } & Marked)
+  | ({ readonly type: 'reference' } & Referring)
+  | ({ readonly type: 'references' } & Referring)
+  | ({ readonly type: 'dependency' } & Referring)
   /** The name of a disk, or a file share or cloud account in quotes. The quorum model determines which one. */
   | ({ readonly type: 'witness' } & Marked);
 
@@ -64,6 +76,7 @@ export const formSections = [
   'Replicas',
   'Resources',
   'Failover',
+  'Recovery',
   'Workloads',
   'Quorum',
   'Heartbeats',

@@ -7,6 +7,10 @@ import { trimmedToLength, ofEach, concatenated } from '../../util/arrays';
 import { maxScenarioActions } from '../../util/limits';
 import { formatNumber } from '../../util/text';
 import {
+  type Application,
+  type Tier,
+  type Replication,
+  type Backup,
   isDiskResource,
   isVirtualMachine,
   type AffinityRule,
@@ -55,6 +59,10 @@ export interface DeclaredElements {
   readonly virtual_machine: VirtualMachine;
   readonly guest_cluster: GuestCluster;
   readonly nlb_cluster: NlbCluster;
+  readonly application: Application;
+  readonly tier: Tier;
+  readonly replication: Replication;
+  readonly backup: Backup;
   readonly scenario: Scenario;
 }
 
@@ -159,6 +167,14 @@ function bindBlock(block: Block, binding: Binding): TopLevelElement | undefined 
       return { kind, element: bindGuestCluster(block, binding) };
     case 'nlb_cluster':
       return { kind, element: bindElement(kind, block, binding) };
+    case 'application':
+      return { kind, element: bindElement(kind, block, binding) };
+    case 'tier':
+      return { kind, element: bindElement(kind, block, binding) };
+    case 'replication':
+      return { kind, element: bindElement(kind, block, binding) };
+    case 'backup':
+      return { kind, element: bindElement(kind, block, binding) };
     case 'scenario': {
       const statements = block.items.filter((item) => item.kind === 'at' || item.kind === 'expect');
       const excess = statements.filter((item) => item.kind === 'at')[maxScenarioActions];
@@ -244,6 +260,10 @@ export interface DeclarationParts {
   readonly workloads: readonly (Workload & { readonly machine: string })[];
   readonly guestClusters: readonly DeclaredElements['guest_cluster'][];
   readonly nlbClusters: readonly DeclaredElements['nlb_cluster'][];
+  readonly applications: readonly Application[];
+  readonly tiers: readonly Tier[];
+  readonly replications: readonly Replication[];
+  readonly backups: readonly Backup[];
   readonly scenarios: readonly DeclaredElements['scenario'][];
 }
 
@@ -288,6 +308,10 @@ export function partsIn(declared: readonly TopLevelElement[]): DeclarationParts 
     workloads: ofEach(virtualMachines, ({ key, workloads }) => workloads.map((one) => workloadOf(one, key))),
     guestClusters,
     nlbClusters: byKind.nlb_cluster ?? none,
+    applications: byKind.application ?? none,
+    tiers: byKind.tier ?? none,
+    replications: byKind.replication ?? none,
+    backups: byKind.backup ?? none,
     scenarios: byKind.scenario ?? none,
   };
 }

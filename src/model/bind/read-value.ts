@@ -1,13 +1,13 @@
 /** Converts the value of an attribute to the type in its schema. */
 
-import type { AttributeSchema, RefKind } from '../../language/schema/types';
+import type { AttributeSchema, Referring } from '../../language/schema/types';
 import { isBareName, writeName, writeString } from '../../language/tokens';
 import type { Value } from '../../language/tree';
 import { trimmedToLength } from '../../util/arrays';
 import { formatList } from '../../util/text';
 import type { Dependency, PathValue, Ref, WitnessValue } from '../values';
 import { readNumber } from './read-number';
-import { singleNamespaces, type Reporter, type ReferenceUse } from './report';
+import { namespacesOfAttribute, type Reporter, type ReferenceUse } from './report';
 import { certainValue } from './suggestions';
 
 interface ReadContext {
@@ -59,11 +59,11 @@ export function readValue(schema: AttributeSchema, value: Value, context: ReadCo
       return readList(value, context, (item) => (isWordValue(item) ? item.text : undefined), 'texts');
     }
     case 'reference':
-      return readReference(schema.to, value, context);
+      return readReference(schema, value, context);
     case 'references':
-      return readList(value, context, (item) => readReference(schema.to, item, context, schema.orTo), 'names');
+      return readList(value, context, (item) => readReference(schema, item, context), 'names');
     case 'dependency':
-      return readDependency(value, context);
+      return readDependency(schema, value, context);
     case 'witness':
       return readWitness(value, context);
   }
@@ -139,10 +139,10 @@ function readPath(value: Value, context: ReadContext): PathValue | undefined {
   return { text: windowsPath(value.text), place: { declaration: context.reporter.declaration, span: value.span } };
 }
 
-function readReference(to: RefKind, value: Value, context: ReadContext, orTo?: RefKind): Ref | undefined {
-  if (!isWordValue(value)) return wrongType(context, value, `the name of a ${to.replaceAll('_', ' ')}`);
+function readReference(schema: Referring, value: Value, context: ReadContext): Ref | undefined {
+  if (!isWordValue(value)) return wrongType(context, value, `the name of a ${schema.to.replaceAll('_', ' ')}`);
   const ref = refOf(value, context);
-  context.uses.push({ namespaces: orTo ? [to, orTo] : singleNamespaces[to], ref, attribute: context.name });
+  context.uses.push({ namespaces: namespacesOfAttribute(schema), ref, attribute: context.name });
   return ref;
 }
 
@@ -173,15 +173,15 @@ function readList<T>(
   return trimmedToLength(result);
 }
 
-function readDependency(value: Value, context: ReadContext): Dependency | undefined {
+function readDependency(schema: Referring, value: Value, context: ReadContext): Dependency | undefined {
   if (isWordValue(value)) {
     const ref = refOf(value, context);
-    context.uses.push({ namespaces: singleNamespaces.resource, ref, attribute: context.name });
+    context.uses.push({ namespaces: namespacesOfAttribute(schema), ref, attribute: context.name });
     return { kind: 'resource', ref };
   }
   if (value.kind === 'and' || value.kind === 'or') {
     const operands = value.operands
-      .map((operand) => readDependency(operand, context))
+      .map((operand) => readDependency(schema, operand, context))
       .filter((one) => one !== undefined);
     const place = { declaration: context.reporter.declaration, span: value.span };
     return { kind: value.kind, operands: trimmedToLength(operands), parenthesized: value.parenthesized, place };

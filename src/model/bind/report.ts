@@ -1,7 +1,7 @@
 /** Collects the errors and references that are found while a declaration is converted. */
 
 import type { Declaration, Finding, Fix, Related } from '../../language/declaration';
-import type { RefKind } from '../../language/schema/types';
+import type { Referring, RefKind } from '../../language/schema/types';
 import type { Span } from '../../language/span';
 import type { Ref } from '../values';
 
@@ -58,4 +58,16 @@ export const singleNamespaces: { readonly [K in RefKind]: readonly [K] } = {
   group: ['group'],
   resource: ['resource'],
   virtual_machine: ['virtual_machine'],
+  workload: ['workload'],
+  guest_cluster: ['guest_cluster'],
+  nlb_cluster: ['nlb_cluster'],
+  application: ['application'],
+  tier: ['tier'],
+  replication: ['replication'],
+  backup: ['backup'],
 };
+
+/** Returns the namespaces of the names in an attribute, in the order in which they are looked up. */
+export function namespacesOfAttribute({ to, orTo }: Referring): readonly RefKind[] {
+  return orTo ? [to, ...orTo] : singleNamespaces[to];
+}

@@ -45,7 +45,7 @@ export function referencesMarked(
   mark: NeedMark,
 ): readonly { readonly to: RefKind; readonly key: string }[] {
   return markedAttributes(element.kind).flatMap((attribute) =>
-    attribute.need === mark && 'to' in attribute
+    attribute.need === mark && (attribute.type === 'reference' || attribute.type === 'references')
       ? referencesIn(element, attribute).map(({ key }) => ({ to: attribute.to, key }))
       : [],
   );

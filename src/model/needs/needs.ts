@@ -4,10 +4,13 @@
  */
 import type { BlockName } from '../../language/schema/schema';
 import type { RefKind } from '../../language/schema/types';
+import { distinct, present } from '../../util/arrays';
+import { namespacesOfAttribute } from '../bind/report';
 import { adaptersOf, switchesOfStorage } from '../cabling';
 import type { Cluster } from '../cluster';
 import type * as Elements from '../elements';
-import { guestOf, membersOf } from '../guest-clusters';
+import { findGroup, guestOf, membersOf } from '../guest-clusters';
+import { collectionOfKind } from '../kinds';
 import { carries, networkNeededBy, pathNetworksOf } from '../networks';
 import { shouldRun } from '../owners';
 import { storagesOf } from '../replicas';
@@ -32,10 +35,17 @@ export type NeededElement =
   | Elements.Group
   | Elements.Resource
   | Elements.GuestCluster
-  | Elements.NlbCluster;
+  | Elements.NlbCluster
+  | Elements.Workload
+  | Elements.Application;
 
 /** An element, or several needs of which `enough` have to be met. */
-type Need = NeededElement | { readonly kind: 'some'; readonly of: readonly Need[]; readonly enough: number };
+export type Need<E extends NeededElement = NeededElement> =
+  E | { readonly kind: 'some'; readonly of: readonly Need<E>[]; readonly enough: number };
+
+export function allOf<E extends NeededElement>(of: readonly Need<E>[]): Need<E> {
+  return { kind: 'some', of, enough: of.length };
+}
 
 const none: readonly never[] = [];
 
@@ -44,19 +54,15 @@ function someOf(of: readonly Need[], enough = 1): readonly Need[] {
   return of.length <= enough ? of : [{ kind: 'some', of, enough }];
 }
 
-const namespaces: Readonly<Record<RefKind, (cluster: Cluster) => { get(key: string): NeededElement | undefined }>> = {
-  node: ({ nodes }) => nodes,
-  network: ({ networks }) => networks,
-  storage: ({ storages }) => storages,
-  disk: ({ disks }) => disks,
-  group: ({ groups }) => groups,
-  resource: ({ resources }) => resources,
-  site: ({ sites }) => sites,
-  rack: ({ racks }) => racks,
-  virtual_machine: ({ virtualMachines }) => virtualMachines,
-  switch: ({ switches }) => switches,
-  server: ({ servers }) => servers,
-};
+/** Returns the element with a name in the first namespace that has one. */
+function findNeeded(cluster: Cluster, kinds: readonly RefKind[], key: string): readonly NeededElement[] {
+  for (const kind of kinds) {
+    if (kind === 'tier' || kind === 'replication' || kind === 'backup') continue;
+    const found = kind === 'group' ? findGroup(cluster, key) : collectionOfKind(cluster, kind).get(key);
+    if (found) return [found];
+  }
+  return none;
+}
 
 /** Returns the need of an attribute that names elements. Names that are not declared are left out: they have a finding. */
 function needOfReferences(
@@ -64,21 +70,23 @@ function needOfReferences(
   element: Parameters<typeof referencesIn>[0],
   attribute: MarkedAttribute,
 ): readonly Need[] {
+  if (!('to' in attribute)) return none;
+  const kinds = namespacesOfAttribute(attribute);
   // The schema determines the type of each value (values.ts).
   if (attribute.type === 'dependency')
-    return needOfDependency(cluster, element.values[attribute.name] as Dependency | undefined);
-  if (attribute.type !== 'reference' && attribute.type !== 'references') return none;
-  const kinds = attribute.type === 'references' && attribute.orTo ? [attribute.to, attribute.orTo] : [attribute.to];
-  const found = referencesIn(element, attribute).flatMap(({ key }) =>
-    kinds.flatMap((kind) => namespaces[kind](cluster).get(key) ?? none).slice(0, 1),
-  );
+    return needOfDependency(cluster, kinds, element.values[attribute.name] as Dependency | undefined);
+  const found = referencesIn(element, attribute).flatMap(({ key }) => findNeeded(cluster, kinds, key));
   return attribute.need === 'any' ? someOf(found) : found;
 }
 
-function needOfDependency(cluster: Cluster, dependency: Dependency | undefined): readonly Need[] {
+function needOfDependency(
+  cluster: Cluster,
+  kinds: readonly RefKind[],
+  dependency: Dependency | undefined,
+): readonly Need[] {
   if (!dependency) return none;
-  if (dependency.kind === 'resource') return [cluster.resources.get(dependency.ref.key) ?? none].flat();
-  const operands = dependency.operands.flatMap((operand) => needOfDependency(cluster, operand));
+  if (dependency.kind === 'resource') return findNeeded(cluster, kinds, dependency.ref.key);
+  const operands = dependency.operands.flatMap((operand) => needOfDependency(cluster, kinds, operand));
   if (operands.length === 0) return none;
   return [{ kind: 'some', of: operands, enough: dependency.kind === 'or' ? 1 : operands.length }];
 }
@@ -97,7 +105,7 @@ const resource: KindNeeds<Elements.Resource> = { needs: providersOf };
 /** A role needs the resources that no other one depends on: `or` can let it do without some of the rest. */
 function groupNeeds(cluster: Cluster, group: Elements.Group): readonly Need[] {
   const providers = new Set(
-    group.resources.flatMap(({ values }) => elementsIn(needOfDependency(cluster, values.depends_on))),
+    group.resources.flatMap(({ values }) => elementsIn(needOfDependency(cluster, ['resource'], values.depends_on))),
   );
   const guest = guestOf(cluster, group);
   const nodes = someOf(guest ? membersOf(cluster, guest) : cluster.nodes.all);
@@ -155,14 +163,20 @@ const kinds: {
     needs: (cluster, guest) => [...wholeStoragesOf(cluster, guest), ...guest.groups.filter(shouldRun)],
   },
   nlb_cluster: { reads: ['members'], needs: (cluster, nlb) => someOf(membersOf(cluster, nlb), nlb.values.minimum) },
+  workload: {
+    needs: ({ virtualMachines, workloads }, { key }) => present(virtualMachines.get(workloads.get(key)?.machine)),
+  },
+  application: {},
   volume: 'part',
   replica: 'part',
   vhd: 'part',
   passthrough_disk: 'part',
-  workload: 'part',
   cluster: 'no element',
   rules: 'no element',
   affinity_rule: 'no element',
+  tier: 'no element',
+  replication: 'no element',
+  backup: 'no element',
   scenario: 'no element',
   defaults: 'no element',
   include: 'no element',
@@ -180,7 +194,7 @@ export function needsOf(cluster: Cluster, element: NeededElement, except: readon
 }
 
 /** Returns the elements in some needs, alternatives included. */
-export function elementsIn(needs: readonly Need[]): readonly NeededElement[] {
+export function elementsIn<E extends NeededElement>(needs: readonly Need<E>[]): readonly E[] {
   return needs.flatMap((need) => (need.kind === 'some' ? elementsIn(need.of) : need));
 }
 
@@ -197,6 +211,31 @@ export function needsBehind(cluster: Cluster, needs: readonly Need[]): ReadonlyM
   return all;
 }
 
+/** Evaluates *and* and *or*. */
+export function isNeedMet<E extends NeededElement>(need: Need<E>, works: (element: E) => boolean): boolean {
+  return need.kind === 'some' ? need.of.filter((part) => isNeedMet(part, works)).length >= need.enough : works(need);
+}
+
+/** Returns the elements for lack of which a need is not met. */
+export function elementsLacking<E extends NeededElement>(need: Need<E>, works: (element: E) => boolean): readonly E[] {
+  if (isNeedMet(need, works)) return none;
+  return need.kind === 'some' ? need.of.flatMap((part) => elementsLacking(part, works)) : [need];
+}
+
+/** Returns the elements that meet a need first, given when each is back. Alternatives that are back together all count. */
+export function elementsBackFirst<E extends NeededElement>(
+  need: Need<E>,
+  backAt: (element: E) => number,
+): readonly E[] {
+  if (need.kind !== 'some') return [need];
+  const isMetAt = (part: Need<E>, time: number): boolean => isNeedMet(part, (element) => backAt(element) <= time);
+  const times = need.enough < need.of.length ? distinct(elementsIn(need.of).map(backAt)) : none;
+  const first = times.toSorted((left, right) => left - right).find((time) => isMetAt(need, time));
+  return need.of.flatMap((part) =>
+    first === undefined || isMetAt(part, first) ? elementsBackFirst(part, backAt) : none,
+  );
+}
+
 /** Checks whether needs are met while some elements have failed. Elements that need each other work unless one fails. */
 export function areNeedsMet(
   cluster: Cluster,
@@ -205,8 +244,7 @@ export function areNeedsMet(
 ): boolean {
   const all = [...needsBehind(cluster, needs)].toReversed();
   const down = new Set<NeededElement>();
-  const isMet = (need: Need): boolean =>
-    need.kind === 'some' ? need.of.filter(isMet).length >= need.enough : !down.has(need);
+  const isMet = (need: Need): boolean => isNeedMet(need, (element) => !down.has(element));
   for (let before = -1; before < down.size;) {
     before = down.size;
     for (const [element, own] of all) if (hasFailed(element) || !own.every(isMet)) down.add(element);

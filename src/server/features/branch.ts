@@ -1,6 +1,6 @@
 /** Compares two runs of a design, for the page that shows them side by side. */
 
-import { runResult, totalDuration } from '../../analysis/result/result';
+import { runResult } from '../../analysis/result/result';
 import type { PausedStep } from '../../debug/playback';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
@@ -22,6 +22,7 @@ import {
 import { countWhile } from '../../run/columns';
 import { sharedSteps } from '../../run/history';
 import { observedState, stateAtStep } from '../../run/observed';
+import { totalDuration } from '../../run/outages';
 import { subjectKey, type Outage, type Run } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { formatSome, formatState } from '../../util/text';

@@ -38,6 +38,10 @@ const tokenTypesByKeyword: Readonly<Record<string, SemanticTokenTypes>> = {
   scenario: SemanticTokenTypes.event,
   resource: SemanticTokenTypes.variable,
   affinity_rule: SemanticTokenTypes.variable,
+  application: SemanticTokenTypes.namespace,
+  tier: SemanticTokenTypes.variable,
+  replication: SemanticTokenTypes.variable,
+  backup: SemanticTokenTypes.variable,
 } satisfies Record<Namespace | 'cluster' | 'nodes', SemanticTokenTypes>;
 
 const { keyword, property, enumMember, variable } = SemanticTokenTypes;
@@ -101,7 +105,7 @@ function inAction({ action }: AtStatement): readonly Coloured[] {
 
 function inExpectation({ term }: ExpectStatement): readonly Coloured[] {
   if (!term) return [];
-  if (!('subject' in term)) return [{ span: term.state.span, type: enumMember }];
+  if (!('subject' in term)) return 'state' in term ? [{ span: term.state.span, type: enumMember }] : [];
   const { kind, name } = term.subject;
   const subject: Coloured = { span: name.span, type: typeOf(kind?.text ?? '') };
   if (term.kind === 'owned') return [subject, { span: term.by.span, type: typeOf('node') }];

@@ -1,6 +1,7 @@
 /** The names that a field of a form can refer to. */
 
 import type { RefKind } from '../../../language/schema/types';
+import { namespacesOfAttribute } from '../../../model/bind/report';
 import type { Cluster } from '../../../model/cluster';
 import { findGroup, membersOf } from '../../../model/guest-clusters';
 import { collectionOfKind } from '../../../model/kinds';
@@ -25,9 +26,8 @@ function elementsOf(cluster: Cluster, kind: RefKind, block: FormBlock | undefine
 export function candidatesFor(cluster: Cluster, { schema }: FormAttribute, block?: FormBlock): readonly Named[] {
   switch (schema.type) {
     case 'reference':
-      return elementsOf(cluster, schema.to, block);
     case 'references':
-      return [schema.to, schema.orTo ?? []].flat().flatMap((kind) => elementsOf(cluster, kind, block));
+      return namespacesOfAttribute(schema).flatMap((kind) => elementsOf(cluster, kind, block));
     case 'dependency':
       return elementsOf(cluster, 'resource', block).filter(({ key }) => key !== block?.label.toLowerCase());
     case 'witness':

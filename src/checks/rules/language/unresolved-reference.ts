@@ -216,6 +216,12 @@ function bodyOf(design: Design, namespace: Namespace): Body | undefined {
         ? { text: `{ storage = ${writeName(storage.name)} }`, snippet: false }
         : { text: '{ storage = ${1:name} }', snippet: true };
     }
+    case 'tier':
+      return { text: '{ rto = ${1:4h} }', snippet: true };
+    case 'replication':
+    case 'backup':
+      return { text: '{ destination = ${1:name} }', snippet: true };
+    case 'application':
     case 'adapter':
     case 'group':
     case 'resource':

@@ -84,7 +84,7 @@ export const scriptCoverage: { readonly [B in BlockName]: BlockCoverage<Attribut
       ...each('scripted', 'quarantine_duration', 'auto_balancer_mode', 'auto_balancer_level'),
       maximum_parallel_migrations: 'scripted',
       ...each('planning', 'tolerates', 'domain_controllers', 'processor_ratio', 'witness_site', 'regroup_time'),
-      ...each('planning', 'must_survive', 'growth', 'free_space', 'processors_per_core'),
+      ...each('planning', 'must_survive', 'growth', 'free_space', 'processors_per_core', 'reaction_time'),
     },
   },
   quorum: { block: 'scripted', attributes: { model: 'scripted', witness: 'scripted', local_account: 'own note' } },
@@ -117,7 +117,7 @@ export const scriptCoverage: { readonly [B in BlockName]: BlockCoverage<Attribut
   adapter: { block: adapters, attributes: { ...each(adapters, 'networks', 'switch'), ...reliability } },
   server: {
     block: servers,
-    attributes: { ...each(servers, 'switch', 'site', 'rack'), boot_time: 'planning', ...reliability },
+    attributes: { ...each(servers, 'memory', 'switch', 'site', 'rack'), boot_time: 'planning', ...reliability },
   },
   storage: {
     block: storage,
@@ -137,13 +137,17 @@ export const scriptCoverage: { readonly [B in BlockName]: BlockCoverage<Attribut
     },
   },
   volume: { block: 'scripted', attributes: each(guids, 'guid', 'guid_on') },
-  replica: { block: replicas, attributes: { ...each(replicas, 'mode', 'failover_mode'), repair_time: 'planning' } },
+  replica: {
+    block: replicas,
+    attributes: { ...each(replicas, 'mode', 'failover_mode'), ...each('planning', 'repair_time', 'lag') },
+  },
   group: {
     block: 'scripted',
     attributes: {
       ...each('scripted', 'owner', 'state', 'preferred_owners', 'preferred_site', 'priority', 'starts_after'),
       ...each('scripted', 'failover_threshold', 'failover_period', 'resiliency_period', 'anti_affinity_class_names'),
       ...each('scripted', 'auto_failback', 'failback_window_start', 'failback_window_end'),
+      ...each('planning', 'tier', 'protected_by'),
     },
   },
   affinity_rule: { block: 'scripted', attributes: each('scripted', 'kind', 'groups') },
@@ -168,7 +172,7 @@ export const scriptCoverage: { readonly [B in BlockName]: BlockCoverage<Attribut
     ...each('scripted', 'automatic_critical_error_action_timeout', 'virtual_tpm', 'static_mac_address'),
     assigned_devices: 'own note',
     guest_os: systems,
-    ...each('planning', 'memory_demand', 'boot_time', 'state'),
+    ...each('planning', 'memory_demand', 'boot_time', 'state', 'tier', 'protected_by'),
   }),
   virtual_machine_configuration: resource('scripted', each('scripted', 'path')),
   vhd: { block: 'scripted', attributes: { ...each('scripted', 'kind', 'parent', 'size'), used_size: 'planning' } },
@@ -179,6 +183,10 @@ export const scriptCoverage: { readonly [B in BlockName]: BlockCoverage<Attribut
     attributes: each(guests, 'members', 'version', 'storage', ...heartbeats, 'dynamic_quorum'),
   },
   nlb_cluster: { block: guests, attributes: { members: guests, minimum: 'planning' } },
+  application: { block: 'planning', attributes: each('planning', 'needs', 'tier') },
+  tier: { block: 'planning', attributes: each('planning', 'rto', 'rpo', 'disaster_rto', 'disaster_rpo') },
+  replication: { block: 'planning', attributes: each('planning', 'destination', 'interval') },
+  backup: { block: 'planning', attributes: each('planning', 'destination', 'interval', 'restore_speed') },
   rules: { block: 'planning', attributes: each('planning', 'off', 'error', 'warning', 'info', 'hint') },
   scenario: { block: 'planning', attributes: {} },
   // What these two contain counts as the blocks that it is written for.

@@ -1,5 +1,7 @@
 /** Completes the values of attributes: names, keywords, paths, durations and sizes. */
 
+import { namespacesOfAttribute } from '../../../model/bind/report';
+import { unique } from '../../../util/arrays';
 import { CompletionItemKind } from 'vscode-languageserver';
 import { nameIndexOf, type DeclaredName } from '../../../checks/queries/names';
 import { stateViewOf } from '../../../diagram/state-view';
@@ -196,11 +198,12 @@ export function valueProposals(
     case 'keyword':
       return keywordProposals(attribute, schema, question);
     case 'reference':
-      return references(schema.to, question, attribute);
     case 'references':
-      return [schema.to, ...(schema.orTo ? [schema.orTo] : [])].flatMap((to) => references(to, question, attribute));
     case 'dependency':
-      return references('resource', question, attribute);
+      return unique(
+        namespacesOfAttribute(schema).flatMap((to) => references(to, question, attribute)),
+        ({ label }) => label,
+      );
     case 'witness':
       return witnessProposals(question);
     case 'path':

@@ -1,0 +1,132 @@
+/** A way back from a failure, with its downtime and its loss of data, and how it compares with a target. */
+import type { Member } from '../../model/applications';
+import type { Copy, DataOwner } from '../../model/copies';
+import type { Backup, Disk, Element, Replica, Server, Storage, Vhd } from '../../model/elements';
+import type { FaultKind } from '../../model/kinds';
+import type { Targets } from '../../model/tiers';
+import type { TimedAction } from '../../run/input';
+import type { UntestedFaults } from '../failures/outcome';
+
+/** These words are part of the JSON output. */
+export type Way = 'none' | 'automatic' | 'administrator' | 'repair' | 'replication' | 'backup' | 'unrecoverable';
+
+/** Why a figure is not known. The first five are named after the attribute that the element lacks. */
+export type MissingFact =
+  | { readonly kind: 'lag'; readonly element: Replica }
+  | { readonly kind: 'restore_speed'; readonly element: Backup }
+  | { readonly kind: 'size'; readonly element: Vhd | Disk }
+  | { readonly kind: 'site'; readonly element: Server | Storage }
+  | { readonly kind: 'mttr'; readonly element: Element<Exclude<FaultKind, 'witness' | 'link'>> }
+  | { readonly kind: 'files'; readonly element: DataOwner }
+  /** A synchronous replica takes over after it has lost contact. */
+  | { readonly kind: 'outdated'; readonly element: Replica }
+  | { readonly kind: 'not_tested'; readonly untested: UntestedFaults }
+  | { readonly kind: 'skipped'; readonly faultKind: FaultKind };
+
+/** A downtime, or the period whose data is lost. */
+export interface Figure {
+  /** Infinity: until repaired, or all data. With a missing fact, it is at least this. */
+  readonly ms: number;
+  readonly missing?: MissingFact | undefined;
+}
+
+/** One term of the sum that a downtime is. */
+export interface DowntimePart extends Figure {
+  readonly kind: 'detection' | 'resiliency' | 'waiting' | 'reaction' | 'steps' | 'repair' | 'restore' | 'start';
+  /** What a restore copies until then. */
+  readonly bytes?: number;
+}
+
+export interface WayBack {
+  readonly way: Way;
+  readonly downtime: Figure;
+  readonly dataLoss: Figure;
+  readonly parts: readonly DowntimePart[];
+  /** With these, `simulate` shows the downtime. Undefined if that is calculated, or has no end. */
+  readonly actions?: readonly TimedAction[] | undefined;
+  readonly copy?: Copy | undefined;
+  /** The replica does not fit the memory of its server, or that server is cut off. */
+  readonly cannotStart?: 'memory' | 'cut_off' | undefined;
+  /** For what follows its needs: the member that it waits for longest, and the one that loses most. */
+  readonly waitsFor?: Member | undefined;
+  readonly losesWith?: { readonly member: Member; readonly way: WayBack } | undefined;
+}
+
+export const zero: Figure = { ms: 0 };
+export const endless: Figure = { ms: Infinity };
+export const keepsRunning: WayBack = { way: 'none', downtime: zero, dataLoss: zero, parts: [] };
+export const unrecoverable: WayBack = { way: 'unrecoverable', downtime: endless, dataLoss: endless, parts: [] };
+
+/** The fact that makes a figure endless comes first. */
+function missingIn(figures: readonly Figure[]): MissingFact | undefined {
+  return (figures.find(({ ms }) => ms === Infinity) ?? figures.find(({ missing }) => missing))?.missing;
+}
+
+export function largestFigure(figures: readonly Figure[]): Figure {
+  return { ms: figures.reduce((most, { ms }) => Math.max(most, ms), 0), missing: missingIn(figures) };
+}
+
+export function sumOfFigures(figures: readonly Figure[]): Figure {
+  return { ms: figures.reduce((sum, { ms }) => sum + ms, 0), missing: missingIn(figures) };
+}
+
+/** Returns a way whose figures are only lower bounds if a fact is missing. */
+export function withMissing(way: WayBack, missing: MissingFact | undefined): WayBack {
+  if (!missing) return way;
+  const open = (figure: Figure): Figure => largestFigure([{ ms: 0, missing }, figure]);
+  return { ...way, downtime: open(way.downtime), dataLoss: open(way.dataLoss) };
+}
+
+/** More than any time of a design, in ms. */
+const beyondAll = 1e15;
+
+/** Returns a number that orders figures: the known ones, then the unknown, the endless, and the unrecoverable. */
+export function rankOf(way: WayBack, figure: 'downtime' | 'dataLoss'): number {
+  const { ms, missing } = way[figure];
+  if (ms === Infinity) return (way.way === 'unrecoverable' ? 3 : 2) * beyondAll;
+  return missing ? beyondAll + ms : ms;
+}
+
+/** The worst first. These words are part of the JSON output. */
+export const targetStatuses = ['unrecoverable', 'missed', 'unknown', 'met'] as const;
+export type TargetStatus = (typeof targetStatuses)[number];
+
+export function worstStatus(statuses: readonly TargetStatus[]): TargetStatus {
+  return targetStatuses.find((status) => statuses.includes(status)) ?? 'met';
+}
+
+/** Compares one figure of a way with its target. Equal is met, and so is an endless target. */
+export function statusOf(way: WayBack, figure: 'downtime' | 'dataLoss', { rto_ms, rpo_ms }: Targets): TargetStatus {
+  const [{ ms, missing }, target_ms] = [way[figure], figure === 'downtime' ? rto_ms : rpo_ms];
+  if (way.way === 'unrecoverable') return 'unrecoverable';
+  if (ms > target_ms) return 'missed';
+  return missing && target_ms < Infinity ? 'unknown' : 'met';
+}
+
+/** Returns the fastest of the ways that meet the targets; else of those that may; else of all. */
+export function chooseWay(ways: readonly WayBack[], targets: Targets | undefined): WayBack {
+  const fit = (way: WayBack): number =>
+    targets
+      ? targetStatuses.indexOf(worstStatus([statusOf(way, 'downtime', targets), statusOf(way, 'dataLoss', targets)]))
+      : 0;
+  const [best] = ways.toSorted(
+    (left, right) =>
+      fit(right) - fit(left) ||
+      rankOf(left, 'downtime') - rankOf(right, 'downtime') ||
+      rankOf(left, 'dataLoss') - rankOf(right, 'dataLoss'),
+  );
+  return best ?? unrecoverable;
+}
+
+/** Returns a way with the loss of another, if that is larger. */
+export function withLossOf(way: WayBack, other: WayBack): WayBack {
+  const { losesWith } = other.dataLoss.ms > way.dataLoss.ms ? other : way;
+  return { ...way, dataLoss: largestFigure([way.dataLoss, other.dataLoss]), losesWith };
+}
+
+/** Returns the later of two ways that both have to end, with the larger loss. */
+export function later(first: WayBack, second: WayBack): WayBack {
+  const excess = second.downtime.ms - first.downtime.ms || rankOf(second, 'downtime') - rankOf(first, 'downtime');
+  const [slower, faster] = excess > 0 ? [second, first] : [first, second];
+  return { ...withLossOf(slower, faster), downtime: largestFigure([slower.downtime, faster.downtime]) };
+}

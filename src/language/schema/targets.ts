@@ -1,0 +1,160 @@
+/** The blocks for what a design is for: applications, their recovery targets, and copies outside the cluster. */
+import { sources } from '../sources';
+import { assumedAttribute } from './assumed';
+import { plausible } from './constraints';
+import type { BlockSchema, FieldSchema } from './types';
+import { durationUnits } from './units';
+
+/** The attributes that roles and virtual machines share. */
+export const recoveryAttributes = {
+  tier: {
+    label: 'Tier',
+    section: 'Recovery',
+    type: 'reference',
+    need: 'none',
+    to: 'tier',
+    unknownIfAbsent: false,
+    doc: 'Tier with its recovery targets. A virtual machine without one has that of its role.',
+  },
+  protected_by: {
+    label: 'Protected by',
+    section: 'Recovery',
+    type: 'references',
+    need: 'none',
+    to: 'replication',
+    orTo: ['backup'],
+    unknownIfAbsent: false,
+    doc: 'Replications and backups that copy its data. A virtual machine without a list has that of its role.',
+  },
+} as const satisfies Readonly<Record<string, FieldSchema>>;
+
+const target = { type: 'duration', min: 0, plausible: plausible.period } as const;
+
+export const targetBlocks = {
+  application: {
+    noun: 'application',
+    label: 'name',
+    top: true,
+    doc: 'What users work with, such as a shop. It is down while its needs are not met. The cluster does not know it.',
+    attributes: {
+      needs: {
+        label: 'Needs',
+        position: 1,
+        type: 'dependency',
+        need: 'all',
+        to: 'virtual_machine',
+        orTo: ['group', 'workload', 'guest_cluster', 'nlb_cluster', 'server', 'application'],
+        required: true,
+        doc: 'Virtual machines, roles, workloads, guest clusters, NLB clusters, servers and other applications that have to serve: names with and, or and parentheses.',
+      },
+      tier: {
+        ...recoveryAttributes.tier,
+        position: 2,
+        doc: 'Tier with its recovery targets. Its members do not inherit it.',
+      },
+    },
+  },
+  tier: {
+    noun: 'tier',
+    label: 'name',
+    top: true,
+    doc: 'Recovery targets: how soon something has to be back (RTO), and how much of its latest data it may lose (RPO).',
+    attributes: {
+      rto: {
+        ...target,
+        label: 'RTO',
+        position: 1,
+        required: true,
+        doc: 'Longest downtime after the failure of a component: a node, adapter, switch, server or witness.',
+      },
+      rpo: {
+        ...target,
+        label: 'RPO',
+        position: 2,
+        default: 0,
+        doc: 'Longest period whose data may be lost with a component.',
+      },
+      disaster_rto: {
+        ...target,
+        label: 'RTO in a disaster',
+        position: 3,
+        defaultText: 'the same as rto',
+        unknownIfAbsent: false,
+        doc: 'Longest downtime after a disaster: the loss of a disk, storage, rack, site, or the link between sites.',
+      },
+      disaster_rpo: {
+        ...target,
+        label: 'RPO in a disaster',
+        position: 4,
+        defaultText: 'the same as rpo',
+        unknownIfAbsent: false,
+        doc: 'Longest period whose data may be lost in a disaster.',
+      },
+      assumed: assumedAttribute,
+    },
+  },
+  replication: {
+    noun: 'replication',
+    label: 'name',
+    top: true,
+    since: '2012',
+    doc: 'Hyper-V Replica: copies of virtual machines on a server outside the cluster, which an administrator can start.',
+    source: sources.hyperVReplica,
+    attributes: {
+      destination: {
+        label: 'Destination',
+        position: 1,
+        type: 'reference',
+        need: 'none',
+        to: 'server',
+        required: true,
+        property: 'ReplicaServerName',
+        doc: 'Server with the replicas: a standalone host, the broker of another cluster, or a cloud service.',
+      },
+      interval: {
+        label: 'Interval',
+        position: 2,
+        type: 'duration',
+        min: 0,
+        default: 5 * durationUnits.m,
+        property: 'ReplicationFrequencySec',
+        doc: 'How often changes are sent: 30s, 5m or 15m. Windows Server 2012 only has 5m.',
+        source: sources.hyperVReplica,
+      },
+    },
+  },
+  backup: {
+    noun: 'backup',
+    label: 'name',
+    top: true,
+    doc: 'A backup with any product. It is restored when data has been destroyed.',
+    attributes: {
+      destination: {
+        label: 'Destination',
+        position: 1,
+        type: 'reference',
+        need: 'none',
+        to: 'server',
+        orTo: ['storage', 'virtual_machine'],
+        required: true,
+        doc: 'Server, storage or virtual machine that holds the backup.',
+      },
+      interval: {
+        label: 'Interval',
+        position: 2,
+        type: 'duration',
+        min: durationUnits.s,
+        default: durationUnits.d,
+        doc: 'Time from one backup to the next.',
+      },
+      restore_speed: {
+        label: 'Restore speed',
+        position: 3,
+        type: 'speed',
+        min: 1,
+        unknownIfAbsent: 'figure',
+        doc: 'Rate that a restore really reaches. 200 MB/s are about 1600Mbps.',
+      },
+    },
+  },
+} as const satisfies Readonly<Record<string, BlockSchema>>;

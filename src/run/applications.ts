@@ -1,0 +1,159 @@
+/** Applications in a run. The engine does not know them: their outages and states follow from those of their members. */
+import {
+  applicationsInOrder,
+  cachedByMember,
+  machineOfWorkload,
+  type Member,
+  needOfApplication,
+  partsOfMember,
+} from '../model/applications';
+import type { Cluster } from '../model/cluster';
+import { isOtherRole } from '../model/elements';
+import { findGroup } from '../model/guest-clusters';
+import { collectionOfKind } from '../model/kinds';
+import { allOf, elementsIn, elementsLacking, isNeedMet, type Need } from '../model/needs/needs';
+import { shouldRun } from '../model/owners';
+import { distinct, groupBy, isSameList, ofEach } from '../util/arrays';
+import { gapsOf, outagesOf, type RunRecord, shouldServe } from './outages';
+import type { ClusterState } from './state';
+import { isServing, machineSubject } from './subjects';
+import { type Outage, type Run, type Subject, subjectKey, subjectOf } from './trace';
+import type { Wait } from './waits';
+
+/** Returns the member that a subject is, or the role of a resource; undefined for hardware of the cluster. */
+export function memberOfSubject(cluster: Cluster, subject: Subject): Member | undefined {
+  const { kind, name } = machineSubject(cluster, subject) ?? subject;
+  const key = name.toLowerCase();
+  if (kind === 'group' || kind === 'resource')
+    return findGroup(cluster, kind === 'group' ? key : cluster.resources.get(key)?.group);
+  const kinds = ['virtual_machine', 'workload', 'guest_cluster', 'nlb_cluster', 'server', 'application'] as const;
+  const own = kinds.find((candidate) => candidate === kind);
+  return own && collectionOfKind(cluster, own).get(key);
+}
+
+/** Checks whether the design has a member turned off. */
+export function isOffByDesign(cluster: Cluster, member: Member): boolean {
+  if (member.kind === 'group') return !shouldRun(member);
+  if (member.kind === 'workload') return !shouldServe(cluster, machineOfWorkload(cluster, member));
+  return member.kind === 'virtual_machine' && !shouldServe(cluster, member);
+}
+
+/** The role of a guest cluster is still recorded as online until the other members miss its owner. */
+function isPartServing(cluster: Cluster, state: ClusterState, part: Member): boolean {
+  if (part.kind !== 'group')
+    return state.get(part.kind, part.name, 'state') === (part.kind === 'server' ? 'up' : 'serving');
+  const owner = String(state.get('group', part.name, 'owner'));
+  const hasOwner = part.guestCluster === undefined || state.get('virtual_machine', owner, 'state') === 'serving';
+  return hasOwner && isServing(cluster, state, part);
+}
+
+/** Returns a function that tells whether a member or application serves in a state. */
+export function servingIn(cluster: Cluster, state: ClusterState): (member: Member) => boolean {
+  const serves = cachedByMember(cluster, (member): boolean =>
+    member.kind === 'application'
+      ? isNeedMet(needOfApplication(cluster, member), serves)
+      : partsOfMember(member).every((part) => isPartServing(cluster, state, part)),
+  );
+  return serves;
+}
+
+const knownUnlisted = new WeakMap<Cluster, ReadonlyMap<string, Member>>();
+
+/** Returns the roles of guest clusters, and the members whose outages a run does not list from its start, by their keys. */
+function unlistedPartsOf(cluster: Cluster): ReadonlyMap<string, Member> {
+  const known = knownUnlisted.get(cluster);
+  if (known) return known;
+  const needed = elementsIn(applicationsInOrder(cluster).map((application) => needOfApplication(cluster, application)));
+  const isUnlisted = (part: Member): boolean =>
+    part.kind === 'server' || (part.kind === 'group' && !isOtherRole(part)) || isOffByDesign(cluster, part);
+  const parts = [
+    ...cluster.guestClusters.all.flatMap(({ groups }) => groups),
+    ...needed.flatMap(partsOfMember).filter(isUnlisted),
+  ];
+  const byKey = new Map(parts.map((part) => [subjectKey(part), part]));
+  knownUnlisted.set(cluster, byKey);
+  return byKey;
+}
+
+/** Returns the periods in which a need is not met, each with the members that it waits for. */
+function outagesOfNeed(subject: Subject, need: Need<Member>, outagesOfMember: OutagesOfMember): readonly Outage[] {
+  const all = ofEach(elementsIn([need]), outagesOfMember);
+  const times = distinct([0, ...all.flatMap(({ from_ms, to_ms }) => [from_ms, to_ms ?? 0])]);
+  const found: (Omit<Outage, 'to_ms' | 'ended'> & { to_ms: number | null; ended: number | null; waits: Wait[] })[] = [];
+  let before: readonly Member[] = [];
+  for (const time_ms of times.toSorted((left, right) => left - right)) {
+    const works = (member: Member): boolean =>
+      !outagesOfMember(member).some(({ from_ms, to_ms }) => from_ms <= time_ms && time_ms < (to_ms ?? Infinity));
+    const open = found.find(({ to_ms }) => to_ms === null);
+    const lacking = distinct(elementsLacking(need, works));
+    const wait: Wait = { why: 'members', members: lacking.map(({ name }) => name), from_ms: time_ms };
+    if (isNeedMet(need, works)) {
+      const last = ofEach(before, outagesOfMember).findLast(({ to_ms }) => to_ms === time_ms);
+      if (open) [open.to_ms, open.ended] = [time_ms, last?.ended ?? null];
+    } else if (!open) {
+      const first = ofEach(lacking, outagesOfMember).find(
+        ({ from_ms, began }) => from_ms === time_ms && began !== null,
+      );
+      found.push({ subject, from_ms: time_ms, to_ms: null, began: first?.began ?? null, ended: null, waits: [wait] });
+    } else if (!isSameList(before, lacking)) open.waits.push(wait);
+    before = lacking;
+  }
+  return found;
+}
+
+export type OutagesOfMember = (member: Member) => readonly Outage[];
+export type RunOutages = Pick<Run, 'outages' | 'unlistedOutages'>;
+
+const none: readonly Outage[] = [];
+
+function createFinder(cluster: Cluster, run: RunOutages): OutagesOfMember {
+  const listed = groupBy(run.outages, ({ subject }) => subjectKey(subject));
+  const unlisted = unlistedPartsOf(cluster);
+  const ofPart = (part: Member): readonly Outage[] => {
+    const key = subjectKey(part);
+    if (unlisted.has(key)) return run.unlistedOutages.filter(({ subject }) => subjectKey(subject) === key);
+    return listed.get(key) ?? none;
+  };
+  const find: OutagesOfMember = cachedByMember(cluster, (member) => {
+    const subject = subjectOf(member.kind, member.name);
+    if (member.kind === 'application')
+      return listed.get(subjectKey(subject)) ?? outagesOfNeed(subject, needOfApplication(cluster, member), find);
+    const parts = partsOfMember(member);
+    const own = ofEach(parts, ofPart);
+    return own.length === 0 || parts.length === 1 ? own : outagesOfNeed(subject, allOf(parts), ofPart);
+  });
+  return find;
+}
+
+const finders = new WeakMap<readonly Outage[], OutagesOfMember>();
+
+/** Returns a function that finds the outages of any member. Those of a virtual machine last until its workloads serve. */
+export function memberOutagesIn(cluster: Cluster, run: RunOutages): OutagesOfMember {
+  const find = finders.get(run.outages) ?? createFinder(cluster, run);
+  finders.set(run.outages, find);
+  return find;
+}
+
+/** Returns the outages of a run with those of its applications. Each list is made when it is first read. */
+export function allOutagesOf(run: RunRecord): RunOutages {
+  const { cluster } = run;
+  let outages: readonly Outage[] | undefined;
+  let unlisted: readonly Outage[] | undefined;
+  return {
+    get unlistedOutages() {
+      const parts = unlistedPartsOf(cluster);
+      return (unlisted ??= gapsOf(run, [...parts.values()], (state, part) => isPartServing(cluster, state, part)));
+    },
+    get outages() {
+      if (outages) return outages;
+      outages = outagesOf(run);
+      if (cluster.applications.all.length === 0) return outages;
+      const find = createFinder(cluster, this);
+      outages = [...outages, ...cluster.applications.all.flatMap(find)].sort(
+        (left, right) => left.from_ms - right.from_ms,
+      );
+      finders.set(outages, find);
+      return outages;
+    },
+  };
+}

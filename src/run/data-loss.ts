@@ -1,0 +1,89 @@
+/** Who may lose data in a run, and the verdict on `expect no data loss`. */
+import { cachedByMember, type Member, needOfMember } from '../model/applications';
+import type { Cluster } from '../model/cluster';
+import { type DataOwner, dataOwnersOf } from '../model/copies';
+import { DestroyedData, isDataPlaceUnknown } from '../model/needs/data';
+import type { FailingElement } from '../model/needs/failures';
+import { elementsBackFirst } from '../model/needs/needs';
+import { storageKeysOf } from '../model/needs/storage';
+import { distinct, ofEach } from '../util/arrays';
+import { formatSome } from '../util/text';
+import { allOutagesOf, memberOfSubject, memberOutagesIn, type RunOutages } from './applications';
+import { type RunRecord, totalDuration } from './outages';
+import { formOf, type Run, type Subject, subjectKey, type TraceEvent } from './trace';
+
+/** Returns the failovers of a run to a replica that may lack data. */
+export function dataLossIn({ events }: Pick<Run, 'events'>): readonly TraceEvent[] {
+  return events.filter(({ details }) => details?.['may_lose_data'] === true);
+}
+
+/** Returns those of some failovers that concern the data of a virtual machine or role. */
+export function failoversOf(
+  cluster: Cluster,
+  owner: DataOwner,
+  failovers: readonly TraceEvent[],
+): readonly TraceEvent[] {
+  return failovers.filter(({ subject: { kind, name } }) =>
+    kind === 'disk'
+      ? storageKeysOf(cluster, owner).has(name.toLowerCase())
+      : kind === owner.kind && name === owner.name,
+  );
+}
+
+/** Returns a function that finds whose data a member serves after a run. Of alternatives, the one that is back first counts. */
+function dataOwnersIn(cluster: Cluster, run: RunOutages): (member: Member) => readonly DataOwner[] {
+  const outagesOf = memberOutagesIn(cluster, run);
+  const find = cachedByMember(cluster, (member): readonly DataOwner[] => {
+    const needed = elementsBackFirst(needOfMember(cluster, member), (other) => totalDuration(outagesOf(other)));
+    const own = member.kind === 'virtual_machine' || member.kind === 'group' ? [member] : [];
+    return distinct([...own, ...ofEach(needed, find)]);
+  });
+  return find;
+}
+
+/** Returns a function that tells whether a member may lose data by a failover of a run. */
+export function losesDataIn(cluster: Cluster, run: Run): (member: Member) => boolean {
+  const failovers = dataLossIn(run);
+  if (failovers.length === 0) return () => false;
+  const ownersOf = dataOwnersIn(cluster, run);
+  return (member) => ownersOf(member).some((owner) => failoversOf(cluster, owner, failovers).length > 0);
+}
+
+const kindsWithData = ['node', 'disk', 'storage', 'server', 'rack', 'site'] as const;
+
+/** Returns the elements that can hold data, and that a run fails and does not repair. */
+export function unrepairedIn({ events }: Pick<Run, 'events'>): readonly (FailingElement & { readonly name: string })[] {
+  const actions = events.filter(({ action }) => action?.phrase.verb === 'fail' || action?.phrase.verb === 'repair');
+  const last = new Map(actions.map((action) => [subjectKey(action.subject), action]));
+  return [...last.values()].flatMap((action) => {
+    const [kind, { name }] = [kindsWithData.find((own) => formOf(action) === `fail ${own}`), action.subject];
+    return kind ? { kind, name, key: name.toLowerCase() } : [];
+  });
+}
+
+/** Checks that a subject, or else everything, loses no data: neither by a failover, nor with an element that stays failed. */
+export function checkNoDataLoss(run: RunRecord, subject: Subject | undefined) {
+  const { cluster, log, end_ms } = run;
+  const member = subject && memberOfSubject(cluster, subject);
+  const verdict = (passed: boolean, detail: string) => ({ passed, detail, settled_ms: end_ms });
+  if (subject && !member) return verdict(false, `${subject.name} is no virtual machine, role or application`);
+  const owners = member ? dataOwnersIn(cluster, allOutagesOf(run))(member) : dataOwnersOf(cluster);
+  const [failovers, faults] = [dataLossIn({ events: log.all() }), unrepairedIn({ events: log.all() })];
+  const destroyed = new DestroyedData(cluster, faults);
+  const problems: readonly (readonly [(owner: DataOwner) => boolean, (names: string) => string])[] = [
+    [(owner) => destroyed.includes(owner), (names) => `nothing that is left in the cluster holds the data of ${names}`],
+    [
+      (owner) => failoversOf(cluster, owner, failovers).length + destroyed.laggingReplicasOf(owner).length > 0,
+      (names) => `${names} may lose data`,
+    ],
+    [
+      (owner) => faults.some(({ kind }) => kind !== 'node') && isDataPlaceUnknown(cluster, owner),
+      (names) => `the design does not say where the data of ${names} is`,
+    ],
+  ];
+  for (const [applies, describe] of problems) {
+    const names = distinct(owners.filter(applies).map(({ name }) => name));
+    if (names.length > 0) return verdict(false, describe(formatSome(names)));
+  }
+  return verdict(true, 'no data is lost');
+}
