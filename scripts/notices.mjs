@@ -70,6 +70,8 @@ await runMain(async () => {
     '# Third-party notices\n',
     'The extension and the command line contain code of these packages, unchanged. This file is written by `npm run notices`.\n',
     ...notices,
+    // The MCP SDK has these packages compiled in, without their licences.
+    readFileSync(inProject('scripts/embedded-notices.md'), 'utf8'),
   ].join('\n');
   if (flags.check !== true) writeFileSync(target, text);
   else if (!existsSync(target) || readFileSync(target, 'utf8') !== text) {

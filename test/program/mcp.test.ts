@@ -62,7 +62,7 @@ describe('the tools', () => {
     ['verify', 'an unknown kind', { ...lab, kinds: 'rain' }, /^ERROR .*Expected kinds/],
     ['simulate', 'an unknown node', { ...lab, at: ['fail node LAB-9'] }, /^ERROR .*LAB-9/],
     ['language', 'an unknown block', { block: 'vm' }, /^ERROR .*Available: .*virtual_machine/],
-    ['language', 'nothing', {}, /^cluster Lab [^]*^In node: adapter[^]*^fail adapter ADAPTER on node NODE/m],
+    ['language', 'nothing', {}, /^application Shop [^]*^tier Gold [^]*^In node: adapter[^]*^fail adapter ADAPTER on node NODE/m],
     ['language', 'replica', { block: 'replica' }, /^replica: .*\n {2}mode = [^]*\nsite North/],
     ['language', 'adapter', { block: 'adapter' }, /\nswitch ToR1/],
     ['language', 'scenario', { block: 'scenario' }, /no outage of NAME[^]*fail node NODE/],

@@ -22,7 +22,14 @@ node HV2 { memory = 128GB }
 storage SAN { kind = fibre_channel  mttr = 8h }
 disk CSV1 { storage = SAN  size = 2TB  shared_volume = true  volume "C:\ClusterStorage\Volume1" }
 
+application Shop { needs = (WEB1 or WEB2) and DB  tier = Gold }
+# rto limits downtime and rpo lost data. A disaster is the loss of a disk, storage, rack, site or link of sites.
+tier Gold { rto = 15m  rpo = 0s  disaster_rto = 12h  disaster_rpo = 1d }
+server NAS
+backup Nightly { destination = NAS  interval = 1d  restore_speed = 1Gbps }
+
 defaults {
+  group { protected_by = [Nightly] }
   virtual_machine { memory = 8GB  virtual_switches = ["LAN"] }
   vhd { size = 100GB }
 }

@@ -63,21 +63,7 @@ export const designTools: readonly DesignTool[] = [
     title: 'Plan the capacity of a cluster',
     description:
       'Says which nodes and how much storage a .hacluster design needs, and how many more virtual machines fit.',
-    options: [
-      'failures',
-      'kinds',
-      'growth',
-      'free-space',
-      'per-core',
-      'vm-memory',
-      'vm-processors',
-      'host-memory',
-      'host-cores',
-      'host-processors',
-      'host-reserve',
-      'replace',
-      'no-alternatives',
-    ],
+    options: ['failures', 'kinds', 'growth', 'vm-memory', 'host-memory', 'host-cores', 'per-core', 'no-alternatives'],
   },
 ];
 
