@@ -43,8 +43,18 @@ function typist(text: string, behind: RegExp): (run: number, document: Document)
   };
 }
 
+/** Adds an application for every 40 roles: 200 in the largest design. Each needs two roles, and one of two others. */
+function withApplications(text: string): string {
+  const { groups } = createDesignReader().read([createDocument('bench.hacluster', text)]).cluster;
+  const applications = Array.from({ length: Math.floor(groups.all.length / 40) }, (_, index) => {
+    const names = groups.all.slice(index * 39, index * 39 + 4).map(({ name }) => `"${name}"`);
+    return `application Application${index + 1} { needs = ${names.slice(0, 2).join(' and ')} and (${names.slice(2).join(' or ')}) }\n`;
+  });
+  return `${text}\n${applications.join('')}`;
+}
+
 export async function measureDiagrams(nodes: number, machines: number): Promise<readonly Figure[]> {
-  const text = generateDesign(nodes, machines);
+  const text = withApplications(generateDesign(nodes, machines));
   const [reader, checker, layout] = [createDesignReader(), createChecker(), inlineLayout()];
   const type = typist(text, /^ +memory +=.*/gm);
   let document = createDocument('bench.hacluster', text);

@@ -231,6 +231,7 @@ interface GraphOptions extends Pick<GraphCall, 'view' | 'width'> {
   readonly format?: GraphCall['format'];
   readonly after?: readonly string[];
   readonly cards?: boolean;
+  readonly show?: string;
   readonly output?: string;
 }
 
@@ -247,14 +248,15 @@ function addGraph(program: Command, onCall: OnCall): void {
       parseList,
     )
     .addOption(widthOption())
+    .option('--show <name>', 'svg, png: draw the dependencies of one application or role alone')
     .option('--cards', 'svg, png: draw every element as a card, instead of merging those that are alike')
     .option('-o, --output <file>', 'write to a file instead of standard output; required for png')
     .action(
       (
         file: string,
-        { output, format = formatOfFile(output), view, width, after = [], cards = false }: GraphOptions,
+        { output, format = formatOfFile(output), view, width, after = [], cards = false, show }: GraphOptions,
       ) => {
-        onCall({ command: 'graph', file, format, view, width, after, cards, output });
+        onCall({ command: 'graph', file, format, view, width, after, cards, show, output });
       },
     );
 }

@@ -101,6 +101,8 @@ export interface GraphCall {
   readonly width: number;
   /** Whether an image has a card for each element, so that nothing is merged. */
   readonly cards: boolean;
+  /** Name of the application or role whose dependencies are drawn alone. */
+  readonly show: string | undefined;
   /** Actions after which the diagram is drawn. */
   readonly after: readonly string[];
   readonly output: string | undefined;

@@ -66,10 +66,12 @@ export interface DiagramOptions {
   /** Elements whose names contain this text leave their merged cards and are marked; the rest is dimmed. */
   readonly search?: string | undefined;
   /**
-   * Id of an element. It leaves its merged card. In the Dependencies view, everything that needs it is marked and the
-   * rest is dimmed.
+   * Id of an element. It leaves its merged card. In the Dependencies view, what it needs and what needs it are
+   * marked, and the rest is dimmed.
    */
   readonly selected?: string | undefined;
+  /** Dependencies view: the id of an application or role to draw alone, with what it needs and what needs it. */
+  readonly show?: string | undefined;
   /** Every element gets a card of its own. */
   readonly unmerged?: boolean | undefined;
 }
@@ -117,6 +119,12 @@ export interface Dependent {
   readonly detail: string;
 }
 
+/** An application or role that can be drawn alone. */
+export interface ShowChoice {
+  readonly id: string;
+  readonly name: string;
+}
+
 export interface Diagram {
   readonly view: ViewName;
   /** For screen readers, such as "Overview of LAB-CLUSTER". */
@@ -139,6 +147,14 @@ export interface Diagram {
   readonly selected: string | undefined;
   /** The number of elements that match the search, including those that are still merged. */
   readonly matches: number;
+  /** Dependencies view: the id of what is drawn alone, and what can be. */
+  readonly show?:
+    | {
+        readonly shown: string | undefined;
+        readonly applications: readonly ShowChoice[];
+        readonly roles: readonly ShowChoice[];
+      }
+    | undefined;
   /** Dependencies view: what needs the selected element. `listed` holds at most 50 of `count`. */
   readonly dependents:
     { readonly name: string; readonly count: number; readonly listed: readonly Dependent[] } | undefined;

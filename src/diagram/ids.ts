@@ -38,6 +38,7 @@ export const ids = {
   disk: (name: string) => `disk:${name}`,
   group: (name: string) => `group:${name}`,
   resource: (name: string) => `resource:${name}`,
+  application: (name: string) => `application:${name}`,
   workload: (name: string) => `workload:${name}`,
   file: (path: string) => `file:${path.toLowerCase()}`,
   passthrough: (disk: string) => `passthrough:${disk}`,

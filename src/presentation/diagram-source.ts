@@ -14,7 +14,8 @@ import { historyOf } from '../run/history';
 import { lastStops, shownNodeState } from '../run/node-stops';
 import { observedState } from '../run/observed';
 import { endState, type ClusterState } from '../run/state';
-import { eventOf, subjectKey, type Run, type Subject, type TraceEvent } from '../run/trace';
+import { eventOf, subjectKey, type Outage, type Run, type Subject, type TraceEvent } from '../run/trace';
+import { groupBy } from '../util/arrays';
 import { runToEnd } from '../util/slices';
 
 /** Whether every group names an owner that is up, so that the design alone says what runs where. */
@@ -118,8 +119,8 @@ interface RunFacts extends Pick<DiagramRun, 'initial' | 'final' | 'changing'> {
   /** The starts of the cluster, and the forced failovers. */
   readonly startsAndFailovers: readonly TraceEvent[];
   readonly beforeActions: ClusterState;
-  /** The start of each outage that never ends, by `subjectKey`. */
-  readonly lasting: ReadonlyMap<string, number>;
+  /** By `subjectKey`. */
+  readonly outages: ReadonlyMap<string, readonly Outage[]>;
 }
 
 const runs = new WeakMap<Run, RunFacts>();
@@ -128,8 +129,7 @@ function factsOf(run: Run): RunFacts {
   const changing = new Set<string>();
   for (const { changes } of run.events)
     for (const change of changes) if (change.property !== 'votes') changing.add(change.subject.name.toLowerCase());
-  const open = run.outages.filter(({ to_ms }) => to_ms === null);
-  const lasting = new Map(open.map(({ subject, from_ms }) => [subjectKey(subject), from_ms]));
+  const outages = groupBy(run.outages, ({ subject }) => subjectKey(subject));
   const action = run.events.find(({ kind }) => kind === 'action');
   const beforeActions = action && action.time_ms > 0 ? historyOf(run).at(action.id - 1) : run.initial;
   const startsAndFailovers = run.events.filter(
@@ -137,7 +137,7 @@ function factsOf(run: Run): RunFacts {
       (subject.kind === 'cluster' && subject.cluster === undefined && to === 'running') ||
       details?.['may_lose_data'] !== undefined,
   );
-  return { initial: run.initial, beforeActions, final: endState(run), changing, startsAndFailovers, lasting };
+  return { initial: run.initial, beforeActions, final: endState(run), changing, startsAndFailovers, outages };
 }
 
 /** A run after `step` events, which lead to `state`; by default its end. */
@@ -162,8 +162,12 @@ export function sourceInRun(
     );
     return last?.subject.kind === 'cluster' && Number(last.details?.['present']) < Number(last.details?.['needed']);
   };
+  const outagesOf = (subject: Subject): readonly Outage[] => facts.outages.get(subjectKey(subject)) ?? [];
   const staysDown = (subject: Subject): boolean =>
-    (facts.lasting.get(subjectKey(subject)) ?? Infinity) <= Math.max(0, now);
+    outagesOf(subject).some(({ from_ms, to_ms }) => to_ms === null && from_ms <= Math.max(0, now));
+  const isDown = (subject: Subject): boolean =>
+    outagesOf(subject).some(({ began, ended }) => (began ?? 0) <= step && step < (ended ?? Infinity));
+  const hasOutage = (subject: Subject): boolean => outagesOf(subject).length > 0;
   const hasEnded = step === run.events.length;
   // Moves of the load balancer before the first action are not drawn as its consequences.
   const initial = actions.length > 0 ? facts.beforeActions : facts.initial;
@@ -171,6 +175,6 @@ export function sourceInRun(
     cluster,
     findings,
     state: at?.state ?? facts.final,
-    run: { ...facts, initial, actions, stops, hasEnded, staysDown, awaitsForcedFailover },
+    run: { ...facts, initial, actions, stops, hasEnded, staysDown, isDown, hasOutage, awaitsForcedFailover },
   };
 }

@@ -54,11 +54,17 @@ function isOptionalText(value: unknown): value is string | undefined {
 
 function parseOptions(value: unknown): DiagramOptions | undefined {
   if (!isRecord(value)) return undefined;
-  const { width, height, unfolded = [], search, selected } = value;
+  const { width, height, unfolded = [], search, selected, show } = value;
   const view = oneOf(views, value['view']);
   const isSized = isPosition(width) && (height === undefined || isPosition(height));
-  const isValid = view && isSized && isStringList(unfolded) && isOptionalText(search) && isOptionalText(selected);
-  return isValid ? { view, width, height, unfolded, search, selected } : undefined;
+  const isValid =
+    view &&
+    isSized &&
+    isStringList(unfolded) &&
+    isOptionalText(search) &&
+    isOptionalText(selected) &&
+    isOptionalText(show);
+  return isValid ? { view, width, height, unfolded, search, selected, show } : undefined;
 }
 
 function isRange(value: unknown): value is WireRange {

@@ -48,6 +48,7 @@ export interface TimelineBar {
 /** One row of the time line. `rest` stands for the roles that the run does not affect. */
 export interface TimelineRow {
   readonly kind:
+    | 'application'
     | 'node'
     | 'quorum'
     | 'group'

@@ -90,7 +90,7 @@ describe('the dependents of the selected element', () => {
     ['a network', sql, 'network:LAN', ['SQL Server (MSSQLSERVER)', 'Files']],
     ['one of two addresses', twoSubnets, 'resource:IP1', []],
     ['one of two subnets', twoSubnets, 'network:East', []],
-    ['a role that another starts after', twoSubnets, 'resource:Data', ['Engine', 'APP']],
+    ['a role that another starts after', twoSubnets, 'resource:Data', ['Engine']],
     ['one of two members', guests, 'resource:SQL-1', []],
     ['two of three members', guests, 'disk:CSV1', ['SQL-1', 'WEB-1', 'WEB-3', 'Web farm']],
   ])('%s', async (_, text, selected, names) => {
@@ -98,18 +98,12 @@ describe('the dependents of the selected element', () => {
     expect([dependents?.count, dependents?.listed.map(({ name }) => name)]).toEqual([names.length, names]);
   });
 
-  it('stay bright, and the rest is dimmed', async () => {
+  it('stay bright with what it needs, and the rest is dimmed', async () => {
     const { drawing, sentence } = await diagramOf(lab, { view, selected: 'disk:CSV2' });
     const dimmed = drawing.children.flatMap((child) =>
       typeof child !== 'string' && child.attributes['opacity'] ? [child.key] : [],
     );
-    expect(dimmed.toSorted()).toEqual([
-      'disk:CSV1',
-      'gate:resource:WEB-01',
-      'network:Management',
-      'resource:WEB-01',
-      'storage:Array',
-    ]);
+    expect(dimmed.toSorted()).toEqual(['disk:CSV1', 'gate:resource:WEB-01', 'network:Management', 'resource:WEB-01']);
     expect(sentence).toEqual({ lead: '3 of 4 roles need CSV2', rest: ': WEB-02, SQL-01 and BUILD-01.' });
   });
 

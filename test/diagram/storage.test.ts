@@ -99,3 +99,19 @@ describe('the Storage view', () => {
     ]);
   });
 });
+
+describe('a virtual machine in a volume', () => {
+  it.each([
+    ['{ size = 60GB }', 'Virtual machine DB, online, 160 GB, on A'],
+    ['', 'Virtual machine DB, online, on A'],
+  ])('shows the space that it takes there, if that is known: %s', async (size, name) => {
+    const text = String.raw`cluster C { version = "2022" }  node A { memory = 64GB }  storage SAN
+      disk V1 { storage = SAN  shared_volume = true  volume "C:\ClusterStorage\V1" }
+      disk V2 { storage = SAN  shared_volume = true  volume "C:\ClusterStorage\V2" }
+      group DB { virtual_machine DB { memory = 48GB
+        vhd "C:\ClusterStorage\V1\os.vhdx" { size = 100GB }
+        vhd "C:\ClusterStorage\V1\log.vhdx" ${size}
+        vhd "C:\ClusterStorage\V2\data.vhdx" { size = 1TB } } }`;
+    expect(shapeOf(await diagramOf(text, { view: 'storage' }), 'disk:V1>resource:DB').accessibleName).toContain(name);
+  });
+});

@@ -72,6 +72,11 @@ function openMenu({ id }: Shape): void {
   element.dispatchEvent(new MouseEvent('contextmenu', options));
 }
 
+/** Whether a shape is an application or role, which the Dependencies view can draw alone. */
+export function canShowAlone({ element = '', kind }: Shape): boolean {
+  return element !== '' && (kind === 'virtual_machine' || /^(application|group):/.test(element));
+}
+
 interface DrawingProps {
   readonly uri: string;
   readonly diagram: Diagram;
@@ -120,6 +125,15 @@ export function Drawing({ uri, diagram, selection, step, act, send }: DrawingPro
   const goToText = (shape: Shape | undefined): void => {
     if (shape?.element !== undefined) send({ type: 'reveal', id: shape.element });
   };
+  // The first click of a double click can move the shapes, so the second one may hit another.
+  const clicked = useRef<Shape>();
+  const onClick = (event: MouseEvent): void => {
+    const first = event.detail === 2 ? clicked.current : undefined;
+    clicked.current = shapeOf(event);
+    if (first?.element === undefined) activate(clicked.current);
+    else if (diagram.view === 'dependencies' && canShowAlone(first)) act({ type: 'show', id: first.element });
+    else goToText(first);
+  };
   const onKeyDown = (event: KeyboardEvent): void => {
     const shape = shapeOf(event);
     if (!shape || event.altKey) return;
@@ -139,8 +153,7 @@ export function Drawing({ uri, diagram, selection, step, act, send }: DrawingPro
       class: drag ? 'drawing dragging' : 'drawing',
       role: 'group',
       'aria-label': title,
-      onClick: (event: MouseEvent) => activate(shapeOf(event)),
-      onDblClick: (event: MouseEvent) => goToText(shapeOf(event)),
+      onClick,
       onPointerDown: (event: PointerEvent) => press(event, shapeOf(event)),
       onContextMenu: (event: MouseEvent) => act({ type: 'select', id: shapeOf(event)?.element }),
       onKeyDown,

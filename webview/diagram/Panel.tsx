@@ -15,6 +15,7 @@ import { Headline, layoutOf, Simulation } from '../simulation/Simulation';
 import { Drawing } from './Drawing';
 import { FindingList, SingleFaultList } from './Lists';
 import { SelectionDetails } from './Selection';
+import { ShowControl } from './ShowControl';
 import { Summary } from './Summary';
 import { DesignControls, SearchField, ViewTabs } from './Toolbar';
 import type { PanelHost, SendFromPanel } from './host';
@@ -130,6 +131,7 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
     unfolded,
     search,
     selected: selection?.id,
+    show: state.show,
   };
   useConnection(host, act);
   useLayoutEffect(() => {
@@ -183,12 +185,14 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
         >
           {failure}
           <Headline run={run} send={send} />
+          <ShowControl state={state} act={act} />
           {drawing}
         </Simulation>
       ) : (
         <main key={`${uri} ${diagram?.view ?? ''}`} class="scroller">
           <div class="content" style={{ width: `${width}px` }}>
             {failure}
+            <ShowControl state={state} act={act} />
             <Summary state={state} send={send} />
             {drawing}
             <SelectionDetails state={state} act={act} send={send} />

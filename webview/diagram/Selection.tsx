@@ -5,6 +5,7 @@ import type { Diagram } from '../../src/protocol/diagram';
 import { KindIcon } from '../shared/drawing';
 import { Button, IconButton, LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
+import { canShowAlone } from './Drawing';
 import { faultOf } from './faults';
 import type { SendFromPanel } from './host';
 import { FindingItem } from './Lists';
@@ -59,6 +60,7 @@ export function SelectionDetails({ state, act, send }: SelectionProps): VNode | 
   const details = state.details?.id === id ? state.details.details : undefined;
   const facts = [...(details?.facts ?? []).map(({ label, value }) => `${label}: ${value}`), ...(details?.notes ?? [])];
   const action = ['down', 'failed', 'stays_down'].includes(shape.state ?? '') ? undefined : faultOf(id);
+  const isApplication = id.startsWith('application:');
   const otherView = diagram.view === 'dependencies' ? 'storage' : 'dependencies';
   return (
     <section class={isPicked ? 'selection picked' : 'selection'} aria-label={`Selected: ${shape.name}`}>
@@ -89,10 +91,13 @@ export function SelectionDetails({ state, act, send }: SelectionProps): VNode | 
             </span>
           </Button>
         )}
-        {run && shape.kind !== 'link' && (
+        {run && shape.kind !== 'link' && !isApplication && (
           <LinkButton onClick={() => send({ type: 'why', id })}>Explain State</LinkButton>
         )}
-        {!onlyInCabling.includes(shape.kind) && (
+        {diagram.show && diagram.show.shown !== shape.element && canShowAlone(shape) && (
+          <LinkButton onClick={() => act({ type: 'show', id })}>Show Alone</LinkButton>
+        )}
+        {!onlyInCabling.includes(shape.kind) && !isApplication && (
           <LinkButton onClick={() => act({ type: 'view', view: otherView })}>
             {otherView === 'storage' ? 'Show in Storage' : 'Show Dependencies'}
           </LinkButton>

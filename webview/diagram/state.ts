@@ -35,6 +35,8 @@ export interface PanelState extends SavedPageState {
   /** undefined while the search field is closed. */
   readonly search?: string | undefined;
   readonly selection?: PanelSelection | undefined;
+  /** Id of the application or role that the Dependencies view draws alone. */
+  readonly show?: string | undefined;
   readonly version?: number;
   readonly diagram?: Diagram;
   readonly run?: RunState | undefined;
@@ -47,7 +49,7 @@ export interface PanelState extends SavedPageState {
 
 export type PanelAction =
   | ToPanel
-  | { readonly type: 'select'; readonly id: string | undefined }
+  | { readonly type: 'select' | 'show'; readonly id: string | undefined }
   | { readonly type: 'toggleActions' }
   | { readonly type: 'toggle'; readonly id: string }
   | { readonly type: 'search'; readonly search: string | undefined };
@@ -75,6 +77,8 @@ export function reducePanel(state: PanelState, action: PanelAction): PanelState 
       return { ...state, view: action.view };
     case 'select':
       return { ...state, selection: action.id === undefined ? undefined : { id: action.id, isPicked: true } };
+    case 'show':
+      return { ...state, view: 'dependencies', show: action.id, selection: undefined, search: undefined };
     case 'selected':
       if (action.id === state.selection?.id) return state;
       return { ...state, selection: action.id === null ? undefined : { id: action.id, isPicked: false } };

@@ -5,6 +5,7 @@ import type { ViewName } from '../../diagram/diagram';
 import { drawDiagram } from '../../diagram/draw';
 import { pngScale, drawingSize } from '../../diagram/formats/pixels';
 import { mermaidWarning, sceneToJson, toDot, toMermaid } from '../../diagram/formats/text';
+import { ids, machineId } from '../../diagram/ids';
 import { inlineLayout } from '../../diagram/layout/engine';
 import { imageOf } from '../../diagram/paint/paint';
 import { toSvgText } from '../../diagram/paint/tree';
@@ -12,9 +13,11 @@ import type { DiagramSource } from '../../diagram/views/input';
 import { locatorOf, type Diagnostic } from '../../interchange/diagnostics';
 import type { Range } from '../../language/span';
 import type { Design } from '../../model/design';
+import { allGroups, findGroup } from '../../model/guest-clusters';
 import { sceneOf, sourceAtStart, sourceInRun } from '../../presentation/diagram-source';
 import type { RunInput } from '../../run/input';
 import { simulate } from '../../simulation/simulate';
+import { formatSome } from '../../util/text';
 import { printedOutcome, formatJson, UsageError, type CommandOutcome, type GraphCall } from '../call';
 import { checkSource, errorsBeforeRun, readSource, refuseInputAsOutput } from '../io/read';
 import { inputOfActions, refuseProblems } from './common';
@@ -59,8 +62,20 @@ function viewOf({ view }: GraphCall): ViewName {
   return view === 'placement' ? 'overview' : view;
 }
 
+/** Returns the id of what `--show` names. Of equal names, the application comes first: it is drawn with its roles. */
+function shownId({ cluster }: DiagramSource, { show }: GraphCall): string | undefined {
+  if (show === undefined) return undefined;
+  const key = show.toLowerCase();
+  const found = cluster.applications.get(key) ?? findGroup(cluster, key) ?? cluster.virtualMachines.get(key);
+  if (found) return found.kind === 'virtual_machine' ? machineId(found) : ids[found.kind](found.name);
+  const names = [...cluster.applications.all, ...allGroups(cluster)].map(({ name }) => name);
+  throw new UsageError(
+    `--show: “${show}” is no application or role. The design has ${formatSome(names, 8) || 'none'}.`,
+  );
+}
+
 async function drawImage(source: DiagramSource, call: GraphCall): Promise<Drawn> {
-  const options = { view: viewOf(call), width: call.width, unmerged: call.cards };
+  const options = { view: viewOf(call), width: call.width, unmerged: call.cards, show: shownId(source, call) };
   const image = imageOf(await drawDiagram(source, options, inlineLayout()));
   const svg = toSvgText(image);
   if (call.format !== 'png') return { content: `${svg}\n` };
@@ -98,6 +113,8 @@ function refused(call: GraphCall, name: string, errors: readonly Diagnostic[]): 
  */
 export async function graphCommand(call: GraphCall, stdin: Uint8Array): Promise<CommandOutcome> {
   if (call.format === 'png' && call.output === undefined) throw new UsageError(needsFile);
+  if (call.show !== undefined && (call.view !== 'dependencies' || !['svg', 'png'].includes(call.format)))
+    throw new UsageError('--show needs --view dependencies and an image. Add -o diagram.svg, for example.');
   const source = readSource(call.file, stdin);
   const checked = checkSource(source);
   const { design, findings } = checked;

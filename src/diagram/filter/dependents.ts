@@ -20,7 +20,7 @@ export function lostVertices(vertices: readonly Vertex[], isLostAlready: (id: st
   return lost;
 }
 
-/** Returns the ids of a unit and of all units that need it. The time grows with their number. */
+/** Returns the ids of a unit and of all units but applications that need it. The time grows with their number. */
 export function lostUnits(
   { users }: DependencyGraph,
   first: string,
@@ -28,6 +28,7 @@ export function lostUnits(
 ): ReadonlySet<string> {
   const lost = new Set([first]);
   const isLost = (unit: DependencyUnit): boolean => {
+    if (unit.element.kind === 'application') return false;
     if (unit.enough !== undefined) return unit.needs.filter((id) => !lost.has(id)).length < unit.enough;
     return !unit.hasAlternatives || lostVertices(verticesOf(unit), (id) => lost.has(id)).has(unit.id);
   };

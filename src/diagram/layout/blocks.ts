@@ -22,12 +22,24 @@ export interface PlacedCard extends Card, Box {
 
 /**
  * - `link` is a working connection, `partial` one that only some nodes have, and `broken` one that does not work.
- * - `enforced`, `implied` and `missing` are dependencies.
+ * - `enforced`, `implied` and `missing` are dependencies; `unmet` is one that keeps an application down.
+ * - `order` leads to a role that starts earlier.
  * - `failed` is a cable to something that has failed, `warned` one with a finding, and `proposed` its fix.
  * - `move` leads from where something was to where it is.
  */
 export type LineStyle =
-  'link' | 'partial' | 'broken' | 'enforced' | 'implied' | 'missing' | 'failed' | 'warned' | 'proposed' | 'move';
+  | 'link'
+  | 'partial'
+  | 'broken'
+  | 'enforced'
+  | 'implied'
+  | 'missing'
+  | 'unmet'
+  | 'order'
+  | 'failed'
+  | 'warned'
+  | 'proposed'
+  | 'move';
 
 /** A line through points, with stretches that are horizontal or vertical. */
 export interface Line {

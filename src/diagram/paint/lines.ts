@@ -11,6 +11,8 @@ const looks: Readonly<Record<LineStyle, readonly [color: ColorRole, width: numbe
   enforced: ['edge', 1.25],
   implied: ['edge', 1.25, '4 3'],
   missing: ['failed', 1.5, '2 3'],
+  unmet: ['failed', 2],
+  order: ['edge', 1.25, '1.5 3'],
   failed: ['failed', 1.25, '2 3'],
   warned: ['warning', 2],
   proposed: ['edge', 1.25, '1.5 3'],
@@ -72,7 +74,7 @@ export function paintLine({ points, style, start, end, emphasis, isCurved = fals
   if (!first || !before || !last) return [];
   const [ownColor, ownWidth, dashes] = looks[style];
   const isMarked = emphasis === 'marked';
-  const color = ink(isMarked && style !== 'missing' ? 'accent' : ownColor);
+  const color = ink(isMarked && ownColor !== 'failed' ? 'accent' : ownColor);
   const width = isMarked ? 2 : ownWidth;
   const opacity = emphasis === 'dimmed' ? dimmedOpacity : undefined;
   const base = end === 'arrow' ? towards(last, before, arrowLength) : last;
@@ -99,7 +101,8 @@ export function paintPort({ x, y }: Point, style: LineStyle): Tree {
 /** Paints lines so that the more important ones are on top. */
 export function paintLines(lines: readonly Line[]): Tree {
   const rank = ({ style, emphasis }: Line): number =>
-    (emphasis === 'marked' || style === 'warned' ? 2 : 0) + (looks[style][2] === undefined ? 1 : 0);
+    (emphasis === 'marked' || style === 'warned' || style === 'unmet' ? 2 : 0) +
+    (looks[style][2] === undefined ? 1 : 0);
   const parts = lines.toSorted((one, other) => rank(one) - rank(other)).flatMap(paintLine);
   return element(
     'g',

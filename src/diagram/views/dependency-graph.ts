@@ -1,17 +1,21 @@
 /**
- * The dependencies of a design, without states. A unit is a role, a cluster of virtual machines, a disk, a storage or a network.
+ * The dependencies of a design, without states. A unit is an application, a role, a cluster of virtual machines, a server,
+ * a disk, a storage or a network.
  * The resources inside a role are left to `dependency-vertices.ts`, so that thousands of roles stay cheap.
  */
 
+import { machineOfWorkload, needOfApplication, type Member } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import {
   isConfiguration,
   isDiskResource,
   isVirtualMachine,
+  type Application,
   type Disk,
   type Group,
   type Network,
   type Resource,
+  type Server,
   type Storage,
   type VirtualMachine,
 } from '../../model/elements';
@@ -32,7 +36,7 @@ import { roleElementsOf } from './roles';
 /** An element that roles share. A root is a drive, share or volume that is on no declared disk. */
 type Shared = Disk | Storage | Network | DeviceNeed | (PathRoot & { readonly kind: 'root' });
 
-export type UnitElement = Group | VirtualMachine | MachineCluster | Shared;
+export type UnitElement = Application | Server | Group | VirtualMachine | MachineCluster | Shared;
 
 export interface DependencyUnit {
   readonly id: string;
@@ -50,6 +54,7 @@ export interface DependencyUnit {
 export interface DependencyGraph {
   /** By id: the roles in the order of the file, then everything else. */
   readonly units: ReadonlyMap<string, DependencyUnit>;
+  readonly applications: readonly DependencyUnit[];
   /** The units that refer to each unit, by its id. */
   readonly users: ReadonlyMap<string, readonly DependencyUnit[]>;
 }
@@ -71,6 +76,21 @@ export function unitId(element: UnitElement): string {
     default:
       return ids[element.kind](element.name);
   }
+}
+
+export function isApplication({ element }: DependencyUnit): boolean {
+  return element.kind === 'application';
+}
+
+/** Returns the id of the card of a member, which can be inside a frame. */
+export function memberId(member: Member): string {
+  return member.kind === 'workload' ? ids.workload(member.name) : unitId(member);
+}
+
+/** Returns the element whose unit shows a member of an application. */
+export function holderOfMember(cluster: Cluster, member: Member): UnitElement | undefined {
+  const own = member.kind === 'workload' ? machineOfWorkload(cluster, member) : member;
+  return own?.kind === 'virtual_machine' ? (cluster.groups.get(own.group) ?? own) : own;
 }
 
 /** Says which storage the nodes use for a disk: after a failover, that of its replica. */
@@ -146,10 +166,15 @@ export function impliedNeedsOf(cluster: Cluster, resource: Resource, sources: So
   ];
 }
 
-/** Returns the groups that a group starts after, and its guest cluster. */
-export function neededByGroup(cluster: Cluster, { values, guestCluster }: Group): readonly UnitElement[] {
-  const earlier = values.starts_after?.flatMap(({ key }) => findGroup(cluster, key) ?? []) ?? [];
-  return guestCluster === undefined ? earlier : [...earlier, ...present(cluster.guestClusters.get(guestCluster))];
+/** Returns the guest cluster of a group. */
+export function neededByGroup(cluster: Cluster, { guestCluster }: Group): readonly UnitElement[] {
+  return guestCluster === undefined ? [] : present(cluster.guestClusters.get(guestCluster));
+}
+
+/** Returns the roles that a unit starts after. It does not need them: it keeps running if they fail. */
+export function startsAfter(cluster: Cluster, { element }: DependencyUnit): readonly Group[] {
+  const names = element.kind === 'group' ? element.values.starts_after : undefined;
+  return names?.flatMap(({ key }) => findGroup(cluster, key) ?? []) ?? [];
 }
 
 /** Returns the role that serves the file share witness of a guest cluster, unless that is a member or a guest role. */
@@ -165,6 +190,10 @@ function witnessRoleOf(cluster: Cluster, service: MachineCluster): UnitElement |
 
 function neededBy(cluster: Cluster, element: UnitElement, sources: Sources): readonly UnitElement[] {
   switch (element.kind) {
+    case 'application':
+      return elementsIn([needOfApplication(cluster, element)]).flatMap(
+        (member) => holderOfMember(cluster, member) ?? [],
+      );
     case 'group':
       return [
         ...neededByGroup(cluster, element),
@@ -215,7 +244,13 @@ function buildGraph(cluster: Cluster, sources: Sources): DependencyGraph {
   };
   const guestRoles = cluster.guestClusters.all.flatMap(({ groups }) => groups);
   const sharedVolumes = cluster.disks.all.filter(({ values }) => values.shared_volume);
-  for (const some of [roleElementsOf(cluster), guestRoles, machineClustersOf(cluster), sharedVolumes])
+  for (const some of [
+    roleElementsOf(cluster),
+    guestRoles,
+    machineClustersOf(cluster),
+    sharedVolumes,
+    cluster.applications.all,
+  ])
     some.forEach(add);
   // The loop also visits the elements that it adds to the map.
   for (const [element, id] of elements) {
@@ -232,7 +267,8 @@ function buildGraph(cluster: Cluster, sources: Sources): DependencyGraph {
       else users.set(need, [unit]);
     }
   }
-  return { units, users };
+  const applications = new Set(cluster.applications.all.flatMap((element) => units.get(unitId(element)) ?? []));
+  return { units, users, applications: [...applications] };
 }
 
 const graphs = new WeakMap<Cluster, { readonly key: string; readonly graph: DependencyGraph }>();

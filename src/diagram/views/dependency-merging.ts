@@ -3,9 +3,9 @@
 import { groupBy } from '../../util/arrays';
 import { formatCount } from '../../util/text';
 import { mergeAlike, type MergedEntry } from '../filter/merge';
-import { formatNameRange, kindNames } from '../labels';
-import type { Card } from '../layout/card';
-import type { DependencyGraph, DependencyUnit } from './dependency-graph';
+import { kindNames } from '../labels';
+import { nameListOf, type Card } from '../layout/card';
+import { isApplication, type DependencyGraph, type DependencyUnit } from './dependency-graph';
 import { verticesOf } from './dependency-vertices';
 import type { ViewInput } from './input';
 import { roleCard, roleKey, roleOf, rolesOf, type Role } from './roles';
@@ -17,7 +17,7 @@ export interface UnitAtStep {
   readonly role: Role | undefined;
 }
 
-/** Space that a card takes in a row, in px. Cards merge when they do not fit into one row. */
+/** Space that a card takes in a row, in px. Cards merge when they do not fit into two rows. */
 const cardPitch = 150;
 const maxFrames = 4;
 /**
@@ -57,7 +57,20 @@ function categoryOf({ unit: { element, isFrame } }: UnitAtStep) {
   return element.kind;
 }
 
-/** `marked`: ids of the units that need the selected element. They merge among themselves. */
+/** Of an application with more members, those at one gate can share a card. */
+const maxSingleMembers = 8;
+
+/** Returns a key for each member of some applications. Only members with the same key can merge. */
+function memberKeys(applications: readonly UnitAtStep[], input: ViewInput): ReadonlyMap<string, string> {
+  const keys = new Map<string, string>();
+  for (const { unit } of applications)
+    for (const { id, needs } of verticesOf(unit, input))
+      for (const { to } of needs)
+        keys.set(to, `${keys.get(to) ?? ''}/${unit.needs.length > maxSingleMembers ? id : to}`);
+  return keys;
+}
+
+/** `marked`: ids of the units that the selection marks. They merge among themselves. */
 export function mergeUnits(
   items: readonly UnitAtStep[],
   { units, users }: DependencyGraph,
@@ -66,6 +79,7 @@ export function mergeUnits(
 ): readonly MergedEntry<UnitAtStep>[] {
   const perRow = Math.max(2, Math.floor(input.width / cardPitch));
   const categories = groupBy(items, categoryOf);
+  const members = memberKeys(categories.get('application') ?? [], input);
   const isLarge = (categories.get('role')?.length ?? 0) + (categories.get('frame')?.length ?? 0) > maxMergedCards;
   const needsKey = ({ unit: { needs } }: UnitAtStep): string =>
     needs.length === 1 ? (needs[0] ?? '') : needs.join(' ');
@@ -78,13 +92,14 @@ export function mergeUnits(
   /** Keeps apart roles that different elements need. The members of one guest cluster or NLB cluster stay together. */
   const exactKey = (item: UnitAtStep): string => {
     const hasWorkloads = item.role?.info.machines.some(({ workloads }) => workloads.length > 0) === true;
-    const dependents = users.get(item.id) ?? [];
+    const dependents = users.get(item.id)?.filter((user) => !isApplication(user)) ?? [];
     const isMember = dependents.some(({ enough }) => enough !== undefined);
     return [isMember ? '' : needsKey(item), hasWorkloads ? item.id : '', ...dependents.map(({ id }) => id)].join('/');
   };
   const keyOf = (item: UnitAtStep): string => {
     const head = item.role ? undefined : headOf(item, input);
-    const key = item.role ? roleKey(item.role) : `${head?.kind ?? ''}/${head?.state ?? ''}`;
+    const own = item.role ? roleKey(item.role) : `${head?.kind ?? ''}/${head?.state ?? ''}`;
+    const key = members.size === 0 ? own : own + (members.get(item.id) ?? '');
     return marked?.has(item.id) === true ? `${key}/marked` : key;
   };
   const entriesOf = (
@@ -95,8 +110,9 @@ export function mergeUnits(
   ) => mergeAlike(categories.get(scope) ?? [], input, { scope, over, keyOf, finer, maxCards });
 
   const byNeeds = [...(isLarge ? [] : [exactKey]), needsKey, storageKey];
-  const roles = [...entriesOf('frame', maxFrames, byNeeds), ...entriesOf('role', perRow, byNeeds)];
+  const roles = [...entriesOf('frame', maxFrames, byNeeds), ...entriesOf('role', 2 * perRow, byNeeds)];
   return [
+    ...entriesOf('application', Infinity),
     ...roles,
     // Among many roles, the members of guest clusters have no cards to point to, so these clusters merge too.
     ...(['guest role', 'guest_cluster', 'nlb_cluster'] as const).flatMap((scope) =>
@@ -104,7 +120,7 @@ export function mergeUnits(
     ),
     // Volumes with different users keep separate cards only while the roles above them do.
     ...entriesOf('disk', roles.every(isUniform) ? maxMergedCards : 2 * perRow, [needsKey], 2 * perRow),
-    ...(['root', 'device', 'storage', 'network'] as const).flatMap((scope) => entriesOf(scope, 2 * perRow)),
+    ...(['server', 'root', 'device', 'storage', 'network'] as const).flatMap((scope) => entriesOf(scope, 2 * perRow)),
   ];
 }
 
@@ -114,22 +130,21 @@ const nouns: Readonly<Partial<Record<Card['kind'], string>>> = {
   nlb_cluster: 'NLB cluster',
 };
 
-function describePlace(roles: readonly [Role, ...Role[]]): string {
-  const [{ node, info }] = roles;
-  if (roles.length <= 3) return formatNameRange(roles.map((role) => role.info));
-  if (info.group?.guestCluster !== undefined) return 'in guest clusters';
-  const nodes = new Set(roles.map((role) => role.node));
-  return nodes.size === 1 ? `on ${node ?? 'no node'}` : `on ${nodes.size} nodes`;
-}
-
 export function mergedCard({ id, members, toggle }: MergedEntry<UnitAtStep>, input: ViewInput): Card {
   const [first, ...others] = members;
   if (first.role) {
     const roles = [first.role, ...others.map(({ role }) => role).filter((role) => role !== undefined)] as const;
-    const card = roleCard({ id, members: roles, toggle }, input.cluster);
-    return { ...card, members, detail: card.detail ?? describePlace(roles) };
+    return { ...roleCard({ id, members: roles, toggle }, input.cluster), members };
   }
   const { kind = 'lane', state } = headOf(first, input) ?? {};
   const name = formatCount(members.length, nouns[kind] ?? kindNames[kind].toLowerCase());
-  return { id, members, toggle, kind, name, state, detail: formatNameRange(members.map(({ unit }) => unit.element)) };
+  return {
+    id,
+    members,
+    toggle,
+    kind,
+    name,
+    state,
+    list: nameListOf({ members, toggle }, ({ unit }) => unit.element.name),
+  };
 }

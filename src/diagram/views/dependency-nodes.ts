@@ -6,11 +6,16 @@ import { naturalWidth, wordWidth, type Card } from '../layout/card';
 import type { LayoutEngine } from '../layout/engine';
 import { layeredBlock, layersOf, type GraphBlock, type GraphNode, type Layer } from '../layout/layers';
 import type { Arrow } from '../layout/routes';
+import { label } from '../paint/marks';
 import type { Vertex } from './dependency-vertices';
 
 /** A vertex as it is drawn: its needs lead to cards, which may be merged. `gate` names its fork, if it has one. */
 export interface DrawnVertex extends Vertex {
   readonly gate: string | undefined;
+  /** Ids of the cards that it starts after. */
+  readonly after?: readonly string[];
+  /** The width for a card with a list of names, in px. */
+  readonly listWidth?: number;
 }
 
 /** Returns how something is drawn while an element is selected. */
@@ -22,6 +27,13 @@ const maxCardWidth = 240;
 const framePadding = 8;
 /** Distance between a card and the gate of its fork. */
 const stem = 6;
+/** The arrow of the start order leaves a card at `x`. Its label ends before `right`. */
+const orderLabel = { x: 8, right: 90, height: 16 } as const;
+
+function orderArrowsOf({ id, after = [] }: DrawnVertex, emphasisOf: Emphasis): readonly Arrow[] {
+  const emphasis = emphasisOf(id) && 'dimmed';
+  return after.map((to) => ({ from: id, to, line: { points: [], style: 'order', end: 'arrow', emphasis } }));
+}
 
 function arrowsOf({ id, needs }: Vertex, emphasisOf: Emphasis): readonly Arrow[] {
   return needs.flatMap(({ to, style }) => {
@@ -37,18 +49,25 @@ export function dependencyOperatorOf({ card, needs, enough = needs.length }: Ver
 }
 
 export function cardNode(vertex: DrawnVertex, emphasisOf: Emphasis): GraphNode {
-  const { id, needs } = vertex;
+  const { id, needs, after = [], listWidth = minCardWidth } = vertex;
   const emphasis = emphasisOf(id);
-  const card: Card | undefined = vertex.card && { ...vertex.card, emphasis, bold: true, detailPlace: 'below' };
+  const card: Card | undefined = vertex.card && {
+    ...vertex.card,
+    emphasis,
+    bold: true,
+    detailPlace: vertex.card.list ? 'auto' : 'below',
+  };
   const hasGate = vertex.gate !== undefined;
   const gate: Card = { id: card ? `gate:${id}` : id, kind: 'gate', name: vertex.gate ?? '', style: 'gate', emphasis };
   const blockOf = (available: number): GraphBlock => {
     const pill = cardBlock(gate, Math.max(36, naturalWidth(gate)));
     const body = card && cardBlock(card, available);
     const width = body?.width ?? pill.width;
-    const middle = Math.round(width / 2);
-    const top = body ? body.height + stem : 0;
-    const height = hasGate ? top + pill.height : (body?.height ?? 0);
+    const order = orderArrowsOf(vertex, emphasisOf);
+    const middle = Math.max(Math.round(width / 2), order.length > 0 ? orderLabel.right : 0);
+    const bottom = body?.height ?? 0;
+    const top = bottom + (order.length > 0 ? orderLabel.height : body && hasGate ? stem : 0);
+    const height = hasGate ? top + pill.height : top;
     const arrows = arrowsOf(vertex, emphasisOf);
     const place: LayoutBlock['place'] = (canvas, left, y) => {
       const x = left + middle;
@@ -60,19 +79,25 @@ export function cardNode(vertex: DrawnVertex, emphasisOf: Emphasis): GraphNode {
             { x, y: y + body.height - 1 },
             { x, y: y + top },
           ],
-          style: 'link',
+          style: needs.some(({ style }) => style === 'unmet') ? 'unmet' : 'link',
           emphasis,
         });
-      for (const { line } of arrows) line.points.push({ x, y: y + height - 1 });
+      for (const { line } of arrows) line.points.push({ x, y: y + (hasGate ? height : bottom) - 1 });
+      for (const { line } of order) line.points.push({ x: left + orderLabel.x, y: y + bottom - 1 });
+      if (order.length > 0) canvas.marks.push(label('starts after', left + orderLabel.x + 5, y + bottom + 13));
     };
-    return { width, height, place, exits: arrows.map((arrow) => ({ arrow, x: middle, isFork: arrows.length > 1 })) };
+    const exits = [
+      ...arrows.map((arrow) => ({ arrow, x: middle, isFork: arrows.length > 1 })),
+      ...order.map((arrow) => ({ arrow, x: orderLabel.x })),
+    ];
+    return { width, height, place, exits };
   };
-  const natural = card && Math.min(maxCardWidth, Math.max(minCardWidth, naturalWidth(card)));
+  const natural = card && (card.list ? listWidth : Math.min(maxCardWidth, Math.max(minCardWidth, naturalWidth(card))));
   const widths =
     card && natural !== undefined
       ? { natural, least: Math.min(natural, Math.max(minCardWidth, wordWidth(card))) }
       : undefined;
-  return { id, targets: needs.map(({ to }) => to), widths, blockOf };
+  return { id, targets: [...needs.map(({ to }) => to), ...after], widths, blockOf };
 }
 
 /** Caches a block by its width: a layout is tried at several widths, and again for every layout around it. */
@@ -87,7 +112,7 @@ function once(blockOf: (width: number) => GraphBlock): (width: number) => GraphB
 
 /** A role as a frame around its resources. `head` holds the title and what the role as a whole needs. */
 export async function frameNode(
-  head: Vertex,
+  head: DrawnVertex,
   inner: readonly DrawnVertex[],
   emphasisOf: Emphasis,
   engine: LayoutEngine,
@@ -105,18 +130,26 @@ export async function frameNode(
     const exits = graph.exits.map(({ arrow, x }) => ({ arrow, x: x + shift }));
     const isFree = (x: number): boolean => exits.every((exit) => Math.abs(exit.x - x) >= 10);
     const x = [0.5, 0.4, 0.6, 0.3, 0.7].map((share) => Math.round(width * share)).find(isFree) ?? framePadding;
-    const own = arrowsOf(head, emphasisOf);
+    const orderX = [0.1, 0.2, 0.9, 0.8].map((share) => Math.round(width * share)).find(isFree) ?? framePadding;
+    const own = [
+      ...arrowsOf(head, emphasisOf).map((arrow) => ({ arrow, x })),
+      ...orderArrowsOf(head, emphasisOf).map((arrow) => ({ arrow, x: orderX })),
+    ];
     const place: LayoutBlock['place'] = (canvas, left, y) => {
       whole.place(canvas, left, y);
-      for (const { line } of own) line.points.push({ x: left + x, y: y + whole.height - 1 });
+      for (const exit of own) exit.arrow.line.points.push({ x: left + exit.x, y: y + whole.height - 1 });
     };
-    return { ...whole, place, exits: [...exits, ...own.map((arrow) => ({ arrow, x, isFork: own.length > 1 }))] };
+    return { ...whole, place, exits: [...exits, ...own] };
   };
   const targets = [head, ...inner].flatMap(({ needs }) =>
     needs.filter(({ style }) => style !== 'part').map(({ to }) => to),
   );
   const inside = new Set(inner.map(({ id }) => id));
-  return { id: head.id, targets: targets.filter((id) => !inside.has(id)), blockOf: once(blockOf) };
+  return {
+    id: head.id,
+    targets: [...targets.filter((id) => !inside.has(id)), ...(head.after ?? [])],
+    blockOf: once(blockOf),
+  };
 }
 
 /** Splits boxes into the sets that arrows connect, in the order of their first boxes. */

@@ -1,30 +1,53 @@
 /** Expands a unit of the dependency graph into the cards and gates that show it, with their current states. */
 
+import { needOfApplication, type Member } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import {
   folderOf,
   isDiskResource,
   isVirtualMachine,
+  type Application,
   type Group,
   type Resource,
   type VirtualMachine,
 } from '../../model/elements';
 import { runningMemory } from '../../model/memory';
+import type { Need } from '../../model/needs/needs';
 import { enforcedDependencyOf } from '../../model/needs/shared-volumes';
 import type { Dependency } from '../../model/values';
 import { formatSome } from '../../util/text';
 import { uniqueById, ids, machineId, resourceId } from '../ids';
-import { formatNameRange, kindNames, joinDetails, resourceKinds, formatBytes, resourceTypeName } from '../labels';
+import { kindNames, joinDetails, resourceKinds, formatBytes, resourceTypeName } from '../labels';
 import type { Card } from '../layout/card';
-import { impliedNeedsOf, neededByGroup, unitId, type DependencyUnit, type UnitElement } from './dependency-graph';
-import { elementCard, lacksQuorum, networkCard, networkRoles, ownedDisk, serviceCard, storageCard } from './elements';
+import { applicationCard, lackingMembers } from './applications';
+import {
+  holderOfMember,
+  impliedNeedsOf,
+  memberId,
+  neededByGroup,
+  unitId,
+  type DependencyUnit,
+  type UnitElement,
+} from './dependency-graph';
+import {
+  deviceCard,
+  elementCard,
+  lacksQuorum,
+  networkCard,
+  networkRoles,
+  ownedDisk,
+  serviceCard,
+  storageCard,
+} from './elements';
 import type { ViewInput } from './input';
 import { resourceState, roleCard, roleOf, stateDetail, stateInRole, type Role } from './roles';
 
 /** `part` is not drawn: a frame needs the resources in it. */
 export interface VertexNeed {
   readonly to: string;
-  readonly style: 'enforced' | 'implied' | 'missing' | 'part';
+  readonly style: 'enforced' | 'implied' | 'missing' | 'unmet' | 'part';
+  /** The workload or resource of the unit `to` that is meant. */
+  readonly member?: string;
 }
 
 export interface Vertex {
@@ -34,11 +57,6 @@ export interface Vertex {
   readonly needs: readonly VertexNeed[];
   /** How many of the needs are enough; left out: all. */
   readonly enough?: number | undefined;
-}
-
-/** Only the order in which groups start is enforced between units. */
-export function needOfUnit(element: UnitElement): VertexNeed {
-  return { to: unitId(element), style: element.kind === 'group' ? 'enforced' : 'implied' };
 }
 
 export function impliedNeed(element: UnitElement): VertexNeed {
@@ -62,11 +80,6 @@ function resourceDetail(resource: Resource, cluster: Cluster): string {
     ['Disk', ...letters].join(' '),
     disk?.values.size === undefined ? undefined : formatBytes(disk.values.size),
   );
-}
-
-function describeOrder(group: Group | undefined): string | undefined {
-  const earlier = group?.values.starts_after ?? [];
-  return earlier.length === 0 ? undefined : `starts after ${formatNameRange(earlier)}`;
 }
 
 function workloadsOf(machine: VirtualMachine, role: Role, input: ViewInput): readonly Vertex[] {
@@ -145,11 +158,39 @@ function frameVertices(group: Group, role: Role, input: ViewInput): readonly Ver
     role.node === undefined ? 'on no node' : joinDetails(`on ${role.node}`, role.from && `from ${role.from}`);
   const card: Card = {
     ...elementCard(id, 'group', group.name, role.state),
-    detail: joinDetails(place, describeOrder(group)),
+    detail: place,
     detailColor: role.from === undefined ? undefined : 'accent-text',
     style: 'frame',
   };
-  return [{ id, card, needs: [...neededByGroup(input.cluster, group).map(needOfUnit), ...parts] }, ...inner];
+  return [{ id, card, needs: [...neededByGroup(input.cluster, group).map(impliedNeed), ...parts] }, ...inner];
+}
+
+/** The card of a whole role. It says what has happened to the role, or else where it runs. */
+export function placedRoleCard(role: Role, { cluster }: ViewInput): Card {
+  const card = roleCard({ id: role.id, members: [role], toggle: undefined }, cluster);
+  const isTroubled = card.detailColor !== undefined && card.detailColor !== 'accent-text';
+  if (isTroubled || role.node === undefined) return card;
+  return { ...card, detail: `on ${role.node}`, description: role.from && `from ${role.from}` };
+}
+
+/** An application with the gates of its expression. The outermost gate belongs to the card. */
+function applicationVertices(application: Application, input: ViewInput): readonly Vertex[] {
+  const card = applicationCard(application, input);
+  const gates: Vertex[] = [];
+  const forkOf = (need: Need<Member>, path: readonly number[], isUnmet: boolean): Pick<Vertex, 'needs' | 'enough'> => ({
+    enough: need.kind === 'some' && need.enough < need.of.length ? need.enough : undefined,
+    needs: (need.kind === 'some' ? need.of : [need]).flatMap((part, index): readonly VertexNeed[] => {
+      const style = isUnmet && lackingMembers(application, input, part).length > 0 ? 'unmet' : 'enforced';
+      if (part.kind !== 'some') {
+        const holder = holderOfMember(input.cluster, part);
+        return holder ? [{ to: unitId(holder), member: memberId(part), style }] : [];
+      }
+      const id = ids.gate(card.id, [...path, index]);
+      gates.push({ id, card: undefined, ...forkOf(part, [...path, index], style === 'unmet') });
+      return [{ to: id, style }];
+    }),
+  });
+  return [{ id: card.id, card, ...forkOf(needOfApplication(input.cluster, application), [], true) }, ...gates];
 }
 
 /** A role that is one card, with the workloads of its virtual machine. */
@@ -157,19 +198,15 @@ function machineVertices(role: Role, input: ViewInput): readonly Vertex[] {
   const { cluster } = input;
   const { group, machines } = role.info;
   const needed = [
-    ...(group ? neededByGroup(cluster, group).map(needOfUnit) : []),
+    ...(group ? neededByGroup(cluster, group).map(impliedNeed) : []),
     ...machines.flatMap((machine) => impliedNeedsOf(cluster, machine, input.stateView).map(impliedNeed)),
   ];
-  const base = roleCard({ id: role.id, members: [role], toggle: undefined }, cluster);
-  const card =
-    base.detailColor || role.node === undefined
-      ? base
-      : { ...base, detail: joinDetails(`on ${role.node}`, describeOrder(group)) };
+  const card = placedRoleCard(role, input);
   const workloads = machines.flatMap((machine) => workloadsOf(machine, role, input));
   return [{ id: role.id, card, needs: needed }, ...workloads];
 }
 
-function cardOf(element: Exclude<UnitElement, Group | VirtualMachine>, input: ViewInput): Card {
+function cardOf(element: Exclude<UnitElement, Application | Group | VirtualMachine>, input: ViewInput): Card {
   switch (element.kind) {
     case 'guest_cluster':
     case 'nlb_cluster':
@@ -182,6 +219,8 @@ function cardOf(element: Exclude<UnitElement, Group | VirtualMachine>, input: Vi
       const bytes = element.values.size;
       return { ...elementCard(id, kind, name, state), detail: bytes === undefined ? undefined : formatBytes(bytes) };
     }
+    case 'server':
+      return deviceCard(element, input);
     case 'storage':
       return storageCard(element, input);
     case 'network':
@@ -198,6 +237,7 @@ export function verticesOf(
   { id, element, isFrame, needs, enough }: DependencyUnit,
   input: ViewInput,
 ): readonly Vertex[] {
+  if (element.kind === 'application') return applicationVertices(element, input);
   if (element.kind !== 'group' && element.kind !== 'virtual_machine') {
     return [{ id, card: cardOf(element, input), needs: needs.map((to) => ({ to, style: 'implied' })), enough }];
   }

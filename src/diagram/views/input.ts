@@ -33,6 +33,10 @@ export interface DiagramRun {
   readonly hasEnded: boolean;
   /** Whether a virtual machine or another role is in an outage that never ends. */
   staysDown(subject: Subject): boolean;
+  /** Whether a service or application is in an outage at this step. */
+  isDown(subject: Subject): boolean;
+  /** Whether it has an outage at any time in the run. */
+  hasOutage(subject: Subject): boolean;
   /** Whether quorum was forced, and the availability group of a role has not been forced to fail over since. */
   awaitsForcedFailover(role: string): boolean;
 }
@@ -86,7 +90,7 @@ export interface ViewInput {
 }
 
 /** A view that is ready to be placed. */
-export interface View extends Pick<Diagram, 'sentence'>, Partial<Pick<Diagram, 'dependents'>> {
+export interface View extends Pick<Diagram, 'sentence'>, Partial<Pick<Diagram, 'dependents' | 'show'>> {
   readonly block: LayoutBlock;
 }
 

@@ -40,6 +40,7 @@ import {
   type OwnedDisk,
 } from './elements';
 import type { ViewInput } from './input';
+import { isOnlyDestination } from './overview-copies';
 import type { Folding } from './overview-nodes';
 import { diskReplicaCards } from './replicas';
 import { roleCard, roleOf, stateDetail } from './roles';
@@ -230,6 +231,7 @@ export function storageArea(input: ViewInput, folding: Folding): StorageArea {
   // A storage is drawn below its site, as far as possible.
   const positionOf = (storage: Storage): number => input.sites.findIndex(({ key }) => key === siteOf(cluster, storage));
   const all = cluster.storages.all
+    .filter((storage) => !isOnlyDestination(cluster, storage))
     .toSorted((one, other) => positionOf(one) - positionOf(other))
     .map((storage) => ({ ...storageCard(storage, input), storage }));
   const keyOf = ({ storage, state }: (typeof all)[number]): string => `${storage.values.kind}/${state ?? ''}`;

@@ -27,6 +27,7 @@ import type { Card } from '../layout/card';
 import { stateLook } from '../paint/states';
 import { deviceCard, elementCard, isOnNetwork, networkCard, networkRoles } from './elements';
 import { margins, viewInputOf, type View, type ViewInput } from './input';
+import { destinationArea, isOnlyDestination } from './overview-copies';
 import {
   nodesWithRoles,
   nodeArea,
@@ -213,7 +214,8 @@ function deviceCards(input: ViewInput): readonly Card[] {
         detailColor: 'failed',
       };
     });
-  const cards = [...[...cluster.servers.all, ...switches].map((device) => deviceCard(device, input)), ...adapters];
+  const servers = cluster.servers.all.filter((server) => !isOnlyDestination(cluster, server));
+  const cards = [...[...servers, ...switches].map((device) => deviceCard(device, input)), ...adapters];
   const keyOf = ({ kind, state }: Card): string => `${kind}/${state ?? ''}`;
   return mergeAlike(cards, input, { scope: 'devices', over: maxDevices, keyOf }).map(
     ({ id, members, toggle }): Card => {
@@ -253,16 +255,18 @@ function layOut(
   );
   const connected = stack([upper, storage.block], isTight ? 18 : 30);
   const devices = cardGrid(deviceCards(input), width);
+  const gap = isTight ? 8 : 14;
   const whole = stack(
     [
       devices,
       connected,
+      destinationArea(input, gap),
       storage.witnessLine,
       cardGrid(nodes?.hasLinks === true ? [] : linkCards(links, input), width),
       unplacedArea(roles, input, folding),
       serviceArea(input, folding),
     ],
-    isTight ? 8 : 14,
+    gap,
   );
   return {
     ...whole,

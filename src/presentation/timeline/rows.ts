@@ -1,6 +1,6 @@
 /**
- * The rows of the time line: one for each device, node, replica, role and other service that a run affects, and one for the rest. Many
- * rows that end alike are merged.
+ * The rows of the time line: the applications, each device, node, replica, role and other service that a run affects, and
+ * one for the rest. Many rows that end alike are merged.
  */
 
 import { runResult, type RunResult } from '../../analysis/result/result';
@@ -20,7 +20,7 @@ import { countOf, formatState, shortListOf } from '../../util/text';
 import { formatOutageTotal } from '../result/reasons';
 
 /** More rows of a kind than this are merged. */
-const maxRows = { node: 3, device: 2, replica: 2, role: 6, workload: 3 } as const;
+const maxRows = { application: 4, node: 3, device: 2, replica: 2, role: 6, workload: 3 } as const;
 
 /** A merged row unfolds into this many rows at most, and one for the others. */
 const maxMembers = 200;
@@ -207,6 +207,40 @@ function stepsEndingOutages({ recoverySteps, affected, reasonOf }: RunResult): R
   return steps;
 }
 
+/** An application is down during its outages. Those without one share a row. */
+function applicationRows({ applications }: Cluster, run: Run, isTested: boolean): readonly TimelineRow[] {
+  const outages = groupBy(
+    run.outages.filter(({ subject }) => subject.kind === 'application'),
+    ({ subject }) => subject.name,
+  );
+  const rows = applications.all.map(({ name }): Row => {
+    const states = new Map([[0, 'online']]);
+    let outage_ms = 0;
+    for (const { began, ended, from_ms, to_ms } of outages.get(name) ?? []) {
+      states.set(began ?? 0, 'down');
+      if (ended !== null) states.set(ended, 'online');
+      outage_ms += (to_ms ?? Infinity) - from_ms;
+    }
+    return {
+      kind: 'application',
+      name,
+      outage_ms,
+      bars: Array.from(states, ([step, state]) => ({ step, ...readingOf(state) })),
+    };
+  });
+  const others = merged(
+    rows.filter(({ name }) => !outages.has(name)),
+    1,
+  ).map(withOutage);
+  return [
+    ...merged(
+      rows.filter(({ name }) => outages.has(name)),
+      maxRows.application,
+    ).map(withOutage),
+    ...(isTested ? others : others.map(asNotTested)),
+  ];
+}
+
 /** Computes the rows in slices. Takes time proportional to the size of the design and the number of changes. */
 export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, readonly TimelineRow[], undefined> {
   const history = historyOf(run);
@@ -278,5 +312,9 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
   ];
   const rest: readonly Row[] = others.length > 0 ? [{ ...foldedRow(others), kind: 'rest' }] : [];
   const isTested = runResult(cluster, run).outcome.notTested.length === 0;
-  return [...affected.map(withOutage), ...rest.map(withOutage).map((row) => (isTested ? row : asNotTested(row)))];
+  return [
+    ...applicationRows(cluster, run, isTested),
+    ...affected.map(withOutage),
+    ...rest.map(withOutage).map((row) => (isTested ? row : asNotTested(row))),
+  ];
 }

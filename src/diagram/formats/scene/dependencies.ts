@@ -1,12 +1,15 @@
 /** The scene of the Dependencies view: groups, their resources and the dependencies between them. */
 
+import { needOfApplication, type Member } from '../../../model/applications';
 import type { Cluster } from '../../../model/cluster';
 import type { Group, Resource, VirtualMachine } from '../../../model/elements';
+import type { Need } from '../../../model/needs/needs';
 import { enforcedDependencyOf } from '../../../model/needs/shared-volumes';
 import type { Dependency } from '../../../model/values';
 import { ids, resourceId } from '../../ids';
+import { memberId } from '../../views/dependency-graph';
 import { missingDependencies } from '../../views/missing-dependencies';
-import { joinDetails, resourceKinds, formatDuration, formatBytes, resourceTypeName } from '../../labels';
+import { joinDetails, kindNames, resourceKinds, formatDuration, formatBytes, resourceTypeName } from '../../labels';
 import { unownedContainers, type SceneGraph, type SceneEdge, type SceneInput, type SceneNode } from './scene';
 
 /** Returns the most important property of a resource, shown after its type. */
@@ -116,6 +119,35 @@ function groupsInOrder(cluster: Cluster): readonly Group[] {
   return [...cluster.groups.all, ...inside].sort((one, other) => placeOf(one) - placeOf(other));
 }
 
+/** Adds the applications with their gates. A member that is in the scene already keeps its first node. */
+function addApplications(cluster: Cluster, nodes: SceneNode[], edges: SceneEdge[]): void {
+  const plain = { parent: undefined, state: undefined } as const;
+  const add = (need: Need<Member>, gate: string): string => {
+    if (need.kind !== 'some') {
+      const id = need.kind === 'group' ? ids.group(need.name) : memberId(need);
+      nodes.push({ id, kind: need.kind, label: need.name, detail: kindNames[need.kind], ...plain });
+      return id;
+    }
+    const isAnd = need.enough === need.of.length;
+    nodes.push({
+      id: gate,
+      kind: 'gate',
+      label: isAnd ? 'AND' : 'OR',
+      detail: isAnd ? 'all of them' : 'one of them',
+      ...plain,
+    });
+    for (const [index, part] of need.of.entries()) connect(gate, add(part, `${gate}/${index}`));
+    return gate;
+  };
+  const connect = (from: string, to: string): void => {
+    edges.push({ id: `depends_on:${from}>${to}`, from, to, kind: 'depends_on' });
+  };
+  for (const application of cluster.applications.all) {
+    const gate = ids.gate(ids.application(application.name), []);
+    connect(add(application, gate), add(needOfApplication(cluster, application), gate));
+  }
+}
+
 /** Creates the dependencies view: a container for each group, with its resources and their dependencies. */
 export function dependenciesScene(input: SceneInput): SceneGraph {
   const { cluster, stateView } = input;
@@ -145,5 +177,6 @@ export function dependenciesScene(input: SceneInput): SceneGraph {
       input,
     ),
   );
+  addApplications(cluster, nodes, edges);
   return { nodes, edges };
 }

@@ -4,6 +4,7 @@ import { shapesOfFindings } from '../../../diagram/anchors';
 import type { ViewName } from '../../../diagram/diagram';
 import { deviceId, parseId } from '../../../diagram/ids';
 import { stateLook } from '../../../diagram/paint/states';
+import { applicationState } from '../../../diagram/views/applications';
 import { networkCard, ownedDisk, storageCard } from '../../../diagram/views/elements';
 import { groupOfElement, viewInputOf, type DiagramSource, type ViewInput } from '../../../diagram/views/input';
 import { adapterProblem } from '../../../diagram/views/network-nodes';
@@ -30,6 +31,10 @@ function statusOf(id: string, input: ViewInput): Status | undefined {
     case 'node': {
       const node = cluster.nodes.get(key);
       return node && { kind, state: input.nodeState(node) };
+    }
+    case 'application': {
+      const application = cluster.applications.get(key);
+      return application && { kind, state: applicationState(application, input) };
     }
     case 'link':
       return { kind, state: shownLinks(input).find(({ card }) => card.id === id)?.card.state };

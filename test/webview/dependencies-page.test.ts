@@ -1,0 +1,26 @@
+import { describe, expect, it } from 'vitest';
+import { shop } from '../diagram/shop';
+import { accessibilityProblems } from './accessibility';
+import { hasBrowser } from './harness/browser.mjs';
+import { unreadable, usePanels } from './panel-page';
+
+describe.skipIf(!hasBrowser)('applications in the panel', () => {
+  const open = usePanels();
+
+  it('are drawn alone after a double click, until Show is All', async () => {
+    const page = await open(shop, { view: 'dependencies' });
+    const applications = page.locator('[data-id^="application:"]');
+    await page.locator('[data-id="application:Shop"]').dblclick();
+    await expect.poll(() => applications.count()).toBe(1);
+    expect([await unreadable(page), await accessibilityProblems(page)]).toEqual([[], []]);
+    await page.locator('.show-control select').selectOption('All');
+    await expect.poll(() => applications.count()).toBe(3);
+  });
+
+  it('come first in the time line, whose merged rows unfold', async () => {
+    const page = await open(shop, { view: 'dependencies', faults: ['0s fail node H3'] });
+    const names = async () => (await page.locator('.timeline .name').allInnerTexts()).slice(0, 4);
+    await page.getByRole('button', { name: 'Accounts, Desktops' }).click();
+    await expect.poll(names).toEqual(['Shop', 'Accounts, Desktops', 'Accounts', 'Desktops']);
+  });
+});
