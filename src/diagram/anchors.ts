@@ -97,6 +97,7 @@ export function anchorsOf(
     );
     add(machineClustersOf(cluster), machineClusterId);
   }
+  if (view === 'dependencies') add(cluster.applications.all, ({ name }) => ids.application(name));
   if (view !== 'storage') add(cluster.networks.all, ({ name }) => ids.network(name));
   if (view === 'overview') add(allLocations(cluster), ({ kind, name }) => ids[kind](name));
   if (view !== 'dependencies') add(cluster.nodes.all, ({ name }) => ids.node(name));
@@ -204,7 +205,7 @@ function* machinePlaces(cluster: Cluster, machine: VirtualMachine): Generator<De
 export function* declaredPlaces(cluster: Cluster): Generator<Declares> {
   if (cluster.settings) yield [ids.cluster(cluster.name), placeOf(cluster.settings)];
   if (cluster.quorum) yield [ids.witness(quorumSetup(cluster).witness ?? ''), placeOf(cluster.quorum)];
-  for (const kind of ['network', ...locationKinds, 'node', 'storage', 'workload'] as const) {
+  for (const kind of ['network', ...locationKinds, 'node', 'storage', 'workload', 'application'] as const) {
     for (const element of collectionOfKind(cluster, kind).all) yield [ids[kind](element.name), placeOf(element)];
   }
   for (const device of [...cluster.switches.all, ...cluster.servers.all, ...adaptersOf(cluster)])

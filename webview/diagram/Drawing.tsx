@@ -126,7 +126,7 @@ export function Drawing({ uri, diagram, selection, step, act, send }: DrawingPro
     if (shape?.element !== undefined) send({ type: 'reveal', id: shape.element });
   };
   // The first click of a double click can move the shapes, so the second one may hit another.
-  const clicked = useRef<Shape>();
+  const clicked = useRef<Shape | undefined>(undefined);
   const onClick = (event: MouseEvent): void => {
     const first = event.detail === 2 ? clicked.current : undefined;
     clicked.current = shapeOf(event);

@@ -1,17 +1,11 @@
 /** Applications in the Dependencies view: their states, their cards, and the gates of their needs. */
 
-import {
-  cachedByMember,
-  machineOfWorkload,
-  membersBehind,
-  needOfApplication,
-  partsOfMember,
-  type Member,
-} from '../../model/applications';
+import { cachedByMember, membersBehind, needOfApplication, partsOfMember, type Member } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import type { Application } from '../../model/elements';
 import { elementsLacking, isNeedMet, type Need } from '../../model/needs/needs';
 import { tierOf } from '../../model/tiers';
+import { isOffByDesign, servingIn } from '../../run/applications';
 import { distinct } from '../../util/arrays';
 import { formatCount, formatList, formatNumber, shortListOf } from '../../util/text';
 import { mergeAlike } from '../filter/merge';
@@ -20,9 +14,9 @@ import { joinDetails } from '../labels';
 import { cardGap, columnsFor, grid, markBlock, stack, stretchedCard, type LayoutBlock } from '../layout/blocks';
 import { nameListOf, withListLines, type Card } from '../layout/card';
 import { label, stroke } from '../paint/marks';
-import { elementCard, serviceCard } from './elements';
-import type { ViewInput } from './input';
-import { resourceState, roleOf, stateDetail } from './roles';
+import { elementCard } from './elements';
+import type { DiagramSource, ViewInput } from './input';
+import { stateDetail } from './roles';
 
 /** Returns whether a member serves, given that for everything but applications. */
 export function servingMembers(cluster: Cluster, isWorking: (part: Member) => boolean): (member: Member) => boolean {
@@ -35,42 +29,26 @@ export function servingMembers(cluster: Cluster, isWorking: (part: Member) => bo
   return serves;
 }
 
-function isOnline(part: Member, input: ViewInput): boolean {
-  const { cluster, source, stateView } = input;
-  if (source.run?.isDown(part) === true) return false;
-  switch (part.kind) {
-    case 'application':
-      return true;
-    case 'server':
-      return !stateView.isDeviceDown(part);
-    case 'guest_cluster':
-    case 'nlb_cluster':
-      return ['online', 'partial_online'].includes(serviceCard(part, input).state ?? '');
-    case 'group':
-      return roleOf(part, input).observed === 'online';
-    case 'virtual_machine': {
-      const state = resourceState(part, roleOf(cluster.groups.get(part.group) ?? part, input), input);
-      return state === 'online' || state === 'unmonitored';
-    }
-    case 'workload': {
-      const machine = machineOfWorkload(cluster, part);
-      return machine !== undefined && isOnline(machine, input);
-    }
-  }
+function servingAsDeclared({ cluster, deviations }: DiagramSource): (member: Member) => boolean {
+  const started = deviations && servingIn(cluster, deviations.state);
+  return servingMembers(cluster, (part) =>
+    started && deviations.names.has(part.name) ? started(part) : !isOffByDesign(cluster, part),
+  );
 }
 
-const servingAtStep = new WeakMap<ViewInput, (member: Member) => boolean>();
+const servingBySource = new WeakMap<DiagramSource, (member: Member) => boolean>();
 
-function servingIn(input: ViewInput): (member: Member) => boolean {
-  const serves = servingAtStep.get(input) ?? servingMembers(input.cluster, (part) => isOnline(part, input));
-  servingAtStep.set(input, serves);
+function servingNow({ source, cluster }: ViewInput): (member: Member) => boolean {
+  const serves =
+    servingBySource.get(source) ?? (source.state ? servingIn(cluster, source.state) : servingAsDeclared(source));
+  servingBySource.set(source, serves);
   return serves;
 }
 
 /** In a run, an application is down exactly during its outages. */
 export function applicationState(application: Application, input: ViewInput): string {
   const { run } = input.source;
-  if (!run) return servingIn(input)(application) ? 'online' : 'down';
+  if (!run) return servingNow(input)(application) ? 'online' : 'down';
   return !run.isDown(application) ? 'online' : run.hasEnded ? 'stays_down' : 'down';
 }
 
@@ -80,7 +58,7 @@ export function lackingMembers(
   input: ViewInput,
   need = needOfApplication(input.cluster, application),
 ): readonly Member[] {
-  return applicationState(application, input) === 'online' ? [] : distinct(elementsLacking(need, servingIn(input)));
+  return applicationState(application, input) === 'online' ? [] : distinct(elementsLacking(need, servingNow(input)));
 }
 
 export function applicationCard(application: Application, input: ViewInput): Card {

@@ -68,7 +68,11 @@ function lostApplications(
     );
   };
   const serves = servingMembers(input.cluster, isWorking);
-  return graph.applications.filter(({ element }) => element.kind === 'application' && !serves(element));
+  // One with an error in its needs is down anyway.
+  const isValid = servingMembers(input.cluster, () => true);
+  return graph.applications.filter(
+    ({ element }) => element.kind === 'application' && !serves(element) && isValid(element),
+  );
 }
 
 /** Returns undefined if nothing is selected that the graph shows. */

@@ -12,6 +12,7 @@ import type { TimelineBar, TimelineRow } from '../../protocol/timeline';
 import { historyOf, type History } from '../../run/history';
 import { lastStops, nodeStops, shownNodeState } from '../../run/node-stops';
 import { observedState } from '../../run/observed';
+import { totalDuration } from '../../run/outages';
 import type { ClusterState } from '../../run/state';
 import { declaredSubjects, holderOfReplica } from '../../run/subjects';
 import { subjectKey, subjectOf, type Run, type Subject } from '../../run/trace';
@@ -215,16 +216,15 @@ function applicationRows({ applications }: Cluster, run: Run, isTested: boolean)
   );
   const rows = applications.all.map(({ name }): Row => {
     const states = new Map([[0, 'online']]);
-    let outage_ms = 0;
-    for (const { began, ended, from_ms, to_ms } of outages.get(name) ?? []) {
+    const own = outages.get(name) ?? [];
+    for (const { began, ended } of own) {
       states.set(began ?? 0, 'down');
       if (ended !== null) states.set(ended, 'online');
-      outage_ms += (to_ms ?? Infinity) - from_ms;
     }
     return {
       kind: 'application',
       name,
-      outage_ms,
+      outage_ms: totalDuration(own),
       bars: Array.from(states, ([step, state]) => ({ step, ...readingOf(state) })),
     };
   });
