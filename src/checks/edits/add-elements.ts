@@ -8,6 +8,7 @@ import { formatCount, formatList, pluralOf } from '../../util/text';
 import { firstNamed } from '../queries/names';
 import type { DesignEdit } from './change-element';
 import { addBlocks, addInnerBlocks, inLineBreaksOf, type WrittenValues } from './new-blocks';
+import { copyTemplate } from './new-copies';
 import { diskTemplate, replicaTemplate, storageTemplate, volumeTemplate, witnessTemplate } from './new-disks';
 import {
   adapterTemplate,
@@ -28,25 +29,14 @@ import {
   sqlServerTemplate,
 } from './new-roles';
 import { affinityRuleTemplate, machineClusterTemplate, scenarioTemplate } from './new-services';
+import { applicationTemplate, tierTemplate } from './new-targets';
 import { parseValue, type NewField, type NewText, type Refusal, type Template, type TemplateOf } from './templates';
 import type { BlockAt } from './text';
 import { successorOf, UnusedValues } from './unused-values';
 
 /** The keyword of a block, or a role that has none. `quorum` is the witness. A virtual machine brings its own configuration. */
 export type AddableKind =
-  | Exclude<
-      BlockName,
-      | 'cluster'
-      | 'rules'
-      | 'defaults'
-      | 'include'
-      | 'virtual_machine_configuration'
-      | 'application'
-      | 'tier'
-      | 'replication'
-      | 'backup'
-    >
-  | 'sql_server';
+  Exclude<BlockName, 'cluster' | 'rules' | 'defaults' | 'include' | 'virtual_machine_configuration'> | 'sql_server';
 
 type KindRow = readonly [noun: string, template: TemplateOf];
 
@@ -80,12 +70,16 @@ const kinds: Readonly<Record<AddableKind, KindRow>> = {
   network_name: ['network name', resourceTemplate('network_name')],
   file_share: ['file share', resourceTemplate('file_share')],
   generic_service: ['service', resourceTemplate('generic_service')],
-  generic_application: ['application', resourceTemplate('generic_application')],
+  generic_application: ['generic application', resourceTemplate('generic_application')],
   generic_script: ['script', resourceTemplate('generic_script')],
   resource: ['resource', resourceTemplate('resource')],
   guest_cluster: ['guest cluster', machineClusterTemplate('guest_cluster', 'GUEST-01')],
   nlb_cluster: ['NLB cluster', machineClusterTemplate('nlb_cluster', 'NLB-01')],
   affinity_rule: ['affinity rule', affinityRuleTemplate],
+  application: ['application', applicationTemplate],
+  tier: ['tier', tierTemplate],
+  replication: ['replication', copyTemplate('replication', 'Replication1', 'Standby')],
+  backup: ['backup', copyTemplate('backup', 'Backup1', 'BackupServer')],
   scenario: ['scenario', scenarioTemplate],
 };
 
@@ -102,6 +96,8 @@ export interface NewElementPlace {
   readonly parent?: BlockAt | undefined;
   /** Id of the element from which the addition was started. `node:HV-01` becomes the owner of a role, for example. */
   readonly near?: string | undefined;
+  /** Ids of all selected elements. A new application needs them, and a new copy protects them. */
+  readonly selected?: readonly string[];
 }
 
 /** A new element as it is usual in a design. */
@@ -114,7 +110,7 @@ export interface UsualElement extends Pick<Template, 'name' | 'nameChoices'> {
 
 function templateFor(
   design: Design,
-  { kind, parent, near = '' }: NewElementPlace,
+  { kind, parent, near = '', selected = [near] }: NewElementPlace,
   unused: UnusedValues,
 ): Template | Refusal {
   const { cluster } = design;
@@ -128,6 +124,7 @@ function templateFor(
     cluster,
     parent,
     near: (one) => (near.startsWith(`${one}:`) ? near.slice(one.length + 1) : undefined),
+    selected,
     offered: new UnusedValues(cluster),
     unused,
   });
@@ -159,6 +156,8 @@ export function newNames(
 /** Returns the namespaces in which a new name must be free. A scenario can name roles, nodes and disks without their kind. */
 function namespacesFor(kind: AddableKind): readonly Namespace[] {
   const own = namespaces.find((one) => one === kind);
+  if (kind === 'application') return [kind];
+  if (kind === 'replication' || kind === 'backup') return ['replication', 'backup'];
   if (kind === 'adapter' || kind === 'replica' || blockSchema(kind)?.label.includes('path') === true) return [];
   return own === undefined || subjectKinds.some((one) => one === own) ? subjectKinds : [own];
 }

@@ -132,6 +132,10 @@ const usualOrder = [
   'affinity_rule',
   'guest_cluster',
   'nlb_cluster',
+  'application',
+  'tier',
+  'replication',
+  'backup',
   'scenario',
 ] as const;
 
@@ -202,6 +206,19 @@ export function withValues(at: BlockAt, values: WrittenValues): readonly Edit[] 
     return [];
   });
   return missing.length > 0 ? [...edits, insertStatements(at, missing, last)] : edits;
+}
+
+/** Sets an attribute in the `defaults` from which a block inherits. Undefined for an included file that has none. */
+export function addDefault(design: Design, heir: BlockAt, name: string, value: string): readonly Edit[] | undefined {
+  const keyword = heir.block.keyword.text;
+  const common = defaultsBeside(design, heir.declaration, keyword);
+  if (common) return withValues(common, { [name]: value });
+  const inner = { keyword, label: undefined, attributes: { [name]: value } };
+  const declarations = declarationsBeside(design, heir.declaration);
+  const [defaults, settings] = [lastBlock(declarations, 'defaults'), lastBlock(declarations, 'cluster')];
+  if (defaults) return [addInnerBlocks(design, defaults, [inner])];
+  const added = { keyword: 'defaults', label: undefined, blocks: [inner] };
+  return settings && [insertAfter(settings, linesOf(added, styleOf(design, settings, added), true), true)];
 }
 
 /** Replaces the label of a block, in quotes if it had them. */

@@ -61,6 +61,8 @@ export interface TemplateContext {
   readonly parent: BlockAt | undefined;
   /** Returns the name of the element from which the addition was started, if it is of this kind. */
   readonly near: (kind: string) => string | undefined;
+  /** Ids of the selected elements. */
+  readonly selected: readonly string[];
   /** For the values in the form. */
   readonly offered: UnusedValues;
   /** For the values that are written. */

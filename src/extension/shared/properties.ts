@@ -5,7 +5,7 @@ import * as vscode from 'vscode';
 /** What a feature has asked the view to show. */
 export type FormOpening =
   | { readonly type: 'selection'; readonly field: string }
-  | { readonly type: 'new'; readonly uri: vscode.Uri; readonly kind: string; readonly parent: string | undefined };
+  | { readonly type: 'new'; readonly uri: vscode.Uri; readonly kind: string; readonly elements: readonly string[] };
 
 export class PropertiesOpener {
   readonly #opened = new vscode.EventEmitter<FormOpening>();
@@ -19,10 +19,11 @@ export class PropertiesOpener {
 
   /**
    * Shows the form for a new element. `kind` is one that src/checks/edits/add-elements.ts can add. `parent` is the id of
-   * the element that gets it, such as the node of a virtual machine or the storage of a disk.
+   * the element that gets it, such as the node of a virtual machine or the storage of a disk. A new application needs
+   * it and the `others`, and a new copy protects them.
    */
-  showNew(uri: vscode.Uri, kind: string, parent?: string): void {
-    this.#opened.fire({ type: 'new', uri, kind, parent });
+  showNew(uri: vscode.Uri, kind: string, parent?: string, others: readonly string[] = []): void {
+    this.#opened.fire({ type: 'new', uri, kind, elements: parent ? [parent, ...others] : [] });
   }
 
   dispose(): void {

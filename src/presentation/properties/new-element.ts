@@ -190,7 +190,7 @@ function draftOf(design: Design, target: FormTarget, { kind, isNested, texts }: 
   if ('refused' in subjects) return subjects;
   // A virtual machine that is added from the menu of another one does not go into its role.
   const parent = subjects[0]?.slice(0, isNested ? undefined : 1).find(({ keyword }) => mayContain(keyword, kind));
-  const place = { kind, parent: parent?.own, near: target.elements[0] };
+  const place = { kind, parent: parent?.own, near: target.elements[0], selected: target.elements };
   const usual = usualElement(design, place);
   return 'refused' in usual ? usual : new Draft(design, texts, place, parent, usual);
 }

@@ -1,10 +1,11 @@
 /** The names that a field of a form can refer to. */
 
-import type { RefKind } from '../../../language/schema/types';
+import type { RefKind, Referring } from '../../../language/schema/types';
 import { namespacesOfAttribute } from '../../../model/bind/report';
 import type { Cluster } from '../../../model/cluster';
-import { findGroup, membersOf } from '../../../model/guest-clusters';
+import { findGroup, membersOf, allGroups } from '../../../model/guest-clusters';
 import { collectionOfKind } from '../../../model/kinds';
+import { unique } from '../../../util/arrays';
 import { diskHomeOf, isWitness } from '../../queries/disks';
 import { enclosingBlock, type FormAttribute, type FormBlock } from './blocks';
 
@@ -22,14 +23,28 @@ function elementsOf(cluster: Cluster, kind: RefKind, block: FormBlock | undefine
   return guest && kind === 'group' ? guest.groups : collectionOfKind(cluster, kind).all;
 }
 
+/** Of equal names, the first counts. Where a virtual machine or a role can be named, so can the role of a guest cluster. */
+function referableElements(
+  cluster: Cluster,
+  schema: Referring,
+  block: FormBlock | undefined,
+  isNeed: boolean,
+): readonly Named[] {
+  const all = namespacesOfAttribute(schema).flatMap((kind) => {
+    const elements = kind === 'group' && schema.orTo ? allGroups(cluster) : elementsOf(cluster, kind, block);
+    const hasItself = isNeed && (kind === 'resource' || kind === block?.keyword);
+    return hasItself ? elements.filter(({ key }) => key !== block?.label.toLowerCase()) : elements;
+  });
+  return schema.orTo ? unique(all, ({ key }) => key) : all;
+}
+
 /** Returns the elements that an attribute can name. For a witness, these are the disks that no role uses. */
 export function candidatesFor(cluster: Cluster, { schema }: FormAttribute, block?: FormBlock): readonly Named[] {
   switch (schema.type) {
     case 'reference':
     case 'references':
-      return namespacesOfAttribute(schema).flatMap((kind) => elementsOf(cluster, kind, block));
     case 'dependency':
-      return elementsOf(cluster, 'resource', block).filter(({ key }) => key !== block?.label.toLowerCase());
+      return referableElements(cluster, schema, block, schema.type === 'dependency');
     case 'witness':
       return cluster.disks.all.filter(
         (disk) =>

@@ -76,7 +76,7 @@ const examples = {
   number: 'a number',
   size: 'a size, such as 24 GB or 1.5 TB',
   duration: 'a time, such as 90 s or 4 min',
-  speed: 'a speed, such as 10 Gbps',
+  speed: 'a speed, such as 10 Gbps or 200 MB/s',
   percentage: 'a percentage, such as 20 %',
 } as const;
 
@@ -91,6 +91,9 @@ function readAmount(typed: string, schema: SchemaOf<keyof typeof examples>, cont
   const [, number, unit = ''] = amount.exec(text) ?? [];
   if (number === undefined) return unreadable;
   if (schema.type === 'size' && unit === '') return sizeWithoutUnit(number, context);
+  // Backup products show rates in bytes.
+  if (schema.type === 'speed' && /^[MG]B\/s$/.test(unit))
+    return { written: `${Number(number) * 8}${unit.charAt(0)}bps` };
   const written = {
     integer: unit === '' ? '' : undefined,
     number: unit === '' || unit === '%' ? '' : undefined,

@@ -148,9 +148,9 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
   async #open(opening: FormOpening): Promise<void> {
     await vscode.commands.executeCommand(`${viewId}.focus`);
     if (opening.type === 'new') {
-      const { uri, kind, parent } = opening;
+      const { uri, kind, elements } = opening;
       const draft = { kind, isNested: false, texts: {} };
-      this.#show({ uri: uri.toString(), elements: parent ? [parent] : [], steps: [], draft }, 'name');
+      this.#show({ uri: uri.toString(), elements, steps: [], draft }, 'name');
     } else {
       this.#focus = opening.field;
       this.#update();

@@ -162,7 +162,7 @@ class ElementCommands {
 
   /** Opens the form for a new element. */
   add(kind: string): void {
-    this.services.properties.showNew(this.#uri, kind, this.target.element || undefined);
+    this.services.properties.showNew(this.#uri, kind, this.target.element || undefined, this.menu.others);
   }
 
   async addOneOf(kinds: readonly Addition[]): Promise<void> {

@@ -1,0 +1,70 @@
+/** Templates for applications and tiers. */
+
+import { writeName } from '../../language/tokens';
+import type { Member } from '../../model/applications';
+import { dataOwnersOf } from '../../model/copies';
+import { findGroup } from '../../model/guest-clusters';
+import { distinct, present } from '../../util/arrays';
+import { findMember, memberKinds } from '../queries/applications';
+import { writeTerm } from './dependency';
+import { withValues } from './new-blocks';
+import { attributesOf, field, textsIn, type TemplateContext, type TemplateOf } from './templates';
+
+/** Returns the selected elements that an application can need. Another resource stands for its role. */
+export function selectedMembers({ cluster, selected }: TemplateContext): readonly Member[] {
+  const members = selected.flatMap((id): readonly Member[] => {
+    const key = id.slice(id.indexOf(':') + 1).toLowerCase();
+    if (id.startsWith('resource:'))
+      return present(cluster.virtualMachines.get(key) ?? findGroup(cluster, cluster.resources.get(key)?.group));
+    return present(
+      findMember(
+        cluster,
+        key,
+        memberKinds.filter((kind) => id.startsWith(`${kind}:`)),
+      ),
+    );
+  });
+  return distinct(members);
+}
+
+export const applicationTemplate: TemplateOf = (context) => {
+  const { cluster, offered } = context;
+  const selected = selectedMembers(context);
+  const members = selected.length > 0 ? selected : dataOwnersOf(cluster).slice(0, 1);
+  if (members.length === 0) return { refused: 'Add a role first: an application consists of roles.' };
+  return {
+    name: offered.name('Application1'),
+    fields: [
+      field('application', 'needs', members.map(({ name }) => writeTerm(name)).join(' and ')),
+      ...(cluster.tiers.all.length > 0 ? [field('application', 'tier')] : []),
+    ],
+    write: (label, values) => ({
+      blocks: [{ keyword: 'application', label, attributes: attributesOf('application', values) }],
+    }),
+  };
+};
+
+const holders = {
+  type: 'references',
+  need: 'none',
+  to: 'application',
+  orTo: ['group', 'virtual_machine'],
+  doc: 'Applications, roles and virtual machines that get this tier.',
+} as const;
+
+export const tierTemplate: TemplateOf = ({ cluster, offered }) => ({
+  name: offered.name('Tier1'),
+  fields: [
+    field('tier', 'rto', '4h'),
+    field('tier', 'rpo'),
+    field('tier', 'disaster_rto', '1d'),
+    field('tier', 'disaster_rpo', '1d'),
+    { name: 'holders', label: 'Applies to', schema: holders, automatic: 'none yet' },
+  ],
+  write: (label, values) => ({
+    blocks: [{ keyword: 'tier', label, attributes: attributesOf('tier', values) }],
+    edits: textsIn(values['holders'])
+      .flatMap((name) => present(findMember(cluster, name.toLowerCase(), [holders.to, ...holders.orTo])))
+      .flatMap((holder) => withValues(holder, { tier: writeName(label) })),
+  }),
+});
