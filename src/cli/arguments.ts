@@ -16,6 +16,7 @@ import type {
   MaintenanceCall,
   SchemaCall,
   SimulateCall,
+  TargetsCall,
   TestCall,
   VerifyCall,
 } from './call';
@@ -153,6 +154,18 @@ function addVerify(program: Command, onCall: OnCall): void {
     .option('--strict', 'also exit with status 1 if a failure is not tested, or none is simulated')
     .action((file: string, { format, failures, kinds, ordered = false, moves = false, strict }: VerifyOptions) => {
       onCall({ command: 'verify', file, format, failures, kinds, ordered, moves, strict });
+    });
+}
+
+function addTargets(program: Command, onCall: OnCall): void {
+  program
+    .command('targets')
+    .description('check the downtime (RTO) and data loss (RPO) of everything that has a tier')
+    .argument(...fileArgument)
+    .addOption(formatOption(['text', 'json']))
+    .addHelpText('after', '\nExit status: 0 if all targets are met; 1 if not; 2 if nothing has a tier.')
+    .action((file: string, { format }: Pick<TargetsCall, 'format'>) => {
+      onCall({ command: 'targets', file, format });
     });
 }
 
@@ -367,6 +380,7 @@ export function addCommands(program: Command, onCall: OnCall): void {
     addSimulate,
     addTest,
     addVerify,
+    addTargets,
     addCutSets,
     addAvailability,
     addCapacity,

@@ -74,6 +74,12 @@ export interface OverviewCall {
   readonly file: string;
 }
 
+export interface TargetsCall {
+  readonly command: 'targets';
+  readonly file: string;
+  readonly format: 'text' | 'json';
+}
+
 export interface CutSetsCall {
   readonly command: 'cutsets';
   readonly file: string;
@@ -205,6 +211,7 @@ export type Call =
   | TestCall
   | OverviewCall
   | VerifyCall
+  | TargetsCall
   | CutSetsCall
   | AvailabilityCall
   | CapacityCall

@@ -32,6 +32,8 @@ async function dispatch(call: Call, stdin: Uint8Array, onProgress: OnProgress): 
       return (await import('./commands/overview')).overviewCommand(call, stdin, onProgress);
     case 'verify':
       return (await import('./commands/verify')).verifyCommand(call, stdin, onProgress);
+    case 'targets':
+      return (await import('./commands/targets')).targetsCommand(call, stdin, onProgress);
     case 'cutsets':
       return (await import('./commands/availability')).cutSetsCommand(call, stdin, onProgress);
     case 'availability':

@@ -1,0 +1,83 @@
+/** The results of targets in words. The warning, the command, the page and the report use these. */
+import { formatDuration, formatRounded } from '../../model/duration';
+import { elementKinds } from '../../model/kinds';
+import type { Scope, TierHolder } from '../../model/tiers';
+import { distinct } from '../../util/arrays';
+import { formatCount, formatList, formatSome } from '../../util/text';
+import { formatFailed, formatServiceCount } from '../failures/wording';
+import type { MissingFact, WayBack } from '../recovery/ways';
+import type { FigureName } from './misses';
+import type { TargetResult, WorstCase } from './targets';
+
+/** Returns `Shop, DB and 6 more`. */
+export function formatHolders(holders: readonly TierHolder[], maxNames = 2): string {
+  return formatSome(distinct(holders.map(({ name }) => name)), maxNames);
+}
+
+/** Returns `1 application and 8 VMs`. */
+export function formatHolderCount(holders: readonly TierHolder[]): string {
+  const services = holders.filter((holder) => holder.kind !== 'application');
+  const applications = holders.length - services.length;
+  return formatList([
+    ...(applications > 0 ? [formatCount(applications, 'application')] : []),
+    ...(services.length > 0 ? [formatServiceCount(services, 'VM')] : []),
+  ]);
+}
+
+/** Returns `if SAN is lost`, `if HV-01 fails` or `even without a failure`; empty if no failure could be judged. */
+export function describeFailure({ fault, status }: WorstCase, scope: Scope): string {
+  if (fault) return `if ${formatFailed(fault)} ${scope === 'disaster' ? 'is lost' : 'fails'}`;
+  return status === 'unknown' || status === 'met' ? '' : 'even without a failure';
+}
+
+/** Returns the way that decides how much data is lost. */
+export function wayOfLoss(way: WayBack): WayBack {
+  return way.losesWith?.way ?? way;
+}
+
+export function targetOf({ targets }: TargetResult, figure: FigureName): number {
+  return figure === 'downtime' ? targets.rto_ms : targets.rpo_ms;
+}
+
+/** A smaller lower bound only says that something is lost. */
+const minBound_ms = 1000;
+
+/** Returns a figure for a cell: `7 min 41 s`, `none`, `unknown` or `until repaired`. A miss is never rounded to its target. */
+export function formatFigure(result: TargetResult, figure: FigureName): string {
+  const { way, status, fault } = result[figure];
+  const { ms, missing } = way[figure];
+  if (ms === Infinity && figure === 'dataLoss') return 'all';
+  if (ms === Infinity) return way.way === 'unrecoverable' ? 'never back' : fault ? 'until repaired' : 'does not run';
+  if (missing && status !== 'missed') return 'unknown';
+  if (missing) return ms < minBound_ms ? 'the last writes' : `at least ${formatRounded(ms)}`;
+  if (ms === 0) return 'none';
+  const target_ms = targetOf(result, figure);
+  return target_ms < Infinity && formatRounded(ms) === formatRounded(target_ms)
+    ? formatDuration(ms)
+    : formatRounded(ms);
+}
+
+/** Says why a figure is not known. */
+export function describeMissing(missing: MissingFact): string {
+  const unsaid = (what: string): string => `The design does not say ${what}.`;
+  switch (missing.kind) {
+    case 'lag':
+      return unsaid(`how far the replica on ${missing.element.name} can be behind`);
+    case 'restore_speed':
+      return unsaid(`how fast ${missing.element.name} restores`);
+    case 'size':
+      return unsaid(`how large ${missing.element.name} is`);
+    case 'site':
+      return unsaid(`in which site ${missing.element.name} is`);
+    case 'mttr':
+      return unsaid(`how long the repair of ${missing.element.name} takes`);
+    case 'files':
+      return unsaid(`which files or disks hold the data of ${missing.element.name}`);
+    case 'outdated':
+      return `The replica on ${missing.element.name} takes over after it has lost contact.`;
+    case 'not_tested':
+      return `The loss of ${formatList(missing.untested.faults.map(formatFailed))} is not tested.`;
+    case 'skipped':
+      return `The design has too many ${elementKinds[missing.faultKind].plural} to fail each of them.`;
+  }
+}

@@ -1,0 +1,74 @@
+/** `hacluster targets`: holds everything that has a tier to its recovery targets. */
+
+import { FailureSimulator } from '../../analysis/failures/simulator';
+import type { FigureName } from '../../analysis/targets/misses';
+import { checkTargets, type TargetResult, type TargetsVerdict } from '../../analysis/targets/targets';
+import { targetOf, wayOfLoss } from '../../analysis/targets/wording';
+import type { Cluster } from '../../model/cluster';
+import { tierHoldersOf } from '../../model/tiers';
+import { describeErrors } from '../../presentation/assumptions';
+import { targetsView } from '../../presentation/targets/table';
+import { targetsText } from '../../presentation/targets/text';
+import { assumptionsOfTargets } from '../../presentation/targets/verdict';
+import {
+  type CommandOutcome,
+  formatJson,
+  type OnProgress,
+  printedOutcome,
+  type TargetsCall,
+  UsageError,
+} from '../call';
+import { readSource, readToRun } from '../io/read';
+import { designErrors, namedJson, notRunOutcome, runWithProgress } from './common';
+
+/** JSON writes an endless time as null. */
+function figureJson(result: TargetResult, figure: FigureName): unknown {
+  const { way, fault } = result[figure];
+  const { ms, missing } = way[figure];
+  return {
+    target_ms: targetOf(result, figure),
+    ms: missing ? null : ms,
+    way: (figure === 'dataLoss' ? wayOfLoss(way) : way).way,
+    fault: fault ? namedJson(fault) : null,
+  };
+}
+
+function targetsJson(cluster: Cluster, found: TargetsVerdict, errors: readonly string[]): unknown {
+  return {
+    version: 1,
+    status: found.status,
+    results: found.results.map((result) => ({
+      ...namedJson(result.holder),
+      tier: result.tier.name,
+      scope: result.scope,
+      status: result.status,
+      downtime: figureJson(result, 'downtime'),
+      data_loss: figureJson(result, 'dataLoss'),
+    })),
+    not_counted: found.notCounted,
+    assumptions: [...errors, ...assumptionsOfTargets(cluster, found).map(({ text }) => text)],
+  };
+}
+
+export function targetsCommand(
+  { file, format }: TargetsCall,
+  stdin: Uint8Array,
+  onProgress: OnProgress,
+): CommandOutcome {
+  const { design, errors: blocking } = readToRun(readSource(file, stdin));
+  const { cluster, documents } = design;
+  if (blocking.length > 0) return notRunOutcome(format, documents[0]?.file ?? file, blocking);
+  if (tierHoldersOf(cluster).size === 0)
+    throw new UsageError(
+      `nothing in ${file} has a tier. Add, for example: tier Gold { rto = 15m  disaster_rto = 1d  disaster_rpo = 1d }  defaults { group { tier = Gold } }`,
+    );
+  if (cluster.nodes.all.length === 0)
+    throw new UsageError(`${file} has no nodes, so nothing can run. Add a node block.`);
+  const found = runWithProgress(checkTargets(new FailureSimulator(cluster)), 'failures checked', onProgress);
+  const errors = describeErrors(designErrors(design));
+  const output =
+    format === 'json'
+      ? formatJson(targetsJson(cluster, found, errors))
+      : targetsText(targetsView(cluster, found, errors));
+  return printedOutcome(output, found.status === 'met');
+}

@@ -1,0 +1,47 @@
+/** The page *Targets*: whether everything that has a tier is back in time, and what would help. */
+import type { Assumption } from './assumptions';
+import type { ToleranceVerdict } from './tolerance';
+
+/** A downtime or a loss of data, beside its target. */
+export interface TargetCell {
+  readonly status: 'unrecoverable' | 'missed' | 'unknown' | 'met';
+  readonly text: string;
+  readonly target: string;
+}
+
+/** The failure that is worst for a figure. */
+export interface TargetCase {
+  /** `Shop, if SAN is lost` */
+  readonly title: string;
+  /** The terms of the downtime. `share`: from 0 to 1. */
+  readonly parts: readonly { readonly text: string; readonly share: number }[];
+  readonly text: string;
+  /** With their times; empty if there is nothing to step through. */
+  readonly actions: readonly string[];
+}
+
+/** Services or applications of one tier that fare alike. */
+export interface TargetRow {
+  readonly key: string;
+  readonly label: string;
+  /** More of the names; empty if the label has them all. */
+  readonly names: string;
+  readonly tier: string;
+  readonly status: TargetCell['status'];
+  readonly downtime: TargetCell;
+  readonly dataLoss: TargetCell;
+  readonly cases: readonly TargetCase[];
+}
+
+export interface TargetSection {
+  readonly title: string;
+  /** `the worst disk or storage` */
+  readonly remark: string;
+  readonly rows: readonly TargetRow[];
+}
+
+export interface TargetsView {
+  readonly verdict: ToleranceVerdict;
+  readonly sections: readonly TargetSection[];
+  readonly assumptions: readonly Assumption[];
+}
