@@ -7,7 +7,16 @@ import { findGroup } from '../model/guest-clusters';
 import { labelOfKind } from '../model/kinds';
 import { placementDetailsOf } from '../run/placements';
 import { declaredSubjects } from '../run/subjects';
-import type { Candidate, Change, DetailValue, StateProperty, Subject, SubjectKind, TraceEvent } from '../run/trace';
+import {
+  detailEntries,
+  type Candidate,
+  type Change,
+  type DetailValue,
+  type StateProperty,
+  type Subject,
+  type SubjectKind,
+  type TraceEvent,
+} from '../run/trace';
 import { capitalised, formatState } from '../util/text';
 import { ownerTarget, type DataTarget } from './breakpoints/targets';
 import {
@@ -179,7 +188,7 @@ function detailVariable(name: string, value: DetailValue): readonly Variable[] {
 function eventVariables(observed: ObservedStep, event: TraceEvent): ReturnType<typeof shortVariableList> {
   return shortVariableList(() => [
     ...event.changes.map((change) => changeVariable(observed, change)),
-    ...Object.entries(placementDetailsOf(event) ?? {}).flatMap(([name, value]) => detailVariable(name, value)),
+    ...detailEntries(placementDetailsOf(event)).flatMap(([name, value]) => detailVariable(name, value)),
   ]);
 }
 

@@ -8,6 +8,7 @@ import { describeState, formatFailed, formatServices } from '../analysis/failure
 import type { Cluster } from '../model/cluster';
 import { formatDuration } from '../model/duration';
 import { elementKinds } from '../model/kinds';
+import { reactionTimeOf } from '../model/tiers';
 import type { Assumption } from '../protocol/assumptions';
 import type { AvailabilityView, DowntimeRow, MissingRate } from '../protocol/availability';
 import type { ToleranceVerdict } from '../protocol/tolerance';
@@ -17,7 +18,7 @@ import { capitalised, formatCount, formatList, formatNumber, formatSome, paragra
 import { assumed, assumptionLines, designAssumptions, skippedKinds, untestedFailures } from './assumptions';
 import { formatFault } from './verdict';
 
-const { year_ms, administrator_ms, mttr_ms } = availabilityAssumptions;
+const { year_ms, mttr_ms } = availabilityAssumptions;
 
 const maxShown = { rows: 20, points: 4, names: 2, tooltip: 30 } as const;
 
@@ -81,6 +82,7 @@ function onlyElement(causes: readonly DowntimeContribution[]): string | undefine
 
 function nounOf(subjects: readonly Subject[]): string {
   const [kind, other] = distinct(subjects.map((one) => one.kind));
+  if (kind === 'application') return 'applications';
   return other ? 'services' : kind === 'virtual_machine' ? 'VMs' : kind === 'group' ? 'roles' : 'services';
 }
 
@@ -182,7 +184,7 @@ function estimateAssumptions(cluster: Cluster, availability: Availability): read
   const loss = dataAtRisk.length > 0 ? `, and accepts that ${formatSome(dataAtRisk)} may lose data` : '';
   const sentences = [
     'Failures are independent, and at most two exist at the same time.',
-    waits && `An administrator reacts after ${formatDuration(administrator_ms)}${loss}.`,
+    waits && `An administrator reacts after ${formatDuration(reactionTimeOf(cluster))}${loss}.`,
     withoutMttr.length > 0 &&
       `Without mttr, a repair of ${formatByKind(withoutMttr)} takes ${formatDuration(mttr_ms)}.`,
     unrated.length > 0 && `Without mtbf, ${formatByKind(unrated)} never ${unrated.length === 1 ? 'fails' : 'fail'}.`,
@@ -215,13 +217,15 @@ function missingRates(cluster: Cluster, { notCounted, unrated }: Availability): 
 /** Returns everything that the page and the command say about an estimate. */
 export function availabilityView(cluster: Cluster, availability: Availability): AvailabilityView {
   const { subjects, rated } = availability;
-  const rows = rated.length === 0 ? [] : downtimeRows(subjects);
-  const more = rows.length - maxShown.rows;
+  const tables =
+    rated.length === 0
+      ? []
+      : [...groupBy(subjects, ({ subject }) => subject.kind === 'application').values()].map(downtimeRows);
   return {
     verdict: availabilityVerdict(cluster, availability),
     missing: subjects.length === 0 ? [] : missingRates(cluster, availability),
-    rows: rows.slice(0, maxShown.rows),
-    note: more > 0 ? 'The others are down for less time.' : '',
+    rows: tables.flatMap((rows) => rows.slice(0, maxShown.rows)),
+    note: tables.some((rows) => rows.length > maxShown.rows) ? 'The others are down for less time.' : '',
     assumptions: subjects.length === 0 ? [] : estimateAssumptions(cluster, availability),
   };
 }

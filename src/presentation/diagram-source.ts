@@ -135,7 +135,7 @@ function factsOf(run: Run): RunFacts {
   const startsAndFailovers = run.events.filter(
     ({ subject, to, details }) =>
       (subject.kind === 'cluster' && subject.cluster === undefined && to === 'running') ||
-      details?.['may_lose_data'] !== undefined,
+      details?.may_lose_data !== undefined,
   );
   return { initial: run.initial, beforeActions, final: endState(run), changing, startsAndFailovers, outages };
 }
@@ -160,7 +160,7 @@ export function sourceInRun(
       ({ id, subject }) =>
         id <= step && (subject.kind === 'cluster' || (subject.kind === 'group' && subject.name === role)),
     );
-    return last?.subject.kind === 'cluster' && Number(last.details?.['present']) < Number(last.details?.['needed']);
+    return last?.subject.kind === 'cluster' && Number(last.details?.present) < Number(last.details?.needed);
   };
   const outagesOf = (subject: Subject): readonly Outage[] => facts.outages.get(subjectKey(subject)) ?? [];
   const staysDown = (subject: Subject): boolean =>

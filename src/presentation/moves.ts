@@ -36,7 +36,7 @@ function failureIn({ events }: Run, { group, node }: MoveCell): TraceEvent | und
     }) ??
     events.find(({ kind, subject, details, placement }) => {
       const isOwn = subject.kind === 'group' && subject.name === group.name;
-      return isOwn && (kind === 'placement' ? placement !== undefined : details?.['refused'] === true);
+      return isOwn && (kind === 'placement' ? placement !== undefined : details?.refused === true);
     })
   );
 }

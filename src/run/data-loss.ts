@@ -14,7 +14,7 @@ import { formOf, type Run, type Subject, subjectKey, type TraceEvent } from './t
 
 /** Returns the failovers of a run to a replica that may lack data. */
 export function dataLossIn({ events }: Pick<Run, 'events'>): readonly TraceEvent[] {
-  return events.filter(({ details }) => details?.['may_lose_data'] === true);
+  return events.filter(({ details }) => details?.may_lose_data === true);
 }
 
 /** Returns those of some failovers that concern the data of a virtual machine or role. */

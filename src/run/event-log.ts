@@ -8,14 +8,14 @@ import type { PlacementRecord } from './placements';
 import { RecordedEvent } from './recorded-event';
 import { propertyIndex, propertyNames, type ClusterState } from './state';
 import type { SubjectNumbers } from './subject-table';
-import type { Change, Choice, DetailValue, EventKind, StateValue, Subject, TraceEvent } from './trace';
+import type { TraceDetails, Change, Choice, EventKind, StateValue, Subject, TraceEvent } from './trace';
 
 /** The text of events of one sort, created from the event when it is read, which most never are. */
 export type Wording = (event: Pick<TraceEvent, 'subject' | 'node' | 'to'>) => string;
 
 /** Details of an event; most have none. */
 interface Notes {
-  readonly details: Readonly<Record<string, DetailValue>> | undefined;
+  readonly details: TraceDetails | undefined;
   readonly placement: PlacementRecord | undefined;
 }
 

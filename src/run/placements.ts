@@ -1,7 +1,7 @@
 /** Which nodes were considered in a placement decision, and why each was not selected. */
 
 import { NumberTable, ObjectList, countWhile } from './columns';
-import type { Candidate, DetailValue, Rejection, Subject, TraceEvent } from './trace';
+import type { TraceDetails, Candidate, DetailValue, Rejection, Subject, TraceEvent } from './trace';
 
 /** The state of a node at a decision. */
 interface NodeAtDecision {
@@ -143,12 +143,12 @@ function savedCandidates(value: DetailValue | undefined): readonly Candidate[] {
  * event is not a decision.
  */
 export function candidatesOf({ placement, details }: Pick<TraceEvent, 'placement' | 'details'>): readonly Candidate[] {
-  if (!placement) return savedCandidates(details?.['candidates']);
+  if (!placement) return savedCandidates(details?.candidates);
   return placement.history.nodes.map((one, node) => candidateOf(placement, one, node));
 }
 
 /** Returns the details of an event as they are written, including the candidates of a decision. */
-export function placementDetailsOf(event: TraceEvent): Readonly<Record<string, DetailValue>> | undefined {
+export function placementDetailsOf(event: TraceEvent): TraceDetails | undefined {
   const { placement, details } = event;
   if (!placement) return details;
   return { trigger: placement.trigger, candidates: candidatesOf(event), ...details };

@@ -4,7 +4,7 @@ import type { EventCode } from './event-codes';
 import type { EventLog } from './event-log';
 import type { TimedAction } from './input';
 import type { PlacementRecord } from './placements';
-import type { Change, DetailValue, EventKind, Subject, TraceEvent } from './trace';
+import type { TraceDetails, Change, EventKind, Subject, TraceEvent } from './trace';
 
 /**
  * An event that reads its values from the log; text and changes are created when they are read. It is a class because
@@ -55,7 +55,7 @@ export class RecordedEvent implements TraceEvent {
     return this.#log.causeOf(this.id);
   }
 
-  get details(): Readonly<Record<string, DetailValue>> | undefined {
+  get details(): TraceDetails | undefined {
     return this.#log.notesOf(this.id)?.details;
   }
 

@@ -6,7 +6,7 @@ import { EventLog, type Wording } from './event-log';
 import type { PlacementRecord } from './placements';
 import { propertyIndex, type ClusterState, type MutableClusterState } from './state';
 import type { SubjectNumbers } from './subject-table';
-import type { DetailValue, EventKind, StateProperty, StateValue, Subject } from './trace';
+import type { TraceDetails, EventKind, StateProperty, StateValue, Subject } from './trace';
 
 export type { Wording } from './event-log';
 
@@ -26,12 +26,10 @@ export interface EventDraft {
   readonly node?: string | undefined;
   readonly cause: number | null;
   readonly text: string | Wording;
-  readonly details?: Details | undefined;
+  readonly details?: TraceDetails | undefined;
   readonly placement?: PlacementRecord | undefined;
   readonly sets?: readonly PropertyUpdate[] | undefined;
 }
-
-type Details = Readonly<Record<string, DetailValue>>;
 
 /** Called with each event about a subject; undefined if nothing follows the subject. */
 export type OnEvent = (() => void) | undefined;
@@ -58,7 +56,7 @@ export interface Recorder {
     cause: number | null,
     text: string | Wording,
   ): number;
-  addDetails(details: Details | undefined, placement: PlacementRecord | undefined): void;
+  addDetails(details: TraceDetails | undefined, placement: PlacementRecord | undefined): void;
   /** `property` is its position, one of `propertyIndex`; `word` is the number of the new value. */
   set(subjectNumber: number, property: number, word: number): void;
   valueOf(subjectNumber: number, property: number): StateValue;
@@ -109,7 +107,7 @@ class RunRecorder implements Recorder {
     return this.log.add(time_ms, kind, code, subjectNumber, from, to, node, cause, text);
   }
 
-  addDetails(details: Details | undefined, placement: PlacementRecord | undefined): void {
+  addDetails(details: TraceDetails | undefined, placement: PlacementRecord | undefined): void {
     this.log.addDetails(details, placement);
   }
 

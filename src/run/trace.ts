@@ -100,6 +100,41 @@ export interface Candidate {
 
 export type DetailValue = string | number | boolean | null | readonly string[] | readonly Candidate[];
 
+/** What an event says beyond its text. These names are part of the JSON output. */
+export interface TraceDetails {
+  /** The assumption of the simulation that it relies on. */
+  readonly rule?: string;
+  readonly reason?: string;
+  readonly refused?: true;
+  readonly drain?: 'in progress' | 'completed' | 'failed';
+  readonly may_lose_data?: boolean;
+  readonly waits_for_failover?: boolean;
+  readonly lacks_file?: string;
+  readonly noticed?: boolean;
+  readonly alert?: string;
+  readonly votes?: number;
+  readonly present?: number;
+  readonly needed?: number;
+  readonly nodes?: number;
+  readonly isolations?: number;
+  readonly needed_mb?: number;
+  readonly free_mb?: number;
+  readonly resiliency_period_ms?: number;
+  readonly pause_ms?: number;
+  readonly duration_ms?: number;
+  readonly target?: string;
+  readonly owner?: string;
+  readonly previous_owner?: string | null;
+  readonly hosts?: readonly string[];
+  readonly trigger?: string;
+  readonly candidates?: readonly Candidate[];
+}
+
+/** Returns the details of an event by name, also those of a saved run that this release does not know. */
+export function detailEntries(details: TraceDetails | undefined): readonly (readonly [string, DetailValue])[] {
+  return Object.entries<DetailValue>({ ...details });
+}
+
 /** One property of one subject, before and after. Stepping through a run only applies or undoes the changes of events. */
 export interface Change {
   readonly subject: Subject;
@@ -129,7 +164,7 @@ export interface TraceEvent {
   readonly node?: string | undefined;
   readonly cause: number | null;
   readonly text: string;
-  readonly details?: Readonly<Record<string, DetailValue>> | undefined;
+  readonly details?: TraceDetails | undefined;
   /** Data of a decision, from which its candidates are computed (candidatesOf, detailsOf). */
   readonly placement?: PlacementRecord | undefined;
   /** The action that an event of this kind records. */

@@ -122,7 +122,7 @@ export function assumptionsIn(
   events: readonly Pick<TraceEvent, 'details'>[],
   choices: readonly Choice[] = [],
 ): readonly Assumption[] {
-  const named = new Set([...events.map(({ details }) => details?.['rule']), ...choices.map(({ rule }) => rule)]);
+  const named = new Set([...events.map(({ details }) => details?.rule), ...choices.map(({ rule }) => rule)]);
   return Object.entries(assumptionRules)
     .filter(([id]) => named.has(id))
     .map(([, { text, section }]) => ({

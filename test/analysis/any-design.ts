@@ -78,6 +78,7 @@ function parameters(rarity: number, nodes: readonly [least: number, most: number
     role: sometimes(4, 'owner = H1', 'owner = H2', 'owner = H2  priority = no_auto_start  state = online'),
     guest: sometimes(3, 'quorum { witness = "\\\\FILES\\Guest" }', 'dynamic_quorum = true', 'storage'),
     nlb: sometimes(4, 'minimum = 1', 'minimum = 2'),
+    application: fc.constantFrom('', 'V1 and V2', 'V1 or V2', '(V1 or V2) and V3', 'V1 and V2 or V3'),
     ties: sometimes(4, 'ties'),
     affinity: sometimes(rarity, 'same_node', 'different_node'),
   });
@@ -181,6 +182,10 @@ group SQL { ${role}  physical_disk Data  ${networks > 0 ? 'ip_address Address { 
   group DB { ${guestDisk}  generic_service Database { } } }`
       : '',
     nlb && machines.length > 3 ? `nlb_cluster Web { members = [V3, V4]  ${nlb} }` : '',
+    design.application && machines.length > 2
+      ? `application Shop { needs = ${design.application} }
+application Office { needs = ${['Shop', role && 'SQL', guest && 'DB', nlb && machines.length > 3 && 'Web'].filter(Boolean).join(' and ')} }`
+      : '',
     affinity && machines.length > 2 && machines.every(({ isClustered }) => isClustered)
       ? `affinity_rule Rule { kind = ${affinity}  groups = [V2, V3] }`
       : '',

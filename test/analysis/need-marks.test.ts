@@ -86,6 +86,7 @@ const cases: Readonly<Record<string, readonly [design: string, failures: string,
   passthrough_disk: [`${lun}${erp(`${onFast}  passthrough_disk Lun`)}`, 'disk Lun'],
   'guest_cluster.members': [guests(orders), 'resource SQL1 permanently; resource SQL2 permanently', 'FCI'],
   'guest_cluster.storage': [guests(`storage = [Array]  ${orders}`), 'storage Array', 'FCI'],
+  'application.needs': [`${local('')}\napplication Books { needs = ERP }`, 'node A', 'Books'],
   'nlb_cluster.members': [`${local('')}\nnlb_cluster Web { members = [ERP] }`, 'node A', 'Web'],
 };
 

@@ -54,7 +54,7 @@ export class Oracle {
   #withEachOwner(before: readonly string[], faults: readonly Fault[], minute: number): readonly Run[] {
     const actions = faults.map((one) => actionOf(one, minute));
     const run = this.#run([...before, ...actions]);
-    const isRace = run.events.some(({ details, subject }) => details?.['rule'] === 'witness-race' && !subject.cluster);
+    const isRace = run.events.some(({ details, subject }) => details?.rule === 'witness-race' && !subject.cluster);
     const owners = isRace && !faults.some(({ sites }) => sites) ? this.cluster.nodes.all : [];
     return [
       run,

@@ -74,13 +74,13 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
   const wasRejected = (why: string): boolean =>
     run.events.some(
       (event) =>
-        event.details?.['reason'] === why ||
+        event.details?.reason === why ||
         ([role, ...guestRoles].includes(event.subject.name) &&
           candidatesOf(event).some(({ rejected_by }) => rejected_by === why)),
     );
   const lacksFromTheStart =
     outages[0]?.from_ms === 0 && staysDown(simulate(cluster, { ...run.input, actions: [] }), service);
-  const wasPreempted = run.events.some(({ details }) => details?.['rule'] === 'preempt-lowest-first');
+  const wasPreempted = run.events.some(({ details }) => details?.rule === 'preempt-lowest-first');
   const couldNotStart = run.events.some(
     ({ subject, text }) => [role, service.name].includes(subject.name) && text.includes('of free memory'),
   );
@@ -162,10 +162,10 @@ describe('the result of a run', () => {
       expect(mark === 'red').toBe(down.length > 0 || isStopped || isApplicationDown);
 
       const isOfAction = (cause: number | null): boolean => run.events[(cause ?? 0) - 1]?.kind === 'action';
-      const mayLoseData = run.events.some(({ details }) => details?.['may_lose_data'] === true);
+      const mayLoseData = run.events.some(({ details }) => details?.may_lose_data === true);
       const isRefused = run.events.some(
         ({ cause, text, details }) =>
-          isOfAction(cause) && (details?.['refused'] === true || text.includes('cannot be moved')),
+          isOfAction(cause) && (details?.refused === true || text.includes('cannot be moved')),
       );
       expect(/data may be lost/i.test(headline)).toBe(mayLoseData);
       if (mark === 'green') {

@@ -165,7 +165,7 @@ describe('the menu', () => {
     const isAccepted = (action: string): boolean =>
       simulate(cluster, inputOfActions([...actions, `10h ${action}`], '--at')).events.some(
         ({ time_ms, to, details }) =>
-          time_ms === 36_000_000 && (to === 'running' || details?.['may_lose_data'] !== undefined),
+          time_ms === 36_000_000 && (to === 'running' || details?.may_lose_data !== undefined),
       );
     const { shapes } = await after(text, actions);
     for (const { id, kind, name, canForce } of shapes.filter((one) => one.kind === 'node' || one.kind === 'replica')) {

@@ -18,7 +18,7 @@ const locate: Locate = ({ span }) => ({
 });
 
 function ruleIds(run: Run): readonly unknown[] {
-  const ofEvents = run.events.map(({ details }) => details?.['rule']).filter((rule) => rule !== undefined);
+  const ofEvents = run.events.map(({ details }) => details?.rule).filter((rule) => rule !== undefined);
   return [...ofEvents, ...run.choices.map(({ rule }) => rule)];
 }
 

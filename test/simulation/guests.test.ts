@@ -339,8 +339,8 @@ describe('an application that fails in a virtual machine', () => {
     const run = runOf(clusterOf(shop(version, watched, more)), ['0s fail workload Shop']);
     const event = run.events.find(({ kind }) => kind === 'workload');
     expect(event?.text).toBe(text);
-    expect(event?.details?.['noticed']).toBe(watched);
-    expect(event?.details?.['alert'] !== undefined).toBe(version === '2008');
+    expect(event?.details?.noticed).toBe(watched);
+    expect(event?.details?.alert !== undefined).toBe(version === '2008');
   });
 
   it('leaves its host in the NLB cluster, which keeps sending it requests', () => {

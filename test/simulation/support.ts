@@ -118,5 +118,5 @@ export function readable({ events }: Run): readonly string[] {
 
 /** Whether nothing in a run leads to an event: an action, what a run finds at its start, or the periodic load balancing. */
 export function hasNoCause({ kind, time_ms, details }: TraceEvent): boolean {
-  return kind === 'action' || time_ms === 0 || details?.['rule'] === 'load-balancing';
+  return kind === 'action' || time_ms === 0 || details?.rule === 'load-balancing';
 }

@@ -208,6 +208,6 @@ describe('events of a partitioned cluster', () => {
     '0s connect node HV-01 to network LAN',
   ])('%s: reports that there is nothing to undo', (line) => {
     const { events } = runOf(cluster, [line]);
-    expect(events.map(({ details }) => details?.['refused'])).toEqual([undefined, true]);
+    expect(events.map(({ details }) => details?.refused)).toEqual([undefined, true]);
   });
 });

@@ -34,11 +34,12 @@ export interface Availability {
   readonly dataAtRisk: readonly string[];
 }
 
-/** Returns the services, with the workloads of their virtual machines after the virtual machines. */
+/** Returns the applications and then the services, with the workloads of their virtual machines after the virtual machines. */
 function subjectsOf({ cluster, services }: FailureSimulator): readonly Subject[] {
   const machines = new Set(services.map(({ machine }) => machine?.key));
   const workloads = cluster.workloads.all.filter(({ machine }) => machines.has(machine));
   return [
+    ...cluster.applications.all,
     ...services.filter(({ machine }) => machine),
     ...workloads.map(({ name }) => ({ kind: 'workload' as const, name })),
     ...services.filter(({ machine }) => !machine),

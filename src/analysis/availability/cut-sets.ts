@@ -1,10 +1,12 @@
 /** Minimal cut sets: the smallest sets of simultaneous faults after which one element stays unavailable. */
+import { membersBehind } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import { startingMachines } from '../../model/owners';
 import { endState } from '../../run/state';
 import { isSubjectInService } from '../../run/subjects';
-import type { Subject } from '../../run/trace';
+import { subjectKey, type Subject } from '../../run/trace';
 import { present } from '../../util/arrays';
+import { serviceOfMember } from '../failures/applications';
 import { countOfSets, faultCombinations } from '../failures/combinations';
 import type { FaultKind } from '../../model/kinds';
 import { possibleFaults, type Fault } from '../failures/faults';
@@ -38,6 +40,9 @@ export interface CutSets {
 /** Returns the services that an element consists of or runs in; none for an element such as a disk. */
 function servicesIn(cluster: Cluster, of: Subject): readonly Service[] {
   const key = of.name.toLowerCase();
+  const application = of.kind === 'application' ? cluster.applications.get(key) : undefined;
+  if (application)
+    return [...membersBehind(cluster, application)].flatMap((member) => serviceOfMember(cluster, member) ?? []);
   const group = of.kind === 'group' ? cluster.groups.get(key) : undefined;
   const machine = cluster.virtualMachines.get(of.kind === 'workload' ? cluster.workloads.get(key)?.machine : key);
   const isInMachine = machine && (of.kind === 'resource' || of.kind === 'workload');
@@ -61,8 +66,10 @@ export function* findCutSets(
   yield { done: 0, total: checked };
   const services = servicesIn(cluster, of);
   const isAvailable = ({ run, down, unprotected }: FailureOutcome): boolean =>
-    !services.some((service) => down.includes(service) || unprotected.includes(service)) &&
-    isSubjectInService(cluster, endState(run), of);
+    of.kind === 'application'
+      ? !run.outages.some(({ subject, to_ms }) => to_ms === null && subjectKey(subject) === subjectKey(of))
+      : !services.some((service) => down.includes(service) || unprotected.includes(service)) &&
+        isSubjectInService(cluster, endState(run), of);
   if (!isAvailable(atRest)) return { of, order, sets: [[]], checked, untested: [] };
   const simulate = (set: readonly Fault[]): boolean =>
     starts.every((time_ms) => simulator.outcomesAt(set, time_ms).every(isAvailable));

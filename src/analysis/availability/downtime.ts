@@ -1,15 +1,16 @@
 /** Adds up the downtime that single faults and pairs cause in a year, from their rates and from simulated outages. */
+import { reactionTimeOf } from '../../model/tiers';
 import type { TimedAction } from '../../run/input';
 import type { Run, Subject } from '../../run/trace';
 import { structureOf } from '../../simulation/structure/structure';
 import { faultAction, repairAction, type Fault } from '../failures/faults';
 import { SurvivalProof } from '../failures/proof';
 import { timeAfter, type FailureOutcome, type FailureSimulator } from '../failures/simulator';
-import { findRecovery } from '../recovery/recovery';
-import { withRecovery } from '../tolerance/recoverable';
+import { runWithRepair, timedRecovery } from '../recovery/timed-runs';
+import { dataAtRiskAfter } from '../tolerance/recoverable';
 import { availabilityAssumptions, type RatedFault } from './rates';
 
-const { year_ms, administrator_ms } = availabilityAssumptions;
+const { year_ms } = availabilityAssumptions;
 
 /** The downtime that some faults cause in a year. */
 export interface DowntimeContribution {
@@ -21,7 +22,7 @@ export interface DowntimeContribution {
   readonly needsAdministrator: boolean;
 }
 
-/** How long a service or workload is expected to be down in a year. */
+/** How long an application, service or workload is expected to be down in a year. */
 export interface ExpectedDowntime {
   readonly subject: Subject;
   readonly downtime_ms: number;
@@ -54,6 +55,8 @@ interface SingleFailure {
   readonly settled_ms: number;
   /** The subjects that stay down until the repair. */
   readonly down: ReadonlySet<string>;
+  /** Whether it may take an alternative from an application. The survival proof only knows services. */
+  readonly mayTakeAlternative: boolean;
 }
 
 /** Adds up the downtime of each subject, for faults that happen in one of the start states of a simulator. */
@@ -62,6 +65,7 @@ export class DowntimeEstimate {
   readonly dataAtRisk = new Set<string>();
   /** By the key of the subject. */
   readonly #contributions = new Map<string, DowntimeContribution[]>();
+  readonly #reaction_ms: number;
   readonly #downAnyway: ReadonlySet<string>;
   readonly #lengthsAtRest: ReadonlyMap<string, number>;
   /** By the key of the fault. */
@@ -72,6 +76,7 @@ export class DowntimeEstimate {
     readonly subjects: readonly Subject[],
     readonly start_ms: number,
   ) {
+    this.#reaction_ms = reactionTimeOf(simulator.cluster);
     this.#downAnyway = new Set([...downAtEnd(simulator.atRest.run), ...simulator.atRest.down.map(keyOf)]);
     this.#lengthsAtRest = outageLengths(simulator.atRest.run, 0);
     for (const key of this.#downAnyway)
@@ -102,54 +107,45 @@ export class DowntimeEstimate {
     const { simulator, start_ms } = this;
     const { fault, mtbf_ms, mttr_ms } = rated;
     const outcome = simulator.failAt([fault], start_ms);
-    const { recovery, dataAtRisk } = yield* withRecovery(simulator, outcome, progress);
-    const found = recovery && findRecovery(simulator.cluster, outcome.run);
-    const untilRecovery = found && this.#untilRecovery(found.run, found.steps[0]?.action.time_ms ?? start_ms);
+    const found = yield* timedRecovery(simulator, outcome, progress);
+    const [down, untilRecovery] = [downAtEnd(outcome.run), found && outageLengths(found.run, Infinity)];
     const times = year_ms / mtbf_ms;
     let isRecovered = false;
     for (const [key, { length, waits }] of this.#untilRepair(outcome, rated)) {
       if (this.#downAnyway.has(key)) continue;
-      const recovered = untilRecovery?.get(key) ?? Infinity;
+      const recovered = (down.has(key) ? untilRecovery?.get(key) : undefined) ?? Infinity;
       const isSooner = recovered < length;
       const each_ms = Math.min(recovered, length) - (this.#lengthsAtRest.get(key) ?? 0);
       isRecovered ||= isSooner;
       this.#add(key, { faults: [fault], downtime_ms: each_ms * times, times, needsAdministrator: waits || isSooner });
     }
-    if (isRecovered) for (const name of dataAtRisk) this.dataAtRisk.add(name);
+    if (isRecovered) for (const name of dataAtRiskAfter(outcome, found?.steps ?? [])) this.dataAtRisk.add(name);
     // An administrator can free memory in other ways, so a second failure does not rely on where these moves put roles.
     const hasMoves = found?.steps.some(({ kind }) => kind === 'move group');
     const { run, steps } =
-      found && isRecovered && !hasMoves && mttr_ms > administrator_ms ? found : { run: outcome.run, steps: [] };
+      found && isRecovered && !hasMoves && mttr_ms > this.#reaction_ms ? found : { run: outcome.run, steps: [] };
     this.#alone.set(keyOf(fault), {
       steps: steps.map(({ action }) => ({ ...action, time_ms: action.time_ms - start_ms })),
       settled_ms: timeAfter(run),
       down: downAtEnd(run),
+      mayTakeAlternative:
+        simulator.cluster.applications.all.length > 0 &&
+        [...run.outages, ...run.unlistedOutages].some(({ began, to_ms }) => began !== null && to_ms === null),
     });
   }
 
   /** Returns the outages until the cluster has settled after the repair. What it does not start then waits for an administrator. */
   #untilRepair(
-    { actions }: FailureOutcome,
-    { fault, mttr_ms }: RatedFault,
+    outcome: FailureOutcome,
+    { mttr_ms }: RatedFault,
   ): readonly (readonly [string, { readonly length: number; readonly waits: boolean }])[] {
     const repair_ms = this.start_ms + mttr_ms;
-    const run = this.simulator.run([...actions, repairAction(fault, repair_ms)]);
+    const run = runWithRepair(this.simulator, outcome, mttr_ms);
     const waiting = run.bounded ? new Set() : downAtEnd(run);
     return [...outageLengths(run, repair_ms)].map(([key, length]) => {
       const waits = waiting.has(key);
-      return [key, { length: length + (waits ? administrator_ms : 0), waits }];
+      return [key, { length: length + (waits ? this.#reaction_ms : 0), waits }];
     });
-  }
-
-  /** Returns the outages that the steps in a run end, if the first step comes when an administrator has reacted. */
-  #untilRecovery(run: Run, firstStep_ms: number): ReadonlyMap<string, number> {
-    const delay_ms = Math.max(0, this.start_ms + administrator_ms - firstStep_ms);
-    const down = downAtEnd(run);
-    const ended = new Set(
-      run.outages.filter(({ to_ms }) => to_ms !== null && to_ms >= firstStep_ms).map(({ subject }) => keyOf(subject)),
-    );
-    const lengths = [...outageLengths(run, 0)].filter(([key]) => ended.has(key) && !down.has(key));
-    return new Map(lengths.map(([key, length]) => [key, length + delay_ms]));
   }
 
   /** Checks whether a fault alone keeps a subject down until its repair. */
@@ -179,7 +175,8 @@ export class DowntimeEstimate {
     const proof = isSettled ? SurvivalProof.after(simulator, simulator.failAt([first.fault], start_ms)) : undefined;
     for (const second of all) {
       if (second === first) continue;
-      if (alone && !this.#stopsAll(second) && !proof?.addsNoLoss([second.fault]))
+      const needsRun = [first, second].every(({ fault }) => this.#alone.get(keyOf(fault))?.mayTakeAlternative);
+      if (alone && !this.#stopsAll(second) && (needsRun || !proof?.addsNoLoss([second.fault])))
         this.#addPair(first, second, second_ms);
       yield;
     }
@@ -204,7 +201,7 @@ export class DowntimeEstimate {
       const times = (year_ms / first.mtbf_ms) * (window_ms / second.mtbf_ms);
       const overlap_ms = length ?? (first.mttr_ms * second.mttr_ms) / (first.mttr_ms + second.mttr_ms);
       const needsAdministrator = waiting.has(key);
-      const each_ms = overlap_ms + (needsAdministrator ? administrator_ms : 0);
+      const each_ms = overlap_ms + (needsAdministrator ? this.#reaction_ms : 0);
       this.#add(key, { faults, downtime_ms: times * each_ms, times, needsAdministrator });
     }
   }

@@ -13,8 +13,6 @@ export const availabilityAssumptions = {
    * Time to repair an element that has no `mttr`. An estimate: parts within four hours are the usual service contract.
    */
   mttr_ms: 4 * timings.hour,
-  /** Time until an administrator reacts to a service that does not come back by itself. An estimate. */
-  administrator_ms: timings.hour,
   /** Maximum number of simultaneous faults: three at once are too rare to count. */
   together: 2,
 } as const;

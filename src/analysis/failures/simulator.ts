@@ -60,7 +60,7 @@ export function stateAtStart({ initial, events }: Run): ClusterState {
 
 /** Checks whether the load balancer moves virtual machines in a run. */
 export function hasLoadBalancing({ events }: Run): boolean {
-  return events.some(({ details }) => details?.['rule'] === 'load-balancing');
+  return events.some(({ details }) => details?.rule === 'load-balancing');
 }
 
 /** Returns the key of the node on which each group was when one of its services last became unavailable, by the key of the group. */

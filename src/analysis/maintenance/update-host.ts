@@ -166,7 +166,7 @@ function movesOf(
   const stopped = new Map<string, number>();
   const offline = new Map<string, number>();
   for (const { kind, subject, time_ms, from, to, details } of events) {
-    const duration = details?.['duration_ms'];
+    const duration = details?.duration_ms;
     if (kind === 'group' && typeof duration === 'number') live.set(subject.name, duration);
     if (kind !== 'resource') continue;
     if (from === 'online' && !stopped.has(subject.name)) stopped.set(subject.name, time_ms);

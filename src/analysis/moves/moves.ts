@@ -105,7 +105,7 @@ function refusalIn({ events }: Run, { group, to }: Pick<Move, 'group' | 'to'>): 
   const answer = events.find(({ cause, subject }) => cause === order?.id && subject.name === group.name);
   if (answer?.code === 'not_placed') return candidatesOf(answer).find(({ node }) => node === to.name)?.rejected_by;
   if (answer?.code !== 'refused') return undefined;
-  const reason = answer.details?.['reason'] as WaitReason | undefined;
+  const reason = answer.details?.reason as WaitReason | undefined;
   return reason ? failureOf(reason) : 'refused';
 }
 

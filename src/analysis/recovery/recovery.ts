@@ -254,7 +254,7 @@ class RecoverySearch {
     if (steps.length === 0) return undefined;
     yield* run.runInSlices();
     const finished = run.finish();
-    const failures = finished.events.filter(({ details }) => details?.['rule'] === ('no-partner' satisfies RuleId));
+    const failures = finished.events.filter(({ details }) => details?.rule === ('no-partner' satisfies RuleId));
     for (const step of steps)
       if (isFailover(step) && failures.some(({ node }) => node === step.to)) this.#withoutPartner.add(step.to);
     return { ...this.#evaluate(finished, steps), choices, otherSides };

@@ -45,7 +45,7 @@ function isDisrupting({ action, subject }: TraceEvent): boolean {
 function retryBehind({ events }: Run, { from_ms, ended }: Outage) {
   const end = eventOf(events, ended ?? 0);
   const restart = (end ? causesOf(events, end) : []).find(
-    ({ time_ms, details }) => time_ms > from_ms && details?.['rule'] === ('retry-series' satisfies RuleId),
+    ({ time_ms, details }) => time_ms > from_ms && details?.rule === ('retry-series' satisfies RuleId),
   );
   if (!restart) return undefined;
   const last = events.findLast(({ id, action, time_ms }) => action && id < restart.id && time_ms > from_ms);

@@ -80,14 +80,14 @@ function refusedActions(run: Run): readonly RefusedAction[] {
   const { events } = run;
   const actionOf = (event: TraceEvent): TraceEvent | undefined => {
     const { kind, cause, subject, details } = event;
-    if (details?.['drain'] === 'failed') {
+    if (details?.drain === 'failed') {
       const isDrain = (one: TraceEvent) => formOf(one) === 'drain node' && one.subject.name === subject.name;
       return events.slice(0, event.id).findLast(isDrain);
     }
     const action = eventOf(events, cause ?? 0);
     if (action?.kind !== 'action') return undefined;
     const isOrderedMove = kind === 'placement' && ['move group', 'force failover'].includes(formOf(action));
-    const isRefused = isOrderedMove ? !candidatesOf(event).some(({ chosen }) => chosen) : details?.['refused'] === true;
+    const isRefused = isOrderedMove ? !candidatesOf(event).some(({ chosen }) => chosen) : details?.refused === true;
     return isRefused ? action : undefined;
   };
   return events.flatMap((refusal) => {

@@ -7,7 +7,13 @@ import { type Outcome, allDown, narrowOutcome, worstFirst, worstOutcome } from '
 import { needsAnyDisk, type DownReason } from '../failures/reasons';
 import type { Service } from '../failures/services';
 import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
-import { findRecoveryInSlices } from '../recovery/recovery';
+import { type Recovery, findRecoveryInSlices } from '../recovery/recovery';
+
+/** Returns the disks and availability groups that may lose data by some faults, or by the steps after them. */
+export function dataAtRiskAfter({ dataAtRisk }: Outcome, steps: Recovery['steps']): readonly string[] {
+  const forced = steps.flatMap((step) => (step.kind === 'force failover' && step.mayLoseData ? [step.name] : []));
+  return distinct([...dataAtRisk, ...forced]);
+}
 
 /** Returns what a failure adds to the outcome at rest, with the steps of an administrator if any help. */
 export function* withRecovery<Progress>(
@@ -24,8 +30,7 @@ export function* withRecovery<Progress>(
   const { steps = [], restores: all = [], run = simulated.run } = step.value ?? {};
   const restores = all.filter(runsAtRest);
   if (restores.length === 0) return outcome;
-  const forced = steps.flatMap((one) => (one.kind === 'force failover' && one.mayLoseData ? [one.name] : []));
-  const dataAtRisk = distinct([...outcome.dataAtRisk, ...forced]);
+  const dataAtRisk = dataAtRiskAfter(outcome, steps);
   const after = new Map(applicationEffects(cluster, run, undefined, []).map((effect) => [effect.name, effect]));
   const applications = outcome.applications.map((effect) => {
     const { outage_ms, mayLoseData } = after.get(effect.name) ?? effect;

@@ -42,7 +42,7 @@ export interface ReportedFailures extends DesignFailures {
 
 function longestResiliencyPeriod({ events }: Run): number {
   return events.reduce((longest, { details }) => {
-    const period = details?.['resiliency_period_ms'];
+    const period = details?.resiliency_period_ms;
     return typeof period === 'number' ? Math.max(longest, period) : longest;
   }, 0);
 }

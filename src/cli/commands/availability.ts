@@ -8,6 +8,7 @@ import { availabilityAssumptions as assumptions } from '../../analysis/availabil
 import type { Fault } from '../../analysis/failures/faults';
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import type { Cluster } from '../../model/cluster';
+import { reactionTimeOf } from '../../model/tiers';
 import { designAssumptions } from '../../presentation/assumptions';
 import { availabilityText, availabilityView } from '../../presentation/availability';
 import { allCutSetsText, cutSetsText } from '../../presentation/cut-sets';
@@ -64,7 +65,7 @@ function report(cluster: Cluster, found: Availability): unknown {
       faults: 'independent',
       faults_at_once: assumptions.together,
       mttr_minutes_where_left_out: minutes(assumptions.mttr_ms),
-      minutes_until_an_administrator_acts: minutes(assumptions.administrator_ms),
+      minutes_until_an_administrator_acts: minutes(reactionTimeOf(cluster)),
       never_failing: faultNames(unrated),
       without_mttr: faultNames(withoutMttr),
       may_lose_data: dataAtRisk,

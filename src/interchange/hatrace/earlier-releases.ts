@@ -24,8 +24,8 @@ export function codeOfEarlierEvent(event: SavedEvent): EventCode {
   if (kind === 'action') return 'action';
   if (kind === 'placement') return candidatesOf(event).some(({ chosen }) => chosen) ? 'placed' : 'not_placed';
   if (kind === 'membership' && subject.kind === 'node') return 'removed';
-  if (details?.['refused'] === true) return 'refused';
-  if (details?.['drain'] === 'failed') return 'drain_failed';
+  if (details?.refused === true) return 'refused';
+  if (details?.drain === 'failed') return 'drain_failed';
   const prefix = [subject.name, `Role ${subject.name}`].find((start) => text.startsWith(`${start} `));
   const found = prefix && codesByText.find(([pattern]) => pattern.test(text.slice(prefix.length)));
   return found ? found[1] : to === undefined ? 'unknown' : 'state_changed';

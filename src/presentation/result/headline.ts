@@ -96,7 +96,7 @@ export function describeStop(cluster: Cluster, run: Run, stop: TraceEvent, down:
   const isCounted = typeof votes === 'number' && typeof present === 'number' && typeof needed === 'number';
   const missing = missingVotes(cluster, run, stop);
   const lacksDomain = run.events.some(
-    ({ id, kind, details }) => id > stop.id && kind === 'node' && domainRules.has(details?.['rule']),
+    ({ id, kind, details }) => id > stop.id && kind === 'node' && domainRules.has(details?.rule),
   );
   const sentences = [
     missing.length > 0

@@ -14,6 +14,7 @@ import type { TimedExpectation } from '../../run/input';
 import { lastStops } from '../../run/node-stops';
 import { candidatesOf } from '../../run/placements';
 import {
+  detailEntries,
   causesOf,
   decisionIn,
   type Candidate,
@@ -49,7 +50,7 @@ function assumedIn(chain: readonly TraceEvent[]): EventDetails['assumed'] {
 
 function factsOf(event: TraceEvent | undefined): EventDetails['facts'] {
   const trigger = event?.placement ? [['trigger', event.placement.trigger] as const] : [];
-  const others = Object.entries(event?.details ?? {}).flatMap(([name, value]): EventDetails['facts'] => {
+  const others = detailEntries(event?.details).flatMap(([name, value]): EventDetails['facts'] => {
     if (shownElsewhere.has(name) || value === null) return [];
     const shown = typeof value === 'object' ? value.filter((one) => typeof one === 'string').join(', ') : String(value);
     return shown === '' ? [] : [[formatState(name), formatState(shown)]];

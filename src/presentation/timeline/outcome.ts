@@ -39,7 +39,7 @@ export function outagesBeginningIn(run: Run, { stop, episode }: Phase): readonly
   const [before, next] = [run.events[episode.first - 2], run.events[episode.last]];
   if (before?.time_ms !== time_ms && next?.time_ms !== time_ms) return outages;
   // A service whose I/O waits is still online, although its outage has begun.
-  const isHeld = event?.details?.['rule'] === 'held-io';
+  const isHeld = event?.details?.rule === 'held-io';
   return outages.filter(
     ({ subject }) => !(before && isDownAt(run, before.id, subject)) && (isHeld || isDownAt(run, stop, subject)),
   );

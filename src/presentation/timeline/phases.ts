@@ -39,7 +39,7 @@ const minWait_ms = 20_000;
 
 /** Whether an event follows from the regular check of the load balancer, and not from an action. */
 export function isRebalancing({ events }: Pick<Run, 'events'>, event: TraceEvent): boolean {
-  return causesOf(events, event).at(-1)?.details?.['rule'] === ('load-balancing' satisfies RuleId);
+  return causesOf(events, event).at(-1)?.details?.rule === ('load-balancing' satisfies RuleId);
 }
 
 /**
@@ -86,7 +86,7 @@ function earliestKind(event: TraceEvent, previous: TraceEvent | undefined, actio
   const { kind, to, time_ms } = event;
   if (kind === 'placement' || to === 'online_pending' || isOwnerChange(event)) return 'moves';
   if (time_ms <= action_ms) return 'action';
-  if (detectionRules.has(event.details?.['rule']) || isNewPrimary(event)) return 'detected';
+  if (detectionRules.has(event.details?.rule) || isNewPrimary(event)) return 'detected';
   const isLate = time_ms - (previous?.time_ms ?? 0) >= minWait_ms;
   return isLate && kind !== 'membership' && to !== 'failed' ? 'waits' : 'detected';
 }

@@ -93,7 +93,7 @@ function describeLosses({ cluster, run, phase }: Context): string | undefined {
   const state = historyOf(run).at(phase.stop);
   const states = newOutages.map(({ subject: { kind, name } }) => state.get(kind, name, 'state'));
   // An outage counts from the time at which I/O began to wait.
-  if (states.every(isAvailable) && run.events[phase.stop - 1]?.details?.['rule'] === 'held-io')
+  if (states.every(isAvailable) && run.events[phase.stop - 1]?.details?.rule === 'held-io')
     return `${withVerb(stopped, 'waits', 'wait')} for storage.`;
   const isCutOff = newOutages.every(({ reason }, index) => reason === 'cut_off' || states[index] === 'cut_off');
   return isCutOff
@@ -188,7 +188,7 @@ function describeDetection(context: Context): PhaseWords {
 /** Returns the node that the cluster has waited for, if the event ends a resiliency period. */
 function awaitedNode({ events }: Run, id: number): string | undefined {
   const cause = events[(events[id - 1]?.cause ?? 0) - 1];
-  return cause?.details?.['resiliency_period_ms'] === undefined ? undefined : cause.subject.name;
+  return cause?.details?.resiliency_period_ms === undefined ? undefined : cause.subject.name;
 }
 
 function describeWait({ run, phase, events }: Context): PhaseWords {
@@ -272,7 +272,7 @@ function describeMoves({ run, events, rest, previous }: Context): PhaseWords {
     };
   }
   const isFailover = decisions.some(({ placement, details }) => {
-    const trigger = placement?.trigger ?? details?.['trigger'];
+    const trigger = placement?.trigger ?? details?.trigger;
     return trigger === 'node failure' || trigger === 'resource failure';
   });
   const awaited = previous?.kind === 'waits' ? awaitedNode(run, previous.first) : undefined;

@@ -34,7 +34,7 @@ export function drainNode(engine: Engine, node: NodeRun, cause: number): void {
 export function beginDrain(engine: Engine, node: NodeRun, cause: number, text: string): void {
   engine.outsideChanges += 1;
   const state = node.paused ? 'paused' : 'up';
-  const details = { drain: 'in progress', rule: drainRule };
+  const details = { drain: 'in progress', rule: drainRule } as const;
   const event = setNodeState(engine, node, state, cause, text, { code: 'draining', details });
   node.drain = { cause: event, stuck: new Map() };
   engine.drainingNodes.add(node);

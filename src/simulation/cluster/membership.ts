@@ -2,7 +2,7 @@
 import { formatDuration } from '../../model/duration';
 import { detectionTime, fasterHeartbeat, heartbeatBetween, type Heartbeat } from '../../model/heartbeats';
 import { quorumSetup } from '../../model/quorum';
-import type { DetailValue } from '../../run/trace';
+import type { TraceDetails } from '../../run/trace';
 import { formatList } from '../../util/text';
 import { retryAfterLostContact } from '../groups/restart-policy';
 import { cannotAuthenticate } from '../questions/domain';
@@ -135,8 +135,6 @@ export function joinCluster(engine: Engine, node: NodeRun, cause: number): void 
   engine.consequences.nodeJoined(engine, node, event);
 }
 
-type Details = Readonly<Record<string, DetailValue>>;
-
 function missedText(engine: Engine, node: NodeRun, { threshold }: Heartbeat, end: string): string {
   const time = engine.cluster.settings?.values.regroup_time ?? 0;
   const regrouped = time > 0 ? ` after a regroup of ${formatDuration(time)}` : '';
@@ -152,7 +150,7 @@ function declareDown(
   node: NodeRun,
   heartbeat: Heartbeat,
   cause: number | null,
-  details: Details,
+  details: TraceDetails,
 ): number {
   const event = removeMember(
     engine,

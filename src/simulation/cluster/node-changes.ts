@@ -5,7 +5,7 @@
 import { formatDuration } from '../../model/duration';
 import type { EventCode } from '../../run/event-codes';
 import type { PropertyUpdate } from '../../run/recorder';
-import type { DetailValue, NodeState } from '../../run/trace';
+import type { TraceDetails, NodeState } from '../../run/trace';
 import { cancelIncomingMoves } from '../groups/live-migration';
 import { terminateGroup } from '../groups/stranded';
 import { stopLocalMachine } from '../machines/unclustered';
@@ -24,7 +24,7 @@ function recordedState(engine: Engine, node: NodeRun): string {
 /** Details and settings that belong to an event of a node. */
 interface NodeNote {
   readonly code?: EventCode;
-  readonly details?: Readonly<Record<string, DetailValue>>;
+  readonly details?: TraceDetails;
   readonly sets?: readonly PropertyUpdate[];
 }
 
@@ -97,7 +97,7 @@ export function removeMember(
   node: NodeRun,
   cause: number | null,
   text: string,
-  details?: Readonly<Record<string, DetailValue>>,
+  details?: TraceDetails,
 ): number {
   dropMember(engine, node);
   countDeparture(engine, node);

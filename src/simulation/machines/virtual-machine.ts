@@ -8,7 +8,7 @@ import { noWord } from '../../run/current-state';
 import type { Wording } from '../../run/event-log';
 import type { PropertyUpdate } from '../../run/recorder';
 import { propertyIndex } from '../../run/state';
-import type { DetailValue, WorkloadState } from '../../run/trace';
+import type { TraceDetails, WorkloadState } from '../../run/trace';
 import { firstWithStorageResiliency, timings } from '../rules';
 import { record, type Engine } from '../state/engine';
 import { cancel, schedule, type Task } from '../state/planning';
@@ -21,7 +21,7 @@ function stateSetting(run: { readonly subject: MachineRun['subject'] }, value: W
 interface WorkloadNote {
   readonly cause: number;
   readonly text: string | Wording;
-  readonly details?: Readonly<Record<string, DetailValue>>;
+  readonly details?: TraceDetails;
 }
 
 /** The state of an application says why it is down. */
@@ -223,7 +223,7 @@ export function machineStarts(engine: Engine, run: MachineRun, restored: boolean
 interface PauseReason {
   readonly cause: number | null;
   readonly why: string;
-  readonly details?: Readonly<Record<string, DetailValue>>;
+  readonly details?: TraceDetails;
 }
 
 /** Turns a virtual machine off after the event `cause`; `why` follows its name in a sentence. */

@@ -8,7 +8,7 @@ import { lacksProcessors, logicalProcessorsOf, processorDifference } from '../..
 import { hasDevices, missingDevice } from '../../model/ties';
 import { countOf } from '../../util/text';
 import type { ForNode } from '../../run/placements';
-import type { DetailValue, Rejection } from '../../run/trace';
+import type { TraceDetails, Rejection } from '../../run/trace';
 import type { WaitReason } from '../../run/waits';
 import { ruleDetails } from '../rules';
 import type { Engine } from '../state/engine';
@@ -145,7 +145,7 @@ export interface Obstacle {
     | 'too_few_processors'
     | TieRejection
     | 'memory';
-  readonly details?: Readonly<Record<string, DetailValue>>;
+  readonly details?: TraceDetails;
 }
 
 /** Returns an obstacle if the node has fewer logical processors than the virtual machine has virtual ones. */

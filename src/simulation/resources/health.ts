@@ -4,7 +4,7 @@
  */
 import { isAtLeast } from '../../language/schema/version';
 import { propertyIndex } from '../../run/state';
-import type { DetailValue } from '../../run/trace';
+import type { TraceDetails } from '../../run/trace';
 import { isWorking, workloadFails, workloadServes } from '../machines/virtual-machine';
 import { isActive } from '../questions/groups';
 import { addressObstacle, type Obstacle } from '../questions/obstacles';
@@ -57,7 +57,7 @@ const polled = { rule: 'polls-from-online' } as const;
 export function loseDisk(engine: Engine, resource: ResourceRun, disk: DiskPart, cause: number): void {
   // Going offline does not need the disk.
   if (resource.state === 'offline_pending' || (resource.healthCheck && !resource.healthCheck.cancelled)) return;
-  const fail = (details: Readonly<Record<string, DetailValue>>): void => {
+  const fail = (details: TraceDetails): void => {
     const { owner } = resource.group;
     if (!owner || !isActive(resource) || canUse(engine, owner, disk)) return;
     const well = isDiskWorking(engine, disk);
@@ -83,7 +83,7 @@ export function checkAddresses(engine: Engine, cause: number): void {
       const isUp = state === 'online' || state === 'online_pending';
       return group.owner && isUp ? addressObstacle(engine, resource, group.owner) : undefined;
     };
-    const fail = (details: Readonly<Record<string, DetailValue>>): void => {
+    const fail = (details: TraceDetails): void => {
       const obstacle = lost();
       if (obstacle)
         failResource(engine, resource, cause, obstacle.text, {
@@ -145,7 +145,7 @@ function failureText(engine: Engine, run: WorkloadRun, detection: Detection): st
   }
 }
 
-function detailsOf(run: WorkloadRun, detection: Detection): Readonly<Record<string, DetailValue>> {
+function detailsOf(run: WorkloadRun, detection: Detection): TraceDetails {
   const alert = `${run.subject.name} has failed in ${run.machineName}`;
   const noticed = detection === 'alert' || detection === 'embedded_failure';
   return { noticed, ...(detection === 'alert' ? { alert } : {}) };

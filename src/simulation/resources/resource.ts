@@ -5,7 +5,7 @@ import { noValue, noWord } from '../../run/current-state';
 import type { EventCode } from '../../run/event-codes';
 import type { Wording } from '../../run/event-log';
 import { propertyIndex } from '../../run/state';
-import type { DetailValue, ResourceState, WorkloadState } from '../../run/trace';
+import type { TraceDetails, ResourceState, WorkloadState } from '../../run/trace';
 import {
   machineOf,
   machineStarts,
@@ -40,11 +40,10 @@ interface Transition {
   readonly code?: EventCode | undefined;
   readonly cause: number | null;
   readonly text: string | Wording;
-  readonly details?: Details | undefined;
+  readonly details?: TraceDetails | undefined;
 }
 
 /** Details of an event of a resource. */
-type Details = Readonly<Record<string, DetailValue>>;
 
 /** Sets the state of a disk to that of its resource, or to failed. */
 function setDiskState(engine: Engine, resource: ResourceRun, to: number): void {
@@ -180,7 +179,7 @@ export function failResource(
   resource: ResourceRun,
   cause: number | null,
   why: string,
-  details?: Readonly<Record<string, DetailValue>>,
+  details?: TraceDetails,
 ): void {
   cancel(resource.retry);
   resource.halted = 'restarts';

@@ -142,21 +142,21 @@ group VM1 { owner = SQL1  availability_group VM1 { replica SQL1  replica SQL2  r
 
 describe('a failure that an administrator can end', () => {
   it.each<readonly [string, string, readonly (readonly [string, number])[]]>([
-    ['counts for an hour and the steps', twoSites('mtbf = 365d  mttr = 14d'), [['Main', 65.2]]],
+    ['counts for an hour and the steps', twoSites('mtbf = 365d  mttr = 14d'), [['Main', 60.2]]],
     ['counts until the repair if that is sooner', twoSites('mtbf = 365d  mttr = 10m'), [['Main', 10.2]]],
     [
       // The site first: 14 / 365 times a year for a day, 55.3 min. The node first: 1 / 365 times for 22.4 h, 3.7 min.
       'counts until the repair together with the node that takes over',
       twoSites('mtbf = 365d  mttr = 14d', 'mtbf = 365d  mttr = 1d'),
       [
-        ['Main', 65.2],
+        ['Main', 60.2],
         ['SQL3 Main', 59],
       ],
     ],
     [
       'makes no pair with a failure that the recovery survives',
       twoSites('mtbf = 365d  mttr = 14d', '', 'mtbf = 365d  mttr = 1d'),
-      [['Main', 65.2]],
+      [['Main', 60.2]],
     ],
   ])('%s', (_, text, contributions) => {
     expect(causes(estimate(text, faultKinds))).toEqual(contributions);

@@ -4,28 +4,13 @@ import { expect, it } from 'vitest';
 import { assumptionsOf } from '../../../src/analysis/failures/assumptions';
 import { simulationFindings } from '../../../src/analysis/rules/rules';
 import { checkDesign } from '../../../src/checks/check';
-import { blockSchema } from '../../../src/language/schema/schema';
 import { faultKinds, type FaultKind } from '../../../src/model/kinds';
 import { quorumSetup } from '../../../src/model/quorum';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf, designOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
-import { anyDesignAndChoices, blocksIn, shuffled, verdictsOn, type Verdicts } from './verdicts';
-
-/** With binary numbers, the new names contain each other. */
-const purposes = ['iSCSI', 'SMB', 'FC', 'VM'];
-
-function newNames(text: string, choices: readonly number[]): ReadonlyMap<string, string> {
-  const declared = blocksIn(text).flatMap(({ block: { keyword, label } }) =>
-    label && keyword.text !== 'cluster' && blockSchema(keyword.text)?.label === 'name' ? label.text : [],
-  );
-  const names = shuffled([...new Set(declared)], choices);
-  return new Map(names.map((name, at) => [name, `${purposes[at % 4] ?? ''}${((at >> 2) + 1).toString(2)}`]));
-}
-
-function renamed(text: string, names: ReadonlyMap<string, string>): string {
-  return text.replace(/type = "[^"]*"|\w+\b(?!:)/g, (word) => names.get(word) ?? word);
-}
+import { newNames, renamed, reordered } from './changes';
+import { anyDesignAndChoices, verdictsOn, type Verdicts } from './verdicts';
 
 /** A hint may guess from names. */
 function codesOf(text: string): readonly string[] {
@@ -46,13 +31,6 @@ it('renaming changes only names', () => {
   });
   fc.assert(property, { numRuns: propertyRuns(15), endOnFailure: true });
 });
-
-function reordered(text: string, choices: readonly number[]): string {
-  const declarations = blocksIn(text).flatMap(({ block: { span }, parent, offset }) =>
-    parent ? [] : text.slice(offset + span.start, offset + span.end),
-  );
-  return shuffled(declarations, choices).join('\n');
-}
 
 function hasReason({ failures }: Verdicts, why: string): boolean {
   return [...failures.values()].some(({ reasons }) => reasons.includes(why));

@@ -1,15 +1,12 @@
 /** Law 2: a design that says less never looks safer. The schema says which attributes are unknown if they are absent. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { checkDesign } from '../../../src/checks/check';
-import { blockSchema } from '../../../src/language/schema/schema';
 import type { UnknownFact } from '../../../src/language/schema/types';
-import type { Item } from '../../../src/language/tree';
 import type { FaultKind } from '../../../src/model/kinds';
 import { groupBy } from '../../../src/util/arrays';
-import { designOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
-import { anyDesignAndChoices, blocksIn, shuffled, verdictsOn, without } from './verdicts';
+import { assumed, errorsIn, omissionsIn } from './changes';
+import { anyDesignAndChoices, shuffled, verdictsOn } from './verdicts';
 
 /** The failures that each kind of fact is about. */
 const kindsOf: Readonly<Record<UnknownFact, readonly FaultKind[]>> = {
@@ -18,42 +15,6 @@ const kindsOf: Readonly<Record<UnknownFact, readonly FaultKind[]>> = {
   place: ['site', 'rack', 'link'],
   figure: ['node', 'storage'],
 };
-
-/** Equipment without a place or cabling may count as safe, if the verdict names that. */
-const assumed = /^(?:cluster\.witness_site|(?:storage|server|switch)\.(?:site|rack|switch|switches))$/;
-
-interface Omission {
-  /** `node.site` */
-  readonly what: string;
-  readonly fact: UnknownFact;
-  readonly text: string;
-}
-
-function factOf(keyword: string, item: Item): UnknownFact | false {
-  if (item.kind === 'block') return item.keyword.text === 'vhd' && 'files';
-  const attribute = item.kind === 'attribute' ? blockSchema(keyword)?.attributes[item.name.text] : undefined;
-  return attribute !== undefined && 'unknownIfAbsent' in attribute && attribute.unknownIfAbsent;
-}
-
-/** Files are left out all at once. A virtual machine with a configuration resource has more of them elsewhere. */
-function omissionsIn(text: string): readonly Omission[] {
-  return blocksIn(text).flatMap(({ block: { keyword, items }, offset }) => {
-    const nameOf = (item: Item): string => (item.kind === 'attribute' ? item.name.text : 'files');
-    const unknown = items.filter((item) => factOf(keyword.text, item));
-    const hasOtherFiles = items.some((item) => nameOf(item) === 'configuration');
-    const parts = groupBy(unknown, (item) => (factOf(keyword.text, item) === 'files' ? 'files' : nameOf(item)));
-    return [...parts].flatMap(([name, some]) => {
-      const fact = factOf(keyword.text, some[0]);
-      const spans = some.map(({ span }) => span);
-      if (!fact || (fact === 'files' && hasOtherFiles)) return [];
-      return { what: `${keyword.text}.${name}`, fact, text: without(text, offset, spans) };
-    });
-  });
-}
-
-function errorsIn(text: string): number {
-  return checkDesign(designOf(text)).filter(({ severity }) => severity === 'error').length;
-}
 
 it('a service that stayed down still does, or is not tested, when a fact is left out', () => {
   const property = fc.property(anyDesignAndChoices, ([text, choices]) => {

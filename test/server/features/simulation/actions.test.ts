@@ -125,7 +125,7 @@ describe('each action', () => {
     ({ action, before }) => {
       expect(offered(before)).toContain(action);
       const { events } = runOf(design, timed([...before, action]));
-      expect(events.filter(({ details }) => details?.['refused'] === true).map((event) => event.text)).toEqual([]);
+      expect(events.filter(({ details }) => details?.refused === true).map((event) => event.text)).toEqual([]);
     },
   );
 

@@ -1,0 +1,66 @@
+/** The changes to a design that the laws are about: other names, another order, and facts left out. */
+import { checkDesign } from '../../../src/checks/check';
+import { blockSchema } from '../../../src/language/schema/schema';
+import type { UnknownFact } from '../../../src/language/schema/types';
+import type { Item } from '../../../src/language/tree';
+import { groupBy } from '../../../src/util/arrays';
+import { designOf } from '../../support/design';
+import { blocksIn, shuffled, without } from './verdicts';
+
+/** With binary numbers, the new names contain each other. */
+const purposes = ['iSCSI', 'SMB', 'FC', 'VM'];
+
+export function newNames(text: string, choices: readonly number[]): ReadonlyMap<string, string> {
+  const declared = blocksIn(text).flatMap(({ block: { keyword, label } }) =>
+    label && keyword.text !== 'cluster' && blockSchema(keyword.text)?.label === 'name' ? label.text : [],
+  );
+  const names = shuffled([...new Set(declared)], choices);
+  return new Map(names.map((name, at) => [name, `${purposes[at % 4] ?? ''}${((at >> 2) + 1).toString(2)}`]));
+}
+
+export function renamed(text: string, names: ReadonlyMap<string, string>): string {
+  return text.replace(/type = "[^"]*"|\w+\b(?!:)/g, (word) => names.get(word) ?? word);
+}
+
+export function reordered(text: string, choices: readonly number[]): string {
+  const declarations = blocksIn(text).flatMap(({ block: { span }, parent, offset }) =>
+    parent ? [] : text.slice(offset + span.start, offset + span.end),
+  );
+  return shuffled(declarations, choices).join('\n');
+}
+
+/** Equipment without a place or cabling may count as safe, if the verdict names that. */
+export const assumed = /^(?:cluster\.witness_site|(?:storage|server|switch)\.(?:site|rack|switch|switches))$/;
+
+interface Omission {
+  /** `node.site` */
+  readonly what: string;
+  readonly fact: UnknownFact;
+  readonly text: string;
+}
+
+function factOf(keyword: string, item: Item): UnknownFact | false {
+  if (item.kind === 'block') return item.keyword.text === 'vhd' && 'files';
+  const attribute = item.kind === 'attribute' ? blockSchema(keyword)?.attributes[item.name.text] : undefined;
+  return attribute !== undefined && 'unknownIfAbsent' in attribute && attribute.unknownIfAbsent;
+}
+
+/** Files are left out all at once. A virtual machine with a configuration resource has more of them elsewhere. */
+export function omissionsIn(text: string): readonly Omission[] {
+  return blocksIn(text).flatMap(({ block: { keyword, items }, offset }) => {
+    const nameOf = (item: Item): string => (item.kind === 'attribute' ? item.name.text : 'files');
+    const unknown = items.filter((item) => factOf(keyword.text, item));
+    const hasOtherFiles = items.some((item) => nameOf(item) === 'configuration');
+    const parts = groupBy(unknown, (item) => (factOf(keyword.text, item) === 'files' ? 'files' : nameOf(item)));
+    return [...parts].flatMap(([name, some]) => {
+      const fact = factOf(keyword.text, some[0]);
+      const spans = some.map(({ span }) => span);
+      if (!fact || (fact === 'files' && hasOtherFiles)) return [];
+      return { what: `${keyword.text}.${name}`, fact, text: without(text, offset, spans) };
+    });
+  });
+}
+
+export function errorsIn(text: string): number {
+  return checkDesign(designOf(text)).filter(({ severity }) => severity === 'error').length;
+}

@@ -1,0 +1,117 @@
+/** The laws for recovery targets, on random designs with a tier and copies. */
+import { designAssumptions } from '../../../src/presentation/assumptions';
+import { writeAction } from '../../../src/run/input';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { FailureSimulator } from '../../../src/analysis/failures/simulator';
+import type { TargetStatus } from '../../../src/analysis/recovery/ways';
+import { faultKinds } from '../../../src/model/kinds';
+import { totalDuration } from '../../../src/run/outages';
+import { groupBy, sumBy } from '../../../src/util/arrays';
+import { clusterOf } from '../../support/design';
+import { propertyRuns } from '../../support/property-runs';
+import { targetsVerdictOf } from '../../support/targets';
+import { assumed, errorsIn, newNames, omissionsIn, renamed, reordered } from './changes';
+import { anyDesignAndChoices, shuffled } from './verdicts';
+
+function withTargets(text: string, choices: readonly number[]): string {
+  let next = 0;
+  const pick = (...options: readonly string[]): string => options[(choices[next++] ?? 0) % options.length] ?? '';
+  const site = (): string => (text.includes('site East') ? pick('site = East', 'site = West') : '');
+  return `${text
+    .replace(
+      /group \w+ \{/g,
+      (head) => `${head} tier = Top  protected_by = [${pick('', 'Daily', 'Away', 'Away, Daily')}] `,
+    )
+    .replace(/application \w+ \{/g, '$& tier = Top ')
+    .replace(/(?:site|rack) \w+ \{|storage Shared \{/g, '$& mttr = 5h ')
+    .replaceAll('.vhd"', '.vhd" { size = 200GB }')
+    .replaceAll('mode = asynchronous', () => `mode = asynchronous  lag = ${pick('1m', '2d')}`)}
+server Vault { ${site()} }
+server Standby { ${site()}  memory = ${pick('16GB', '512GB')} }
+backup Daily { destination = ${pick('Vault', 'Vault', 'SAN')}  restore_speed = 1Gbps }
+replication Away { destination = Standby }
+tier Top { rto = ${pick('10m', '2h', '1d')}  disaster_rto = ${pick('2h', '6h', '5d')}  disaster_rpo = ${pick('15m', '1d')} }`;
+}
+
+const anyDesignWithTargets = anyDesignAndChoices
+  .filter(([text]) => new FailureSimulator(clusterOf(text)).atRest.run.outages.length === 0)
+  .map(([text, choices]) => [withTargets(text, choices), choices] as const);
+
+function law(title: string, runs: number, check: (text: string, choices: readonly number[]) => void): void {
+  it(title, () => {
+    const property = fc.property(anyDesignWithTargets, ([text, choices]) => {
+      check(text, choices);
+    });
+    fc.assert(property, { numRuns: propertyRuns(runs), endOnFailure: true });
+  });
+}
+
+function rowsWith(text: string, wanted: TargetStatus): readonly string[] {
+  return targetsVerdictOf(text).results.flatMap(({ holder, scope, status }) =>
+    status === wanted ? `${holder.name} ${scope}` : [],
+  );
+}
+
+function figuresOf(text: string): readonly string[] {
+  return targetsVerdictOf(text).results.map(({ holder, scope, status, downtime, dataLoss }) =>
+    [holder.name, scope, status, downtime.way.way, downtime.way.downtime.ms, dataLoss.way.dataLoss.ms].join(' '),
+  );
+}
+
+law('renaming changes only names', 5, (text, choices) => {
+  const names = newNames(text, choices);
+  expect(figuresOf(renamed(text, names))).toEqual(figuresOf(text).map((row) => renamed(row, names)));
+});
+
+// The order of nodes and roles also decides who starts where, which the law about verdicts covers.
+law('reordering loses and saves no data', 5, (text, choices) => {
+  const copy = reordered(text, choices);
+  if (new FailureSimulator(clusterOf(copy)).atRest.run.outages.length > 0) return;
+  expect(new Set(rowsWith(copy, 'unrecoverable'))).toEqual(new Set(rowsWith(text, 'unrecoverable')));
+});
+
+law('no target is met because a fact is left out', 8, (text, choices) => {
+  const byAttribute = groupBy(shuffled(omissionsIn(text), choices), ({ what }) => what);
+  const met = rowsWith(text, 'met');
+  const assumptionsIn = (design: string) =>
+    designAssumptions(clusterOf(design), faultKinds)
+      .map((named) => named.text)
+      .join();
+  for (const [{ what, text: less }] of shuffled([...byAttribute.values()], choices).slice(0, 3)) {
+    const isNamed = what === 'server.memory' || (assumed.test(what) && assumptionsIn(less) !== assumptionsIn(text));
+    if (!isNamed && errorsIn(less) <= errorsIn(text))
+      expect(
+        rowsWith(less, 'met').filter((row) => !met.includes(row)),
+        `without ${what}:\n${less}`,
+      ).toEqual([]);
+  }
+});
+
+law('a further copy makes nothing unrecoverable', 8, (text, choices) => {
+  let next = 0;
+  const more = text.replace(/protected_by = \[.*?\]/g, (list) =>
+    (choices.at(--next) ?? 0) % 2 ? list : 'protected_by = [Away, Daily]',
+  );
+  expect(rowsWith(text, 'unrecoverable')).toEqual(expect.arrayContaining([...rowsWith(more, 'unrecoverable')]));
+});
+
+law('a downtime is the sum of its parts, and that of a plain run with the same actions', 15, (text) => {
+  const simulator = new FailureSimulator(clusterOf(text));
+  for (const {
+    holder,
+    downtime: { way },
+  } of targetsVerdictOf(text).results) {
+    if (way.downtime.ms === Infinity) continue;
+    expect(sumBy(way.parts, ({ ms }) => ms)).toBe(way.downtime.ms);
+    if (!['automatic', 'administrator', 'repair'].includes(way.way)) continue;
+    const { outages, unlistedOutages } = simulator.run(way.actions ?? []);
+    const last = (holder.kind === 'virtual_machine' ? holder.workloads[0] : undefined) ?? holder;
+    const own = [...outages, ...unlistedOutages].filter(
+      ({ subject }) => subject.kind === last.kind && subject.name === last.name,
+    );
+    expect(totalDuration(own), `${holder.name}: ${way.actions?.map(writeAction).join('; ') ?? ''}`).toBe(
+      way.downtime.ms,
+    );
+  }
+});

@@ -1,0 +1,65 @@
+import { expect, it } from 'vitest';
+import { runOf } from '../support/result';
+import { clinic, harbor, roleWithMachine } from '../support/targets';
+
+const guest =
+  'guest_cluster Pair { members = [FE1, FE2]  quorum { witness = "pair" }  group Queue { owner = FE1  generic_service Broker } }';
+const design = `${clinic}${guest}\n${roleWithMachine('Spare', 'owner = A', 'One', 'state = off')}\n`;
+
+// prettier-ignore
+it.each<readonly [needs: string, actions: string, seconds: readonly (readonly [number, number | null])[]]>([
+  ['FE1 or FE2', 'at 0s fail node A', []],
+  ['FE1 and FE2', 'at 0s fail node A', [[0, 341]]],
+  ['SQL', 'at 0s fail node C', [[0, 521]]],
+  ['Charts', 'at 10s fail workload Charts', [[10, null]]],
+  ['Records', 'at 0s fail disk Two', [[0, null]]],
+  ['FE1 or FE2', 'at 0s crash virtual_machine FE1; at 30s crash virtual_machine FE2', [[30, 81]]],
+  ['FE1 and FE2', 'at 0s crash virtual_machine FE1; at 100s crash virtual_machine FE2', [[0, 81], [100, 181]]],
+  ['Lab', 'at 5s fail server Lab; at 50s repair server Lab', [[5, 50]]],
+  ['Queue', 'at 0s fail node B', []],
+  ['Queue', 'at 0s fail storage Array', [[0, null]]],
+  ['FE1 or Spare', 'at 0s fail node A', [[0, 341]]],
+  ['Spare', 'at 20s start virtual_machine Spare', [[0, 100]]],
+  ['FE1 or App', 'at 0s fail server Lab', [[0, null]]],
+])('an application that needs %s, %s', (needs, actions, seconds) => {
+  const [, run] = runOf(`${design}application App { needs = ${needs} }`, actions);
+  const own = run.outages.filter(({ subject }) => subject.name === 'App');
+  expect(own.map(({ from_ms, to_ms }) => [from_ms / 1000, to_ms && Math.round(to_ms / 1000)])).toEqual(seconds);
+});
+
+it('a long chain of applications is followed to its end', () => {
+  const chain = Array.from({ length: 5000 }, (_, at) => `application P${at} { needs = P${at + 1} and P${at + 1} }`);
+  const [, run] = runOf(`${clinic}${chain.join('\n')}\napplication P5000 { needs = SQL }`, 'at 0s fail node C');
+  expect(run.outages.find(({ subject }) => subject.name === 'P0')?.to_ms).toBe(520_500);
+});
+
+const forced = 'at 0s fail site Dock; at 20m force failover of Far to High';
+const designs = {
+  clinic,
+  harbor,
+  either: harbor.replace('GATE and LOGS', 'GATE or LOGS'),
+  unnamed: `${clinic}virtual_machine Old { host = A  memory = 1GB }`,
+};
+
+it.each<readonly [keyof typeof designs, string, string, boolean]>([
+  ['clinic', 'at 0s fail node A', 'no outage of Records', true],
+  ['clinic', 'at 0s fail node A', 'Records serving always', true],
+  ['clinic', 'at 0s fail node C', 'Records serving within 9m', true],
+  ['clinic', 'at 0s fail node C', 'Records serving within 8m', false],
+  ['clinic', 'at 0s fail node C', 'Records down at 1m', true],
+  ['clinic', 'at 0s fail node C', 'outage of application Records below 8m', false],
+  ['clinic', 'at 0s fail node C', 'no data loss', true],
+  ['clinic', 'at 0s fail disk One', 'no data loss', false],
+  ['clinic', 'at 0s fail disk One', 'no data loss of Records', true],
+  ['clinic', 'at 0s fail disk Two', 'no data loss of Charts', false],
+  ['clinic', 'at 0s fail disk Two; at 1h repair disk Two', 'no data loss', true],
+  ['clinic', 'at 0s fail node C', 'no data loss of node A', false],
+  ['unnamed', 'at 0s fail disk One', 'no data loss of Old', false],
+  ['harbor', forced, 'no data loss of GATE', true],
+  ['harbor', forced, 'no data loss of group LOGS', false],
+  ['harbor', forced, 'no data loss of Records', false],
+  ['either', forced, 'no data loss of Records', true],
+  ['harbor', 'at 0s fail site Dock', 'no data loss of LOGS', false],
+])('%s, %s: expect %s is %s', (name, actions, expectation, passed) => {
+  expect(runOf(designs[name], `${actions}; expect ${expectation}`)[1].verdicts).toMatchObject([{ passed }]);
+});
