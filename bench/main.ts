@@ -6,6 +6,7 @@ import { damage } from './damage';
 import { measureDiagrams } from './diagrams';
 import { measureFaults } from './faults';
 import { generateWith } from './generate';
+import { measureMachineTable } from './machine-table';
 import { tableOf, type Figure, type Places } from './measure';
 import { pageOf } from './page';
 import { measureProperties } from './properties';
@@ -20,6 +21,7 @@ const parts: Readonly<Record<string, (nodes: number, machines: number, places: P
   {
     server: measureServing,
     properties: measureProperties,
+    table: measureMachineTable,
     simulation: measureFaults,
     commands: measureCommands,
     diagrams: measureDiagrams,

@@ -47,7 +47,7 @@ export const layers = {
   },
   webview: {
     layers: ['src/util', 'src/protocol', 'src/diagram'],
-    packages: ['preact', '@vscode/webview-ui-toolkit'],
+    packages: ['preact', '@tanstack/table-core', '@vscode/webview-ui-toolkit'],
   },
 };
 

@@ -1,6 +1,6 @@
 // npm run bench [-- OPTIONS]: measures speed, prints tables and writes out/bench.json.
 //   --nodes 64 --vms 8000   size of the design; --generator SCRIPT prints it instead of bench/generate.ts
-//   --only server,commands  some parts: server, properties, simulation, commands, diagrams, tolerance,
+//   --only server,commands  some parts: server, properties, table, simulation, commands, diagrams, tolerance,
 //                           earlier, scram, pacemaker, fuzz
 //   --earlier FILE          the dist/cli.js of an earlier release, to compare with
 //   --node FILE             a further Node.js for the comparison with Pacemaker

@@ -61,5 +61,11 @@ export const bundles = [
   { entryPoints: ['webview/interchange/main.ts'], outfile: 'dist/webview/interchange.js', ...browser, format: 'iife' },
   { entryPoints: ['webview/planning/main.ts'], outfile: 'dist/webview/planning.js', ...browser, format: 'iife' },
   { entryPoints: ['webview/properties/main.ts'], outfile: 'dist/webview/properties.js', ...browser, format: 'iife' },
+  {
+    entryPoints: ['webview/machine-table/main.ts'],
+    outfile: 'dist/webview/machine-table.js',
+    ...browser,
+    format: 'iife',
+  },
   { entryPoints: ['webview/branch/main.ts'], outfile: 'dist/webview/branch.js', ...browser, format: 'iife' },
 ];

@@ -331,7 +331,7 @@ function addExport(program: Command, onCall: OnCall): void {
     .argument(...fileArgument)
     .addOption(
       new Option('--to <format>', 'output format')
-        .choices(['json', 'powershell', 'markdown', 'html', 'runbook'])
+        .choices(['json', 'powershell', 'markdown', 'html', 'runbook', 'csv'])
         .makeOptionMandatory(),
     )
     .option('-o, --output <file>', 'write to a file instead of standard output')

@@ -183,7 +183,7 @@ export interface ExportCall {
   /** Per cent, for the capacity in a report. */
   readonly growth: number | undefined;
   readonly file: string;
-  readonly to: 'json' | 'powershell' | 'markdown' | 'html' | 'runbook';
+  readonly to: 'json' | 'powershell' | 'markdown' | 'html' | 'runbook' | 'csv';
   readonly output: string | undefined;
 }
 

@@ -8,6 +8,7 @@ import { registerDiagram } from './features/diagram/diagram';
 import { registerHighAvailability } from './features/high-availability';
 import { registerInlineState } from './features/inline-state';
 import { registerInterchange } from './features/interchange/interchange';
+import { registerMachineTable } from './features/machine-table/machine-table';
 import { maintenancePlan } from './features/maintenance';
 import { registerManual } from './features/manual';
 import { movesPage } from './features/moves';
@@ -39,6 +40,7 @@ const features: readonly Feature[] = [
   registerSimulation,
   registerSideBar,
   registerProperties,
+  registerMachineTable,
   registerProblems,
   registerHighAvailability,
   registerTesting,

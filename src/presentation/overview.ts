@@ -5,8 +5,10 @@ import { isAcceptedPoint } from '../analysis/rules/design/single-point-of-failur
 import { designFailures, type DesignFailures, type SingleFault } from '../analysis/tolerance/single-faults';
 import type { Cluster } from '../model/cluster';
 import type { Design } from '../model/design';
+import type { MachineOutages } from '../protocol/machine-table';
 import type { SingleFaultRow, SingleFaultsView } from '../protocol/overview';
 import type { VerdictRow } from '../protocol/side-bar';
+import { machineOutageCells } from './machine-table/outages';
 import { failureVerdicts } from './side-bar/verdicts';
 import { assumptionsOfFailures, kindsWithTooMany, singleFaultRows, verdictOnFailures } from './tolerance/single-faults';
 import { verdictView } from './tolerance/verdict';
@@ -15,6 +17,7 @@ import { verdictView } from './tolerance/verdict';
 export interface SingleFaultsAnswers {
   readonly overview: SingleFaultsView;
   readonly sideBar: readonly VerdictRow[];
+  readonly machines: MachineOutages['cells'];
 }
 
 /** Up to this many services all rows are there at once, and a growing list would only flicker. */
@@ -53,5 +56,6 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
   return {
     overview: { verdict: verdictView(verdict), rows: singleFaultRows(cluster, found), notes, assumptions },
     sideBar: failureVerdicts(cluster, found, verdict, (fault) => isAcceptedPoint(design, fault)),
+    machines: yield* machineOutageCells(cluster, found),
   };
 }

@@ -40,6 +40,7 @@ export type MenuItem =
   | 'addToScenarios'
   | 'changeOwner'
   | 'changeMemory'
+  | 'moveToVolume'
   | 'showInDependencies'
   | 'showInStorage'
   | 'rename'
@@ -81,7 +82,11 @@ const menus: Readonly<Record<FailingKind, KindMenu> & Record<string, KindMenu>> 
   },
   group: { actions: ['fail', 'moveTo'], forced: 'forceFailover', edits: ['changeOwner', ...named], views: bothViews },
   resource: { actions: ['fail'], forced: 'forceFailover', edits: ['rename', 'delete'], views: ['showInDependencies'] },
-  virtual_machine: { actions: ['fail', 'shutDown'], edits: ['changeMemory', ...named], views: bothViews },
+  virtual_machine: {
+    actions: ['fail', 'shutDown'],
+    edits: ['changeMemory', 'moveToVolume', ...named],
+    views: bothViews,
+  },
   workload: { actions: ['fail'], edits: ['rename', 'delete'], views: ['showInDependencies'] },
   storage: { actions: ['fail'], edits: ['addDisk', ...named], views: bothViews },
   disk: { actions: ['fail'], forced: 'forceFailover', edits: named, views: bothViews },
@@ -102,7 +107,7 @@ const menus: Readonly<Record<FailingKind, KindMenu> & Record<string, KindMenu>> 
 
 const clusteredMachine: KindMenu = {
   actions: ['fail', 'shutDown', 'moveTo'],
-  edits: ['changeOwner', 'changeMemory', ...named],
+  edits: ['changeOwner', 'changeMemory', 'moveToVolume', ...named],
   views: bothViews,
 };
 

@@ -93,6 +93,10 @@ export function parseFromPanel(value: unknown): FromPanel | undefined {
     }
     case 'select':
       return id === null || typeof id === 'string' ? { type, id } : undefined;
+    case 'dropOnDisk': {
+      const { disk } = value;
+      return typeof id === 'string' && typeof disk === 'string' ? { type, id, disk } : undefined;
+    }
     case 'drop': {
       const { node } = value;
       return typeof id === 'string' && typeof node === 'string' ? { type, id, node } : undefined;

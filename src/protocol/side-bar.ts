@@ -72,6 +72,7 @@ export type DesignChange =
   | { readonly kind: 'addNode' | 'addSwitches' }
   /** `others`: further elements that are selected. */
   | { readonly kind: 'delete' | 'duplicate'; readonly others?: readonly string[] }
+  | { readonly kind: 'moveToVolume'; readonly volume: string; readonly others: readonly string[] }
   | { readonly kind: 'changeOwner'; readonly node: string }
   /** `withFolder` is undefined until the user has been asked about the folder of a virtual machine. */
   | { readonly kind: 'rename'; readonly name: string; readonly withFolder?: boolean };

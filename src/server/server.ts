@@ -17,6 +17,7 @@ import { serveDiagram, serveStarts } from './features/diagram/diagram';
 import { serveHighAvailability } from './features/high-availability';
 import { serveInlineState } from './features/inline-state';
 import { serveInterchange } from './features/interchange/interchange';
+import { serveMachineTable } from './features/machine-table/machine-table';
 import { serveMoves } from './features/moves';
 import { serveOverview } from './features/overview';
 import { serveProperties } from './features/properties/properties';
@@ -125,7 +126,9 @@ export function serve(connection: Connection, platform: ServerPlatform): void {
   serveResult(context, simulations);
   serveBranch(context, simulations);
   serveInlineState(context, simulations);
-  serveSideBar(context, simulations, starts, serveOverview(context));
+  const singleFaultsOf = serveOverview(context);
+  serveSideBar(context, simulations, starts, singleFaultsOf);
+  serveMachineTable(context, singleFaultsOf);
   serveProperties(context, simulations);
   serveMoves(context);
   serveTolerance(context);

@@ -19,6 +19,7 @@ describe('searching the command palette', () => {
     ['diagram', 'hacluster.showPlacement'],
     ['quorum', 'hacluster.showPlacement'],
     ['powershell', 'hacluster.exportDesign'],
+    ['table', 'hacluster.showMachineTable'],
     ['runbook', 'hacluster.saveRunbook'],
     ['role', 'hacluster.moveGroup'],
   ])('for "%s" finds %s', (word, id) => {

@@ -54,6 +54,7 @@ describe('the VSIX', () => {
     'dist/webview/planning.js',
     'dist/webview/branch.js',
     'dist/webview/properties.js',
+    'dist/webview/machine-table.js',
     'media/Get-HaClusterDesign.ps1',
     'examples/three-node-lab.hacluster',
   ])('holds %s, which the extension loads by itself', (file) => {

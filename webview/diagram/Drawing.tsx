@@ -96,9 +96,7 @@ export function Drawing({ uri, diagram, selection, step, act, send }: DrawingPro
     const shape = shapes.find(({ element }) => element !== undefined && element === selected);
     if (shape && selection?.isPicked === false) scrollToShape(shape.id);
   }, [selected]);
-  const [drag, press] = useRoleDrag(diagram, ({ element }, node) => {
-    if (element !== undefined) send({ type: 'drop', id: element, node: node.name });
-  });
+  const [drag, press] = useRoleDrag(diagram, isSimulating, send);
   const menuOf = ({ element, kind, state, findings, canForce }: Shape): string | undefined =>
     element === undefined ? undefined : menuContext(uri, { element, kind, state, findings, canForce }, isSimulating);
   const [focused, setFocused] = useState<string>();

@@ -1,9 +1,11 @@
-/** Dragging a role to another node: the state of the drag, and the feedback that is drawn over the diagram. */
+/** Dragging a role to another node or, in Storage, a virtual machine to another disk: the state of the drag, and its feedback. */
 
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Box, Diagram, Shape } from '../../src/diagram/diagram';
+import { ids } from '../../src/diagram/ids';
 import { textWidth } from '../../src/diagram/paint/text';
+import type { SendFromPanel } from './host';
 import './drag.css';
 
 interface Point {
@@ -25,31 +27,42 @@ function contains({ x, y, width, height }: Box, point: Point): boolean {
   return point.x >= x && point.x <= x + width && point.y >= y && point.y <= y + height;
 }
 
-function nodeAt({ shapes }: Diagram, point: Point): Shape | undefined {
-  return shapes.find((shape) => shape.kind === 'node' && contains(shape, point));
+function isTarget({ view }: Diagram, { kind, id }: Shape): boolean {
+  return view === 'storage' ? id.startsWith(ids.disk('')) && !id.includes('>') : kind === 'node';
 }
 
-function accepts(node: Shape, role: Shape): boolean {
-  return node.element !== undefined && role.moveTargets?.includes(node.element) === true;
+function targetAt(diagram: Diagram, point: Point): Shape | undefined {
+  return diagram.shapes.find((shape) => isTarget(diagram, shape) && contains(shape, point));
 }
 
-/**
- * Returns the current drag, and the function that starts one when a pointer is pressed on a shape. Escape cancels a drag.
- * `onDrop` is only called for a node that can take the role.
- */
+function accepts(target: Shape, role: Shape): boolean {
+  if (target.element === undefined) return false;
+  if (target.kind === 'node') return role.moveTargets?.includes(target.element) === true;
+  return target.kind !== 'witness' && !contains(target, role);
+}
+
+/** A simulation cannot move files. */
+function canDrag({ view }: Diagram, { kind, element, moveTargets }: Shape, isSimulating: boolean): boolean {
+  return view === 'storage'
+    ? kind === 'virtual_machine' && element !== undefined && !isSimulating
+    : moveTargets !== undefined;
+}
+
+/** Returns the current drag, and the function that starts one when a pointer is pressed on a shape. Escape cancels a drag. */
 export function useRoleDrag(
   diagram: Diagram,
-  onDrop: (role: Shape, node: Shape) => void,
+  isSimulating: boolean,
+  send: SendFromPanel,
 ): readonly [drag: RoleDrag | undefined, press: (event: PointerEvent, shape: Shape | undefined) => void] {
   const [drag, setDrag] = useState<RoleDrag>();
-  const latest = useRef({ diagram, onDrop });
-  latest.current = { diagram, onDrop };
+  const latest = useRef({ diagram, send });
+  latest.current = { diagram, send };
   const listeners = useRef<AbortController>(null);
   useEffect(() => () => listeners.current?.abort(), []);
 
   const press = (down: PointerEvent, role: Shape | undefined): void => {
     const svg = down.currentTarget;
-    if (!role?.moveTargets || down.button !== 0 || !(svg instanceof Element)) return;
+    if (!role || !canDrag(diagram, role, isSimulating) || down.button !== 0 || !(svg instanceof Element)) return;
     const pointOf = ({ clientX, clientY }: PointerEvent): Point => {
       const { left, top } = svg.getBoundingClientRect();
       return { x: clientX - left, y: clientY - top };
@@ -73,8 +86,10 @@ export function useRoleDrag(
     };
     const onUp = (event: PointerEvent): void => {
       end();
-      const node = isDragging ? nodeAt(latest.current.diagram, pointOf(event)) : undefined;
-      if (node && accepts(node, role)) latest.current.onDrop(role, node);
+      const target = isDragging ? targetAt(latest.current.diagram, pointOf(event)) : undefined;
+      if (!target || !accepts(target, role) || role.element === undefined) return;
+      const [id, { kind, name }] = [role.element, target];
+      latest.current.send(kind === 'node' ? { type: 'drop', id, node: name } : { type: 'dropOnDisk', id, disk: name });
     };
     window.addEventListener('pointermove', onMove, { signal });
     window.addEventListener('pointerup', onUp, { signal });
@@ -99,11 +114,12 @@ interface DragFeedbackProps {
   readonly isSimulating: boolean;
 }
 
-/** Outlines the nodes that can take the role, and draws a card at the pointer. */
+/** Outlines the nodes or disks that can take the role, and draws a card at the pointer. */
 export function DragFeedback({ diagram, drag, isSimulating }: DragFeedbackProps): VNode {
   const { role, pointer } = drag;
-  const hovered = nodeAt(diagram, pointer);
-  const hint = describeDrop(drag, hovered, isSimulating);
+  const hovered = targetAt(diagram, pointer);
+  const onDisk = hovered && accepts(hovered, role) ? `Move its files to ${hovered.name}` : 'Drop it on another disk';
+  const hint = diagram.view === 'storage' ? onDisk : describeDrop(drag, hovered, isSimulating);
   const width = 20 + Math.max(textWidth(role.name, { size: 12, bold: true }), textWidth(hint, { size: 11 }));
   const height = 40;
   const x = Math.max(2, Math.min(diagram.width - width - 2, pointer.x + 8));
@@ -113,7 +129,7 @@ export function DragFeedback({ diagram, drag, isSimulating }: DragFeedbackProps)
     <g class="drag" aria-hidden="true">
       <rect class="origin" {...boxOf(role)} />
       {diagram.shapes
-        .filter((shape) => shape.kind === 'node' && accepts(shape, role))
+        .filter((shape) => isTarget(diagram, shape) && accepts(shape, role))
         .map((node) => (
           <rect key={node.id} class={node === hovered ? 'target hovered' : 'target'} {...boxOf(node)} />
         ))}

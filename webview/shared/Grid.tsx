@@ -1,12 +1,12 @@
-/** A table of results that draws only its visible cells, and its keyboard navigation. */
+/** A table of results with one selected cell, and its keyboard navigation. */
 import type { ComponentChildren, VNode } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
-import { useViewport } from './measure';
+import { cellOfEvent, GridTable, type CellAt, type CellProps } from './GridTable';
 import { letterOfKey } from './keys';
-import './grid.css';
 
-/** Height of a row and width of a narrow table in px, as in grid.css; number of rows and columns drawn outside the view. */
-const sizes = { row: 32, narrow: 640, beyond: 4 } as const;
+export type { CellAt };
+
+/** Height of a row and width of a narrow table, in px. */
+const sizes = { row: 32, narrow: 640 } as const;
 
 /** The content and style of a cell. */
 export interface GridCell {
@@ -36,81 +36,12 @@ export interface GridProps {
   readonly onOpen: (cell: CellAt) => void;
 }
 
-interface Span {
-  readonly first: number;
-  readonly last: number;
-}
-
-/** Returns the visible rows or columns, with some more on both sides. */
-function spanOf(start: number, length: number, size: number, count: number): Span {
-  const first = Math.max(0, Math.floor(start / size) - sizes.beyond);
-  return { first: Math.min(first, count), last: Math.min(count, Math.ceil((start + length) / size) + sizes.beyond) };
-}
-
-function indices({ first, last }: Span): readonly number[] {
-  return Array.from({ length: Math.max(0, last - first) }, (_, offset) => first + offset);
-}
-
-function cellId(table: string, { row, column }: CellAt): string {
-  return `${table}-${row}-${column}`;
-}
-
-interface CellProps extends GridCell {
-  readonly id: string;
-  readonly at: CellAt;
-  readonly selected: boolean;
-}
-
-function Cell({ id, at, tone, title, content, selected }: CellProps): VNode {
-  return (
-    <td
-      id={id}
-      class={tone}
-      title={title}
-      aria-colindex={at.column + 2}
-      aria-selected={selected}
-      data-row={at.row}
-      data-column={at.column}
-    >
-      {content}
-    </td>
-  );
-}
-
-/** Keeps the space of rows that are not drawn. */
-function Gap({ columns }: { readonly columns: number }): VNode | null {
-  return columns > 0 ? <td class="gap" aria-hidden="true" /> : null;
-}
-
-function cellIn(target: EventTarget | null): CellAt | undefined {
-  const cell = target instanceof Element ? target.closest('[data-column]') : null;
-  if (!(cell instanceof HTMLElement)) return undefined;
-  return { row: Number(cell.dataset['row']), column: Number(cell.dataset['column']) };
-}
-
-/** Draws the visible part of a table. The heads of rows and columns stay in view. */
 export function Grid(props: GridProps): VNode {
   const { label, corner, size, lines, columns: heads, headOf, cellOf, selected, isFailure, onSelect, onOpen } = props;
-  const scroller = useRef<HTMLDivElement>(null);
-  const seen = useViewport(scroller);
-  const isTight = seen.width < Math.min(sizes.narrow, size.name + heads.length * size.column);
-  const name = seen.width > 0 && isTight ? size.narrowName : size.name;
-  const rows = spanOf(seen.top, seen.height - size.head, sizes.row, lines.length);
-  const columns = spanOf(seen.left, seen.width - name, size.column, heads.length);
-  const after = heads.length - columns.last;
-
-  const place = selected ? lines.indexOf(selected.row) : -1;
-  useEffect(() => {
-    const here = scroller.current;
-    if (!here || !selected || place < 0) return;
-    const [top, left] = [place * sizes.row, selected.column * size.column];
-    const [height, width] = [here.clientHeight - size.head, here.clientWidth - name];
-    if (top < here.scrollTop) here.scrollTop = top;
-    else if (top + sizes.row > here.scrollTop + height) here.scrollTop = top + sizes.row - height;
-    if (left < here.scrollLeft) here.scrollLeft = left;
-    else if (left + size.column > here.scrollLeft + width) here.scrollLeft = left + size.column - width;
-  }, [place, selected?.column, name]);
-
+  const widthsIn = (width: number): readonly number[] => {
+    const isTight = width > 0 && width < Math.min(sizes.narrow, size.name + heads.length * size.column);
+    return [isTight ? size.narrowName : size.name, ...heads.map(() => size.column)];
+  };
   const keys = (event: KeyboardEvent): void => {
     if (event.altKey) return;
     const { key, ctrlKey, metaKey, shiftKey } = event;
@@ -125,106 +56,48 @@ export function Grid(props: GridProps): VNode {
     event.preventDefault();
   };
   const act = (event: MouseEvent, then: (cell: CellAt) => void): void => {
-    const cell = cellIn(event.target);
+    const cell = cellOfEvent(event);
     if (cell) then(cell);
   };
-  const drawnColumns = 1 + columns.last - columns.first + Number(columns.first > 0) + Number(after > 0);
-  const isDrawn = selected && rows.first <= place && place < rows.last;
-  const width = name + heads.length * size.column;
+  const columnHead = (column: number): CellProps => {
+    const { name, detail } = heads[column] ?? {};
+    if (name === undefined) return { class: 'corner', children: corner };
+    return {
+      class: selected?.column === column ? 'along' : undefined,
+      title: detail === undefined ? name : `${name}, ${detail}`,
+      children: [name, detail !== undefined && <span class="quiet">{detail}</span>],
+    };
+  };
+  const bodyCell = ({ row, column }: CellAt): CellProps => {
+    const isInRow = selected?.row === row;
+    const { tone, title, content } =
+      column < 0 ? { ...headOf(row), tone: isInRow ? 'along' : undefined } : cellOf({ row, column });
+    return {
+      class: tone,
+      title,
+      children: content,
+      'aria-selected': column < 0 ? undefined : isInRow && selected.column === column,
+    };
+  };
 
   return (
-    <div ref={scroller} class="grid-scroll">
-      <table
-        class="grid"
-        role="grid"
-        tabIndex={0}
-        aria-label={label}
-        aria-rowcount={lines.length + 1}
-        aria-colcount={heads.length + 1}
-        aria-activedescendant={isDrawn ? cellId(props.id, selected) : undefined}
-        style={{ width: `${width}px` }}
-        onKeyDown={keys}
-        onClick={(event) => act(event, onSelect)}
-        onDblClick={(event) => act(event, onOpen)}
-      >
-        <colgroup>
-          <col style={{ width: `${name}px` }} />
-          {columns.first > 0 && <col style={{ width: `${columns.first * size.column}px` }} />}
-          {indices(columns).map((column) => (
-            <col key={column} style={{ width: `${size.column}px` }} />
-          ))}
-          {after > 0 && <col style={{ width: `${after * size.column}px` }} />}
-        </colgroup>
-        <thead>
-          <tr aria-rowindex={1} style={{ height: `${size.head}px` }}>
-            <th scope="col" class="corner" aria-colindex={1}>
-              {corner}
-            </th>
-            <Gap columns={columns.first} />
-            {indices(columns).map((column) => {
-              const { name: text = '', detail } = heads[column] ?? {};
-              return (
-                <th
-                  key={column}
-                  scope="col"
-                  aria-colindex={column + 2}
-                  class={selected?.column === column ? 'along' : undefined}
-                  title={detail === undefined ? text : `${text}, ${detail}`}
-                >
-                  {text}
-                  {detail !== undefined && <span class="quiet">{detail}</span>}
-                </th>
-              );
-            })}
-            <Gap columns={after} />
-          </tr>
-        </thead>
-        <tbody>
-          {rows.first > 0 && <tr class="gap" aria-hidden="true" style={{ height: `${rows.first * sizes.row}px` }} />}
-          {indices(rows).map((index) => {
-            const row = lines[index] ?? '';
-            if (typeof row === 'string') {
-              return (
-                <tr key={row} class="heading" aria-rowindex={index + 2}>
-                  <th scope="rowgroup" aria-colindex={1} colSpan={drawnColumns}>
-                    <span>{row}</span>
-                  </th>
-                </tr>
-              );
-            }
-            const { title, content } = headOf(row);
-            return (
-              <tr key={row} aria-rowindex={index + 2}>
-                <th scope="row" aria-colindex={1} class={selected?.row === row ? 'along' : undefined} title={title}>
-                  {content}
-                </th>
-                <Gap columns={columns.first} />
-                {indices(columns).map((column) => (
-                  <Cell
-                    key={column}
-                    {...cellOf({ row, column })}
-                    id={cellId(props.id, { row, column })}
-                    at={{ row, column }}
-                    selected={selected?.row === row && selected.column === column}
-                  />
-                ))}
-                <Gap columns={after} />
-              </tr>
-            );
-          })}
-          {rows.last < lines.length && (
-            <tr class="gap" aria-hidden="true" style={{ height: `${(lines.length - rows.last) * sizes.row}px` }} />
-          )}
-        </tbody>
-      </table>
-    </div>
+    <GridTable
+      id={props.id}
+      table={{
+        'aria-label': label,
+        onKeyDown: keys,
+        onClick: (event) => act(event, onSelect),
+        onDblClick: (event) => act(event, onOpen),
+      }}
+      widthsIn={widthsIn}
+      heights={{ head: size.head, row: sizes.row }}
+      firstColumn={-1}
+      lines={lines}
+      headOf={columnHead}
+      cellOf={bodyCell}
+      active={selected}
+    />
   );
-}
-
-/** The position of a cell in the unfiltered table. */
-export interface CellAt {
-  readonly row: number;
-  readonly column: number;
 }
 
 /** The modifier keys that are pressed. */

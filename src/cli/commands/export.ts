@@ -1,8 +1,9 @@
-/** `hacluster export`: writes a design as PowerShell, JSON, a report or a runbook. */
+/** `hacluster export`: writes a design as PowerShell, JSON, CSV, a report or a runbook. */
 
 import type { Diagnostic } from '../../interchange/diagnostics';
 import { designToJson } from '../../interchange/export/design';
 import { buildScript } from '../../interchange/export/powershell/script';
+import { machineCsv } from '../../presentation/machine-table/table';
 import { simulateForReport, writeReport, writeRunbook } from '../../presentation/report/report';
 import type { ReportFormat } from '../../protocol/result';
 import { inlineLayout } from '../../diagram/layout/engine';
@@ -32,6 +33,7 @@ interface Exported {
 
 async function contentOf(checked: LoadedDesign, { to, growth }: ExportCall, onProgress: OnProgress): Promise<Exported> {
   if (to === 'json') return { content: formatJson(designToJson(checked.design.cluster)) };
+  if (to === 'csv') return { content: machineCsv(checked.design) };
   const today = new Date().toISOString().slice(0, 10);
   if (to === 'runbook')
     return { content: runWithProgress(writeRunbook(checked.design.cluster, originOn(today)), simulating, onProgress) };
@@ -52,13 +54,17 @@ export async function exportCommand(
     output,
     documents.map((document) => document.file),
   );
-  const isSimulated = to !== 'json' && to !== 'powershell';
+  const isSimulated = to !== 'json' && to !== 'csv' && to !== 'powershell';
   const errors = isSimulated ? errorsBeforeRun(checked) : errorsBeforeExport(checked);
   if (errors.length > 0)
     return notRunOutcome(to === 'json' ? 'json' : 'text', documents[0]?.file ?? file, errors, 'Not exported');
   const { content, stderr = '' } = await contentOf(checked, call, onProgress);
   if (output === undefined)
-    return { ...printedOutcome(content, true), ...(to === 'powershell' && { isFileText: true }), stderr };
+    return {
+      ...printedOutcome(content, true),
+      ...((to === 'powershell' || to === 'csv') && { isFileText: true }),
+      stderr,
+    };
   return { ...printedOutcome('', true), stderr, writes: [{ file: output, bytes: new TextEncoder().encode(content) }] };
 }
 

@@ -3,7 +3,7 @@
 import * as vscode from 'vscode';
 
 /** Where the user has selected an element. The other places follow. */
-type SelectionOrigin = 'tree' | 'diagram' | 'text' | 'command';
+type SelectionOrigin = 'tree' | 'diagram' | 'text' | 'table' | 'command';
 
 export interface SelectedElement {
   readonly uri: vscode.Uri;

@@ -117,6 +117,13 @@ export function createDiagramPanel(
       case 'select':
         selection.select(uri, message.id ?? undefined, 'diagram');
         return;
+      case 'dropOnDisk':
+        await vscode.commands.executeCommand(
+          commands.moveToVolume,
+          { uri: uri.toString(), element: message.id },
+          message.disk,
+        );
+        return;
       case 'drop': {
         const command = run.run === undefined ? commands.changeOwner : commands.moveTo;
         await vscode.commands.executeCommand(command, { uri: uri.toString(), element: message.id }, message.node);

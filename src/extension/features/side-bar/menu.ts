@@ -4,7 +4,8 @@ import * as vscode from 'vscode';
 import { locateRequest } from '../../../protocol/diagram';
 import type { ElementAction, ElementTarget, MenuItem } from '../../../protocol/element-menu';
 import { outdatedText } from '../../../protocol/files';
-import { isElementTarget } from '../../../protocol/parse';
+import { volumeChoicesRequest } from '../../../protocol/machine-table';
+import { isElementTarget, isStringList } from '../../../protocol/parse';
 import {
   designChangeRequest,
   elementActionRequest,
@@ -154,6 +155,19 @@ class ElementCommands {
     if (node) await this.change({ kind: 'changeOwner', node: node.label });
   }
 
+  async moveToVolume(dropped: unknown): Promise<void> {
+    const { uri, others } = this.menu;
+    if (typeof dropped === 'string') return this.change({ kind: 'moveToVolume', volume: dropped, others });
+    await vscode.workspace.openTextDocument(this.#uri);
+    const volumes = await this.services.server.request(volumeChoicesRequest, { uri });
+    if (volumes.length === 0) throw new UserError('The design has no clustered volume. Add a disk first.');
+    const volume = await vscode.window.showQuickPick(volumes, {
+      title: `Move ${this.#name}${others.length > 0 ? ` and ${others.length} more` : ''} to Volume`,
+      placeHolder: 'Select a volume. This changes the paths in the design.',
+    });
+    if (volume) await this.moveToVolume(volume.label);
+  }
+
   changeMemory(): void {
     const { selection, properties } = this.services;
     selection.select(this.#uri, [this.target.element, ...this.menu.others], this.menu.isInTree ? 'tree' : 'command');
@@ -230,6 +244,7 @@ const handlers: Readonly<Record<MenuItem, Handler>> = {
   addToScenarios: ['add the scenario', (element) => element.add('scenario')],
   changeOwner: ['change the owner', (element, node) => element.changeOwner(node)],
   changeMemory: ['change the memory', (element) => element.changeMemory()],
+  moveToVolume: ['move the files', (element, volume) => element.moveToVolume(volume)],
   rename: ['rename the element', (element) => element.rename()],
   duplicate: ['duplicate the element', (element) => element.changeAll('duplicate')],
   delete: ['delete the element', (element) => element.changeAll('delete')],
@@ -238,6 +253,7 @@ const handlers: Readonly<Record<MenuItem, Handler>> = {
 /** A row or a shape passes its element, and a row also all selected rows. From the palette, an addition works on the design in front. */
 function targetOf({ designs }: Services, item: MenuItem, given: unknown, selected: unknown): MenuTarget {
   if (isElementTarget(given)) {
+    if ('others' in given && isStringList(given.others)) return { ...given, others: given.others, isInTree: true };
     const rows = Array.isArray(selected) ? selected.filter(isElementTarget) : [];
     const others = rows.map(({ element }) => element).filter((element) => element !== '' && element !== given.element);
     return { uri: given.uri, element: given.element, others, isInTree: 'row' in given };

@@ -1,4 +1,5 @@
 /** Reads the rows of a recognized sheet by the fields of `columns.ts`, and reports which columns and units it takes. */
+import { withoutApostrophe } from '../../../util/spreadsheet';
 import { countOf, formatList, formatSome } from '../../../util/text';
 import type { Cell } from '../read/csv';
 import { isTrueWord } from '../read/record';
@@ -123,7 +124,7 @@ export class TableReader<Kind extends TableKind> {
   #rowOf(cells: readonly Cell[]): InventoryRow<Kind> {
     const { columns } = this.table;
     const text = (name: string, prefer?: RegExp): string | undefined => {
-      const texts = columns.get(name)?.map(({ index }) => cellText(cells[index]));
+      const texts = columns.get(name)?.map(({ index }) => withoutApostrophe(cellText(cells[index])));
       return (prefer && texts?.find((value) => prefer.test(value))) ?? texts?.find((value) => value !== '');
     };
     return {

@@ -47,7 +47,7 @@ function setField(design: Design, subjects: readonly Subject[], field: string, t
 }
 
 /** Renames a block with the references to it. A label that names a disk, storage or node selects another one. */
-function rename(design: Design, { own, common, schema, parent }: FormBlock, name: string): Renaming {
+export function renameInForm(design: Design, { own, common, schema, parent }: FormBlock, name: string): Renaming {
   const at = own ?? common;
   const candidates = labelCandidates(design.cluster, schema, parent?.keyword);
   if (!at) return outdated;
@@ -153,7 +153,7 @@ export function planFormChange(analysis: Analysis, target: FormTarget, change: F
   if (change.field !== 'name' || !subject) return done(setField(design, subjects, change.field, change.text));
   const name = withoutQuotes(change.text.trim());
   const [{ keyword, label }] = subject;
-  const renaming = rename(design, subject[0], name);
+  const renaming = renameInForm(design, subject[0], name);
   if ('refused' in renaming) return renaming;
   const renamedFrom = keyword === 'virtual_machine' ? (target.renamedFrom ?? label) : undefined;
   return { ...renaming, target: { ...renamedTarget(target, subject, name), renamedFrom } };

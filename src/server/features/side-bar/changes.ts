@@ -5,9 +5,10 @@ import { addSwitches } from '../../../checks/edits/add-switches';
 import { changeOwner, type DesignEdit } from '../../../checks/edits/change-element';
 import { deleteElements } from '../../../checks/edits/delete-element';
 import { duplicateElements } from '../../../checks/edits/duplicate-element';
+import { moveToVolume } from '../../../checks/edits/move-to-volume';
 import type { BlockAt } from '../../../checks/edits/text';
 import { hasSyntaxErrors, scenarioAt } from '../../../checks/queries/syntax';
-import { parseId, soleMachineOf } from '../../../diagram/ids';
+import { machineId, parseId, soleMachineOf } from '../../../diagram/ids';
 import { groupOfElement, type DiagramSource } from '../../../diagram/views/input';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
@@ -70,6 +71,14 @@ function editFor(
       const [role, node] = [findRole(cluster, id), cluster.nodes.get(change.node.toLowerCase())];
       const edit = role && node && changeOwner(role, node);
       return edit && { ...edit, added: [id] };
+    }
+    case 'moveToVolume': {
+      const added = [id, ...change.others];
+      const chosen = new Set(added.map((element) => element.toLowerCase()));
+      const machines = cluster.virtualMachines.all.filter(
+        (machine) => chosen.has(machineId(machine).toLowerCase()) || chosen.has(`group:${machine.group}`),
+      );
+      return { ...moveToVolume(cluster, machines, change.volume), added };
     }
     case 'delete': {
       const elements = findAll([id, ...(change.others ?? [])], (one) => findDeletable(cluster, one));

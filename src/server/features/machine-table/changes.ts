@@ -1,0 +1,227 @@
+/** Plans the changes of cells with the edits of the form: first new rows, then column by column, and new names last. */
+
+import { newNameProblem } from '../../../checks/edits/add-elements';
+import { moveFiles } from '../../../checks/edits/move-to-volume';
+import { addBlocks, inLineBreaksOf, type NewTopBlock } from '../../../checks/edits/new-blocks';
+import { machineTemplate } from '../../../checks/edits/new-machines';
+import { changeAttribute } from '../../../checks/edits/properties/attributes';
+import { readTyped, withoutQuotes } from '../../../checks/edits/properties/typed-values';
+import { bytesIn } from '../../../checks/edits/templates';
+import { UnusedValues } from '../../../checks/edits/unused-values';
+import { hasSyntaxErrors } from '../../../checks/queries/syntax';
+import { machineId, parseId } from '../../../diagram/ids';
+import type { Edit } from '../../../language/declaration';
+import { blocks } from '../../../language/schema/schema';
+import type { Design } from '../../../model/design';
+import {
+  machineColumnsOf,
+  machineRowsOf,
+  roundedMb,
+  type CellField,
+  type ColumnDefinition,
+  type MachineRow,
+} from '../../../presentation/machine-table/columns';
+import { outdatedText } from '../../../protocol/files';
+import type { RowChange, TableRefusal } from '../../../protocol/machine-table';
+import { groupBy } from '../../../util/arrays';
+import { placedEdits, type PlacedEdit } from '../../lsp/edits';
+import { renameInForm } from '../properties/changes';
+import { DesignDraft } from './draft';
+
+type TableEdits = { readonly edits: readonly PlacedEdit[] } | TableRefusal;
+
+/** The new text of a cell. `index` is that of its {@link RowChange}. */
+interface CellChange {
+  readonly index: number;
+  readonly row: MachineRow;
+  readonly text: string;
+  readonly differs: boolean;
+}
+
+function refusalAt(row: number, column: string, refused: string): TableRefusal {
+  return { refused, cell: { row, column } };
+}
+
+function placed({ documents }: Design, edits: readonly Edit[]): TableEdits {
+  const found = placedEdits(edits, documents);
+  return found ? { edits: found } : { refused: outdatedText };
+}
+
+/** Removes the separators between thousands that a spreadsheet copies, unless they can be a decimal sign. */
+function withoutThousands(size: string, column: string): string {
+  const text = size.replace(/(?<=\d)[\s'’](?=\d{3}(?!\d))/g, '');
+  const [, digits = '', sign = '', rest = ''] = /^([1-9]\d{0,2}([.,])\d{3}(?:\2\d{3})*)(?!\d|\2)(.*)$/.exec(text) ?? [];
+  const groups = digits.split(sign);
+  // No disk has 1.200 GB with three decimals.
+  const isLargeDisk = column === 'storage' && groups[0]?.length === 1 && !/t/i.test(rest);
+  return groups.length > 2 || isLargeDisk || /^(?:[.,]|\s*[mk])/i.test(rest) ? groups.join('') + rest : text;
+}
+
+/** Returns a size as the design writes it; undefined if it cannot be read. */
+function writtenSize({ cluster }: Design, column: string, text = ''): string | undefined {
+  const context = { cluster, keyword: column === 'storage' ? 'vhd' : 'virtual_machine', candidates: [] };
+  const value = readTyped(withoutThousands(text.trim(), column), blocks.vhd.attributes.size, context);
+  return 'written' in value ? value.written : undefined;
+}
+
+function newNameIn({ texts }: RowChange): string {
+  return withoutQuotes(texts['name']?.trim() ?? '');
+}
+
+/** Adds the usual virtual machine for each new row. Its sizes are set at once, because they decide its owner. */
+function addMachines(design: Design, changes: readonly RowChange[]): TableEdits {
+  if (changes.every(({ machine }) => machine)) return { edits: [] };
+  const { cluster, documents } = design;
+  if (!cluster.settings) return { refused: 'This file has no cluster block. Start with New Design.' };
+  if (documents.some(({ declarations }) => declarations.some(hasSyntaxErrors)))
+    return { refused: 'The design has a syntax error. Fix it first.' };
+  const [offered, unused] = [new UnusedValues(cluster), new UnusedValues(cluster)];
+  const template = machineTemplate({ design, cluster, parent: undefined, near: () => undefined, offered, unused });
+  if ('refused' in template) return template;
+  const usual = Object.fromEntries(template.fields.map(({ name, value }) => [name, value]));
+  const added: NewTopBlock[] = [];
+  for (const [index, change] of changes.entries()) {
+    if (change.machine) continue;
+    const name = newNameIn(change);
+    const problem = newNameProblem(design, { kind: 'virtual_machine' }, template, name);
+    if (problem !== undefined) return refusalAt(index, 'name', problem);
+    const memory = writtenSize(design, 'memory', change.texts['memory']) ?? usual['memory'];
+    const disk_size = writtenSize(design, 'storage', change.texts['storage']) ?? usual['disk_size'];
+    unused.reserveName(name);
+    const text = template.write(name, { ...usual, memory, disk_size }, added.length === 0);
+    if ('refused' in text) return refusalAt(index, 'name', text.refused);
+    added.push(...(text.blocks ?? []));
+  }
+  return placed(design, inLineBreaksOf(design, addBlocks(design, added)));
+}
+
+/** Returns the cells of a column that get a text. An empty cell of a new row keeps its usual value. */
+function cellChanges(
+  design: Design,
+  { head: { key, kind }, cellOf }: ColumnDefinition,
+  changes: readonly RowChange[],
+): readonly CellChange[] {
+  const rows = new Map(machineRowsOf(design).map((row) => [row.machine.key, row]));
+  const sizes = new Map<string, number>();
+  const mbIn = (text: string): number => {
+    const written = sizes.has(text) ? undefined : writtenSize(design, key, text);
+    if (written !== undefined) sizes.set(text, roundedMb(bytesIn(written)));
+    return sizes.get(text) ?? NaN;
+  };
+  return changes.flatMap((change, index) => {
+    const row = rows.get(change.machine ? parseId(change.machine.element).key : newNameIn(change).toLowerCase());
+    const text = change.texts[key]?.trim();
+    if (!row || text === undefined || (text === '' && !change.machine)) return [];
+    const { text: old, amount = NaN, isInherited = false } = cellOf(row);
+    const isSame =
+      text === old.trim() || (text === '' ? isInherited : kind === 'size' && mbIn(text) === roundedMb(amount));
+    return { index, row, text: kind === 'size' ? withoutThousands(text, key) : text, differs: !isSame };
+  });
+}
+
+/** Cells with the same text are one change in the form, which decides whether `defaults` are changed. */
+function setFields(
+  design: Design,
+  { head: { key, readOnly }, fieldOf }: ColumnDefinition,
+  cells: readonly CellChange[],
+): TableEdits {
+  const byBlock = new Map<unknown, CellChange & CellField>();
+  for (const cell of cells) {
+    const field = fieldOf?.(cell.row) ?? { refused: readOnly ?? outdatedText };
+    if ('refused' in field) {
+      if (cell.differs) return refusalAt(cell.index, key, field.refused);
+      continue;
+    }
+    const other = byBlock.get(field.block.own?.block);
+    if (other && other.text.toLowerCase() !== cell.text.toLowerCase())
+      return refusalAt(cell.index, key, `${other.row.machine.name} is in the same role. Give both the same value.`);
+    byBlock.set(field.block.own?.block, { ...cell, ...field });
+  }
+  const edits: (readonly Edit[])[] = [];
+  const changed = [...byBlock.values()].filter(({ differs }) => differs);
+  for (const alike of groupBy(changed, ({ block, text }) => `${block.keyword} ${text}`).values()) {
+    const [{ index, attribute, text }] = alike;
+    const change = changeAttribute(
+      design,
+      alike.map(({ block }) => block),
+      attribute,
+      text,
+    );
+    if ('refused' in change) return refusalAt(index, key, change.refused);
+    edits.push(change.edits);
+  }
+  return placed(design, edits.flat());
+}
+
+function setVolumes(design: Design, cells: readonly CellChange[]): TableEdits {
+  const moved = moveFiles(design.cluster, new Map(cells.map(({ row, text }) => [row.machine, text])));
+  if ('edits' in moved) return placed(design, moved.edits);
+  return refusalAt(cells.find(({ row }) => row.machine === moved.machine)?.index ?? 0, 'volume', moved.refused);
+}
+
+/** Each new name searches all references of the design. */
+const maxRenames = 500;
+
+function setNames(design: Design, cells: readonly CellChange[]): TableEdits {
+  if (cells.length > maxRenames) return { refused: `Rename at most ${maxRenames} virtual machines at a time.` };
+  const edits: PlacedEdit[] = [];
+  for (const { index, row, text } of cells) {
+    const renaming = renameInForm(design, row.block, withoutQuotes(text));
+    if ('refused' in renaming) return refusalAt(index, 'name', renaming.refused);
+    edits.push(...renaming.edits);
+  }
+  return { edits };
+}
+
+function changeColumn(design: Design, key: string, changes: readonly RowChange[]): TableEdits {
+  const column = machineColumnsOf(design.cluster).find(({ head }) => head.key === key);
+  if (!column) return { refused: outdatedText };
+  const cells = cellChanges(design, column, changes);
+  const changed = cells.filter(({ differs }) => differs);
+  for (const {
+    index,
+    text,
+    row: { block },
+  } of changed) {
+    if (/[\r\n]/.test(text)) return refusalAt(index, key, 'A cell cannot contain a line break.');
+    if ([block.own, block.common, block.parent?.common].some((at) => at && hasSyntaxErrors(at.declaration)))
+      return refusalAt(index, key, 'The text of this virtual machine has a syntax error. Fix it first.');
+  }
+  if (changed.length === 0) return { edits: [] };
+  if (key === 'name') return setNames(design, changed);
+  return key === 'volume' ? setVolumes(design, changed) : setFields(design, column, cells);
+}
+
+/** Each row must stand for exactly one virtual machine: the one that the user has seen, or a new one. */
+function rowRefusal({ cluster }: Design, changes: readonly RowChange[]): TableRefusal | undefined {
+  const { all } = cluster.virtualMachines;
+  const byKey = groupBy(all, ({ key }) => key);
+  const names = new Set<string>();
+  for (const [index, change] of changes.entries()) {
+    const machine = change.machine && all[change.machine.position];
+    if ((machine && machineId(machine)) !== change.machine?.element) return { refused: outdatedText };
+    if (machine && byKey.get(machine.key)?.length !== 1)
+      return { refused: `Several virtual machines are named ${machine.name}. Rename one of them in the text first.` };
+    const name = newNameIn(change).toLowerCase();
+    if (name !== '' && names.has(name))
+      return refusalAt(index, 'name', 'Another row has this name, too. Use each name once.');
+    names.add(name);
+  }
+  return undefined;
+}
+
+/** Returns the edits for all cells, or the first cell that cannot be changed. Cells that keep their value cause no edit. */
+export function planTableChange(design: Design, changes: readonly RowChange[]): TableEdits {
+  const added = rowRefusal(design, changes) ?? addMachines(design, changes);
+  if ('refused' in added) return added;
+  const draft = new DesignDraft(design);
+  draft.apply(added.edits);
+  const keys = new Set(changes.flatMap(({ texts }) => Object.keys(texts)));
+  if (keys.delete('name')) keys.add('name');
+  for (const key of keys) {
+    const step = changeColumn(draft.design, key, changes);
+    if ('refused' in step) return step;
+    draft.apply(step.edits);
+  }
+  return { edits: draft.edits() };
+}

@@ -1,0 +1,60 @@
+/** Writes and reads cells as spreadsheets exchange them: in the clipboard, and in CSV files. */
+
+export type TextRows = readonly (readonly string[])[];
+
+/** Texts that Excel would turn into a formula, a number, a date or a truth value, after any apostrophes. */
+const convertedByExcel =
+  /^'*\s*(?:[=+\-@]|(?:\d[\d\s.,:/%e+-]*|true|false|(?:\d+[ -]?)?(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[ -]?\d*)$)/i;
+
+/** Takes back the apostrophe with which {@link spreadsheetRows} keeps a text from being converted. */
+export function withoutApostrophe(text: string): string {
+  return text.startsWith("'") && convertedByExcel.test(text) ? text.slice(1) : text;
+}
+
+interface SpreadsheetColumn {
+  readonly label: string;
+  readonly kind: string;
+  readonly cells: readonly { readonly text: string; readonly amount?: number | undefined }[];
+}
+
+/** Under a title, sizes are whole numbers of its unit, which a spreadsheet in any language can add up. */
+function textsOf({ label, kind, cells }: SpreadsheetColumn, hasTitle: boolean): readonly string[] {
+  const unit = cells.every(({ amount = 0 }) => amount % 2 ** 30 === 0) ? 'GB' : 'MB';
+  const texts = cells.map(({ text, amount }) => {
+    if (hasTitle && kind === 'size' && amount !== undefined)
+      return `${Math.round(amount / 2 ** (unit === 'GB' ? 30 : 20))}`;
+    return text !== amount?.toString() && convertedByExcel.test(text) ? `'${text}` : text;
+  });
+  return hasTitle ? [kind === 'size' ? `${label} (${unit})` : label, ...texts] : texts;
+}
+
+export function spreadsheetRows(columns: readonly SpreadsheetColumn[], hasTitles: boolean): TextRows {
+  const texts = columns.map((column) => textsOf(column, hasTitles));
+  return (texts[0] ?? []).map((_, row) => texts.map((column) => column[row] ?? ''));
+}
+
+function joinRows(rows: TextRows, separator: string, needsQuotes: RegExp): string {
+  const quoted = (text: string): string => (needsQuotes.test(text) ? `"${text.replaceAll('"', '""')}"` : text);
+  return rows.map((row) => `${row.map(quoted).join(separator)}\r\n`).join('');
+}
+
+/** Excel only reads UTF-8 after a byte order mark. */
+export function writeCsv(columns: readonly SpreadsheetColumn[]): string {
+  return `\uFEFF${joinRows(spreadsheetRows(columns, true), ',', /[",;\t\r\n]/)}`;
+}
+
+export function writeClipboard(rows: TextRows): string {
+  return joinRows(rows, '\t', /["\t\r\n]/);
+}
+
+/** Only tabs separate cells, and empty rows count: otherwise values would move to other rows. */
+export function readClipboard(text: string): TextRows {
+  const rows: string[][] = [[]];
+  const cell = /(?:"([^"]*(?:""[^"]*)*)"|([^\t\r\n]*))(\t|\r\n|\n|\r|$)/g;
+  for (const [, quoted, plain = '', end] of text.replace(/(?:\r\n|\n|\r)$/, '').matchAll(cell)) {
+    rows.at(-1)?.push(withoutApostrophe(quoted?.replaceAll('""', '"') ?? plain));
+    if (end === '') break;
+    if (end !== '\t') rows.push([]);
+  }
+  return rows;
+}

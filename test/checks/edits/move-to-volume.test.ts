@@ -1,0 +1,50 @@
+import { describe, expect, it } from 'vitest';
+import { moveToVolume } from '../../../src/checks/edits/move-to-volume';
+import { designOf, editedDesign } from '../../support/design';
+
+const guid = '11111111-2222-3333-4444-555555555555';
+const hardware = `cluster C { quorum { witness = Q } }
+node H1
+disk Q { volume "Q:" }
+disk One { volume "E:" { guid = "${guid}" } }
+disk Two { volume "F:" }
+`;
+
+/** Moves the virtual machines whose names begin with A, and returns all paths or the refusal. Slashes stand for backslashes. */
+function moved(blocks: string, volume = 'Two'): string | undefined {
+  const design = designOf(`${hardware}group G { ${blocks.replaceAll('/', '\\').replaceAll('vm', 'virtual_machine')} }`);
+  const edit = moveToVolume(
+    design.cluster,
+    design.cluster.virtualMachines.all.filter(({ name }) => name.startsWith('A')),
+    volume,
+  );
+  if ('refused' in edit) return edit.refused;
+  return editedDesign(design, edit.edits)
+    .documents[0]?.text()
+    .slice(hardware.length)
+    .match(/".*?"/g)
+    ?.join(' ')
+    .replaceAll('"', '')
+    .replaceAll('\\', '/');
+}
+
+describe('Move to Volume', () => {
+  it.each([
+    ['vm A { vhd "e:/A/a"  vhd "C:/VMs/b"  vhd "//NAS/S/c"  vhd "X:/d" }', 'F:/A/a F:/VMs/b F:/c F:/d'],
+    [`vm A { vhd "//?/Volume{${guid}}/a"  vhd "C:/ClusterStorage/Gone/b" }`, 'F:/a F:/b'],
+    [
+      'vm_configuration K { path = "E:/A" }  vm A { configuration = K  vhd "E:/a" { parent = "E:/p" } }',
+      'F:/A F:/a F:/p',
+    ],
+    ['vm A { vhd "E:/a" { parent = "E:/p" } }  vm B { vhd "E:/b" { parent = "E:/p" } }', 'F:/a E:/p E:/b E:/p'],
+    ['vm A1 { vhd "E:/s" }  vm A2 { vhd "E:/s" }', 'F:/s F:/s'],
+    ['vm A { vhd "E:/a"  vhd "F:/a" }', 'Two files would have the path F:\\a. Rename one of them first.'],
+    ['vm B { }', 'Only virtual machines can be moved to another volume.'],
+  ])('%s', (blocks, expected) => {
+    expect(moved(blocks)).toBe(expected);
+  });
+
+  it('does not take the witness', () => {
+    expect(moved('vm A { vhd "E:/a" }', 'Q')).toContain('There is no Q that can be used here.');
+  });
+});

@@ -1,0 +1,127 @@
+import { describe, expect, it } from 'vitest';
+import { checkDesign } from '../../../../src/checks/check';
+import { importFiles } from '../../../../src/interchange/import';
+import { machineCsv, presentCellFindings } from '../../../../src/presentation/machine-table/table';
+import { simulateSingleFaults } from '../../../../src/presentation/overview';
+import { runToEnd } from '../../../../src/util/slices';
+import { designOf } from '../../../support/design';
+import { fourMachines, hardware, TableUser } from './table-user';
+
+const open = (): TableUser => new TableUser([fourMachines]);
+
+describe('pasting into the table of virtual machines', () => {
+  it.each([
+    [0, 'memory', '1,5 TB\r\n24\r\n16.384 MB\r\n8\u00a0192\r\n', '1536 GB|24 GB|16 GB|8 GB'],
+    [1, 'storage', '2,400 GB\n1.200,5', '1328.8 GB|2400 GB|1200.5 GB|'],
+    [0, 'processors', '8\r\n\r\n2\r\n\r\n', '8|4|2|4'],
+    [1, 'owner', 'h1\nh1\nh2', 'H1|H1|H1|H2'],
+    [0, 'priority', 'no auto start', 'No auto start|Medium|Medium|'],
+    [0, 'volume', 'csv2\n\\\\NAS\\VMs', 'CSV2|\\\\NAS\\VMs|CSV1|'],
+    [3, 'name', "'=1+1\nNEW\n\n", 'DB|WEB10|WEB9|=1+1|NEW'],
+    [0, 'memory', 'RAM (MB)\tVM\n512\tlab\n768\tNEW', '64 GB|8 GB|4 GB|0.5 GB|0.75 GB'],
+  ])('row %i, %s: %j', (row, key, text, expected) => {
+    const user = open().select(row, key).paste(text);
+    expect([user.state.notice, user.column(key).join('|')]).toEqual([undefined, expected]);
+  });
+
+  it.each([
+    [0, 'memory', '8\t2\nmuch\t2', 'Memory of WEB10, “much”: Type a size'],
+    [0, 'memory', '1.500 GB', 'without a separator'],
+    [0, 'memory', '"8\n9"', 'line break'],
+    [0, 'storage', '5 TB', 'Only a single'],
+    [1, 'owner', 'H1\nH2', 'WEB10 is in the same role'],
+    [3, 'priority', 'high', 'setting of a role'],
+    [0, 'volume', 'CVS2', 'Did you mean CSV2?'],
+    [3, 'volume', 'CSV2', 'no files'],
+    [3, 'memory', '1\n2', 'New rows need a name'],
+    [0, 'name', 'A\na', 'Another row has this name'],
+    [4, 'name', 'DB', 'already exists'],
+    [4, 'name', 'A\tH1\t8\nB\tH7\t8', 'Owner of B'],
+  ])('row %i, %s: %j changes nothing', (row, key, text, message) => {
+    const user = open().select(row, key).paste(text);
+    expect(user.state.notice).toContain(message);
+    expect(user.texts).toEqual([fourMachines]);
+  });
+
+  it('only touches shown rows, which keep their places', () => {
+    const user = open();
+    user.state.arrange({ filter: 'web 4 h2, lab', sortBy: 'memory' });
+    expect(user.select(0, 'memory').paste('30\n20\n10').column('name')).toEqual(['LAB', 'WEB9', 'WEB10']);
+    user.state.arrange({ filter: '', sortBy: 'name' });
+    expect(user.column('memory')).toEqual(['64 GB', '30 GB', '20 GB', '10 GB']);
+  });
+
+  it('names the columns that it leaves out', () => {
+    expect(open().paste('Name\tNotes\tvCPU\nDB\told\t2').state.notice).toBe('Not pasted: Notes.');
+  });
+
+  it('adds rows without errors, spread over the nodes', () => {
+    const user = new TableUser([hardware]).paste('A\t\t100\t8\t50\tCSV2\thigh\nB\t\t8\nC\t\t8');
+    expect(user.column('owner')).toEqual(['H1', 'H2', 'H2']);
+    expect(checkDesign(user.design).filter(({ severity }) => severity === 'error')).toEqual([]);
+  });
+});
+
+describe('typing in the table', () => {
+  it('changes the defaults if all who inherit a value are selected', () => {
+    const user = open().select(0, 'processors').select(2, 'processors', 'extend').type('6').settle();
+    expect(user.texts).toEqual([fourMachines.replace('processors = 4', 'processors = 6')]);
+  });
+
+  it('follows a new name with references, and with the edits that were typed ahead', () => {
+    const user = open().select(0, 'name').type('SQL').select(0, 'memory').type('32').settle();
+    expect(user.texts).toEqual([fourMachines.replace(/(?<!\\)DB/g, 'SQL').replace('64GB', '32GB')]);
+  });
+
+  it('refuses an edit of a row that the text has given to another virtual machine', () => {
+    const swapped = fourMachines.replace(/WEB(9|10) /g, (name) => (name === 'WEB9 ' ? 'WEB10 ' : 'WEB9 '));
+    const user = open().select(1, 'memory').type('1');
+    user.texts = [swapped];
+    expect(user.settle().texts).toEqual([swapped]);
+    expect(user.state.notice).toContain('The design has changed');
+  });
+
+  it('refuses a text if its virtual machine was replaced while it was typed', () => {
+    const user = open().select(3, 'memory');
+    user.state.startTyping('1');
+    user.texts = [fourMachines.replace('LAB', 'OTHER')];
+    user.refresh();
+    user.state.commit();
+    expect(user.settle().column('memory')[3]).toBe('2 GB');
+  });
+});
+
+describe('the cells of the table', () => {
+  it.each([
+    ['64GB', '64GB', ['online', 'online', 'online', 'pending']],
+    ['64GB', '245GB', ['failed', 'failed', 'failed', 'pending']],
+    ['host = H1', 'host = H1  state = off', ['online', 'online', 'online', 'offline']],
+  ])('say what the loss of the node does, with %s as %s', (part, other, states) => {
+    const { machines } = runToEnd(simulateSingleFaults(designOf(fourMachines.replace(part, other))));
+    expect(Object.values(machines).map(({ state }) => state)).toEqual(states);
+  });
+
+  it('have the findings of their values', () => {
+    const design = designOf(fourMachines.replace('8GB', '8GiB'));
+    expect(
+      presentCellFindings(design, checkDesign(design), {}).filter(({ severity }) => severity === 'error'),
+    ).toMatchObject([{ element: 'resource:WEB10', column: 'memory', fixes: ['Write 8GB'] }]);
+  });
+
+  it('stay text in a CSV file, whose import has the same virtual machines', () => {
+    const user = open().select(0, 'name').paste('=SUM(1;2)\n007\nDEC01\nMüller, "B"');
+    const csv = machineCsv(user.design);
+    expect(csv.split('\r\n').slice(0, 3)).toEqual([
+      '\uFEFFName,Owner,Memory (GB),Processors,Storage (MB),Volume,Priority',
+      `"'=SUM(1;2)",H1,64,4,1360691,"CSV1, CSV2",Medium`,
+      "'007,H2,8,4,61440,CSV1,Medium",
+    ]);
+    const { text } = importFiles([{ name: 'vms.csv', bytes: new TextEncoder().encode(csv) }], {
+      decode: (bytes) => new TextDecoder().decode(bytes),
+      cluster: undefined,
+      hosts: undefined,
+    });
+    for (const key of ['name', 'memory', 'processors', 'storage'])
+      expect(new TableUser([text]).column(key)).toEqual(user.column(key));
+  });
+});

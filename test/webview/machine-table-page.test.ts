@@ -1,0 +1,74 @@
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { checkDesign } from '../../src/checks/check';
+import { presentCellFindings, presentMachineTable } from '../../src/presentation/machine-table/table';
+import type { FromMachineTable, ToMachineTable } from '../../src/protocol/machine-table';
+import { fourMachines } from '../server/features/machine-table/table-user';
+import { designOf } from '../support/design';
+import { accessibilityProblems, allThemes } from './accessibility';
+import { hasBrowser, launch, type Browser, type Page } from './harness/browser.mjs';
+import { serve } from './harness/serve.mjs';
+
+const design = designOf(fourMachines.replace('8GB', '8GiB').replace('LAB', '"<img src=x>"'));
+
+describe.skipIf(!hasBrowser)('the page with the table of virtual machines', () => {
+  let browser: Browser;
+  let served: Awaited<ReturnType<typeof serve>>;
+  let page: Page;
+  beforeAll(async () => {
+    [browser, served] = await Promise.all([launch(), serve('webview/machine-table/main.ts')]);
+    page = await browser.newPage({ viewport: { width: 540, height: 600 } });
+  });
+  afterAll(async () => {
+    await browser.close();
+    await served.close();
+  });
+  const send = (message: ToMachineTable): Promise<void> =>
+    page.evaluate((sent) => window.postMessage(sent, '*'), message);
+  const press = async (keys: string): Promise<void> => {
+    for (const key of keys.split(' ')) await page.keyboard.press(key.replace(/(?:Up|Down|Left|Right)$/, 'Arrow$&'));
+  };
+  const open = async (theme: string): Promise<void> => {
+    await page.goto(`${served.address}/?theme=${theme}`);
+    await page.waitForFunction(() => window.sent.length > 0);
+    await send({ type: 'findings', findings: presentCellFindings(design, checkDesign(design), {}) });
+    await send({ type: 'table', table: presentMachineTable(design), canUndo: true });
+    await page.getByText('<img src=x>').waitFor();
+  };
+
+  it.each([
+    ['Tab Tab 2 4 Enter', '0 memory,24'],
+    ['Tab Tab 9 Escape Down F2 Control+a 7 Tab', '1 memory,7'],
+    ['Right Right Shift+Down Control+d', '0 memory,64 GB|1 memory,64 GB'],
+    ['Right Right Down Control+d', '1 memory,64 GB'],
+    ['Right F2 Down Down Enter', '0 owner,H2'],
+    ['Right Right Alt+Up Delete', '3 memory,'],
+    ['Control+f w e b Enter End Left Control+Space l o w Enter', '1 priority,low|2 priority,low'],
+    ['Control+Down N Tab Tab 8 Enter', 'new name,N,memory,8'],
+    ['Down Right Right Control+. Enter', 'fix'],
+    ['Control+z', 'undo'],
+  ])('takes the keys %s', async (keys, expected) => {
+    await open('light');
+    await press(keys);
+    const sent: readonly unknown[] = await page.evaluate(() => window.sent);
+    const edits = (sent as readonly FromMachineTable[]).flatMap((message) => {
+      if (message.type === 'change')
+        return message.rows.map(
+          ({ machine, texts }) => `${machine?.position ?? 'new'} ${Object.entries(texts).join()}`,
+        );
+      return message.type === 'fix' || message.type === 'undo' ? message.type : [];
+    });
+    expect(edits.join('|')).toBe(expected);
+  });
+
+  it.each(allThemes)('keeps an unreadable text, and is accessible in the theme %s', async (theme) => {
+    await open(theme);
+    await press('Tab Tab x Enter');
+    await send({ type: 'done', refusal: { refused: 'Type a size.', cell: { row: 0, column: 'memory' } } });
+    await page.getByText('Memory of DB').waitFor();
+    expect(await page.locator('[aria-invalid]').allInnerTexts()).toEqual(['x']);
+    expect(await accessibilityProblems(page)).toEqual([]);
+    await press('Left Shift+Down F2 Down');
+    expect(await accessibilityProblems(page)).toEqual([]);
+    expect(await page.evaluate(() => window.violations)).toEqual([]);
+  });
+});
