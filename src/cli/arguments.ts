@@ -281,6 +281,8 @@ interface ImportOptions extends Pick<ImportCall, 'format'> {
   readonly hostProcessors?: number;
   readonly hostReserve?: number;
   readonly exclude?: readonly string[];
+  readonly tierColumn?: string;
+  readonly applicationColumn?: string;
   readonly output?: string;
 }
 
@@ -302,11 +304,13 @@ function addImport(program: Command, onCall: OnCall): void {
     .option('--host-processors <count>', 'logical processors of each new node', wholeNumber)
     .option('--host-reserve <size>', 'memory that each new node keeps for itself; default: 8 %', parseSize)
     .option('--exclude <name>', 'leave out virtual machines; * and ? are wildcards; can be repeated', parseList)
+    .option('--tier-column <title>', 'the column with the tier of each virtual machine')
+    .option('--application-column <title>', 'the column with its applications')
     .option('-o, --output <file>', 'write the design to a file instead of standard output')
     .action(
       (
         files: string[],
-        { format, cluster, hosts, hostMemory, hostProcessors, hostReserve, exclude, output }: ImportOptions,
+        { format, cluster, hosts, hostMemory, hostProcessors, hostReserve, output, ...others }: ImportOptions,
         command: Command,
       ) => {
         if (hosts === undefined && (hostMemory ?? hostProcessors ?? hostReserve) !== undefined)
@@ -319,7 +323,7 @@ function addImport(program: Command, onCall: OnCall): void {
           hosts === undefined
             ? undefined
             : { count: hosts, memory: hostMemory, processors: hostProcessors, reserve: hostReserve };
-        onCall({ command: 'import', files, format, cluster: cluster ?? [], hosts: newHosts, exclude, output });
+        onCall({ command: 'import', files, format, cluster: cluster ?? [], hosts: newHosts, output, ...others });
       },
     );
 }

@@ -175,6 +175,8 @@ export interface ImportCall {
     | undefined;
   /** Patterns for the names of virtual machines to leave out. */
   readonly exclude?: readonly string[] | undefined;
+  readonly tierColumn?: string;
+  readonly applicationColumn?: string;
   readonly output: string | undefined;
 }
 

@@ -34,6 +34,9 @@ export interface ImportChoices {
   readonly hosts: HostChoice | null;
   /** Names of virtual machines to leave out, separated by commas, with the wildcards `*` and `?`. */
   readonly exclude: string | null;
+  /** The titles of the columns with tiers and applications. */
+  readonly tierColumn?: string | null;
+  readonly applicationColumn?: string | null;
   /** Name of the new cluster. */
   readonly name: string | null;
   /** Windows Server release. */
@@ -51,6 +54,8 @@ export interface ImportReview {
   /** The cluster that is shown, and those to choose from if the files have several. */
   readonly cluster: string;
   readonly clusters: readonly string[];
+  /** The titles of the columns in the lists of virtual machines. */
+  readonly columns: readonly string[];
   /** Hosts in the files, which new ones can replace. */
   readonly hostsInFiles: number;
   /** The new nodes that the design has, chosen or proposed. Null: it has the hosts of the files. */

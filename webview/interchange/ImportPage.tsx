@@ -9,7 +9,7 @@ import { Icon } from '../shared/icons';
 import { Notice, VerdictLine } from '../shared/parts';
 import { useContent, type PageProps, type SendFromPage } from './content';
 import { Preview, type ShownLine } from './Preview';
-import { RadioCard, ExcludeField, NewClusterFields, NodeFields } from './choices';
+import { RadioCard, ExcludeField, NewClusterFields, NodeFields, TargetFields } from './choices';
 
 const headings = [
   ['missing', 'Not in the files'],
@@ -123,6 +123,7 @@ function Review({ review, choices, send, show }: ReviewProps): VNode {
         </ul>
         <ExcludeField chosen={choices.exclude} choose={(exclude) => choose({ exclude })} />
         <Notes texts={unmatched === null ? [] : [unmatched]} icon="warning" />
+        <TargetFields key={review.columns.join()} review={review} choices={choices} choose={choose} />
       </section>
       <NodeFields
         key={`nodes of ${cluster}`}

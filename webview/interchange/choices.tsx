@@ -169,6 +169,40 @@ interface NewClusterProps {
   readonly choose: (changes: Partial<ImportChoices>) => void;
 }
 
+/** The columns from which tiers and applications are kept. */
+export function TargetFields({
+  review: { columns },
+  choices,
+  choose,
+}: NewClusterProps & { readonly choices: ImportChoices }): VNode | null {
+  const [chosen, setChosen] = useState(choices);
+  const field = (name: 'tierColumn' | 'applicationColumn', label: string): VNode => (
+    <label class="number">
+      <span>{label}</span>
+      <select
+        value={chosen[name] ?? ''}
+        onChange={({ currentTarget: { value } }) => {
+          setChosen({ ...chosen, [name]: value });
+          choose({ [name]: value || null });
+        }}
+      >
+        <option value="">none</option>
+        {columns.map((title) => (
+          <option key={title} value={title}>
+            {title}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+  return columns.length === 0 ? null : (
+    <div class="numbers">
+      {field('tierColumn', 'Column with tiers')}
+      {field('applicationColumn', 'Column with applications')}
+    </div>
+  );
+}
+
 /** Name and Windows release of the cluster in the design. */
 export function NewClusterFields({ review, choose }: NewClusterProps): VNode {
   const { name, version, isVersionSet, versions } = review;

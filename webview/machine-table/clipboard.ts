@@ -83,6 +83,8 @@ function pasteLines(
       if (head && head.readOnly === undefined) row[head.key] = unit && /\d\s*$/.test(text) ? `${text} ${unit}` : text;
       else if (head?.key !== 'outage' && text !== state.cell(id, head?.key ?? '').text) skipped.add(title);
     }
+    // Another case is the same name.
+    if (id === known && row['name']?.toLowerCase() === state.cell(id, 'name').text.toLowerCase()) delete row['name'];
     texts.set(id, row);
   }
   if (!columns.some(({ head }) => head?.key === 'name') && texts.size > ids.length) {

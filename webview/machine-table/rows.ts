@@ -160,7 +160,9 @@ export class TableRows {
         filterFn: ({ id }, _, alternatives: readonly (readonly string[])[]) => this.#matches(id, alternatives),
       };
     });
-    const data = [...this.#cells.positions.keys(), newRow].map((id) => ({ id }));
+    const { positions } = this.#cells;
+    const placed = [...this.#arranged.positions.keys()].filter((id) => positions.has(id));
+    const data = [...new Set([...placed, ...positions.keys(), newRow])].map((id) => ({ id }));
     this.#model.setOptions((options) => ({ ...options, columns, data }));
   }
 

@@ -45,8 +45,9 @@ export function importCommand(call: ImportCall, stdin: Uint8Array): CommandOutco
     call.output,
     call.files.filter((name) => name !== standardInput).flatMap((name) => designFilesIn(name)),
   );
+  const columns = { tier: call.tierColumn, application: call.applicationColumn };
   const importWith = (hosts: ImportCall['hosts']): ImportedDesign =>
-    readAndImport(importFiles, files, { cluster: call.cluster, hosts, exclude: call.exclude ?? [] });
+    readAndImport(importFiles, files, { cluster: call.cluster, hosts, exclude: call.exclude ?? [], columns });
   const imported = importWith(call.hosts);
   const report = imported.report.map(({ kind, subject, text }) => ({ kind, subject, text }));
   const stdout = call.format === 'json' ? formatJson({ version: 1, ...imported, report }) : imported.text;

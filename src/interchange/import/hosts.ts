@@ -37,9 +37,9 @@ export interface NewClusterOptions {
 /** Kinds of blocks that describe the old hosts. */
 const old: ReadonlySet<string> = new Set(['node', 'site', 'rack']);
 
-/** Removes the `assumed` marks: a new cluster has no real names that the made-up ones could differ from. */
+/** Removes the `assumed` marks: a new cluster has no real names that the made-up ones could differ from. Targets stay assumed. */
 function asPlanned(draft: Draft): Draft {
-  if (!draft.assumed && !draft.blocks) return draft;
+  if (draft.keyword === 'tier' || (!draft.assumed && !draft.blocks)) return draft;
   return { ...draft, assumed: [], blocks: (draft.blocks ?? []).map(asPlanned) };
 }
 

@@ -16,6 +16,7 @@ import type { Inventory, InventoryMachine } from './inventory/elements';
 import { readInventory } from './inventory/inventory';
 import { withProvisionedDisks } from './inventory/machines';
 import { leastTextLength } from './inventory/storage';
+import { machineColumnTitles, withTargetColumns, type TargetColumns } from './inventory/targets';
 import { InputReader, type InputFile } from './read/inputs';
 import { ImportError, ImportReport, type Remark } from './remark';
 import { withStoppedMemory } from './stopped';
@@ -39,6 +40,7 @@ export interface ImportOptions {
   readonly hosts: NewHosts | undefined;
   /** Names of virtual machines to leave out, with the wildcards `*` and `?`. */
   readonly exclude?: readonly string[];
+  readonly columns?: TargetColumns | undefined;
   readonly planned?: NewClusterOptions;
   /** Set for a comparison, which must not take provisioned storage for the size of a disk. */
   readonly isCompared?: boolean;
@@ -55,6 +57,8 @@ export interface ImportedDesign {
 export interface ImportedBlocks extends Omit<ImportedDesign, 'text'> {
   readonly heading: string;
   readonly drafts: readonly Draft[];
+  /** The titles of the columns that can be named for tiers and applications. */
+  readonly columns: readonly string[];
   /** Number of hosts in the input. */
   readonly hosts: number;
   /** The cores of those that are up; undefined unless the input has them for each. */
@@ -79,7 +83,8 @@ export function importBlocks(files: readonly InputFile[], options: ImportOptions
   const report = new ImportReport();
   const { files: read, sheets, unread } = new InputReader(decode, report).read(files);
   const tables = newestSnapshots(read, report);
-  const inventory = tables.length > 0 ? undefined : readInventory(sheets, unread, report);
+  const lists = withTargetColumns(tables.length > 0 ? [] : sheets, options.columns ?? {});
+  const inventory = tables.length > 0 ? undefined : readInventory(lists, unread, report);
   for (const file of inventory ? [] : new Set(sheets.map(({ sheet }) => sheet.file)))
     report.collect(
       'left_out',
@@ -115,6 +120,7 @@ export function importBlocks(files: readonly InputFile[], options: ImportOptions
   const names = files.length > 3 ? `${files.length} files` : files.map(({ name }) => name).join(', ');
   return {
     heading: `Imported from ${names}.`,
+    columns: machineColumnTitles(lists),
     hosts: oldHosts,
     cores: coresOfHosts(found),
     totals: totalsOfImport(drafts, listed),

@@ -12,13 +12,15 @@ import { soleMachineOf } from '../../diagram/ids';
 import { inventoryFields } from '../../interchange/import/inventory/columns';
 import type { Place } from '../../language/declaration';
 import { blocks } from '../../language/schema/schema';
+import { recoveryAttributes } from '../../language/schema/targets';
 import type { FieldSchema } from '../../language/schema/types';
 import { sizeUnits } from '../../language/schema/units';
+import { membersBehind } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import type { Group, VirtualMachine } from '../../model/elements';
 import type { ColumnHead, MachineCell } from '../../protocol/machine-table';
-import { distinct, sumBy } from '../../util/arrays';
+import { append, distinct, sumBy } from '../../util/arrays';
 import { fieldWithValue, maxChoices } from '../properties/fields';
 
 export interface MachineRow {
@@ -70,7 +72,7 @@ const ofMachine = attributesIn(blocks.virtual_machine.attributes);
 const ofRole = attributesIn(blocks.group.attributes);
 
 /** A virtual machine without a value of its own has that of its role. */
-const inheritedFromRole = ['tier', 'protected_by'];
+const inheritedFromRole = Object.keys(recoveryAttributes);
 
 const kindsOfTypes: Readonly<Record<string, ColumnHead['kind']>> = {
   size: 'size',
@@ -192,6 +194,22 @@ function volumeColumn(cluster: Cluster): ColumnDefinition {
   };
 }
 
+/** Lists the applications that need a virtual machine, directly or not. */
+function applicationColumn(cluster: Cluster): ColumnDefinition {
+  const names = new Map<unknown, string[]>();
+  for (const application of cluster.applications.all)
+    for (const member of membersBehind(cluster, application)) append(names, member, application.name);
+  return {
+    head: {
+      key: 'application',
+      label: 'Application',
+      kind: 'text',
+      readOnly: 'To change what an application needs, select it in the side bar.',
+    },
+    cellOf: ({ machine }) => ({ text: names.get(machine)?.join(', ') ?? '' }),
+  };
+}
+
 /** Its cells follow when the failures have been simulated. */
 const outageColumn: ColumnDefinition = {
   head: { key: 'outage', label: 'If its node fails', kind: 'text', readOnly: 'This is a result of the simulation.' },
@@ -211,6 +229,9 @@ export function usualColumns(cluster: Cluster): Readonly<Record<string, boolean>
     volume: hasFiles,
     priority: cluster.profile.priorities,
     state: machines.some(({ values }) => values.state !== 'running'),
+    tier: cluster.tiers.all.length > 0,
+    protected_by: cluster.backups.all.length + cluster.replications.all.length > 0,
+    application: cluster.applications.all.length > 0,
     outage: true,
   };
 }
@@ -219,7 +240,7 @@ export function usualColumns(cluster: Cluster): Readonly<Record<string, boolean>
 export function machineColumnsOf(cluster: Cluster): readonly ColumnDefinition[] {
   const own = [...ofMachine].filter(([name]) => name !== 'host' && !inheritedFromRole.includes(name));
   const all = [
-    ...[nameColumn, storageColumn(cluster), volumeColumn(cluster), outageColumn],
+    ...[nameColumn, storageColumn(cluster), volumeColumn(cluster), applicationColumn(cluster), outageColumn],
     ...own.flatMap(([name, attribute]) => attributeColumn(cluster, name, attribute, undefined)),
     ...[...ofRole].flatMap(([name, attribute]) =>
       own.some(([other]) => other === name)

@@ -145,10 +145,11 @@ export function reviewImport({ files, choices }: ImportReviewParams): ImportRevi
       .split(/[,;]/)
       .map((one) => one.trim())
       .filter((one) => one !== '');
+    const columns = { tier: choices.tierColumn ?? undefined, application: choices.applicationColumn ?? undefined };
     const planned = { name: name ?? undefined, version: version !== null && isVersion(version) ? version : undefined };
     const importWith = (hosts: NewHosts | undefined): ChosenImport<ImportedBlocks> =>
       importChosen(
-        (one) => importBlocks(inputs, { decode: decodeImportedText, cluster: one, hosts, exclude, planned }),
+        (one) => importBlocks(inputs, { decode: decodeImportedText, cluster: one, hosts, exclude, columns, planned }),
         choices.cluster,
       );
     const asFound = choices.hosts ? undefined : importWith(undefined);
@@ -168,6 +169,7 @@ export function reviewImport({ files, choices }: ImportReviewParams): ImportRevi
     return {
       cluster: chosen ?? cluster.name,
       clusters,
+      columns: imported.columns,
       hostsInFiles: imported.hosts,
       hosts: hosts ? choiceOf(hosts, sizing) : null,
       form: hosts ? formOf(cluster, sizing, imported) : null,

@@ -23,6 +23,13 @@ describe('hacluster export', () => {
     expect(stderr).toBe('Read "Not in this script" at the top of the script.\n');
   });
 
+  it('writes the virtual machines as CSV, which the import reads with a named column', async () => {
+    const text = `${soundDesign}\ntier Gold { rto = 1h }\nvirtual_machine X { host = HostA  memory = 1GB  tier = Gold }`;
+    const { stdout } = await run(['export', '-', '--to', 'csv'], text);
+    expect(stdout).toMatch(/^\uFEFFName,Owner,.*,Tier\r\n[^]*X,HostA,1,1,+Gold\r\n$/);
+    expect((await run(['import', '-', '--tier-column', 'Tier'], stdout)).stdout).toContain('tier = Gold');
+  });
+
   it('writes a runbook, unless the design has errors', async () => {
     const { status, stdout } = await run(['export', design, '--to', 'runbook']);
     expect(status).toBe(0);

@@ -87,11 +87,13 @@ function parseHosts(value: unknown): HostChoice | null {
 
 function parseChoices(value: unknown): ImportChoices {
   if (!isRecord(value)) return noChoices;
-  const { cluster, hosts, exclude, name, version } = value;
+  const { cluster, hosts, exclude, tierColumn, applicationColumn, name, version } = value;
   return {
     cluster: textOrNull(cluster),
     hosts: parseHosts(hosts),
     exclude: textOrNull(exclude),
+    tierColumn: textOrNull(tierColumn),
+    applicationColumn: textOrNull(applicationColumn),
     name: textOrNull(name),
     version: textOrNull(version),
   };

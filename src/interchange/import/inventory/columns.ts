@@ -20,7 +20,7 @@ export interface InventoryField {
    * The names of its column, the best first, separated by commas. They match without case, spaces, signs and unit: `Memory` also matches
    * `MemoryGB` and `*Memory (In MB)`. `#` is the same as `Num`.
    */
-  readonly names: string;
+  readonly names?: string;
   /** Its name in the report. */
   readonly title?: string;
   /** Set for sizes. */
@@ -169,6 +169,9 @@ export const inventoryFields = {
         'OS according to the VMware Tools, OS Tools, OS according to the configuration file, VM OS, Guest OS, OS Name, Operating System, OS',
     },
     firmware: { names: 'Firmware, Boot Type, Generation' },
+    // The user names these columns.
+    tier: { title: 'tier' },
+    application: { title: 'application' },
     serverType: { names: 'Server Type, Type' },
   },
   processors: { ...machineKey, processors },

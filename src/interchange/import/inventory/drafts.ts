@@ -8,6 +8,7 @@ import type { ImportReport } from '../remark';
 import { hostFinder, type ChosenInventory } from './choice';
 import type { InventoryCluster, InventoryHost, InventoryMachine, InventoryNote } from './elements';
 import { InventoryStorage, folderName } from './storage';
+import { withTargets } from './targets';
 
 /**
  * The restart priorities of VMware as priorities of groups. `disabled` is not `no_auto_start`: such a virtual machine runs today and needs its
@@ -232,7 +233,7 @@ export function inventoryDrafts(
   const names = nodeNames(hosts);
   const staying: typeof names = newHosts ? new Map() : names;
   const storage = new InventoryStorage(inventory, newHosts, report);
-  const groups = groupBlocks(inventory, staying, storage, report);
+  const groups = withTargets(inventory.machines, groupBlocks(inventory, staying, storage, report), report);
   for (const [host, label] of staying) {
     const own = [
       host.isPaused && notes.paused,

@@ -304,6 +304,8 @@ export class MachineReader {
       datacenter: row.text('datacenter'),
       host: row.text('host'),
       priority: row.text('priority')?.toLowerCase(),
+      tier: row.text('tier') ?? copy?.text('tier'),
+      application: row.text('application') ?? copy?.text('application'),
       antiAffinity: rulesOf(row, /^anti/i),
       affinity: rulesOf(row, /^affinity/i),
       guestOs: row.text('guestOs') ?? copy?.text('guestOs'),

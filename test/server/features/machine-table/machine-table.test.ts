@@ -17,7 +17,7 @@ describe('pasting into the table of virtual machines', () => {
     [1, 'owner', 'h1\nh1\nh2', 'H1|H1|H1|H2'],
     [0, 'priority', 'no auto start', 'No auto start|Medium|Medium|'],
     [0, 'volume', 'csv2\n\\\\NAS\\VMs', 'CSV2|\\\\NAS\\VMs|CSV1|'],
-    [3, 'name', "'=1+1\nNEW\n\n", 'DB|WEB10|WEB9|=1+1|NEW'],
+    [4, 'name', "'=1+1\nNEW\n\n", 'DB|WEB10|WEB9|LAB|=1+1|NEW'],
     [0, 'memory', 'RAM (MB)\tVM\n512\tlab\n768\tNEW', '64 GB|8 GB|4 GB|0.5 GB|0.75 GB'],
   ])('row %i, %s: %j', (row, key, text, expected) => {
     const user = open().select(row, key).paste(text);
@@ -66,6 +66,16 @@ describe('typing in the table', () => {
   it('changes the defaults if all who inherit a value are selected', () => {
     const user = open().select(0, 'processors').select(2, 'processors', 'extend').type('6').settle();
     expect(user.texts).toEqual([fourMachines.replace('processors = 4', 'processors = 6')]);
+  });
+
+  it('gives a tier to the role of a single virtual machine, and otherwise to the virtual machine', () => {
+    const user = new TableUser([`${fourMachines}tier Gold { rto = 1h }`])
+      .select(0, 'tier')
+      .select(1, 'tier', 'toggle')
+      .type('gold')
+      .settle();
+    expect(user.column('tier')).toEqual(['Gold', 'Gold', '', '']);
+    expect(user.design.cluster.groups.all.map(({ values }) => values.tier?.name)).toEqual(['Gold', undefined]);
   });
 
   it('follows a new name with references, and with the edits that were typed ahead', () => {

@@ -1,0 +1,99 @@
+/** Keeps the tiers and applications of an inventory, from the columns that the user has named. */
+import { durationUnits } from '../../../language/schema/units';
+import { distinct, groupBy } from '../../../util/arrays';
+import { formatSome } from '../../../util/text';
+import { plainText, writeDraftName, type Draft } from '../draft';
+import { ImportError, type ImportReport } from '../remark';
+import type { InventoryMachine } from './elements';
+import type { InventorySheet } from './sheets';
+
+/** The titles of the columns. They are never guessed: a "Tier" can as well be one of storage. */
+export interface TargetColumns {
+  readonly tier?: string | undefined;
+  readonly application?: string | undefined;
+}
+
+/** Returns the titles of the columns in lists of virtual machines. */
+export function machineColumnTitles(sheets: readonly InventorySheet[]): readonly string[] {
+  return distinct(
+    sheets
+      .filter(({ kind }) => kind === 'machines')
+      .flatMap(({ headers }) => headers.flatMap(({ title }) => plainText(title) || [])),
+  );
+}
+
+/** Assigns the named columns to their fields. Throws `ImportError` if no list has one. */
+export function withTargetColumns(sheets: readonly InventorySheet[], wanted: TargetColumns): readonly InventorySheet[] {
+  const titles = machineColumnTitles(sheets);
+  return (['tier', 'application'] as const).reduce((all, field) => {
+    const name = wanted[field];
+    if (name === undefined) return all;
+    const isWanted = (title: string): boolean => plainText(title).toLowerCase() === plainText(name).toLowerCase();
+    if (!titles.some(isWanted))
+      throw new ImportError(
+        `No table of virtual machines has a column "${plainText(name)}".${titles.length > 0 ? ` The columns are ${formatSome(titles, 20)}.` : ''}`,
+      );
+    return all.map((sheet) => {
+      const columns = sheet.kind === 'machines' ? sheet.headers.filter(({ title }) => isWanted(title)) : [];
+      return columns.length === 0 ? sheet : { ...sheet, columns: new Map([...sheet.columns, [field, columns]]) };
+    });
+  }, sheets);
+}
+
+/** Returns the name in a cell; none for a sign that there is none. */
+function nameIn(text = ''): readonly string[] {
+  return /^(?:[-–?]*|#?n\/a|none)$/i.test(plainText(text)) ? [] : [plainText(text)];
+}
+
+const assumedTargets = {
+  rto: 4 * durationUnits.h,
+  rpo: { written: '0s' },
+  disaster_rto: 5 * durationUnits.d,
+  disaster_rpo: durationUnits.d,
+};
+
+/** Returns the tiers and applications, and then the roles with their tiers. `groups` has one role for each virtual machine. */
+export function withTargets(
+  machines: readonly InventoryMachine[],
+  groups: readonly Draft[],
+  report: ImportReport,
+): readonly Draft[] {
+  const tiers = groupBy(
+    machines.flatMap(({ tier }) => nameIn(tier)),
+    (name) => name.toLowerCase(),
+  );
+  const tierBlocks = [...tiers.values()].map(([label]): Draft => {
+    report.collect(
+      'assumed',
+      label,
+      (names) => `The input has no recovery targets for ${names}. Those in the design are made up: enter your own.`,
+    );
+    return { keyword: 'tier', label, values: assumedTargets, assumed: Object.keys(assumedTargets) };
+  });
+  const members = machines.flatMap(({ application = '', state }, index) => {
+    const [applications, machine = ''] = [application.split(/[,;\n]/).flatMap(nameIn), groups[index]?.label];
+    if (state === 'running') return applications.map((name) => ({ name, machine }));
+    if (applications.length > 0)
+      report.collect('left_out', machine, (names) => `Not in an application, because they are off or saved: ${names}.`);
+    return [];
+  });
+  const applications = [...groupBy(members, ({ name }) => name.toLowerCase()).values()].map((own): Draft => {
+    const [{ name: label }] = own;
+    report.collect(
+      'assumed',
+      label,
+      (names) =>
+        `Each application needs all its virtual machines: ${names}. Join those that replace each other with "or".`,
+    );
+    return {
+      keyword: 'application',
+      label,
+      values: { needs: { written: distinct(own.map(({ machine }) => writeDraftName(machine))).join(' and ') } },
+    };
+  });
+  const roles = groups.map((group, index) => {
+    const [tier] = tiers.get(plainText(machines[index]?.tier ?? '').toLowerCase()) ?? [];
+    return tier === undefined ? group : { ...group, values: { ...group.values, tier } };
+  });
+  return [...tierBlocks, ...applications, ...roles];
+}

@@ -1,0 +1,39 @@
+import { describe, expect, it } from 'vitest';
+import { checkDesign } from '../../../src/checks/check';
+import { importFiles, type ImportOptions } from '../../../src/interchange/import';
+import { presentMachineTable } from '../../../src/presentation/machine-table/table';
+import { designOf } from '../../support/design';
+
+const csv = `Name;State;RAM (GB);Tier;Used for
+WEB 1;On;4;Gold;Shop
+ERP;On;8;gold;shop, ERP
+or;On;8;1;ERP
+OLD;Off;2;-;Shop
+`;
+
+function imported(columns: ImportOptions['columns']): string {
+  const hosts = { count: 3, memory: 2 ** 37, processors: 16 };
+  return importFiles([{ name: 'vms.csv', bytes: new TextEncoder().encode(csv) }], {
+    decode: (bytes) => new TextDecoder().decode(bytes),
+    cluster: undefined,
+    hosts,
+    columns,
+  }).text;
+}
+
+describe('tiers and applications in an import', () => {
+  it('come from the named columns, with assumed targets', () => {
+    const design = designOf(imported({ tier: 'tier', application: 'Used for' }));
+    const { columns } = presentMachineTable(design);
+    const textsOf = (key: string) => columns.find((column) => column.key === key)?.cells.map(({ text }) => text);
+    expect(textsOf('tier')).toEqual(['Gold', 'Gold', '1', '']);
+    expect(textsOf('application')).toEqual(['Shop', 'Shop, ERP', 'ERP', '']);
+    expect(design.cluster.tiers.get('gold')?.values.assumed).toEqual(['rto', 'rpo', 'disaster_rto', 'disaster_rpo']);
+    expect(checkDesign(design).filter(({ severity }) => severity === 'error')).toEqual([]);
+  });
+
+  it('are never guessed', () => {
+    expect(imported(undefined)).not.toContain('Gold');
+    expect(() => imported({ tier: 'SLA' })).toThrow('"SLA". The columns are Name, State, RAM (GB), Tier and Used for.');
+  });
+});
