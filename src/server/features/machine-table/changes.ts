@@ -76,7 +76,15 @@ function addMachines(design: Design, changes: readonly RowChange[]): TableEdits 
   if (documents.some(({ declarations }) => declarations.some(hasSyntaxErrors)))
     return { refused: 'The design has a syntax error. Fix it first.' };
   const [offered, unused] = [new UnusedValues(cluster), new UnusedValues(cluster)];
-  const template = machineTemplate({ design, cluster, parent: undefined, near: () => undefined, offered, unused });
+  const template = machineTemplate({
+    design,
+    cluster,
+    parent: undefined,
+    near: () => undefined,
+    selected: [],
+    offered,
+    unused,
+  });
   if ('refused' in template) return template;
   const usual = Object.fromEntries(template.fields.map(({ name, value }) => [name, value]));
   const added: NewTopBlock[] = [];
