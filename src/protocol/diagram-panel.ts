@@ -68,6 +68,8 @@ export type FromPanel =
   | { readonly type: 'command'; readonly command: PanelCommand }
   /** Start the language server if it has stopped, and draw again. */
   | { readonly type: 'retry' }
+  /** Give the panel the whole window, or take that back. */
+  | { readonly type: 'wholeWindow' }
   /** An error occurred in the page. It is written to the log. */
   | { readonly type: 'problem'; readonly message: string }
   /** Answer to `rasterize`. null: the image could not be created. */

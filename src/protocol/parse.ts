@@ -79,6 +79,7 @@ export function parseFromPanel(value: unknown): FromPanel | undefined {
   const { type, id, uri, title, action } = value;
   switch (type) {
     case 'ready':
+    case 'wholeWindow':
     case 'retry':
     case 'result':
     case 'recovery':

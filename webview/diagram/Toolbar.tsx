@@ -100,14 +100,22 @@ export function SearchField({ search, diagram, act }: SearchFieldProps): VNode {
   );
 }
 
+export function WholeWindowButton({ send }: { readonly send: SendFromPanel }): VNode {
+  return (
+    <IconButton title="Maximize or restore the panel" onClick={() => send({ type: 'wholeWindow' })}>
+      <Icon name="maximize" />
+    </IconButton>
+  );
+}
+
 /** The right part of the row of controls outside a simulation. */
 export function DesignControls({ onFind, send }: { readonly onFind: () => void; readonly send: SendFromPanel }): VNode {
   return (
     <>
-      <span class="space" />
       <IconButton title="Find (Ctrl+F)" onClick={onFind}>
         <Icon name="find" />
       </IconButton>
+      <WholeWindowButton send={send} />
       <Menu
         items={[
           ['Export Diagram…', () => send({ type: 'command', command: 'exportPicture' })],
@@ -115,10 +123,7 @@ export function DesignControls({ onFind, send }: { readonly onFind: () => void; 
         ]}
       />
       <Button primary onClick={() => send({ type: 'command', command: 'simulateFailover' })}>
-        <span class="with-icon">
-          <Icon name="play" size={14} />
-          <span class="optional">Simulate…</span>
-        </span>
+        Simulate…
       </Button>
     </>
   );

@@ -2,12 +2,19 @@
 
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { Icon } from './icons';
+import { Icon, type IconName } from './icons';
+import './menu.css';
 
 const directions: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 };
 
+interface MenuProps {
+  readonly items: readonly (readonly [label: string, run: () => void])[];
+  readonly title?: string;
+  readonly icon?: IconName;
+}
+
 /** The "…" button with further actions. Escape closes its menu, and so does moving the focus elsewhere. */
-export function Menu({ items }: { readonly items: readonly (readonly [label: string, run: () => void])[] }): VNode {
+export function Menu({ items, title = 'More actions', icon = 'more' }: MenuProps): VNode {
   const [isOpen, setOpen] = useState(false);
   const root = useRef<HTMLDivElement>(null);
   const entries = (): HTMLElement[] => [...(root.current?.querySelectorAll<HTMLElement>('[role=menuitem]') ?? [])];
@@ -33,16 +40,16 @@ export function Menu({ items }: { readonly items: readonly (readonly [label: str
     <div class="menu" ref={root} onKeyDown={onKeyDown} onFocusOut={onFocusOut}>
       <button
         type="button"
-        title="More actions"
-        aria-label="More actions"
+        title={title}
+        aria-label={title}
         aria-haspopup="menu"
         aria-expanded={isOpen}
         onClick={() => setOpen(!isOpen)}
       >
-        <Icon name="more" />
+        <Icon name={icon} />
       </button>
       {isOpen && (
-        <div role="menu" aria-label="More actions" onClick={close}>
+        <div role="menu" aria-label={title} onClick={close}>
           {items.map(([label, run]) => (
             <button key={label} type="button" role="menuitem" onClick={run}>
               {label}

@@ -6,6 +6,7 @@ const paths = {
   left: 'M10 4L6 8l4 4',
   right: 'M6 4l4 4-4 4',
   more: 'M3.5 8h.01M8 8h.01M12.5 8h.01',
+  maximize: 'M2.5 6V2.5H6M10 2.5h3.5V6M13.5 10v3.5H10M6 13.5H2.5V10',
   minus: 'M4 8h8',
   up: 'M4 10l4-4 4 4',
   down: 'M4 6l4 4 4-4',

@@ -5,6 +5,7 @@ import { useEffect, useState } from 'preact/hooks';
 import type { SessionAction } from '../../src/protocol/timeline';
 import type { SendFromPanel } from '../diagram/host';
 import type { RunState } from '../diagram/state';
+import { WholeWindowButton } from '../diagram/Toolbar';
 import { Menu } from '../shared/Menu';
 import { Button, IconButton, ToolButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
@@ -59,6 +60,7 @@ export function RunControls({ run, onFind, onTitle, send }: RunControlsProps): V
           <Icon name="pause" />
         </IconButton>
       )}
+      <WholeWindowButton send={send} />
       <Menu
         items={[
           ...(isOver || isPlaying ? [] : [['Play', () => setPlaying(true)] as const]),

@@ -32,7 +32,7 @@ function themeSheet({ variables }) {
   return `html { ${lines.join(' ')} } body { background: var(--vscode-editor-background); }`;
 }
 
-function page(theme, view, origin) {
+function page(theme, view, name, origin) {
   const policy = `default-src 'none'; img-src ${origin} blob:; style-src ${origin} 'nonce-${nonce}'; font-src ${origin}; script-src 'nonce-${nonce}'`;
   return `<!DOCTYPE html>
 <html lang="en">
@@ -44,7 +44,7 @@ function page(theme, view, origin) {
 <link rel="stylesheet" href="/panel.css">
 <title>Panel</title>
 </head>
-<body class="${themes[theme].bodyClass}" data-uri="file:///two-nodes-2008.hacluster" data-view="${view}">
+<body class="${themes[theme].bodyClass}" data-uri="file:///two-nodes-2008.hacluster" data-view="${view}" data-page="${name}">
 <div id="root"></div>
 <script nonce="${nonce}" src="/fake-api.js"></script>
 <script nonce="${nonce}" src="/panel.js"></script>
@@ -91,7 +91,7 @@ export async function serve(entryPoint = 'webview/diagram/main.ts') {
     const found =
       files.get(pathname) ??
       (pathname === '/' && theme in themes
-        ? ['text/html', page(theme, searchParams.get('view') ?? 'storage', origin)]
+        ? ['text/html', page(theme, searchParams.get('view') ?? 'storage', searchParams.get('page') ?? '', origin)]
         : undefined);
     response.writeHead(found ? 200 : 404, { 'content-type': `${found?.[0] ?? 'text/plain'}; charset=utf-8` });
     response.end(found?.[1] ?? 'Not here.');

@@ -11,6 +11,7 @@ import { guard, UserError } from '../../shared/errors';
 import { designNameOfUri } from '../../shared/files';
 import { pageInPanel, fillPanel } from '../../shared/page-panel';
 import type { Services } from '../../shared/services';
+import { toggleWholeWindow } from '../../shared/whole-window';
 import { performPanelAction, type ResultDocuments, type RunControl } from './actions';
 import { createPanelFeed, type PanelFeed } from './feed';
 
@@ -129,6 +130,8 @@ export function createDiagramPanel(
         await vscode.commands.executeCommand(command, { uri: uri.toString(), element: message.id }, message.node);
         return;
       }
+      case 'wholeWindow':
+        return toggleWholeWindow(panel);
       case 'retry':
         await server.start();
         feed.draw();

@@ -18,6 +18,7 @@ import { mayKeepTextClosed, requestFromSession, startSimulation } from '../../sh
 import { filterByDesign, isTextVisible } from '../../shared/designs';
 import { guard, UserError } from '../../shared/errors';
 import type { Services } from '../../shared/services';
+import { hasWholeWindow } from '../../shared/whole-window';
 import { hoveredNameAt } from './hovered-name';
 
 /** `vscode.DebugProtocolMessage` has no properties, so every object is one. */
@@ -105,7 +106,8 @@ class ServerAdapter extends vscode.Disposable implements vscode.DebugAdapter {
   private get showsText(): boolean {
     // The editor would take the focus, and with it what the user types into the next field of the panel.
     if (this.lastStop?.body.reason === changedActionStop) return false;
-    return !this.mayKeepClosed || this.lastStop?.body.hitBreakpointIds !== undefined || isTextVisible();
+    if (this.lastStop?.body.hitBreakpointIds !== undefined) return true;
+    return !hasWholeWindow() && (!this.mayKeepClosed || isTextVisible());
   }
 
   /**

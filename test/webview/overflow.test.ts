@@ -1,0 +1,173 @@
+/** Every page fits a panel of 540 px in a wide font. A new page is one more row of `pages`. */
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { estimateAvailability } from '../../src/analysis/availability/availability';
+import { FailureSimulator } from '../../src/analysis/failures/simulator';
+import { faultKinds } from '../../src/model/kinds';
+import { availabilityView } from '../../src/presentation/availability';
+import { emptyMoveTable, moveRowsInSlices } from '../../src/presentation/moves';
+import { differenceRequest } from '../../src/protocol/branch';
+import { compareRequest, noChoices, reviewImportRequest, type ChosenFile } from '../../src/protocol/interchange';
+import { planningViews, type PlanningView } from '../../src/protocol/pages';
+import { formRequest } from '../../src/protocol/properties';
+import { CapacityPlanner } from '../../src/server/features/capacity';
+import { MaintenancePlanner } from '../../src/server/features/maintenance';
+import { runToEnd } from '../../src/util/slices';
+import { startClient, type TestClient } from '../server/client';
+import { designOf } from '../support/design';
+import { singleFaultTable } from '../support/tolerance';
+import { hasBrowser, launch, type Browser, type Page } from './harness/browser.mjs';
+import { serve } from './harness/serve.mjs';
+import { exampleText, usePanels } from './panel-page';
+import { screenshot } from './screenshot';
+import { layoutProblems, useWideFont } from './wide-font';
+
+const uri = 'file:///design.hacluster';
+const text = exampleText('three-node-lab');
+const design = designOf(text);
+const { cluster } = design;
+const failure = '0s fail node LAB-03';
+
+const fileOf = (name: string, content: string): ChosenFile => ({ name, data: Buffer.from(content).toString('base64') });
+
+function tolerance(): readonly object[] {
+  const estimate = runToEnd(estimateAvailability(new FailureSimulator(cluster), faultKinds));
+  return [{ type: 'table', table: { ...singleFaultTable(cluster), downtimes: availabilityView(cluster, estimate) } }];
+}
+
+function planned(...works: readonly Generator<unknown, unknown>[]): readonly object[] {
+  const answers = works.map((work) => ({ type: 'answer', answer: runToEnd(work) }));
+  return [{ type: 'working', values: {} }, ...answers, { type: 'done' }];
+}
+
+function capacity(): readonly object[] {
+  const planner = new CapacityPlanner(design);
+  return planned(planner.nodes.hosts({}), planner.nodes.alternatives({}), planner.more({}));
+}
+
+function moves(): readonly object[] {
+  const rows = [...moveRowsInSlices(cluster)].map((row) => ({ ...row, type: 'tried', id: 1, state: 'done' }));
+  return [{ type: 'table', table: emptyMoveTable(cluster, 1) }, ...rows];
+}
+
+async function branch(client: TestClient): Promise<object> {
+  for (const [session, faults] of Object.entries({ own: [failure], other: [failure, '1m fail node LAB-02'] })) {
+    for (const [seq, command] of ['initialize', 'launch', 'configurationDone'].entries())
+      client.debug(session, { seq, type: 'request', command, arguments: { program: uri, faults } });
+    await expect.poll(() => client.stepNotifications.at(-1)?.session).toBe(session);
+  }
+  const difference = await client.request(differenceRequest, { session: 'own', other: 'other', lead: 'other' });
+  return { type: 'difference', names: { own: 'A run', other: 'Its branch' }, difference };
+}
+
+async function review(client: TestClient): Promise<object> {
+  const files = [fileOf('vms.csv', 'VM,Powerstate,CPUs,Memory\nWEB,poweredOn,4,8192\nSQL,poweredOn,8,65536\n')];
+  const answer = await client.request(reviewImportRequest, { uri, files, choices: noChoices });
+  return { type: 'review', files: 'vms.csv', review: answer, choices: noChoices };
+}
+
+async function comparison(client: TestClient): Promise<object> {
+  const files = [fileOf('other.hacluster', exampleText('two-switches'))];
+  return {
+    type: 'comparison',
+    file: 'other.hacluster',
+    ...(await client.request(compareRequest, { uri, files, other: null })),
+  };
+}
+
+async function form(client: TestClient): Promise<object> {
+  return { type: 'form', id: 1, ...(await client.request(formRequest, { uri, elements: ['node:LAB-01'], steps: [] })) };
+}
+
+describe.skipIf(!hasBrowser)('a page of 540 px in a wide font (needs scripts/workbench)', () => {
+  const panel = usePanels();
+  let browser: Browser;
+  beforeAll(async () => {
+    browser = await launch();
+  });
+  afterAll(() => browser.close());
+
+  const post = (page: Page, message: object): Promise<void> =>
+    page.evaluate((sent) => window.postMessage(sent, '*'), message);
+  const blank = async (folder: string, name = ''): Promise<Page> => {
+    const served = await serve(`webview/${folder}/main.ts`);
+    const page = await browser.newPage({ viewport: { width: 540, height: 780 }, reducedMotion: 'reduce' });
+    onTestFinished(() => page.close().then(() => served.close()));
+    await page.goto(`${served.address}/?page=${name}`);
+    await page.waitForFunction(() => window.sent.length > 0);
+    return page;
+  };
+  const planning = async (view: PlanningView, messages: readonly object[]): Promise<Page> => {
+    const page = await blank('planning');
+    await post(page, { type: 'view', view });
+    await page.waitForFunction(() => window.sent.length > 1);
+    for (const message of messages) await post(page, { type: 'page', page: planningViews[view].page, message });
+    return page;
+  };
+  const answered = async (
+    folder: string,
+    ask: (client: TestClient) => Promise<object>,
+    name?: string,
+  ): Promise<Page> => {
+    const [client, page] = await Promise.all([startClient(), blank(folder, name)]);
+    onTestFinished(() => client.stop());
+    client.open(uri, text);
+    await post(page, await ask(client));
+    return page;
+  };
+  const result = async (example: string, fault: string): Promise<Page> => {
+    const page = await panel(exampleText(example), { faults: [fault] });
+    await page.getByRole('button', { name: 'More actions' }).click();
+    await page.getByText('Continue to Breakpoint or End').click();
+    return page;
+  };
+
+  /** What shows that the page is complete, and how it is opened. The type asks for every planning view. */
+  type Row = readonly [selector: string, open: () => Promise<Page>];
+  const pages: Readonly<Record<PlanningView, Row> & Record<string, Row>> = {
+    overview: ['.single-faults li', () => panel(text)],
+    sites: ['.single-faults li', () => panel(exampleText('storage-replica'))],
+    dependencies: ['.drawing', () => panel(text, { view: 'dependencies' })],
+    storage: ['.drawing', () => panel(text, { view: 'storage' })],
+    network: ['.drawing', () => panel(exampleText('two-switches'), { view: 'network' })],
+    run: ['.headline h1', () => panel(text, { view: 'dependencies', faults: [failure] })],
+    result: ['.remedies[aria-busy=false]', () => result('three-node-lab', failure)],
+    recovery: ['.recovery', () => result('sql-two-sites', '0s fail site London')],
+    tolerance: ['.grid td', () => planning('tolerance', tolerance())],
+    availability: ['.answer', () => planning('availability', tolerance())],
+    capacity: ['.answer', () => planning('capacity', capacity())],
+    maintenance: ['.answer', () => planning('maintenance', planned(new MaintenancePlanner(design).view({})))],
+    moves: ['.grid td', () => planning('moves', moves())],
+    branch: ['.outages', () => answered('branch', branch)],
+    import: ['.answer', () => answered('interchange', review, 'import')],
+    compare: ['.answer', () => answered('interchange', comparison)],
+    properties: ['input', () => answered('properties', form)],
+  };
+
+  it.each(Object.entries(pages))(
+    'cuts nothing, and has a headline of two lines at most: %s',
+    async (name, [selector, open]) => {
+      const page = await open();
+      await page.locator(selector).first().waitFor();
+      await page.locator('details').evaluateAll((all) => all.forEach((fold) => fold.setAttribute('open', '')));
+      await useWideFont(page);
+      await screenshot(page, `wide-font-${name}`);
+      await expect.poll(() => layoutProblems(page)).toEqual([]);
+    },
+  );
+
+  it('puts the tabs that do not fit into a menu, but never the selected one', async () => {
+    const page = await panel(text, { size: [460, 600] });
+    await useWideFont(page);
+    await page.getByRole('button', { name: 'More tabs' }).click();
+    await screenshot(page, 'wide-font-tabs');
+    await page.locator('[role=menuitem]').last().click();
+    await expect.poll(() => page.locator('.tabs [aria-current]:visible').allInnerTexts()).toEqual(['Network']);
+    await expect.poll(() => layoutProblems(page)).toEqual([]);
+  });
+
+  it('is reported if a control is cut', async () => {
+    const page = await panel(text);
+    await page.evaluate("document.querySelector('.tabs').style.minWidth = '400px'");
+    expect(await layoutProblems(page)).toContain('cut: Simulate…');
+  });
+});
