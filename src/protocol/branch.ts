@@ -2,6 +2,7 @@
 
 import { RequestType } from 'vscode-jsonrpc';
 import type { Step } from './diagram';
+import type { PageVerdictView } from './pages';
 
 /**
  * Compares two sessions at the same simulated time, which is the current time of the leading
@@ -34,6 +35,8 @@ export interface DifferenceRow {
 export interface ComparedRun {
   /** The title of the run, which follows its actions. */
   readonly title: string;
+  /** The result of the whole run. */
+  readonly result: Omit<PageVerdictView, 'detail'>;
   /** The step that is compared. */
   readonly comparedStep: Step;
   /** The step at which its session is paused. */

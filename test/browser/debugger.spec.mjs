@@ -1,5 +1,5 @@
 // The views that VS Code has for every debugger, with a simulation in them.
-import { listed, pick, runCommand } from './driver/commands.mjs';
+import { pickFault, runCommand } from './driver/commands.mjs';
 import { debug, sessionEnded, showRun, currentPosition, stepTo } from './driver/debugging.mjs';
 import { openFile } from './driver/editor.mjs';
 import { largeDesign } from './driver/generated-designs.mjs';
@@ -19,8 +19,7 @@ const topFrame = (page, text) =>
 /** @param {Page} page @param {string} fault as the list names it */
 async function simulate(page, fault) {
   await runCommand(page, 'HA Cluster: Simulate Failover…');
-  await listed(page, fault).waitFor();
-  await pick(page, fault);
+  await pickFault(page, fault);
   await page.keyboard.press('Enter');
   await showRun(page);
 }

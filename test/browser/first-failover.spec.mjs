@@ -251,13 +251,14 @@ describe('the first failover of a new user', function () {
     }
   });
 
-  it('simulates the host that is highlighted when Enter is pressed, on the Overview', async () => {
+  it('simulates the host that is highlighted when Enter is pressed, in the view that is shown', async () => {
     const { page } = window();
     await follow('Fail a node', 'Simulate Failover…');
     await chooseFault('Simulate Failover', 'HV-01');
     await isDebugging(page).waitFor();
     await showText();
-    await headline(await drawn(page, 'overview'), 'HV-01 fails');
+    await headline(await drawn(page, 'dependencies'), 'HV-01 fails');
+    await diagram().getByRole('combobox', { name: 'View' }).selectOption('overview');
     await shape(diagram(), 'node:HV-01', 'down').waitFor();
   });
 

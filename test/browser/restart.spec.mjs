@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { examplesFolder } from '../../scripts/lib/project.mjs';
-import { listed, pick, runCommand } from './driver/commands.mjs';
+import { listed, pick, pickFault, runCommand } from './driver/commands.mjs';
 import { watchPolicy } from './driver/console.mjs';
 import { designFile } from './driver/design.mjs';
 import { focusEditor, openFile } from './driver/editor.mjs';
@@ -44,7 +44,7 @@ describe('a restart', () => {
     await runCommand(page, 'HA Cluster: Simulate Failover…');
     await listed(page, 'HostA loses power').waitFor();
     await pick(page, 'HostA loses power');
-    await pick(page, 'Network Heartbeat fails');
+    await pickFault(page, 'Network Heartbeat fails');
     await page.keyboard.press('Enter');
     await pick(page, 'One after the other');
     await headline(panel(page), 'HostA fails');

@@ -1,6 +1,6 @@
 // The actions of a run as a person changes them: inject, give another time, remove, and run again.
 import assert from 'node:assert/strict';
-import { listed, pick, runCommand } from './driver/commands.mjs';
+import { pickFault, runCommand } from './driver/commands.mjs';
 import { sessionEnded } from './driver/debugging.mjs';
 import { endSimulation, fromMenu, goToPhase, headline, showDiagram } from './driver/diagram.mjs';
 import { focusEditor, openFile, typeOver } from './driver/editor.mjs';
@@ -53,8 +53,7 @@ describe('the actions of a run', () => {
   const inject = async (label) => {
     const { page } = window();
     await list().getByRole('button', { name: 'Inject Failure…' }).click();
-    await listed(page, label).waitFor();
-    await pick(page, label);
+    await pickFault(page, label);
     await page.keyboard.press('Enter');
   };
 

@@ -1,9 +1,10 @@
 // Commands for a paused simulation, from the palette and from its panel, and a second simulation beside it.
-import { answer, listed, pick, pickFromMenu, runCommand } from './driver/commands.mjs';
+import { answer, listed, pick, pickFault, pickFromMenu, runCommand } from './driver/commands.mjs';
 import { focusEditor, openFile } from './driver/editor.mjs';
 import { panel } from './driver/panel.mjs';
-import { drawn, endSimulation, fromMenu, headline } from './driver/diagram.mjs';
+import { drawn, endSimulation, fromMenu, headline, shape } from './driver/diagram.mjs';
 import { screenshot } from './driver/screenshot.mjs';
+import { until } from './driver/until.mjs';
 import { useWindow } from './driver/workbench.mjs';
 
 const name = 'two-nodes-2008.hacluster';
@@ -17,8 +18,7 @@ const other = 'node-in-reserve.hacluster';
  * @param {Page} page @param {string} label
  */
 async function choose(page, label) {
-  await listed(page, label).waitFor();
-  await pick(page, label);
+  await pickFault(page, label);
   await page.keyboard.press('Enter');
 }
 
@@ -70,6 +70,8 @@ describe('a paused run', () => {
     await pickFromMenu(page, 'Move or Migrate Role…');
     await moveTo(page, 'VM1', 'HostB');
     await headline(frame, 'VM1');
+    // The debugger shows the line later, and would then take the focus from the next test.
+    await page.locator('.monaco-breadcrumb-item', { hasText: 'VM1' }).first().waitFor();
     await screenshot(page, 'run commands');
   });
 
@@ -90,9 +92,41 @@ describe('a paused run', () => {
 
   it('is branched from its panel', async () => {
     await fromMenu(frame, 'Branch Here');
-    await window()
-      .page.locator('.tab', { hasText: /Side by Side: .*VM1/ })
-      .waitFor();
+    const { page } = window();
+    await listed(page, 'Virtual machines').waitFor();
+    await pick(page, 'Virtual machines');
+    await pick(page, 'VM2 crashes');
+    await page.keyboard.press('Enter');
+    await page.locator('.tab.active', { hasText: /Side by Side: .*VM1/ }).waitFor();
+    await panel(page).getByText('That is the result of the branch, with “crash virtual_machine VM2”').waitFor();
+  });
+});
+
+describe('a maximized panel', () => {
+  const window = useWindow();
+
+  it('keeps the window and its view during a simulation, and gives the window back', async () => {
+    const { page } = window();
+    await openFile(page, name);
+    await runCommand(page, 'HA Cluster: Show Storage Ownership');
+    await drawn(page, 'storage');
+    const frame = panel(page);
+    const width = () => frame.locator('body').evaluate((body) => body.clientWidth);
+    const toggle = () => frame.getByRole('button', { name: 'Maximize or restore the panel' }).click();
+    const before = await width();
+    const isMaximized = async () => (await width()) > 2 * before;
+    await toggle();
+    await until('the whole window', isMaximized);
+    await shape(frame, 'node:HostB').click();
+    await frame.getByRole('button', { name: 'Simulate…' }).click();
+    await choose(page, 'HostA loses power');
+    await headline(frame, 'HostA fails');
+    await frame.getByRole('button', { name: 'Next', exact: true }).click();
+    await headline(frame, 'heartbeats');
+    await drawn(page, 'storage');
+    await until('the whole window', isMaximized);
+    await toggle();
+    await until('the earlier width', async () => Math.abs((await width()) - before) <= 1);
   });
 });
 

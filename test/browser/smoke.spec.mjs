@@ -61,7 +61,8 @@ describe('the workbench', () => {
     await focusEditor(page, name);
     await runCommand(page, 'HA Cluster: Run Scenario');
     await pick(page, 'HostA loses power');
-    const frame = await drawn(page, 'overview');
+    const frame = await drawn(page, 'storage');
+    await frame.getByRole('combobox', { name: 'View' }).selectOption('overview');
     await headline(frame, 'HostA fails');
     await shape(frame, 'node:HostA', 'down').waitFor();
     await frame.getByRole('button', { name: 'Next' }).click();

@@ -1,5 +1,5 @@
 // Two simulations at once: the debugger and the panel show the same one.
-import { listed, pick, runCommand } from './driver/commands.mjs';
+import { pickFault, runCommand } from './driver/commands.mjs';
 import { debug, sessionEnded, showRun } from './driver/debugging.mjs';
 import { focusEditor, openFile } from './driver/editor.mjs';
 import { panel } from './driver/panel.mjs';
@@ -16,8 +16,7 @@ describe('two simulations of one design', () => {
     const { page } = window();
     await focusEditor(page, name);
     await (how === 'F5' ? page.keyboard.press('F5') : runCommand(page, 'HA Cluster: Simulate Failover…'));
-    await listed(page, fault).waitFor();
-    await pick(page, fault);
+    await pickFault(page, fault);
     await page.keyboard.press('Enter');
   };
   /** @param {string} title of the run that both are to show @param {string} event its current event */

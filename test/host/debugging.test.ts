@@ -101,7 +101,7 @@ describe('debugging a simulation', () => {
     const started = vscode.debug.onDidStartDebugSession((one) => {
       if (one.configuration['branchOf'] === session.id) branch = one;
     });
-    await vscode.commands.executeCommand('hacluster.branchHere', design, session.id);
+    await vscode.commands.executeCommand('hacluster.branchHere', design, session.id, []);
     const other = await until('the branch', () => branch);
     started.dispose();
     const stateIn = async (one: vscode.DebugSession): Promise<string> => {

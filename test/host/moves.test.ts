@@ -47,7 +47,7 @@ describe('a branch', () => {
     const started = vscode.debug.onDidStartDebugSession((one) => {
       if (one.configuration['branchOf'] === run.session.id) branch = one;
     });
-    await vscode.commands.executeCommand('hacluster.branchHere', design, run.session.id);
+    await vscode.commands.executeCommand('hacluster.branchHere', design, run.session.id, []);
     const other = await until('the branch', () => branch);
     started.dispose();
     await until('the actions in the tab', () => tabsOf(branchPanelType)[0]?.label === 'Side by Side: HostA fails');

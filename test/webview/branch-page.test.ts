@@ -90,8 +90,7 @@ describe.skipIf(!hasBrowser)('two runs side by side in a browser (needs scripts/
   it.each(looks)('shows steps, states, key numbers and outages of both, in the %s theme', async (theme) => {
     const page = await open(compared(own, branch, 'other'), theme);
     for (const words of [
-      'The runs differ in “fail node HV-02”',
-      'Complete runs',
+      'That is the result of the branch, with “fail node HV-02” at 2 min; 1 more action differs.',
       'Different outages',
       'With an outage',
       'HV-02 node',

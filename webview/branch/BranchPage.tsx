@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import type { ComparedRun, RunDifference, FromBranchPage, ToBranchPage } from '../../src/protocol/branch';
 import { formatDuration } from '../../src/diagram/labels';
-import { formatCount, formatNumber } from '../../src/util/text';
+import { formatCount } from '../../src/util/text';
 import { usePageState, type PageHost } from '../shared/host';
 import { StateGlyph } from '../shared/drawing';
 import { LinkButton } from '../shared/controls';
@@ -13,6 +13,9 @@ import { Outages } from './Outages';
 type Side = 'own' | 'other';
 type Names = Readonly<Record<Side, string>>;
 type Send = (message: FromBranchPage) => void;
+
+/** The titles of the runs are too long and too alike for the heads of columns. */
+const labels: Names = { own: 'Original', other: 'Branch' };
 
 interface Shown {
   readonly names: Names;
@@ -51,7 +54,7 @@ function RunHead({ side, name, run, isOver, send }: HeadProps): VNode {
     <section class="run" aria-label={name}>
       <h2 title={name}>
         <Icon name={side === 'own' ? 'step' : 'branch'} />
-        <span>{name}</span>
+        <span>{labels[side]}</span>
       </h2>
       <p class="quiet">{`${formatDuration(comparedStep.time_ms)}, event ${comparedStep.step} of ${comparedStep.steps}`}</p>
       <p class="text">{comparedStep.text}</p>
@@ -82,49 +85,40 @@ function Columns(): VNode {
   );
 }
 
-function Head({ what, names }: { readonly what: string; readonly names: Names }): VNode {
+function Head({ what }: { readonly what: string }): VNode {
   return (
     <thead>
       <tr>
         <th scope="col">{what}</th>
-        <th scope="col">{names.own}</th>
-        <th scope="col">{names.other}</th>
+        <th scope="col">{labels.own}</th>
+        <th scope="col">{labels.other}</th>
       </tr>
     </thead>
   );
 }
 
-function branchVerdict({ fork, actions: [action, ...others] }: RunDifference, names: Names): PageVerdict {
-  const state = 'information';
-  if (!fork) return { state, title: 'Both runs are identical', detail: '' };
-  if (action) {
-    const more =
-      others.length > 0 ? `; ${formatCount(others.length, 'more action differs', 'more actions differ')}` : '';
-    return {
-      state,
-      title: `The runs differ in “${action.text}” at ${formatDuration(action.time_ms)}`,
-      detail: `Only “${names[action.run]}” has it${more}.`,
-    };
-  }
-  if (fork.step === 0) return { state, title: 'The runs differ from the start', detail: '' };
-  const events = fork.step === 1 ? 'the first event' : `the first ${formatNumber(fork.step)} events`;
-  return { state, title: `The runs differ from ${formatDuration(fork.time_ms)}`, detail: `Both share ${events}.` };
+/** The result of the branch, and what it has that the original has not. */
+function branchVerdict({ fork, other, actions: [action, ...others] }: RunDifference): PageVerdict {
+  if (!fork) return { state: 'information', title: 'Both runs are identical', detail: '' };
+  const more = others.length > 0 ? `; ${formatCount(others.length, 'more action differs', 'more actions differ')}` : '';
+  const difference = action
+    ? `${action.run === 'other' ? 'with' : 'without'} “${action.text}” at ${formatDuration(action.time_ms)}${more}`
+    : `which differs from ${formatDuration(fork.time_ms)} on`;
+  return { ...other.result, detail: `That is the result of the branch, ${difference}.` };
 }
 
-function States({ difference, names }: { readonly difference: RunDifference; readonly names: Names }): VNode {
-  const { rows, unlisted, same, time_ms } = difference;
+function States({ difference }: { readonly difference: RunDifference }): VNode {
+  const { rows, unlisted, same } = difference;
   const count = rows.length + unlisted;
   if (count === 0) {
-    return (
-      <p class="quiet">{`At ${formatDuration(time_ms)} all ${same.toLocaleString('en')} nodes and roles are the same in both.`}</p>
-    );
+    return <p class="quiet">{`All ${same.toLocaleString('en')} nodes and roles are the same in both.`}</p>;
   }
   const rest = `${same.toLocaleString('en')} ${same === 1 ? 'other is' : 'others are'} the same in both${unlisted > 0 ? `; ${unlisted.toLocaleString('en')} more differ` : ''}.`;
   return (
     <>
       <table class="sides">
         <Columns />
-        <Head what="Node or role" names={names} />
+        <Head what="Node or role" />
         <tbody>
           {rows.map(({ kind, name, own, other }) => (
             <tr key={`${kind} ${name}`}>
@@ -148,11 +142,11 @@ function States({ difference, names }: { readonly difference: RunDifference; rea
   );
 }
 
-function Metrics({ difference, names }: { readonly difference: RunDifference; readonly names: Names }): VNode {
+function Metrics({ difference }: { readonly difference: RunDifference }): VNode {
   return (
     <table class="sides">
       <Columns />
-      <Head what="Whole run" names={names} />
+      <Head what="Whole run" />
       <tbody>
         {difference.metrics.map(({ label, own, other }) => (
           <tr key={label} class={own === other ? 'same' : 'differs'}>
@@ -176,13 +170,9 @@ function Comparison({ shown, send }: { readonly shown: Shown; readonly send: Sen
   const { fork, outages, time_ms } = difference;
   return (
     <main class="pair" tabIndex={0} aria-label="Two runs side by side">
-      <VerdictLine verdict={branchVerdict(difference, names)} />
-      <div class="sides heads">
-        <RunHead side="own" name={names.own} run={difference.own} isOver={isOver} send={send} />
-        <RunHead side="other" name={names.other} run={difference.other} isOver={isOver} send={send} />
-      </div>
+      <VerdictLine verdict={branchVerdict(difference)} />
       {!fork ? (
-        <div class="alike">
+        <div>
           <p>Inject a failure or move a role in one run to compare the results.</p>
           {!isOver && (
             <LinkButton onClick={() => send({ type: 'injectFault', run: 'other' })}>
@@ -192,24 +182,25 @@ function Comparison({ shown, send }: { readonly shown: Shown; readonly send: Sen
         </div>
       ) : (
         <>
-          <section>
-            <h2>{`Differences at ${formatDuration(time_ms)}`}</h2>
-            <States difference={difference} names={names} />
-          </section>
-          <section>
-            <h2>Complete runs</h2>
-            <Metrics difference={difference} names={names} />
-          </section>
+          <Metrics difference={difference} />
           <section>
             <h2>Different outages</h2>
             {outages.length > 0 ? (
-              <Outages difference={difference} names={names} />
+              <Outages difference={difference} names={labels} />
             ) : (
               <p class="quiet">The outages end alike in both.</p>
             )}
           </section>
         </>
       )}
+      <section>
+        <h2>{`At ${formatDuration(time_ms)}`}</h2>
+        <div class="sides heads">
+          <RunHead side="own" name={names.own} run={difference.own} isOver={isOver} send={send} />
+          <RunHead side="other" name={names.other} run={difference.other} isOver={isOver} send={send} />
+        </div>
+        <States difference={difference} />
+      </section>
     </main>
   );
 }

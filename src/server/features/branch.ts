@@ -97,9 +97,13 @@ function simulationAt(running: RunningSimulation, step: number): RunningSimulati
   };
 }
 
+const states = { green: 'online', amber: 'pending', red: 'failed' } as const;
+
 function comparedRun(at: RunningSimulation, pausedAt: number): ComparedRun {
   const { design, run } = at.presentation;
-  return { title: describeRun(design.cluster, run), comparedStep: stepOf(at), pausedAt };
+  const { mark, headline } = describeResult(design.cluster, run);
+  const result = { state: states[mark], title: headline };
+  return { title: describeRun(design.cluster, run), result, comparedStep: stepOf(at), pausedAt };
 }
 
 function actionsOnlyIn(run: DifferentAction['run'], { input }: Run, other: Run): readonly DifferentAction[] {
@@ -173,12 +177,12 @@ function figuresOf({ design: { cluster }, run }: PausedStep): Readonly<Record<st
   const [longest] = affected;
   const actions = run.input.actions.toSorted((one, other) => one.time_ms - other.time_ms);
   return {
-    Actions: formatSome(actions.map(({ time_ms, text }) => `${text} at ${formatRounded(time_ms)}`)) || 'none',
     Result: describeResult(cluster, run).headline,
     'With an outage': affected.length > 0 ? formatAffected(affected) : 'none',
     'Longest outage': longest ? `${formatOutageTotal(longest.outage_ms)}, ${longest.subject.name}` : 'none',
     'Stays down': down.length > 0 ? formatAffected(down) : 'none',
     Expectations: expectationsIn(run),
+    Actions: formatSome(actions.map(({ time_ms, text }) => `${text} at ${formatRounded(time_ms)}`)) || 'none',
   };
 }
 

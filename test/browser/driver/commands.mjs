@@ -56,6 +56,17 @@ export const listed = (page, label) => page.locator(rows, { hasText: label }).fi
 export const pick = (page, label) => listed(page, label).click();
 
 /**
+ * Ticks a failure in the list of failures. It is searched if its section is folded.
+ * @param {Page} page
+ * @param {string} label
+ */
+export async function pickFault(page, label) {
+  await page.locator(rows).getByRole('checkbox').first().waitFor();
+  if (!(await listed(page, label).isVisible())) await page.locator('.quick-input-widget input.input').fill(label);
+  await pick(page, label);
+}
+
+/**
  * Takes an entry of the menu that is being shown. In its first 100 ms a menu takes no click, so the entry is clicked until it is gone.
  * @param {Page} page
  * @param {string} label

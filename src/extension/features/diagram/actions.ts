@@ -141,6 +141,7 @@ export interface RunControl extends Disposable {
   repeat(session: string | undefined): Promise<void>;
   /** Whether a session shows a saved trace. */
   isSaved(session: string | undefined): boolean;
+  isBranch(session: string): boolean;
   /** Adds an action at the current time of a session. */
   inject(session: string | undefined, action: string): Promise<void>;
   /** Adds actions with their times to a session, and goes to the first. */
@@ -214,6 +215,7 @@ export function createRunControl(): RunControl {
     repeat: async (id) => {
       await requestFromSession(sessionOf(id), 'repeat');
     },
+    isBranch: (id) => sessions.get(id)?.configuration['branchOf'] !== undefined,
     isSaved: (id) => sessionOf(id).configuration['trace'] !== undefined,
     inject: async (id, action) => {
       await requestFromSession(sessionOf(id), 'inject', { action });

@@ -13,6 +13,7 @@ import { isDesign, sameUri } from '../../shared/designs';
 import { guard, UserError } from '../../shared/errors';
 import { columnOfPages, pageOptions } from '../../shared/page-panel';
 import type { Feature } from '../../shared/services';
+import { hasWholeWindow, restoreWindow } from '../../shared/whole-window';
 import { writeWhole } from '../../shared/write';
 import { createResultDocuments, createRunControl } from './actions';
 import type { PanelFeed } from './feed';
@@ -26,9 +27,9 @@ const viewCommands: readonly (readonly [CommandId, string, ViewName])[] = [
   [commands.showNetwork, 'show the network', 'network'],
 ];
 
-/** A simulation starts on the Overview, unless it is a branch of another or the panel shows the cables. */
-function keepsView(feed: PanelFeed | undefined): boolean {
-  return feed?.run.run !== undefined || (feed?.diagram?.view === 'network' && feed.diagram.shapes.length > 0);
+/** A simulation starts in the view on the screen, unless that has nothing to draw; otherwise on the Overview. */
+function keepsView(panel: DiagramPanel | undefined): boolean {
+  return panel?.visible === true && panel.feed.diagram?.shapes.length !== 0;
 }
 
 /** Whether an editor shows a design itself, and not one side of a comparison. */
@@ -58,13 +59,17 @@ export const registerDiagram: Feature = (services) => {
   const panels = new Set<DiagramPanel>();
   const activity = designs.follow(panels);
   const current = (): DiagramPanel | undefined => [...panels][0];
+  const restore = (): void => void guard(log, 'restore the window', restoreWindow);
 
   const adopt = (webview: vscode.WebviewPanel, state: SavedPanelState): DiagramPanel => {
     const panel = createDiagramPanel(services, webview, state, {
       runs,
       results,
       activity,
-      closed: () => panels.delete(panel),
+      closed: () => {
+        panels.delete(panel);
+        restore();
+      },
     });
     panels.add(panel);
     return panel;
@@ -113,6 +118,10 @@ export const registerDiagram: Feature = (services) => {
     vscode.window.onDidChangeActiveTextEditor((editor) => {
       if (editor && isDesignEditor(editor)) current()?.follow(editor.document.uri);
     }),
+    // When another group becomes active, VS Code shows all groups again, but not the side bars.
+    vscode.window.tabGroups.onDidChangeTabGroups(() => {
+      if (!hasWholeWindow()) restore();
+    }),
     designs.onSaved(({ from, to }) => {
       if (feedOf(from)) current()?.follow(to);
     }),
@@ -134,7 +143,9 @@ export const registerDiagram: Feature = (services) => {
     server.on(startSimulatedNotification, ({ uri }) => feedOf(vscode.Uri.parse(uri))?.draw()),
     server.on(stepNotification, ({ uri, session, currentStep }) => {
       const design = vscode.Uri.parse(uri);
-      if (currentStep && !sessions.has(session)) show(design, keepsView(feedOf(design)) ? undefined : 'overview');
+      // The diagram would cover the comparison that a branch opens.
+      if (currentStep && !sessions.has(session) && !runs.isBranch(session))
+        show(design, keepsView(current()) ? undefined : 'overview');
       if (currentStep) sessions.add(session);
       else sessions.delete(session);
       // The panel may show another file of the same design. The server knows whether the run belongs to it.

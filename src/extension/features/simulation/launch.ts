@@ -17,7 +17,10 @@ import { launchValueAt, type LaunchValue } from './launch-text';
 import { pickFaults, askForTimes } from './pick';
 
 /** The attributes of a launch configuration that determine what is simulated. */
-export type SimulationAttributes = Partial<Pick<LaunchSettings, 'scenario' | 'faults' | 'branchOf'>>;
+export type SimulationAttributes = Partial<Pick<LaunchSettings, 'scenario' | 'faults' | 'branchOf'>> & {
+  /** The actions that only the branch has. */
+  readonly differences?: readonly string[];
+};
 
 /** URIs have a scheme of at least two letters. A single letter is the drive of a Windows path. */
 const uriPattern = /^[a-z][a-z0-9+.-]+:/i;

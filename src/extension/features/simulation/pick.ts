@@ -11,32 +11,15 @@ import {
 } from '../../../protocol/simulation';
 import type { DesignServer } from '../../shared/client';
 import { UserError } from '../../shared/errors';
+import { faultSections } from './fault-sections';
 
 interface ChoiceItem extends vscode.QuickPickItem {
   readonly choice?: FaultChoice;
   /** The row that lets the user type an action. */
   readonly isTyped?: true;
+  /** The rows of a folded section. */
+  readonly folded?: readonly ChoiceItem[];
 }
-
-const headings: Readonly<Record<FaultChoice['group'], string>> = {
-  node: 'Nodes',
-  witness: 'Witness',
-  disk: 'Disks',
-  storage: 'Storage',
-  network: 'Networks',
-  switch: 'Switches',
-  adapter: 'Adapters and cables',
-  server: 'Servers outside the cluster',
-  administrator: 'Steps of an administrator',
-  domain: 'Sites and racks',
-  partition: 'Partitions',
-  virtual_machine: 'Virtual machines and applications',
-  maintenance: 'Maintenance',
-  nlb_host: 'NLB clusters',
-  move: 'Planned moves',
-  resource: 'Roles and resources',
-  scenario: 'Scenarios',
-};
 
 /**
  * The context of the list: a group, whose dependencies come first, or the id of a session, at whose current step the
@@ -47,18 +30,24 @@ interface PickContext {
   readonly session?: string;
 }
 
-/** Adds a heading before the first choice of each group. */
+function heading(label: string): ChoiceItem {
+  return { label, kind: vscode.QuickPickItemKind.Separator };
+}
+
+/** Returns the usual choices, and a row for each section of the others. */
 function itemsOf(choices: readonly FaultChoice[], { group }: PickContext): ChoiceItem[] {
-  const headingOf = (choice: FaultChoice): string =>
-    choice.near && group !== undefined ? `Dependencies of ${group}` : headings[choice.group];
-  let last: string | undefined;
-  return choices.flatMap((choice) => {
-    const item: ChoiceItem = { label: choice.label, description: choice.description, choice };
-    const heading = headingOf(choice);
-    if (heading === last) return [item];
-    last = heading;
-    return [{ label: heading, kind: vscode.QuickPickItemKind.Separator }, item];
+  const { usual, sections } = faultSections(choices, group);
+  const itemOf = (choice: FaultChoice): ChoiceItem => ({
+    label: choice.label,
+    description: choice.description,
+    choice,
   });
+  const folds = [...sections].map(([name, some]) => ({
+    label: `$(chevron-right) ${name}`,
+    description: `${some.length} more`,
+    folded: [heading(name), ...some.map(itemOf), heading('')],
+  }));
+  return [heading('Usual'), ...usual.map(itemOf), heading(''), ...folds];
 }
 
 async function choicesOf(
@@ -98,26 +87,47 @@ interface Taken {
   readonly typed: string;
 }
 
-/** Shows a list with check boxes. Enter takes the rows with a tick, else the highlighted row. Undefined if the user cancels. */
+/**
+ * Shows a list with check boxes. Enter takes the rows with a tick, else the highlighted row. Selecting a section unfolds
+ * it, and typing searches all of them. Undefined if the user cancels.
+ */
 function pickSeveral(
   items: readonly ChoiceItem[],
   words: { readonly title: string; readonly placeHolder: string },
 ): Promise<Taken | undefined> {
   const list = vscode.window.createQuickPick<ChoiceItem>();
   const highlight = (): void => {
-    const first = firstMatch(items, list.value);
+    const first = firstMatch(list.items, list.value);
     list.activeItems = first ? [first] : [];
   };
+  const unfold = (sections: readonly ChoiceItem[]): void => {
+    if (!sections.some(({ folded }) => folded)) return;
+    const ticked = list.selectedItems.filter(({ folded }) => !folded);
+    list.items = list.items.flatMap((item) => (item.folded && sections.includes(item) ? item.folded : item));
+    list.selectedItems = ticked;
+    list.activeItems = sections.flatMap(({ folded }) => folded?.find(({ choice }) => choice) ?? []).slice(0, 1);
+  };
   // Keep the list open, with its selection, while the user looks at the design or another panel takes the focus.
-  Object.assign(list, { canSelectMany: true, matchOnDescription: true, ignoreFocusOut: true, items });
+  Object.assign(list, {
+    canSelectMany: true,
+    matchOnDescription: true,
+    ignoreFocusOut: true,
+    keepScrollPosition: true,
+    items,
+  });
   list.title = words.title;
   list.placeholder = words.placeHolder;
   highlight();
-  list.onDidChangeValue(highlight);
+  list.onDidChangeValue(() => {
+    unfold(list.items);
+    highlight();
+  });
+  list.onDidChangeSelection(unfold);
   return new Promise((resolve) => {
     list.onDidAccept(() => {
       const { activeItems, selectedItems, value } = list;
-      const highlighted = activeItems[0] ?? firstMatch(items, value);
+      const highlighted = activeItems[0] ?? firstMatch(list.items, value);
+      if (highlighted?.folded) return unfold([highlighted]);
       const taken = selectedItems.length > 0 ? selectedItems : highlighted ? [highlighted] : [];
       resolve({ items: taken, typed: value });
       list.hide();
@@ -135,10 +145,11 @@ async function pickActions(
   server: DesignServer,
   words: { readonly title: string; readonly placeHolder: string },
   context: PickContext,
+  more: readonly ChoiceItem[] = [],
 ): Promise<readonly string[] | undefined> {
   const choices = (await choicesOf(uri, server, context)).filter(({ group }) => group !== 'scenario');
   if (choices.length === 0) throw new UserError('The design has no node, disk or network that can fail.');
-  const taken = await pickSeveral([...itemsOf(choices, context), written], words);
+  const taken = await pickSeveral([...itemsOf(choices, context), written, ...more], words);
   if (!taken) return undefined;
   const actions = taken.items.flatMap(({ choice }) => choice?.action ?? []);
   if (!taken.items.some(({ isTyped }) => isTyped)) return actions;
@@ -155,7 +166,7 @@ export function pickFaults(
   server: DesignServer,
   group?: string,
 ): Promise<readonly string[] | undefined> {
-  const words = { title: 'Simulate Failover', placeHolder: 'Select one or more failures' };
+  const words = { title: 'Simulate Failover', placeHolder: 'Select one or more failures, or type to search all' };
   return pickActions(uri, server, words, group === undefined ? {} : { group });
 }
 
@@ -165,8 +176,19 @@ export function pickInjected(
   server: DesignServer,
   session: string,
 ): Promise<readonly string[] | undefined> {
-  const words = { title: 'Inject Failure', placeHolder: 'Select one or more actions' };
+  const words = { title: 'Inject Failure', placeHolder: 'Select one or more actions, or type to search all' };
   return pickActions(uri, server, words, { session });
+}
+
+/** Asks the user for the actions that only the branch of a session has. There can be none. */
+export function pickDifference(
+  uri: vscode.Uri,
+  server: DesignServer,
+  session: string,
+): Promise<readonly string[] | undefined> {
+  const words = { title: 'Branch Here', placeHolder: 'What happens differently in the branch?' };
+  const nothing = { label: 'Nothing yet', description: 'change the actions of the branch later' };
+  return pickActions(uri, server, words, { session }, [nothing]);
 }
 
 /** Asks the user for a scenario and returns its name, or undefined if the user cancels. */

@@ -6,14 +6,14 @@
 import * as vscode from 'vscode';
 import { isRecord, isStringList } from '../../../protocol/parse';
 import { languageId } from '../../../protocol/server';
-import { actionsChangedEvent, clusterThread, type WhyAnswer } from '../../../protocol/simulation';
+import { actionsChangedEvent, clusterThread, stepNotification, type WhyAnswer } from '../../../protocol/simulation';
 import { capitalised } from '../../../util/text';
 import { createDisposables } from '../../shared/async';
 import type { DesignServer } from '../../shared/client';
 import { commands, registerCommand, type CommandId } from '../../shared/commands';
 import { explainingTrust, requestFromSession } from '../../shared/debugging';
 import { isDesign, filterByDesign, sameUri } from '../../shared/designs';
-import { UserError } from '../../shared/errors';
+import { guard, UserError } from '../../shared/errors';
 import { fileNameOfUri } from '../../shared/files';
 import type { Feature } from '../../shared/services';
 import { createAdapters, createSessions, hoveredNames, type Sessions } from './adapter';
@@ -25,7 +25,7 @@ import {
   launchFiles,
   type SimulationAttributes,
 } from './launch';
-import { pickFaults, pickInjected, pickMove, pickScenario, askForTimes } from './pick';
+import { pickDifference, pickFaults, pickInjected, pickMove, pickScenario, askForTimes } from './pick';
 
 /** Returns the group that a code lens belongs to. */
 function groupOf(given: unknown): string | undefined {
@@ -36,6 +36,9 @@ function groupOf(given: unknown): string | undefined {
 function isRunOnly(how: unknown): boolean {
   return typeof how === 'object' && how !== null && 'noDebug' in how && how.noDebug === true;
 }
+
+/** The panel has the controls. The floating toolbar would cover its tab. */
+const inPanel = { suppressDebugToolbar: true, suppressDebugView: true } as const;
 
 type Command = (uri: vscode.Uri, ...given: readonly unknown[]) => Promise<void>;
 
@@ -48,12 +51,7 @@ export const registerSimulation: Feature = (services) => {
   const adapters = disposables.add(createAdapters(services));
 
   const start = (uri: vscode.Uri, name: string, what: SimulationAttributes, noDebug = false): Promise<void> =>
-    sessions.start(uri, configurationFor(uri, name, what), {
-      // The panel has the controls. The floating toolbar would cover its tab.
-      suppressDebugToolbar: true,
-      suppressDebugView: true,
-      noDebug,
-    });
+    sessions.start(uri, configurationFor(uri, name, what), { ...inPanel, noDebug });
   const step =
     (request: 'next' | 'stepBack'): Command =>
     async (uri) => {
@@ -84,10 +82,21 @@ export const registerSimulation: Feature = (services) => {
     const actions = (await pickInjected(uri, server, session.id)) ?? [];
     if (actions.length > 0) await requestFromSession(session, 'inject', { actions });
   };
-  const branchHere: Command = async (uri, id) => {
+  const branchHere: Command = async (uri, id, given) => {
     const { id: branchOf, name } = await sessions.pick(uri, id);
-    await start(uri, `${name}, a branch`, { branchOf });
+    const differences = isStringList(given) ? given : await pickDifference(uri, server, branchOf);
+    if (differences) await start(uri, `${name}, a branch`, { branchOf, differences });
   };
+  /** The actions that a branch gets at its first stop, by its session. */
+  const pending = new Map<string, readonly string[]>();
+  disposables.add(
+    server.on(stepNotification, ({ session, currentStep }) => {
+      const actions = pending.get(session);
+      pending.delete(session);
+      if (currentStep && actions?.length)
+        void guard(log, 'change the branch', () => requestFromSession(sessions.in(session), 'inject', { actions }));
+    }),
+  );
 
   const all: readonly (readonly [CommandId, string, Command])[] = [
     [commands.simulateFailover, 'simulate the failover', simulateFailover],
@@ -138,6 +147,8 @@ export const registerSimulation: Feature = (services) => {
     vscode.debug.registerDebugAdapterDescriptorFactory(languageId, {
       createDebugAdapterDescriptor: (session) => {
         sessions.add(session);
+        const { differences } = session.configuration;
+        if (isStringList(differences)) pending.set(session.id, differences);
         lastRun.note(session.configuration);
         return new vscode.DebugAdapterInlineImplementation(adapters.create(session));
       },
@@ -155,6 +166,7 @@ export const registerSimulation: Feature = (services) => {
         until,
         trace: undefined,
         branchOf: undefined,
+        differences: undefined,
       });
     }),
   );
@@ -206,7 +218,7 @@ function createLastRun(memory: vscode.Memento, server: DesignServer, sessions: S
         const what = uri ? `No simulation of ${fileNameOfUri(uri)}` : 'No simulation';
         throw new UserError(`${what} has run yet. Start one with Simulate Failover.`);
       }
-      await sessions.start(vscode.Uri.parse(String(last['program'])), last);
+      await sessions.start(vscode.Uri.parse(String(last['program'])), last, inPanel);
     },
   };
 }

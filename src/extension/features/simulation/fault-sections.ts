@@ -1,0 +1,46 @@
+/** Divides the list of failures into the few usual ones, and sections for the rest. */
+import type { FaultChoice } from '../../../protocol/simulation';
+import { groupBy } from '../../../util/arrays';
+
+/** The section of each kind of choice, and how many of its first choices are usual. */
+const kinds: Readonly<Record<FaultChoice['group'], readonly [section: string, usual: number]>> = {
+  node: ['Nodes, sites and servers', 4],
+  domain: ['Nodes, sites and servers', 1],
+  witness: ['Nodes, sites and servers', 1],
+  server: ['Nodes, sites and servers', 0],
+  disk: ['Disks and storage', 1],
+  storage: ['Disks and storage', 1],
+  switch: ['Networks', 1],
+  network: ['Networks', 1],
+  adapter: ['Networks', 0],
+  partition: ['Networks', 0],
+  virtual_machine: ['Virtual machines', 0],
+  resource: ['Roles and resources', 0],
+  maintenance: ['Maintenance', 0],
+  nlb_host: ['Maintenance', 0],
+  move: ['Planned moves', 0],
+  administrator: ['Steps of an administrator', 0],
+  scenario: ['Scenarios', 0],
+};
+
+/** Of the repairs, and of the steps of an administrator. */
+const maxRemedies = 3;
+
+interface FaultSections {
+  readonly usual: readonly FaultChoice[];
+  readonly sections: ReadonlyMap<string, readonly FaultChoice[]>;
+}
+
+/** `choices` are in the order of the server, the most likely first. `role` is the role that the list is about. */
+export function faultSections(choices: readonly FaultChoice[], role?: string): FaultSections {
+  const byKind = groupBy(choices, ({ group }) => group);
+  // The server puts these steps first when something needs them.
+  const steps = choices.slice(0, maxRemedies).filter(({ group }) => group === 'administrator');
+  const repairs = choices.filter(({ action }) => action.startsWith('repair ')).slice(0, maxRemedies);
+  const usual = new Set([...steps, ...repairs, ...[...byKind].flatMap(([kind, all]) => all.slice(0, kinds[kind][1]))]);
+  const sections = groupBy(
+    choices.filter((choice) => !usual.has(choice)),
+    ({ near, group }) => (near && role !== undefined ? `Dependencies of ${role}` : kinds[group][0]),
+  );
+  return { usual: [...usual], sections };
+}
