@@ -76,6 +76,12 @@ describe('the verdict on a design with sites', () => {
     expect(sideBar[0]?.detail).toContain(headline);
   });
 
+  it('says what can cost data, also if another failure is worse', () => {
+    expect(answersOf(withSingleArray).verdict.sentence).toMatch(
+      /^If Old fails.*; the loss of NorthSAN.* can cost data\.$/,
+    );
+  });
+
   it('is short in the side bar', () => {
     expect(answersOf(sql).sideBar[0]).toMatchObject({
       label: 'Survives any one node',

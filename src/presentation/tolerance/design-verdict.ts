@@ -162,6 +162,12 @@ function describeWorst(cluster: Cluster, worst: Outcome, isOnly: boolean): strin
   return down.length === 1 ? `${who} needs its data` : `${capitalised(who)} need its data`;
 }
 
+/** Names the failures that can cost data, unless the sentence about the worst one already warns of that. */
+function describeOtherDataLoss(singles: readonly Outcome[], worst: Outcome, all: readonly Fault[]): string {
+  const risky = singles.filter(({ dataAtRisk }) => dataAtRisk.length > 0);
+  return risky.length === 0 || worst.dataAtRisk.length > 0 ? '' : `${describeLoss(risky, all)} can cost data`;
+}
+
 function describeLongest({ outcomes }: TestedFailures): string {
   if (!outcomes) return '';
   const longest_ms = Math.max(0, ...outcomes.map(longestInterruption));
@@ -247,6 +253,7 @@ export function designVerdict(cluster: Cluster, tested: TestedFailures): DesignV
     describeLoss(named, all, ordered) + (ofNodes.length > 0 ? describeBesideNodes(cluster, fatal) : '');
   const clauses = [
     describeWorst(cluster, worst, named.length === 1),
+    describeOtherDataLoss(singlesAmong(cluster, fatal), worst, all),
     except && describeServices('unprotected', unprotected, maxNamed),
   ];
   const losses = shortLosses(worst, distinct([...named, ...singlesAmong(cluster, fatal)]).length, ordered);
