@@ -5,11 +5,17 @@ import { brokenAtStart } from './rules/affinity/broken-at-start';
 import { familyTogether } from './rules/affinity/family-together';
 import { ruleWithoutEffect } from './rules/affinity/rule-without-effect';
 import { unsatisfiable } from './rules/affinity/unsatisfiable';
+import { alternativesTogether } from './rules/application/alternatives-together';
+import { applicationCycle } from './rules/application/cycle';
 import { idleReserve } from './rules/capacity/idle-reserve';
 import { nodeOvercommitted } from './rules/capacity/node-overcommitted';
 import { tooManyVirtualProcessors } from './rules/capacity/processors';
 import { unevenLoad } from './rules/capacity/uneven-load';
 import { configurationStorageDependencyMissing } from './rules/configuration/storage-dependency-missing';
+import { incompleteCopy } from './rules/copy/incomplete';
+import { replicationInterval } from './rules/copy/interval';
+import { copyOnSameStorage } from './rules/copy/same-storage';
+import { tooLittleReplicaMemory } from './rules/copy/too-little-memory';
 import { ambiguousDependency } from './rules/dependency/ambiguous';
 import { crossGroupDependency } from './rules/dependency/cross-group';
 import { dependencyCycle } from './rules/dependency/cycle';
@@ -72,6 +78,7 @@ import { witnessMissing } from './rules/quorum/witness-missing';
 import { witnessUnsuitable } from './rules/quorum/witness-unsuitable';
 import { replicaAddressMissing } from './rules/replica/address-missing';
 import { replicaOnClusterInstance } from './rules/replica/cluster-instance';
+import { lagWithoutEffect } from './rules/replica/lag-without-effect';
 import { primaryManual } from './rules/replica/primary-manual';
 import { replicaRoleName } from './rules/replica/role-name';
 import { replicaUnsupported } from './rules/replica/unsupported';
@@ -282,6 +289,13 @@ export const allRules: readonly Rule[] = [
   osUnsupported,
   witnessInside,
   guestWitnessMissing,
+  applicationCycle,
+  alternativesTogether,
+  copyOnSameStorage,
+  incompleteCopy,
+  tooLittleReplicaMemory,
+  replicationInterval,
+  lagWithoutEffect,
   unreachable,
   impossibleState,
   noExpectation,

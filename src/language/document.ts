@@ -285,7 +285,7 @@ interface DeclarationSplit {
 }
 
 /** Keywords that older designs may use as names at the start of a line, in a list or a dependency. */
-const alsoNames: readonly string[] = ['switch', 'server'];
+const alsoNames: readonly string[] = ['switch', 'server', 'application', 'tier', 'replication', 'backup'];
 
 /** A name, then the body or the end of the line. */
 const restOfHeader = /[ \t]+(?!(?:and|or|AND|OR|And|Or)(?![\w-]))(?:"[^\r\n]*"|[^\s,=\])}#/"]+)[ \t]*(?:[{;#/\r\n]|$)/;

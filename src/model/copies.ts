@@ -48,10 +48,15 @@ export function destinationOf(cluster: Cluster, { kind, values }: Copy): Server 
 export type NotCopied = 'passthrough_disk' | 'shared_disk' | 'guest_cluster' | 'no_machine';
 
 /** Hyper-V Replica and backups of a host only copy the files that a virtual machine has to itself. */
-export function whyNotCopied(cluster: Cluster, kind: Copy['kind'], owner: DataOwner): NotCopied | undefined {
+export function whyNotCopied(
+  cluster: Cluster,
+  kind: Copy['kind'],
+  owner: DataOwner,
+  guestClusters = cluster.guestClusters.all,
+): NotCopied | undefined {
   if (owner.kind === 'group') return kind === 'replication' ? 'no_machine' : undefined;
   if (owner.passthroughDisks.length > 0) return 'passthrough_disk';
-  const guests = cluster.guestClusters.all.filter(({ values }) => values.members?.some(({ key }) => key === owner.key));
+  const guests = guestClusters.filter(({ values }) => values.members?.some(({ key }) => key === owner.key));
   const others = guests.flatMap((guest) => membersOf(cluster, guest)).filter(({ key }) => key !== owner.key);
   const isShared = (file: string): boolean =>
     file.endsWith('.vhds') || others.some(({ vhds }) => vhds.some(({ key }) => key === file));

@@ -38,6 +38,8 @@ export type MenuItem =
   | 'addToStorage'
   | 'addToNetworks'
   | 'addToScenarios'
+  | 'addToRecovery'
+  | 'addApplication'
   | 'changeOwner'
   | 'changeMemory'
   | 'moveToVolume'
@@ -70,6 +72,7 @@ interface KindMenu {
 }
 
 const named = ['rename', 'duplicate', 'delete'] as const;
+const ofRoles = ['addApplication', 'addToRecovery', ...named] as const;
 const bothViews = ['showInDependencies', 'showInStorage'] as const;
 
 /** By the part of the id before the colon. */
@@ -80,11 +83,11 @@ const menus: Readonly<Record<FailingKind, KindMenu> & Record<string, KindMenu>> 
     edits: ['addVirtualMachine', 'changeMemory', ...named],
     views: ['showInStorage'],
   },
-  group: { actions: ['fail', 'moveTo'], forced: 'forceFailover', edits: ['changeOwner', ...named], views: bothViews },
+  group: { actions: ['fail', 'moveTo'], forced: 'forceFailover', edits: ['changeOwner', ...ofRoles], views: bothViews },
   resource: { actions: ['fail'], forced: 'forceFailover', edits: ['rename', 'delete'], views: ['showInDependencies'] },
   virtual_machine: {
     actions: ['fail', 'shutDown'],
-    edits: ['changeMemory', 'moveToVolume', ...named],
+    edits: ['changeMemory', 'moveToVolume', ...ofRoles],
     views: bothViews,
   },
   workload: { actions: ['fail'], edits: ['rename', 'delete'], views: ['showInDependencies'] },
@@ -99,15 +102,19 @@ const menus: Readonly<Record<FailingKind, KindMenu> & Record<string, KindMenu>> 
   adapter: { actions: ['fail'], edits: ['delete'], views: [] },
   link: { actions: ['fail'], edits: [], views: [] },
   replica: { actions: [], forced: 'forceFailover', edits: ['delete'], views: [] },
-  guest_cluster: { actions: [], edits: named, views: ['showInDependencies'] },
-  nlb_cluster: { actions: [], edits: named, views: ['showInDependencies'] },
+  guest_cluster: { actions: [], edits: ofRoles, views: ['showInDependencies'] },
+  nlb_cluster: { actions: [], edits: ofRoles, views: ['showInDependencies'] },
   affinity_rule: { actions: [], edits: named, views: [] },
+  application: { actions: [], edits: ['addToRecovery', ...named], views: ['showInDependencies'] },
+  tier: { actions: [], edits: named, views: [] },
+  replication: { actions: [], edits: named, views: [] },
+  backup: { actions: [], edits: named, views: [] },
   scenario: { actions: [], edits: named, views: ['stepThrough'] },
 };
 
 const clusteredMachine: KindMenu = {
   actions: ['fail', 'shutDown', 'moveTo'],
-  edits: ['changeOwner', 'changeMemory', 'moveToVolume', ...named],
+  edits: ['changeOwner', 'changeMemory', 'moveToVolume', ...ofRoles],
   views: bothViews,
 };
 

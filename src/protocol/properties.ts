@@ -50,7 +50,7 @@ export interface FormField {
   readonly key: string;
   readonly label: string;
   /** A `line` is a text of full width. */
-  readonly control: 'text' | 'choice' | 'list' | 'line';
+  readonly control: 'text' | 'choice' | 'list' | 'line' | 'needs';
   /** Empty if the design does not state it, or if the selected elements differ. */
   readonly value: string;
   /** What applies while the field is empty. */
@@ -64,6 +64,8 @@ export interface FormField {
   readonly choices: readonly FieldChoice[];
   /** The entries of a list. */
   readonly items: readonly FieldChoice[];
+  /** For `needs`: rows that are all needed, each with its alternatives. */
+  readonly alternatives?: readonly (readonly FieldChoice[])[];
   readonly findings: readonly FormFinding[];
   /** Fields of which this choice selects one, by its key. The design changes when that field gets a value. */
   readonly variants?: readonly FormField[];

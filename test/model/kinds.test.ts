@@ -44,6 +44,10 @@ affinity_rule the_affinity_rule { kind = different_node  groups = [A, B] }
 virtual_machine the_virtual_machine { host = the_node  memory = 1GB }
 guest_cluster the_guest_cluster { members = [A, B] }
 nlb_cluster the_nlb_cluster { members = [A, B] }
+application the_application { needs = A }
+tier the_tier { rto = 1h }
+replication the_replication { destination = the_server }
+backup the_backup { destination = the_server }
 scenario the_scenario { }
 `;
 
@@ -85,7 +89,17 @@ const places: readonly Place[] = [
     does: 'allows defaults for',
     kinds: namespaces,
     has: (kind) => mayContain('defaults', kind),
-    except: ['adapter', 'affinity_rule', 'guest_cluster', 'nlb_cluster', 'scenario'],
+    except: [
+      'adapter',
+      'affinity_rule',
+      'guest_cluster',
+      'nlb_cluster',
+      'application',
+      'tier',
+      'replication',
+      'backup',
+      'scenario',
+    ],
   },
   {
     file: 'src/diagram/anchors.ts',

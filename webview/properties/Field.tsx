@@ -3,10 +3,10 @@
 import { createContext, type ComponentChildren, type VNode } from 'preact';
 import { useContext, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { BlockStep, FormAction, FormField, FormFinding, FormRefusal } from '../../src/protocol/properties';
-import { IconButton, LinkButton } from '../shared/controls';
-import { Icon } from '../shared/icons';
+import { LinkButton } from '../shared/controls';
 import { isShortcut } from '../shared/keys';
 import { ChoiceControl, TextControl } from './controls';
+import { Entries, Needs } from './Entries';
 
 export interface FormServices {
   /** Resolves when the form shows the result; with the reason if nothing was changed. */
@@ -112,7 +112,7 @@ export function Field({ field, row }: FieldProps): VNode {
     if (sent.current?.text === text) return sent.current.answer;
     const answer = act({ type: 'set', field: key, text, step: row?.step }).then((reason) => {
       setRefused(reason?.refused);
-      if (reason && control !== 'choice' && control !== 'list') return false;
+      if (reason && (control === 'text' || control === 'line')) return false;
       if (sent.current?.text === text) sent.current = undefined;
       setDraft((now) => (now === text ? undefined : now));
       return !reason;
@@ -148,7 +148,7 @@ export function Field({ field, row }: FieldProps): VNode {
     draft === undefined ? field.isInherited && 'inherited' : !variants && 'typed',
     isInvalid && 'invalid',
   ];
-  const listed = items.map((item) => item.value);
+  const names = { ...common, choices, onRemove: () => focus(name) };
   const unset = field.isRequired
     ? []
     : [{ value: '', label: ['', 'none', 'different'].includes(placeholder) ? 'Not set' : `Not set (${placeholder})` }];
@@ -171,33 +171,10 @@ export function Field({ field, row }: FieldProps): VNode {
             />
           )}
           {control === 'list' && (
-            <div class="entries">
-              {items.length > 0 && (
-                <ul aria-label={label}>
-                  {items.map((item, index) => (
-                    <li key={item.value}>
-                      <span>{item.label}</span>
-                      <IconButton
-                        title={`Remove ${item.label} from ${label}`}
-                        onClick={() => {
-                          setItems(listed.filter((_, at) => at !== index));
-                          focus(name);
-                        }}
-                      >
-                        <Icon name="close" size={12} />
-                      </IconButton>
-                    </li>
-                  ))}
-                </ul>
-              )}
-              <ChoiceControl
-                {...common}
-                value=""
-                text={items.length > 0 ? 'Add…' : undefined}
-                choices={[{ value: '', label: 'Add…' }, ...choices.filter((choice) => !listed.includes(choice.value))]}
-                onSelect={(added) => setItems([...listed, added])}
-              />
-            </div>
+            <Entries {...names} items={items} text={items.length > 0 ? 'Add…' : undefined} onChange={setItems} />
+          )}
+          {control === 'needs' && (
+            <Needs {...names} rows={field.alternatives ?? []} onChange={(text) => void commit(text)} />
           )}
           {(control === 'text' || control === 'line') && (
             <TextControl

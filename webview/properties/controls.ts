@@ -15,7 +15,7 @@ export function registerDropdown(): void {
   provideVSCodeDesignSystem().register(vsCodeDropdown(), vsCodeOption());
 }
 
-interface ControlProps {
+export interface ControlProps {
   /** Identifies the control for the keyboard focus. */
   readonly name: string;
   readonly label: string;

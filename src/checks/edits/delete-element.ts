@@ -19,6 +19,7 @@ import { groupMbAtStart } from '../queries/load';
 import { nameIndexOf, referencesOf, resolveReference } from '../queries/names';
 import { classKeysOf } from './anti-affinity';
 import { nodesByFreeMemory, type DesignEdit } from './change-element';
+import { removeNeeds } from './dependency';
 import { resourcesAndMachines } from './machine-folder';
 import {
   declarationBefore,
@@ -50,6 +51,8 @@ const dispensable: ReadonlySet<string> = new Set([
   'rack',
   'witness_site',
   'guid_on',
+  'tier',
+  'protected_by',
 ]);
 
 /** Returns a function that checks whether text is inside one of the blocks. */
@@ -176,11 +179,15 @@ function keptItems({ places }: Mention, { value }: Attribute) {
 }
 
 /** Takes the deleted elements out of an attribute; undefined if the attribute cannot do without them. */
-function withoutMention(mention: Mention, attribute: Attribute): readonly Edit[] | undefined {
+function withoutMention(mention: Mention, attribute: Attribute, hasOtherCopies: boolean): readonly Edit[] | undefined {
   const { declaration } = mention;
   const { name, value, span } = attribute;
   const kept = keptItems(mention, attribute);
-  if (value?.kind === 'list' && kept.length > 0) return keepInList(declaration, value, kept);
+  const needs = name.text === 'needs' && removeNeeds(declaration, value, mention.places);
+  if (needs) return [needs];
+  // Without its empty list, a role could inherit a copy that it never had.
+  const staysEmpty = name.text === 'protected_by' && hasOtherCopies;
+  if (value?.kind === 'list' && (kept.length > 0 || staysEmpty)) return keepInList(declaration, value, kept);
   return dispensable.has(name.text) ? [removeKeepingComments(declaration, span)] : undefined;
 }
 
@@ -251,7 +258,7 @@ function withoutOverlaps(edits: readonly Edit[]): readonly Edit[] {
 }
 
 /**
- * Deletes top-level or nested blocks. Lists lose their names, the roles of a node get other owners, and scenarios lose their
+ * Deletes top-level or nested blocks. Lists and needs lose their names, the roles of a node get other owners, and scenarios lose their
  * expectations about them. A scenario that acts on them is deleted too, as is an affinity rule that is left with one role.
  * Refuses if another element needs one of them.
  */
@@ -270,6 +277,9 @@ export function deleteElements(design: Design, elements: readonly BlockAt[]): De
   const isDeleted = insideOf(deleted);
   const owners = newOwners(cluster, isDeleted);
   const users = [...unnamedUsers(cluster, isDeleted)];
+  const hasOtherCopies = [...cluster.replications.all, ...cluster.backups.all].some(
+    (copy) => !isDeleted(placeOf(copy)),
+  );
   const edits = deleted.map((one) => removeBlock(design, one));
   for (const mention of mentions) {
     const { item, blocks, declaration, places } = mention;
@@ -280,7 +290,7 @@ export function deleteElements(design: Design, elements: readonly BlockAt[]): De
       owner !== undefined
         ? [{ place, newText: writeName(owner) }]
         : item.kind === 'attribute'
-          ? withoutMention(mention, item)
+          ? withoutMention(mention, item, hasOtherCopies)
           : item.kind === 'expect' && [removeKeepingComments(declaration, item.span)];
     if (own) edits.push(...own);
     else users.push(userOf(mention));

@@ -1,7 +1,8 @@
-/** Edits of `depends_on` expressions. */
+/** Edits of the expressions in `depends_on` and `needs`. */
 
-import type { Edit, Place } from '../../language/declaration';
+import type { Edit, Place, Declaration } from '../../language/declaration';
 import { isBareName, writeString } from '../../language/tokens';
+import type { Value } from '../../language/tree';
 import { hasImpliedDependencies, type Resource } from '../../model/elements';
 import type { Dependency } from '../../model/values';
 import {
@@ -12,6 +13,7 @@ import {
   insertStatements,
   removal,
   removeStatement,
+  replaceKeepingComments,
 } from './text';
 
 const operators: ReadonlySet<string> = new Set(['and', 'or']);
@@ -108,4 +110,30 @@ function operandAt(operands: readonly Dependency[], offset: number): number {
     else high = middle - 1;
   }
   return low;
+}
+
+/** Removes the names at some places from the needs of an application; undefined if none would remain. */
+export function removeNeeds(
+  declaration: Declaration,
+  needs: Value | undefined,
+  places: readonly Place[],
+): Edit | undefined {
+  const starts = new Set(places.map(({ span }) => span.start));
+  const write = (value: Value): readonly string[] => {
+    if (!('operands' in value))
+      return starts.has(value.span.start) ? [] : [declaration.text.slice(value.span.start, value.span.end)];
+    const kept = value.operands.flatMap(write);
+    const text = kept.join(` ${value.kind} `);
+    return kept.length < 2 ? kept : [value.parenthesized ? `(${text})` : text];
+  };
+  const [text] = needs ? write(needs) : [];
+  if (!needs || text === undefined) return undefined;
+  // The span of `(A) and B` begins inside the parentheses, and that of `A and (B)` ends there.
+  const before = /[(\s]*$/.exec(declaration.text.slice(0, needs.span.start))?.[0].trimStart() ?? '';
+  const after = /^(?:\s*\))*/.exec(declaration.text.slice(needs.span.end))?.[0] ?? '';
+  return replaceKeepingComments(
+    declaration,
+    { start: needs.span.start - before.length, end: needs.span.end + after.length },
+    text,
+  );
 }

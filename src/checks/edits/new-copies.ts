@@ -19,6 +19,7 @@ import { formatDuration } from '../../model/duration';
 import { allGroups, findGroup } from '../../model/guest-clusters';
 import { machinesOf } from '../../model/owners';
 import { siteOf } from '../../model/sites';
+import type { Ref } from '../../model/values';
 import { distinct, groupBy, present } from '../../util/arrays';
 import { releaseName } from '../queries/releases';
 import { addBlocks, addDefault, inLineBreaksOf, withValues, type NewTopBlock, type WrittenValues } from './new-blocks';
@@ -34,7 +35,7 @@ import {
   type TemplateContext,
   type TemplateOf,
 } from './templates';
-import { addToList, attributeIn } from './text';
+import { addToList, attributeIn, replaceKeepingComments } from './text';
 
 /** Returns the blocks that get the lists: that of the role, unless a virtual machine differs from the others in it. */
 function listHoldersOf(cluster: Cluster, owners: readonly DataOwner[]): readonly DataOwner[] {
@@ -47,12 +48,25 @@ function listHoldersOf(cluster: Cluster, owners: readonly DataOwner[]): readonly
   );
 }
 
+function listedFor(cluster: Cluster, owner: DataOwner): readonly Ref[] {
+  return owner.values.protected_by ?? roleOfOwner(cluster, owner)?.values.protected_by ?? [];
+}
+
+/** Takes a copy out of `protected_by`. An empty list stays, so that no other one is inherited. */
+export function removeProtection(cluster: Cluster, copy: Copy, owners: readonly DataOwner[]): readonly Edit[] {
+  return listHoldersOf(cluster, owners).flatMap((holder) => {
+    const written = attributeIn(holder.block, 'protected_by')?.value;
+    const list = writeNames(listedFor(cluster, holder).filter(({ key }) => key !== copy.key));
+    return written
+      ? replaceKeepingComments(holder.declaration, written.span, list)
+      : withValues(holder, { protected_by: list });
+  });
+}
+
 /** Adds a copy to the `protected_by` of virtual machines and other roles: in `defaults`, if all roles of a file get it. */
 export function protectWith(design: Design, name: string, owners: readonly DataOwner[]): readonly Edit[] {
   const { cluster } = design;
-  const copiesOf = (owner: DataOwner) =>
-    owner.values.protected_by ?? roleOfOwner(cluster, owner)?.values.protected_by ?? [];
-  const listFor = (holder: DataOwner): string => writeNames([...copiesOf(holder), { name }]);
+  const listFor = (holder: DataOwner): string => writeNames([...listedFor(cluster, holder), { name }]);
   const extend = (holder: DataOwner): readonly Edit[] => {
     const list = attributeIn(holder.block, 'protected_by')?.value;
     return list?.kind === 'list'
@@ -62,7 +76,7 @@ export function protectWith(design: Design, name: string, owners: readonly DataO
   const inheritsInFile = ({ kind, block, declaration }: DataOwner): string | undefined =>
     kind === 'group' && !attributeIn(block, 'protected_by') ? declaration.file : undefined;
   const heirs = groupBy(allGroups(cluster), inheritsInFile);
-  const lacking = owners.filter((owner) => !copiesOf(owner).some(({ key }) => key === name.toLowerCase()));
+  const lacking = owners.filter((owner) => !listedFor(cluster, owner).some(({ key }) => key === name.toLowerCase()));
   return [...groupBy(listHoldersOf(cluster, lacking), inheritsInFile)].flatMap(([file, holders]) => {
     const areAll = file !== undefined && holders.length > 1 && holders.length === heirs.get(file)?.length;
     return (

@@ -254,7 +254,7 @@ export const passthroughTemplate: TemplateOf = (context) => {
 };
 
 export const workloadTemplate: TemplateOf = ({ parent, offered }) => ({
-  name: offered.name(`${parent?.block.label?.text ?? 'VM'} Application`),
+  name: offered.name(`${parent?.block.label?.text ?? 'VM'} Workload`),
   fields: [field('workload', 'monitored')],
   write: (label, values) => ({ inner: [{ keyword: 'workload', label, attributes: attributesOf('workload', values) }] }),
 });

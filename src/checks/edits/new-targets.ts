@@ -8,7 +8,7 @@ import { distinct, present } from '../../util/arrays';
 import { findMember, memberKinds } from '../queries/applications';
 import { writeTerm } from './dependency';
 import { withValues } from './new-blocks';
-import { attributesOf, field, textsIn, type TemplateContext, type TemplateOf } from './templates';
+import { attributesOf, field, textsIn, type TemplateContext, type TemplateOf, writeNames } from './templates';
 
 /** Returns the selected elements that an application can need. Another resource stands for its role. */
 export function selectedMembers({ cluster, selected }: TemplateContext): readonly Member[] {
@@ -29,13 +29,12 @@ export function selectedMembers({ cluster, selected }: TemplateContext): readonl
 
 export const applicationTemplate: TemplateOf = (context) => {
   const { cluster, offered } = context;
-  const selected = selectedMembers(context);
-  const members = selected.length > 0 ? selected : dataOwnersOf(cluster).slice(0, 1);
-  if (members.length === 0) return { refused: 'Add a role first: an application consists of roles.' };
+  const terms = selectedMembers(context).map(({ name }) => writeTerm(name));
+  if (dataOwnersOf(cluster).length === 0) return { refused: 'Add a role first: an application consists of roles.' };
   return {
     name: offered.name('Application1'),
     fields: [
-      field('application', 'needs', members.map(({ name }) => writeTerm(name)).join(' and ')),
+      field('application', 'needs', terms.join(' and ') || undefined),
       ...(cluster.tiers.all.length > 0 ? [field('application', 'tier')] : []),
     ],
     write: (label, values) => ({
@@ -52,19 +51,26 @@ const holders = {
   doc: 'Applications, roles and virtual machines that get this tier.',
 } as const;
 
-export const tierTemplate: TemplateOf = ({ cluster, offered }) => ({
-  name: offered.name('Tier1'),
-  fields: [
-    field('tier', 'rto', '4h'),
-    field('tier', 'rpo'),
-    field('tier', 'disaster_rto', '1d'),
-    field('tier', 'disaster_rpo', '1d'),
-    { name: 'holders', label: 'Applies to', schema: holders, automatic: 'none yet' },
-  ],
-  write: (label, values) => ({
-    blocks: [{ keyword: 'tier', label, attributes: attributesOf('tier', values) }],
-    edits: textsIn(values['holders'])
-      .flatMap((name) => present(findMember(cluster, name.toLowerCase(), [holders.to, ...holders.orTo])))
-      .flatMap((holder) => withValues(holder, { tier: writeName(label) })),
-  }),
-});
+export const tierTemplate: TemplateOf = (context) => {
+  const { cluster, offered } = context;
+  const selected = selectedMembers(context).filter(({ values }) => 'tier' in values);
+  const holderOf = (key: string): Member | undefined =>
+    selected.find((member) => member.key === key) ?? findMember(cluster, key, [holders.to, ...holders.orTo]);
+  const value = selected.length > 0 ? writeNames(selected) : undefined;
+  return {
+    name: offered.name('Tier1'),
+    fields: [
+      field('tier', 'rto', '4h'),
+      field('tier', 'rpo'),
+      field('tier', 'disaster_rto', '1d'),
+      field('tier', 'disaster_rpo', '1d'),
+      { name: 'holders', label: 'Applies to', schema: holders, value, automatic: 'none yet' },
+    ],
+    write: (label, values) => ({
+      blocks: [{ keyword: 'tier', label, attributes: attributesOf('tier', values) }],
+      edits: textsIn(values['holders'])
+        .flatMap((name) => present(holderOf(name.toLowerCase())))
+        .flatMap((holder) => withValues(holder, { tier: writeName(label) })),
+    }),
+  };
+};

@@ -1,5 +1,6 @@
 /** The list of all kinds of facts, in the order in which they are computed. */
 
+import { copyFacts } from './copies';
 import type { FactTable } from './fact';
 import { groupFacts, machineFacts } from './groups';
 import { nameFacts } from './names';
@@ -11,7 +12,7 @@ import type { FactTypes, Facts } from './types';
 export const factTables: readonly FactTable<FactTypes>[] = [
   fileFacts,
   { ...nameFacts, ...nodeFacts, ...storageFacts, ...groupFacts, ...machineFacts, ...capacityFacts, ...affinityFacts },
-  { ...zoningFacts, ...loadFacts },
+  { ...zoningFacts, ...loadFacts, ...copyFacts },
 ];
 
 /** Names of all kinds of facts. Other tables refer to a kind by its index here. */

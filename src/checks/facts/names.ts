@@ -26,9 +26,11 @@ export const nameFacts: FactTable<NameFacts> = {
   networkUses: { collect: (bound, design) => usesIn(bound, design, 'network') },
   resourceUses: { collect: (bound, design) => usesIn(bound, design, 'resource') },
   storageUses: {
-    about: ['storage=', 'replica', 'scenario'],
+    about: ['storage=', 'replica', 'backup', 'scenario'],
     collect: (bound, design) => usesIn(bound, design, 'storage'),
   },
+  tierUses: { about: ['tier='], collect: (bound, design) => usesIn(bound, design, 'tier') },
+  copyUses: { about: ['protected_by='], collect: (bound, design) => usesIn(bound, design, 'backup') },
   takenValues: {
     collect: ({ uses }) =>
       ofEach(uses, ({ attribute, ref }) => (exclusive.has(attribute) ? [[attribute, ref.key] as const] : [])),

@@ -38,14 +38,24 @@ export interface MachineFacts {
   readonly standaloneOnDisk: VirtualMachine;
 }
 
+/** Facts about what replications and backups protect. */
+export interface CopyFacts {
+  /** By `copyFactKey` with the reason why they are not copied, or else with each holder of their data: virtual machines and roles. */
+  readonly protectedNames: string;
+  /** By replication key: the memory of each of its virtual machines that should run. */
+  readonly replicaBytes: number;
+}
+
 /** Facts about names: which are used, which are not declared, and which may be declared in text that could not be read. */
 export interface NameFacts {
   /** By disk key: one entry for each use of the disk. */
   readonly diskUses: true;
-  /** By name in lower case: one entry for each reference to a network, a resource or a storage. */
+  /** By name in lower case: one entry for each reference to a network, a resource, a storage, a tier or a copy. */
   readonly networkUses: true;
   readonly resourceUses: true;
   readonly storageUses: true;
+  readonly tierUses: true;
+  readonly copyUses: true;
   /** By attribute: names to which it is set. Only for attributes whose value must be unique. */
   readonly takenValues: string;
   /** By name in lower case: references in scenarios that can mean a group. */
@@ -173,7 +183,16 @@ export interface BrokenText {
 
 /** Facts that declarations state about each other, by kind. A lookup by key returns them in the order of the declarations. */
 export interface FactTypes
-  extends FileFacts, NameFacts, StorageFacts, GroupFacts, MachineFacts, CapacityFacts, AffinityFacts, NodeFacts {}
+  extends
+    FileFacts,
+    NameFacts,
+    StorageFacts,
+    GroupFacts,
+    MachineFacts,
+    CapacityFacts,
+    AffinityFacts,
+    NodeFacts,
+    CopyFacts {}
 
 /** Returns the facts under a key, in the order of the declarations. */
 export type Facts = { readonly [F in keyof FactTypes]: (key: string) => readonly FactTypes[F][] };

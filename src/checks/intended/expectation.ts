@@ -17,7 +17,11 @@ const ownStates: Readonly<Record<SubjectKind, Readonly<Record<string, string>>>>
   disk: { up: 'online', down: 'failed' },
   workload: ofServices,
   guest_cluster: ofServices,
-  application: { ...ofServices, offline: 'down', failed: 'down' },
+  application: {
+    ...Object.fromEntries(expectedStates.map((state) => [state, 'down'])),
+    ...ofServices,
+    serving: 'serving',
+  },
   nlb_cluster: { ...ofServices, down: 'offline' },
 };
 
@@ -70,7 +74,9 @@ export function intendedExpectation(line: LooseLine): string | undefined {
     return state === undefined || period === undefined ? undefined : `cluster ${state}${period}`;
   }
   const kindAt = all.findIndex((word) => isSubjectKind(word) && !(node && word === 'node'));
-  const written = subjectKinds.find((kind) => kind === all[kindAt]);
+  // A loose line has one word for workloads and applications.
+  const isApplication = all[kindAt] === 'workload' && name.kinds.includes('application');
+  const written = isApplication ? 'application' : subjectKinds.find((kind) => kind === all[kindAt]);
   const words = all.filter((_, index) => index !== kindAt);
   const subject = written ? `${written} ${name.written}` : name.written;
   if (words.includes('outage')) {

@@ -80,3 +80,12 @@ export function neededBy(expression: Dependency | undefined): readonly string[] 
   const [first = [], ...others] = expression.operands.map((operand) => new Set(neededBy(operand)));
   return [...first].filter((key) => others.every((one) => one.has(key)));
 }
+
+/** Formats an expression with explicit parentheses. */
+export function formatExpression(expression: Dependency): string {
+  if (expression.kind === 'resource') return expression.ref.name;
+  const parts = expression.operands.map((operand) =>
+    operand.kind === 'resource' ? formatExpression(operand) : `(${formatExpression(operand)})`,
+  );
+  return parts.join(` ${expression.kind} `);
+}

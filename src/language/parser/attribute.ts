@@ -1,6 +1,7 @@
 /** Parses an attribute, `name = value`. */
 
 import { attributeSchema, blockSchema } from '../schema/schema';
+import { speedOfByteRate } from '../schema/units';
 import { coveringSpan } from '../span';
 import { writeName, writeString, type Token } from '../tokens';
 import type { Attribute, Value, Word } from '../tree';
@@ -54,8 +55,12 @@ function typeOf(parent: string | undefined, name: string): string | undefined {
   return schema && attributeSchema(schema, name)?.type;
 }
 
-/** Reads and reports a text with spaces that lacks its quotation marks: `Windows Server 2022`. */
+/** Reads and reports a text with spaces that lacks its quotation marks: `Windows Server 2022`. `200 MB/s` is one value, too. */
 function withFurtherWords(cursor: Cursor, value: Value | undefined): Value | undefined {
+  if (value?.kind === 'number' && onSameLine(cursor.peek()) && speedOfByteRate(value.text + cursor.peek().text)) {
+    const unit = cursor.next();
+    return { kind: 'string', span: coveringSpan(value.span, spanOf(unit)), text: `${value.text} ${unit.text}` };
+  }
   if (value?.kind !== 'name' || cursor.lastEnd() !== value.span.end) return value;
   while (continuesText(cursor)) cursor.next();
   if (cursor.lastEnd() === value.span.end) return value;

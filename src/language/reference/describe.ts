@@ -1,7 +1,7 @@
 /** Describes the type, range and default of an attribute, for hovers and the language reference. */
 
-import { pluralOf } from '../../util/text';
-import type { AttributeSchema } from '../schema/types';
+import { pluralOf, formatList } from '../../util/text';
+import type { AttributeSchema, Referring } from '../schema/types';
 import { writeDuration, writeSize, writeSpeed } from '../schema/units';
 import { versions, type Version } from '../schema/version';
 import { isBareName, writeString } from '../tokens';
@@ -14,15 +14,19 @@ function write(schema: AttributeSchema, value: string | number | boolean): strin
   return typeof value === 'string' && !isBareName(value) ? writeString(value) : String(value);
 }
 
+function nounsOf({ to, orTo = [] }: Referring): readonly string[] {
+  return [to, ...orTo].map((kind) => (kind === 'group' ? 'role' : kind.replaceAll('_', ' ')));
+}
+
 /** Describes the type of an attribute: `size`, `one of save, turn_off`, `list of nodes`. */
 export function describeType(schema: AttributeSchema): string {
   switch (schema.type) {
     case 'keyword':
       return `one of ${schema.words.map((word) => write(schema, word)).join(', ')}`;
     case 'reference':
-      return schema.to.replaceAll('_', ' ');
+      return formatList(nounsOf(schema), 'or');
     case 'references':
-      return `list of ${pluralOf(schema.to === 'group' ? 'role' : schema.to.replaceAll('_', ' '))}`;
+      return `list of ${formatList(nounsOf(schema).map(pluralOf))}`;
     case 'string':
       return 'text';
     case 'strings':

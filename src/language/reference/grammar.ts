@@ -1,6 +1,6 @@
 /** Generates the TextMate grammar that highlights designs. */
 
-import { actionForms, expectedStates } from '../schema/actions';
+import { actionForms, expectedStates, subjectKinds } from '../schema/actions';
 import { blocks } from '../schema/schema';
 import type { AttributeSchema } from '../schema/types';
 import { durationUnits, sizeUnits, speedUnits } from '../schema/units';
@@ -65,9 +65,10 @@ export function grammarJson(): object {
           { include: '#strings' },
           { include: '#numbers' },
           rule('keyword.operator.word', anyOf(expectations)),
+          rule('keyword.operator.word', `${anyOf(['data'])}\\s+${anyOf(['loss'])}`),
           rule('support.function.action', `(?<=[0-9a-z]\\s)${anyOf(verbs)}(?=\\s+(?:[a-z_]|\\[))`),
           rule('support.constant.state', anyOf([...expectedStates, 'running', 'stopped'])),
-          rule('storage.type', anyOf([...others, 'workload', 'guest_cluster', 'nlb_cluster', 'cluster'])),
+          rule('storage.type', anyOf([...others, ...subjectKinds, 'cluster'])),
           rule('storage.type', `${anyOf(['all'])}\\s+${anyOf(['services'])}`),
           rule('variable.other', name),
         ],

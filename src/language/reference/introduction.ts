@@ -156,11 +156,13 @@ export const setupsSection = `## Common setups
 | --- | --- | --- |
 | file server, DHCP or another role | a \`group\` with its disk, address and name, and a \`file_server\`, or a \`resource\` of its \`type\` | |
 | SQL Server on a Cluster Shared Volume | a \`resource\` with \`type = "SQL Server"\` and the \`path\` of its data | one folder: name further volumes in \`depends_on\` |
-| SQL Server availability group | an \`availability_group\` with its [replicas](#replicas) | the amount of lost data is not calculated |
+| SQL Server availability group | an \`availability_group\` with its [replicas](#replicas) | lost data is the \`lag\` that you state |
 | availability group with a replica in a failover cluster instance | the instance as a role, and a \`replica\` with \`failover_mode = manual\` on its owner | the replica neither moves with the instance nor needs its disks, so [some verdicts are wrong](rules/replica/cluster-instance.md) |
 | scale-out file server as a role | a \`file_server\` with \`scale_out = true\`, and a \`file_share\` on a Cluster Shared Volume | |
 | Storage Replica between sites | a \`storage\` in each site, and a [replica](#replicas) in each disk | log volumes are not declared |
-| Hyper-V Replica | only the source | the manual failover is not simulated: what is lost with the site stays down |
+| Hyper-V Replica | a [\`replication\`](#replication) to a \`server\`, and \`protected_by\` on the roles | its failover is calculated, not simulated |
+| backup | a [\`backup\`](#backup), and \`protected_by\` on the roles | retention is not described |
+| single host with a replica | one \`node\` with \`local_volumes\`, virtual machines outside roles, and a \`replication\` | warnings say that nothing is highly available |
 | witness share on a virtual machine of the cluster | the name of that virtual machine as the server in \`witness\` | reported as an error, because it is lost with the cluster |
 | arrays mirrored synchronously between sites | one \`storage\` without \`site\` | it outlasts each site |
 | storage networks | \`role = cluster\` for SMB Direct (RDMA) between nodes, \`role = none\` for iSCSI | |
@@ -197,10 +199,11 @@ A \`scenario\` contains lines \`at TIME ACTION\` and \`expect RESULT [TIME]\`.
 
 Results:
 
-- \`NAME STATE [on NODE]\`, where STATE is one of ${codeList(expectedStates)}. \`serving\` means that clients can use it: the guest operating system or application has started.
+- \`NAME STATE [on NODE]\`, where STATE is one of ${codeList(expectedStates)}. \`serving\` means that clients can use it: the guest operating system or workload has started. An application is \`serving\` or \`down\`.
 - \`all services serving\`: every virtual machine, workload, role, guest cluster and NLB cluster that should run, protected or not.
 - \`NAME owned by NODE\`
 - \`outage of NAME below DURATION\`, \`no outage of NAME\`
+- \`no data loss\`, \`no data loss of NAME\`: for the whole run, without a time
 - \`cluster running\`, \`cluster stopped\`
 
 NAME is one of the following. If several have the name, put the kind first: ${codeList(subjectKinds)}.

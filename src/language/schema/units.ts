@@ -85,3 +85,9 @@ export function joinedDuration(text: string): string | undefined {
 export function writeSpeed(megabits: number): string {
   return write(speedUnits, megabits, 'Mbps');
 }
+
+/** Returns `1600Mbps` for `200MB/s` or `200 MB/s`, as backup products show a rate; undefined for any other text. */
+export function speedOfByteRate(text: string): string | undefined {
+  const [, number, prefix] = /^(\d+(?:\.\d+)?)\s*([MG])B\/s$/.exec(text) ?? [];
+  return prefix && `${Number(number) * 8}${prefix}bps`;
+}

@@ -10,6 +10,7 @@ import {
   writeDuration,
   writeSize,
   writeSpeed,
+  speedOfByteRate,
 } from '../../language/schema/units';
 import type { Value } from '../../language/tree';
 import { countOf } from '../../util/text';
@@ -43,6 +44,11 @@ export function readNumber(name: string, schema: NumberSchema, value: Value, rep
     return undefined;
   };
   if (value.kind === 'string') {
+    const rate = schema.type === 'speed' && speedOfByteRate(value.text);
+    if (rate)
+      return wrong(`${name} is written in bits per second: ${rate}.`, [
+        reporter.replacement(`Write ${rate}`, value.span, rate),
+      ]);
     const parts = numberWithUnit.exec(value.text.trim());
     const plain = `${parts?.[1] ?? ''}${parts?.[2] ?? ''}`;
     const result = parts ? toBaseUnit(schema, Number(parts[1]), parts[2]) : undefined;

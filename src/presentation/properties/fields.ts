@@ -1,5 +1,6 @@
 /** Makes the field for an attribute from its schema: control, value, default, origin and help. */
 
+import { writeTerm } from '../../checks/edits/dependency';
 import { statedAttribute, type FormAttribute, type FormBlock } from '../../checks/edits/properties/blocks';
 import { candidatesFor } from '../../checks/edits/properties/names';
 import { newWitnessDisk, witnessKindOf, type WitnessKind } from '../../checks/edits/properties/witness';
@@ -119,6 +120,26 @@ function nameChoice(name: string, { type }: AttributeSchema): FieldChoice {
   return { value: type === 'references' ? writeName(name) : name, label: name };
 }
 
+/** Returns the control for the needs of an application; undefined if they are nested too deeply for rows. */
+function needsControl(
+  cluster: Cluster,
+  attribute: FormAttribute,
+  value: Value | undefined,
+  block: FormBlock | undefined,
+): Pick<FormField, 'control' | 'choices' | 'alternatives'> | undefined {
+  const operandsOf = (kind: 'and' | 'or', part: Value): readonly Value[] =>
+    'operands' in part && part.kind === kind ? part.operands.flatMap((operand) => operandsOf(kind, operand)) : [part];
+  const rows = (value ? operandsOf('and', value) : []).map((row) => operandsOf('or', row));
+  const names = candidatesFor(cluster, attribute, block);
+  if (names.length > maxChoices || !rows.flat().every((term) => 'text' in term)) return undefined;
+  const choiceOf = (name: string): FieldChoice => ({ value: writeTerm(name), label: name });
+  return {
+    control: 'needs',
+    choices: names.map(({ name }) => choiceOf(name)),
+    alternatives: rows.map((row) => row.map((term) => choiceOf(fieldTextOf(term, attribute.schema)))),
+  };
+}
+
 /** Returns the field for an attribute with this value, or with none. */
 export function fieldWithValue(
   cluster: Cluster,
@@ -151,12 +172,22 @@ export function fieldWithValue(
     help: helpFor(cluster, schema, usual),
     choices: choices ?? [],
     items: choices ? names.map((name) => declared(name) ?? nameChoice(name, schema)) : [],
+    ...(attribute.name === 'needs' && needsControl(cluster, attribute, value, block)),
   };
 }
 
-/** Returns what the short form of a virtual machine implies for an attribute. */
+/** Returns what the role or the short form of a virtual machine implies for an attribute. */
 function impliedText(cluster: Cluster, { keyword, label }: FormBlock, name: string): string | undefined {
   const machine = keyword === 'virtual_machine' ? cluster.virtualMachines.get(label.toLowerCase()) : undefined;
+  if (machine && (name === 'tier' || name === 'protected_by') && !machine.values[name]) {
+    const ofRole = cluster.groups.get(machine.group)?.values[name] ?? [];
+    return (
+      [ofRole]
+        .flat()
+        .map((ref) => ref.name)
+        .join(', ') || undefined
+    );
+  }
   if (!machine?.shortForm) return undefined;
   if (name === 'configuration') return machine.values.configuration?.name;
   const terms = name === 'depends_on' ? dependencyTermsOf(machine.values.depends_on) : undefined;

@@ -8,6 +8,7 @@ import { blockLabelOf } from '../../checks/queries/syntax';
 import type { ShapeKind } from '../../diagram/diagram';
 import type { Finding, Place } from '../../language/declaration';
 import { blockSchema, isBlockName, type BlockName } from '../../language/schema/schema';
+import { recoveryAttributes } from '../../language/schema/targets';
 import { formSections, type BlockSchema, type FormSection } from '../../language/schema/types';
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
@@ -109,16 +110,25 @@ class FormBuilder {
     this.#findings = new FormFindings(findings, subjects.flat());
   }
 
+  /** A role and its only virtual machine share their fields for recovery: those of the role, unless the machine has a value. */
+  #applies(blocks: Subject, attribute: FormAttribute): boolean {
+    const [machines, roles] = this.parts;
+    if (!machines || !roles || !(attribute.name in recoveryAttributes)) return true;
+    return blocks === (machines.some((machine) => statedAttribute(machine, attribute)) ? machines : roles);
+  }
+
   fields(): readonly { readonly attribute: FormAttribute; readonly field: FormField }[] {
     return this.parts.flatMap((blocks, index) =>
-      attributesOf(this.#cluster, blocks).map((attribute) => {
-        const field = attributeField(this.#cluster, blocks, attribute, this.#findings);
-        const isRepeated = index > 0 && attribute.name === 'assumed';
-        return {
-          attribute,
-          field: isRepeated ? { ...field, label: `${field.label} (${blocks[0].schema.noun})` } : field,
-        };
-      }),
+      attributesOf(this.#cluster, blocks)
+        .filter((attribute) => this.#applies(blocks, attribute))
+        .map((attribute) => {
+          const field = attributeField(this.#cluster, blocks, attribute, this.#findings);
+          const isRepeated = index > 0 && attribute.name === 'assumed';
+          return {
+            attribute,
+            field: isRepeated ? { ...field, label: `${field.label} (${blocks[0].schema.noun})` } : field,
+          };
+        }),
     );
   }
 
@@ -239,10 +249,16 @@ function sectionOf(
   };
 }
 
-/** Sections with rows stay in view, and so does the first that can get some. Several others are folded into one. */
-function markSecondary(sections: readonly FormSectionView[]): readonly FormSectionView[] {
+/** Sections with rows stay in view, and so do the first that can get some and, with tiers or copies, Recovery. Several others are folded into one. */
+function markSecondary(
+  { tiers, replications, backups }: Cluster,
+  sections: readonly FormSectionView[],
+): readonly FormSectionView[] {
   const main = sections.find(({ additions }) => additions.length > 0);
-  const others = sections.filter((one) => one.rows.length === 0 && one !== main);
+  const hasRecovery = [tiers, replications, backups].some(({ all }) => all.length > 0);
+  const others = sections.filter(
+    (one) => one.rows.length === 0 && one !== main && !(hasRecovery && one.title === 'Recovery'),
+  );
   return sections.map((one) => ({ ...one, isSecondary: others.length > 1 && others.includes(one) }));
 }
 
@@ -325,7 +341,10 @@ export function presentForm(
       first.schema.blocks?.some((keyword) => blockSchema(keyword)?.section === title) === true,
     ),
   );
-  const sections = markSecondary(all.filter((one) => one.fields.length + one.rows.length + one.additions.length > 0));
+  const sections = markSecondary(
+    design.cluster,
+    all.filter((one) => one.fields.length + one.rows.length + one.additions.length > 0),
+  );
   return {
     icon: isBlockName(first.keyword) ? iconOf(first.keyword) : 'resource',
     ...headingOf(main),

@@ -13,6 +13,10 @@ import { lazyEntry, type TreeEntry } from './tree';
 const icons: Readonly<Record<FaultKind, string> & Record<string, string>> = {
   virtual_machine: 'vm',
   workload: 'window',
+  application: 'browser',
+  tier: 'target',
+  replication: 'sync',
+  backup: 'history',
   group: 'package',
   service: 'gear',
   file_server: 'folder-library',

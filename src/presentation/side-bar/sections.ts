@@ -3,6 +3,7 @@
 import { ids, machineClustersOf, resourceId } from '../../diagram/ids';
 import { joinDetails, resourceKinds, resourceTypeName } from '../../diagram/labels';
 import { stateLook } from '../../diagram/paint/states';
+import { applicationCard } from '../../diagram/views/applications';
 import {
   networkCard,
   networkRoles,
@@ -33,6 +34,7 @@ import type { RowTone, SideBarRow } from '../../protocol/side-bar';
 import { adapterSubject, replicaSubject } from '../../run/subjects';
 import { groupBy } from '../../util/arrays';
 import { formatCount, formatNumber, formatSome } from '../../util/text';
+import { describeCopy, describeTier } from './recovery';
 import { elementRow, entryOf, plainRow, type TreeInput } from './rows';
 import { lazyEntry, type TreeEntry } from './tree';
 import { scenarioVerdict, type ScenarioOutcome } from './verdicts';
@@ -273,6 +275,30 @@ function networkSection(input: TreeInput): TreeEntry {
   return section(row, entries.length, () => entries);
 }
 
+function applicationSections(input: TreeInput): readonly TreeEntry[] {
+  const entries = input.cluster.applications.all.map((application) => {
+    const { id, kind, name, state, detail } = applicationCard(application, input);
+    return { row: elementRow(input, { id, kind, name, state }, detail ?? '') };
+  });
+  const down = entries.filter(({ row }) => row.tone === 'bad').length;
+  const description = joinDetails(formatNumber(entries.length), down > 0 ? `${formatNumber(down)} down` : undefined);
+  const row = { label: 'Applications', icon: 'browser', description, menu: additions(input.source, 'addApplication') };
+  return entries.length > 0 ? [section(row, entries.length, () => entries)] : [];
+}
+
+function recoverySections(input: TreeInput): readonly TreeEntry[] {
+  const { tiers, replications, backups } = input.cluster;
+  const entries = [...tiers.all, ...replications.all, ...backups.all].map((element) => {
+    const { kind, name } = element;
+    const description =
+      element.kind === 'tier' ? joinDetails(...describeTier(element)) : `${kind} ${describeCopy(element)}`;
+    return { row: plainRow(input, { id: `${kind}:${name}`, kind, name, state: undefined }, description) };
+  });
+  const menu = additions(input.source, 'addToRecovery');
+  const row = { label: 'Tiers and Copies', icon: 'target', description: formatNumber(entries.length), menu };
+  return entries.length > 0 ? [section({ ...row, children: 'collapsed' }, entries.length, () => entries)] : [];
+}
+
 function scenarioSection({ cluster, source }: TreeInput, outcomes: ReadonlyMap<string, ScenarioOutcome>): TreeEntry {
   const entries = cluster.scenarios.all.map(({ name, key }): TreeEntry => {
     const element = ids.scenario(name);
@@ -289,7 +315,7 @@ function scenarioSection({ cluster, source }: TreeInput, outcomes: ReadonlyMap<s
   return section({ label: 'Scenarios', icon: 'beaker', description, menu }, entries.length, () => entries);
 }
 
-/** Returns Roles, Nodes, Storage, Networks and Scenarios. `outcomes` has the scenarios that have run, by their keys. */
+/** Applications, tiers and copies have sections only where they exist. `outcomes` has the scenarios that have run, by their keys. */
 export function sideBarSections(
   source: DiagramSource,
   outcomes: ReadonlyMap<string, ScenarioOutcome>,
@@ -307,6 +333,7 @@ export function sideBarSections(
   const withoutQuorum = nodes.filter((node) => input.nodeState(node) === 'no_quorum').length;
   const notUp = nodes.filter((node) => input.nodeState(node) !== 'up').length - withoutQuorum;
   return [
+    ...applicationSections(input),
     section(
       {
         label: 'Roles',
@@ -336,6 +363,7 @@ export function sideBarSections(
       () => storages,
     ),
     networkSection(input),
+    ...recoverySections(input),
     scenarioSection(input, outcomes),
   ];
 }

@@ -1,5 +1,6 @@
 /** The hover over names, paths, keywords, attributes and actions. */
 import { MarkupKind, type Hover } from 'vscode-languageserver';
+import { formatExpression } from '../../checks/queries/dependencies';
 import type { DeclaredName } from '../../checks/queries/names';
 import { formatBytes } from '../../diagram/labels';
 import { stateViewOf } from '../../diagram/state-view';
@@ -18,11 +19,15 @@ import { atVersion, type Version } from '../../language/schema/version';
 import { spanTouches, type Position, type Span } from '../../language/span';
 import type { AtStatement, NumberValue, Value } from '../../language/tree';
 import type { Cluster } from '../../model/cluster';
+import { copiesOf, type DataOwner } from '../../model/copies';
 import { formatDuration } from '../../model/duration';
 import { labelOfKind } from '../../model/kinds';
 import { runningMemory } from '../../model/memory';
 import { isPlacedByLoad, groupOfDisk, machinesOf } from '../../model/owners';
 import { resolvePath } from '../../model/paths';
+import { tierOf } from '../../model/tiers';
+import { describeCopy, describeTier } from '../../presentation/side-bar/recovery';
+import { present } from '../../util/arrays';
 import { countOf, formatList } from '../../util/text';
 import { describeFreeMemory, freeMemoryOfNodes, hasKnownPlacement } from './free-memory';
 import { adapterFacts, describeReplica, infrastructureFacts, type ElementFacts } from './infrastructure-facts';
@@ -206,6 +211,11 @@ const ofDisk: ElementFacts = (cluster, key) => {
   ];
 };
 
+function recoveryFacts(cluster: Cluster, owner: DataOwner): ReturnType<ElementFacts> {
+  const [tier, copies] = [tierOf(cluster, owner), copiesOf(cluster, owner).map(({ name }) => name)];
+  return [tier && `tier ${tier.name}`, copies.length > 0 ? `protected by ${formatList(copies)}` : undefined];
+}
+
 const ofMachine: ElementFacts = (cluster, key) => {
   const machine = cluster.virtualMachines.get(key);
   if (!machine) return [];
@@ -215,6 +225,7 @@ const ofMachine: ElementFacts = (cluster, key) => {
     withSize(runningMemory(machine) || undefined, 'memory'),
     countOf(processors, 'processor'),
     group ? `in role ${group.name}` : host ? `on ${host.name}, not clustered` : 'not clustered',
+    ...recoveryFacts(cluster, machine),
   ];
 };
 
@@ -258,6 +269,7 @@ const facts: Readonly<Record<string, ElementFacts>> = {
       owner === undefined ? undefined : `owned by ${owner}`,
       group && countOf(machinesOf(group).length, 'virtual machine'),
       group && countOf(group.resources.length, 'resource'),
+      ...(group && machinesOf(group).length === 0 ? recoveryFacts(cluster, group) : []),
     ];
   },
   affinity_rule: (cluster, key) => {
@@ -280,6 +292,13 @@ const facts: Readonly<Record<string, ElementFacts>> = {
     const farm = cluster.nlbClusters.get(key);
     return [farm?.values.members && `members ${formatList(farm.values.members.map(({ name }) => name))}`];
   },
+  application: ({ applications }, key) => {
+    const { needs, tier } = applications.get(key)?.values ?? {};
+    return [needs && `needs ${formatExpression(needs)}`, tier && `tier ${tier.name}`];
+  },
+  tier: ({ tiers }, key) => present(tiers.get(key)).flatMap(describeTier),
+  replication: ({ replications }, key) => present(replications.get(key)).map(describeCopy),
+  backup: ({ backups }, key) => present(backups.get(key)).map(describeCopy),
   scenario: (cluster, key) => {
     const scenario = cluster.scenarios.get(key);
     return [scenario && countOf(scenario.statements.length, 'statement')];

@@ -130,7 +130,8 @@ function ambiguityError(design: Design, element: ElementUses, name: string): str
   const changed = lost ?? taken;
   const at = changed && locationOfPlace(design, changed.ref.place);
   if (!at) return undefined;
-  return `${name} in ${describePlace(design, at)} would then refer to another element. Write its kind before the name, or use another name.`;
+  const advice = changed.attribute === undefined ? 'Write its kind before the name, or use' : 'Use';
+  return `${name} in ${describePlace(design, at)} would then refer to another element. ${advice} another name.`;
 }
 
 function spellingError(name: string): string | undefined {

@@ -76,9 +76,8 @@ function typeInValue(schema: AttributeSchema): SemanticTokenTypes | undefined {
   switch (schema.type) {
     case 'reference':
     case 'references':
-      return typeOf(schema.to);
     case 'dependency':
-      return variable;
+      return typeOf(schema.to);
     case 'keyword':
     case 'boolean':
       return enumMember;

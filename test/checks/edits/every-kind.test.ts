@@ -17,6 +17,7 @@ import { newDesignText } from '../../../src/extension/features/new-design/design
 import { additions } from '../../../src/extension/features/side-bar/additions';
 import { createDocument } from '../../../src/language/document';
 import { blocks, blockSchema, topKeywords } from '../../../src/language/schema/schema';
+import { dataOwnersOf } from '../../../src/model/copies';
 import { readDesign, type Design } from '../../../src/model/design';
 import { unique } from '../../../src/util/arrays';
 import { anyDesign } from '../../analysis/any-design';
@@ -52,11 +53,19 @@ function apply(design: Design, edit: Exclude<DesignEdit, { refused: string }>, b
   return { after, errors: errorsOf(after).filter((error) => !codes.has(error.split(' ')[0])) };
 }
 
+/** An application is added from a selection. */
+function topPlace({ cluster }: Design, kind: NewElementPlace['kind']): NewElementPlace {
+  const selected = dataOwnersOf(cluster)
+    .slice(0, 2)
+    .map((owner) => `${owner.kind}:${owner.name}`);
+  return kind === 'application' ? { kind, selected } : { kind };
+}
+
 /** Returns every top-level kind, and every kind of nested block in the first block that can have it. */
 function placesIn(design: Design): readonly NewElementPlace[] {
   const parents = unique(blocksOf(design), ({ block }) => block.keyword.text);
   return [
-    ...topKinds.map((kind) => ({ kind })),
+    ...topKinds.map((kind) => topPlace(design, kind)),
     ...parents.flatMap((parent) =>
       (blockSchema(parent.block.keyword.text)?.blocks ?? []).filter(isAddableKind).map((kind) => ({ kind, parent })),
     ),
@@ -134,7 +143,7 @@ describe.each([
       if ('refused' in usual) throw new Error(usual.refused);
       const count = Math.min(2, usual.maxCount);
       const [name] = newNames(design, usual.name ?? '', count);
-      design = accepted(design, addElements(design, { kind }, { count }));
+      design = accepted(design, addElements(design, topPlace(design, kind), { count }));
       const own = blocksOf(design)
         .filter(({ block }) => block.label?.text === name)
         .slice(0, 1);

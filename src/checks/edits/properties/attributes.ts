@@ -172,7 +172,13 @@ export function changeAttribute(
   text: string,
 ): FormEdit {
   const [first] = selected;
-  if (!first || text.trim() === '') return removeValue(design, selected, attribute);
+  if (!first || text.trim() === '') {
+    const removal = removeValue(design, selected, attribute);
+    // Only an empty list takes a role out of the copies that others inherit, too.
+    return 'refused' in removal && attribute.name === 'protected_by'
+      ? setValue(design, selected, attribute, { written: '[]' })
+      : removal;
+  }
   const read = (block: FormBlock): TypedValue =>
     readTyped(text, attribute.schema, {
       cluster: design.cluster,
@@ -181,7 +187,7 @@ export function changeAttribute(
     });
   const value = read(first);
   if ('refused' in value) return value;
-  // A resource can only be named within its role.
+  // A resource can only be named within its role, and an application not by itself.
   const isLocal =
     attribute.schema.type === 'dependency' || ('to' in attribute.schema && attribute.schema.to === 'resource');
   return (

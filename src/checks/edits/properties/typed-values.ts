@@ -2,7 +2,13 @@
 
 import { parseDeclaration } from '../../../language/parser/parse';
 import type { AttributeSchema } from '../../../language/schema/types';
-import { durationUnits, millisecondsOf, sizeUnits, writeDuration } from '../../../language/schema/units';
+import {
+  durationUnits,
+  millisecondsOf,
+  sizeUnits,
+  writeDuration,
+  speedOfByteRate,
+} from '../../../language/schema/units';
 import { writeName, writeString } from '../../../language/tokens';
 import { readValue } from '../../../model/bind/read-value';
 import { createReporter } from '../../../model/bind/report';
@@ -91,9 +97,8 @@ function readAmount(typed: string, schema: SchemaOf<keyof typeof examples>, cont
   const [, number, unit = ''] = amount.exec(text) ?? [];
   if (number === undefined) return unreadable;
   if (schema.type === 'size' && unit === '') return sizeWithoutUnit(number, context);
-  // Backup products show rates in bytes.
-  if (schema.type === 'speed' && /^[MG]B\/s$/.test(unit))
-    return { written: `${Number(number) * 8}${unit.charAt(0)}bps` };
+  const rate = schema.type === 'speed' && speedOfByteRate(text);
+  if (rate) return { written: rate };
   const written = {
     integer: unit === '' ? '' : undefined,
     number: unit === '' || unit === '%' ? '' : undefined,

@@ -40,7 +40,9 @@ export const duplicateName: DeclarationRule = {
 };
 
 function secondOf(element: LabeledElement, { cluster }: Design, namespace: Namespace): readonly Found[] {
-  const earlier = firstNamed(cluster, namespace, element.key);
+  // `protected_by` names both kinds of copies.
+  const replication = namespace === 'backup' ? cluster.replications.get(element.key) : undefined;
+  const earlier = replication ?? firstNamed(cluster, namespace, element.key);
   // Duplicate implied names follow from duplicate virtual machines or groups, which are reported themselves.
   if (!earlier || earlier.block === element.block || element.isImplied === true) return [];
   const [first, one] = [declaredNameOf(cluster, earlier), declaredNameOf(cluster, element)];

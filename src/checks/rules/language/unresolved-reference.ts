@@ -10,7 +10,7 @@ import { elementKinds, type Namespace } from '../../../model/kinds';
 import type { Ref } from '../../../model/values';
 import { ofEach, concatenated } from '../../../util/arrays';
 import { foreignParts } from './action-parts';
-import { differsByNumber, nearest } from '../../../util/text';
+import { differsByNumber, nearest, formatList } from '../../../util/text';
 import { writeTerm } from '../../edits/dependency';
 import { insertAfter, writtenValue } from '../../edits/new-blocks';
 import { insertion, lineBreakOf } from '../../edits/text';
@@ -65,7 +65,9 @@ function unresolved(bound: BoundDeclaration, design: Checked, reference: Referen
       ...(meant === undefined ? [] : [rename(bound, design, reference, meant, isSure)]),
       ...others.slice(0, maxOffered).map((name) => rename(bound, design, reference, name, false)),
       // A third site that was not meant would make a witness in one of the two look safe.
-      ...declare(design, reference, meant === undefined && locations.length < 2),
+      ...kindsToDeclare(reference).flatMap((kind) =>
+        declare(design, reference, kind, meant === undefined && locations.length < 2),
+      ),
     ],
   };
 }
@@ -73,7 +75,12 @@ function unresolved(bound: BoundDeclaration, design: Checked, reference: Referen
 /** A name in a scenario can mean many kinds of elements. */
 function describeMissing({ namespaces, attribute }: Reference): string {
   const isSpecific = namespaces.length === 1 || attribute !== undefined;
-  return isSpecific ? `No ${namespaces.map((one) => elementKinds[one].label).join(' or ')}` : 'Nothing in the design';
+  return isSpecific
+    ? `No ${formatList(
+        namespaces.map((one) => elementKinds[one].label),
+        'or',
+      )}`
+    : 'Nothing in the design';
 }
 
 /** Maximum number of other names to suggest for an undeclared one. */
@@ -250,17 +257,21 @@ function declareNodeLike(other: ClusterNode, name: string): Fix {
   };
 }
 
+/** Scenarios and applications only refer to existing elements. */
+function kindsToDeclare({ namespaces, attribute }: Reference): readonly Namespace[] {
+  if (attribute === undefined || attribute === 'needs') return [];
+  return attribute === 'protected_by' ? namespaces : namespaces.slice(0, 1);
+}
+
 /**
- * Returns the fix that declares the missing element above the declaration that uses it. Not offered in scenarios, which
- * only refer to existing elements. Preferred only for a site or rack without a similar name: other elements have
- * values that would be guessed.
+ * Returns the fix that declares the missing element above the declaration that uses it. Preferred only for a site or
+ * rack without a similar name: other elements have values that would be guessed.
  */
-function declare(design: Design, { ref, namespaces, attribute }: Reference, isAlone: boolean): readonly Fix[] {
-  const [namespace] = namespaces;
-  const body = namespace && attribute !== undefined ? bodyOf(design, namespace) : undefined;
+function declare(design: Design, { ref }: Reference, namespace: Namespace, isAlone: boolean): readonly Fix[] {
+  const body = bodyOf(design, namespace);
   const { declaration, span } = ref.place;
   const user = declaration.blocks.find((block) => block.span.start <= span.start && span.end <= block.span.end);
-  if (!namespace || body === undefined || !user) return [];
+  if (body === undefined || !user) return [];
   const name = writeName(ref.name);
   const last = namespace === 'node' ? design.cluster.nodes.all.at(-1) : undefined;
   if (last && !hasSyntaxErrors(last.declaration)) return [declareNodeLike(last, ref.name)];

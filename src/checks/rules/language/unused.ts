@@ -7,6 +7,7 @@ import { adaptersOf } from '../../../model/cabling';
 import { concatenated } from '../../../util/arrays';
 import { classKeysOf, writtenClassOf } from '../../edits/anti-affinity';
 import type { Checked } from '../../facts/types';
+import { copiesIn } from '../../queries/copies';
 import { isWitness } from '../../queries/disks';
 import { disksIn, elementsIn, groupsIn } from '../../queries/elements';
 import type { DeclarationRule, Found } from '../../rule';
@@ -15,7 +16,7 @@ import type { DeclarationRule, Found } from '../../rule';
 export const unused: DeclarationRule = {
   code: 'language/unused',
   severity: 'hint',
-  about: ['disk', 'network', 'storage', 'switch', 'anti_affinity_class_names='],
+  about: ['disk', 'network', 'storage', 'switch', 'tier', 'replication', 'backup', 'anti_affinity_class_names='],
   check: (bound, design) =>
     concatenated(
       unusedDisks(bound, design),
@@ -23,6 +24,8 @@ export const unused: DeclarationRule = {
       unusedNetworks(bound, design),
       unusedSwitches(bound, design),
       unusedClasses(bound, design),
+      unusedTiers(bound, design),
+      unusedCopies(bound, design),
     ),
 };
 
@@ -83,4 +86,16 @@ function unusedClasses(bound: BoundDeclaration, { cluster, facts }: Checked): re
         return faded(message, written.place);
       }),
     );
+}
+
+function unusedTiers({ parts }: BoundDeclaration, { facts }: Checked): readonly Found[] {
+  return parts.tiers
+    .filter(({ key }) => facts.tierUses(key).length === 0)
+    .map((tier) => faded(`No application, role or virtual machine has tier ${tier.name}.`, blockHeaderOf(tier)));
+}
+
+function unusedCopies(bound: BoundDeclaration, { facts }: Checked): readonly Found[] {
+  return copiesIn(bound)
+    .filter(({ key }) => facts.copyUses(key).length === 0)
+    .map((copy) => faded(`${copy.name} protects nothing: no protected_by names it.`, blockHeaderOf(copy)));
 }

@@ -14,20 +14,34 @@ export const impossibleState: DeclarationRule = {
   check: (bound, design) =>
     elementsIn(bound, 'scenario').flatMap(({ statements, declaration }) =>
       statements.flatMap((statement): readonly Found[] => {
-        if (statement.kind !== 'expect' || statement.term?.kind !== 'state') return [];
-        const { subject, state } = statement.term;
-        const place = { declaration, span: state.span };
+        if (statement.kind !== 'expect' || (statement.term?.kind !== 'state' && statement.term?.kind !== 'owned'))
+          return [];
+        const { term } = statement;
+        const { subject } = term;
+        const [state, node] = term.kind === 'state' ? [term.state, term.on] : [undefined, term.by];
+        const place = { declaration, span: (state ?? subject.name).span };
         const ref = { name: subject.name.text, key: subject.name.text.toLowerCase(), place };
         const kind = subjectKinds
           .filter((one) => one === (subject.kind?.text ?? one))
           .find((one) => spellingOf(design, { ref, namespaces: [one], attribute: undefined }) !== undefined);
+        if (kind === 'application' && node) {
+          const message = `Application ${ref.name} is on no node. Expect this of one of its roles.`;
+          return [{ message, place: { declaration, span: node.span } }];
+        }
+        if (!state) return [];
         const meant = stateWordFor(kind, state.text);
         if (meant === state.text) return [];
         return [
           {
             message: `${ref.name} never has the state ${state.text}: did you mean ${meant}?`,
             place,
-            fixes: [{ title: `Change to ${meant}`, preferred: true, edits: [{ place, newText: meant }] }],
+            fixes: [
+              {
+                title: `Change to ${meant}`,
+                preferred: kind !== 'application' || !/pending|partial/.test(state.text),
+                edits: [{ place, newText: meant }],
+              },
+            ],
           },
         ];
       }),

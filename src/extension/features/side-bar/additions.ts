@@ -7,7 +7,19 @@ export interface Addition {
   readonly adds: string;
 }
 
+const tier = {
+  adds: 'tier',
+  label: 'Tier',
+  description: 'how soon roles must be back, and how much data they may lose',
+} as const;
+
+const copies = [
+  { adds: 'backup', label: 'Backup', description: 'with any product' },
+  { adds: 'replication', label: 'Replication', description: 'Hyper-V Replica to a server outside the cluster' },
+] as const;
+
 export const additions = {
+  recovery: [...copies, tier],
   roles: [
     { adds: 'virtual_machine', label: 'Virtual machine', description: 'with a virtual hard disk' },
     { adds: 'file_server', label: 'File server', description: 'with a disk, an IP address and a name' },
@@ -17,6 +29,8 @@ export const additions = {
     { adds: 'guest_cluster', label: 'Guest cluster', description: 'a failover cluster of virtual machines' },
     { adds: 'nlb_cluster', label: 'NLB cluster', description: 'virtual machines that share the load' },
     { adds: 'affinity_rule', label: 'Affinity rule', description: 'keeps roles together or apart' },
+    { adds: 'application', label: 'Application', description: 'what users work with, and the roles that it needs' },
+    tier,
   ],
   nodes: [
     { adds: 'node', label: 'Node', description: 'connected like the others' },
@@ -27,6 +41,7 @@ export const additions = {
     { adds: 'disk', label: 'Disk', description: 'a Cluster Shared Volume, or one with a drive letter' },
     { adds: 'storage', label: 'Storage', description: 'an array or a pool' },
     { adds: 'quorum', label: 'Witness', description: 'a file share, a disk or a cloud account' },
+    ...copies,
   ],
   networks: [
     { adds: 'network', label: 'Network', description: 'connected to every node' },

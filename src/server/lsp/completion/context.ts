@@ -165,7 +165,7 @@ function afterWord(before: readonly Token[]): ExpectedText | undefined {
   if (last?.kind !== 'name' && last?.kind !== 'string') return { kind: 'item', operators: last?.kind === ')' };
   if (isValue) {
     const equals = equalsBefore(before, before.length) ?? 0;
-    return { kind: 'item', operators: attributeBefore(before, equals) === 'depends_on' };
+    return { kind: 'item', operators: ['depends_on', 'needs'].includes(attributeBefore(before, equals) ?? '') };
   }
   if (last.kind === 'name' && blockSchema(last.text)) return { kind: 'label', keyword: last.text };
   return last.kind === 'name' && keyedAttributes.has(last.text) ? { kind: 'key', attribute: last.text } : undefined;

@@ -30,6 +30,7 @@ const expectForms = [
   { pattern: `${subjects} owned by OWNER ${times}`, doc: 'The subject is owned by this node.' },
   { pattern: `outage of ${subjects} below DURATION`, doc: 'All outages of the subject together are shorter.' },
   { pattern: `no outage of ${subjects}`, doc: 'The subject has no outage.' },
+  { pattern: `no data loss of ${subjects}`, doc: 'No data is lost. With a subject, only its data counts.' },
   { pattern: `all services serving ${times}`, doc: 'Clients can use everything that should run.' },
   { pattern: `cluster running|stopped ${times}`, doc: 'The cluster has quorum, or has lost it.' },
 ];
@@ -82,7 +83,7 @@ const slots = new Map<string, readonly Namespace[]>([
   ...kindsBySlot,
   ...subjectKinds.map((kind) => [kind.toUpperCase(), [kind]] as const),
   ['OWNER', ['node']],
-  ['SUBJECT', ['group', 'resource', 'disk', 'node', 'workload']],
+  ['SUBJECT', ['application', 'group', 'resource', 'disk', 'node', 'workload']],
 ]);
 
 /** Returns which names can fill a placeholder after the earlier `words` of its statement; undefined if all can. */

@@ -1,22 +1,23 @@
 /** Completes the values of attributes: names, keywords, paths, durations and sizes. */
 
-import { namespacesOfAttribute } from '../../../model/bind/report';
-import { unique } from '../../../util/arrays';
 import { CompletionItemKind } from 'vscode-languageserver';
 import { nameIndexOf, type DeclaredName } from '../../../checks/queries/names';
 import { stateViewOf } from '../../../diagram/state-view';
 import { defaultIn } from '../../../language/reference/describe';
 import { quorumModels } from '../../../language/schema/cluster';
 import type { AttributeSchema, RefKind } from '../../../language/schema/types';
-import { durationUnits, sizeUnits, speedUnits, writeSize } from '../../../language/schema/units';
+import { durationUnits, sizeUnits, speedUnits, writeSize, writeDuration } from '../../../language/schema/units';
 import { atVersion, type Version } from '../../../language/schema/version';
 import { plainInSnippet, writeName, writeString } from '../../../language/tokens';
+import { namespacesOfAttribute } from '../../../model/bind/report';
 import type { Cluster } from '../../../model/cluster';
+import { replicationIntervals } from '../../../model/copies';
 import type { Design } from '../../../model/design';
 import type { Disk, Group } from '../../../model/elements';
 import { machineMb, machineOverheadMb } from '../../../model/memory';
 import { firstWithModel } from '../../../model/profile';
 import { failoverTargetsOf } from '../../../model/replicas';
+import { unique } from '../../../util/arrays';
 import { describeFreeMemory, freeMemoryOfNodes } from '../free-memory';
 import type { OpenBlock, TypedWord } from './context';
 import { rankByRelease, nameProposals, wordProposal, type Proposal } from './item';
@@ -72,7 +73,7 @@ function references(to: RefKind, question: ValueContext, attribute: string): rea
     const fits = (one: DeclaredName): boolean => near.has(one.key) && (wanted === undefined || one.kind === wanted);
     return nameProposals(design, to, typed, listed, fits);
   }
-  if (attribute === 'uplinks') {
+  if (attribute === 'uplinks' || to === 'application') {
     const own = question.frames.at(-1)?.label?.toLowerCase();
     return nameProposals(design, to, typed, listed, ({ key }) => key !== own);
   }
@@ -216,6 +217,8 @@ export function valueProposals(
           ])
         : unitProposals(typed, sizeUnits);
     case 'duration':
+      if (question.frames.at(-1)?.keyword === 'replication')
+        return replicationIntervals(question.design.cluster).map((ms) => wordProposal(writeDuration(ms)));
       return [...defaultProposal(schema, question), ...durationProposals(typed)];
     case 'speed':
       return [...defaultProposal(schema, question), ...unitProposals(typed, speedUnits)];

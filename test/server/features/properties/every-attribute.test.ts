@@ -74,6 +74,12 @@ virtual_machine "Machine 2" { memory = 1GB }
 affinity_rule Rule { kind = same_node  groups = [Group1] }
 guest_cluster Guests { members = [Machine1] }
 nlb_cluster Farm { members = [Machine1] }
+application Shop { needs = Machine1 }
+tier Tier1 { rto = 1h }
+tier "Tier 2" { rto = 1h }
+replication Replication1 { destination = Server1 }
+replication "Replication 2" { destination = Server1 }
+backup Nightly { destination = Server1 }
 `;
 
 type Place = readonly [elements: readonly string[], label: string, ...steps: readonly BlockStep[]];
@@ -117,6 +123,10 @@ const places: Readonly<Record<BlockName, Place | null>> = {
   workload: element('workload', 'Orders'),
   guest_cluster: element('guest_cluster', 'Guests'),
   nlb_cluster: element('nlb_cluster', 'Farm'),
+  application: element('application', 'Shop'),
+  tier: element('tier', 'Tier1'),
+  replication: element('replication', 'Replication1'),
+  backup: element('backup', 'Nightly'),
   scenario: null,
   defaults: null,
   include: null,
@@ -210,11 +220,13 @@ function samplesFor(schema: AttributeSchema): readonly [Sample, Sample] {
         [`${second}, ${first}`, [second, first]],
       ];
     }
-    case 'dependency':
+    case 'dependency': {
+      const [first, second] = namesOf(schema.to);
       return [
-        ['Resource 2', 'Resource 2'],
-        ['resource1 OR Resource 2', { or: ['Resource1', 'Resource 2'] }],
+        [second, second],
+        [`${first.toLowerCase()} OR ${second}`, { or: [first, second] }],
       ];
+    }
     case 'witness':
       return [
         ['\\\\Server1\\W', '\\\\Server1\\W', '.share'],

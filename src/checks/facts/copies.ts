@@ -1,0 +1,57 @@
+/**
+ * Facts about what replications and backups protect. They are names and numbers, and read only the name of a copy, so
+ * that typing in one role or copy does not check all the others again.
+ */
+
+import type { BoundDeclaration } from '../../model/bind/declaration';
+import { roleOfOwner, whyNotCopied, type DataOwner } from '../../model/copies';
+import { isOtherRole } from '../../model/elements';
+import { runningMemory } from '../../model/memory';
+import { shouldRun } from '../../model/owners';
+import { distinct, ofEach, present } from '../../util/arrays';
+import { holderKey, soleHoldersOf } from '../queries/copies';
+import { allGroupsIn, machinesIn } from '../queries/elements';
+import { noFacts, type FactTable } from './fact';
+import type { Checked, CopyFacts } from './types';
+
+export function copyFactKey(copy: string, detail: string): string {
+  return `${copy}\n${detail}`;
+}
+
+/** Returns each name in the `protected_by` of each virtual machine and other role of a declaration. */
+function protectionsIn(bound: BoundDeclaration, { cluster, facts }: Checked) {
+  const owners: readonly DataOwner[] = [...machinesIn(bound), ...allGroupsIn(bound).filter(isOtherRole)];
+  return ofEach(owners, (owner) => {
+    const role = roleOfOwner(cluster, owner);
+    const names = owner.values.protected_by ?? role?.values.protected_by ?? noFacts;
+    const guests = ofEach(facts.guestClusterOf(owner.key), (name) =>
+      present(cluster.guestClusters.get(name.toLowerCase())),
+    );
+    return distinct(names.map(({ key }) => key)).map((copy) => {
+      const kind = cluster.replications.spelling(copy) === undefined ? 'backup' : 'replication';
+      return { owner, role, copy, kind, obstacle: whyNotCopied(cluster, kind, owner, guests) };
+    });
+  });
+}
+
+export const copyFacts: FactTable<CopyFacts> = {
+  protectedNames: {
+    about: ['protected_by='],
+    collect: (bound, design) =>
+      ofEach(protectionsIn(bound, design), ({ owner, copy, obstacle }) =>
+        (obstacle ? [obstacle] : soleHoldersOf(design.cluster, owner).map(holderKey)).map(
+          (detail) => [copyFactKey(copy, detail), owner.name] as const,
+        ),
+      ),
+  },
+  replicaBytes: {
+    about: ['protected_by='],
+    collect: (bound, design) =>
+      ofEach(protectionsIn(bound, design), ({ owner, role, copy, kind, obstacle }) => {
+        if (kind !== 'replication' || obstacle || owner.kind === 'group') return noFacts;
+        return owner.values.state === 'running' && (!role || shouldRun(role))
+          ? [[copy, runningMemory(owner)] as const]
+          : noFacts;
+      }),
+  },
+};

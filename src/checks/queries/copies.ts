@@ -1,0 +1,40 @@
+/** Queries about replications and backups, and about where the data is that they protect. */
+
+import type { BoundDeclaration } from '../../model/bind/declaration';
+import type { Cluster } from '../../model/cluster';
+import type { Copy, DataOwner } from '../../model/copies';
+import { filePathsOf, providersOf, type StorageProvider } from '../../model/needs/storage';
+import { resolvePath } from '../../model/paths';
+import { computerKeysIn, shareOfPath, type providersOfShare } from '../../model/shares';
+import { ofEach, present } from '../../util/arrays';
+
+export function copiesIn({ parts }: BoundDeclaration): readonly Copy[] {
+  return [...parts.replications, ...parts.backups];
+}
+
+type Holder = Pick<StorageProvider, 'kind' | 'key' | 'name'>;
+
+export function holderKey({ kind, key }: Holder): string {
+  return `${kind} ${key}`;
+}
+
+/** Roles that serve a share are left out: finding one reads them all. */
+const holdersOfShare: typeof providersOfShare = (cluster, path) => [
+  ...present(shareOfPath(cluster, path)),
+  ...computerKeysIn(path).flatMap((key) => cluster.servers.get(key) ?? cluster.storages.get(key) ?? []),
+];
+
+/** Returns the storages, disks and computers that alone hold some of the data of a virtual machine or role. */
+export function soleHoldersOf(cluster: Cluster, owner: DataOwner): readonly Holder[] {
+  const resources = owner.kind === 'group' ? owner.resources : [owner];
+  const providers = ofEach(resources, (resource) => providersOf(cluster, resource, holdersOfShare));
+  const holders = providers.flatMap((provider): readonly Holder[] => {
+    const storage = provider.kind === 'disk' && !provider.replica ? provider.values.storage : undefined;
+    return storage ? [{ kind: 'storage', key: storage.key, name: storage.name }, provider] : [provider];
+  });
+  const isLocal =
+    owner.kind === 'virtual_machine' &&
+    owner.group === '' &&
+    filePathsOf(cluster, owner).some(({ text }) => resolvePath(cluster, text).kind === 'local');
+  return isLocal ? [...holders, ...present(cluster.nodes.get(owner.values.host?.key))] : holders;
+}

@@ -1,0 +1,33 @@
+/** The rule `copy/too-little-memory`, explained in docs/rules/copy/too-little-memory.md. */
+
+import { sizeUnits, writeSize } from '../../../language/schema/units';
+import { bytesPerMb, formatMemory } from '../../../model/memory';
+import { sum, sumBy } from '../../../util/arrays';
+import { setAttribute } from '../../edits/text';
+import { formatSomeNames } from '../../phrases';
+import { writtenValueOf } from '../../queries/syntax';
+import type { DeclarationRule } from '../../rule';
+
+/** Finds servers on which not all replicas can start. */
+export const tooLittleReplicaMemory: DeclarationRule = {
+  code: 'copy/too-little-memory',
+  severity: 'warning',
+  about: ['server'],
+  check: ({ parts }, { cluster, facts }) =>
+    parts.servers.flatMap((server) => {
+      const { memory } = server.values;
+      if (memory === undefined) return [];
+      const replications = cluster.replications.all.filter(({ values }) => values.destination?.key === server.key);
+      const needed = sumBy(replications, ({ key }) => sum(facts.replicaBytes(key)));
+      if (needed <= memory) return [];
+      const enough = Math.ceil(needed / sizeUnits.GB) * sizeUnits.GB;
+      const format = (bytes: number): string => formatMemory(bytes / bytesPerMb);
+      const edits = [setAttribute(server, 'memory', writeSize(enough))];
+      return {
+        message: `The replicas of ${formatSomeNames(replications)} need ${format(needed)} of memory, but ${server.name} has ${format(memory)}.`,
+        detail: 'Replicas of one priority only start if all of them fit beside those of the higher priorities.',
+        place: writtenValueOf(server, 'memory'),
+        fixes: [{ title: `Give ${server.name} ${format(enough)}`, preferred: false, edits }],
+      };
+    }),
+};

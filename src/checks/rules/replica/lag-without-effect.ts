@@ -1,0 +1,30 @@
+/** The rule `replica/lag-without-effect`, explained in docs/rules/replica/lag-without-effect.md. */
+
+import { isAvailabilityGroup } from '../../../model/elements';
+import { present } from '../../../util/arrays';
+import { attributeIn, removeKeepingComments } from '../../edits/text';
+import { disksIn, resourcesIn } from '../../queries/elements';
+import type { DeclarationRule } from '../../rule';
+
+/** Finds synchronous replicas that state a lag. One in `defaults` is meant for the others. */
+export const lagWithoutEffect: DeclarationRule = {
+  code: 'replica/lag-without-effect',
+  severity: 'warning',
+  about: ['lag='],
+  check: (bound) =>
+    [
+      ...disksIn(bound).flatMap(({ replica }) => present(replica)),
+      ...resourcesIn(bound)
+        .filter(isAvailabilityGroup)
+        .flatMap(({ replicas }) => replicas),
+    ].flatMap(({ name, block, declaration, isSynchronous }) => {
+      const lag = attributeIn(block, 'lag');
+      if (!lag || !isSynchronous) return [];
+      return {
+        message: `The replica on ${name} is synchronous, so its lag has no effect.`,
+        detail: 'If it can be behind, write mode = asynchronous.',
+        place: { declaration, span: lag.span },
+        fixes: [{ title: 'Remove lag', preferred: false, edits: [removeKeepingComments(declaration, lag.span)] }],
+      };
+    }),
+};
