@@ -14,7 +14,7 @@ import { historyOf } from '../run/history';
 import { lastStops, shownNodeState } from '../run/node-stops';
 import { observedState } from '../run/observed';
 import { endState, type ClusterState } from '../run/state';
-import { eventOf, subjectKey, type Outage, type Run, type Subject, type TraceEvent } from '../run/trace';
+import { eventOf, type Outage, type Run, type Subject, type TraceEvent } from '../run/trace';
 import { groupBy } from '../util/arrays';
 import { runToEnd } from '../util/slices';
 
@@ -119,7 +119,7 @@ interface RunFacts extends Pick<DiagramRun, 'initial' | 'final' | 'changing'> {
   /** The starts of the cluster, and the forced failovers. */
   readonly startsAndFailovers: readonly TraceEvent[];
   readonly beforeActions: ClusterState;
-  /** By `subjectKey`. */
+  /** By the name of their subject. */
   readonly outages: ReadonlyMap<string, readonly Outage[]>;
 }
 
@@ -129,7 +129,10 @@ function factsOf(run: Run): RunFacts {
   const changing = new Set<string>();
   for (const { changes } of run.events)
     for (const change of changes) if (change.property !== 'votes') changing.add(change.subject.name.toLowerCase());
-  const outages = groupBy(run.outages, ({ subject }) => subjectKey(subject));
+  const outages = groupBy(
+    [...run.outages, ...run.unlistedOutages.filter(({ began }) => began !== null)],
+    ({ subject }) => subject.name,
+  );
   const action = run.events.find(({ kind }) => kind === 'action');
   const beforeActions = action && action.time_ms > 0 ? historyOf(run).at(action.id - 1) : run.initial;
   const startsAndFailovers = run.events.filter(
@@ -162,7 +165,8 @@ export function sourceInRun(
     );
     return last?.subject.kind === 'cluster' && Number(last.details?.present) < Number(last.details?.needed);
   };
-  const outagesOf = (subject: Subject): readonly Outage[] => facts.outages.get(subjectKey(subject)) ?? [];
+  const outagesOf = (subject: Subject): readonly Outage[] =>
+    facts.outages.get(subject.name)?.filter((outage) => outage.subject.kind === subject.kind) ?? [];
   const staysDown = (subject: Subject): boolean =>
     outagesOf(subject).some(({ from_ms, to_ms }) => to_ms === null && from_ms <= Math.max(0, now));
   const isDown = (subject: Subject): boolean =>

@@ -48,6 +48,11 @@ describe('applications in the Dependencies view', () => {
     expect(lead + rest).toBe(words);
   });
 
+  it('keep the members of an NLB cluster apart from other virtual machines on their volume', async () => {
+    const diagram = await diagramOf(`${shop}\nnlb_cluster Farm { members = [RDS1, RDS2] }`, { view });
+    expect(shapeOf(diagram, 'nlb_cluster:Farm').accessibleName).toContain('needs 2 VMs');
+  });
+
   it('are in the formats for scripts', () => {
     const edges = sceneOf(shop, view).edges.filter(({ from }) => from.startsWith('gate:application:Shop/'));
     expect(edges.map(({ to }) => to)).toEqual(['resource:WEB1', 'resource:WEB2']);

@@ -74,7 +74,7 @@ export function reducePanel(state: PanelState, action: PanelAction): PanelState 
     case 'design':
       return withDesign(state, action.uri, action.view ?? state.view);
     case 'view':
-      return { ...state, view: action.view };
+      return { ...state, view: action.view, show: undefined };
     case 'select':
       return { ...state, selection: action.id === undefined ? undefined : { id: action.id, isPicked: true } };
     case 'show':

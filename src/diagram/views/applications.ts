@@ -113,7 +113,13 @@ export function applicationList(
     keyOf: ({ state, emphasis }) => (emphasis === 'marked' ? `${state}/marked` : state),
   }).map((entry): Card => {
     const [{ application, state, emphasis }] = entry.members;
-    if (!entry.toggle) return { ...applicationCard(application, input), emphasis, bold: true, detailPlace: 'below' };
+    if (!entry.toggle)
+      return {
+        ...applicationCard(application, input),
+        emphasis,
+        bold: true,
+        detailPlace: source.run ? 'auto' : 'below',
+      };
     const name = formatCount(entry.members.length, 'application');
     const list = nameListOf(entry, (member) => member.application.name);
     return withListLines(

@@ -32,7 +32,7 @@ import {
   type Emphasis,
 } from './dependency-nodes';
 import {
-  isAffected,
+  affectedAmong,
   isStepping,
   scopeOfRun,
   scopeOfUnit,
@@ -258,10 +258,9 @@ function summarize(drawn: readonly Drawn[], roles: readonly Role[]): View['sente
 }
 
 /** The line that unfolds the whole graph in a run. It names the affected roles that are left out. */
-function othersLine(hidden: readonly UnitAtStep[], input: ViewInput): LayoutBlock | undefined {
-  if (hidden.length === 0) return undefined;
-  const names = hidden
-    .filter((item) => isAffected(item, input))
+function othersLine(items: readonly UnitAtStep[], { units }: DependencyScope, input: ViewInput): LayoutBlock {
+  const names = affectedAmong(items, input)
+    .filter(({ id }) => units?.has(id) === false)
     .map(({ unit, role }) => (role?.info ?? unit.element).name);
   const detail = names.length === 0 ? undefined : `also affected: ${shortListOf(names, 2)}`;
   const toggle = { id: othersId, unfolded: input.unfolded.has(othersId) };
@@ -326,12 +325,7 @@ export async function dependenciesView(input: ViewInput, engine: LayoutEngine): 
   const isTooHigh = scope === ofRun && first.block.height > (input.options.height ?? 0) + maxExcess;
   const { drawn, block } = isTooHigh ? await layOut(true) : first;
 
-  const others =
-    ofRun &&
-    othersLine(
-      items.filter(({ id }) => ofRun.units?.has(id) === false),
-      input,
-    );
+  const others = ofRun && othersLine(items, ofRun, input);
   const signs = isStepping(input)
     ? undefined
     : legend(legendOf(drawn.flatMap(({ vertices }) => vertices)), input.width);

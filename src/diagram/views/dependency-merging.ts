@@ -60,13 +60,13 @@ function categoryOf({ unit: { element, isFrame } }: UnitAtStep) {
 /** Of an application with more members, those at one gate can share a card. */
 const maxSingleMembers = 8;
 
-/** Returns a key for each member of some applications. Only members with the same key can merge. */
-function memberKeys(applications: readonly UnitAtStep[], input: ViewInput): ReadonlyMap<string, string> {
+/** Returns a key for each member of some applications and clusters. Only members with the same key can merge. */
+function memberKeys(users: readonly UnitAtStep[], input: ViewInput): ReadonlyMap<string, string> {
   const keys = new Map<string, string>();
-  for (const { unit } of applications)
+  for (const { unit } of users)
     for (const { id, needs } of verticesOf(unit, input))
       for (const { to } of needs)
-        keys.set(to, `${keys.get(to) ?? ''}/${unit.needs.length > maxSingleMembers ? id : to}`);
+        keys.set(to, `${keys.get(to) ?? ''}/${isApplication(unit) && unit.needs.length <= maxSingleMembers ? to : id}`);
   return keys;
 }
 
@@ -79,7 +79,9 @@ export function mergeUnits(
 ): readonly MergedEntry<UnitAtStep>[] {
   const perRow = Math.max(2, Math.floor(input.width / cardPitch));
   const categories = groupBy(items, categoryOf);
-  const members = memberKeys(categories.get('application') ?? [], input);
+  const clusters = [...(categories.get('guest_cluster') ?? []), ...(categories.get('nlb_cluster') ?? [])];
+  const hasManyClusters = clusters.length > maxFrames;
+  const members = memberKeys([...(categories.get('application') ?? []), ...(hasManyClusters ? [] : clusters)], input);
   const isLarge = (categories.get('role')?.length ?? 0) + (categories.get('frame')?.length ?? 0) > maxMergedCards;
   const needsKey = ({ unit: { needs } }: UnitAtStep): string =>
     needs.length === 1 ? (needs[0] ?? '') : needs.join(' ');
@@ -114,9 +116,9 @@ export function mergeUnits(
   return [
     ...entriesOf('application', Infinity),
     ...roles,
-    // Among many roles, the members of guest clusters have no cards to point to, so these clusters merge too.
+    // Among many roles, the members of many guest clusters have no cards to point to, so these clusters merge too.
     ...(['guest role', 'guest_cluster', 'nlb_cluster'] as const).flatMap((scope) =>
-      entriesOf(scope, isLarge ? 1 : maxFrames),
+      entriesOf(scope, isLarge && hasManyClusters ? 1 : maxFrames),
     ),
     // Volumes with different users keep separate cards only while the roles above them do.
     ...entriesOf('disk', roles.every(isUniform) ? maxMergedCards : 2 * perRow, [needsKey], 2 * perRow),

@@ -22,7 +22,7 @@ export interface DrawnVertex extends Vertex {
 export type Emphasis = (id: string) => Card['emphasis'];
 
 /** All sizes are in px. */
-const minCardWidth = 116;
+const minCardWidth = 110;
 const maxCardWidth = 240;
 const framePadding = 8;
 /** Distance between a card and the gate of its fork. */
@@ -31,7 +31,7 @@ const stem = 6;
 const orderLabel = { x: 8, right: 90, height: 16 } as const;
 
 function orderArrowsOf({ id, after = [] }: DrawnVertex, emphasisOf: Emphasis): readonly Arrow[] {
-  const emphasis = emphasisOf(id) && 'dimmed';
+  const emphasis = emphasisOf(id) === 'dimmed' ? 'dimmed' : undefined;
   return after.map((to) => ({ from: id, to, line: { points: [], style: 'order', end: 'arrow', emphasis } }));
 }
 

@@ -88,16 +88,16 @@ export function isStepping({ source, options }: ViewInput): boolean {
   return source.run !== undefined && options.height !== undefined;
 }
 
-/** Whether the run changes a service at any time, so that all steps draw the same ones. */
-export function isAffected({ unit: { element }, role }: UnitAtStep, { source: { run } }: ViewInput): boolean {
-  if (!run) return false;
-  if (role)
-    return (
-      role.isAffected ||
-      role.info.machines.some(({ key }) => run.changing.has(key)) ||
-      run.changing.has(role.info.group?.key ?? '')
+/** Returns the services that have an outage at any time in the run or, if none has, the roles that move. */
+export function affectedAmong(items: readonly UnitAtStep[], { source: { run } }: ViewInput): readonly UnitAtStep[] {
+  const down = items.filter(({ unit: { element }, role }) => {
+    if (element.kind === 'guest_cluster' || element.kind === 'nlb_cluster') return run?.hasOutage(element);
+    if (element.kind === 'group' && role?.info.machines.length === 0) return run?.hasOutage(element);
+    return role?.info.machines.some(
+      (machine) => run?.hasOutage(machine) === true || machine.workloads.some((workload) => run?.hasOutage(workload)),
     );
-  return (element.kind === 'guest_cluster' || element.kind === 'nlb_cluster') && run.changing.has(element.key);
+  });
+  return down.length > 0 ? down : items.filter(({ role }) => role?.isAffected);
 }
 
 export function wholeScope(graph: DependencyGraph, roles: number, input: ViewInput): DependencyScope {
@@ -129,21 +129,18 @@ export function scopeOfUnit(graph: DependencyGraph, shown: DependencyUnit, input
 /** The applications that go down in a run with their members or, if none does, the affected roles. */
 export function scopeOfRun(graph: DependencyGraph, items: readonly UnitAtStep[], input: ViewInput): DependencyScope {
   const pinned = [...input.pinned].flatMap((id) => unitOfElement(graph, id, input) ?? []);
-  const down = graph.applications.filter(({ element }) =>
-    input.source.run?.hasOutage({ kind: 'application', name: element.name }),
+  const down = graph.applications.filter(
+    ({ element }) => element.kind === 'application' && input.source.run?.hasOutage(element),
   );
   const rankOf = (unit: DependencyUnit): number =>
     pinned.includes(unit) ? 0 : pinned.some(({ id }) => unit.needs.includes(id)) ? 1 : 2;
   const connected = down
     .toSorted((left, right) => rankOf(left) - rankOf(right))
     .slice(0, Math.max(1, Math.floor(input.width / applicationWidth)));
-  const affected = items.filter((item) => isAffected(item, input) || hasFailed(item.unit, input) === true);
-  const roles = affected.length > 0 ? affected : items.filter(({ role }) => role);
-  const units = withFailedNeeds(
-    graph,
-    [...(down.length > 0 ? connected : roles.map(({ unit }) => unit)), ...pinned],
-    input,
-  );
+  const affected =
+    down.length > 0 ? [] : [...affectedAmong(items, input), ...items.filter(({ unit }) => hasFailed(unit, input))];
+  const roles = down.length + affected.length > 0 ? affected : items.filter(({ role }) => role);
+  const units = withFailedNeeds(graph, [...connected, ...roles.map(({ unit }) => unit), ...pinned], input);
   return {
     units,
     listed: (down.length > 0 ? down : graph.applications).filter(({ id }) => !units.has(id)),

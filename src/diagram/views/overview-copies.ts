@@ -50,8 +50,8 @@ function destinationCard(destination: Destination, input: ViewInput): Card {
 /** All sizes are in px. */
 const [trunkX, lineHeight, maxCardWidth, maxArrowLength] = [14, 14, 260, 300];
 
-/** Lays out a row for each destination. Its arrow begins `gap` above the block, where the cluster ends. */
-export function destinationArea(input: ViewInput, gap: number): LayoutBlock {
+/** Lays out a row for each destination. Its arrow begins at the shape above, where the cluster ends. */
+export function destinationArea(input: ViewInput): LayoutBlock {
   const { cluster, width } = input;
   const cardWidth = Math.min(maxCardWidth, Math.floor(width * 0.45));
   const left = Math.min(maxArrowLength, width - cardWidth);
@@ -67,20 +67,20 @@ export function destinationArea(input: ViewInput, gap: number): LayoutBlock {
       lines: texts.flatMap((text) => wrapText(text, left - trunkX - 18, detailStyle)),
     };
   });
-  let above = gap;
   const blocks = rows.map(({ block, lines }): LayoutBlock => {
     const half = Math.ceil(block.height / 2);
     const arrowY = Math.max(half, lines.length * lineHeight);
-    const [height, start] = [arrowY + half, above];
-    above += height + cardGap;
+    const height = arrowY + half;
     const place: LayoutBlock['place'] = (canvas, x, top) => {
       const y = top + arrowY;
       block.place(canvas, x + left, y - half);
       canvas.marks.push(
         ...lines.map((text, index) => label(text, x + trunkX + 8, y - 5 - (lines.length - 1 - index) * lineHeight)),
       );
+      const above = canvas.cards.filter((card) => card.x <= x + trunkX);
+      const start = above.reduce((lowest, card) => Math.max(lowest, card.y + card.height - 1), 0);
       const points = [
-        { x: x + trunkX, y: top - start },
+        { x: x + trunkX, y: start },
         { x: x + trunkX, y },
         { x: x + left - 1, y },
       ];

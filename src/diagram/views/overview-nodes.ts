@@ -240,7 +240,7 @@ export function nodeArea(
   const listLines = folding.secondLines === true || hosts.length > maxNodes.inRun ? 2 : source.run ? 4 : 8;
   const cardsOf = (entries: readonly MergedEntry<Role>[], width: number): readonly Card[] =>
     entries.map((entry) => {
-      const lines = folding.storage === true && !entry.members[0].isAffected ? 0 : listLines;
+      const lines = (entry.members[0].isAffected ? folding.affectedRoles : folding.storage) === true ? 0 : listLines;
       const card = isGhost(entry.members[0]) ? ghostCard(entry) : withListLines(movableRoleCard(entry, input), lines);
       const isMachine = card.kind === 'virtual_machine';
       if (card.kind === 'availability_group' && hasReplicaLines(input)) return primaryLine(card);

@@ -255,18 +255,17 @@ function layOut(
   );
   const connected = stack([upper, storage.block], isTight ? 18 : 30);
   const devices = cardGrid(deviceCards(input), width);
-  const gap = isTight ? 8 : 14;
   const whole = stack(
     [
       devices,
       connected,
-      destinationArea(input, gap),
+      destinationArea(input),
       storage.witnessLine,
       cardGrid(nodes?.hasLinks === true ? [] : linkCards(links, input), width),
       unplacedArea(roles, input, folding),
       serviceArea(input, folding),
     ],
-    gap,
+    isTight ? 8 : 14,
   );
   return {
     ...whole,

@@ -16,7 +16,7 @@ import { totalDuration } from '../../run/outages';
 import type { ClusterState } from '../../run/state';
 import { declaredSubjects, holderOfReplica } from '../../run/subjects';
 import { subjectKey, subjectOf, type Run, type Subject } from '../../run/trace';
-import { groupBy } from '../../util/arrays';
+import { distinct, groupBy } from '../../util/arrays';
 import { countOf, formatState, shortListOf } from '../../util/text';
 import { formatOutageTotal } from '../result/reasons';
 
@@ -167,11 +167,14 @@ function foldedRow(rows: readonly Row[]): Row {
   return { ...mergedRow(rows), members: [...rows.slice(0, maxMembers), ...others] };
 }
 
-/** If there are too many rows, merges those that end alike. */
-function merged(rows: readonly Row[], max: number): readonly Row[] {
+/** If there are too many rows, merges those that end alike, except the `kept` ones. */
+function merged(rows: readonly Row[], max: number, kept: readonly string[] = []): readonly Row[] {
   if (rows.length <= max) return rows;
-  const alike = groupBy(rows, ({ bars, outage_ms }) => `${bars.at(-1)?.state ?? ''} ${String(outage_ms === 0)}`);
-  return [...alike.values()].map(foldedRow);
+  const alike = groupBy(
+    rows.filter(({ name }) => !kept.includes(name)),
+    ({ bars, outage_ms }) => `${bars.at(-1)?.state ?? ''} ${String(outage_ms === 0)}`,
+  );
+  return [...rows.filter(({ name }) => kept.includes(name)), ...Array.from(alike.values(), foldedRow)];
 }
 
 function withOutage({ outage_ms, members, ...own }: Row): TimelineRow {
@@ -289,6 +292,9 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
       .filter(isAffected);
   // A replica that has become the primary needs no row: the row of its role shows that.
   const outdated = affectedRows('replica').filter(({ bars }) => bars.some(({ state }) => state === 'outdated'));
+  const awaited = distinct(
+    run.outages.flatMap(({ subject, waits }) => (subject.kind === 'application' ? (waits.at(-1)?.members ?? []) : [])),
+  );
   const affected = [
     ...merged(affectedRows('switch'), maxRows.device),
     ...merged(affectedRows('adapter'), maxRows.device),
@@ -299,6 +305,7 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
     ...merged(
       roles.filter((row) => isAffected(row) && !isInGuests(row)),
       maxRows.role,
+      awaited.length <= maxRows.application ? awaited : [],
     ),
     ...merged(
       roles.filter((row) => isAffected(row) && isInGuests(row)),
