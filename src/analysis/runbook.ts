@@ -1,16 +1,22 @@
 /** The single failures of a design that keep services down, each with the steps that recover it, if there are any. */
 import type { Cluster } from '../model/cluster';
+import { copiesOf } from '../model/copies';
 import type { FaultKind } from '../model/kinds';
+import { DestroyedData } from '../model/needs/data';
 import { failsWith } from '../model/needs/failures';
+import { memberOfSubject } from '../run/applications';
 import { endState } from '../run/state';
-import { waysOf } from './failures/faults';
+import { type Fault, waysOf } from './failures/faults';
 import type { Loss } from './failures/losses';
-import { allDown, narrowOutcome } from './failures/outcome';
+import { allDown, narrowOutcome, worstOutcome } from './failures/outcome';
+import type { Service } from './failures/services';
 import type { FailureSimulator } from './failures/simulator';
 import { lossesDespiteQuorum } from './obstacles';
 import type { Progress } from './progress';
+import { type CopyUse, copyUsesAfter, hasCopies } from './recovery/copy-uses';
 import { findRecovery, lossesDespiteFailover, type Recovery } from './recovery/recovery';
-import type { SingleFault } from './tolerance/single-faults';
+import { timedRecovery } from './recovery/timed-runs';
+import type { SingleFault, SingleFaults } from './tolerance/single-faults';
 import { onlyLackHardware } from './tolerance/recoverable';
 
 /** Steps are only searched for this many failures: each search takes several runs. */
@@ -103,4 +109,42 @@ export function* sortByRecovery<T>(
     ),
     notSearched: [...cutShort, ...open.slice(maxSearchedFailures)],
   };
+}
+
+/** A single failure, and who needs a copy after it. */
+export interface CopyCase {
+  readonly fault: Fault;
+  readonly uses: readonly CopyUse[];
+}
+
+/** Finds the uses of copies for the failures that keep something down. As for targets, pools fail and whole networks do not. */
+export function* findCopyCases(
+  simulator: FailureSimulator,
+  { results, redundant }: SingleFaults,
+): Generator<Progress, { readonly cases: readonly CopyCase[]; readonly notSearched: readonly Fault[] }, undefined> {
+  if (!hasCopies(simulator.cluster)) return { cases: [], notSearched: [] };
+  const fatal = results.filter((failure) => failure.fault.kind !== 'network' && allDown(failure).length > 0);
+  const faults = [
+    ...redundant.filter(({ kind }) => kind === 'storage'),
+    ...fatal.toSorted((left, right) => rankOf(left) - rankOf(right)).map(({ fault }) => fault),
+  ];
+  const searched = faults.slice(0, maxSearchedFailures);
+  const cases: CopyCase[] = [];
+  for (const [done, fault] of searched.entries()) {
+    const progress = { done, total: searched.length };
+    yield progress;
+    const outcome = worstOutcome(simulator.outcomes([fault]));
+    cases.push({ fault, uses: copyUsesAfter(simulator, outcome, yield* timedRecovery(simulator, outcome, progress)) });
+  }
+  return { cases, notSearched: faults.slice(maxSearchedFailures) };
+}
+
+/** Returns what has its data destroyed by a failure, and is in no copy at all. */
+export function destroyedWithoutCopy(cluster: Cluster, fault: Fault, down: readonly Service[]): readonly Service[] {
+  const destroyed = new DestroyedData(cluster, [fault]);
+  return down.filter((service) => {
+    const owner = memberOfSubject(cluster, service);
+    const hasData = owner?.kind === 'virtual_machine' || owner?.kind === 'group';
+    return hasData && copiesOf(cluster, owner).length === 0 && destroyed.includesDirectly(owner);
+  });
 }

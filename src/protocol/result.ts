@@ -70,12 +70,21 @@ interface RecoveryPlan {
   readonly actions: readonly string[];
 }
 
+/** The way back from a replica server or backup. It is calculated, and cannot be stepped through. */
+export interface CopyEstimate {
+  readonly title: string;
+  /** Who is back when, and with which loss of data. */
+  readonly lines: readonly string[];
+  readonly assumed: string;
+}
+
 /** What to do about the services that stay down. */
 export interface RecoveryView {
   /** null if no step helps. */
   readonly plan: RecoveryPlan | null;
   /** What stays down in spite of any steps, and has to be repaired; empty if nothing. */
   readonly repairs: string;
+  readonly copies: readonly CopyEstimate[];
   /** The run has one failure and otherwise only steps of its recovery, so that the runbook covers it. */
   readonly isInRunbook: boolean;
   /** What to do until the repair, and the way back, after the forced steps of the run and those of the plan. */

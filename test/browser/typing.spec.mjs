@@ -17,7 +17,7 @@ describe('typing', () => {
     await page.locator('.activitybar').getByRole('tab', { name: 'HA Cluster' }).click();
     await page.locator('.sidebar').getByRole('button', { name: 'New Design…' }).click();
     const share = String.raw`\\DC1\Quorum`;
-    await answerNewDesign(page, ['hyperv', '2022', '3', 'csv', 'fc', '6 VMs', 'share', share, 'Office']);
+    await answerNewDesign(page, ['hyperv', '2022', '3', 'csv', 'fc', '6 VMs', 'share', share, 'both', 'Office']);
     await line(page, share).waitFor();
     await treeRow(page, 'Survives any one node').waitFor();
     await shape(await drawn(page, 'overview'), 'node:HV-03').waitFor();

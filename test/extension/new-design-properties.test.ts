@@ -13,6 +13,7 @@ import {
   isOnSan,
   maxMachinesThatFit,
   nodeChoices,
+  protectionChoices,
   releaseChoices,
   releases,
   storageChoices,
@@ -118,6 +119,28 @@ describe('a new design has no errors or warnings, leaves nothing untested or ass
     );
     expect(problems).toEqual([]);
   });
+});
+
+it.each(releases)('so does a new design with copies: $name', (release) => {
+  const common = { ...defaultAnswers, release, storage: release.storage[0] ?? 'csv' };
+  const all: readonly NewDesignAnswers[] = [
+    { ...common, machines: 0 },
+    {
+      ...common,
+      nodes: { count: 4, memoryGb: 16 },
+      machines: 30,
+      witness: 'share',
+      witnessShare: String.raw`\\backup-01\W`,
+    },
+    ...(release === releases[0]
+      ? [{ ...common, kind: 'storage-replica', nodes: { count: 4, memoryGb: 64 } } as const]
+      : []),
+  ];
+  expect(
+    all.flatMap((answers) =>
+      protectionChoices(answers).flatMap((protection) => problemsOf({ ...answers, protection })),
+    ),
+  ).toEqual([]);
 });
 
 it.each(releaseChoices('storage-replica'))('so does a new design with two sites: $name', (release) => {

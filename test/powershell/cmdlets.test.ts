@@ -48,7 +48,10 @@ storage Own { nodes = [B] }
 disk Far { storage = Own  size = 1TB  shared_volume = true }
 group Files { file_server FS  resource Queue { type = "MSMQ" } }
 group Instance { priority = high  resource Engine { type = "SQL Server"  restart_threshold = 2 } }
-virtual_machine Outside { host = B  memory = 1GB  processor_compatibility = true  generation = 2  virtual_tpm = local }`;
+virtual_machine Outside { host = B  memory = 1GB  processor_compatibility = true  generation = 2  virtual_tpm = local  protected_by = [Copy] }
+server Standby
+replication Copy { destination = Standby }
+group Copied { protected_by = [Copy]  virtual_machine "V[1]" { memory = 1GB }  virtual_machine Off { memory = 1GB  state = off } }`;
 }
 
 /** The PowerShell of some runbooks, and of the steps that no single failure needs. */
@@ -57,6 +60,7 @@ function recoveryCommands(version: Version): readonly string[] {
   const designs = [
     witnessIn('London', databaseDesign({ version })).replace('owner = DB1', listener),
     rackDesign(version),
+    others(version, ''),
     memoryDesign('S:96 | A:40 | B:50', version),
     ...(isAtLeast(version, '2016') ? [replicaDesign({ version }), replicaDesign({ version, disk: '' })] : []),
   ];

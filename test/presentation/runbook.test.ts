@@ -105,7 +105,7 @@ describe('the runbook', () => {
     ['has that of an availability group', automaticGroup, /automatic failover\n[^]*Fail Sales back to DB1/],
     ['has none if nothing changes its site by itself', databaseDesign(), /^(?![^]*automatic failover)/],
     ['does not claim to cover a destroyed volume', replicaDesign(), /Not covered[^]*all copies of disk Data/],
-    ['lists repairs', withDisks(1), /\| Storage SAN.* \| G0 stays down: .* \| Repair .*restore it from a backup/],
+    ['lists repairs', withDisks(1), /\| Storage SAN.* \| G0 stays down: .* \| Repair .*no copy left of G0/],
     ['names what is not protected', rackDesign(), /\| Node D \| Local stays down \(not protected\)/],
     ['lists any number of lost disks', withDisks(101), /\| Disk D100 \| G100 stays down/],
     ['states its limit', withNetworks(101), /failure of network N100\. No steps were searched for these/],

@@ -54,7 +54,7 @@ interface RecoveryProps {
   readonly send: SendFromPanel;
 }
 
-export function Recovery({ recovery: { plan, repairs, isInRunbook, followUps }, send }: RecoveryProps): VNode {
+export function Recovery({ recovery: { plan, repairs, copies, isInRunbook, followUps }, send }: RecoveryProps): VNode {
   const steps = plan?.steps.map((step) => <Step key={step.number + step.title} {...step} />) ?? [];
   return (
     <section class="recovery">
@@ -71,6 +71,20 @@ export function Recovery({ recovery: { plan, repairs, isInRunbook, followUps }, 
         </Disclosure>
       )}
       {repairs !== '' && <p class="repairs">{repairs}</p>}
+      {copies.map(({ title, lines, assumed }) => (
+        <div key={title} class="copy-estimate">
+          <b>{title}</b>
+          {lines.map((line) => (
+            <p key={line}>{line}</p>
+          ))}
+          <p class="quiet">{assumed}</p>
+        </div>
+      ))}
+      {!plan && copies.length > 0 && (
+        <div class="actions">
+          <SaveRunbook send={send} />
+        </div>
+      )}
       {followUps.map((one) => (
         <Disclosure key={one.title} title={one.title} note={countOf(one.steps.length, 'step')} isOpen={false}>
           {one.lead !== '' && <p class="lead">{one.lead}</p>}

@@ -108,9 +108,10 @@ export function Result({ run: { currentStep, view, result, remedies, recovery },
         <Button primary={!recovery?.plan} onClick={() => send({ type: 'report' })}>
           Save Report…
         </Button>
-        {result?.isRecovered === true && !recovery?.plan && recovery?.isInRunbook !== false && (
-          <SaveRunbook send={send} />
-        )}
+        {result?.isRecovered === true &&
+          !recovery?.plan &&
+          recovery?.isInRunbook !== false &&
+          !recovery?.copies.length && <SaveRunbook send={send} />}
         <Button title="Keep this simulation in the design, as a test" onClick={() => send({ type: 'addScenario' })}>
           Add Scenario
         </Button>

@@ -25,7 +25,7 @@ function repairOf({ phrase, text }: TimedAction, time_ms: number): TimedAction |
 }
 
 /** Returns a key that is equal for actions that do the same. */
-function keyOfAction({ phrase }: TimedAction): string {
+export function keyOfAction({ phrase }: TimedAction): string {
   const names = phrase.arguments.flatMap(({ words }) => words.map(({ text }) => text.toLowerCase()));
   return [phrase.form, ...names.sort()].join('\n');
 }

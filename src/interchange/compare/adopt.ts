@@ -14,6 +14,7 @@ import {
 } from '../../checks/edits/text';
 import type { Edit } from '../../language/declaration';
 import { attributeSchema, blockSchema } from '../../language/schema/schema';
+import { recoveryAttributes } from '../../language/schema/targets';
 import type { AttributeSchema } from '../../language/schema/types';
 import { atVersion } from '../../language/schema/version';
 import { writeName, writeString } from '../../language/tokens';
@@ -106,6 +107,8 @@ export interface Adoption {
   readonly names: OtherNames;
   readonly defaults: Defaults;
   readonly otherDefaults: Defaults;
+  /** An import knows no tiers and copies, so what is taken from it gets those in the `defaults` of the design. */
+  readonly isFromImport: boolean;
 }
 
 function defaultsOf({ bound }: Cluster): Defaults {
@@ -120,7 +123,7 @@ function defaultsOf({ bound }: Cluster): Defaults {
   return found;
 }
 
-export function adoptionOf(design: Cluster, other: Cluster, names: OtherNames): Adoption {
+export function adoptionOf(design: Cluster, other: Cluster, names: OtherNames, isFromImport: boolean): Adoption {
   // A disk gets the storage of the design if there is only one.
   const [storage, ...more] = design.storages.all;
   const storages = other.storages.all.flatMap(({ key }) =>
@@ -132,6 +135,7 @@ export function adoptionOf(design: Cluster, other: Cluster, names: OtherNames): 
     names: new Map([...names, ...storages]),
     defaults: defaultsOf(design),
     otherDefaults: defaultsOf(other),
+    isFromImport,
   };
 }
 
@@ -210,7 +214,7 @@ function statedDefaults(adoption: Adoption, { block }: BlockAt): readonly string
   );
   const statements = [...new Set(names)].flatMap((name) => {
     const attribute = schema && attributeSchema(schema, name);
-    if (!attribute || attributeIn(block, name)) return [];
+    if (!attribute || attributeIn(block, name) || (adoption.isFromImport && name in recoveryAttributes)) return [];
     const own = adoption.otherDefaults.get(keyword)?.find((one) => attributeIn(one.block, name));
     const item = own && attributeIn(own.block, name);
     const value = item ? attributeToText(adoption, own, attribute, item) : defaultText(adoption, attribute);

@@ -13,6 +13,7 @@ const storage = 'This is a setting of the storage system. Change it there, or co
 const drives = 'These are the drives of the nodes. Change them, or correct the design.';
 const witness =
   'The witness of the design is missing, invalid or only assumed. State your own there, or write model = node_majority to have none.';
+const copies = 'Change this in Hyper-V Replica or in your backup software, or correct the design.';
 const moved = 'A disk cannot change this. Create another one as designed, and move the files there.';
 
 /**
@@ -36,6 +37,18 @@ const settings: Readonly<Record<string, string>> = {
   free_space: planned,
   memory_demand: planned,
   used_size: planned,
+  reaction_time: planned,
+  lag: planned,
+  needs: planned,
+  tier: planned,
+  rto: planned,
+  rpo: planned,
+  disaster_rto: planned,
+  disaster_rpo: planned,
+  restore_speed: planned,
+  protected_by: copies,
+  destination: copies,
+  interval: copies,
   domain_controllers: 'The nodes find their domain controllers themselves. Add or move one, or correct the design.',
   'cluster name': 'Rename the cluster in Failover Cluster Manager, which takes its name offline for that.',
   'quorum model': witness,
@@ -106,11 +119,19 @@ const elements: Readonly<Record<string, string>> = {
   volume:
     'Format the disk, and give the volume this path. Formatting deletes what is on a disk, so no command does it.',
   file_share: 'Create the share with New-SmbShare -ScopeName. It is not a resource of the cluster.',
-  workload: 'This is inside a virtual machine. Install the application there.',
+  workload: 'This is inside a virtual machine. Install the workload there.',
   guest_cluster: 'This is inside virtual machines. Create the cluster there.',
   nlb_cluster: 'This is inside virtual machines. Create the cluster there.',
   virtual_machine: 'The design does not say on which node the virtual machine is. Add it there.',
   resource: 'The design does not say what to add. Complete it there.',
+};
+
+/** What to do about an element that one side lacks, and that is no part of a cluster. */
+export const outsideCluster: Readonly<Record<string, string>> = {
+  application: planned,
+  tier: planned,
+  replication: copies,
+  backup: copies,
 };
 
 /** Checks whether only designs have a setting. */

@@ -7,6 +7,7 @@ import { clusteredOnly } from './by-hand';
 import type { FixKind, PowerShellFix } from './command';
 import { comparedElements, type ComparedElement } from './elements';
 import { fixOf } from './fix';
+import { isImpliedBroker } from './infrastructure';
 import { otherNames, withOtherKeys } from './other-names';
 import { pairElements, regroupedMachines, type ElementPair } from './pairs';
 import { comparedAttributeNames, comparedNames, type ShownValue } from './setting';
@@ -146,22 +147,23 @@ function withImpliedOfflineAction(element: ComparedElement): ComparedElement {
 }
 
 /** In a design, assigned devices imply an offline action. An import has the one that the cluster has. */
-function elementsOf({ cluster, snapshot }: ComparisonSide): readonly ComparedElement[] {
+function elementsOf({ cluster, snapshot }: ComparisonSide, other: ComparisonSide): readonly ComparedElement[] {
   const all = comparedElements(cluster);
-  return snapshot ? all : all.map((one) => (one.kind === 'group' ? withImpliedOfflineAction(one) : one));
+  if (snapshot) return all.filter(({ kind, key }) => kind !== 'group' || !isImpliedBroker(cluster, other.cluster, key));
+  return all.map((one) => (one.kind === 'group' ? withImpliedOfflineAction(one) : one));
 }
 
 /** Compares two clusters, setting by setting. */
 export function compareSettings(a: ComparisonSide, b: ComparisonSide): Comparison {
   const hasImport = (a.snapshot ?? b.snapshot) !== undefined;
-  const [all, allOthers] = [elementsOf(a), elementsOf(b)];
+  const [all, allOthers] = [elementsOf(a, b), elementsOf(b, a)];
   const pairs = pairElements(all, allOthers);
   const inner = pairs.flatMap(([one, other]) =>
     (one?.kind === 'group' || one?.kind === 'disk') && other ? pairElements(one.inner, other.inner) : [],
   );
   const others = otherNames([...pairs, ...inner.filter(canBeNamed)]);
   const [namesOfA, namesOfB] = [comparedNames(a.cluster, new Map()), comparedNames(b.cluster, others[1])];
-  const adoption = adoptionOf(a.cluster, b.cluster, others[1]);
+  const adoption = adoptionOf(a.cluster, b.cluster, others[1], b.snapshot !== undefined);
   const context: Context = { a, b, namesOfA, namesOfB, others, adoption, hasImport };
   const [differences, state]: [SettingDifference[], SettingDifference[]] = [[], []];
   let same = 0;

@@ -9,6 +9,7 @@ import type { Dependency, Ref } from '../../model/values';
 import { writeBlocks, type ImportedBlocks } from '../import';
 import { plainText, writeDraftName, type Draft, type DraftValue } from '../import/draft';
 import { comparedElements, type ComparedElement } from './elements';
+import { isImpliedBroker } from './infrastructure';
 
 function withInner(element: ComparedElement): readonly ComparedElement[] {
   return [element, ...element.inner.flatMap(withInner)];
@@ -65,7 +66,10 @@ function textsOf({ bound }: Cluster, isWanted: (kind: string, name: string) => b
 export function writeCompletedImport(input: ImportedBlocks, real: Cluster, design: Cluster): string {
   // A table of virtual machines says nothing about nodes.
   const nodes = real.nodes.all.length > 0 ? [] : design.nodes.all;
-  const drafts = [...input.drafts, ...nodes.map(({ name }): Draft => ({ keyword: 'node', label: name }))];
+  const compared = input.drafts.filter(
+    ({ keyword, label = '' }) => keyword !== 'group' || !isImpliedBroker(real, design, plainText(label).toLowerCase()),
+  );
+  const drafts = [...compared, ...nodes.map(({ name }): Draft => ({ keyword: 'node', label: name }))];
   const known = new Map(
     comparedElements(design)
       .flatMap(withInner)

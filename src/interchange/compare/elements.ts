@@ -159,6 +159,8 @@ export function comparedElements(cluster: Cluster): readonly ComparedElement[] {
     ...cluster.guestClusters.all.map((guest) =>
       elementOf(guest, [quorumOf(cluster, guest.quorum), ...guest.groups.map(groupOf)]),
     ),
-    ...cluster.nlbClusters.all.map((one) => elementOf(one)),
+    ...[cluster.nlbClusters, cluster.applications, cluster.tiers, cluster.replications, cluster.backups].flatMap(
+      ({ all }) => all.map((element) => elementOf(element)),
+    ),
   ];
 }

@@ -1,6 +1,8 @@
 /** Differences that the cluster's commands must not or cannot fix: hardware, replicas, and roles that other tools create. */
+import type { Cluster } from '../../model/cluster';
 import { availabilityGroupType } from '../../model/replicas';
-import { isForPlanning } from './by-hand';
+import { impliesReplicaBroker, isReplicaBroker } from '../export/powershell/replication';
+import { isForPlanning, outsideCluster } from './by-hand';
 import type { ComparedElement } from './elements';
 
 /** Checks for an availability group, also if it is a `resource` of that type, as in an import. */
@@ -11,6 +13,12 @@ export function isAvailabilityElement({ kind, values }: ComparedElement): boolea
 /** Checks for a scale-out file server, also if it is a `resource` of that type, as in an import. */
 export function isScaleOutElement({ kind, values }: ComparedElement): boolean {
   return values['scale_out'] === true || hasType(kind, values, 'Scale Out File Server');
+}
+
+/** Checks whether a real role is the Replica Broker that comes with the replications of a design. */
+export function isImpliedBroker(real: Cluster, design: Cluster, role: string): boolean {
+  const group = real.groups.get(role);
+  return group !== undefined && isReplicaBroker(group) && impliesReplicaBroker(design);
 }
 
 function hasType(kind: string, values: ComparedElement['values'], type: string): boolean {
@@ -38,6 +46,7 @@ const ownerSettings: ReadonlySet<string> = new Set(['owner', 'preferred_owners',
 /** Returns what the administrator has to do about a difference; undefined if commands may fix it. */
 export function infrastructureAdvice({ element, top, setting }: Differing): string | undefined {
   if (isForPlanning(setting)) return undefined;
+  if (setting === undefined && element.kind in outsideCluster) return outsideCluster[element.kind];
   if (hardware.has(element.kind)) return 'No command changes this hardware. Change it, or correct the design.';
   if (element.kind === 'replica') {
     return top.kind === 'disk'

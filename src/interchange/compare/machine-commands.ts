@@ -139,7 +139,7 @@ const moveMachine: CommandWriter = (machine, host, _, { inner }) => {
 };
 
 /**
- * Turns the monitoring of an application in a virtual machine on or off. Only the administrator knows the name of its
+ * Turns the monitoring of a workload in a virtual machine on or off. Only the administrator knows the name of its
  * service.
  */
 const monitor: CommandWriter = (machine, _, { name }, { values }) =>

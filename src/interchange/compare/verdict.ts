@@ -1,5 +1,6 @@
 /** Decides for one setting or element whether two sides are the same, differ, or cannot be compared. */
 
+import { recoveryAttributes } from '../../language/schema/targets';
 import { isAtLeast } from '../../language/schema/version';
 import type { Cluster } from '../../model/cluster';
 import { isStated } from '../../model/stated';
@@ -34,12 +35,13 @@ export const measured: ReadonlySet<string> = new Set(['memory_demand', 'used_siz
 const planned: ReadonlySet<string> = new Set([
   'tolerates', 'regroup_time', 'memory_reserve', 'boot_time', 'online_time', 'offline_time', 'mtbf', 'mttr',
   'witness_site', 'domain_controllers', 'processor_ratio', 'local_account', 'cores',
-  'must_survive', 'growth', 'free_space', 'processors_per_core',
+  'must_survive', 'growth', 'free_space', 'processors_per_core', 'reaction_time', 'lag',
 ]); // prettier-ignore
 
 /** Kinds of elements that no import has, or that it has under names of its own. Those of a design are reported as unknown. */
 const notImported: ReadonlySet<string> = new Set([
   'guest_cluster', 'nlb_cluster', 'workload', 'storage', 'switch', 'server', 'adapter',
+  'application', 'tier', 'replication', 'backup',
 ]); // prettier-ignore
 
 /** Attributes that a design can leave unspecified. For all others, a missing value has a meaning. */
@@ -209,6 +211,8 @@ export function compareAttribute(
 ): Found | undefined {
   const { a, b, namesOfA, namesOfB, hasImport } = context;
   if (followsFromReplicas(left, setting) || followsFromReplicas(right, setting)) return undefined;
+  // Each tier and copy is reported once as unknown, and not for every role that names it.
+  if (hasImport && setting in recoveryAttributes) return undefined;
   if (hasImport && setting === 'scale_out') return compareScaleOut(left, right);
   const [one, other] = [comparedSetting(namesOfA, left, setting), comparedSetting(namesOfB, right, setting)];
   const hasFailed = [a.snapshot?.hasFailed(left), b.snapshot?.hasFailed(right)].map((one) => one === true);

@@ -37,6 +37,11 @@ interface DesignData {
   readonly vms: Table;
   readonly guest_clusters: Table;
   readonly nlb_clusters: Table;
+  /** These four are left out if the design has none. */
+  readonly applications: Table | undefined;
+  readonly tiers: Table | undefined;
+  readonly replications: Table | undefined;
+  readonly backups: Table | undefined;
 }
 
 interface Named {
@@ -51,7 +56,7 @@ function tableOf<T extends Named, D>(elements: Collection<T>, dataOf: (one: T) =
   );
 }
 
-/** Returns the data of inner elements by name; undefined if there are none, so that the field is left out. */
+/** Returns the data of elements by name; undefined if there are none, so that the field is left out. */
 function unlessEmpty<T extends Named>(elements: readonly T[], dataOf: (one: T) => JsonFields): Table | undefined {
   return elements.length === 0 ? undefined : Object.fromEntries(elements.map((one) => [one.name, dataOf(one)]));
 }
@@ -156,5 +161,9 @@ export function designToJson(cluster: Cluster): DesignData {
       groups: Object.fromEntries(guest.groups.map((group) => [group.name, groupData(group)])),
     })),
     nlb_clusters: tableOf(cluster.nlbClusters, attributesToJson),
+    applications: unlessEmpty(cluster.applications.all, attributesToJson),
+    tiers: unlessEmpty(cluster.tiers.all, attributesToJson),
+    replications: unlessEmpty(cluster.replications.all, attributesToJson),
+    backups: unlessEmpty(cluster.backups.all, attributesToJson),
   };
 }

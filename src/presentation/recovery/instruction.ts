@@ -1,9 +1,11 @@
 /** One step for an administrator in words and commands, and the quoting of names in its commands. */
+import type { Fault } from '../../analysis/failures/faults';
 import { findByName } from '../../interchange/compare/command';
 import { commentText, literal } from '../../interchange/export/powershell/text';
 import type { Version } from '../../language/schema/version';
 import type { Instruction } from '../../protocol/result';
-import { formatSome } from '../../util/text';
+import { formatList, formatSome } from '../../util/text';
+import { formatFault } from '../verdict';
 
 /** The parts of an instruction that say what to type, and where. */
 type Commands = Partial<Pick<Instruction, 'where' | 'language' | 'commands'>>;
@@ -44,6 +46,13 @@ export function inSqlServer(node: string, commands: readonly string[]): Commands
 /** Returns `A is` or `A and B are`. */
 export function namesWithVerb(names: readonly string[], singular: string, plural: string): string {
   return `${formatSome(names, maxNames)} ${names.length === 1 ? singular : plural}`;
+}
+
+/** Returns `site London or storage SAN`. */
+export function formatFaults(faults: readonly Fault[]): string {
+  const names = faults.slice(0, maxNames).map(formatFault);
+  const others = faults.length - names.length;
+  return formatList(others > 0 ? [...names, `one of ${others} more`] : names, 'or');
 }
 
 /** Returns a command such as `Start-ClusterGroup -Name 'A'`. A name that could be taken for a pattern is looked up first. */

@@ -30,7 +30,8 @@ export function recoveryLines(view: RecoveryView | null): readonly string[] {
       ? indented([caution, ...instructionLines(instructions)])
       : instructions.flatMap(detailLines)),
   ]);
-  const recovery = indented([...steps, view.repairs]);
+  const copies = view.copies.flatMap(({ title, lines, assumed }) => [`${title}:`, ...indented([...lines, assumed])]);
+  const recovery = indented([...steps, view.repairs, ...copies]);
   return [
     ...(recovery.length > 0 ? ['', 'To recover:', ...recovery] : []),
     ...view.followUps.flatMap((one) => ['', `${one.title}:`, ...indented([one.lead, ...instructionLines(one.steps)])]),

@@ -1,6 +1,6 @@
 /** The runbook of a design: what an administrator does after each single failure that keeps services down. */
 import { elementsFailedBy, type Fault } from '../../analysis/failures/faults';
-import { describeFutileFailover, type Loss } from '../../analysis/failures/losses';
+import { describeFutileFailover } from '../../analysis/failures/losses';
 import { allDown, untestedFaultsIn } from '../../analysis/failures/outcome';
 import type { Service } from '../../analysis/failures/services';
 import type { FailureSimulator } from '../../analysis/failures/simulator';
@@ -8,25 +8,33 @@ import { describeByReason, describeServices } from '../../analysis/failures/word
 import { describeFutileQuorum, domainAdvice } from '../../analysis/obstacles';
 import type { Progress } from '../../analysis/progress';
 import type { Recovery } from '../../analysis/recovery/recovery';
-import { maxSearchedFailures, sortByRecovery, type FailureCase, type RecoverableFailure } from '../../analysis/runbook';
+import {
+  type CopyCase,
+  destroyedWithoutCopy,
+  findCopyCases,
+  maxSearchedFailures,
+  sortByRecovery,
+  type FailureCase,
+  type RecoverableFailure,
+} from '../../analysis/runbook';
 import type { SingleFault, SingleFaults } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
-import type { FaultKind } from '../../model/kinds';
 import { isPool } from '../../model/pools';
-import { availabilityGroupOf } from '../../model/replicas';
 import { isFailover } from '../../simulation/cluster/interventions';
 import { distinct, groupBy, unique } from '../../util/arrays';
 import { capitalised, formatList, formatSome, paragraph } from '../../util/text';
 import { describeAssumption, skippedKinds, untestedFailures } from '../assumptions';
 import { addressInstructions } from '../recovery/addresses';
 import { groupPreparations } from '../recovery/availability-groups';
+import { copyTitle, describeNoCopy, membersWithoutCopy } from '../recovery/copies';
 import { describeFollowUps } from '../recovery/follow-ups';
-import { maxNames, namesWithVerb } from '../recovery/instruction';
+import { formatFaults, maxNames, namesWithVerb } from '../recovery/instruction';
 import { describeGuestQuorum, describeLeftDown, describeMissingAddresses } from '../recovery/left-down';
 import { missingNodes } from '../recovery/quorum';
 import { describeRecovery } from '../recovery/recovery';
 import { mergeSituations, situationAfter, type Situation } from '../recovery/situation';
 import { formatFault } from '../verdict';
+import { copyChapters } from './copies';
 import { recoveryParts, reportSection, type ReportSection } from './document';
 import { failbackSections } from './failback';
 
@@ -55,49 +63,30 @@ function faultsOf(cases: readonly FailureCase[]): readonly Fault[] {
   );
 }
 
-function procedureOf(cluster: Cluster, { failure, recovery }: RecoverableFailure): Procedure {
+function procedureOf(
+  cluster: Cluster,
+  cases: readonly CopyCase[],
+  { failure, recovery }: RecoverableFailure,
+): Procedure {
   const { steps, restores, staysDown, run } = recovery;
   const leftDown =
     staysDown.length > 0
       ? paragraph(
           describeLeftDown(cluster, run),
           describeFutileFailover(failure.despiteFailover),
-          describeRepair(cluster, [failure.fault], staysDown, failure.lost),
+          `Repair ${formatFault(failure.fault)}.`,
+          describeCopies(cluster, cases, failure.fault, staysDown),
         )
       : '';
   return { failure, steps, situation: situationAfter(cluster, run, restores), leftDown };
 }
 
-function formatFaults(faults: readonly Fault[]): string {
-  const names = faults.slice(0, maxNames).map(formatFault);
-  const others = faults.length - names.length;
-  return formatList(others > 0 ? [...names, `one of ${others} more`] : names, 'or');
-}
-
-const kindsWithData: ReadonlySet<FaultKind> = new Set(['disk', 'storage', 'server', 'site', 'rack']);
-
-/** Checks whether a replica that has outlasted a failure has the data, and only lacks an IP address. */
-function onlyLacksAddress(cluster: Cluster, fault: Fault, loss: Loss): boolean {
-  const { group } = loss.service;
-  if (!group || !availabilityGroupOf(group)) return false;
-  return describeMissingAddresses(cluster, [loss], elementsFailedBy(cluster, [fault]).nodes) !== '';
-}
-
-function describeRepair(
-  cluster: Cluster,
-  faults: readonly Fault[],
-  down: readonly Service[],
-  lost: readonly Loss[],
-): string {
-  const hasData = faults.some((fault) => {
-    if (!kindsWithData.has(fault.kind)) return false;
-    const withCopy = new Set(
-      lost.filter((loss) => onlyLacksAddress(cluster, fault, loss)).map(({ service }) => service),
-    );
-    return down.some((service) => !withCopy.has(service));
-  });
-  const what = faults.length === 1 ? formatFaults(faults) : 'the one that has failed';
-  return `Repair ${what}.${hasData ? ' If data is destroyed, restore it from a backup.' : ''}`;
+/** Refers to the sections of the copies that a failure needs, and names what has none. */
+function describeCopies(cluster: Cluster, cases: readonly CopyCase[], fault: Fault, down: readonly Service[]): string {
+  const uses = cases.find((known) => known.fault.kind === fault.kind && known.fault.key === fault.key)?.uses;
+  if (!uses) return describeNoCopy(destroyedWithoutCopy(cluster, fault, down));
+  const titles = distinct(uses.flatMap(({ way: { copy } }) => (copy ? `“${copyTitle(cluster, copy)}”` : [])));
+  return paragraph(titles.length > 0 && `See ${formatList(titles)}.`, describeNoCopy(membersWithoutCopy(uses)));
 }
 
 /** Says how to tell that the steps apply. */
@@ -141,18 +130,28 @@ function addressSections(cluster: Cluster): readonly ReportSection[] {
   return steps.length > 0 ? [reportSection('A virtual machine has moved to another subnet', { lead, steps })] : [];
 }
 
-function preparationSections(cluster: Cluster, hasSteps: boolean): readonly ReportSection[] {
+function preparationSections(
+  cluster: Cluster,
+  forCopies: readonly string[],
+  hasSteps: boolean,
+): readonly ReportSection[] {
   const forGroups = groupPreparations(cluster);
   const place = cluster.sites.all.length > 1 ? 'in each site' : 'outside the cluster';
   const names = forGroups.length > 0 ? ['Correct instance names and ports below.'] : [];
-  const list = [...forGroups, ...(hasSteps ? [...names, `Rehearse. Keep a copy of this ${place}.`] : [])];
+  const list = [...forGroups, ...forCopies, ...(hasSteps ? [...names, `Rehearse. Keep a copy of this ${place}.`] : [])];
   return list.length > 0 ? [reportSection('Prepare beforehand', { list })] : [];
 }
 
 const poolAfterRepair =
   'A pool of Storage Spaces Direct that has lost its quorum may not return by itself. Start all its nodes, bring the pool online, make it writable if it is read-only, and bring its virtual disks online.';
 
-function repairRow(cluster: Cluster, down: string, all: readonly [FailureCase, ...FailureCase[]]): readonly string[] {
+/** A failure that needs a repair, with what happens and what its copies offer. */
+interface RepairCase extends FailureCase {
+  readonly happens: string;
+  readonly copies: string;
+}
+
+function repairRow(cluster: Cluster, all: readonly [RepairCase, ...RepairCase[]]): readonly string[] {
   const [first] = all;
   const faults = unique(all, ({ fault }) => `${fault.kind} ${fault.key}`).map(({ fault }) => fault);
   const { lost, despiteFailover = [], despiteQuorum = [] } = first;
@@ -160,28 +159,40 @@ function repairRow(cluster: Cluster, down: string, all: readonly [FailureCase, .
   const guests = describeGuestQuorum(cluster, lost, allDown(first));
   const prevention = domain && `To prevent this, ${domain.charAt(0).toLowerCase()}${domain.slice(1)}`;
   const addresses = describeMissingAddresses(cluster, lost, elementsFailedBy(cluster, [first.fault]).nodes);
-  const repair = describeRepair(cluster, faults, allDown(first), lost);
-  return [capitalised(formatFaults(faultsOf(all))), down, paragraph(repair, addresses, guests, prevention)];
+  const repair = `Repair ${faults.length === 1 ? formatFaults(faults) : 'the one that has failed'}.`;
+  return [
+    capitalised(formatFaults(faultsOf(all))),
+    first.happens,
+    paragraph(repair, first.copies, addresses, guests, prevention),
+  ];
 }
 
-function repairSections(cluster: Cluster, failures: readonly FailureCase[]): readonly ReportSection[] {
-  const alike = groupBy(failures, (one) =>
-    paragraph(
-      ...describeDown(one),
-      describeFutileFailover(one.despiteFailover),
-      describeFutileQuorum(one.despiteQuorum ?? []),
+function repairSections(
+  cluster: Cluster,
+  cases: readonly CopyCase[],
+  failures: readonly FailureCase[],
+): readonly ReportSection[] {
+  const described = failures.map((failure) => ({
+    ...failure,
+    happens: paragraph(
+      ...describeDown(failure),
+      describeFutileFailover(failure.despiteFailover),
+      describeFutileQuorum(failure.despiteQuorum ?? []),
     ),
-  );
-  const rows = [...alike].map(([down, all]) => repairRow(cluster, down, all));
-  const lead = 'After the repair, bring roles online that do not start by themselves.';
+    copies: describeCopies(cluster, cases, failure.fault, allDown(failure)),
+  }));
+  const alike = groupBy(described, ({ happens, copies }) => happens + copies);
+  const rows = [...alike.values()].map((all) => repairRow(cluster, all));
+  const exception = cluster.replications.all.length > 0 ? ', unless their replicas run' : '';
+  const lead = `After the repair, bring roles online that do not start by themselves${exception}.`;
   const mayLosePool = failures.some(({ lost }) => lost.some(({ why }) => why === 'disk' || why === 'quorum'));
   const list = mayLosePool && cluster.storages.all.some(isPool) ? [poolAfterRepair] : [];
   const table = { head: ['Failure', 'What happens', 'What to do'], numbers: [], rows };
   return rows.length > 0 ? [reportSection('Failures that need a repair', { lead, tables: [table], list })] : [];
 }
 
-function gapsOf({ atRest, results, skipped }: SingleFaults, notSearched: readonly SingleFault[]): readonly string[] {
-  const faults = distinct(notSearched.map(({ fault }) => formatFault(fault)));
+function gapsOf({ atRest, results, skipped }: SingleFaults, notSearched: readonly Fault[]): readonly string[] {
+  const faults = distinct(notSearched.map(formatFault));
   return [
     ...(atRest.down.length > 0 ? [`${describeServices('atRest', atRest.down, maxNames)}. Correct the design.`] : []),
     ...(faults.length > 0
@@ -212,24 +223,35 @@ export function* runbookSection(
   failures: SingleFaults,
 ): Generator<Progress, ReportSection, undefined> {
   const { cluster } = simulator;
-  const found = yield* sortByRecovery(simulator, failures.results, (one) => procedureOf(cluster, one));
+  const { cases, notSearched } = yield* findCopyCases(simulator, failures);
+  const chapters = copyChapters(cluster, cases);
+  const found = yield* sortByRecovery(simulator, failures.results, (one) => procedureOf(cluster, cases, one));
   const alike = groupBy(found.recoverable, keyOfSteps);
   const gaps =
-    simulator.services.length > 0 ? gapsOf(failures, found.notSearched) : ['The design has no role that runs.'];
+    simulator.services.length > 0
+      ? gapsOf(failures, [...found.notSearched.map(({ fault }) => fault), ...notSearched])
+      : ['The design has no role that runs.'];
   const withSteps = [
     ...[...alike.values()].map(procedureSection),
     ...addressSections(cluster),
     ...failbackSections(simulator, failures.results),
+    ...chapters.flatMap(({ sections }) => sections),
   ];
-  const copies =
-    failures.redundant.length > 0 ? [`The loss of all copies of ${formatFaults(failures.redundant)}.`] : [];
+  const redundant = failures.redundant.filter(
+    (fault) => !cases.some((known) => known.fault === fault && membersWithoutCopy(known.uses).length === 0),
+  );
+  const copies = redundant.length > 0 ? [`The loss of all copies of ${formatFaults(redundant)}.`] : [];
   return reportSection('Runbook', {
     lead: describeNeeds(withSteps.length > 0, found.needRepair.length > 0, gaps.length > 0),
-    list: alike.size > 1 ? withSteps.map(({ title }) => title) : [],
+    list: alike.size + chapters.length > 1 ? withSteps.map(({ title }) => title) : [],
     sections: [
-      ...preparationSections(cluster, withSteps.length > 0),
+      ...preparationSections(
+        cluster,
+        chapters.flatMap(({ preparations }) => preparations),
+        withSteps.length > 0,
+      ),
       ...withSteps,
-      ...repairSections(cluster, found.needRepair),
+      ...repairSections(cluster, cases, found.needRepair),
       reportSection('Not covered', { list: [...gaps, ...copies, severalFailures] }),
     ],
   });

@@ -2,6 +2,7 @@
 
 import { describeFutileFailover } from '../../analysis/failures/losses';
 import { describeFutileQuorum, lossesDespiteQuorum } from '../../analysis/obstacles';
+import { copyUsesIn } from '../../analysis/recovery/copy-uses';
 import {
   findRecoveryInSlices,
   lossesDespiteFailover,
@@ -18,6 +19,7 @@ import type { TimedAction } from '../../run/input';
 import { endState } from '../../run/state';
 import type { Run } from '../../run/trace';
 import { formatList, formatSome, paragraph } from '../../util/text';
+import { copyEstimates, describeNoCopy, membersWithoutCopy } from '../recovery/copies';
 import { describeGuestQuorumIn, describeLeftDown, describeMissingAddressesIn } from '../recovery/left-down';
 import { describeFollowUps } from '../recovery/follow-ups';
 import { describeRecovery } from '../recovery/recovery';
@@ -33,7 +35,7 @@ function formatBroken({ phrase: { form, arguments: slots } }: TimedAction): stri
   if (form === 'isolate node') return `the networks of ${one}`;
   if (form === 'disconnect site') return `the link between ${one} and ${other}`;
   if (verb === 'disconnect' || verb === 'partition') return `the connection between ${one} and ${other}`;
-  return `${kind === 'workload' ? 'application' : kind} ${one}`;
+  return `${kind} ${one}`;
 }
 
 /** Returns `Repair site London or node DR. After the repair of node DR, an administrator still has to act.` */
@@ -84,13 +86,19 @@ function describeWhatIsLeft(cluster: Cluster, run: Run, recovery?: Recovery, rep
 export function* recoveryView(cluster: Cluster, run: Run): Generator<undefined, RecoveryView | null, undefined> {
   const recovery = yield* findRecoveryInSlices(cluster, run);
   const recovered = recovery?.run ?? run;
-  const repairs = describeWhatIsLeft(cluster, run, recovery, yield* findRepairs(cluster, recovered));
+  const needed = yield* findRepairs(cluster, recovered);
+  const uses = needed ? copyUsesIn(cluster, run, recovery) : [];
+  const copies = copyEstimates(cluster, uses);
+  const repairs = paragraph(
+    describeWhatIsLeft(cluster, run, recovery, needed),
+    describeNoCopy(membersWithoutCopy(uses)),
+  );
   const situation = situationAfter(cluster, recovered, recovery?.restores ?? []);
   const followUps = describeFollowUps(situation, [...(yield* takenSteps(cluster, run)), ...(recovery?.steps ?? [])]);
   const causes = run.input.actions.length - runResult(cluster, run).recoverySteps.length;
   const isInRunbook = causes === 1 && failuresInEffect(run).length === 1;
   if (!recovery)
-    return repairs === '' && followUps.length === 0 ? null : { plan: null, repairs, isInRunbook, followUps };
+    return repairs === '' && followUps.length === 0 ? null : { plan: null, repairs, copies, isInRunbook, followUps };
   const { headline, sentence } = describeResult(cluster, run, recovery);
   const plan = {
     headline,
@@ -98,5 +106,5 @@ export function* recoveryView(cluster: Cluster, run: Run): Generator<undefined, 
     steps: describeRecovery(situation, recovery.steps),
     actions: recovery.steps.map(({ action }) => `${writeDuration(action.time_ms)} ${action.text}`),
   };
-  return { plan, repairs, isInRunbook, followUps };
+  return { plan, repairs, copies, isInRunbook, followUps };
 }

@@ -153,8 +153,9 @@ function section(title: string, table: ReportTable, list: readonly string[] = []
   return table.rows.length > 0 ? [{ title, lead: '', tables: [table], list }] : [];
 }
 
-function recoverySection({ plan, repairs, followUps }: RecoveryView): ReportSection {
-  return reportSection('To recover', { lead: repairs, ...recoveryParts(plan?.steps ?? [], followUps) });
+function recoverySection({ plan, repairs, copies, followUps }: RecoveryView): ReportSection {
+  const list = copies.map(({ title, lines, assumed }) => [`${title}:`, ...lines, assumed].join(' '));
+  return reportSection('To recover', { lead: repairs, list, ...recoveryParts(plan?.steps ?? [], followUps) });
 }
 
 function sectionsOf(cluster: Cluster, run: Run, remedies: readonly RemedyRow[]): readonly ReportSection[] {

@@ -16,6 +16,8 @@ const named: Readonly<Record<string, readonly [string, string]>> = {
   switch: ['ToR2', 'ToR3'],
   server: ['DC1', 'DC2'],
   virtual_machine: ['VM', 'VM2'],
+  tier: ['Gold', 'Silver'],
+  replication: ['Near', 'Far'],
 };
 
 const guid = (digit: number): string => `"{0000000${digit}-0000-4000-8000-000000000000}"`;
@@ -31,6 +33,8 @@ const special: Readonly<Record<string, readonly [string, string]>> = {
   failover_period: ['1h', '2h'],
   automatic_critical_error_action_timeout: ['1m', '2m'],
   'disk resiliency': ['dual_parity', 'nested_two_way_mirror'],
+  needs: ['VM', 'VM2'],
+  'replication interval': ['30s', '15m'],
   failover_mode: ['manual', 'automatic'],
   'storage_class depends_on': ['IP', 'Name'],
   'vhd parent': ['"C:\\ClusterStorage\\D\\a.vhdx"', '"C:\\ClusterStorage\\D\\b.vhdx"'],
@@ -124,6 +128,12 @@ group "Sales" { availability_group "AG" { <availability_group>  replica A } }
 affinity_rule "Rule" { <affinity_rule> }
 guest_cluster "Guest" { <guest_cluster> }
 nlb_cluster "Web" { <nlb_cluster> }
+application "Shop" { <application> }
+tier "Gold" { <tier> }
+tier "Silver" { rto = 1d }
+replication "Near" { <replication> }
+replication "Far" { destination = DC2 }
+backup "Nightly" { <backup> }
 `;
 
 /** Attributes that the blocks have in any case. */
@@ -139,6 +149,10 @@ const usual: Readonly<Record<string, Attributes>> = {
   affinity_rule: { kind: 'same_node', groups: '[G1, G2]' },
   guest_cluster: { members: '[VM, VM2]' },
   nlb_cluster: { members: '[VM, VM2]' },
+  application: { needs: 'G1' },
+  tier: { rto: '1h' },
+  replication: { destination: 'DC1' },
+  backup: { destination: 'DC1' },
 };
 
 /** The design with other attributes in some kinds of blocks. */

@@ -48,8 +48,9 @@ const shareSettings =
 const infrastructure = [
   'switch uplinks site rack',
   'adapter networks switch',
-  'server switch site rack',
+  'server switch memory site rack',
   'replica mode failover_mode',
+  'group protected_by',
 ];
 const guestSettings = 'same_subnet_delay same_subnet_threshold cross_subnet_delay cross_subnet_threshold';
 
@@ -73,10 +74,12 @@ describe('every difference has a fix', () => {
         'file_server scale_out',
         `file_share depends_on ${shareSettings} path`,
         'resource type path',
-        'virtual_machine generation guest_os assigned_devices virtual_tpm',
+        'virtual_machine generation guest_os assigned_devices virtual_tpm protected_by',
         'vhd kind size',
         `guest_cluster members version storage ${guestSettings} dynamic_quorum`,
         'nlb_cluster members minimum',
+        'replication destination interval',
+        'backup destination interval',
       ],
     });
   });
@@ -105,11 +108,13 @@ describe('every difference has a fix', () => {
       'generic_application command_line',
       'generic_script script_file_path',
       'resource type path',
-      'virtual_machine memory generation guest_os assigned_devices virtual_tpm static_mac_address configuration_path',
+      'virtual_machine memory generation guest_os assigned_devices virtual_tpm static_mac_address protected_by configuration_path',
       'virtual_machine_configuration path',
       'vhd kind parent size',
       `guest_cluster members version storage ${guestSettings}`,
       'nlb_cluster members minimum',
+      'replication destination interval',
+      'backup destination interval',
     ]);
   });
 

@@ -34,10 +34,14 @@ function reported(design: string, other: ComparisonSide): readonly string[] {
   return rows;
 }
 
-/** The current state is not a setting, and SQL Server sets the owners of an availability group from its replicas. */
+/**
+ * The current state is not a setting, tiers and copies are reported as blocks, and SQL Server sets the owners of an
+ * availability group from its replicas.
+ */
 const settings = attributes.filter(
   ({ kind, name }) =>
-    !['owner', 'state', 'host'].includes(name) && `${kind} ${name}` !== 'availability_group possible_owners',
+    !['owner', 'state', 'host', 'tier', 'protected_by'].includes(name) &&
+    `${kind} ${name}` !== 'availability_group possible_owners',
 );
 
 describe.each(settings)('$name of $kind', ({ kind, name, values }) => {
@@ -102,6 +106,10 @@ group SQL {
 affinity_rule Rule { kind = same_node  groups = [SQL] }
 guest_cluster Guest { members = [SQL] }
 nlb_cluster Web { members = [SQL] }
+application Shop { needs = SQL }
+tier Gold { rto = 1h }
+replication Copy { destination = DC }
+backup Nightly { destination = DC }
 `;
 
   it('have every kind of block in common, or it is reported', () => {

@@ -34,6 +34,13 @@ function designStating(kind: string, name: string, value: string | undefined): s
       'virtual_machine "VM"',
       'virtual_machine_configuration "Settings 2" { path = "D:\\VM" }  $&',
     );
+  // Hyper-V replicates no members of guest clusters, and no pass-through disks.
+  if (kind === 'replication' || name === 'protected_by')
+    return designWith({
+      group: { protected_by: '[Near]' },
+      guest_cluster: { members: '[VM2]' },
+      [kind]: { [name]: value },
+    }).replace('passthrough_disk "P2"', '');
   const context = contexts[`${kind} ${name}`] ?? contexts[kind];
   return designWith({ ...context, [kind]: { ...context?.[kind], [name]: value } });
 }

@@ -145,7 +145,7 @@ describe('a listener without an address for the remaining site', () => {
       const design = `${subnetDesign()}\n${other}`;
       const runbook = runToEnd(writeRunbook(clusterOf(design), ''));
       expect(runbook).toContain('no IP address in network B');
-      expect(runbook).not.toContain('restore it from a backup');
+      expect(runbook).not.toContain('no copy left');
       expect(runToEnd(recoveryView(...runOf(design, london)))?.repairs).toContain('no IP address in network B');
     },
   );

@@ -3,6 +3,7 @@
 /** The files in `examples/`, as Open Example… lists them. A browser cannot list the folder of an extension, so they are named here. */
 export const exampleNames = [
   'three-node-lab',
+  'small-business',
   'sql-and-file-server',
   'sql-shared-volume',
   'two-switches',
@@ -40,6 +41,9 @@ export type Connection = 'iscsi' | 'fibre_channel' | 'sas';
 
 export type WitnessKind = 'disk' | 'share' | 'cloud';
 
+/** The copies of the virtual machines outside the cluster. */
+export type Protection = 'none' | 'backup' | 'replication' | 'both';
+
 /** A release with its limits (Microsoft's maximum scale limits) and supported storage, the most common first. */
 export interface Release {
   readonly version: string;
@@ -67,6 +71,7 @@ export interface NewDesignAnswers {
   /** Only for storage of kind `smb`: the path of the share. */
   readonly storageShare: string;
   readonly machines: number;
+  readonly protection: Protection;
   /** Only if the cluster needs a witness. */
   readonly witness: WitnessKind;
   readonly witnessShare: string;
@@ -124,6 +129,7 @@ export const defaultAnswers: NewDesignAnswers = {
   connection: 'iscsi',
   storageShare: String.raw`\\SOFS\VMs`,
   machines: 2,
+  protection: 'none',
   witness: 'disk',
   witnessShare: String.raw`\\FILESERVER\Witness`,
   cloudAccount: 'witnessaccount',
@@ -186,6 +192,11 @@ export function witnessChoices(answers: Hardware & Pick<NewDesignAnswers, 'stora
   // From 2012 R2 on, dynamic quorum removes the vote of the witness when it is not needed.
   if (isBefore2012R2(answers) && answers.nodes.count % 2 === 1) return [];
   return answers.release.witnesses.filter((kind) => kind !== 'disk' || isOnSan(answers));
+}
+
+/** Hyper-V Replica exists from Windows Server 2012 on. */
+export function protectionChoices({ release }: Hardware): readonly Protection[] {
+  return release.version >= '2012' ? ['none', 'backup', 'replication', 'both'] : ['none', 'backup'];
 }
 
 /** Returns the `memory_reserve` of a node in GB. A test keeps it equal to `recommendedReserve` of the model. */

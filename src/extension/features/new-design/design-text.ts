@@ -13,6 +13,7 @@ import {
   assumed,
   block,
   clusterBlock,
+  copyParagraphs,
   fileServer,
   mainSite,
   nameOf,
@@ -47,6 +48,7 @@ function oneSite(answers: NewDesignAnswers, nodes: readonly string[], workload: 
     storageBlock(answers),
     ...witnessParagraphs(answers),
     ...workload.disks,
+    ...copyParagraphs(answers, { switch: 'Switch1' }),
     ...networksOf(answers),
     scenario('node', nodes[0] ?? '', workload.groups.length > 0),
   ];
@@ -81,6 +83,7 @@ const storageReplica: Layout = (answers, nodes) => {
       block(`storage ${site}SAN`, { kind: answers.connection, site, nodes: `[${names.join(', ')}]`, networks }),
     ),
     ...disks,
+    ...copyParagraphs(answers, { site: secondSite }),
     assumed(block('network LAN', { subnet: '"10.0.0.0/24"', role: 'cluster_and_client', virtual_switches: '["LAN"]' })),
     assumed(block('network Replication', { subnet: '"192.168.50.0/24"', role: 'cluster', speed: '10Gbps' })),
     ...storageNetworks(answers),

@@ -154,15 +154,49 @@ export function adaptersOf(answers: NewDesignAnswers): Paragraph {
   ];
 }
 
+const copies = [
+  { kind: 'replication', name: 'Replicas', server: 'REPLICA', attributes: { interval: '5m' } },
+  { kind: 'backup', name: 'Nightly', server: 'BACKUP', attributes: { interval: '1d', restore_speed: '1Gbps' } },
+] as const;
+
+/** Leaves room for the overhead of Hyper-V. */
+const memoryMargin = 1.25;
+
+function chosenCopies({ protection }: NewDesignAnswers) {
+  return copies.filter(({ kind }) => protection === kind || protection === 'both');
+}
+
+/** Returns the copies, each with a server at `place`. The replica server has memory for all virtual machines. */
+export function copyParagraphs(
+  answers: NewDesignAnswers,
+  place: Readonly<Record<string, string>>,
+): readonly Paragraph[] {
+  const { nodes, machines, name: cluster, witnessShare, storageShare } = answers;
+  const taken = [cluster, computerOfShare(witnessShare), computerOfShare(storageShare)].map((name) =>
+    name.toUpperCase(),
+  );
+  const neededGb = (machines * machineMemoryMb(answers) * memoryMargin) / 1024;
+  const memory = `${Math.max(1, Math.ceil(neededGb / nodes.memoryGb)) * nodes.memoryGb}GB`;
+  return chosenCopies(answers).flatMap(({ kind, name, server, attributes }) => {
+    const destination = numberedNames(server, taken.length + 1).find((free) => !taken.includes(free)) ?? server;
+    return [
+      assumed(block(`${kind} ${name}`, { destination, ...attributes })),
+      assumed(block(`server ${destination}`, { ...place, ...(kind === 'replication' && { memory }) })),
+    ];
+  });
+}
+
 export function nodeDefaults(answers: NewDesignAnswers, adapters: Paragraph = [], ...others: Paragraph): Paragraph {
   const hardware = {
     memory: `${answers.nodes.memoryGb}GB`,
     memory_reserve: `${reserveGb(answers.nodes)}GB  # for Windows itself`,
     processors: nodeProcessors(answers),
   };
+  const names = chosenCopies(answers).map(({ name }) => name);
+  const roles = names.length > 0 ? block('group', { protected_by: `[${names.join(', ')}]` }) : [];
   return [
     '# All nodes have this hardware.',
-    ...block('defaults', {}, ...block('node', hardware, ...adapters), ...others),
+    ...block('defaults', {}, ...block('node', hardware, ...adapters), ...roles, ...others),
   ];
 }
 

@@ -12,6 +12,7 @@ import {
   maxMachinesThatFit,
   namePrefixes,
   nodeChoices,
+  protectionChoices,
   readCloudAccount,
   readClusterName,
   readMachineCount,
@@ -26,6 +27,7 @@ import {
   type NewDesignAnswers,
   type ClusterKind,
   type NodeSizing,
+  type Protection,
   type StorageKind,
   type ParsedAnswer,
 } from './choices';
@@ -100,6 +102,17 @@ const witnessRows: Readonly<Record<WitnessKind, Row>> = {
   disk: { label: 'Disk witness', detail: 'A small disk on the SAN', words: ['lun', 'quorum disk'] },
   share: { label: 'File share witness', detail: 'A share on a computer outside the cluster', words: ['fsw', 'smb'] },
   cloud: { label: 'Cloud witness', detail: 'A storage account in Azure', words: ['azure'] },
+};
+
+const protectionRows: Readonly<Record<Protection, Row>> = {
+  none: { label: 'Decide later', detail: 'The design has no copy outside the cluster', words: ['none', 'no'] },
+  backup: { label: 'Backup', detail: 'Once a day, to a server outside the cluster', words: [] },
+  replication: {
+    label: 'Hyper-V Replica',
+    detail: 'Every 5 minutes, to a host that can start them',
+    words: ['replica', 'replication'],
+  },
+  both: { label: 'Backup and Hyper-V Replica', detail: 'Each to a server of its own', words: ['both'] },
 };
 
 /** Creates a question with a fixed list. A typed text selects from it. */
@@ -202,6 +215,14 @@ function askMachines(answers: NewDesignAnswers): Question {
   return openQuestion(prompt, counts, choiceOf, (text) => readMachineCount(text, answers));
 }
 
+function askProtection(answers: NewDesignAnswers): Question {
+  const choices = protectionChoices(answers).map((protection) => ({
+    ...protectionRows[protection],
+    answer: { protection },
+  }));
+  return closedQuestion('Select how the virtual machines are protected against the loss of their storage', choices);
+}
+
 function askName({ kind }: NewDesignAnswers): Question {
   const choiceOf = (name: string): Choice => ({ label: name, description: 'Create the design', answer: { name } });
   const prompt = 'Select the name of the cluster, or type another';
@@ -225,6 +246,7 @@ function questionsFor(answers: NewDesignAnswers): readonly Ask[] {
     hasWitness && askWitness,
     hasWitness && witness === 'share' && askWitnessShare,
     hasWitness && witness === 'cloud' && askCloudAccount,
+    hasMachines(kind) && askProtection,
     askName,
   ].filter((ask) => ask !== false);
 }

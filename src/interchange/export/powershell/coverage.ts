@@ -54,9 +54,10 @@ const shares = {
 };
 const systems = { what: 'Operating systems of virtual machines', advice: 'Install them.' };
 const workloads = {
-  what: 'Applications in virtual machines',
+  what: 'Workloads in virtual machines',
   advice: 'Install them. Add-ClusterVMMonitoredItem lets the cluster monitor one.',
 };
+const backups = { what: 'Backups', advice: 'Set them up in your backup software.' };
 const guests = { what: 'Clusters inside virtual machines', advice: 'Create them there.' };
 
 const reliability = each('planning', 'mtbf', 'mttr');
@@ -147,7 +148,8 @@ export const scriptCoverage: { readonly [B in BlockName]: BlockCoverage<Attribut
       ...each('scripted', 'owner', 'state', 'preferred_owners', 'preferred_site', 'priority', 'starts_after'),
       ...each('scripted', 'failover_threshold', 'failover_period', 'resiliency_period', 'anti_affinity_class_names'),
       ...each('scripted', 'auto_failback', 'failback_window_start', 'failback_window_end'),
-      ...each('planning', 'tier', 'protected_by'),
+      protected_by: 'scripted',
+      tier: 'planning',
     },
   },
   affinity_rule: { block: 'scripted', attributes: each('scripted', 'kind', 'groups') },
@@ -172,7 +174,8 @@ export const scriptCoverage: { readonly [B in BlockName]: BlockCoverage<Attribut
     ...each('scripted', 'automatic_critical_error_action_timeout', 'virtual_tpm', 'static_mac_address'),
     assigned_devices: 'own note',
     guest_os: systems,
-    ...each('planning', 'memory_demand', 'boot_time', 'state', 'tier', 'protected_by'),
+    ...each('planning', 'memory_demand', 'boot_time', 'state', 'tier'),
+    protected_by: 'scripted',
   }),
   virtual_machine_configuration: resource('scripted', each('scripted', 'path')),
   vhd: { block: 'scripted', attributes: { ...each('scripted', 'kind', 'parent', 'size'), used_size: 'planning' } },
@@ -185,8 +188,8 @@ export const scriptCoverage: { readonly [B in BlockName]: BlockCoverage<Attribut
   nlb_cluster: { block: guests, attributes: { members: guests, minimum: 'planning' } },
   application: { block: 'planning', attributes: each('planning', 'needs', 'tier') },
   tier: { block: 'planning', attributes: each('planning', 'rto', 'rpo', 'disaster_rto', 'disaster_rpo') },
-  replication: { block: 'planning', attributes: each('planning', 'destination', 'interval') },
-  backup: { block: 'planning', attributes: each('planning', 'destination', 'interval', 'restore_speed') },
+  replication: { block: 'scripted', attributes: each('scripted', 'destination', 'interval') },
+  backup: { block: backups, attributes: { ...each(backups, 'destination', 'interval'), restore_speed: 'planning' } },
   rules: { block: 'planning', attributes: each('planning', 'off', 'error', 'warning', 'info', 'hint') },
   scenario: { block: 'planning', attributes: {} },
   // What these two contain counts as the blocks that it is written for.

@@ -2,6 +2,7 @@
 import type { Cluster } from '../../../model/cluster';
 import { quorumModelOf } from '../../../model/quorum';
 import { requirements } from './preamble';
+import { defaultBrokerName } from './replication';
 import { commentLines, literal } from './text';
 
 /** What can disturb a cluster that exists, and the code by which a script can cause it. */
@@ -18,6 +19,10 @@ const sideEffects: readonly (readonly [RegExp, string])[] = [
   ],
   [/^function Get-DiskNumber\b/m, 'A disk that is in no role goes offline if a new virtual machine uses it directly.'],
   [
+    /^function Add-Replication\b/m,
+    'Replication sends whole virtual machines at once, and unencrypted (Kerberos, port 80).',
+  ],
+  [
     /\| Remove-/,
     'It removes only what it has created itself: a temporary group, or what a failed step has left incomplete.',
   ],
@@ -27,7 +32,7 @@ function listLines(title: string, items: readonly string[]): readonly string[] {
   return items.length === 0 ? [] : ['#', `# ${title}`, ...items.flatMap((item) => commentLines(`- ${item}`, '  '))];
 }
 
-function parameterLines(cluster: Cluster): readonly string[] {
+function parameterLines(cluster: Cluster, code: string): readonly string[] {
   const needsKey = quorumModelOf(cluster, cluster.quorum) === 'node_and_cloud_majority';
   return [
     "[CmdletBinding(SupportsShouldProcess = $true, ConfirmImpact = 'High')]",
@@ -36,6 +41,16 @@ function parameterLines(cluster: Cluster): readonly string[] {
     '    [string[]] $StaticAddress = @(),',
     "    # The disk for each name in the design: @{ 'NAME' = 'UniqueId' }. Without it, the script lists the choices.",
     '    [hashtable] $Disk = @{},',
+    ...(/^function Add-Broker\b/m.test(code)
+      ? [
+          '    # Computer name and IPv4 address of the Replica Broker. Without an address, it uses DHCP.',
+          `    [string] $BrokerName = ${literal(defaultBrokerName(cluster))},`,
+          '    [ipaddress] $BrokerAddress,',
+        ]
+      : []),
+    ...(/^function Add-Replication\b/m.test(code)
+      ? ['    # The domain of replica servers whose names have none.', '    [string] $DnsSuffix = $env:USERDNSDOMAIN,']
+      : []),
     '    # Creates virtual machines that do not exist.',
     `    [switch] $CreateMachines${needsKey ? ',' : ''}`,
     ...(needsKey
@@ -67,6 +82,6 @@ export function headLines(cluster: Cluster, missing: readonly string[], code: st
     '',
     ...requirements([cluster], cluster.version),
     '',
-    ...parameterLines(cluster),
+    ...parameterLines(cluster, code),
   ];
 }

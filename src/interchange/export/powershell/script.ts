@@ -35,6 +35,7 @@ import {
 import { withKnownNames, type ScriptPart, type ScriptContext } from './parts';
 import { firstCommands, hasHyperVCmdlets, noCmdlets, readBackFunctions } from './preamble';
 import { describeUnusableWitness, quorumChange } from './quorum';
+import { replicationFunctions, replicationParts } from './replication';
 import { fileServerNotes, roleCreatorOf } from './roles';
 import { settingsTable } from './settings';
 import { commentText, indented, literal, scriptText, wrappedLiterals } from './text';
@@ -273,7 +274,12 @@ function mainLines({ documents }: Design, script: ScriptContext, disks: readonly
   const first = [...domainParts(script), ...cluster.nodes.all.map((node) => nodePart(node, cluster))];
   const base = [...networkParts(script), ...disks.map((disk) => diskPart(disk, cluster)), ...clusterParts(script)];
   const roles = [...groups.map((group) => groupPart(group, script)), ...machineParts(script)];
-  const last = [...affinityParts(script), ...orderParts(groups, script), ...startParts(groups)];
+  const last = [
+    ...affinityParts(script),
+    ...orderParts(groups, script),
+    ...startParts(groups),
+    ...replicationParts(script),
+  ];
   const machines = hasHyperVCmdlets(cluster.version) ? cluster.virtualMachines.all.map(({ name }) => name) : [];
   const readMachines = [
     '',
@@ -316,6 +322,7 @@ export function buildScript(design: Design): BuildScript {
     buildFunctions,
     ...[diskChoiceFunctions, diskFunctions].map((write) => write(availableDisksCommand(disks, cluster))),
     machineFunctions,
+    replicationFunctions(cluster.version),
     readBackFunctions,
   ].join('\n\n');
   const code = [

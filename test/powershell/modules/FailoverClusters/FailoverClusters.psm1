@@ -55,7 +55,7 @@ $resourceTypes = @{
     'Physical Disk' = @(); 'File Server' = @(); 'File Share Witness' = @(); 'Cloud Witness' = @()
     'IP Address' = 'Address', 'Network', 'SubnetMask', 'EnableDhcp'; 'IPv6 Address' = 'Address', 'Network', 'PrefixLength'
     'Network Name' = 'Name', 'DnsName'; 'Generic Service' = , 'ServiceName'; 'Generic Script' = , 'ScriptFilepath'
-    'Generic Application' = 'CommandLine', 'CurrentDirectory'
+    'Generic Application' = 'CommandLine', 'CurrentDirectory'; 'Virtual Machine Replication Broker' = @()
     'Virtual Machine' = 'OfflineAction', 'ShutdownAction', 'CheckHeartbeat'; 'Virtual Machine Configuration' = @()
 }
 

@@ -22,6 +22,17 @@ function Set-VM {
     if ($MemoryMinimumBytes) { $VM.MemoryMinimum = $MemoryMinimumBytes }
     if ($MemoryMaximumBytes) { $VM.MemoryMaximum = $MemoryMaximumBytes }
 }
+function Enable-VMReplication {
+    param(
+        [Parameter(Mandatory)] $VM, [string] $ReplicaServerName, [int] $ReplicaServerPort, [string] $AuthenticationType,
+        [ValidateSet(30, 300, 900)] [int] $ReplicationFrequencySec, [bool] $AutoResynchronizeEnabled,
+        [timespan] $AutoResynchronizeIntervalStart, [timespan] $AutoResynchronizeIntervalEnd
+    )
+    $broker = $global:Lab.Resources | Where-Object { $_.ResourceType -eq 'Virtual Machine Replication Broker' -and $_.State -eq 'Online' }
+    if ($VM.IsClustered -and -not $broker) { throw 'The cluster has no Replica Broker.' }
+    $VM | Add-Member ReplicationState 'ReadyForInitialReplication'
+}
+function Start-VMInitialReplication { param([Parameter(Mandatory)] $VM) $VM.ReplicationState = 'InitialReplicationInProgress' }
 function Remove-VM {
     [CmdletBinding()]
     param([Parameter(ValueFromPipeline)] $VM, [switch] $Force)

@@ -1,0 +1,103 @@
+/** The ways back from replicas and backups in words: how long they take, and what they lose. */
+import type { CopyUse } from '../../analysis/recovery/copy-uses';
+import type { DowntimePart } from '../../analysis/recovery/ways';
+import { describeMissing } from '../../analysis/targets/wording';
+import type { Cluster } from '../../model/cluster';
+import { type Copy, destinationOf } from '../../model/copies';
+import { formatRounded } from '../../model/duration';
+import { isStated } from '../../model/stated';
+import type { CopyEstimate } from '../../protocol/result';
+import { distinct, groupBy, present } from '../../util/arrays';
+import { formatList, formatSome, paragraph } from '../../util/text';
+import { maxNames, namesWithVerb } from './instruction';
+
+export function destinationName(cluster: Cluster, copy: Copy): string {
+  return (destinationOf(cluster, copy) ?? copy).name;
+}
+
+/** The heading of a copy in a result, and of its section in the runbook. */
+export function copyTitle(cluster: Cluster, copy: Copy): string {
+  const place = destinationName(cluster, copy);
+  return copy.kind === 'backup' ? `Restore backup ${copy.name} from ${place}` : `Fail over to the replicas on ${place}`;
+}
+
+const partNames: Readonly<Partial<Record<DowntimePart['kind'], string>>> = {
+  reaction: 'to react',
+  repair: 'to repair',
+  restore: 'to restore',
+  start: 'to start',
+};
+
+/** Returns `DB is back after about 1 h 2 min (1 h to react, 2 min to start), and can lose 5 min of data.` */
+export function describeCopyUse({ members, way: { downtime, dataLoss, parts, cannotStart } }: CopyUse): string {
+  const names = members.map(({ name }) => name);
+  if (cannotStart) {
+    const why = cannotStart === 'memory' ? 'has too little memory' : 'is cut off';
+    return `${namesWithVerb(names, 'waits', 'wait')} for the repair: the replica server ${why}.`;
+  }
+  const isApplication = members.some(({ kind }) => kind === 'application');
+  const terms = parts
+    .filter(({ ms, missing }) => ms > 0 && ms < Infinity && !missing)
+    .map(({ kind, ms }) => `${formatRounded(ms)} ${partNames[kind] ?? 'to wait'}`);
+  const time =
+    downtime.ms === Infinity
+      ? 'the repair and the restore'
+      : `${downtime.missing ? 'at least' : 'about'} ${formatRounded(downtime.ms)}`;
+  const who = `${isApplication ? (names.length === 1 ? 'Application ' : 'Applications ') : ''}${namesWithVerb(names, 'is', 'are')}`;
+  const sum = isApplication || terms.length === 0 ? '' : ` (${terms.join(', ')})`;
+  const loss = `${formatRounded(dataLoss.ms)} of data${dataLoss.missing ? ' or more' : ''}`;
+  return paragraph(
+    `${who} back after ${time}${sum}, and can lose ${loss}.`,
+    !isApplication && downtime.missing && describeMissing(downtime.missing),
+  );
+}
+
+/** Names what the figures of some uses assume. */
+export function describeCopyAssumptions(cluster: Cluster, uses: readonly CopyUse[]): string {
+  const { settings } = cluster;
+  const reaction = uses.flatMap(({ way }) => way.parts).find(({ kind }) => kind === 'reaction');
+  const servers = distinct(
+    uses.flatMap(({ way: { copy } }) => (copy?.kind === 'replication' ? present(destinationOf(cluster, copy)) : [])),
+  );
+  const assumed = [
+    'the last copy succeeded',
+    ...(reaction && !(settings && isStated(cluster, settings, 'reaction_time'))
+      ? [`reaction_time is ${formatRounded(reaction.ms)}`]
+      : []),
+    ...servers.flatMap((server) =>
+      server.kind === 'server' && server.values.memory === undefined ? `${server.name} has enough memory` : [],
+    ),
+  ];
+  return `This estimate assumes that ${formatList(assumed)}.`;
+}
+
+/** Empty without names. */
+export function describeNoCopy(members: readonly { readonly name: string }[]): string {
+  const names = distinct(members.map(({ name }) => name));
+  return names.length > 0
+    ? `If the data is destroyed, the design has no copy left of ${formatSome(names, maxNames)}.`
+    : '';
+}
+
+export function membersWithoutCopy(uses: readonly CopyUse[]): CopyUse['members'] {
+  return uses.flatMap(({ members, way }) => (way.copy ? [] : members));
+}
+
+/** Further lines of applications are left out: those of their members follow. */
+const maxApplicationLines = 3;
+
+/** Returns one estimate for each replica server and backup that is used. */
+export function copyEstimates(cluster: Cluster, uses: readonly CopyUse[]): readonly CopyEstimate[] {
+  return [...groupBy(uses, ({ way }) => way.copy && copyTitle(cluster, way.copy))].flatMap(([title, same]) => {
+    if (title === undefined) return [];
+    const shown = same.filter(
+      ({ members }, index) => index < maxApplicationLines || members[0]?.kind !== 'application',
+    );
+    const condition = same[0].way.way === 'backup' ? ', if the data is destroyed' : '';
+    return {
+      title: title + condition,
+      lines: shown.map(describeCopyUse),
+      assumed: describeCopyAssumptions(cluster, same),
+    };
+  });
+}

@@ -1,0 +1,195 @@
+/** The instructions for Hyper-V Replica: the test, the failover, and the way back (Microsoft, Fail over a replicated virtual machine). */
+import { receiverCommands } from '../../interchange/export/powershell/replication';
+import { literal, wrappedLiterals } from '../../interchange/export/powershell/text';
+import { sources } from '../../language/sources';
+import type { Cluster } from '../../model/cluster';
+import { roleOfOwner } from '../../model/copies';
+import type { VirtualMachine } from '../../model/elements';
+import type { Instruction } from '../../protocol/result';
+import { isOffByDesign } from '../../run/applications';
+import { distinct, isSameList } from '../../util/arrays';
+import { formatSome, paragraph } from '../../util/text';
+import { inPowerShell, instruction, maxNames } from './instruction';
+
+/** The virtual machines that have a replica on one server, in the order in which they start. */
+export interface ReplicaSet {
+  readonly cluster: Cluster;
+  readonly server: string;
+  readonly machines: readonly VirtualMachine[];
+}
+
+/** `-VMName` would take a name for a pattern. */
+const findMachines = '$vms = foreach ($name in $names) { Get-VM | Where-Object Name -eq $name }';
+
+function namesOf(machines: readonly VirtualMachine[]): readonly string[] {
+  return machines.map(({ name }) => name);
+}
+
+function assignment(variable: string, names: readonly string[]): readonly string[] {
+  return `${variable} = ${wrappedLiterals(names)}`.split('\n');
+}
+
+function roleNames({ cluster, machines }: ReplicaSet): readonly string[] {
+  return distinct(machines.flatMap((machine) => roleOfOwner(cluster, machine)?.name ?? []));
+}
+
+/** Roles are mostly named after their virtual machines, and then need no list of their own. */
+function needsRoleList(set: ReplicaSet): boolean {
+  return !isSameList(roleNames(set), namesOf(set.machines.filter(({ group }) => group !== '')));
+}
+
+function findRoles(set: ReplicaSet): string {
+  return `Get-ClusterGroup | Where-Object Name -in ${needsRoleList(set) ? '$roles' : '$names'}`;
+}
+
+function startCommands({ cluster, machines }: ReplicaSet): readonly string[] {
+  const off = namesOf(machines.filter((machine) => isOffByDesign(cluster, machine)));
+  if (off.length === 0) return ['Start-VM -VM $vms'];
+  return [...assignment('$staysOff', off), '$vms | Where-Object Name -notin $staysOff | Start-VM'];
+}
+
+export function replicaPreparations({ server, machines }: ReplicaSet): readonly string[] {
+  const withTpm = namesOf(machines.filter(({ values }) => values.virtual_tpm !== 'off'));
+  return [
+    `On ${server}, connect the replicas to a virtual switch (Connect-VMNetworkAdapter). In another subnet, give both copies their addresses (Set-VMNetworkAdapterFailoverConfiguration). Repeat later changes of settings there.`,
+    ...(withTpm.length > 0
+      ? [`Copy the certificates for the virtual TPM of ${formatSome(withTpm, maxNames)} to ${server}.`]
+      : []),
+    `Check the replication to ${server} with Measure-VMReplication, above all after a host has crashed: it then stops until it is resynchronized.`,
+  ];
+}
+
+export function testFailoverInstructions({ server, machines }: ReplicaSet): readonly Instruction[] {
+  return [
+    instruction({
+      title: 'Start a test copy',
+      text: 'It has no network, and the original keeps running. Test each virtual machine in turn.',
+      ...inPowerShell(server, [
+        `$name = ${literal(machines[0]?.name ?? '')}`,
+        'Get-VM | Where-Object Name -eq $name | Start-VMFailover -AsTest',
+        'Get-VM | Where-Object Name -eq "$name - Test" | Start-VM',
+      ]),
+      expect: 'you can sign in at its console, and its data is recent.',
+    }),
+    instruction({
+      title: 'End the test',
+      ...inPowerShell(server, ['Get-VM | Where-Object Name -eq $name | Stop-VMFailover']),
+      expect: 'the test copy is gone.',
+    }),
+  ];
+}
+
+function keepOriginalsOff(set: ReplicaSet): Instruction {
+  const hasOthers = set.machines.some(({ group }) => group === '');
+  const outside = 'Get-VM | Where-Object { $_.Name -in $names -and -not $_.IsClustered }';
+  return instruction({
+    title: 'Keep the originals off',
+    text: 'Otherwise they start after the repair, and both copies run. If the commands fail or cannot be run, pull the power cords of the hosts, or block their access to the clients.',
+    ...inPowerShell(hasOthers ? 'each host that runs' : 'a node that runs', [
+      ...(roleNames(set).length > 0 ? [`${findRoles(set)} | Stop-ClusterGroup`] : []),
+      ...(hasOthers ? [`${outside} | Stop-VM -TurnOff`, `${outside} | Set-VM -AutomaticStartAction Nothing`] : []),
+    ]),
+    expect: 'each original is offline, or its hosts are unplugged or blocked.',
+  });
+}
+
+export function replicaFailoverInstructions(set: ReplicaSet): readonly Instruction[] {
+  const { server, machines } = set;
+  return [
+    instruction({
+      title: 'List what is really down',
+      text: `From ${server}, a broken link looks the same: ask someone at the hosts. Remove every name that still serves clients, or that ${server} has no memory for. The highest priority is first.`,
+      where: 'In each window of Windows PowerShell that you use below:',
+      commands: [
+        ...assignment('$names', namesOf(machines)),
+        ...(needsRoleList(set) ? assignment('$roles', roleNames(set)) : []),
+      ],
+      expect: 'no client reaches any of these.',
+    }),
+    keepOriginalsOff(set),
+    instruction({
+      title: 'See how old the replicas are',
+      text: `If ${server} is a cluster, run its commands on each node that has one of the replicas.`,
+      ...inPowerShell(server, [findMachines, 'Measure-VMReplication -VM $vms']),
+      expect: 'the last replication of each was shortly before the failure.',
+    }),
+    instruction({
+      title: 'Start the replicas',
+      warning:
+        'Data may be lost from here on: every change since the last replication. Go on only if the repair would take too long.',
+      ...inPowerShell(server, ['Start-VMFailover -VM $vms', ...startCommands(set)]),
+      expect:
+        'clients can work. If not, check virtual switches, addresses and DNS. Stop-VMFailover cancels the failover.',
+      page: sources.hyperVReplica,
+    }),
+    instruction({
+      title: 'Complete the failover',
+      text: `This is final. ${server} now has the only current copy: back it up.`,
+      ...inPowerShell(server, ['Complete-VMFailover -VM $vms']),
+      expect: 'no error.',
+    }),
+  ];
+}
+
+export function replicaFailbackInstructions(set: ReplicaSet): readonly Instruction[] {
+  const { server, machines } = set;
+  const [hasRoles, hasOthers] = [roleNames(set).length > 0, machines.some(({ group }) => group === '')];
+  const primary = hasRoles ? 'the Replica Broker of the cluster' : 'the original host';
+  const hosts = 'each host that has one of the originals';
+  const configurations = "Get-ClusterResource | Where-Object ResourceType -like 'Virtual Machine Configuration'";
+  return [
+    instruction({
+      title: 'Turn the originals into replicas',
+      warning: `The way back erases what ${server} never received: to salvage it, copy the files of the originals first.`,
+      text: `If the files of an original are destroyed, delete ${hasRoles ? 'it and its role' : 'it'} instead: it is then copied in full.`,
+      ...inPowerShell(hosts, [
+        ...(hasRoles ? [`${findRoles(set)} | ${configurations} | Start-ClusterResource`] : []),
+        findMachines,
+        "$vms | Where-Object State -eq 'Saved' | Remove-VMSavedState",
+        'Set-VMReplication -VM $vms -AsReplica',
+      ]),
+      expect: 'Get-VM shows each original Off. Only then unblock the hosts.',
+    }),
+    instruction({
+      title: `Accept replication from ${server}`,
+      text: paragraph(
+        'Skip what is set up already.',
+        hasRoles && 'The cluster needs its Replica Broker.',
+        hasRoles && 'Run the first command on every node, and choose a folder that all nodes reach.',
+      ),
+      ...inPowerShell(hasRoles ? 'a node' : primary, receiverCommands(server)),
+      expect: 'no error.',
+    }),
+    instruction({
+      title: 'Replicate back',
+      ...inPowerShell(server, [
+        findMachines,
+        `Set-VMReplication -VM $vms -Reverse -ReplicaServerName (Read-Host 'Full DNS name of ${primary}')`,
+        'Start-VMInitialReplication -VM $vms',
+        'Get-VMReplication -VM $vms',
+      ]),
+      expect: 'each is Primary and Replicating. Wait for that.',
+    }),
+    instruction({
+      title: `Shut down the virtual machines on ${server}`,
+      text: 'They are down until the next step ends. No data is lost.',
+      ...inPowerShell(server, ['Stop-VM -VM $vms', 'Start-VMFailover -VM $vms -Prepare']),
+      expect: 'each is Off, and no error.',
+    }),
+    instruction({
+      title: 'Fail back',
+      text: paragraph(
+        'Connect those that were copied in full to their virtual switches first.',
+        hasOthers && 'Afterwards, set AutomaticStartAction as it was.',
+      ),
+      ...inPowerShell(hosts, [
+        findMachines,
+        'Start-VMFailover -VM $vms',
+        'Set-VMReplication -VM $vms -Reverse',
+        ...startCommands(set),
+        'Get-VMReplication -VM $vms',
+      ]),
+      expect: 'each is Primary and Replicating, and clients can work.',
+    }),
+  ];
+}

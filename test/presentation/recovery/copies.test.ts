@@ -1,0 +1,71 @@
+/** The ways back from replicas and backups, in the result of a run and in the runbook. */
+import { describe, expect, it } from 'vitest';
+import { recoveryLines } from '../../../src/presentation/recovery/text';
+import { writeRunbook } from '../../../src/presentation/report/report';
+import { runToEnd } from '../../../src/util/slices';
+import { exampleText } from '../../diagram/examples';
+import { clusterOf } from '../../support/design';
+import { recoveryAfter } from './designs';
+
+const office = exampleText('small-business').replace(/^scenario [^]*/m, '');
+const singleHost = String.raw`cluster C { version = "2022" }
+node A { memory = 64GB }
+server B
+replication R { destination = B  interval = 30s }
+virtual_machine V { host = A  memory = 1GB  protected_by = [R]  vhd "C:\v.vhdx" }`;
+const pool = office
+  .replace('kind = sas', 'kind = storage_spaces_direct')
+  .replace('witness = Quorum', 'witness = "cloud"');
+const array = '0s fail storage Array';
+
+describe('the result of a run', () => {
+  it.each([
+    [
+      'a replica',
+      office,
+      array,
+      /Application Orders is back after about 1 h 1 min, and can lose 5 min of data\.\s+SQL and ERP are/,
+    ],
+    // 800 GB at 500 Mbit/s take 13,744 s, and 860 GB 14,775 s.
+    [
+      'priorities in turn',
+      office,
+      array,
+      /FILES is .*1 d to repair, 3 h 49 min to restore.*\s+PRINT is .*4 h 6 min to restore/,
+    ],
+    ['no speed', office.replace('restore_speed = 500Mbps', ''), array, /at least 1 d .*how fast Nightly/],
+    ['no repair time', office.replace('mttr = 1d', ''), array, /after the repair and the restore .*repair of Array/],
+    ['a small server', office.replace('64GB', '40GB'), array, /Restore backup [^]*ERP and FILES are back/],
+    ['a lost backup', office, `${array}; 0s fail server NAS`, /no copy left of FILES and PRINT\./],
+    ['assumptions', singleHost, '0s fail node A', /30 s of data[^]*reaction_time is 1 h and B has enough memory/],
+    ['no memory', singleHost.replace('server B', '$& { memory = 512MB }'), '0s fail node A', /V waits for the repair/],
+  ])('with %s', (_, design, actions, expected) => {
+    expect(recoveryLines(recoveryAfter(design, actions)).join('\n')).toMatch(expected);
+  });
+
+  it('has no copy for what is repaired', () => {
+    expect(recoveryAfter(office, `${array}; 1m repair storage Array; 1h offline group SQL`).copies).toEqual([]);
+  });
+});
+
+describe('the runbook', () => {
+  it.each([
+    [
+      'stops the originals first',
+      office,
+      /Stop-ClusterGroup[^]*Start-VMFailover -VM \$vms\n[^]*-AsReplica[^]*-Prepare[^]*-AsTest/,
+    ],
+    ['restores by priority', office, /Restore SQL\.[^]*Restore ERP and FILES\. Leave out ERP if [^]*Restore PRINT\./],
+    ['refers to the copies', office, /Repair site Main\. See “Fail over to the replicas on STANDBY” and “Restore/],
+    ['lists roles with other names', office.replace('group ERP', 'group Books'), /\$roles = @\('SQL', 'Books'\)/],
+    ['does not start what is off', office.replace('memory = 16GB', '$&  state = off'), /\$staysOff = @\('ERP'\)/],
+    ['covers a pool', pool, /\| Storage Array.* \| SQL and ERP are back/],
+    [
+      'needs no cluster for a single host',
+      singleHost,
+      /^(?![^]*(?:Get-Cluster|Broker))[^]*-AutomaticStartAction Nothing/,
+    ],
+  ])('%s', (_, design, expected) => {
+    expect(runToEnd(writeRunbook(clusterOf(design), ''))).toMatch(expected);
+  });
+});
