@@ -52,13 +52,15 @@ function isNumeric({ kind }: MachineColumn): boolean {
   return kind !== 'text' && kind !== 'list';
 }
 
-/** Returns a width in px for the longest text, in steps so that few edits change it. */
-function widthOf({ key, label, kind, cells }: MachineColumn): number {
-  const least =
-    key === 'outage' ? 'x does not start' : kind === 'size' && cells.length > 100 ? '1,000,000 GB' : `${label} x`;
+/** Returns a width in px for the title, the total and the longest text, in steps so that few edits change it. */
+function widthOf({ key, label, cells }: MachineColumn, total: string): number {
   const longest = cells.reduce((found, { text }) => (text.length > found.length ? text : found), '');
-  const width = Math.max(...[least, longest].map((text) => textWidth(text, { size: 12, bold: true })));
-  return Math.min(280, Math.ceil((width + (key === 'name' ? 40 : 20)) / 8) * 8);
+  const width = Math.max(
+    textWidth(label, { size: 11 }) + (key === 'outage' ? 20 : 12),
+    textWidth(total, { size: 12, bold: true }),
+    key === 'name' ? Math.max(72, textWidth(longest, { size: 12, bold: true }) + 12) : textWidth(longest, { size: 12 }),
+  );
+  return Math.min(280, Math.ceil((width + 16) / 4) * 4);
 }
 
 export function MachineGrid({ state, act }: TableProps): VNode {
@@ -68,8 +70,8 @@ export function MachineGrid({ state, act }: TableProps): VNode {
   const grid = useRef<HTMLTableElement>(null);
   const isDragging = useRef(false);
   const lines = useMemo(() => ids.map((_, row) => row), [ids]);
-  const widths = useMemo(() => columns.map(widthOf), [table]);
   const totals = useMemo(() => columns.map((column) => totalOf(rows, ids.slice(0, -1), column)), [table, ids]);
+  const widths = useMemo(() => columns.map((column, index) => widthOf(column, totals[index] ?? '')), [totals]);
 
   useLayoutEffect(() => {
     const focus = (): void => {
@@ -77,9 +79,11 @@ export function MachineGrid({ state, act }: TableProps): VNode {
     };
     // Desktop VS Code cancels the keys, and sends these events to the document instead.
     const onClipboard = (event: ClipboardEvent): void => {
-      if (document.activeElement !== grid.current) return;
-      event.preventDefault();
       const text = event.clipboardData?.getData('text/plain') ?? '';
+      // Several cells are not meant for the field of one.
+      if (state.typing && /[\t\n]/.test(text.trim())) state.typing = undefined;
+      else if (document.activeElement !== grid.current) return;
+      event.preventDefault();
       if (event.type === 'copy') event.clipboardData?.setData('text/plain', copyCells(state));
       else if (text !== '') act(() => pasteCells(state, text));
     };
@@ -108,7 +112,7 @@ export function MachineGrid({ state, act }: TableProps): VNode {
       title: `Sort by ${column.label} (Alt+Up, Alt+Down)`,
       'aria-sort': isSorted ? (view.isDescending ? 'descending' : 'ascending') : undefined,
       onClick: () => act(() => state.arrange({ sortBy, isDescending })),
-      children: column.label,
+      children: [column.label, isSorted && <Icon name={view.isDescending ? 'down' : 'up'} size={12} />],
     };
   };
 

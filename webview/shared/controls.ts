@@ -68,7 +68,8 @@ export function FilterField({ value, placeholder, onInput, icon }: FilterFieldPr
     class: 'filter-field',
     value,
     placeholder,
-    'aria-label': placeholder,
+    // The library replaces the label with "Text field" when it is connected.
+    ref: (field: Element | null) => field?.setAttribute('aria-label', placeholder),
     onInput: input,
     onKeyDown: keys,
   };

@@ -89,7 +89,10 @@ const heads: Readonly<Record<string, Partial<ColumnHead>>> = {
   owner: { titles: titlesIn(imported.host.names) },
   memory: { titles: titlesIn(imported.memory.names) },
   processors: { kind: 'count', titles: titlesIn(imported.processors.names) },
-  state: { label: 'State' },
+  state: { label: 'State', titles: titlesIn(imported.state.names) },
+  minimum_memory: { label: 'Minimum memory' },
+  maximum_memory: { label: 'Maximum memory' },
+  memory_demand: { label: 'Memory demand' },
 };
 
 /** `own` is the attribute of the virtual machine, and `shared` that of its role. */

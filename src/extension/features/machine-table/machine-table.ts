@@ -55,7 +55,11 @@ class MachineTablePanel extends PagePanel<ToMachineTable> {
     readonly uri: vscode.Uri,
     public view: TableView,
   ) {
-    super(services, { bundle: 'machine-table', title: `Virtual Machines: ${fileNameOfUri(uri)}`, panel: tab });
+    super(services, {
+      bundle: 'machine-table',
+      title: `Virtual Machines: ${fileNameOfUri(uri).replace(/\.hacluster$/i, '')}`,
+      panel: tab,
+    });
     const { server, selection } = services;
     const updateAfterPause = (changed: vscode.Uri | string): void => {
       if (!sameUri(changed, uri)) return;
@@ -178,8 +182,12 @@ export const registerMachineTable: Feature = (services) => {
     const known = panelOf(uri);
     if (known) return known.tab.reveal();
     const isSplit = vscode.window.tabGroups.all.length > 1;
-    fill(createTab(isSplit ? columnOfPages() : undefined), uri);
-    if (isSplit) await vscode.commands.executeCommand('workbench.action.toggleMaximizeEditorGroup');
+    const tab = createTab(isSplit ? columnOfPages() : undefined);
+    fill(tab, uri);
+    if (!isSplit) return;
+    // The table gets the full width. Activating another group restores the layout.
+    tab.onDidDispose(() => vscode.commands.executeCommand('workbench.action.focusFirstEditorGroup'));
+    await vscode.commands.executeCommand('workbench.action.toggleMaximizeEditorGroup');
   };
   return vscode.Disposable.from(
     registerCommand(log, commands.showMachineTable, 'show the virtual machines', show),

@@ -10,6 +10,7 @@ import { bytesIn } from '../../../checks/edits/templates';
 import { UnusedValues } from '../../../checks/edits/unused-values';
 import { hasSyntaxErrors } from '../../../checks/queries/syntax';
 import { machineId, parseId } from '../../../diagram/ids';
+import { powerStateWords } from '../../../interchange/import/inventory/columns';
 import type { Edit } from '../../../language/declaration';
 import { blocks } from '../../../language/schema/schema';
 import type { Design } from '../../../model/design';
@@ -62,6 +63,12 @@ function writtenSize({ cluster }: Design, column: string, text = ''): string | u
   const context = { cluster, keyword: column === 'storage' ? 'vhd' : 'virtual_machine', candidates: [] };
   const value = readTyped(withoutThousands(text.trim(), column), blocks.vhd.attributes.size, context);
   return 'written' in value ? value.written : undefined;
+}
+
+/** Takes the words of inventories, such as `poweredOn`. */
+function stateIn(text: string): string {
+  const word = text.toLowerCase().replace(/[\s_-]/g, '');
+  return Object.entries(powerStateWords).find(([, words]) => words.test(word))?.[0] ?? text;
 }
 
 function newNameIn({ texts }: RowChange): string {
@@ -123,7 +130,12 @@ function cellChanges(
     const { text: old, amount = NaN, isInherited = false } = cellOf(row);
     const isSame =
       text === old.trim() || (text === '' ? isInherited : kind === 'size' && mbIn(text) === roundedMb(amount));
-    return { index, row, text: kind === 'size' ? withoutThousands(text, key) : text, differs: !isSame };
+    return {
+      index,
+      row,
+      text: kind === 'size' ? withoutThousands(text, key) : key === 'state' ? stateIn(text) : text,
+      differs: !isSame,
+    };
   });
 }
 
