@@ -4,6 +4,7 @@ import path from 'node:path';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { compareSettings, designSide, importedSide, type SettingDifference } from '../../src/interchange/compare';
+import { impliesReplicaBroker } from '../../src/interchange/export/powershell/replication';
 import { buildScript } from '../../src/interchange/export/powershell/script';
 import { clusterOf, designOf } from '../support/design';
 import { hostileDesigns } from './hostile';
@@ -83,7 +84,7 @@ const windowsWords = new RegExp(
   `^(?:${[
     'Cluster( Group)?|Available ?Storage|Node|Site|Rack|Majority|AlwaysIsolate|None|ClusterAndClient|Up|Online|Offline|Running|Off|Saved?|SCSI|VHDX|Fixed|Dynamic|Differencing',
     'Virtual ?Machine( Configuration)?|Physical Disk|Network Name|IP Address|File ?(Share|Server)|Generic \\w+|(File Share|Cloud) Witness',
-    'SQL Server( Agent| Availability Group)?',
+    'SQL Server( Agent| Availability Group)?|VMReplicaBroker|Virtual Machine Replication Broker',
     'iSCSI|Fibre Channel|SAS|Unknown|External|(Same|Different)\\w+|Hyper-V|Failover-Clustering|GenuineIntel|KB\\d+|hacluster-collected/1',
     'Get-HaClusterDesign\\.ps1|th-TH|[\\d.]*|[\\d-]+T[\\d:]+Z|255[\\d.]+|[A-Z]:\\\\|(\\\\\\\\\\?\\\\Volume)?\\{?[\\da-f]{8}-[\\da-f-]{27}\\}?\\\\?',
   ].join('|')})$`,
@@ -245,7 +246,7 @@ describe.runIf(isInstalled)('in PowerShell', () => {
     for (const { keyword } of imported(renamed).drafts) counts.set(keyword, (counts.get(keyword) ?? 0) + 1);
     expect(['node', 'group', 'disk'].map((keyword) => counts.get(keyword) ?? 0)).toEqual([
       nodes.all.length,
-      groups.all.length,
+      groups.all.length + Number(impliesReplicaBroker(clusterOf(text))),
       disks.all.length,
     ]);
   });

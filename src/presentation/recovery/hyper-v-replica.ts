@@ -141,11 +141,10 @@ export function replicaFailbackInstructions(set: ReplicaSet): readonly Instructi
     instruction({
       title: 'Turn the originals into replicas',
       warning: `The way back erases what ${server} never received: to salvage it, copy the files of the originals first.`,
-      text: `If the files of an original are destroyed, delete ${hasRoles ? 'it and its role' : 'it'} instead: it is then copied in full.`,
+      text: `Delete any saved state in Hyper-V Manager before the last command. If the files of an original are destroyed, delete ${hasRoles ? 'it and its role' : 'it'} instead: it is then copied in full.`,
       ...inPowerShell(hosts, [
         ...(hasRoles ? [`${findRoles(set)} | ${configurations} | Start-ClusterResource`] : []),
         findMachines,
-        "$vms | Where-Object State -eq 'Saved' | Remove-VMSavedState",
         'Set-VMReplication -VM $vms -AsReplica',
       ]),
       expect: 'Get-VM shows each original Off. Only then unblock the hosts.',
