@@ -23,7 +23,7 @@ async function closeSideBar({ close }: SideBar): Promise<boolean> {
 
 /** VS Code still lists the editors of the other groups as visible then. */
 export function hasWholeWindow(): boolean {
-  return maximized !== undefined && maximized.column === vscode.window.tabGroups.activeTabGroup.viewColumn;
+  return maximized?.column === vscode.window.tabGroups.activeTabGroup.viewColumn;
 }
 
 /** Shows the other groups and the side bars again. Each toggle starts from a known state, which the user may have changed. */
