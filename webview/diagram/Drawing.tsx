@@ -94,7 +94,8 @@ export function Drawing({ uri, diagram, selection, step, act, send }: DrawingPro
   useMotion(diagram, step);
   useLayoutEffect(() => {
     const shape = shapes.find(({ element }) => element !== undefined && element === selected);
-    if (shape && selection?.isPicked === false) scrollToShape(shape.id);
+    // A selected application moves from its list into the graph.
+    if (shape && (selection?.isPicked === false || shape.kind === 'application')) scrollToShape(shape.id);
   }, [selected]);
   const [drag, press] = useRoleDrag(diagram, isSimulating, send);
   const menuOf = ({ element, kind, state, findings, canForce }: Shape): string | undefined =>

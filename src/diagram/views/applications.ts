@@ -128,7 +128,7 @@ export function applicationList(
     );
   });
   const columns = columnsFor(cards.length, width, minCardWidth, cardGap);
-  const hint = markBlock(width, 12, (x, y) => [label('Select an application to see its needs', x, y + 9)]);
+  const hint = markBlock(width, 18, (x, y) => [label('Select an application to see its needs', x, y + 9)]);
   const rule = markBlock(width, 6, (x, y) => [stroke(`M${x} ${y + 5.5}h${width}`, 'line')]);
   return stack(
     [source.run ? undefined : hint, grid(cards, { width, columns, gap: cardGap }, stretchedCard), rule],

@@ -56,6 +56,8 @@ import { roleNoun, type Role } from './roles';
 
 /** If there are more cards, workloads are only shown for the selected or found virtual machines. */
 const maxCardsWithWorkloads = 32;
+/** Of more members, a longer list would still name only a small part. */
+const maxForLongList = 50;
 /** If the graph is higher than this, in px, the needs of the cluster itself are folded. */
 const maxHeightWithCluster = 400;
 /** In a run, roles are frames unless that exceeds the requested height by this many px. */
@@ -178,7 +180,7 @@ function drawnOf(
     const role = entry.toggle ? undefined : members[0].role;
     const card = role
       ? { ...placedRoleCard(role, input), id, element: id }
-      : withListLines(mergedCard(entry, input), isStepping(input) ? 2 : 6);
+      : withListLines(mergedCard(entry, input), isStepping(input) || members.length > maxForLongList ? 2 : 6);
     const vertex = { id, card, listWidth, needs: redirect(needs, id) };
     // A gate would be wrong for members that need different elements, or only some.
     const isAnd = !needsSome && isUniform(entry) && members.every(({ unit }) => !unit.hasAlternatives);

@@ -100,16 +100,15 @@ export function affectedAmong(items: readonly UnitAtStep[], { source: { run } }:
   return down.length > 0 ? down : items.filter(({ role }) => role?.isAffected);
 }
 
+/** Everything. In a larger design, a selected application gets the graph to itself: other roles would stand between its members. */
 export function wholeScope(graph: DependencyGraph, roles: number, input: ViewInput): DependencyScope {
   const { applications } = graph;
   const areFew = applications.length <= maxConnected.applications && roles <= maxConnected.roles;
   if (areFew || input.options.unmerged === true) return { listed: [] };
-  const connected = withNeeds(
-    graph,
-    applications.filter(({ id }) => id === input.selected),
-    isApplication,
-  );
-  return { listed: applications.filter(({ id }) => !connected.has(id)) };
+  const selected = applications.find(({ id }) => id === input.selected);
+  if (!selected || input.matches.size > 0) return { listed: applications };
+  const units = withNeeds(graph, [selected]);
+  return { units, listed: applications.filter(({ id }) => !units.has(id)), foldsFrames: true };
 }
 
 /** One unit with what it needs, and with what needs it. */
