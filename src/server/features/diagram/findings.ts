@@ -20,7 +20,8 @@ const severities: readonly Finding['severity'][] = ['error', 'warning', 'info'];
 /** A finding concerns a view by its code, or by the kind of element that it is on. The Overview lists all. */
 const subjects = {
   dependencies: {
-    codes: /^(?:dependency|configuration)\/|dependency|cycle|start-order|single-point-of-failure|^domain\/|^vm\/device/,
+    codes:
+      /^(?:application|dependency|configuration)\/|dependency|cycle|start-order|single-point-of-failure|^domain\/|^vm\/device/,
     kinds: [],
   },
   storage: { codes: /^storage\/|storage-/, kinds: ['storage', 'disk'] },
