@@ -261,7 +261,7 @@ export function reactToTask(engine: Engine): void {
 function react(engine: Engine): void {
   if (!engine.hasWork) return;
   do {
-    // An application has failed: its virtual machine is restarted or moved, if it is monitored.
+    // A workload has failed: its virtual machine is restarted or moved, if it is monitored.
     watchFailedWorkloads(engine);
     // A disk or file has changed: resources that need it fail or start.
     followNeededResources(engine);

@@ -83,7 +83,7 @@ export const firstWithStorageResiliency = '2016';
 /** First release in which virtual machines follow their Cluster Shared Volume to another site. */
 export const firstWithStorageAffinity = '2016';
 
-/** First release in which the cluster can monitor an application inside a virtual machine. */
+/** First release in which the cluster can monitor a workload inside a virtual machine. */
 export const firstWithApplicationMonitoring = '2012';
 
 /** First release whose cluster service starts, and whose network names come online, without a domain controller. */

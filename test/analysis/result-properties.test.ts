@@ -158,8 +158,8 @@ describe('the result of a run', () => {
       const { mark, headline, sentence } = describeResult(cluster, run);
       const down = downIn(one);
       const isStopped = endState(run).get('cluster', cluster.name, 'state') === 'stopped';
-      const isApplicationDown = run.outages.some(({ subject, to_ms }) => subject.kind === 'workload' && to_ms === null);
-      expect(mark === 'red').toBe(down.length > 0 || isStopped || isApplicationDown);
+      const isWorkloadDown = run.outages.some(({ subject, to_ms }) => subject.kind === 'workload' && to_ms === null);
+      expect(mark === 'red').toBe(down.length > 0 || isStopped || isWorkloadDown);
 
       const isOfAction = (cause: number | null): boolean => run.events[(cause ?? 0) - 1]?.kind === 'action';
       const mayLoseData = run.events.some(({ details }) => details?.may_lose_data === true);
@@ -176,7 +176,7 @@ describe('the result of a run', () => {
 
       const said = /(?:^|\. )([^.]+) stays? down/.exec(`${headline}. ${sentence}`)?.[1] ?? '';
       if (down.length > 2) expect(parseInt(said)).toBe(down.length);
-      else if (!said.includes('application')) for (const { name } of down) expect(said.split(' and ')).toContain(name);
+      else if (!said.includes('workload')) for (const { name } of down) expect(said.split(' and ')).toContain(name);
 
       const { phases, rows } = runViewOf(cluster, run, { run: '', session: '' });
       expect([phases.at(-1)?.headline, phases.at(-1)?.state === 'online']).toEqual([headline, mark === 'green']);

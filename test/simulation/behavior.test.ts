@@ -282,7 +282,7 @@ const behaviors: readonly Behavior[] = [
     refuted: ['outage of Lone below 11m'],
   },
   {
-    says: 'a watched application restarts its virtual machine from 2012 on',
+    says: 'a watched workload restarts its virtual machine from 2012 on',
     design: [
       headOf({ version: '2012', nodes: 2 }),
       machineGroup({

@@ -93,7 +93,7 @@ describe('a paused virtual machine', () => {
     expectInOrder(run, [paused, missed, rejoins]);
   });
 
-  it('does so because of what happened to the machine, not to an application in it', () => {
+  it('does so because of what happened to the machine, not to a workload in it', () => {
     const design = guestDesign({ version: '2008', hosts: [1, 2, 3], machine: 'workload "Web" { }' });
     const run = runOf(clusterOf(design), ['0s fail workload Web', '1m move group A to HV-02']);
     expectEvents(causesOfLike(run, paused).slice(0, 1), ['saving, resource A, on HV-01']);
@@ -317,13 +317,13 @@ describe('an NLB cluster', () => {
   });
 });
 
-describe('an application that fails in a virtual machine', () => {
+describe('a workload that fails in a virtual machine', () => {
   const shop = (version: string, watched: boolean, more: string): string =>
     `${hostsOf({ version, hosts: [1], machine: `workload Shop { monitored = ${String(watched)} }` })}\n${more}`;
   const farm = 'nlb_cluster "WEB" { members = [A] }';
   const fc = 'guest_cluster "FC" { members = [A] }';
   const unnoticed =
-    'Shop fails in A, which keeps running: the application is not monitored, so the host cluster does not detect the failure';
+    'Shop fails in A, which keeps running: the workload is not monitored, so the host cluster does not detect the failure';
 
   it.each([
     ['2022', false, '', unnoticed],

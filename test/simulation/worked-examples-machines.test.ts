@@ -58,7 +58,7 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'nobody notices that an application fails on an isolated node until its virtual machine is monitored again',
+    says: 'nobody notices that a workload fails on an isolated node until its virtual machine is monitored again',
     design: watchedOnShare,
     lines: [
       'at 0s isolate node HV-01',
@@ -93,7 +93,7 @@ const examples: readonly Example[] = [
     refuted: ['Shop serving within 90s'],
   },
   {
-    says: 'so does what was left of the start of an application',
+    says: 'so does what was left of the start of a workload',
     design: machineOf('2012R2', 'boot_time = 0s  workload Shop { online_time = 1m }'),
     lines: [
       'at 0s crash virtual_machine V',

@@ -181,7 +181,7 @@ const examples: readonly Example[] = [
     ] as const
   ).map(([which, design]): Example => ({
     id: 'cut off',
-    says: `clients cannot reach a virtual machine that ${which} until its network is back; neither can they reach its application`,
+    says: `clients cannot reach a virtual machine that ${which} until its network is back; neither can they reach its workload`,
     design: design.replace(
       'virtual_switches = ["production"]',
       'virtual_switches = ["production"]  workload Shop { online_time = 1m }',

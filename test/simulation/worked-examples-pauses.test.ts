@@ -4,7 +4,7 @@ import { expectEvents } from '../support/events';
 import { checkExample, share, type Example } from './membership-support';
 import { headOf, runOf } from './support';
 
-/** A virtual machine on a Cluster Shared Volume, with an application, and one on the same host outside the cluster. */
+/** A virtual machine on a Cluster Shared Volume, with a workload, and one on the same host outside the cluster. */
 function designOf(version: string, machine = ''): string {
   return [
     headOf({ version, nodes: 2, quorum: share }),

@@ -9,7 +9,7 @@ import type { Service } from '../failures/services';
 
 /** Why something stays down, or how its last outage ended. */
 export type OutageReason =
-  /** `loss` is undefined for an application. */
+  /** `loss` is undefined for a workload. */
   | { readonly kind: 'down'; readonly loss: Loss | undefined; readonly wait: Wait }
   /** An action has stopped it, or made it fail. */
   | { readonly kind: 'stopped'; readonly action: TraceEvent; readonly isOrdered: boolean }

@@ -35,10 +35,10 @@ import { endsOutageOfFailure, outageReason, type OutageReason } from './reasons'
  */
 export type Mark = 'green' | 'amber' | 'red';
 
-/** A service with outages, or an application that was down for longer than its virtual machine. */
+/** A service with outages, or a workload that was down for longer than its virtual machine. */
 export interface Affected {
   readonly subject: Subject;
-  /** Undefined for an application. */
+  /** Undefined for a workload. */
   readonly service: Service | undefined;
   readonly outages: readonly Outage[];
   /** Their total length; Infinity if it stays down. */
@@ -53,7 +53,7 @@ interface RefusedAction {
   readonly refusal: TraceEvent;
 }
 
-/** The outcome of a run, with what only a scenario has: applications, repeated outages, actions and expectations. */
+/** The outcome of a run, with what only a scenario has: workloads, repeated outages, actions and expectations. */
 export interface RunResult {
   readonly outcome: Outcome;
   readonly mark: Mark;
@@ -193,7 +193,7 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
     const subject = { kind: service.kind, name: service.name };
     return { subject, service, outages: outages.get(subjectKey(subject)) ?? [], outage_ms, isUnprotected };
   };
-  const applications = cluster.workloads.all.flatMap(({ name, machine }): readonly Affected[] => {
+  const workloads = cluster.workloads.all.flatMap(({ name, machine }): readonly Affected[] => {
     const subject: Subject = { kind: 'workload', name };
     const own = outages.get(subjectKey(subject)) ?? [];
     const ofMachine = outages.get(`virtual_machine ${cluster.virtualMachines.get(machine)?.name ?? ''}`) ?? [];
@@ -212,7 +212,7 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
     ...outcome.down.map((service) => ofService(service, Infinity)),
     ...outcome.unprotected.map((service) => ofService(service, Infinity, true)),
     ...interrupted,
-    ...applications,
+    ...workloads,
   ].sort((one, other) =>
     one.outage_ms === other.outage_ms ? downSince(one) - downSince(other) : other.outage_ms - one.outage_ms,
   );

@@ -46,14 +46,14 @@ type Words = Pick<ResultWords, 'label' | 'headline' | 'sentence'>;
 /** Maximum number of notes of one kind. */
 const maxNotes = 5;
 
-/** Returns `A`, `A and B`, `12 VMs` or `3 roles and 1 application`. */
+/** Returns `A`, `A and B`, `12 VMs` or `3 roles and 1 workload`. */
 function formatSubjects(subjects: readonly Subject[], maxNames = 2): string {
   if (subjects.length <= maxNames) return formatList(subjects.map(({ name }) => name));
   const services = subjects.filter((one): one is Subject & { kind: ServiceKind } => one.kind in serviceNouns);
-  const applications = subjects.length - services.length;
+  const workloads = subjects.length - services.length;
   return formatList([
     ...(services.length > 0 ? [formatServiceCount(services, 'VM')] : []),
-    ...(applications > 0 ? [formatCount(applications, 'application')] : []),
+    ...(workloads > 0 ? [formatCount(workloads, 'workload')] : []),
   ]);
 }
 

@@ -26,7 +26,7 @@ function whyNoGuestQuorum({ events }: Run, { members = [], names, event }: Wait)
 function whyDown(run: Run, reasons: readonly [Reason<'down'>, ...Reason<'down'>[]]): string {
   const losses = reasons.flatMap(({ loss }) => loss ?? []);
   const [{ wait }] = reasons;
-  if (losses.length === 0) return 'the application does not start again';
+  if (losses.length === 0) return 'the workload does not start again';
   if (wait.why === 'guest_quorum' && losses.length === 1) return whyNoGuestQuorum(run, wait);
   if (wait.why !== 'preempted') return describeReason(losses) + (wait.detail ? `: ${wait.detail}` : '');
   const preemptors = distinct(reasons.flatMap((reason) => reason.wait.names ?? []));

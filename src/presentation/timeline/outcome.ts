@@ -16,7 +16,7 @@ export type PhaseWords = Pick<PhaseView, 'label' | 'state' | 'headline' | 'sente
 
 const statesOfMarks: Readonly<Record<Mark, string>> = { green: 'online', amber: 'warning', red: 'failed' };
 
-/** Returns the subjects of outages. An application is left out if its virtual machine is among them. */
+/** Returns the subjects of outages. A workload is left out if its virtual machine is among them. */
 export function subjectsIn(cluster: Cluster, outages: readonly Outage[]): readonly Subject[] {
   const all = new Map(outages.map(({ subject }) => [subjectKey(subject), subject]));
   const machineOf = (workload: string): string =>

@@ -21,7 +21,7 @@ function isReachable(engine: Engine, machine: MachineRun): boolean {
   return host === undefined || !hasNoClusterNetwork(engine, host);
 }
 
-/** Returns the last event about the guest, its applications or the networks of the hosts. */
+/** Returns the last event about the guest, its workloads or the networks of the hosts. */
 function lastEventOf({ networksChanged }: Engine, machine: MachineRun): number {
   return Math.max(networksChanged, ...[machine, ...machine.workloads].map(({ lastEvent }) => lastEvent ?? 0));
 }
@@ -45,7 +45,7 @@ export function nlbRun(engine: Engine, nlb: NlbCluster, position: number, serves
   };
 }
 
-/** Checks whether the host answers requests: it belongs to the NLB cluster, and its guest and its applications run. */
+/** Checks whether the host answers requests: it belongs to the NLB cluster, and its guest and its workloads run. */
 function answers(engine: Engine, { state, machine }: NlbHost): boolean {
   if ((state !== 'serving' && state !== 'draining') || !isReachable(engine, machine)) return false;
   return machine.workloads.every(

@@ -1,4 +1,4 @@
-/** Virtual machines and their applications as users see them: they boot, are available, pause and stop. */
+/** Virtual machines and their workloads as users see them: they boot, are available, pause and stop. */
 import { isAtLeast } from '../../language/schema/version';
 import { formatDuration } from '../../model/duration';
 import type { VirtualMachine } from '../../model/elements';
@@ -24,7 +24,7 @@ interface WorkloadNote {
   readonly details?: TraceDetails;
 }
 
-/** The state of an application says why it is down. */
+/** The state of a workload says why it is down. */
 const workloadReasons = { serving: undefined, cut_off: 'cut_off', starting: 'starting', stopped: 'machine' } as const;
 
 function recordWorkloadWait(
@@ -37,7 +37,7 @@ function recordWorkloadWait(
   waits.add(subjectNumber, now, why && { why, event: why === 'failed' ? event : undefined });
 }
 
-/** Records a new state of an application; returns the event. */
+/** Records a new state of a workload; returns the event. */
 function setWorkloadState(
   engine: Engine,
   run: WorkloadRun,
@@ -101,7 +101,7 @@ export function workloadFails(engine: Engine, run: WorkloadRun, note: WorkloadNo
   return setWorkloadState(engine, run, 'failed', note);
 }
 
-/** Checks whether the application runs or is about to: only then can it fail. */
+/** Checks whether the workload runs or is about to: only then can it fail. */
 export function isWorking(engine: Engine, run: WorkloadRun): boolean {
   return hasState(engine, run, 'serving') || hasState(engine, run, 'cut_off') || hasState(engine, run, 'starting');
 }
@@ -178,7 +178,7 @@ function startWorkload(engine: Engine, run: WorkloadRun, restored: boolean, caus
   });
 }
 
-/** Makes the guest available, and starts its applications. */
+/** Makes the guest available, and starts its workloads. */
 function finishBoot(engine: Engine, run: MachineRun, restored: boolean, cause: number): void {
   run.condition = 'serving';
   run.lastEvent = cause;

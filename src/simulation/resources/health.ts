@@ -1,5 +1,5 @@
 /**
- * Health checks: the cluster detects a failed disk, IP address or monitored application (`workload`) only at the next
+ * Health checks: the cluster detects a failed disk, IP address or monitored workload only at the next
  * check of the resource. Then the resource fails.
  */
 import { isAtLeast } from '../../language/schema/version';
@@ -99,7 +99,7 @@ export function checkAddresses(engine: Engine, cause: number): void {
 }
 
 /**
- * Who notices a failed application: no one, an administrator by an alert, the cluster, or the cluster once it
+ * Who notices a failed workload: no one, an administrator by an alert, the cluster, or the cluster once it
  * monitors the virtual machine again.
  */
 type Detection = 'unnoticed' | 'alert' | 'embedded_failure' | 'unmonitored';
@@ -111,7 +111,7 @@ function detectionOf(engine: Engine, { workload }: WorkloadRun, resource: Resour
   return resource.group.unmonitored ? 'unmonitored' : 'embedded_failure';
 }
 
-/** Returns the resource of the virtual machine that an application runs in; undefined if that is not clustered. */
+/** Returns the resource of the virtual machine that a workload runs in; undefined if that is not clustered. */
 function resourceOf({ cluster, resources }: Engine, { workload }: WorkloadRun): ResourceRun | undefined {
   return resources.get(cluster.workloads.get(workload.key)?.machine ?? '');
 }
@@ -135,7 +135,7 @@ function failureText(engine: Engine, run: WorkloadRun, detection: Detection): st
   const fails = `${run.subject.name} fails in ${run.machineName}`;
   switch (detection) {
     case 'unnoticed':
-      return `${fails}, which keeps running: the application is not monitored, so the host cluster does not detect the failure${othersUnaware(engine, run)}`;
+      return `${fails}, which keeps running: the workload is not monitored, so the host cluster does not detect the failure${othersUnaware(engine, run)}`;
     case 'alert':
       return `${fails}; an alert is raised, but the cluster takes no action`;
     case 'embedded_failure':
@@ -152,7 +152,7 @@ function detailsOf(run: WorkloadRun, detection: Detection): TraceDetails {
 }
 
 /**
- * Lets the application fail. If it is monitored, the resource of its virtual machine fails from 2012 on, in earlier
+ * Lets the workload fail. If it is monitored, the resource of its virtual machine fails from 2012 on, in earlier
  * versions there is only an alert; otherwise no one notices.
  */
 export function failWorkload(engine: Engine, run: WorkloadRun, cause: number): void {
@@ -168,7 +168,7 @@ export function failWorkload(engine: Engine, run: WorkloadRun, cause: number): v
 }
 
 /**
- * Plans the health checks that detect failed applications in running virtual machines, if the cluster monitors them:
+ * Plans the health checks that detect failed workloads in running virtual machines, if the cluster monitors them:
  * after the failure, and after the virtual machine was saved, paused or unmonitored.
  */
 export function watchFailedWorkloads(engine: Engine): void {
@@ -179,21 +179,21 @@ export function watchFailedWorkloads(engine: Engine): void {
     if (!resource || !isDetectable(engine, run, resource)) continue;
     cancel(run.healthCheck);
     run.healthCheck = engine.queue.add(nextHealthCheck(engine, resource), rankOf(resource), () => {
-      // The application may have been repaired, or the virtual machine may be isolated.
+      // The workload may have been repaired, or the virtual machine may be isolated.
       if (!isDetectable(engine, run, resource)) return;
       const rule = 'polls-from-online' as const;
-      failResource(engine, resource, cause, `its application ${run.subject.name} has failed`, { rule });
+      failResource(engine, resource, cause, `its workload ${run.subject.name} has failed`, { rule });
     });
   }
 }
 
-/** Checks whether the application has failed in a running virtual machine and the cluster can detect that. */
+/** Checks whether the workload has failed in a running virtual machine and the cluster can detect that. */
 function isDetectable(engine: Engine, run: WorkloadRun, resource: ResourceRun): boolean {
   const hasFailed = engine.recorder.valueOf(run.subjectNumber, propertyIndex.state) === 'failed';
   return hasFailed && detectionOf(engine, run, resource) === 'embedded_failure';
 }
 
-/** Repairs the application; it is available again if its virtual machine is. */
+/** Repairs the workload; it is available again if its virtual machine is. */
 export function repairWorkload(engine: Engine, run: WorkloadRun, cause: number): void {
   run.failed = false;
   cancel(run.healthCheck);

@@ -3,7 +3,7 @@ import { subjectOf, type Subject } from '../../run/trace';
 import type { Engine } from '../state/engine';
 import type { GroupRun, MachineRun, ResourceRun } from '../state/records';
 
-/** Returns a virtual machine with its applications, and the guest clusters and NLB clusters that it is a member of, with their roles. */
+/** Returns a virtual machine with its workloads, and the guest clusters and NLB clusters that it is a member of, with their roles. */
 export function subjectsOfMachine(
   { cluster }: Engine,
   { subject, machine, workloads }: MachineRun,

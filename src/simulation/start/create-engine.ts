@@ -192,7 +192,7 @@ function resourceRun(part: ResourcePart, group: GroupRun, state: ResourceState):
   };
 }
 
-/** Creates an application. */
+/** Creates a workload. */
 function workloadRun(cluster: Cluster, { workload, machine, subject, subjectNumber }: WorkloadPart): WorkloadRun {
   return {
     workload,

@@ -41,7 +41,7 @@ function namesAffectingLocalDisks(cluster: Cluster): readonly string[] {
 
 /**
  * Returns the watchers by the name of the subject. Guest clusters and NLB clusters watch their virtual machines, and
- * the groups and applications of these.
+ * the groups and workloads of these.
  */
 export function watchersByName(cluster: Cluster): ReadonlyMap<string, Watchers> {
   const names = new Map<string, MutableWatchers>();

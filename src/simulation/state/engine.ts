@@ -56,7 +56,7 @@ export class Engine {
   readonly affectedGroups = this.#workList(new AffectedGroups());
   /** Resources that have failed. For `handleFailures`. */
   readonly failures = this.#workList<Failure[]>([]);
-  /** Applications that have failed. For `watchFailedWorkloads`. */
+  /** Workloads that have failed. For `watchFailedWorkloads`. */
   readonly failedWorkloads = this.#workList<FailedWorkload[]>([]);
   /** Changed resources that others need without depending on them. For `followNeededResources`. */
   readonly changedProviders = this.#workList<ResourceRun[]>([]);
@@ -323,7 +323,7 @@ export interface Failure {
   readonly cause: number;
 }
 
-/** An application that has failed in a running virtual machine, and the event after which this can be detected. */
+/** A workload that has failed in a running virtual machine, and the event after which this can be detected. */
 interface FailedWorkload {
   readonly run: WorkloadRun;
   readonly cause: number;

@@ -358,7 +358,7 @@ export interface MachineRun {
   lastEvent: number | null;
 }
 
-/** An application in a virtual machine. */
+/** A workload in a virtual machine. */
 export interface WorkloadRun {
   readonly workload: Workload;
   readonly machineName: string;

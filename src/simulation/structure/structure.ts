@@ -1,6 +1,6 @@
 /**
  * `Structure`: what all runs of a design share, computed once. It has a `…Part` for each group, resource, disk, virtual
- * machine and application.
+ * machine and workload.
  */
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, VirtualMachine, Workload } from '../../model/elements';
@@ -227,12 +227,12 @@ export interface MachinePart {
   readonly machine: VirtualMachine;
   readonly subject: Subject;
   readonly subjectNumber: number;
-  /** Copied from `machine`, because every run needs them: the boot time in ms, and the applications. */
+  /** Copied from `machine`, because every run needs them: the boot time in ms, and the workloads. */
   readonly bootTime: number;
   readonly workloads: VirtualMachine['workloads'];
 }
 
-/** An application, with the key of its virtual machine and its number among the subjects of a run. */
+/** A workload, with the key of its virtual machine and its number among the subjects of a run. */
 export interface WorkloadPart {
   /** Its position among those with different names, from 0. */
   readonly position: number;
@@ -266,7 +266,7 @@ function machineParts(cluster: Cluster, subjectNumbers: SubjectNumbers): Machine
   return all;
 }
 
-/** Returns the applications of a design by key; of equal names the first counts. */
+/** Returns the workloads of a design by key; of equal names the first counts. */
 function workloadParts(cluster: Cluster, subjectNumbers: SubjectNumbers): WorkloadParts {
   const all = new Map<string, WorkloadPart>();
   for (const workload of cluster.workloads.all) {

@@ -85,8 +85,8 @@ const actions = {
   },
   workload: {
     off: ['failed'],
-    whileOn: [['fail workload {}', 'Application {} fails']],
-    whileOff: [['repair workload {}', 'Application {} is repaired']],
+    whileOn: [['fail workload {}', 'Workload {} fails']],
+    whileOff: [['repair workload {}', 'Workload {} is repaired']],
   },
   group: {
     off: ['offline', 'failed', 'partial_online', ...waits],
