@@ -4,7 +4,7 @@ import type { DebugProtocol } from '@vscode/debugprotocol';
 import { formatDuration, formatTime } from '../model/duration';
 import { labelOfKind } from '../model/kinds';
 import { isSameAction, type TimedAction } from '../run/input';
-import { outageReasons } from '../run/outages';
+import { isOfApplication, outageReasons } from '../run/outages';
 import type { Outage, Run, TraceEvent } from '../run/trace';
 import { assumptionsIn } from '../simulation/rules';
 import { capitalised } from '../util/text';
@@ -107,7 +107,8 @@ function closingLines(run: Run): readonly ConsoleLine[] {
   const passed = run.verdicts.filter((verdict) => verdict.passed).length;
   return [
     { text: `End of the run at ${formatTime(run.end_ms)}.`, category: 'stdout' },
-    ...outageLines(run.outages),
+    ...outageLines(run.outages.filter(isOfApplication)),
+    ...outageLines(run.outages.filter((outage) => !isOfApplication(outage))),
     ...run.verdicts.map(({ text, passed: held, detail }): ConsoleLine => ({
       text: `${held ? 'passed' : 'failed'}: ${text} (${detail})`,
       category: held ? 'stdout' : 'stderr',

@@ -67,6 +67,7 @@ const lists: readonly (readonly [
   kind: SubjectKind,
   all: (observed: ObservedStep) => readonly Named[],
 ])[] = [
+  ['Applications', 'application', ({ cluster }) => cluster.applications.all],
   ['Nodes', 'node', ({ cluster }) => cluster.nodes.all],
   ['Roles', 'group', ({ cluster }) => cluster.groups.all],
   ['Disks', 'disk', ({ cluster }) => cluster.disks.all],
@@ -218,9 +219,11 @@ function propertyVariables(observed: ObservedStep, subject: Subject): readonly V
 }
 
 /** Summarizes an element: state, status and owner. */
-export function elementSummary({ state }: ObservedStep, { kind, name, cluster }: Subject): string {
+export function elementSummary(observed: ObservedStep, { kind, name, cluster }: Subject): string {
+  const derived = kind === 'application' && expressionPropertyOf(observed, { kind, name }, 'state');
+  if (derived) return formatValue(derived);
   const word = (property: StateProperty): string | undefined => {
-    const value = state.get(kind, name, property, cluster);
+    const value = observed.state.get(kind, name, property, cluster);
     return value === null || value === '' ? undefined : formatValue({ kind: 'text', text: String(value) });
   };
   const owner = word('owner') ?? word('on');

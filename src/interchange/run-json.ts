@@ -1,5 +1,6 @@
 /** Converts a simulated run to the JSON that `simulate` and `test` print. */
 
+import { namesLosingData } from '../analysis/failures/wording';
 import type { Mark, RunResult } from '../analysis/result/result';
 import type { Place } from '../language/declaration';
 import type { Range } from '../language/span';
@@ -186,10 +187,19 @@ interface ResultJson {
   readonly mark: Mark;
   readonly headline: string;
   readonly stays_down: readonly string[];
+  readonly applications_down?: readonly string[];
+  readonly may_lose_data?: readonly string[];
 }
 
-export function resultToJson({ mark, down }: RunResult, headline: string): ResultJson {
-  return { mark, headline, stays_down: down.map(({ subject }) => subject.name) };
+export function resultToJson({ mark, down, applications, outcome }: RunResult, headline: string): ResultJson {
+  const stopped = applications.filter(({ outage_ms }) => outage_ms === Infinity);
+  return {
+    mark,
+    headline,
+    stays_down: down.map(({ subject }) => subject.name),
+    ...(stopped.length > 0 && { applications_down: stopped.map(({ subject }) => subject.name) }),
+    ...(outcome.dataAtRisk.length > 0 && { may_lose_data: namesLosingData(outcome) }),
+  };
 }
 
 /** The result of one scenario in the output of `test`; `duration_ms` is simulated time. */

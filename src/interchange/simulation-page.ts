@@ -97,7 +97,7 @@ const figures: Readonly<Record<ManualSection, readonly Figure[]>> = {
       'pause without storage before it is turned off, from 2016',
     ),
     setting('virtual_machine', 'boot_time', 'guest operating system, once the virtual machine is online'),
-    setting('workload', 'online_time', 'application, once the guest operating system runs'),
+    setting('workload', 'online_time', 'workload, once the guest operating system runs'),
     {
       what: 'shutdown of a guest',
       value: formatDuration(timings.shutDown),

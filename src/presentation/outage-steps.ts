@@ -18,13 +18,14 @@ const maxSteps = 8;
  * Returns the events that led to the end of an outage and had to be waited for, in their order. Empty if it does not
  * end.
  */
-export function outageSteps({ events }: Run, { subject, from_ms, to_ms }: Outage): readonly OutageStep[] {
-  const end = events.findLast(
-    ({ time_ms, changes }) =>
-      time_ms === to_ms &&
-      changes.some(
-        (one) => one.property === 'state' && one.subject.kind === subject.kind && one.subject.name === subject.name,
-      ),
+export function outageSteps({ events }: Run, { subject, from_ms, to_ms, ended }: Outage): readonly OutageStep[] {
+  const end = events.findLast(({ id, time_ms, changes }) =>
+    subject.kind === 'application'
+      ? id === ended
+      : time_ms === to_ms &&
+        changes.some(
+          (one) => one.property === 'state' && one.subject.kind === subject.kind && one.subject.name === subject.name,
+        ),
   );
   if (!end) return [];
   const waits: (OutageStep & { readonly wait_ms: number })[] = [];

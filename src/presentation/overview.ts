@@ -3,6 +3,7 @@
 import { FailureSimulator } from '../analysis/failures/simulator';
 import { isAcceptedPoint } from '../analysis/rules/design/single-point-of-failure';
 import { designFailures, type DesignFailures, type SingleFault } from '../analysis/tolerance/single-faults';
+import { ids } from '../diagram/ids';
 import type { Cluster } from '../model/cluster';
 import type { Design } from '../model/design';
 import type { MachineOutages } from '../protocol/machine-table';
@@ -10,7 +11,13 @@ import type { SingleFaultRow, SingleFaultsView } from '../protocol/overview';
 import type { VerdictRow } from '../protocol/side-bar';
 import { machineOutageCells } from './machine-table/outages';
 import { failureVerdicts } from './side-bar/verdicts';
-import { assumptionsOfFailures, kindsWithTooMany, singleFaultRows, verdictOnFailures } from './tolerance/single-faults';
+import {
+  applicationFaultRows,
+  assumptionsOfFailures,
+  kindsWithTooMany,
+  singleFaultRows,
+  verdictOnFailures,
+} from './tolerance/single-faults';
 import { verdictView } from './tolerance/verdict';
 
 /** The Overview and the side bar use the same runs, so they cannot disagree. */
@@ -53,8 +60,18 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
     ({ untested }) => untested === 0,
   );
   const notes = kindsWithTooMany(found.skipped).map(({ text }) => text);
+  const applications = [...applicationFaultRows(cluster, found)].map(([name, rows]) => ({
+    id: ids.application(name),
+    rows,
+  }));
   return {
-    overview: { verdict: verdictView(verdict), rows: singleFaultRows(cluster, found), notes, assumptions },
+    overview: {
+      verdict: verdictView(verdict),
+      rows: singleFaultRows(cluster, found),
+      applications,
+      notes,
+      assumptions,
+    },
     sideBar: failureVerdicts(cluster, found, verdict, (fault) => isAcceptedPoint(design, fault)),
     machines: yield* machineOutageCells(cluster, found),
   };

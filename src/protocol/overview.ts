@@ -46,6 +46,8 @@ export interface SingleFaultsView {
   readonly verdict: ToleranceVerdict | null;
   /** The worst first. */
   readonly rows: readonly SingleFaultRow[];
+  /** The rows of each application, by its id in diagrams. They list only the first of their `faults`. */
+  readonly applications?: readonly { readonly id: string; readonly rows: readonly SingleFaultRow[] }[];
   /** Sentences about what was not simulated. */
   readonly notes: readonly string[];
   readonly assumptions: readonly Assumption[];

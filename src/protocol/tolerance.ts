@@ -20,8 +20,8 @@ export interface ToleranceChoice {
   readonly kinds: readonly string[] | undefined;
 }
 
-/** The effect of a failure on services: they come back, stay down with their node by design, or stay down. */
-export type ToleranceTone = 'restarts' | 'unprotected' | 'down';
+/** The effect of a failure on services: they come back, stay down with their node by design, stay down, or are not tested. */
+export type ToleranceTone = 'restarts' | 'unprotected' | 'down' | 'untested';
 
 export interface ToleranceCell {
   /** Position of its column. */
@@ -34,12 +34,16 @@ export interface ToleranceCell {
   readonly names: readonly string[];
   /** `12 VMs stay down` */
   readonly sentence: string;
+  /** `SQL may lose data`, if any service of the column may. */
+  readonly dataLoss?: string;
 }
 
 /** Services with the same outcome. */
 export interface ToleranceColumn {
   /** Stays the same while the table is filled. */
   readonly id: string;
+  /** Set if it has applications instead. These columns come first. */
+  readonly isApplication?: true;
   /** Their number. */
   readonly services: number;
   readonly name: string;

@@ -92,7 +92,7 @@ const eventsInSlice = 4000;
 /** If more events than this are between two steps, a diagram reads all states again. */
 const eventsApart = 2000;
 
-type Indexed = Pick<Run, 'events' | 'initial'>;
+type Indexed = Pick<Run, 'events' | 'initial'> & Partial<Pick<Run, 'outages'>>;
 
 const histories = new WeakMap<Indexed, History>();
 
@@ -103,7 +103,15 @@ function subjectsBetween(events: Indexed['events'], one: number, other: number):
   return events.slice(from, to).flatMap(({ changes }) => changes.map(({ subject }) => subject));
 }
 
-function historyIn(index: Index, { events, initial }: Indexed): History {
+/** No event is about an application: it changes with those that begin and end its outages. */
+function changesOfApplication({ outages = [] }: Indexed, name: string): readonly number[] {
+  return outages
+    .filter(({ subject }) => subject.kind === 'application' && subject.name === name)
+    .flatMap(({ began, ended }) => [began, ended].filter((step) => step !== null));
+}
+
+function historyIn(index: Index, run: Indexed): History {
+  const { events, initial } = run;
   const steps = new WeakMap<ClusterState, number>();
   return {
     at: (step) => {
@@ -125,6 +133,7 @@ function historyIn(index: Index, { events, initial }: Indexed): History {
       return state;
     },
     changesOf: ({ kind, name, cluster }, property) => {
+      if (kind === 'application') return changesOfApplication(run, name);
       const { courses } = index.find(kind, name, cluster);
       return property === undefined ? merged(courses) : (courses.get(property)?.steps ?? []);
     },

@@ -175,6 +175,11 @@ export function outagesOf(run: RunRecord): readonly Outage[] {
     });
 }
 
+/** Checks whether an outage is that of an application, which never counts as a service. */
+export function isOfApplication({ subject }: Outage): boolean {
+  return subject.kind === 'application';
+}
+
 /** Returns the total duration of some outages in ms; Infinity if one lasts until the end. */
 export function totalDuration(outages: readonly Outage[]): number {
   return outages.reduce((sum, { from_ms, to_ms }) => sum + (to_ms ?? Infinity) - from_ms, 0);

@@ -6,6 +6,7 @@ import { endState } from '../../src/run/state';
 import { runOf } from '../simulation/support';
 import { clusterOf } from '../support/design';
 import { cabledDesign, replicatedDesign } from '../support/infrastructure';
+import { clinic } from '../support/targets';
 
 /** Evaluates an expression at the end of a run with one action. */
 function valueAfter(design: string, action: string, text: string): string {
@@ -27,6 +28,13 @@ describe('an expression of the debugger', () => {
     ['fail adapter NIC1 on node H2', 'adapter "NIC1 on H1".state', 'up'],
   ])('after %s: %s is %s', (action, text, value) => {
     expect(valueAfter(cabledDesign(), action, text)).toBe(value);
+  });
+
+  it.each([
+    ['fail disk One', 'serving'],
+    ['fail disk Two', 'down'],
+  ])('after %s: an application is %s', (action, state) => {
+    expect(valueAfter(clinic, action, `Records.state == ${state}`)).toBe('true');
   });
 
   it('knows the state of a replica', () => {

@@ -12,6 +12,7 @@ import type { FromTolerancePage, ToTolerancePage, ToleranceTable } from '../../s
 import { headOf, machineGroup, nodeName } from '../simulation/support';
 import { stretched } from '../simulation/infrastructure-designs';
 import { clusterOf } from '../support/design';
+import { harbor } from '../support/targets';
 import { tableOutcomes } from '../support/tolerance';
 import { hasBrowser, type Page } from './harness/browser.mjs';
 import { allThemes, accessibilityProblems } from './accessibility';
@@ -94,6 +95,14 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
     const page = await open(toleranceTable(1, resultsOf(clusterOf(stretched), ['node', 'site', 'link'])).table);
     await page.getByText('Archive stays down: manual steps recover it, data may be lost').first().waitFor();
     await screenshot(page, 'tolerance-sites');
+    expect(await overflowOf(page)).toBe(0);
+  });
+
+  it.each(allThemes)('marks a loss of data in words, applications first, in the %s theme', async (theme) => {
+    const design = harbor.replace('lag = 7m', 'failover_mode = automatic');
+    const page = await open(toleranceTable(1, resultsOf(clusterOf(design))).table, theme);
+    await expect.poll(() => page.locator('td:has-text("may lose data")').count()).toBe(2);
+    await screenshot(page, `tolerance-applications-${theme}`);
     expect(await overflowOf(page)).toBe(0);
   });
 

@@ -53,13 +53,16 @@ export function SingleFaultList({
   readonly state: PanelState;
   readonly send: SendFromPanel;
 }): VNode | null {
-  const { singleFaults, partialFaults, version = 0 } = state;
+  const { diagram, singleFaults, partialFaults, version = 0 } = state;
   const isCurrent = singleFaults !== undefined && singleFaults.version >= version;
-  const partial = isCurrent ? undefined : partialFaults;
+  const application = [state.selection?.id, diagram?.show?.shown].find((id) => id?.startsWith('application:'));
+  const partial = isCurrent || application ? undefined : partialFaults;
   const shown: Partial<SingleFaultsView> = partial ?? singleFaults?.faults ?? {};
-  const { rows = [], notes = [], assumptions = [] } = shown;
+  const { notes = [], assumptions = [] } = shown;
+  const { rows = [] } = application ? (shown.applications?.find(({ id }) => id === application) ?? {}) : shown;
   const isOutdated = partial ? partial.version < version : !isCurrent;
   const [isOpen, setOpen] = useState(false);
+  if (diagram?.view !== 'overview' && !(diagram?.view === 'dependencies' && application)) return null;
   const harmless = rows.filter(isHarmless);
   const isFolded = harmless.length > 1;
   const item = (row: SingleFaultRow): VNode => <FaultItem key={row.action} row={row} send={send} />;

@@ -196,7 +196,7 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
             <Summary state={state} send={send} />
             {drawing}
             <SelectionDetails state={state} act={act} send={send} />
-            {diagram?.view === 'overview' && diagram.shapes.length > 0 && <SingleFaultList state={state} send={send} />}
+            {diagram && diagram.shapes.length > 0 && <SingleFaultList state={state} send={send} />}
             {lacksSwitches && <NoSwitches send={send} />}
             {state.findings && <FindingList findings={state.findings} view={view} send={send} />}
           </div>

@@ -17,10 +17,16 @@ import { isFailure, type ToleranceAction, type ToleranceState } from './state';
 import { foldOf, visibleCell, visibleColumns, type VisibleCell } from './visible';
 
 /** The glyph for each outcome of a role. */
-const glyphs: Readonly<Record<ToleranceTone, string>> = { restarts: 'online', unprotected: 'offline', down: 'failed' };
+const glyphs: Readonly<Record<ToleranceTone, string>> = {
+  restarts: 'online',
+  unprotected: 'offline',
+  down: 'failed',
+  untested: 'unknown',
+};
 
 function contentOf(row: ToleranceRow | undefined, cell: VisibleCell | undefined): GridCell {
-  if (row?.down === null) return { tone: 'calm', content: <span class="quiet">not tested</span> };
+  if (row?.down === null && !isFailure(cell?.worst))
+    return { tone: 'calm', content: <span class="quiet">not tested</span> };
   if (!cell) {
     const content = (
       <span class="quiet">
@@ -30,14 +36,21 @@ function contentOf(row: ToleranceRow | undefined, cell: VisibleCell | undefined)
     );
     return { tone: 'calm', title: 'Keeps running', content };
   }
-  const { tone } = cell.worst;
+  const { worst, text, title, dataLoss } = cell;
+  const { tone } = worst;
   const content = (
     <span class="verdict">
-      <StateGlyph state={glyphs[tone]} />
-      {cell.text}
+      {dataLoss && tone === 'restarts' ? <Icon name="warning" /> : <StateGlyph state={glyphs[tone]} />}
+      {dataLoss ? (
+        <span class="loses-data">
+          {text} <small>may lose data</small>
+        </span>
+      ) : (
+        text
+      )}
     </span>
   );
-  return { tone, title: cell.title, content };
+  return { tone, title: dataLoss ? `${title}; ${dataLoss}` : title, content };
 }
 
 function headOf(row: ToleranceRow | undefined): { readonly title: string; readonly content: ComponentChildren } {
@@ -90,7 +103,7 @@ function Failures({ state: { selected, words }, table, send, dispatch }: Failure
   const selectedColumn = table.columns.findIndex(({ id }) => id === selected?.column);
   const position = {
     row: rows.findIndex(({ id }) => id === selected?.row),
-    column: Math.min(selectedColumn, columns.length - 1),
+    column: columns.findIndex(({ first, last }) => first <= selectedColumn && selectedColumn <= last),
   };
   const height = sizes.row * (1 + Math.min(lines.length, maxRows));
 

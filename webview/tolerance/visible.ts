@@ -11,12 +11,34 @@ interface VisibleColumn {
   readonly services: number;
 }
 
-export function visibleColumns(columns: readonly ToleranceColumn[], max: number): readonly VisibleColumn[] {
+/** Fits the columns that begin at `start`. `nameOfRest` names those that have to share the last one. */
+function fitted(
+  columns: readonly ToleranceColumn[],
+  start: number,
+  max: number,
+  nameOfRest: (count: number) => string,
+): readonly VisibleColumn[] {
   const own = columns.length <= max ? columns : columns.slice(0, max - 1);
-  const visible = own.map(({ name, services }, position) => ({ name, first: position, last: position, services }));
+  const visible = own.map(({ name, services }, at) => ({ name, first: start + at, last: start + at, services }));
   if (own === columns) return visible;
   const services = columns.slice(own.length).reduce((sum, column) => sum + column.services, 0);
-  return [...visible, { name: formatCount(services, 'other'), first: own.length, last: columns.length - 1, services }];
+  return [
+    ...visible,
+    { name: nameOfRest(services), first: start + own.length, last: start + columns.length - 1, services },
+  ];
+}
+
+/** Applications get at least half of the columns, and share none with services. */
+export function visibleColumns(columns: readonly ToleranceColumn[], max: number): readonly VisibleColumn[] {
+  const applications = columns.filter(({ isApplication }) => isApplication);
+  const services = columns.slice(applications.length);
+  const share = Math.max(Math.ceil(max / 2), max - services.length);
+  const first = fitted(applications, 0, share, (count) => formatCount(count, 'application'));
+  const left = max - first.length;
+  return [
+    ...first,
+    ...fitted(services, applications.length, left, (count) => formatCount(count, left > 1 ? 'other' : 'role')),
+  ];
 }
 
 /** The worst of the cells that a column stands for, its text and its tooltip. */
@@ -24,6 +46,8 @@ export interface VisibleCell {
   readonly worst: ToleranceCell;
   readonly text: string;
   readonly title: string;
+  /** Says who may lose data; empty if no one may. */
+  readonly dataLoss: string;
 }
 
 /** Names in a tooltip, and the characters of a name that fit into a shared column beside `down`. */
@@ -38,18 +62,21 @@ export function visibleCell(
   const [worst] = own;
   if (!worst) return undefined;
   const title = worst.sentence;
-  if (worst.tone === 'restarts') return { worst, text: worst.outage, title };
-  if (services === 1) return { worst, text: worst.tone === 'down' ? 'stays down' : 'not protected', title };
-  const down = own.reduce((sum, cell) => sum + (cell.tone === 'restarts' ? 0 : cell.services), 0);
+  const dataLoss = own.flatMap((cell) => cell.dataLoss ?? []).join('; ');
+  if (worst.tone === 'untested') return { worst, dataLoss, text: 'not tested', title };
+  if (worst.tone === 'restarts') return { worst, dataLoss, text: worst.outage, title };
+  if (services === 1) return { worst, dataLoss, text: worst.tone === 'down' ? 'stays down' : 'not protected', title };
+  const down = own.reduce((sum, cell) => sum + (cell.names.length === 0 ? 0 : cell.services), 0);
   const names = own.flatMap((cell) => cell.names);
   if (down > 1)
     return {
       worst,
+      dataLoss,
       text: `${formatNumber(down)} stay down`,
       title: `${shortListOf(names, limits.names, down)} stay down`,
     };
   const name = names.find(({ length }) => length <= limits.characters);
-  return { worst, text: name === undefined ? '1 stays down' : `${name} down`, title };
+  return { worst, dataLoss, text: name === undefined ? '1 stays down' : `${name} down`, title };
 }
 
 /** Failures that are survived and still shown, as examples of how long it takes. */
@@ -57,7 +84,8 @@ const examples = 3;
 
 /** Returns the number of rows before the fold, and its title; that is empty if nothing is folded. */
 export function foldOf(rows: readonly ToleranceRow[]): { readonly shown: number; readonly title: string } {
-  const shown = rows.findLastIndex(({ down }) => (down ?? 0) > 0) + 1 + examples;
+  const isHarmful = ({ tone, dataLoss }: ToleranceCell): boolean => tone === 'down' || dataLoss !== undefined;
+  const shown = rows.findLastIndex(({ down, cells }) => (down ?? 0) > 0 || cells.some(isHarmful)) + 1 + examples;
   const rest = rows.slice(shown);
   if (rest.length < 2) return { shown: rows.length, title: '' };
   const count = (some: readonly ToleranceRow[]): number => some.reduce((sum, { failures }) => sum + failures, 0);

@@ -123,6 +123,11 @@ export function isFatal({ down }: Outcome): boolean {
   return down.length > 0;
 }
 
+/** Checks whether an application stays down. It can do so while all services run, for example without a server. */
+export function isAnyApplicationDown({ applications }: Pick<Outcome, 'applications'>): boolean {
+  return applications.some(({ outage_ms }) => outage_ms === Infinity);
+}
+
 /** Checks whether the faults are neither survived nor a counterexample. */
 export function isUntested({ untested, down }: Outcome): boolean {
   return untested !== undefined && down.length === 0;
@@ -173,33 +178,55 @@ export function worstOutcome<T extends Outcome>(outcomes: readonly T[]): T | und
   return outcomes.toSorted(worstFirst)[0];
 }
 
-/** What an outcome is for one service. */
+/** The worst first. Only an application is `untested`. */
+const levels = ['down', 'unprotected', 'untested', 'interrupted'] as const;
+
+/** What an outcome is for one service, or in a table also for an application. */
 export interface Effect {
-  /** The position of the service. */
+  /** The position of the service. Applications are numbered after the services. */
   readonly service: number;
-  readonly level: 'interrupted' | 'unprotected' | 'down';
+  readonly level: (typeof levels)[number];
   /** Infinity if it stays down. */
   readonly outage_ms: number;
   readonly isAfterSettling: boolean;
+  readonly mayLoseData?: boolean;
 }
 
-/** {@link worstFirst} for single services. */
-export function worstEffectFirst(one: Effect, other: Effect): number {
-  if (one.outage_ms !== other.outage_ms) return other.outage_ms - one.outage_ms;
-  return Number(other.level === 'down') - Number(one.level === 'down');
+/** Orders the effects on single services: by their level, then by their length. */
+export function worstEffectFirst(left: Effect, right: Effect): number {
+  if (left.level !== right.level) return levels.indexOf(left.level) - levels.indexOf(right.level);
+  return left.outage_ms === right.outage_ms ? 0 : right.outage_ms - left.outage_ms;
 }
 
 /** Returns the worst effect on each service among the outcomes that the same faults can have. */
 export function worstEffects(outcomes: readonly Outcome[]): readonly Effect[] {
   const worst = new Map<number, Effect>();
-  for (const { interrupted, unprotected, down, isAfterSettling } of outcomes) {
+  const losing = new Set(outcomes.flatMap(({ losingData }) => losingData.map(({ position }) => position)));
+  for (const { interrupted, unprotected, down, losingData, isAfterSettling } of outcomes) {
     const add = ({ position }: Service, level: Effect['level'], outage_ms = Infinity): void => {
       const [effect, known] = [{ service: position, level, outage_ms, isAfterSettling }, worst.get(position)];
-      if (!known || worstEffectFirst(effect, known) < 0) worst.set(position, effect);
+      if (!known || worstEffectFirst(effect, known) < 0)
+        worst.set(position, losing.has(position) ? { ...effect, mayLoseData: true } : effect);
     };
     for (const { service, outage_ms } of interrupted) add(service, 'interrupted', outage_ms);
     for (const service of unprotected) add(service, 'unprotected');
     for (const service of down) add(service, 'down');
+    for (const service of losingData) add(service, 'interrupted', 0);
   }
-  return [...worst.values()].sort((one, other) => one.service - other.service);
+  return [...worst.values()].sort((left, right) => left.service - right.service);
+}
+
+/** The effect on an application, with the actions that show it. */
+export type ApplicationCase = ApplicationEffect & Pick<Outcome, 'actions' | 'isAfterSettling'>;
+
+/** {@link worstEffects} for applications, by their names. Of equal outages the first counts. */
+export function worstApplicationCases(outcomes: readonly Outcome[]): ReadonlyMap<string, ApplicationCase> {
+  const worst = new Map<string, ApplicationCase>();
+  for (const { applications, actions, isAfterSettling } of outcomes)
+    for (const effect of applications) {
+      const known = worst.get(effect.name);
+      const longer = known && known.outage_ms >= effect.outage_ms ? known : { ...effect, actions, isAfterSettling };
+      worst.set(effect.name, { ...longer, mayLoseData: effect.mayLoseData || known?.mayLoseData === true });
+    }
+  return worst;
 }

@@ -1,11 +1,19 @@
 /** An outcome in words, in three lengths: a cell, a row and a headline. Findings, commands, pages and reports use these. */
 import { formatRounded } from '../../model/duration';
 import { elementKinds, locationKinds, type FaultKind } from '../../model/kinds';
-import { groupBy } from '../../util/arrays';
+import { distinct, groupBy } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber, formatSome } from '../../util/text';
 import type { Fault } from './faults';
 import { describeReason, type Loss } from './losses';
-import { allDown, longestInterruption, needingRepair, type Effect, type Outcome } from './outcome';
+import {
+  isAnyApplicationDown,
+  type ApplicationEffect,
+  allDown,
+  longestInterruption,
+  needingRepair,
+  type Effect,
+  type Outcome,
+} from './outcome';
 import type { Service, ServiceKind } from './services';
 
 /** What each kind of service is called. */
@@ -44,6 +52,12 @@ export function formatServices(services: readonly Service[], total?: number): st
   return `${services.length === total && total > 2 ? 'all ' : ''}${formatServiceCount(services, 'VM')}`;
 }
 
+/** Returns `Shop`, `Shop and ERP` or `5 applications`. */
+export function formatApplications(applications: readonly Pick<Service, 'name'>[], maxNames = 3): string {
+  const { length } = applications;
+  return length > maxNames ? formatCount(length, 'application') : formatServiceNames(applications, maxNames);
+}
+
 /** The name of a place or network does not say that it is one, and that of a witness is a path or an account. */
 export function formatFailed({ kind, name, sites }: Fault): string {
   if (sites) return `the link between ${formatList(sites)}`;
@@ -63,6 +77,8 @@ export const afterSettling = 'after the cluster has redistributed its roles';
 
 /** What can be said of services, in the singular and in the plural. */
 const predicates = {
+  running: ['keeps running', 'keep running'],
+  untested: ['is not tested', 'are not tested'],
   interrupted: ['is back', 'are back'],
   down: ['stays down', 'stay down'],
   unprotected: ['is not protected', 'are not protected'],
@@ -89,18 +105,17 @@ export function describeServices(
 }
 
 /** Returns `SQL stays down` for an endless outage, or `12 VMs are back within 5 min 41 s`. */
-export function describeOutage(
-  services: readonly Service[],
-  longest_ms: number,
-  isSame = services.length === 1,
-): string {
+export function describeOutage(services: readonly Service[], longest_ms: number): string {
   if (longest_ms === Infinity) return describeServices('down', services);
-  return `${describeServices('interrupted', services)} ${isSame ? 'after' : 'within'} ${formatRounded(longest_ms)}`;
+  return `${describeServices('interrupted', services)} ${services.length === 1 ? 'after' : 'within'} ${formatRounded(longest_ms)}`;
 }
 
-/** The same for the services of a cell of a table, which have one level. */
-export function describeEffect(services: readonly Service[], { level, outage_ms }: Effect): string {
-  return `${describeOutage(services, outage_ms)}${level === 'unprotected' ? ' (not protected)' : ''}`;
+/** The same for a cell of a table, given the text that names its `count` services or applications. */
+export function describeEffect(who: string, count: number, { level, outage_ms }: Effect): string {
+  if (level === 'unprotected') return `${describeState('down', who, count)} (not protected)`;
+  if (level !== 'interrupted') return describeState(level, who, count);
+  if (outage_ms === 0) return describeState('running', who, count);
+  return `${describeState(level, who, count)} ${count === 1 ? 'after' : 'within'} ${formatRounded(outage_ms)}`;
 }
 
 /** Returns one text for each reason of some losses. `describe` gets its services and the reason in words. */
@@ -123,10 +138,37 @@ export function describeCondition({ faults, isAfterSettling }: Outcome): string 
   return `If ${names} ${faults.length === 1 ? 'fails' : 'fail at once'}${isAfterSettling ? ` ${afterSettling}` : ''}`;
 }
 
+/** Returns the names of the applications and services that may lose data. */
+export function namesLosingData({ applications, losingData }: Outcome): readonly string[] {
+  return distinct([...applications.filter(({ mayLoseData }) => mayLoseData), ...losingData].map(({ name }) => name));
+}
+
+/** Says after `lead` who may lose data. The only service that stays down is not named again. */
+function describeDataLoss(outcome: Outcome, lead: string): string {
+  if (outcome.dataAtRisk.length === 0) return '';
+  const [names, down] = [namesLosingData(outcome), allDown(outcome)];
+  const isNamed = names.every((name) => down.length === 1 && name === down[0]?.name);
+  return `${lead} data may be lost${isNamed ? '' : ` in ${formatSome(names, 2)}`}`;
+}
+
+/** Describes the applications that are affected most: `Shop stays down`. Empty if all keep running. */
+export function describeApplications(effects: readonly ApplicationEffect[], maxNames?: number): string {
+  const describe = (state: keyof typeof predicates, some: readonly ApplicationEffect[]): string =>
+    describeState(state, formatApplications(some, maxNames), some.length);
+  const down = effects.filter(({ outage_ms }) => outage_ms === Infinity);
+  if (down.length > 0)
+    return describe(down.every((effect) => effect.needsAdministrator) ? 'administrator' : 'down', down);
+  const untested = effects.filter(({ isTested }) => !isTested);
+  if (untested.length > 0) return describe('untested', untested);
+  const back = effects.filter(({ outage_ms }) => outage_ms > 0).sort((left, right) => right.outage_ms - left.outage_ms);
+  const [longest, shorter] = distinct(back.map(({ outage_ms }) => formatRounded(outage_ms)));
+  return longest ? `${describe('interrupted', back)} ${shorter ? 'within' : 'after'} ${longest}` : '';
+}
+
 /** Returns `manual steps recover it, data may be lost` after `lead`, or `; data may be lost`; empty if neither applies. */
 export function describeStepsAndData(outcome: Outcome, lead: string): string {
-  const { recovery, dataAtRisk } = outcome;
-  const data = dataAtRisk.length > 0 ? `${recovery ? ',' : ';'} data may be lost` : '';
+  const { recovery } = outcome;
+  const data = describeDataLoss(outcome, recovery ? ',' : ';');
   if (!recovery) return data;
   const { restores } = recovery;
   const all = restores.length === 1 ? 'it' : 'them';
@@ -143,14 +185,14 @@ interface DescribedOutcome extends Outcome {
 
 /** The shortest form: `SQL stays down`, `SQL needs an administrator`, `back after 5 min 41 s` or `no outage`. */
 export function outcomeCell(outcome: DescribedOutcome): string {
-  const { down, unprotected, recovery, untested, notTested, dataAtRisk, preempted = [] } = outcome;
-  const data = dataAtRisk.length > 0 ? ', data may be lost' : '';
+  const { down, unprotected, recovery, untested, notTested, preempted = [] } = outcome;
+  const data = describeDataLoss(outcome, ',');
   const state = recovery && needingRepair(outcome).length === 0 ? 'administrator' : 'down';
   if (down.length > 0)
     return `${describeServices(state, allDown(outcome))}${notTested.length > 0 ? ', maybe more' : ''}${data}`;
   if (untested) return 'not tested';
   if (unprotected.length > 0) return describeServices('unprotected', unprotected) + data;
-  if (outcome.interrupted.length === 0) return outcome.stillDown?.length ? 'no further outage' : 'no outage';
+  if (outcome.interrupted.length === 0) return (outcome.stillDown?.length ? 'no further outage' : 'no outage') + data;
   const time = formatRounded(longestInterruption(outcome));
   return `${preempted.length > 0 ? `down for up to ${time}, with preemption` : `back after ${time}`}${data}`;
 }
@@ -159,18 +201,27 @@ export function outcomeCell(outcome: DescribedOutcome): string {
 export function outcomeRow(outcome: DescribedOutcome, total?: number): string {
   const { down, interrupted, untested, notTested, preempted = [] } = outcome;
   const [stopped, end] = [allDown(outcome), describeStepsAndData(outcome, ': ')];
+  const services = stopped.length > 0 ? stopped : interrupted.map(({ service }) => service);
+  const applications = describeApplications(outcome.applications);
+  const lead = applications && `${applications}; `;
+  const isAmbiguous = services.length === 1 && outcome.applications.some(({ name }) => name === services[0]?.name);
+  const who = isAmbiguous
+    ? formatServiceCount(services, 'VM')
+    : formatServices(services, stopped.length > 0 ? total : undefined);
   if (stopped.length > 0) {
-    const who = formatServices(stopped, total);
     const remark = down.length === 0 ? ' (not protected)' : notTested.length > 0 ? ', maybe more' : '';
-    return describeState('down', stopped.length > 1 ? capitalised(who) : who, stopped.length) + remark + end;
+    return (
+      lead + describeState('down', stopped.length > 1 && !lead ? capitalised(who) : who, stopped.length) + remark + end
+    );
   }
-  if (untested || interrupted.length === 0) return capitalised(outcomeCell(outcome));
-  const services = interrupted.map(({ service }) => service);
+  if (untested)
+    return isAnyApplicationDown(outcome) ? `${applications}, maybe more` : capitalised(outcomeCell(outcome));
+  if (interrupted.length === 0) return applications ? applications + end : capitalised(outcomeCell(outcome));
   const time = formatRounded(longestInterruption(outcome));
   if (preempted.length > 0)
-    return `${formatServices(services)} ${services.length === 1 ? 'is' : 'are'} down for up to ${time}; ${describeServices('preempted', preempted, 2)}${end}`;
+    return `${lead}${who} ${services.length === 1 ? 'is' : 'are'} down for up to ${time}; ${describeServices('preempted', preempted, 2)}${end}`;
   const isSame = interrupted.every(({ outage_ms }) => formatRounded(outage_ms) === time);
-  return describeOutage(services, longestInterruption(outcome), isSame) + end;
+  return `${lead}${describeState('interrupted', who, services.length)} ${isSame ? 'after' : 'within'} ${time}${end}`;
 }
 
 /** The form that stands alone, for faults that are not survived: `If HV-01 fails, SQL stays down because …`. */

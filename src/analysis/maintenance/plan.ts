@@ -9,6 +9,7 @@ import type { TimedAction } from '../../run/input';
 import { endState, type ClusterState } from '../../run/state';
 import type { Run } from '../../run/trace';
 import { StepwiseRun } from '../../simulation/simulate';
+import { outageLengthsIn } from '../failures/applications';
 import type { Loss } from '../failures/losses';
 import { FailureSimulator, stateAtStart } from '../failures/simulator';
 import { placementSnapshot, type PlacementSnapshot } from '../placement/snapshot';
@@ -62,6 +63,8 @@ export interface Maintenance {
    */
   readonly orderedBy: 'request' | 'replicas' | 'priority' | 'file';
   readonly steps: readonly MaintenanceStep[];
+  /** Each application with the total length of its outages; Infinity if it stays down. */
+  readonly applications: readonly { readonly name: string; readonly ms: number }[];
   readonly interrupted: readonly PlannedOutage[];
   readonly breakdowns: readonly Breakdown[];
   /** Services that are down even without any maintenance. */
@@ -257,12 +260,17 @@ export function* planMaintenance(
     });
   }
 
+  const outageOf = outageLengthsIn(cluster, run, undefined);
   const downAtRest = simulator.atRest.lost;
   const hasObstacle = breakdowns.length + downAtRest.length > 0 || run.bounded || interrupted.some(preventsPlan);
   return {
     isPossible: !hasObstacle && steps.every(({ stuck, stuckRoles }) => stuck.length + stuckRoles.length === 0),
     orderedBy,
     steps,
+    applications: cluster.applications.all.map((application) => ({
+      name: application.name,
+      ms: outageOf(application),
+    })),
     interrupted,
     breakdowns,
     downAtRest,

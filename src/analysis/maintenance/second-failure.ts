@@ -1,5 +1,6 @@
 /** Whether a second node may fail while one is in maintenance. */
 import type { TimedAction } from '../../run/input';
+import { isOfApplication } from '../../run/outages';
 import { applyChanges, overlay, type ClusterState } from '../../run/state';
 import type { Run, Subject } from '../../run/trace';
 import { balancing } from '../../simulation/rules';
@@ -170,7 +171,7 @@ export class SecondFailures {
 
   #proofAt(time_ms: number, away: readonly Fault[]): SurvivalProof | undefined {
     const isAnyDown = this.run.outages.some(
-      ({ from_ms, to_ms }) => from_ms <= time_ms && (to_ms ?? Infinity) > time_ms,
+      (outage) => !isOfApplication(outage) && outage.from_ms <= time_ms && (outage.to_ms ?? Infinity) > time_ms,
     );
     return isAnyDown ? undefined : SurvivalProof.inState(this.simulator, this.#stateBefore(time_ms), away);
   }

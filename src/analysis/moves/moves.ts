@@ -131,7 +131,9 @@ function outcomeIn(run: Run, move: Pick<Move, 'group' | 'to'>): MoveFailure | un
   const isThere = state.get('group', group.name, 'owner') === to.name;
   if (isThere && groupRuns(state, group)) return undefined;
   const names = [group, ...startingMachines(group)].map(({ name }) => name);
-  const waits = run.outages.filter(({ subject }) => names.includes(subject.name)).flatMap((outage) => outage.waits);
+  const waits = run.outages
+    .filter(({ subject }) => subject.kind !== 'application' && names.includes(subject.name))
+    .flatMap((outage) => outage.waits);
   const [obstacle] = waits.filter(({ why }) => !isTemporary(why));
   return (isThere ? undefined : refusalIn(run, move)) ?? (obstacle ? failureOf(obstacle.why) : 'refused');
 }

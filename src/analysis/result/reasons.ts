@@ -13,6 +13,8 @@ export type OutageReason =
   | { readonly kind: 'down'; readonly loss: Loss | undefined; readonly wait: Wait }
   /** An action has stopped it, or made it fail. */
   | { readonly kind: 'stopped'; readonly action: TraceEvent; readonly isOrdered: boolean }
+  /** It is an application, which waits or has waited for these members. */
+  | { readonly kind: 'members'; readonly members: readonly string[] }
   /** The run ends before the outage does, and more would have happened. */
   | { readonly kind: 'open' }
   /** It is in a saved simulation without reasons. */

@@ -5,6 +5,7 @@
 
 import type { Cluster } from '../../model/cluster';
 import { faultKinds } from '../../model/kinds';
+import { memberOutagesIn } from '../../run/applications';
 import { dataLossIn } from '../../run/data-loss';
 import { historyOf } from '../../run/history';
 import { totalDuration } from '../../run/outages';
@@ -27,6 +28,7 @@ import type { Outcome, UntestedFaults } from '../failures/outcome';
 import type { Service } from '../failures/services';
 import { FailureSimulator, nodesLostIn } from '../failures/simulator';
 import { untestedAmong } from '../failures/untested';
+import { awaitedMembers } from './applications';
 import { endsOutageOfFailure, outageReason, type OutageReason } from './reasons';
 
 /**
@@ -35,16 +37,17 @@ import { endsOutageOfFailure, outageReason, type OutageReason } from './reasons'
  */
 export type Mark = 'green' | 'amber' | 'red';
 
-/** A service with outages, or a workload that was down for longer than its virtual machine. */
+/** A service or application with outages, or a workload that was down for longer than its virtual machine. */
 export interface Affected {
   readonly subject: Subject;
-  /** Undefined for a workload. */
+  /** Undefined for a workload or an application. */
   readonly service: Service | undefined;
   readonly outages: readonly Outage[];
   /** Their total length; Infinity if it stays down. */
   readonly outage_ms: number;
   /** It stays down with its own node, because the design does not protect it. */
   readonly isUnprotected: boolean;
+  readonly mayLoseData: boolean;
 }
 
 /** An action that the cluster did not carry out, and the event that says why. */
@@ -58,6 +61,8 @@ export interface RunResult {
   readonly outcome: Outcome;
   readonly mark: Mark;
   readonly services: readonly Service[];
+  /** The applications with an outage, the longest first. They are in none of the other lists. */
+  readonly applications: readonly Affected[];
   /** The longest outage first. */
   readonly affected: readonly Affected[];
   /** Those of `affected` that stay down. */
@@ -180,6 +185,18 @@ export function simulatorOf(cluster: Cluster): FailureSimulator {
   return simulator;
 }
 
+function affectedApplications(cluster: Cluster, run: Run, outcome: Outcome): readonly Affected[] {
+  const losing = new Set(outcome.applications.filter(({ mayLoseData }) => mayLoseData).map(({ name }) => name));
+  return cluster.applications.all
+    .flatMap((application): readonly Affected[] => {
+      const outages = memberOutagesIn(cluster, run)(application);
+      const [subject, outage_ms] = [outages[0]?.subject, totalDuration(outages)];
+      const mayLoseData = losing.has(application.name);
+      return subject ? [{ subject, service: undefined, outages, outage_ms, isUnprotected: false, mayLoseData }] : [];
+    })
+    .sort((left, right) => (left.outage_ms === right.outage_ms ? 0 : right.outage_ms - left.outage_ms));
+}
+
 function computeResult(cluster: Cluster, run: Run): RunResult {
   const simulator = simulatorOf(cluster);
   const faults = [
@@ -189,9 +206,17 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
   ];
   const outcome = simulator.evaluate(run, faults, untestedDuring(cluster, run, cablingLostIn(cluster, endState(run))));
   const outages = groupBy(run.outages, ({ subject }) => subjectKey(subject));
+  const losing = new Set(outcome.losingData);
   const ofService = (service: Service, outage_ms: number, isUnprotected = false): Affected => {
     const subject = { kind: service.kind, name: service.name };
-    return { subject, service, outages: outages.get(subjectKey(subject)) ?? [], outage_ms, isUnprotected };
+    return {
+      subject,
+      service,
+      outages: outages.get(subjectKey(subject)) ?? [],
+      outage_ms,
+      isUnprotected,
+      mayLoseData: losing.has(service),
+    };
   };
   const workloads = cluster.workloads.all.flatMap(({ name, machine }): readonly Affected[] => {
     const subject: Subject = { kind: 'workload', name };
@@ -199,7 +224,10 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
     const ofMachine = outages.get(`virtual_machine ${cluster.virtualMachines.get(machine)?.name ?? ''}`) ?? [];
     const outage_ms = totalDuration(own);
     const isLonger = outage_ms > totalDuration(ofMachine);
-    return isLonger ? [{ subject, service: undefined, outages: own, outage_ms, isUnprotected: false }] : [];
+    const mayLoseData = outcome.losingData.some((service) => service.machine?.key === machine);
+    return isLonger
+      ? [{ subject, service: undefined, outages: own, outage_ms, isUnprotected: false, mayLoseData }]
+      : [];
   });
   // The outcome leaves out the outages that no fault has caused.
   const interrupted = distinct([...outcome.interrupted, ...simulator.atRest.interrupted].map(({ service }) => service))
@@ -216,6 +244,7 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
   ].sort((one, other) =>
     one.outage_ms === other.outage_ms ? downSince(one) - downSince(other) : other.outage_ms - one.outage_ms,
   );
+  const applications = affectedApplications(cluster, run, outcome);
   const down = affected.filter(({ outage_ms }) => outage_ms === Infinity);
   const isCutShort = endsEarly(cluster, run);
   const refused = refusedActions(run);
@@ -230,18 +259,23 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
   const isComplete = !untested && !isCutShort;
   return {
     outcome,
-    mark: down.length > 0 || !isClusterRunning ? 'red' : isClean && isComplete ? 'green' : 'amber',
+    mark:
+      down.length > 0 || !isClusterRunning || applications[0]?.outage_ms === Infinity
+        ? 'red'
+        : isClean && isComplete
+          ? 'green'
+          : 'amber',
     services: simulator.services,
+    applications,
     affected,
     down,
     downAtStart,
-    reasonOf: ({ service, outages: own }) =>
-      outageReason(
-        run,
-        service,
-        own.reduce((_, later) => later),
-        isCutShort,
-      ),
+    reasonOf: ({ subject, service, outages: own }) => {
+      const last = own.reduce((_, later) => later);
+      return subject.kind === 'application'
+        ? { kind: 'members', members: awaitedMembers(cluster, run, last) }
+        : outageReason(run, service, last, isCutShort);
+    },
     isClusterRunning,
     dataLoss,
     recoverySteps,

@@ -9,11 +9,12 @@ import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import { causedAt } from '../../run/all-services';
 import type { TimedAction } from '../../run/input';
-import { totalDuration, isAvailable } from '../../run/outages';
+import { isOfApplication, totalDuration, isAvailable } from '../../run/outages';
 import { endState } from '../../run/state';
 import { declaredSubject, locationOfSubject, stateOf } from '../../run/subjects';
 import { formOf, subjectKey, type Outage, type Run, type Subject } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
+import { applicationsKeptRunning } from './applications';
 import { runResult, type Affected } from './result';
 
 /** Maximum number of services with an outage that get an expectation, and of those without. */
@@ -64,7 +65,10 @@ function expectationsOf(cluster: Cluster, run: Run, affected: Affected): readonl
     const isOrdered = isStoppedByOrder(cluster, run, affected);
     // The cluster reports a role as online even if clients cannot reach it, so only its outage shows that.
     if (!isOrdered && isAvailable(state)) return [`expect outage of ${name} below 1h${notYet}`];
-    if (!isOrdered) return [`expect ${name} ${subject.kind.endsWith('_cluster') ? 'serving' : 'online'}${notYet}`];
+    if (!isOrdered)
+      return [
+        `expect ${name} ${subject.kind === 'application' || subject.kind.endsWith('_cluster') ? 'serving' : 'online'}${notYet}`,
+      ];
     return !isAvailable(state) && expectedStates.includes(String(state)) ? [`expect ${name} ${String(state)}`] : [];
   }
   return [
@@ -105,10 +109,11 @@ function expectAllBack(outages: readonly Outage[], since_ms: number): string {
 
 function expectationsOfAll(cluster: Cluster, run: Run): readonly string[] {
   const { affected, down } = runResult(cluster, run);
-  if (run.outages.length === 0) return ['expect all services serving always'];
+  const outages = run.outages.filter((outage) => !isOfApplication(outage));
+  if (outages.length === 0) return ['expect all services serving always'];
   return [
     ...affected.slice(0, maxExpected).flatMap((one) => expectedNode(cluster, run, one)),
-    expectAllBack(run.outages, run.input.actions.at(-1)?.time_ms ?? 0) + (down.length > 0 ? notYet : ''),
+    expectAllBack(outages, run.input.actions.at(-1)?.time_ms ?? 0) + (down.length > 0 ? notYet : ''),
   ];
 }
 
@@ -116,7 +121,7 @@ function expectationsOfAll(cluster: Cluster, run: Run): readonly string[] {
 function actionLines({ input: { actions }, outages, events }: Run): readonly string[] {
   return actions.flatMap(({ time_ms, text }, index) => {
     const next_ms = actions[index + 1]?.time_ms ?? time_ms;
-    const begun = outages.filter((outage) => causedAt(events, outage) < next_ms);
+    const begun = outages.filter((outage) => !isOfApplication(outage) && causedAt(events, outage) < next_ms);
     const areBack = next_ms > time_ms && begun.every(({ to_ms }) => (to_ms ?? Infinity) < next_ms);
     return [`at ${writeDuration(time_ms)} ${text}`, ...(areBack ? [expectAllBack(begun, time_ms)] : [])];
   });
@@ -126,10 +131,17 @@ function actionLines({ input: { actions }, outages, events }: Run): readonly str
 export function scenarioStatements(cluster: Cluster, { input }: Run): readonly string[] {
   const actions = asWritten(input.actions);
   const run = simulate(cluster, { scenario: '', seed: 1, actions, expectations: [], until_ms: undefined });
-  const { down, isClusterRunning } = runResult(cluster, run);
+  const { applications, down, isClusterRunning } = runResult(cluster, run);
   const stopsService = down.some((one) => isStoppedByOrder(cluster, run, one));
+  const ofApplications = [
+    ...applications
+      .filter(({ outage_ms }) => outage_ms < Infinity || !stopsService)
+      .flatMap((affected) => expectationsOf(cluster, run, affected)),
+    ...applicationsKeptRunning(cluster, run).map((kept) => `expect no outage of ${writeSubject(cluster, kept)}`),
+  ];
   return [
     ...actionLines(run),
+    ...ofApplications.slice(0, maxExpected),
     `expect cluster running${isClusterRunning ? '' : notYet}`,
     ...(stopsService ? expectationsOfEach(cluster, run) : expectationsOfAll(cluster, run)),
   ];

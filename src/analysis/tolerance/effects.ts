@@ -1,13 +1,24 @@
 /** The table of failure tolerance: what each fault, and each combination, does to each service. */
+import { type Member, membersBehind } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
+import type { Application } from '../../model/elements';
 import { mustSurvive } from '../../model/must-survive';
+import { memberOutagesIn } from '../../run/applications';
+import { present } from '../../util/arrays';
 import { countOfSets, faultCombinations, someSubset } from '../failures/combinations';
 import type { FaultKind } from '../../model/kinds';
 import { faultsKey, isCabledNetwork, isRedundant, possibleFaults, type Fault } from '../failures/faults';
-import { narrowOutcome, worstEffects, worstOutcome, type Effect, type Outcome } from '../failures/outcome';
+import {
+  worstApplicationCases,
+  narrowOutcome,
+  worstEffects,
+  worstOutcome,
+  type Effect,
+  type Outcome,
+} from '../failures/outcome';
 import { SurvivalProof } from '../failures/proof';
 import { servicesOf, type Service } from '../failures/services';
-import type { FailureSimulator } from '../failures/simulator';
+import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
 import { leftOpen, untestedAmong } from '../failures/untested';
 import { worstWithRecovery } from './recoverable';
 import { findNotTolerated } from './single-faults';
@@ -17,19 +28,44 @@ export interface TableOutcome extends Outcome {
   readonly id: string;
   /** The worst for each service, which can be from another start than this outcome. */
   readonly effects: readonly Effect[];
+  readonly ofApplications: readonly Effect[];
 }
 
 type Numbered<T> = T extends Service ? number : T extends object ? { readonly [K in keyof T]: Numbered<T[K]> } : T;
 
 /** A row with positions in place of its services, so that a thread can send it. */
 type SentOutcome = Numbered<Pick<Outcome, 'interrupted' | 'lost' | 'unprotected' | 'recovery' | 'losingData'>> &
-  Pick<TableOutcome, 'id' | 'effects' | 'faults' | 'actions' | 'isAfterSettling' | 'dataAtRisk' | 'applications'>;
+  Pick<
+    TableOutcome,
+    'id' | 'effects' | 'ofApplications' | 'faults' | 'actions' | 'isAfterSettling' | 'dataAtRisk' | 'applications'
+  >;
 
-function toSent(id: string, outcome: Outcome, effects: readonly Effect[]): SentOutcome {
+function effectsOnApplications(cluster: Cluster, outcomes: readonly Outcome[]): readonly Effect[] {
+  const cases = worstApplicationCases(outcomes);
+  return cluster.applications.all.flatMap(({ name }, index) =>
+    present(cases.get(name)).map(({ outage_ms, isTested, isAfterSettling, mayLoseData }): Effect => {
+      const level = outage_ms === Infinity ? 'down' : isTested ? 'interrupted' : 'untested';
+      return { service: servicesOf(cluster).length + index, level, outage_ms, isAfterSettling, mayLoseData };
+    }),
+  );
+}
+
+/** Returns the applications that lose a member for good and still run. A second such fault can stop them. */
+function weakenedApplications(cluster: Cluster, outcomes: readonly FailureOutcome[]): readonly Application[] {
+  const isLost = (member: Member): boolean =>
+    outcomes.some(({ run }) => memberOutagesIn(cluster, run)(member).at(-1)?.to_ms === null);
+  return cluster.applications.all.filter(
+    (application) => !isLost(application) && [...membersBehind(cluster, application)].some(isLost),
+  );
+}
+
+/** `others`: all outcomes of the faults, without the steps that `outcome` can have. */
+function toSent(cluster: Cluster, id: string, outcome: Outcome, others: readonly Outcome[] = []): SentOutcome {
   const { faults, actions, isAfterSettling, dataAtRisk, interrupted, lost, unprotected, recovery } = outcome;
   return {
     id,
-    effects,
+    effects: worstEffects([...others, outcome]),
+    ofApplications: effectsOnApplications(cluster, [...others, outcome]),
     faults,
     actions,
     isAfterSettling,
@@ -119,27 +155,37 @@ export function servicesDown({ effects }: Pick<TableOutcome, 'effects'>): readon
 
 /**
  * Simulates faults, fewer at a time first, and yields after each combination. All single faults are reported; a combination only if it keeps
- * a service down that survives every part of it. If the design should tolerate more nodes than the request, they are tried last.
+ * a service or application down that survives every part of it. If the design should tolerate more nodes than the request, they are tried last.
  */
 export function* failureEffects(
   simulator: FailureSimulator,
   request: EffectsRequest,
 ): Generator<EffectsStep, void, undefined> {
-  const { faults, services, alone } = planEffects(simulator.cluster, request);
+  const { cluster } = simulator;
+  const { faults, services, alone } = planEffects(cluster, request);
   const atRest = narrowOutcome(simulator.atRest, (service) => !simulator.runsAtRest(service));
-  if (atRest.down.length > 0) yield { done: 0, found: toSent('', atRest, worstEffects([atRest])) };
-  /** The services that each reported set keeps down, by the positions of its faults. */
+  if (atRest.down.length > 0) yield { done: 0, found: toSent(cluster, '', atRest) };
+  /** The services and applications that each reported set keeps down, by the positions of its faults. */
   const downBy = new Map([['', new Set(atRest.down.map(({ position }) => position))]]);
   const proofs = request.failures > 1 ? SurvivalProof.fromStarts(simulator) : undefined;
+  const weakenedBy = new Map<number | undefined, readonly Application[]>();
   let done = 0;
   function* report(positions: readonly number[]): Generator<EffectsStep, SentOutcome | undefined, undefined> {
     const set = positions.flatMap((one) => faults[one] ?? []);
-    const isFatal = (position: number): boolean => downBy.get(`${position}`)?.size === services.length;
-    if (set.length > 1 && (positions.some(isFatal) || proofs?.every((proof) => proof.addsNoLoss(set))))
+    const isFatal = (position: number): boolean =>
+      downBy.get(`${position}`)?.size === services.length + cluster.applications.all.length;
+    const weakened = positions.flatMap((position) => weakenedBy.get(position) ?? []);
+    // The proof knows only services.
+    const mayStopApplication = new Set(weakened).size < weakened.length;
+    if (
+      set.length > 1 &&
+      !mayStopApplication &&
+      (positions.some(isFatal) || proofs?.every((proof) => proof.addsNoLoss(set)))
+    )
       return undefined;
     const outcomes = simulator.outcomes(set);
-    const effects = worstEffects(outcomes);
-    const down = servicesDown({ effects });
+    if (set.length === 1 && request.failures > 1) weakenedBy.set(positions[0], weakenedApplications(cluster, outcomes));
+    const down = servicesDown({ effects: [...worstEffects(outcomes), ...effectsOnApplications(cluster, outcomes)] });
     const isNew = (service: number): boolean =>
       !someSubset(positions, (part) => downBy.get(part.join(' '))?.has(service) === true);
     if (set.length > 1 && !down.some(isNew)) return undefined;
@@ -148,7 +194,7 @@ export function* failureEffects(
       set.length > 1
         ? [worstOutcome(outcomes)]
         : yield* worstWithRecovery(simulator, outcomes, { done, found: undefined });
-    return toSent(positions.join('+'), worst, effects);
+    return toSent(cluster, positions.join('+'), worst, outcomes);
   }
   const combined = [...faults.entries()].filter(([, { kind }]) => !alone.includes(kind)).map(([position]) => position);
   for (let size = 1; size <= request.failures; size += 1)
@@ -165,10 +211,17 @@ export function* failureEffects(
   if (nodes.length > request.failures) yield { done, found: yield* report(positions) };
 }
 
+/** Returns the effects on applications and services. */
+export function allEffectsOf({ effects, ofApplications }: TableOutcome): readonly Effect[] {
+  return ofApplications.length === 0 ? effects : [...ofApplications, ...effects];
+}
+
 /** Returns the smallest combinations that keep a service down, those with the fewest faults first. */
 export function smallestSetsOf(found: readonly TableOutcome[], service: number): readonly (readonly Fault[])[] {
   const sets = found
-    .filter(({ effects }) => effects.some((effect) => effect.service === service && effect.level !== 'interrupted'))
+    .filter((failure) =>
+      allEffectsOf(failure).some((effect) => effect.service === service && effect.outage_ms === Infinity),
+    )
     .map(({ faults }) => faults);
   const keys = new Set(sets.map(faultsKey));
   return sets.filter((set) => !someSubset(set, (part) => part.length < set.length && keys.has(faultsKey(part))));

@@ -9,6 +9,8 @@ import { faultKinds, type FaultKind } from '../../model/kinds';
 import { evenlyDividedLinks } from '../failures/assumptions';
 import { elementsFailedBy, possibleFaults, isCabledNetwork, isRedundant, type Fault } from '../failures/faults';
 import {
+  worstApplicationCases,
+  type ApplicationCase,
   allDown,
   isFatal,
   narrowOutcome,
@@ -28,6 +30,7 @@ export interface SingleFault extends Outcome {
   readonly fault: Fault;
   /** The worst for each service, which can be from another start than this outcome. */
   readonly effects: readonly Effect[];
+  readonly applicationCases: ReadonlyMap<string, ApplicationCase>;
   /** What stays down from the placement as written, if this outcome is after settling and lacks some of it. */
   readonly lostAsWritten: readonly Service[];
   /** The interrupted services that were stopped to free memory for others. Their outages begin after the fault. */
@@ -127,6 +130,7 @@ export function* listSingleFaults(
       ...outcome,
       fault,
       effects: worstEffects(outcomes),
+      applicationCases: worstApplicationCases([outcome, ...outcomes]),
       lostAsWritten: otherLossesAsWritten(simulated, outcomes),
       preempted: preemptedAmong(simulated),
       stillDown: allDown(simulated).filter((service) => !runsAtRest(service)),

@@ -57,6 +57,9 @@ function report(plan: Maintenance): object {
   return {
     version: 1,
     steps: steps.map(stepReport),
+    ...(plan.applications.length > 0 && {
+      applications: plan.applications.map(({ name, ms }) => ({ name, ms: ms === Infinity ? null : ms })),
+    }),
     interrupted: ofKind('virtual_machine').map((one) => ({ vm: one.service.name, ...outageReport(one) })),
     interrupted_groups: ofKind('group').map((one) => ({ group: one.service.name, ...outageReport(one) })),
     interrupted_clusters: ofKind('guest_cluster', 'nlb_cluster').map((one) => ({

@@ -11,7 +11,7 @@ import { situationAfter } from '../../presentation/recovery/situation';
 import { recoveryLines } from '../../presentation/recovery/text';
 import { runAssumptions } from '../../presentation/result/assumptions';
 import { describeResult } from '../../presentation/result/headline';
-import { describeOutageReason, formatOutageTotal } from '../../presentation/result/reasons';
+import { describeOutageRow, formatOutageTotal } from '../../presentation/result/reasons';
 import { recoveryView } from '../../presentation/result/recovery';
 import type { RunInput } from '../../run/input';
 import type { Run, TraceEvent } from '../../run/trace';
@@ -116,7 +116,11 @@ function section(title: string, lines: readonly string[]): readonly string[] {
 function runText(cluster: Cluster, run: Run): string {
   const { input, events, verdicts, waiting, end_ms, bounded } = run;
   const { headline, sentence, notes } = describeResult(cluster, run, findRecovery(cluster, run));
-  const { affected, reasonOf } = runResult(cluster, run);
+  const { applications, affected, reasonOf } = runResult(cluster, run);
+  const outageLines = (all: readonly Affected[]): readonly string[] =>
+    [...groupBy(all, (own) => describeOutages(own, describeOutageRow(run, own, reasonOf(own))))].map(
+      ([text, alike]) => `  ${alike.map(({ subject }) => subject.name).join(', ')}: ${text}`,
+    );
   const met = verdicts.length > 0 && runResult(cluster, run).outcome.untested ? 'NOT TESTED' : 'passed';
   const verdictLines = verdicts.flatMap(({ passed, text, detail, note }) => [
     `  ${passed ? met : 'FAILED'}: ${text} (${detail})`,
@@ -130,12 +134,8 @@ function runText(cluster: Cluster, run: Run): string {
       `${headline}.`,
       [sentence, ...notes.map(({ text }) => text)].map((text) => `  ${text}`),
     ),
-    ...section(
-      'Outages:',
-      [...groupBy(affected, (one) => describeOutages(one, describeOutageReason(run, one, reasonOf(one))))].map(
-        ([text, alike]) => `  ${alike.map(({ subject }) => subject.name).join(', ')}: ${text}`,
-      ),
-    ),
+    ...section('Applications:', outageLines(applications)),
+    ...section('Outages:', outageLines(affected)),
     ...recoveryLines(runToEnd(recoveryView(cluster, run))),
     ...section(
       'Repeats indefinitely:',

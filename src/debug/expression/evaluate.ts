@@ -6,6 +6,7 @@ import type { ClusterNode } from '../../model/elements';
 import { findGroup } from '../../model/guest-clusters';
 import { labelOfKind } from '../../model/kinds';
 import { bytesPerMb, formatMemory, machineMb, nodeMb } from '../../model/memory';
+import { observedState } from '../../run/observed';
 import type { ClusterState } from '../../run/state';
 import { freeMemory } from '../../run/subjects';
 import type { StateProperty, StateValue, Subject, SubjectKind } from '../../run/trace';
@@ -193,6 +194,10 @@ const derived: Readonly<Partial<Record<SubjectKind, Readonly<Record<string, Deri
       const node = cluster.nodes.get(name.toLowerCase());
       return node && memoryValue(freeMbOf(cluster, state, node) * bytesPerMb);
     },
+  },
+  application: {
+    state: ({ cluster, state }, subject) =>
+      textValue(observedState(cluster, state, subject) === 'online' ? 'serving' : 'down'),
   },
   resource: { owner: ownerOfResource, group: groupOfResource, memory: memoryOfMachine },
   virtual_machine: { owner: ownerOfResource, group: groupOfResource, memory: memoryOfMachine },

@@ -8,6 +8,7 @@ import { capitalised, formatCount, formatList, formatSome } from '../../util/tex
 import { assumptionLines } from '../assumptions';
 import { columnLines } from '../columns';
 import { describeAdvice } from './advice';
+import { afterApplications } from './applications';
 import {
   catchUpLabel,
   describeDisplaced,
@@ -116,7 +117,7 @@ function verdictLines(plan: Maintenance): readonly Line[] {
   if (!isPossible)
     return [
       `${outageHeadline(plan)}.`,
-      `${obstacle}.`,
+      afterApplications(plan, `${obstacle}.`),
       ...(others.length > 0 ? ['', 'Also:', ...others.map((one) => `  ${one}.`)] : []),
       '',
       'What to do:',
@@ -128,7 +129,7 @@ function verdictLines(plan: Maintenance): readonly Line[] {
     steps.length === 1 ? 'The node is' : steps.length === 2 ? 'Both nodes are' : `All ${steps.length} nodes are`;
   return [
     `${nodes} updated after ${formatSeconds(steps.at(-1)?.to_ms ?? 0)}.`,
-    describeOutcome(plan, 'virtual machine'),
+    afterApplications(plan, describeOutcome(plan, 'virtual machine')),
   ];
 }
 

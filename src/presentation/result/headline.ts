@@ -3,7 +3,7 @@
 import type { Outcome } from '../../analysis/failures/outcome';
 import { downReasonTexts } from '../../analysis/failures/reasons';
 import type { ServiceKind } from '../../analysis/failures/services';
-import { describeState, formatServiceCount, serviceNouns } from '../../analysis/failures/wording';
+import { namesLosingData, describeState, formatServiceCount, serviceNouns } from '../../analysis/failures/wording';
 import type { Recovery } from '../../analysis/recovery/recovery';
 import { runResult, type Affected, type Mark, type RunResult } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
@@ -20,7 +20,8 @@ import { capitalised, countOf, formatCount, formatList, formatSome } from '../..
 import { isClusterStop } from '../timeline/phases';
 import { describeWhyUntested } from '../assumptions';
 import { fittingHeadline } from '../headline-length';
-import { describeOutageReason, reasonsOfDown } from './reasons';
+import { leadWithApplications, type ResultTexts } from './applications';
+import { describeBack, describeOutageReason, reasonsOfDown } from './reasons';
 import {
   describeAsynchronousPrimaries,
   describeOnlyCopies,
@@ -31,17 +32,11 @@ import {
   isForcedWithoutOutage,
 } from './recovered';
 
-interface ResultWords {
+interface ResultWords extends ResultTexts {
   readonly mark: Mark;
-  /** One or two words, for the last phase. */
-  readonly label: string;
-  readonly headline: string;
-  readonly sentence: string;
   /** What the headline and the sentence have no space for. */
   readonly notes: readonly ResultNote[];
 }
-
-type Words = Pick<ResultWords, 'label' | 'headline' | 'sentence'>;
 
 /** Maximum number of notes of one kind. */
 const maxNotes = 5;
@@ -91,7 +86,7 @@ function missingVotes(cluster: Cluster, run: Run, stop: TraceEvent): readonly st
 const domainRules: ReadonlySet<unknown> = new Set<RuleId>(['needs-domain', 'witness-needs-domain']);
 
 /** Describes the event at which the cluster lost quorum. `down` says what is down with it; it can be empty. */
-export function describeStop(cluster: Cluster, run: Run, stop: TraceEvent, down: string): Words {
+export function describeStop(cluster: Cluster, run: Run, stop: TraceEvent, down: string): ResultTexts {
   const { votes, present, needed } = stop.details ?? {};
   const isCounted = typeof votes === 'number' && typeof present === 'number' && typeof needed === 'number';
   const missing = missingVotes(cluster, run, stop);
@@ -160,6 +155,13 @@ function describeFailedExpectations({ verdicts }: Run, { failedExpectations }: R
   return `${verdicts.length === 1 ? 'the expectation' : `${failedExpectations} of ${verdicts.length} expectations`} failed`;
 }
 
+/** Names who may lose data, unless that is just what has failed over. */
+function describeLosingData(outcome: Outcome): readonly string[] {
+  const names = namesLosingData(outcome);
+  const isKnown = names.every((name) => outcome.dataAtRisk.includes(name));
+  return isKnown ? [] : [`${describeState('data', formatSome(names, maxNotes), names.length)}.`];
+}
+
 function cautionsOfRun(run: Run, result: RunResult): readonly Caution[] {
   const { untested } = result.outcome;
   const late = result.downAtStart.map(({ subject }) => subject);
@@ -168,7 +170,10 @@ function cautionsOfRun(run: Run, result: RunResult): readonly Caution[] {
   const brief = describeFailedExpectations(run, result);
   return [
     ...cautionsIn(run, result),
-    ...describeResumed(run, result.dataLoss).map((text) => ({ brief: 'data may be lost', text })),
+    ...[...describeLosingData(result.outcome), ...describeResumed(run, result.dataLoss)].map((text) => ({
+      brief: 'data may be lost',
+      text,
+    })),
     ...(untested
       ? [{ brief: 'a failure is not tested', text: describeWhyUntested(untested), isAboutUntested: true as const }]
       : []),
@@ -187,19 +192,6 @@ function whyDown(run: Run, result: RunResult): readonly string[] {
   const byReason = reasonsOfDown(run, result);
   const isNamed = byReason.length === 1 && result.down.length <= 2;
   return byReason.map(([why, some]) => (isNamed ? `${capitalised(why)}.` : `${namesOf(some)}: ${why}.`));
-}
-
-/** Returns the headline for outages that have all ended. `bySubject`: the outages of each service. */
-export function describeBack(names: readonly string[], bySubject: readonly (readonly Outage[])[]): string {
-  const [only, other] = names;
-  const longest = bySubject.reduce((max, own) => (totalDuration(own) > totalDuration(max) ? own : max), []);
-  if (only === undefined) return 'No outage';
-  const length = formatRounded(totalDuration(longest));
-  const back = describeState('interrupted', other === undefined ? only : 'All roles', names.length);
-  if (longest.length > 1) return `${back} after ${length} of outages in total`;
-  const first_ms = bySubject.flat().reduce((first, { from_ms }) => Math.min(first, from_ms), Infinity);
-  const last_ms = bySubject.flat().reduce((last, { to_ms }) => Math.max(last, to_ms ?? 0), 0);
-  return `${back} after ${formatRounded(last_ms - first_ms) === length ? '' : 'outages of up to '}${length}`;
 }
 
 /** Says for how long the cluster waited for an isolated node, if that is most of an outage. */
@@ -258,7 +250,7 @@ function describeRed(
   run: Run,
   result: RunResult,
   recovery: Recovery | undefined,
-): Words & { readonly more: readonly string[]; readonly brief: string } {
+): ResultTexts & { readonly more: readonly string[]; readonly brief: string } {
   const { down, isClusterRunning } = result;
   const stop = isClusterRunning ? undefined : run.events.findLast(isClusterStop);
   const isOpen = down.some((one) => result.reasonOf(one).kind === 'open');
@@ -304,17 +296,16 @@ function describeWhereBack(cluster: Cluster, run: Run, affected: readonly Affect
   return `${only.subject.name} is back${typeof node === 'string' ? ` on ${node}` : ''}`;
 }
 
-/** Puts the result of a run into words. `recovery`: its steps, once they are known. */
-export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery): ResultWords {
+function describeServicesOfRun(cluster: Cluster, run: Run, recovery: Recovery | undefined): ResultWords {
   const result = runResult(cluster, run);
   const { mark, affected, outcome } = result;
   const cautions = cautionsOfRun(run, result);
   const notesOf = (some: readonly Pick<Caution, 'text'>[]) =>
     some.map(({ text }): ResultNote => ({ mark: 'amber', text }));
-  if (mark === 'red') {
+  if (result.down.length > 0 || !result.isClusterRunning) {
     const { more, headline, brief, ...words } = describeRed(cluster, run, result, recovery);
     const open = outcome.notTested.length > 0 ? `; ${withVerb(outcome.notTested, 'is', 'are')} not tested` : '';
-    const notes = [...more.map((text): ResultNote => ({ mark, text })), ...notesOf(cautions)];
+    const notes = [...more.map((text): ResultNote => ({ mark: 'red', text })), ...notesOf(cautions)];
     const failed = result.failedExpectations > 0 ? `; ${describeFailedExpectations(run, result)}` : '';
     const lost = describeAlsoLost(outcome, recovery);
     const full = headline + lost + open + failed;
@@ -359,4 +350,20 @@ export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery):
     sentence: `${steps} Down for ${length}${describeWaits(run, recoverySteps)}.`,
     notes: notesOf([...cautions.filter(({ text }) => text !== steps), ...copies.map((text) => ({ text }))]),
   };
+}
+
+/** Says in a few words why the services keep a result from being green; undefined if they do not. */
+function reservationOf(cluster: Cluster, run: Run): string | undefined {
+  const result = runResult(cluster, run);
+  if (!result.isClusterRunning) return 'the cluster stopped';
+  return result.down.length > 0
+    ? describeRed(cluster, run, result, undefined).brief
+    : cautionsOfRun(run, result)[0]?.brief;
+}
+
+/** Puts the result of a run into words. `recovery`: its steps, once they are known. */
+export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery): ResultWords {
+  const words = describeServicesOfRun(cluster, run, recovery);
+  if (cluster.applications.all.length === 0) return words;
+  return { ...words, ...leadWithApplications(cluster, run, recovery, words, reservationOf(cluster, run)) };
 }

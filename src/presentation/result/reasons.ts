@@ -2,11 +2,12 @@
 
 import { describeReason } from '../../analysis/failures/losses';
 import { downReasonTexts } from '../../analysis/failures/reasons';
+import { describeState } from '../../analysis/failures/wording';
 import type { OutageReason } from '../../analysis/result/reasons';
 import type { Affected, RunResult } from '../../analysis/result/result';
 import { formatRounded } from '../../model/duration';
-import { outageReasons } from '../../run/outages';
-import { eventOf, type Run } from '../../run/trace';
+import { totalDuration, outageReasons } from '../../run/outages';
+import { type Outage, eventOf, type Run } from '../../run/trace';
 import type { PlacementReason, Wait } from '../../run/waits';
 import { distinct, groupBy } from '../../util/arrays';
 import { formatSome } from '../../util/text';
@@ -83,6 +84,8 @@ export function describeOutageReason(run: Run, { service, outages }: Affected, r
       if (reason.action.action?.phrase.options.includes('permanently'))
         return `every start fails after “${reason.action.text}”`;
       return `nothing is started again after “${reason.action.text}”`;
+    case 'members':
+      return `${outages.at(-1)?.to_ms === null ? 'lacks' : 'waited for'} ${formatSome(reason.members)}`;
     case 'open':
       return 'the run ends before the outage does';
     case 'not_recorded':
@@ -97,6 +100,11 @@ export function describeOutageReason(run: Run, { service, outages }: Affected, r
       return `had lost quorum${reason.laterFailure ? ` after “${reason.laterFailure.text}”` : ''}`;
     }
   }
+}
+
+/** The same for a row of a table, which also marks a loss of data. */
+export function describeOutageRow(run: Run, affected: Affected, reason: OutageReason): string {
+  return describeOutageReason(run, affected, reason) + (affected.mayLoseData ? '; may lose data' : '');
 }
 
 /** Returns what stays down by its reason, in words that fit their number. */
@@ -119,4 +127,21 @@ export function reasonsOfDown(
 export function formatOutageTotal(outage_ms: number): string {
   if (outage_ms === Infinity) return 'stays down';
   return outage_ms === 0 ? 'none' : formatRounded(outage_ms);
+}
+
+/** Returns the headline for outages that have all ended. `bySubject`: the outages of each service. */
+export function describeBack(
+  names: readonly string[],
+  bySubject: readonly (readonly Outage[])[],
+  several = 'All roles',
+): string {
+  const [only, other] = names;
+  const longest = bySubject.reduce((max, own) => (totalDuration(own) > totalDuration(max) ? own : max), []);
+  if (only === undefined) return 'No outage';
+  const length = formatRounded(totalDuration(longest));
+  const back = describeState('interrupted', other === undefined ? only : several, names.length);
+  if (longest.length > 1) return `${back} after ${length} of outages in total`;
+  const first_ms = bySubject.flat().reduce((first, { from_ms }) => Math.min(first, from_ms), Infinity);
+  const last_ms = bySubject.flat().reduce((last, { to_ms }) => Math.max(last, to_ms ?? 0), 0);
+  return `${back} after ${formatRounded(last_ms - first_ms) === length ? '' : 'outages of up to '}${length}`;
 }

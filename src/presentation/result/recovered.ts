@@ -6,6 +6,7 @@ import { formatRounded } from '../../model/duration';
 import { isAvailabilityGroup, type AvailabilityGroup, type Disk } from '../../model/elements';
 import { failoverTargetsOf, replicatedElements } from '../../model/replicas';
 import { observedState } from '../../run/observed';
+import { isOfApplication } from '../../run/outages';
 import { endState, type ClusterState } from '../../run/state';
 import { replicaSubject } from '../../run/subjects';
 import { causesOf, formOf, type Run, type TraceEvent } from '../../run/trace';
@@ -19,7 +20,8 @@ export function isForcedWithoutOutage(run: Run, steps: readonly TraceEvent[]): b
       .filter(({ time_ms }) => time_ms === step.time_ms)
       .some(({ phrase }) => phrase.form !== 'force failover');
     const isAnyDown = run.outages.some(
-      ({ from_ms, to_ms }) => from_ms < step.time_ms && step.time_ms < (to_ms ?? Infinity),
+      (outage) =>
+        !isOfApplication(outage) && outage.from_ms < step.time_ms && step.time_ms < (outage.to_ms ?? Infinity),
     );
     return formOf(step) === 'force failover' && !isWithFailure && !isAnyDown;
   });

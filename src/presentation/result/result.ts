@@ -25,7 +25,7 @@ import { candidateRows, expectationsAt } from '../timeline/event-details';
 import { describeRun } from '../timeline/story';
 import { runAssumptions } from './assumptions';
 import { describeResult, formatAffected } from './headline';
-import { describeOutageReason, formatOutageTotal } from './reasons';
+import { describeOutageRow, describeOutageReason, formatOutageTotal } from './reasons';
 
 /** Maximum number of outages in a report. The rest is only counted. */
 const maxRows = 200;
@@ -109,7 +109,7 @@ export function resultView(
     run: id,
     notes: describeResult(cluster, run).notes,
     isRecovered: runResult(cluster, run).recoverySteps.length > 0,
-    expectations: expectationsAt(run, run.events.length, where),
+    expectations: expectationsAt(cluster, run, run.events.length, where),
     wait: rejectedNodes(cluster, run, runResult(cluster, run)),
     assumptions: runAssumptions(cluster, run),
   };
@@ -159,16 +159,17 @@ function recoverySection({ plan, repairs, copies, followUps }: RecoveryView): Re
 }
 
 function sectionsOf(cluster: Cluster, run: Run, remedies: readonly RemedyRow[]): readonly ReportSection[] {
-  const { affected, reasonOf } = runResult(cluster, run);
+  const { applications, affected: services, reasonOf } = runResult(cluster, run);
+  const affected = [...applications, ...services];
   const { expectations, wait, assumptions } = resultView(cluster, run, '', () => null);
   const assumed = assumptions.map(({ text, page }) => `${text} (manual: ${page})`);
   const outages = affected.slice(0, maxRows).map((one) => {
     const machine = one.service?.machine;
     return [
-      one.subject.name,
+      applications.includes(one) ? `${one.subject.name} (application)` : one.subject.name,
       machine ? formatMemory(runningMb([machine])) : '',
       formatOutageTotal(one.outage_ms),
-      describeOutageReason(run, one, reasonOf(one)),
+      describeOutageRow(run, one, reasonOf(one)),
     ];
   });
   const unlisted = affected.length - outages.length;

@@ -12,7 +12,9 @@ import type { CandidateRow, ExpectationRow } from '../../protocol/common';
 import type { EventDetails, EventLink } from '../../protocol/timeline';
 import type { TimedExpectation } from '../../run/input';
 import { lastStops } from '../../run/node-stops';
+import { isOfApplication } from '../../run/outages';
 import { candidatesOf } from '../../run/placements';
+import { findSubject } from '../../run/subjects';
 import {
   detailEntries,
   causesOf,
@@ -88,7 +90,7 @@ export function eventDetails(
     chain: chain.map(link),
     consequences: following.first.map(link),
     consequenceCount: following.count,
-    expectations: expectationsAt(run, step, locator.place),
+    expectations: expectationsAt(cluster, run, step, locator.place),
     ...describeChanges(event?.changes ?? []),
   };
 }
@@ -269,11 +271,19 @@ type Where = (place: Place) => ExpectationRow['place'];
  * Returns how long the subject of an expectation has been down until a point in time, in ms; undefined if the
  * expectation is not about an outage.
  */
-function outSoFar({ outages }: Run, { statement }: TimedExpectation, time_ms: number): number | undefined {
+function outSoFar(
+  cluster: Cluster,
+  { outages }: Run,
+  { statement }: TimedExpectation,
+  time_ms: number,
+): number | undefined {
   const { term } = statement;
   if (term?.kind !== 'outage' && term?.kind !== 'no_outage') return undefined;
   const name = term.subject.name.text.toLowerCase();
-  const machines = outages.filter(({ subject }) => subject.name.toLowerCase() === name);
+  const isApplication = findSubject(cluster, term.subject)?.kind === 'application';
+  const machines = outages.filter(
+    (outage) => outage.subject.name.toLowerCase() === name && isOfApplication(outage) === isApplication,
+  );
   const [first] = machines;
   return machines
     .filter(({ subject, from_ms }) => subject.kind === first?.subject.kind && from_ms < time_ms)
@@ -281,7 +291,7 @@ function outSoFar({ outages }: Run, { statement }: TimedExpectation, time_ms: nu
 }
 
 /** Returns the state of all expectations after `step` events. An expectation without a final result is open. */
-export function expectationsAt(run: Run, step: number, where: Where): readonly ExpectationRow[] {
+export function expectationsAt(cluster: Cluster, run: Run, step: number, where: Where): readonly ExpectationRow[] {
   const settled = settledTime(run, step);
   const now = run.events[step - 1]?.time_ms ?? 0;
   const over = step >= run.events.length;
@@ -289,7 +299,7 @@ export function expectationsAt(run: Run, step: number, where: Where): readonly E
     const line = where(place);
     if (over || settled_ms <= settled) return { text, state: passed ? 'passed' : 'failed', detail, place: line };
     const expectation = run.input.expectations[index];
-    const out = expectation && outSoFar(run, expectation, now);
+    const out = expectation && outSoFar(cluster, run, expectation, now);
     return { text, state: 'open', detail: out === undefined ? '' : `${formatDuration(out)} so far`, place: line };
   });
 }

@@ -1,15 +1,18 @@
 /** Describes the last phase after an action: the result of the run, or the state before the next action. */
 
+import { formatApplications } from '../../analysis/failures/wording';
 import { runResult, type Mark } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
 import type { PhaseView } from '../../protocol/timeline';
 import { historyOf } from '../../run/history';
-import { isAvailable } from '../../run/outages';
+import { isOfApplication, isAvailable } from '../../run/outages';
 import { roleState } from '../../run/subjects';
 import { subjectKey, type Outage, type Run, type Subject } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { formatSome } from '../../util/text';
-import { cautionsIn, describeBack, describeResult, describeStop, withVerb } from '../result/headline';
+import { describeApplicationsAt } from '../result/applications';
+import { cautionsIn, describeResult, describeStop, withVerb } from '../result/headline';
+import { describeBack } from '../result/reasons';
 import { isClusterStop, type Phase } from './phases';
 
 export type PhaseWords = Pick<PhaseView, 'label' | 'state' | 'headline' | 'sentence'>;
@@ -31,11 +34,11 @@ function isDownAt(run: Run, step: number, { kind, name }: Subject): boolean {
   return !isAvailable(roleState(state.get(kind, name, 'state'), state.get(kind, name, 'reachable')));
 }
 
-/** Returns the outages that begin at the stop of a phase, without those of another action at the same time. */
+/** Returns the outages of services that begin at the stop of a phase, without those of another action at the same time. */
 export function outagesBeginningIn(run: Run, { stop, episode }: Phase): readonly Outage[] {
   const event = run.events[stop - 1];
   const time_ms = event?.time_ms ?? 0;
-  const outages = run.outages.filter(({ from_ms }) => from_ms === time_ms);
+  const outages = run.outages.filter((outage) => outage.from_ms === time_ms && !isOfApplication(outage));
   const [before, next] = [run.events[episode.first - 2], run.events[episode.last]];
   if (before?.time_ms !== time_ms && next?.time_ms !== time_ms) return outages;
   // A service whose I/O waits is still online, although its outage has begun.
@@ -59,6 +62,7 @@ export function describeOutcome(cluster: Cluster, run: Run, first: number, last:
   // The next action can follow at the same time: the outages that it causes have not begun yet.
   const outages = run.outages.filter(
     (outage) =>
+      !isOfApplication(outage) &&
       (outage.from_ms < end_ms || (outage.from_ms === end_ms && isDownAt(run, last, outage.subject))) &&
       (outage.to_ms ?? Infinity) > start_ms,
   );
@@ -72,17 +76,25 @@ export function describeOutcome(cluster: Cluster, run: Run, first: number, last:
   if (stop) return { ...describeStop(cluster, run, stop, stillDown), state: 'failed' };
   const [caution] = cautionsIn(run, runResult(cluster, run), first, last);
   const isPartly = subjectsIn(cluster, outages).length > down.length;
-  if (down.length > 0)
+  if (down.length > 0 || describeApplicationsAt(cluster, run, last) !== '')
     return {
       label: isPartly ? 'Partly back' : 'Down',
       state: 'failed',
-      headline: stillDown,
+      headline: stillDown || 'Every role is running',
       sentence: caution?.text ?? '',
     };
-  const names = subjectsIn(cluster, outages).map(({ name }) => name);
-  const bySubject = [...groupBy(outages, ({ subject }) => subjectKey(subject)).values()];
-  const back = describeBack(names, bySubject);
-  const label = names.length > 0 ? 'Available' : 'No outage';
+  const ofApplications = run.outages
+    .filter(isOfApplication)
+    .filter(({ to_ms }) => to_ms !== null && start_ms < to_ms && to_ms <= end_ms);
+  const leading = ofApplications.length > 0 ? ofApplications : outages;
+  const [subjects, names] = [subjectsIn(cluster, leading), subjectsIn(cluster, outages).map(({ name }) => name)];
+  const bySubject = [...groupBy(leading, ({ subject }) => subjectKey(subject)).values()];
+  const back = describeBack(
+    subjects.map(({ name }) => name),
+    bySubject,
+    leading === outages ? undefined : formatApplications(subjects, 1),
+  );
+  const label = subjects.length > 0 ? 'Available' : 'No outage';
   if (caution) return { label, state: 'warning', headline: `${back}, but ${caution.brief}`, sentence: caution.text };
   const sentence =
     names.length > 0

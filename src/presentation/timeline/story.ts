@@ -9,6 +9,7 @@ import { isAvailable } from '../../run/outages';
 import { subjectKey, subjectOf, type Run, type TraceEvent } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { capitalised, countOf, formatList, formatSome } from '../../util/text';
+import { describeApplicationsAt } from '../result/applications';
 import { withVerb } from '../result/headline';
 import { actionVerbs, describeAction, describeRefused, subjectName, verbOf } from './actions';
 import { describeGuestStops, describePauses, pausesAt } from './interruptions';
@@ -337,6 +338,15 @@ export function describePhases(cluster: Cluster, run: Run): readonly Omit<PhaseV
     // A last phase that is not an outcome keeps its label, such as that of its action.
     const own = result && kind === 'outcome' ? result : describers[kind](context);
     const when = kind === 'waits' ? `for ${waitBefore(run, phase)}` : formatTimeOfPhase(context, own);
-    return { ...(result ?? own), label: own.label, when, first, last, stop, isWaiting: phase.waiting_ms !== undefined };
+    const sentence = `${describeApplicationsAt(cluster, run, stop)} ${own.sentence}`.trim();
+    return {
+      ...(result ?? { ...own, sentence }),
+      label: own.label,
+      when,
+      first,
+      last,
+      stop,
+      isWaiting: phase.waiting_ms !== undefined,
+    };
   });
 }

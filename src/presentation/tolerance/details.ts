@@ -1,22 +1,24 @@
 /** The explanation of one cell of the table of failure tolerance. Its faults are simulated again for that. */
 import type { Fault } from '../../analysis/failures/faults';
 import { describeReason } from '../../analysis/failures/losses';
-import { allDown, outageOf, worstEffectFirst, type Effect } from '../../analysis/failures/outcome';
+import { type Outcome, allDown, outageOf, worstEffectFirst, type Effect } from '../../analysis/failures/outcome';
 import type { Service } from '../../analysis/failures/services';
 import { FailureSimulator, type FailureOutcome } from '../../analysis/failures/simulator';
 import { afterSettling, describeEffect, describeStepsAndData, serviceNoun } from '../../analysis/failures/wording';
-import { smallestSetsOf, type TableOutcome } from '../../analysis/tolerance/effects';
+import { awaitedMembers } from '../../analysis/result/applications';
+import { allEffectsOf, smallestSetsOf, type TableOutcome } from '../../analysis/tolerance/effects';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
 import { writeName, writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
+import type { Application } from '../../model/elements';
 import { formatMemory } from '../../model/memory';
 import type { ToleranceDetails } from '../../protocol/tolerance';
 import { candidatesOf } from '../../run/placements';
 import { endState } from '../../run/state';
 import { declaredSubjects } from '../../run/subjects';
-import type { Run, Subject } from '../../run/trace';
-import { capitalised, formatCount, formatList } from '../../util/text';
+import type { Outage, Run, Subject } from '../../run/trace';
+import { formatSome, capitalised, formatCount, formatList } from '../../util/text';
 import { linksTo, type LineOf } from '../links';
 import { outageSteps } from '../outage-steps';
 import { describeWhyUntested } from '../assumptions';
@@ -69,11 +71,16 @@ function describeOutcome(simulator: FailureSimulator, outcome: FailureOutcome, s
   ];
 }
 
+function describeMembers(cluster: Cluster, run: Run, outage: Outage | undefined): readonly string[] {
+  if (!outage) return [];
+  return [`It ${outage.to_ms === null ? 'lacks' : 'waits for'} ${formatSome(awaitedMembers(cluster, run, outage))}.`];
+}
+
 /** Returns a scenario that passes when the service survives the faults. */
 function scenarioOf(
   { scenarios }: Cluster,
   { faults, run }: FailureOutcome,
-  service: Service,
+  service: Service | Application,
   effect: Effect | undefined,
 ): string {
   const what = faults.length === 0 ? 'No failure' : `Loss of ${formatList(faults.map(faultName))}`;
@@ -84,13 +91,13 @@ function scenarioOf(
     usualWait_min,
     effect?.level === 'interrupted' ? Math.ceil(effect.outage_ms / 60_000) + 1 : 0,
   );
-  const subject = `${service.machine ? '' : `${service.kind} `}${writeName(service.name)}`;
+  const subject = `${service.kind === 'virtual_machine' ? '' : `${service.kind} `}${writeName(service.name)}`;
   const expected = effect ? `outage of ${subject} below ${wait_min}m` : `no outage of ${subject}`;
   const actions = run.input.actions.map((action) => `  at ${formatAction(action)}\n`);
   return `scenario ${writeString(name)} {\n${actions.join('')}  expect ${expected}\n}\n`;
 }
 
-function describeSets({ found }: ToleranceResults, { position }: Service): readonly string[] {
+function describeSets({ found }: ToleranceResults, position: number): readonly string[] {
   const sets = smallestSetsOf(found, position).map((faults) => faults.map(faultName).join(' + ') || 'no failure');
   const rest = sets.length - maxShown.sets;
   return rest > 0 ? [...sets.slice(0, maxShown.sets), `… and ${rest} more`] : sets;
@@ -99,10 +106,11 @@ function describeSets({ found }: ToleranceResults, { position }: Service): reado
 function linksOf(
   cluster: Cluster,
   faults: readonly Fault[],
-  service: Service,
+  service: Service | Application,
   lineOf: LineOf,
 ): ToleranceDetails['links'] {
-  const own: Subject = service.group ? { kind: 'group', name: service.group.name } : service;
+  const own: Subject =
+    service.kind !== 'application' && service.group ? { kind: 'group', name: service.group.name } : service;
   const elements = [...faults, own].flatMap(({ kind, name }) => {
     const element = kind === 'witness' ? undefined : declaredSubjects[kind](cluster).get(name.toLowerCase());
     return element ? [[`${kind === 'group' ? 'role' : kind} ${name}`, element] as const] : [];
@@ -119,28 +127,44 @@ export function toleranceDetails(
 ): ToleranceDetails | null {
   const { cluster, plan } = results;
   const members = new Set(column);
-  const [effect] = failure.effects.filter(({ service }) => members.has(service)).sort(worstEffectFirst);
-  const service = plan.services[effect?.service ?? column[0] ?? -1];
+  const [effect] = allEffectsOf(failure)
+    .filter(({ service }) => members.has(service))
+    .sort(worstEffectFirst);
+  const position = effect?.service ?? column[0] ?? -1;
+  const service = plan.services[position] ?? cluster.applications.all[position - plan.services.length];
   if (!service) return null;
+  const isApplication = service.kind === 'application';
+  const ownEffect = ({ applications }: Outcome) => applications.find(({ name }) => name === service.name);
+  const lengthIn = (way: Outcome): number =>
+    isApplication ? (ownEffect(way)?.outage_ms ?? 0) : outageOf(way, service);
   const { faults } = failure;
   const simulator = new FailureSimulator(cluster);
   const outcome = simulator
     .outcomesAt(faults, simulator.starts[effect?.isAfterSettling ? 1 : 0] ?? 0)
-    .reduce((worst, one) => (outageOf(one, service) > outageOf(worst, service) ? one : worst));
+    .reduce((worst, one) => (lengthIn(one) > lengthIn(worst) ? one : worst));
   const { run } = outcome;
   const names = formatList(faults.map((one) => (one.kind === 'link' ? faultLabel(cluster, one) : one.name)));
   const what = faults.length === 0 ? 'Without a failure' : `${names} ${faults.length === 1 ? 'fails' : 'fail'}`;
-  const untested = !effect && outcome.notTested.includes(service) ? outcome.untested : undefined;
+  const isUntested = isApplication ? effect?.level === 'untested' : !effect && outcome.notTested.includes(service);
+  const untested = isUntested ? outcome.untested : undefined;
   const unaffected = `${service.name} ${untested ? 'was not tested' : 'is not affected'}`;
-  const ofRecovery = failure.recovery?.restores.includes(service)
+  const isRestored = isApplication
+    ? ownEffect(failure)?.needsAdministrator
+    : failure.recovery?.restores.includes(service);
+  const ofRecovery = isRestored
     ? [`It needs an administrator${describeStepsAndData(failure, ': ')}.`]
-    : [];
+    : effect?.mayLoseData
+      ? ['It may lose data, because a replica takes over that can lack the last writes.']
+      : [];
   const outage = run.outages.findLast(({ subject }) => subject.kind === service.kind && subject.name === service.name);
   return {
-    title: `${what}${outcome.isAfterSettling ? ` ${afterSettling}` : ''}: ${effect ? describeEffect([service], effect) : unaffected}`,
+    title: `${what}${outcome.isAfterSettling ? ` ${afterSettling}` : ''}: ${effect ? describeEffect(service.name, 1, effect) : unaffected}`,
     sentences: untested
       ? [describeWhyUntested(untested)]
-      : [...describeOutcome(simulator, outcome, service), ...ofRecovery],
+      : [
+          ...(isApplication ? describeMembers(cluster, run, outage) : describeOutcome(simulator, outcome, service)),
+          ...ofRecovery,
+        ],
     steps:
       effect && outage
         ? outageSteps(run, outage).map(({ after_ms, text }) => ({ time: formatRounded(after_ms), text }))
@@ -150,6 +174,6 @@ export function toleranceDetails(
     scenario: scenarioOf(cluster, outcome, service, effect),
     links: linksOf(cluster, faults, service, lineOf),
     service: service.name,
-    sets: describeSets(results, service),
+    sets: describeSets(results, position),
   };
 }

@@ -1,5 +1,6 @@
 /** Merges services and faults that are alike, so that the table of failure tolerance stays short in a large design. */
-import type { TableOutcome } from '../../analysis/tolerance/effects';
+import type { Effect } from '../../analysis/failures/outcome';
+import { allEffectsOf, type TableOutcome } from '../../analysis/tolerance/effects';
 import { groupBy } from '../../util/arrays';
 
 /** Maximum number of services with a column each, and of merged columns: more cannot be compared at a glance. */
@@ -15,6 +16,10 @@ export interface TableGrouping {
   readonly columns: readonly (readonly number[])[];
 }
 
+function levelOf({ level, mayLoseData }: Effect): string {
+  return mayLoseData ? `${level}+data` : level;
+}
+
 /** Returns the effects on each service, with the failures named by `nameOf`. */
 function effectsByService(
   found: readonly TableOutcome[],
@@ -23,9 +28,9 @@ function effectsByService(
   const fates = new Map<number, Set<string>>();
   for (const failure of found) {
     const name = nameOf(failure);
-    for (const effect of failure.effects) {
+    for (const effect of allEffectsOf(failure)) {
       const fate = fates.get(effect.service) ?? new Set();
-      fates.set(effect.service, fate.add(`${name}:${effect.level}`));
+      fates.set(effect.service, fate.add(`${name}:${levelOf(effect)}`));
     }
   }
   return new Map([...fates].map(([service, fate]) => [service, [...fate].toSorted().join(' ')]));
@@ -41,7 +46,9 @@ function effectNames(
   const numbers = new Map<string, number>();
   return new Map(
     found.map((failure) => {
-      const effects = new Set(failure.effects.map((effect) => `${columnOf.get(effect.service) ?? ''}:${effect.level}`));
+      const effects = new Set(
+        allEffectsOf(failure).map((effect) => `${columnOf.get(effect.service) ?? ''}:${levelOf(effect)}`),
+      );
       const key = `${kindOf(failure)} ${[...effects].toSorted().join(' ')}`;
       numbers.set(key, numbers.get(key) ?? numbers.size);
       return [failure, String(numbers.get(key))];
@@ -71,20 +78,21 @@ function alikeServices(
 /**
  * Groups the rows and columns. With few services, each has a column. With more, those with the same effect in every
  * failure share one; if that is not enough, similar ones do. Many failures with the same effects share a row.
+ * `sections`: the applications and the services, which never share a column.
  */
 export function groupTable(
   found: readonly TableOutcome[],
   kindOf: (failure: TableOutcome) => string,
-  services: readonly number[],
+  ...sections: readonly (readonly number[])[]
 ): TableGrouping {
-  const columnsOf = (): readonly (readonly number[])[] => {
+  const columnsOf = (services: readonly number[]): readonly (readonly number[])[] => {
     if (services.length <= maxServices) return services.map((service) => [service]);
     const positions = new Map(found.map((failure, position) => [failure, String(position)]));
     const fates = effectsByService(found, (failure) => positions.get(failure) ?? '');
     const columns = [...groupBy(services, (service) => fates.get(service) ?? '').values()];
     return columns.length <= maxColumns ? columns : alikeServices(found, kindOf, services);
   };
-  const columns = columnsOf();
+  const columns = sections.flatMap(columnsOf);
   const names = effectNames(found, kindOf, columns);
   const alike = [...groupBy(found, (failure) => names.get(failure) ?? '').values()];
   const merged = new Map(

@@ -1,6 +1,7 @@
 /** Failures in the report of a design: the sentences of its summary, what was tested, the longest failover and the single points of failure. */
 import { describeReason } from '../../analysis/failures/losses';
 import {
+  isAnyApplicationDown,
   allDown,
   isUntested,
   longestInterruption,
@@ -10,6 +11,7 @@ import {
 } from '../../analysis/failures/outcome';
 import { exemptServices } from '../../analysis/failures/services';
 import {
+  describeApplications,
   afterSettling,
   describeServices,
   describeStepsAndData,
@@ -28,7 +30,7 @@ import { outageSteps } from '../outage-steps';
 import { isFaultAssumed, markAssumed } from '../report/assumed';
 import type { ReportSection } from '../report/document';
 import { formatFault, formatNumberRange } from '../verdict';
-import { describeStillDown } from './single-faults';
+import { applicationFaultRows, describeStillDown } from './single-faults';
 
 /** With more nodes, their failures share a row. */
 const maxNodeRows = 8;
@@ -152,10 +154,16 @@ export function testsSection(cluster: Cluster, failures: ReportedFailures): Repo
       : [row(`any one of ${own.length} ${pluralOf(kind)}`, own)];
   });
   const starts = isBalanced ? ' and from the one that the load balancer settles on' : '';
+  const ofApplications = [...applicationFaultRows(cluster, failures)].flatMap(([name, own]) =>
+    own.map(({ label, text }) => [name, label, text]),
+  );
   return {
     title: 'What was tested',
     lead: `Each failure was simulated from the placement today${starts}, until nothing more changed.`,
     tables: [
+      ...(ofApplications.length > 0
+        ? [{ head: ['Application', 'Failure', 'Outcome'], numbers: [], rows: ofApplications }]
+        : []),
       {
         head: ['Failure', 'Roles affected', 'Outcome', 'Why'],
         numbers: [1],
@@ -197,7 +205,8 @@ export function singlePointsSections(cluster: Cluster, failures: ReportedFailure
     markAssumed(one.fault.name, isFaultAssumed(cluster, one.fault)),
     one.fault.kind,
     formatNumber(allDown(one).length),
-    formatServiceNames(allDown(one), maxNames),
+    (isAnyApplicationDown(one) ? `${describeApplications(one.applications, maxNames)}. Roles: ` : '') +
+      formatServiceNames(allDown(one), maxNames),
     describeCause(one, failures) + describeStepsAndData(one, '; '),
   ]);
   const table = { head: ['Element', 'Kind', 'Down', 'Which', 'Why'], numbers: [2], rows };

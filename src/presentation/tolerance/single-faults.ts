@@ -1,5 +1,7 @@
 /** Single faults in a few words: the verdict on the design, and a row for each fault or for those that end alike. */
 import {
+  isAnyApplicationDown,
+  type ApplicationCase,
   allDown,
   isFatal,
   untestedFaultsIn,
@@ -8,7 +10,7 @@ import {
   type Outcome,
 } from '../../analysis/failures/outcome';
 import { exemptServices, servicesOf } from '../../analysis/failures/services';
-import { afterSettling, describeServices, outcomeRow } from '../../analysis/failures/wording';
+import { describeApplications, afterSettling, describeServices, outcomeRow } from '../../analysis/failures/wording';
 import {
   partsOfPoints,
   type DesignFailures,
@@ -60,9 +62,9 @@ export function assumptionsOfFailures(
 
 /** Returns what a fault adds to the services that are down anyway. */
 function levelOf(outcome: Outcome): SingleFaultRow['outcome'] {
-  if (allDown(outcome).length > 0) return 'staysDown';
+  if (allDown(outcome).length > 0 || isAnyApplicationDown(outcome)) return 'staysDown';
   if (outcome.untested) return 'notTested';
-  return outcome.interrupted.length > 0 ? 'interrupted' : 'keepsRunning';
+  return outcome.interrupted.length + outcome.applications.length > 0 ? 'interrupted' : 'keepsRunning';
 }
 
 /** Returns `SQL stays down`, of the services that are down even without the fault; empty if there are none. */
@@ -97,8 +99,15 @@ function describeResult(result: SingleFault, total: number): string {
   return `${describePlacement(result)}${outcomeRow(result, total)}${describeShortage(result)}${describeOutdated(result)}${stillDown && `; ${stillDown}`}${condition}`;
 }
 
+/** Decides between faults that are equally bad for the services. */
+function longestOfApplications({ applications }: Outcome): number {
+  return applications.reduce((longest, { outage_ms }) => Math.max(longest, Math.min(outage_ms, Number.MAX_VALUE)), 0);
+}
+
 function rowOf(cluster: Cluster, alike: readonly [SingleFault, ...SingleFault[]], total: number): SingleFaultRow {
-  const worst = worstOutcome(alike);
+  const worst =
+    worstOutcome(alike.toSorted((left, right) => longestOfApplications(right) - longestOfApplications(left))) ??
+    alike[0];
   const { fault, actions, isAfterSettling, untested, notTested } = worst;
   const isAsWritten = worst.lostAsWritten.length > 0;
   const text = describeResult(worst, total);
@@ -132,7 +141,7 @@ function isMerged(alike: readonly SingleFault[]): boolean {
 
 /** A fault that is not tested may keep services down, so it comes before mere interruptions. */
 function rankOf(outcome: Outcome): number {
-  if (allDown(outcome).length + outcome.dataAtRisk.length > 0) return 0;
+  if (levelOf(outcome) === 'staysDown' || outcome.dataAtRisk.length > 0) return 0;
   return outcome.untested ? 1 : 2;
 }
 
@@ -145,13 +154,16 @@ export function singleFaultRows(
   const parts = partsOfPoints(cluster, results);
   const sorted = results.toSorted(
     (one, other) =>
-      rankOf(one) - rankOf(other) || worstFirst(one, other) || other.interrupted.length - one.interrupted.length,
+      rankOf(one) - rankOf(other) ||
+      worstFirst(one, other) ||
+      longestOfApplications(other) - longestOfApplications(one) ||
+      other.interrupted.length - one.interrupted.length,
   );
   const alike = groupBy(sorted, (one) =>
     [
       one.fault.kind,
       levelOf(one),
-      ...[one.down.length, one.recovery?.steps, one.dataAtRisk.length].map(Boolean),
+      ...[one.down.length, one.recovery?.steps, one.dataAtRisk.length, isAnyApplicationDown(one)].map(Boolean),
     ].join(),
   );
   const merged = new Map([...alike.values()].flatMap((all) => (isMerged(all) ? all.map((one) => [one, all]) : [])));
@@ -167,4 +179,43 @@ export function singleFaultRows(
     const labels = faults.map((fault) => faultLabel(cluster, fault));
     return { ...rowOf(cluster, [first], total), label: formatList(labels, 'or'), faults };
   });
+}
+
+/** The worst first. */
+const levels: readonly SingleFaultRow['outcome'][] = ['staysDown', 'notTested', 'interrupted', 'keepsRunning'];
+
+function describeCase(effect: ApplicationCase | undefined): string {
+  if (!effect) return 'No outage';
+  return `${effect.isAfterSettling ? 'After rebalancing: ' : ''}${describeApplications([effect]) || 'No outage'}${effect.mayLoseData ? '; data may be lost' : ''}`;
+}
+
+function rowsOfApplication(cluster: Cluster, results: readonly SingleFault[], name: string): readonly SingleFaultRow[] {
+  const byText = groupBy(results, ({ applicationCases }) => describeCase(applicationCases.get(name)));
+  const rows = [...byText].map(([text, alike]) => {
+    const [{ fault, applicationCases, untested }] = alike;
+    const effect: Partial<ApplicationCase> = applicationCases.get(name) ?? {};
+    const { outage_ms = 0, isTested = true, needsAdministrator = false, actions = alike[0].actions } = effect;
+    const row: SingleFaultRow = {
+      label: formatSome(alike.map((result) => faultLabel(cluster, result.fault))),
+      faults: [{ kind: fault.kind, name: fault.name }],
+      outcome:
+        outage_ms === Infinity ? 'staysDown' : !isTested ? 'notTested' : outage_ms > 0 ? 'interrupted' : 'keepsRunning',
+      text,
+      needsAdministrator,
+      ...(effect.mayLoseData && outage_ms < Infinity && { mayLoseData: true }),
+      detail: untested && !isTested ? describeWhyUntested(untested) : '',
+      action: actions.map(formatAction).join(),
+    };
+    return { row, level: levels.indexOf(row.outcome), length_ms: outage_ms < Infinity ? outage_ms : 0 };
+  });
+  return rows.sort((left, right) => left.level - right.level || right.length_ms - left.length_ms).map(({ row }) => row);
+}
+
+/** Returns the rows of *If it fails* for each application, by its name. Faults with the same outcome share a row. */
+export function applicationFaultRows(
+  cluster: Cluster,
+  { results }: Pick<SingleFaults, 'results'>,
+): ReadonlyMap<string, readonly SingleFaultRow[]> {
+  const sorted = results.toSorted(worstFirst);
+  return new Map(cluster.applications.all.map(({ name }) => [name, rowsOfApplication(cluster, sorted, name)]));
 }

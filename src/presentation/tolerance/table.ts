@@ -1,16 +1,28 @@
 /** The table of failure tolerance: a row for each fault, a column for each service. */
-import { worstEffectFirst, worstFirst, worstOutcome, type Effect, type Outcome } from '../../analysis/failures/outcome';
+import {
+  isAnyApplicationDown,
+  worstEffectFirst,
+  worstFirst,
+  worstOutcome,
+  type Effect,
+  type Outcome,
+} from '../../analysis/failures/outcome';
 import type { Service } from '../../analysis/failures/services';
 import { includesAll } from '../../analysis/failures/untested';
 import {
+  describeState,
+  formatApplications,
+  formatServiceNames,
+  formatServices,
   afterSettling,
   describeEffect,
   formatServiceCount,
   outcomeRow,
   serviceNouns,
 } from '../../analysis/failures/wording';
-import { servicesDown, type EffectsPlan, type TableOutcome } from '../../analysis/tolerance/effects';
+import { allEffectsOf, servicesDown, type EffectsPlan, type TableOutcome } from '../../analysis/tolerance/effects';
 import { formatRounded } from '../../model/duration';
+import type { Application } from '../../model/elements';
 import { formatMemory, runningMb } from '../../model/memory';
 import type { ToleranceCell, ToleranceColumn, ToleranceRow, ToleranceTable } from '../../protocol/tolerance';
 import { groupBy, present } from '../../util/arrays';
@@ -29,23 +41,34 @@ function servicesAt({ services }: EffectsPlan, positions: readonly number[]): re
   return positions.flatMap((position) => services[position] ?? []);
 }
 
+function applicationsAt({ cluster, plan }: ToleranceResults, positions: readonly number[]): readonly Application[] {
+  return positions.flatMap((position) =>
+    position < plan.services.length ? [] : present(cluster.applications.all[position - plan.services.length]),
+  );
+}
+
 /** A cell shows the worst of the effects on the services of its column, which are given in that order. */
-function cellOf(plan: EffectsPlan, column: number, effects: readonly [Effect, ...Effect[]]): ToleranceCell {
+function cellOf(results: ToleranceResults, column: number, effects: readonly [Effect, ...Effect[]]): ToleranceCell {
   const [{ level, outage_ms }] = effects;
   const worst = effects.filter((effect) => effect.level === level);
-  const services = servicesAt(
-    plan,
-    worst.map(({ service }) => service),
-  );
+  const subjectsOf = (some: readonly Effect[]) => {
+    const positions = some.map(({ service }) => service);
+    return [applicationsAt(results, positions), servicesAt(results.plan, positions)] as const;
+  };
+  const [applications, services] = subjectsOf(worst);
+  const who = services.length > 0 ? formatServices(services) : formatApplications(applications);
+  const losing = subjectsOf(effects.filter(({ mayLoseData }) => mayLoseData)).flat();
   const isBack = level === 'interrupted';
   return {
     column,
     tone: isBack ? 'restarts' : level,
-    services: services.length,
+    services: worst.length,
     outage: isBack ? formatRounded(outage_ms) : '',
-    names: isBack ? [] : services.slice(0, maxNames).map(({ name }) => name),
+    names: outage_ms < Infinity ? [] : [...applications, ...services].slice(0, maxNames).map(({ name }) => name),
     sentence:
-      describeEffect(services, effects[0]) + (worst.every((one) => one.isAfterSettling) ? `, ${afterSettling}` : ''),
+      describeEffect(who, worst.length, effects[0]) +
+      (worst.every((one) => one.isAfterSettling) ? `, ${afterSettling}` : ''),
+    ...(losing.length > 0 && { dataLoss: describeState('data', formatServiceNames(losing, maxNames), losing.length) }),
   };
 }
 
@@ -53,12 +76,13 @@ function cellOf(plan: EffectsPlan, column: number, effects: readonly [Effect, ..
  * Returns the part of the table that a row is in: the failures that keep services down, those of one node first; then the
  * survived ones, sites and racks first; then those that were not tested. Within each, the worst comes first.
  */
-function partOf({ faults, down, unprotected, interrupted }: Outcome, isUntested: boolean): number {
+function partOf(outcome: Outcome, isUntested: boolean): number {
+  const { faults, down, unprotected, interrupted, dataAtRisk } = outcome;
   const isDown = down.length > 0;
   return [
     isDown && faults.length <= 1 && faults.every(({ kind }) => kind === 'node'),
     isDown && faults.length === 1,
-    isDown || unprotected.length > 0,
+    isDown || unprotected.length + dataAtRisk.length > 0 || isAnyApplicationDown(outcome),
     !isUntested && interrupted.length > 0 && faults.some(({ kind }) => kind === 'site' || kind === 'rack'),
     !isUntested,
     true,
@@ -66,7 +90,7 @@ function partOf({ faults, down, unprotected, interrupted }: Outcome, isUntested:
 }
 
 function rowsOf(results: ToleranceResults, { rows, columns }: TableGrouping): readonly ToleranceRow[] {
-  const { cluster, plan } = results;
+  const { cluster } = results;
   const columnOf = new Map(columns.flatMap((column, position) => column.map((service) => [service, position])));
   const untested = untestedIn(results);
   const ranked = rows.flatMap((alike) =>
@@ -78,7 +102,7 @@ function rowsOf(results: ToleranceResults, { rows, columns }: TableGrouping): re
   ranked.sort((one, other) => one.part - other.part || worstFirst(one.first, other.first));
   return ranked.slice(0, maxRows).map(({ alike, first, isUntested }) => {
     const { faults } = first;
-    const byColumn = groupBy(first.effects.toSorted(worstEffectFirst), ({ service }) => columnOf.get(service));
+    const byColumn = groupBy(allEffectsOf(first).toSorted(worstEffectFirst), ({ service }) => columnOf.get(service));
     const kind = faults.length === 1 ? faults[0]?.kind : undefined;
     const names = faults.map((one) => faultLabel(cluster, one)).join(' + ');
     const count = `${formatNumber(alike.length)} ${kind ? pluralOfKind(kind) : 'combinations'}`;
@@ -89,15 +113,19 @@ function rowsOf(results: ToleranceResults, { rows, columns }: TableGrouping): re
       detail: alike.length > 1 ? `such as ${names}` : (kind ?? ''),
       down: isUntested ? null : first.effects.filter(({ level }) => level !== 'interrupted').length,
       recovery: first.recovery ? outcomeRow(first) : '',
-      cells: [...byColumn].flatMap(([column, effects]) => (column === undefined ? [] : cellOf(plan, column, effects))),
+      cells: [...byColumn].flatMap(([column, effects]) =>
+        column === undefined ? [] : cellOf(results, column, effects),
+      ),
     };
   });
 }
 
-function columnOf(plan: EffectsPlan, positions: readonly number[]): ToleranceColumn {
-  const services = servicesAt(plan, positions);
+function columnOf(results: ToleranceResults, positions: readonly number[]): ToleranceColumn {
+  const [applications, services] = [applicationsAt(results, positions), servicesAt(results.plan, positions)];
   const { name = '', kind = 'group', machine } = services[0] ?? {};
-  const column = { id: `${positions[0] ?? ''}`, services: services.length };
+  const column = { id: `${positions[0] ?? ''}`, services: positions.length };
+  if (applications.length > 0)
+    return { ...column, name: formatApplications(applications, 1), detail: 'application', isApplication: true };
   if (services.length > 1) return { ...column, name: formatServiceCount(services, 'VM'), detail: `such as ${name}` };
   return {
     ...column,
@@ -124,25 +152,37 @@ function searched(results: ToleranceResults): {
 } {
   const { found, words } = results;
   const wanted = words.trim().toLowerCase();
-  const all = servicesInOrder(results);
+  const first = results.plan.services.length;
+  const applications = results.cluster.applications.all.map(({ name }, index) => ({ name, position: first + index }));
+  const all = [...applications, ...servicesInOrder(results)];
   const named = all.filter(({ name }) => name.toLowerCase().includes(wanted)).map(({ position }) => position);
   if (wanted === '') return { found, services: named };
   if (named.length === 0) {
     const failures = found.filter((one) => one.faults.some(({ key }) => key.includes(wanted)));
-    const affected = new Set(failures.flatMap(({ effects }) => effects.map(({ service }) => service)));
+    const affected = new Set(failures.flatMap(allEffectsOf).map(({ service }) => service));
     return { found: failures, services: all.map(({ position }) => position).filter((one) => affected.has(one)) };
   }
   const shown = new Set(named);
-  const reduced = found.map((one) => ({ ...one, effects: one.effects.filter(({ service }) => shown.has(service)) }));
-  return { found: reduced.filter(({ effects }) => effects.length > 0), services: named };
+  const kept = (effects: readonly Effect[]) => effects.filter(({ service }) => shown.has(service));
+  const reduced = found.map((row) => ({
+    ...row,
+    effects: kept(row.effects),
+    ofApplications: kept(row.ofApplications),
+  }));
+  return { found: reduced.filter((row) => allEffectsOf(row).length > 0), services: named };
 }
 
-/** Puts the columns first whose services stay down after the loss of nodes, then after other failures. */
-function downFirst({ found }: ToleranceResults, { rows, columns }: TableGrouping): TableGrouping {
+/** Puts the applications first, then the columns whose services stay down after the loss of nodes, then after other failures. */
+function downFirst({ found, plan }: ToleranceResults, { rows, columns }: TableGrouping): TableGrouping {
   const isOfNodes = (failure: TableOutcome): boolean => failure.faults.every(({ kind }) => kind === 'node');
   const sets = [found.filter(isOfNodes), found].map((some) => new Set(some.flatMap(servicesDown)));
   const ranks = new Map(
-    columns.map((column) => [column, sets.filter((set) => column.some((one) => set.has(one))).length]),
+    columns.map((column) => [
+      column,
+      (column[0] ?? 0) >= plan.services.length
+        ? sets.length + 1
+        : sets.filter((set) => column.some((one) => set.has(one))).length,
+    ]),
   );
   return { rows, columns: columns.toSorted((one, other) => (ranks.get(other) ?? 0) - (ranks.get(one) ?? 0)) };
 }
@@ -161,7 +201,8 @@ export function toleranceTable(
   const { failures, kinds, plan, done, state } = results;
   const shown = searched(results);
   const kindOf = (failure: TableOutcome): string => failure.faults.map(({ kind }) => kind).join('+');
-  const grouping = downFirst(results, groupTable(shown.found, kindOf, shown.services));
+  const sections = groupBy(shown.services, (position) => position < plan.services.length).values();
+  const grouping = downFirst(results, groupTable(shown.found, kindOf, ...sections));
   const verdict = toleranceVerdict(results);
   const table = {
     id,
@@ -172,7 +213,7 @@ export function toleranceTable(
     verdict,
     assumptions: toleranceAssumptions(results),
     isWorking: state === 'working',
-    columns: grouping.columns.map((column) => columnOf(plan, column)),
+    columns: grouping.columns.map((column) => columnOf(results, column)),
     rows: rowsOf(results, grouping),
     singlePoints: singlePointList(results, grouping, verdict),
     downtimes: downtimeView(results, verdict),

@@ -1,8 +1,16 @@
 /** The result of `hacluster verify` as text: the verdict first, then the counterexamples. */
-import type { Outcome } from '../../analysis/failures/outcome';
+import { isAnyApplicationDown, type Outcome } from '../../analysis/failures/outcome';
 import { downReasonTexts } from '../../analysis/failures/reasons';
 import type { FailureSimulator } from '../../analysis/failures/simulator';
-import { afterSettling, describeByReason, describeServices, formatServiceNames } from '../../analysis/failures/wording';
+import {
+  describeApplications,
+  describeState,
+  namesLosingData,
+  afterSettling,
+  describeByReason,
+  describeServices,
+  formatServiceNames,
+} from '../../analysis/failures/wording';
 import type { MoveFailure, MoveTest } from '../../analysis/moves/moves';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
 import { worseAfterSettling, type Verification } from '../../analysis/tolerance/verify';
@@ -10,7 +18,7 @@ import { possibleFaults } from '../../analysis/failures/faults';
 import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import { faultKinds, type FaultKind } from '../../model/kinds';
-import { formatCount, formatList, formatNumber } from '../../util/text';
+import { formatSome, formatCount, formatList, formatNumber } from '../../util/text';
 import {
   assumed,
   assumptionLines,
@@ -92,8 +100,11 @@ function counterexampleLines(
     faults.length === 0 ? 'Without any failure' : simulator.starts.length > 1 ? `${loss}, ${start}` : loss;
   const lost = describeByReason(one.lost, (services, why) => `${formatServiceNames(services, maxNames)}: ${why}`);
   const worse = worseAfterSettling(simulator, one, ordered);
+  const losing = namesLosingData(one);
   const details = [
+    ...(isAnyApplicationDown(one) ? [`${describeApplications(one.applications, maxNames)}.`] : []),
     ...lost,
+    ...(losing.length > 0 ? [`${describeState('data', formatSome(losing, maxNames), losing.length)}.`] : []),
     ...describePlacement(simulator, one),
     // After the first command, only those with their own times say anything new.
     ...(one.actions.some(({ time_ms }) => isFirst || time_ms > 0) ? [commandLine(one, file)] : []),

@@ -68,7 +68,12 @@ function elementsByDeclaration(cluster: Cluster): ReadonlyMap<Declaration, reado
   const known = byDeclaration.get(cluster);
   if (known) return known;
   const made = new Map<Declaration, CoverableElement[]>();
-  for (const one of coverableElements(cluster)) {
+  const applications = cluster.applications.all.map(({ kind, name, declaration, block }) => ({
+    subject: { kind, name },
+    declaration,
+    block,
+  }));
+  for (const one of [...applications, ...coverableElements(cluster)]) {
     const together = made.get(one.declaration);
     if (together) together.push(one);
     else made.set(one.declaration, [one]);

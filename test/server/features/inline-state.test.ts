@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { lineStatesRequest, type LineState } from '../../../src/protocol/simulation';
+import { clinic } from '../../support/targets';
 import { startClient, type TestClient } from '../client';
 import { twoNodes, lineOf } from '../two-nodes-2008';
 
@@ -51,6 +52,15 @@ describe('states at the ends of lines', () => {
     expect(await client.request(lineStatesRequest, { uri: 'file:///designs/b.hacluster', ranges: everything })).toBe(
       null,
     );
+  });
+
+  it('include applications, with the causes of their outages', async () => {
+    const design = `${clinic.replaceAll(/\bC\b(?!:)/g, 'HostA')}\n`;
+    client = await startClient();
+    client.open(uri, design);
+    await simulate(true);
+    const state = await stateAt('application Records', design);
+    expect([state?.text, state?.because.at(-1)]).toEqual(['online', '0 s  fail node HostA']);
   });
 
   it('say at the first event that the node has just failed, and why', async () => {

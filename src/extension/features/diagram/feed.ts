@@ -122,7 +122,7 @@ export function createPanelFeed(
   });
 
   const sendSingleFaults = request('The outcomes of single failures', async ({ view }) => {
-    if (view !== 'overview' || run.run !== undefined) return;
+    if ((view !== 'overview' && view !== 'dependencies') || run.run !== undefined) return;
     const answer = await server.request(singleFaultsRequest, { uri: address });
     if (answer) post({ type: 'singleFaults', version: answer.version, faults: answer.faults });
   });

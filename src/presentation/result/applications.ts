@@ -1,0 +1,98 @@
+/** Sentences about the applications of a run. They come before those about its services. */
+
+import { describeState, formatApplications, namesLosingData } from '../../analysis/failures/wording';
+import type { Recovery } from '../../analysis/recovery/recovery';
+import { applicationsKeptRunning, awaitedMembers } from '../../analysis/result/applications';
+import { runResult } from '../../analysis/result/result';
+import type { Cluster } from '../../model/cluster';
+import { formatRounded } from '../../model/duration';
+import { isOfApplication } from '../../run/outages';
+import { eventOf, type Run } from '../../run/trace';
+import { distinct } from '../../util/arrays';
+import { formatSome } from '../../util/text';
+import { fittingHeadline } from '../headline-length';
+import { describeBack, describeOutageReason } from './reasons';
+
+/** Returns `Shop is down until DB serves again.`; empty if no application is down after the step. */
+export function describeApplicationsAt(cluster: Cluster, run: Run, step: number): string {
+  const now_ms = eventOf(run.events, step)?.time_ms ?? 0;
+  const open = run.outages
+    .filter(isOfApplication)
+    .filter(({ from_ms, began, ended }) => from_ms <= now_ms && (began ?? 0) <= step && step < (ended ?? Infinity));
+  if (open.length === 0) return '';
+  const down = `${formatApplications(open.map(({ subject }) => subject))} ${open.length === 1 ? 'is' : 'are'} down`;
+  const lacking = distinct(
+    open.flatMap(({ waits }) => waits.findLast(({ from_ms }) => from_ms <= now_ms)?.members ?? []),
+  );
+  const awaited = distinct(open.flatMap((outage) => awaitedMembers(cluster, run, outage)));
+  return open.every(({ to_ms }) => to_ms !== null) && awaited.every((name) => lacking.includes(name))
+    ? `${down} until ${formatSome(awaited)} ${awaited.length === 1 ? 'serves' : 'serve'} again.`
+    : `${down} without ${formatSome(lacking)}.`;
+}
+
+export interface ResultTexts {
+  /** One or two words, for the last phase. */
+  readonly label: string;
+  readonly headline: string;
+  readonly sentence: string;
+}
+
+/**
+ * Gives the headline to the applications, if the run concerns any. `services`: the result without them. `reservation`:
+ * why that is not green, as the end of a headline.
+ */
+export function leadWithApplications(
+  cluster: Cluster,
+  run: Run,
+  recovery: Recovery | undefined,
+  services: ResultTexts,
+  reservation: string | undefined,
+): ResultTexts {
+  const { applications, affected, outcome, isCutShort, isClusterRunning, down, reasonOf } = runResult(cluster, run);
+  const [longest] = applications;
+  const isDown = longest?.outage_ms === Infinity;
+  const shown = applications.filter(({ outage_ms }) => !isDown || outage_ms === Infinity);
+  const subjects = longest ? shown.map(({ subject }) => subject) : applicationsKeptRunning(cluster, run);
+  if (subjects.length === 0 || (outcome.untested && !isDown)) return services;
+
+  const names = subjects.map(({ name }) => name);
+  const recovered = recovery && runResult(cluster, recovery.run);
+  const isRecoverable = recovered?.applications.every(({ outage_ms }) => outage_ms < Infinity);
+  const describe = (who: string): string => {
+    if (!longest) return describeState('running', who, names.length);
+    if (!isDown)
+      return describeBack(
+        names,
+        shown.map(({ outages }) => outages),
+        who,
+      );
+    if (isCutShort) return `${who} ${names.length === 1 ? 'is' : 'are'} still down at ${formatRounded(run.end_ms)}`;
+    return describeState('down', who, names.length) + (isRecoverable ? ' until an administrator acts' : '');
+  };
+  const isRed = down.length > 0 || !isClusterRunning;
+  const risk = recovered?.outcome ?? outcome;
+  const loss = risk.dataAtRisk.length > 0 ? '. Data may be lost' : '';
+  const but = reservation === undefined || isDown || (loss && !isRed) ? '' : `, but ${reservation}`;
+  const [full, brief] = [describe(formatApplications(subjects)) + but, describe(formatApplications(subjects, 1)) + but];
+  const losers = formatSome(namesLosingData(risk), 2);
+  const headline = fittingHeadline(
+    full + loss + (losers && ` in ${losers}`),
+    full + loss,
+    brief + loss,
+    isDown ? brief : services.headline,
+  );
+
+  const isOwn = headline !== services.headline;
+  const who = isOwn && names.length === 1 && but + loss === '' ? 'It' : names[0];
+  const isSameLength = affected.length > 1 && affected[0]?.outage_ms === longest?.outage_ms;
+  const addsNothing = isRed
+    ? but !== '' && reservation === services.headline
+    : affected.length === 0 || isSameLength || reservation !== undefined;
+  const sentences = [
+    longest && `${who ?? ''} ${describeOutageReason(run, longest, reasonOf(longest))}.`,
+    isOwn && !addsNothing && `${services.headline}.`,
+    services.sentence,
+  ];
+  const label = isDown ? (isCutShort ? 'Down' : 'Stays down') : 'Available';
+  return { label: isRed || !longest ? services.label : label, headline, sentence: sentences.filter(Boolean).join(' ') };
+}

@@ -1,0 +1,153 @@
+import { describe, expect, it } from 'vitest';
+import { FailureSimulator } from '../../src/analysis/failures/simulator';
+import { planMaintenance } from '../../src/analysis/maintenance/plan';
+import { findRecovery } from '../../src/analysis/recovery/recovery';
+import { runResult } from '../../src/analysis/result/result';
+import { scenarioStatements } from '../../src/analysis/result/scenario';
+import { planEffects } from '../../src/analysis/tolerance/effects';
+import { reportedFailures } from '../../src/analysis/tolerance/report';
+import { replayedRun } from '../../src/interchange/hatrace/replay';
+import { savedTrace } from '../../src/interchange/hatrace/write';
+import { resultToJson } from '../../src/interchange/run-json';
+import { maintenanceText } from '../../src/presentation/maintenance/text';
+import { simulateSingleFaults } from '../../src/presentation/overview';
+import { describeResult } from '../../src/presentation/result/headline';
+import { describePhases } from '../../src/presentation/timeline/story';
+import { toleranceDetails } from '../../src/presentation/tolerance/details';
+import { testsSection } from '../../src/presentation/tolerance/report';
+import { runToEnd } from '../../src/util/slices';
+import { visibleColumns } from '../../webview/tolerance/visible';
+import { clusterOf, designOf } from '../support/design';
+import { runOf } from '../support/result';
+import { clinic, harbor } from '../support/targets';
+import { singleFaultTable, tableOutcomes } from '../support/tolerance';
+
+const withLab = `${clinic}application Tests { needs = Lab }`;
+const automatic = harbor.replace('lag = 7m', 'failover_mode = automatic');
+const bothCrash = 'at 0s crash virtual_machine FE1;at 40s crash virtual_machine FE2';
+const labPause = 'at 0s fail server Lab;at 10m repair server Lab';
+
+describe('applications in a run', () => {
+  // prettier-ignore
+  it.each([
+    ['at 0s fail node C', clinic, 'green', 'Records is back after 8 min 41 s', 'It waited for SQL.'],
+    ['at 0s fail node A', clinic, 'green', 'Records keeps running', 'FE1 is back after 5 min 41 s.'],
+    [bothCrash, clinic, 'green', 'Records is back after 40.5 s', 'It waited for FE1.'],
+    ['at 0s fail server Lab', clinic, 'green', 'No outage', 'Every role kept running.'],
+    ['at 0s fail server Lab', withLab, 'red', 'Tests stays down', 'It lacks Lab.'],
+    ['at 0s fail disk One', clinic, 'red', 'Records keeps running, but FE1 stays down', 'Disk One is unavailable.'],
+    ['at 0s fail disk Two', clinic, 'red', 'Records stays down', 'It lacks SQL. FE2 and SQL stay down.'],
+    ['at 0s fail node A;expect no outage of FE1', clinic, 'amber', 'Records keeps running, but the expectation failed', 'Expected'],
+    ['at 0s fail site Dock', harbor, 'red', 'Records stays down until an administrator acts. Data may be lost', 'Records lacks LOGS.'],
+    ['at 0s fail site Dock', automatic, 'amber', 'Records is back after 5 min 41 s. Data may be lost in Records and LOGS', 'Far failed over'],
+  ])('lead the result, also a saved one: %s', (statements, design, mark, headline, sentence) => {
+    const [cluster, run] = runOf(design, statements);
+    const words = describeResult(cluster, run, findRecovery(cluster, run));
+    expect(words).toMatchObject({ mark, headline });
+    expect(words.sentence).toContain(sentence);
+    expect(describeResult(cluster, replayedRun(savedTrace(cluster, run, ''), cluster, true))).toEqual(describeResult(cluster, run));
+  });
+
+  it.each([
+    ['at 0s fail disk Two', clinic, { stays_down: ['FE2', 'SQL'], applications_down: ['Records'] }],
+    ['at 0s fail site Dock', automatic, { stays_down: [], may_lose_data: ['Records', 'LOGS'] }],
+  ])('are apart from the services in JSON: %s', (statements, design, expected) => {
+    expect(resultToJson(runResult(...runOf(design, statements)), '')).toMatchObject(expected);
+  });
+
+  it.each([
+    ['at 0s fail node C', 'Records is down until SQL serves again. C loses power. SQL stops.'],
+    ['at 0s fail disk Two', 'Records is down without SQL.'],
+    [labPause, 'Tests is down until Lab serves again.'],
+    ['at 0s fail node C;at 20m repair node C', 'Records is back after 8 min 41 s: SQL was interrupted.'],
+  ])('are in the phases: %s', (statements, text) => {
+    const phases = describePhases(...runOf(withLab, statements));
+    expect(phases.map(({ headline, sentence }) => `${headline}: ${sentence}`).join('\n')).toContain(text);
+  });
+
+  it.each([
+    ['at 0s fail node C', 'expect outage of Records below 9m', true],
+    ['at 0s fail node A', 'expect no outage of Records', true],
+    [labPause, 'expect all services serving always', true],
+    ['at 0s fail server Lab', 'expect Tests serving  # fails until the design prevents this outage', false],
+  ])('are expected in its scenario: %s', (statements, line, passes) => {
+    const lines = scenarioStatements(...runOf(withLab, statements));
+    expect(lines).toContain(line);
+    expect(runOf(withLab, lines.join(';'))[1].verdicts.every(({ passed }) => passed)).toBe(passes);
+  });
+});
+
+describe('applications in tables', () => {
+  it('lead the rows of If it fails, and have their own, also in the report', () => {
+    const { rows, applications = [] } = runToEnd(simulateSingleFaults(designOf(withLab))).overview;
+    expect(rows.map(({ label, outcome, text }) => `${label} ${outcome}: ${text}`)).toEqual(
+      expect.arrayContaining([
+        'Array staysDown: Records stays down; all 3 VMs stay down',
+        'Lab staysDown: Tests stays down',
+        'C interrupted: Records is back after 8 min 41 s; SQL is back after 5 min 41 s',
+      ]),
+    );
+    const own = applications[0]?.rows ?? [];
+    expect(own.map(({ text }) => text)).toEqual([
+      'Records stays down',
+      'Records needs an administrator',
+      'Records is back after 8 min 41 s',
+      'No outage',
+    ]);
+    expect(own[2]?.action).toBe('0s fail node C');
+    const cluster = clusterOf(withLab);
+    const [table] = testsSection(cluster, runToEnd(reportedFailures(new FailureSimulator(cluster)))).tables;
+    expect(table?.rows).toContainEqual(['Tests', 'Lab', 'Tests stays down']);
+  });
+
+  it.each([
+    [2, ['2 applications', '3 roles']],
+    [4, ['Records', 'Tests', 'FE1', '2 others']],
+  ])('have the first of %i columns', (max, names) => {
+    expect(visibleColumns(singleFaultTable(clusterOf(withLab)).columns, max).map(({ name }) => name)).toEqual(names);
+  });
+
+  it.each([
+    ['an administrator', harbor, 1],
+    ['the cluster', automatic, 0],
+  ])('mark who loses data if %s fails over', (_, design, down) => {
+    const row = singleFaultTable(clusterOf(design)).rows.find(({ name }) => name === 'Dock');
+    expect(row?.down).toBe(down);
+    expect(row?.cells.flatMap(({ dataLoss }) => dataLoss ?? [])).toEqual([
+      'Records may lose data',
+      'LOGS may lose data',
+    ]);
+  });
+
+  it('get a row and details for two failures that each take an alternative', () => {
+    const cluster = clusterOf(clinic.replace(' and SQL', ''));
+    const request = { failures: 2, kinds: ['disk'] } as const;
+    const [plan, found] = [planEffects(cluster, request), tableOutcomes(cluster, request)];
+    const results = {
+      cluster,
+      plan,
+      found,
+      failures: 2,
+      kinds: [],
+      done: 3,
+      words: '',
+      isAccepted: () => false,
+      downtimes: undefined,
+      state: 'done',
+    } as const;
+    const details = found.map((row) => toleranceDetails(results, row, [plan.services.length], () => undefined));
+    expect(details.at(-1)).toMatchObject({
+      title: 'One and Two fail: Records stays down',
+      sentences: ['It lacks FE1 and FE2.'],
+    });
+    expect(details.at(-1)?.scenario).toContain('expect outage of application Records below 10m');
+  });
+
+  it('lead a maintenance plan', () => {
+    const cluster = clusterOf(withLab.replace('priority = high', 'priority = low'));
+    const plan = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 600_000 }));
+    expect(maintenanceText(cluster, plan)).toMatch(
+      /\nRecords is interrupted for .+\. Tests keeps running\. 1 virtual machine is/,
+    );
+  });
+});
