@@ -299,7 +299,7 @@ export async function dependenciesView(input: ViewInput, engine: LayoutEngine): 
       : wholeScope(graph, roles.length, input);
   const selected = selectionOf(graph, input);
   const isVisible = selected && (scope.units?.has(selected.unit.id) !== false || scope.listed.includes(selected.unit));
-  const selection = isVisible === true && selected?.id !== shown?.id ? selected : undefined;
+  const selection = isVisible === true && selected.id !== shown?.id ? selected : undefined;
   const marked = selection && new Set([...selection.lost, ...selection.needed]);
   const entries = mergeUnits(unitsIn(scope, items), graph, marked, input);
   const applications = applicationList(
