@@ -212,7 +212,9 @@ export function* declaredPlaces(cluster: Cluster): Generator<Declares> {
     yield [deviceId(cluster, device), placeOf(device)];
   // A link has no declaration, so it gets that of its first site.
   for (const { sites } of siteLinks(cluster)) yield [ids.link(sites[0].name, sites[1].name), placeOf(sites[0])];
-  for (const rule of cluster.affinityRules.all) yield [`${rule.kind}:${rule.name}`, placeOf(rule)];
+  for (const kind of ['affinity_rule', 'tier', 'replication', 'backup'] as const) {
+    for (const element of collectionOfKind(cluster, kind).all) yield [`${kind}:${element.name}`, placeOf(element)];
+  }
   for (const scenario of cluster.scenarios.all) yield [ids.scenario(scenario.name), placeOf(scenario)];
   for (const service of machineClustersOf(cluster)) yield [machineClusterId(service), placeOf(service)];
   for (const disk of cluster.disks.all) {

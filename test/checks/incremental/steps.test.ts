@@ -7,6 +7,7 @@ import { checksFor } from '../../../src/checks/rule-index';
 import { designWithFacts } from '../../../src/checks/run-rules';
 import { createDocument } from '../../../src/language/document';
 import { createDesignReader, readDesign } from '../../../src/model/design';
+import { allProtected, shop } from '../shop';
 
 const found = (text: string): readonly string[] =>
   checkDesign(readDesign([createDocument('a', text)])).map(({ code, message }) => `${code} ${message}`);
@@ -43,6 +44,26 @@ describe('paths after an edit of a volume', () => {
 
   it.each(edits)('are resolved again after an edit: %s becomes %s', (before, after) => {
     expect(foundAfter(design(before), design(after))).toEqual(found(design(after)));
+  });
+});
+
+describe('findings about copies and applications', () => {
+  const before = shop(`${allProtected}server Standby { memory = 40GB }
+replication Copy { destination = Standby }
+backup Local { destination = SAN }
+application DB { needs = WEB1 or DB }`);
+
+  it.each([
+    ['memory = 32GB', 'memory = 8GB'],
+    ['replication Copy', 'backup Copy'],
+    ['owner = H2', 'owner = H2  protected_by = [Local]'],
+    ['server NAS', 'guest_cluster G { members = [WEB1, WEB2] }'],
+    ['DB {   virtual_machine DB', 'SQL { virtual_machine SQL'],
+  ])('follow the edit of %s', (old, next) => {
+    const after = before.replace(old, next);
+    expect(found(after)).not.toEqual(found(before));
+    expect(foundAfter(before, after)).toEqual(found(after));
+    expect(foundAfter(after, before)).toEqual(found(before));
   });
 });
 

@@ -73,7 +73,9 @@ describe('the verdicts', () => {
     ['a machine that fits nowhere', lab.replace('16GB', '64GB'), 'bad: 1 VM cannot run'],
     [
       'an unclustered machine',
-      `${lab}virtual_machine Lone { host = A  memory = 1GB }`,
+      `${lab}virtual_machine Lone { host = A  memory = 1GB }
+application Shop { needs = WEB and DB  tier = Gold }\ntier Gold { rto = 1h }
+replication Spare { destination = NAS }\nbackup Nightly { destination = NAS  interval = 12h }`,
       'warning: Survives any one node',
     ],
     ['no roles', 'cluster C { }\nnode A { memory = 8GB }', 'off: No roles yet'],
@@ -155,6 +157,7 @@ guest_cluster Guest { members = [WEB, DB] }\nnlb_cluster Farm { members = [WEB, 
         'nlb_cluster:Farm',
         'scenario:Loss',
       ],
+      ...['application:Shop', 'tier:Gold', 'replication:Spare', 'backup:Nightly'],
     ];
     const kinds = new Set(['cluster', 'defaults', 'include', ...elements.map((id) => id.split(':')[0])]);
     expect(kinds).toEqual(topKeywords);
@@ -165,6 +168,12 @@ guest_cluster Guest { members = [WEB, DB] }\nnlb_cluster Farm { members = [WEB, 
       expect(copy, element).toHaveProperty('elements', [expect.stringContaining(element.split(':')[0] ?? '')]);
     }
     expect(await lines('Roles')).toContain('Apart | WEB and DB on different nodes');
+    expect(await lines('Applications')).toEqual(['Shop | 2 VMs · Gold']);
+    expect(await lines('Tiers and Copies')).toEqual([
+      'Gold | RTO 1 h, RPO 0 s',
+      'Spare | replication to NAS every 5 min',
+      'Nightly | backup to NAS every 12 h',
+    ]);
     expect(await lines('Nodes', 'site:East')).toEqual(['R1 | rack · no nodes']);
   });
 

@@ -39,7 +39,15 @@ interface AffectedGroup extends DisksOfGroup {
 }
 
 function unreached(cluster: Cluster, storage: Storage, groups: readonly DisksOfGroup[]): readonly Found[] {
+  // Thousands of roles can be on a few disks.
+  const limited = new Set(
+    distinct(groups.flatMap(({ disks }) => disks)).filter((disk) => {
+      const storages = storagesOf(cluster, disk);
+      return !cluster.nodes.all.every((node) => storages.some((holder) => reaches(node, holder)));
+    }),
+  );
   const affected = groups.flatMap(({ group, disks }): readonly AffectedGroup[] => {
+    if (!disks.some((disk) => limited.has(disk))) return [];
     // A replica on a wrong storage is reported there, and may be the missing path.
     if (disks.some((disk) => disk.replica && !usableReplicaOf(cluster, disk))) return [];
     const possible = possibleOwners(cluster, group);

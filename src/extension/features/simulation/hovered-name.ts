@@ -22,6 +22,7 @@ const kinds: ReadonlySet<string> = new Set([
   'workload',
   'guest_cluster',
   'nlb_cluster',
+  'application',
 ]);
 
 /** An expression for the debugger, and its position in the line. */
