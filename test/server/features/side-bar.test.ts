@@ -73,9 +73,7 @@ describe('the verdicts', () => {
     ['a machine that fits nowhere', lab.replace('16GB', '64GB'), 'bad: 1 VM cannot run'],
     [
       'an unclustered machine',
-      `${lab}virtual_machine Lone { host = A  memory = 1GB }
-application Shop { needs = WEB and DB  tier = Gold }\ntier Gold { rto = 1h }
-replication Spare { destination = NAS }\nbackup Nightly { destination = NAS  interval = 12h }`,
+      `${lab}virtual_machine Lone { host = A  memory = 1GB }`,
       'warning: Survives any one node',
     ],
     ['no roles', 'cluster C { }\nnode A { memory = 8GB }', 'off: No roles yet'],
@@ -135,7 +133,9 @@ describe('the tree', () => {
 
   it('has a row for every top-level element, which can be duplicated and deleted', async () => {
     const more = `site East\nrack R1 { site = East }\nrack R2\naffinity_rule Apart { kind = different_node  groups = [WEB, DB] }
-guest_cluster Guest { members = [WEB, DB] }\nnlb_cluster Farm { members = [WEB, DB] }\nvirtual_machine Lone { host = A  memory = 1GB }`;
+guest_cluster Guest { members = [WEB, DB] }\nnlb_cluster Farm { members = [WEB, DB] }\nvirtual_machine Lone { host = A  memory = 1GB }
+application Shop { needs = WEB and DB  tier = Gold }\ntier Gold { rto = 1h }
+replication Spare { destination = NAS }\nbackup Nightly { destination = NAS  interval = 12h }`;
     client.open(uri, cabled + more);
     const elements = [
       ...[
