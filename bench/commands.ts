@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { mixedDesign } from './generate';
+import { mixedDesign, mixedTiers } from './generate';
 import { figureOf, type Figure, type Places } from './measure';
 
 /** The designs, as numbers of nodes and virtual machines. */
@@ -18,6 +18,7 @@ export const commandSizes = [
 export const measuredCommands: Readonly<Record<string, readonly string[]>> = {
   check: ['check'],
   verify: ['verify'],
+  targets: ['targets'],
   cutsets: ['cutsets', '--of', 'VM1'],
   availability: ['availability'],
   capacity: ['capacity'],
@@ -55,9 +56,9 @@ export function measureCommands(_nodes: number, machines: number, { bundles }: P
   writeFileSync(preload, reporter);
   const figures: Figure[] = [];
   for (const size of commandSizes.filter(([, count]) => count <= machines)) {
-    writeFileSync(design, mixedDesign(size[0], size[1]));
     let aim: number | undefined;
     for (const [label, args] of Object.entries(measuredCommands)) {
+      writeFileSync(design, mixedDesign(size[0], size[1]) + (label === 'targets' ? mixedTiers : ''));
       const usage = Array.from({ length: runs }, () =>
         usageOf(['-r', preload, path.join(bundles, 'cli.js'), ...args, design]),
       );

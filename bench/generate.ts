@@ -139,3 +139,10 @@ export function twoSiteDesign(nodes: number, machines: number): string {
     '',
   ].join('\n');
 }
+
+/** Appended to `mixedDesign`, this gives every role a tier and a backup. */
+export const mixedTiers = `tier Rest { rto = 15m  disaster_rto = 5d  disaster_rpo = 1d }
+server NAS
+backup Nightly { destination = NAS  restore_speed = 10Gbps }
+defaults { group { tier = Rest  protected_by = [Nightly] } }
+`;

@@ -32,6 +32,7 @@ const analysisCodes = [
   { code: 'design/not-verified', severity: 'info' },
   { code: 'design/single-point-of-failure', severity: 'info' },
   { code: 'design/site-missing', severity: 'info' },
+  { code: 'design/target-not-met', severity: 'warning' },
   { code: 'quorum/not-tolerant', severity: 'warning' },
   { code: 'quorum/witness-site-missing', severity: 'info' },
   { code: 'scenario/failed-expectation', severity: 'warning' },

@@ -1,5 +1,6 @@
 /** Creates the services that the features share, and registers all features. */
 
+import { targetsPlan } from './features/targets';
 import * as vscode from 'vscode';
 import { registerBranch } from './features/branch';
 import { capacityPlan } from './features/capacity';
@@ -47,6 +48,7 @@ const features: readonly Feature[] = [
   registerInlineState,
   registerTraces,
   planningFeature({
+    targets: planPage(targetsPlan),
     tolerance: tolerancePage,
     moves: movesPage,
     capacity: planPage(capacityPlan),

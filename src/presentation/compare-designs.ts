@@ -173,7 +173,15 @@ export function describeLonger(
 /** The verdict if neither design is safer. A much longer interruption is still a difference, and never green. */
 function verdictWithoutWeakness(comparison: SafetyComparison, names: SideNames): PageVerdictView {
   const equal = equalVerdict(comparison);
-  const { interruptions } = comparison;
+  const { interruptions, targets } = comparison;
+  const [meeting, other] = (['a', 'b'] as const).filter((side) => targets?.[side]?.status === 'met');
+  const missing = meeting && !other ? targets?.[otherSide[meeting]] : undefined;
+  if (meeting && missing)
+    return {
+      state: missing.status === 'unknown' && equal.state !== 'failed' ? 'pending' : 'failed',
+      title: `Only ${names[meeting]} ${missing.status === 'unknown' ? 'is known to meet' : 'meets'} its targets`,
+      detail: `${equal.detail}.`,
+    };
   const [first] = interruptions;
   if (!first) return { ...equal, detail: `${equal.detail}.` };
   const opposite = interruptions.find(({ side }) => side !== first.side);

@@ -2,6 +2,7 @@
 import { licensedCores } from '../analysis/capacity/alternatives';
 import { worstOutcome } from '../analysis/failures/outcome';
 import { formatServiceNames, outcomeCell } from '../analysis/failures/wording';
+import type { TargetsVerdict } from '../analysis/targets/targets';
 import {
   doesHarm,
   harmedInAny,
@@ -18,16 +19,23 @@ import { coresOf } from '../model/processors';
 import { replicatedElements } from '../model/replicas';
 import type { Assumption } from '../protocol/assumptions';
 import type { ComparedCell, ComparedRow, DesignsView, DifferentFailureView } from '../protocol/interchange';
-import { groupBy, sumBy } from '../util/arrays';
+import { present, groupBy, sumBy } from '../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber } from '../util/text';
 import { assumed, designAssumptions, untestedFailures, wholeNetworks } from './assumptions';
 import type { SideNames } from './compare';
 import { describeLonger, formatKind } from './compare-designs';
+import { verdictOnTargets } from './targets/verdict';
 import { pluralOfKind } from './tolerance/verdict';
 import { formatAction, faultName } from './verdict';
 
 function plainCell(text: string): ComparedCell {
   return { state: null, text };
+}
+
+function targetsCell(found: TargetsVerdict | undefined): ComparedCell {
+  if (!found) return plainCell('none declared');
+  const states = { unrecoverable: 'failed', missed: 'failed', unknown: 'pending', met: 'online' } as const;
+  return { state: states[found.status], text: verdictOnTargets(found).headline };
 }
 
 function verdictCell(verdict: KindVerdict): ComparedCell {
@@ -205,7 +213,14 @@ function assumptionsOf(comparison: SafetyComparison, names: SideNames): readonly
 /** Returns everything that appears below the headline. */
 export function designsView(comparison: SafetyComparison, names: SideNames): DesignsView {
   return {
-    rows: rowsOf(comparison),
+    rows: [
+      ...present(comparison.targets).map(({ a, b }) => ({
+        label: 'Recovery targets',
+        a: targetsCell(a),
+        b: targetsCell(b),
+      })),
+      ...rowsOf(comparison),
+    ],
     failures: [
       ...comparison.failures.map((one) => failureView(one, names)),
       ...comparison.interruptions.map((one) => interruptionView(one, names)),

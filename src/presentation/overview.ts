@@ -2,15 +2,18 @@
 
 import { FailureSimulator } from '../analysis/failures/simulator';
 import { isAcceptedPoint } from '../analysis/rules/design/single-point-of-failure';
+import { targetsOfDesign } from '../analysis/targets/misses';
 import { designFailures, type DesignFailures, type SingleFault } from '../analysis/tolerance/single-faults';
+import { errorFindings } from '../checks/check';
 import { ids } from '../diagram/ids';
-import type { Cluster } from '../model/cluster';
 import type { Design } from '../model/design';
 import type { MachineOutages } from '../protocol/machine-table';
 import type { SingleFaultRow, SingleFaultsView } from '../protocol/overview';
 import type { VerdictRow } from '../protocol/side-bar';
+import { unique } from '../util/arrays';
 import { machineOutageCells } from './machine-table/outages';
-import { failureVerdicts } from './side-bar/verdicts';
+import { designVerdictRow, failureVerdicts } from './side-bar/verdicts';
+import { assumptionsOfTargets, describeDesignErrors, leadingVerdict } from './targets/verdict';
 import {
   applicationFaultRows,
   assumptionsOfFailures,
@@ -36,8 +39,8 @@ const growth = 1.1;
 type Steps<T> = Generator<readonly SingleFaultRow[] | undefined, T, undefined>;
 
 /** Simulates the failures of a design. For a large one, it yields the rows so far from time to time. */
-function* failuresWithRows(cluster: Cluster): Steps<DesignFailures> {
-  const simulator = new FailureSimulator(cluster);
+function* failuresWithRows(simulator: FailureSimulator): Steps<DesignFailures> {
+  const { cluster } = simulator;
   const results: SingleFault[] = [];
   const work = designFailures(simulator, (result) => results.push(result));
   let reported = 0;
@@ -53,12 +56,22 @@ function* failuresWithRows(cluster: Cluster): Steps<DesignFailures> {
 /** The background job: simulates each single fault. */
 export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers> {
   const { cluster } = design;
-  const found = yield* failuresWithRows(cluster);
+  const simulator = new FailureSimulator(cluster);
+  const found = yield* failuresWithRows(simulator);
+  const work = targetsOfDesign(simulator);
+  let step = work.next();
+  for (; !step.done; step = work.next()) yield;
+  const targets = step.value;
+  const leading = targets && leadingVerdict(cluster, found, targets, describeDesignErrors(errorFindings(design)));
   const verdict = verdictOnFailures(cluster, found);
   // What is not tested is never folded: a failure has its own row, and a skipped kind a note.
-  const assumptions = assumptionsOfFailures(cluster, { ...found, skipped: [] }).filter(
-    ({ untested }) => untested === 0,
-  );
+  const assumptions = unique(
+    [
+      ...(targets ? assumptionsOfTargets(cluster, targets) : []),
+      ...assumptionsOfFailures(cluster, { ...found, skipped: [] }),
+    ],
+    ({ text }) => text,
+  ).filter(({ untested }) => untested === 0);
   const notes = kindsWithTooMany(found.skipped).map(({ text }) => text);
   const applications = [...applicationFaultRows(cluster, found)].map(([name, rows]) => ({
     id: ids.application(name),
@@ -66,13 +79,16 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
   }));
   return {
     overview: {
-      verdict: verdictView(verdict),
+      verdict: verdictView(leading ?? verdict),
       rows: singleFaultRows(cluster, found),
       applications,
       notes,
       assumptions,
     },
-    sideBar: failureVerdicts(cluster, found, verdict, (fault) => isAcceptedPoint(design, fault)),
+    sideBar: [
+      ...(leading ? [designVerdictRow('targets', leading)] : []),
+      ...failureVerdicts(cluster, found, verdict, (fault) => isAcceptedPoint(design, fault)),
+    ],
     machines: yield* machineOutageCells(cluster, found),
   };
 }

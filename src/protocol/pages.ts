@@ -42,11 +42,12 @@ export interface AssumptionFix {
 }
 
 /** The pages in the planning tab of a design. */
-export const planningPageNames = ['tolerance', 'moves', 'capacity', 'maintenance'] as const;
+export const planningPageNames = ['targets', 'tolerance', 'moves', 'capacity', 'maintenance'] as const;
 export type PlanningPageName = (typeof planningPageNames)[number];
 
 /** The views that the head of the planning tab offers, in its order, and the page that shows each. */
 export const planningViews = {
+  targets: { label: 'Targets', page: 'targets' },
   tolerance: { label: 'Tolerance', page: 'tolerance' },
   availability: { label: 'Availability', page: 'tolerance' },
   capacity: { label: 'Capacity', page: 'capacity' },

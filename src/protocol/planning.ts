@@ -1,16 +1,17 @@
-/** The requests and page messages that capacity and maintenance share. */
+/** The requests and page messages that targets, capacity and maintenance share. */
 
+import type { RemediesAnswer, TargetsAction, TargetsAnswer, TargetsValues } from './targets';
 import { NotificationType, RequestType } from 'vscode-jsonrpc';
 import type { CapacityValues, CapacityResult, CapacityAction } from './capacity';
 import type { PlannedFile } from './files';
 import type { RefusedInput } from './interchange';
 import type { MaintenanceValues, MaintenanceView, MaintenanceAction } from './maintenance';
 
-/** The values of either page. */
-export type PlanValues = CapacityValues & MaintenanceValues;
+/** The values of a page. */
+export type PlanValues = CapacityValues & MaintenanceValues & TargetsValues;
 
-/** An answer on either page. */
-export type PlanResult = CapacityResult | MaintenanceView;
+/** An answer on a page. */
+export type PlanResult = CapacityResult | MaintenanceView | TargetsAnswer | RemediesAnswer;
 
 /** The name under which an answer is requested. */
 export type PlanPart = PlanResult['part'];
@@ -39,8 +40,8 @@ export interface StopPlanParams {
   readonly parts: readonly PlanPart[];
 }
 
-/** A button of either page. */
-export type PlanAction = CapacityAction | MaintenanceAction;
+/** A button of a page. */
+export type PlanAction = CapacityAction | MaintenanceAction | TargetsAction;
 
 /** Asks for the edit, simulation or file that a button stands for. */
 export interface PlanActionParams {
@@ -49,6 +50,8 @@ export interface PlanActionParams {
   readonly values: PlanValues;
   /** The number in a field that edits the design, or the index of its choice; undefined if it is empty. */
   readonly typed?: number | undefined;
+  /** What a button of the targets refers to, and what was typed. */
+  readonly texts?: readonly string[] | undefined;
 }
 export type PlanActionResult =
   /** `summary`: the message that is shown afterwards. `isTyped`: the focus stays in the field. */
@@ -75,7 +78,7 @@ export type PlanActionResult =
   | { readonly kind: 'save'; readonly text: string; readonly label: string; readonly suffix: string }
   | RefusedInput;
 
-/** Messages to either page. */
+/** Messages to a page. */
 export type ToPlanPage =
   | { readonly type: 'answer'; readonly answer: PlanResult }
   | { readonly type: 'working'; readonly values: PlanValues }
@@ -84,12 +87,12 @@ export type ToPlanPage =
   | { readonly type: 'done' }
   | { readonly type: 'refused'; readonly message: string };
 
-/** Messages from either page. */
+/** Messages from a page. */
 export type FromPlanPage =
   | { readonly type: 'change'; readonly values: PlanValues }
   | { readonly type: 'stop' | 'again' }
   /** `host`: only the plan for this host. */
-  | { readonly type: 'act'; readonly action: PlanAction; readonly host?: string; readonly typed?: number | undefined };
+  | ({ readonly type: 'act'; readonly host?: string } & Pick<PlanActionParams, 'action' | 'typed' | 'texts'>);
 
 /** Plans capacity or maintenance. */
 export const planRequest = new RequestType<PlanParams, PlanRequestResult, void>('hacluster/plan');

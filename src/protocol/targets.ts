@@ -45,3 +45,44 @@ export interface TargetsView {
   readonly sections: readonly TargetSection[];
   readonly assumptions: readonly Assumption[];
 }
+
+/** The field for an attribute that a figure needs. */
+export interface FactField {
+  readonly label: string;
+  readonly example: string;
+}
+
+/** The form for a design in which nothing has a tier. */
+export interface FirstTiersForm {
+  /** `texts`: the four targets, and the value of one of `holders`. */
+  readonly tiers: readonly { readonly name: string; readonly texts: readonly string[] }[];
+  readonly holders: readonly { readonly value: string; readonly label: string }[];
+}
+
+export interface TargetsAnswer extends TargetsView {
+  readonly part: 'targets';
+  readonly fields: readonly FactField[];
+  readonly firstTiers?: FirstTiersForm;
+}
+
+/** A change that was tried. `text` has its result and its price. */
+export interface TargetOffer {
+  readonly title: string;
+  readonly text: string;
+  readonly effect: 'meets' | 'may_meet' | 'helps' | 'relaxes';
+}
+
+export interface RemediesAnswer {
+  readonly part: 'remedies';
+  /** The key of the row; empty if nothing was searched. */
+  readonly row: string;
+  readonly offers: readonly TargetOffer[];
+}
+
+export interface TargetsValues {
+  /** The key of the selected row. */
+  readonly row?: string;
+}
+
+/** Their `texts` are, in this order: all fields of the tiers; a label and what was typed; a row and a title; a row and the index of a case. */
+export type TargetsAction = 'addTiers' | 'setFact' | 'applyRemedy' | 'stepThroughCase';

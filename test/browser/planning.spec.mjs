@@ -67,6 +67,7 @@ describe('the planning pages of a design', () => {
 
   for (const [command, view, verdict] of [
     ['Verify Failure Tolerance', 'Tolerance', /^Survives any one node, but not/],
+    ['Check Recovery Targets', 'Targets', /^How soon must each role be back/],
     ['Estimate Availability', 'Availability', /^Down about/],
     ['Verify Moves', 'Moves', /^Every role starts/],
     ['Plan Maintenance', 'Maintenance', /^All 3 nodes are updated/],

@@ -1,6 +1,6 @@
 /** Guards speed without a clock. If a change is meant to do other work, `vitest run -u` updates the counts. */
 import { describe, expect, it } from 'vitest';
-import { mixedDesign, twoSiteDesign } from '../../bench/generate';
+import { mixedDesign, mixedTiers, twoSiteDesign } from '../../bench/generate';
 import { toleranceSteps } from '../../src/analysis/tolerance/downtimes';
 import { faultKinds } from '../../src/model/kinds';
 import { sourceAtStart } from '../../src/presentation/diagram-source';
@@ -16,7 +16,8 @@ type Job = (machines: number) => unknown;
 
 function command(...args: readonly string[]): Job {
   return async (count) => {
-    expect((await run([...args, '-'], mixedDesign(nodes, count))).status).toBeLessThan(2);
+    const text = mixedDesign(nodes, count) + (args[0] === 'targets' ? mixedTiers : '');
+    expect((await run([...args, '-'], text)).status).toBeLessThan(2);
   };
 }
 
@@ -24,6 +25,8 @@ const jobs: readonly (readonly [string, Job])[] = [
   ['simulate', command('simulate', '--at', '0s fail node HV1')],
   ['check', command('check')],
   ['verify', command('verify')],
+  // Guest clusters, which need runs with a repair, only appear from 100 virtual machines on.
+  ['targets', (count) => command('targets')(4 * count)],
   ['availability', command('availability')],
   ['maintenance', command('maintenance')],
   ['capacity', command('capacity')],
@@ -54,12 +57,13 @@ describe('the work', () => {
         "simulate | 1 starts | 2 runs | 135 events",
         "check | 1 starts | 4 runs | 338 events",
         "verify | 1 starts | 5 runs | 401 events",
+        "targets | 1 starts | 9 runs | 591 events",
         "availability | 1 starts | 47 runs | 9273 events",
         "maintenance | 1 starts | 14 runs | 4415 events",
         "capacity | 15 starts | 53 runs | 4054 events",
         "report | 10 starts | 53 runs | 3737 events",
         "diagram | 1 starts | 1 runs | 0 events",
-        "If it fails | 1 starts | 20 runs | 2313 events",
+        "If it fails | 1 starts | 21 runs | 2313 events",
         "tolerance page | 1 starts | 20 runs | 2313 events",
       ]
     `);

@@ -101,6 +101,7 @@ describe('the planning tab', () => {
   beforeEach(() => {
     calls = [];
     feature = planningFeature({
+      targets: page('targets'),
       tolerance: page('tolerance'),
       moves: page('moves'),
       capacity: page('capacity'),
@@ -112,6 +113,7 @@ describe('the planning tab', () => {
   });
 
   it.each([
+    ['checkTargets', 'targets', 'targets'],
     ['verifyTolerance', 'tolerance', 'tolerance'],
     ['findSinglePoints', 'tolerance', 'tolerance'],
     ['estimateAvailability', 'availability', 'tolerance'],
@@ -163,12 +165,9 @@ describe('the planning tab', () => {
     expect([panel.isClosed, calls[0]]).toEqual([false, `start ${started}`]);
   });
 
-  it.each([[undefined], [{ uri: '' }], [{ uri, view: 'moves' }]])(
-    'closes a panel with the state %j',
-    async (state) => {
-      expect((await restore('planning', state)).isClosed).toBe(true);
-    },
-  );
+  it.each([[undefined], [{ uri: '' }], [{ uri, view: 'moves' }]])('closes a panel with the state %j', async (state) => {
+    expect((await restore('planning', state)).isClosed).toBe(true);
+  });
 
   it('takes in a second restored page of the same design, with its state', async () => {
     const [first, second] = [await restore('moves', { uri }), await restore('tolerance', { uri, failures: 2 })];

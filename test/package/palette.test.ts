@@ -15,6 +15,7 @@ describe('searching the command palette', () => {
   it.each([
     ['drain', 'hacluster.planMaintenance'],
     ['migrate', 'hacluster.moveGroup'],
+    ['rto', 'hacluster.checkTargets'],
     ['validate', 'hacluster.verifyTolerance'],
     ['diagram', 'hacluster.showPlacement'],
     ['quorum', 'hacluster.showPlacement'],

@@ -1,4 +1,5 @@
 /** Every page fits a panel of 540 px in a wide font. A new page is one more row of `pages`. */
+import { TargetsPlanner } from '../../src/server/features/targets';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { estimateAvailability } from '../../src/analysis/availability/availability';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
@@ -14,6 +15,7 @@ import { MaintenancePlanner } from '../../src/server/features/maintenance';
 import { runToEnd } from '../../src/util/slices';
 import { startClient, type TestClient } from '../server/client';
 import { designOf } from '../support/design';
+import { tiered, tieredDesign, type TieredOptions } from '../support/tiered-design';
 import { singleFaultTable } from '../support/tolerance';
 import { hasBrowser, launch, type Browser, type Page } from './harness/browser.mjs';
 import { serve } from './harness/serve.mjs';
@@ -42,6 +44,11 @@ function planned(...works: readonly Generator<unknown, unknown>[]): readonly obj
 function capacity(): readonly object[] {
   const planner = new CapacityPlanner(design);
   return planned(planner.nodes.hosts({}), planner.nodes.alternatives({}), planner.more({}));
+}
+
+function targets(options: TieredOptions): readonly object[] {
+  const planner = new TargetsPlanner(designOf(tieredDesign(options)), []);
+  return planned(planner.view(), planner.offers({}));
 }
 
 function moves(): readonly object[] {
@@ -132,6 +139,8 @@ describe.skipIf(!hasBrowser)('a page of 540 px in a wide font (needs scripts/wor
     run: ['.headline h1', () => panel(text, { view: 'dependencies', faults: [failure] })],
     result: ['.remedies[aria-busy=false]', () => result('three-node-lab', failure)],
     recovery: ['.recovery', () => result('sql-two-sites', '0s fail site London')],
+    targets: ['.target-details ul', () => planning('targets', targets({ ...tiered.strict, ...tiered.noSpeed }))],
+    tiers: ['.first-tiers', () => planning('targets', targets(tiered.noTiers))],
     tolerance: ['.grid td', () => planning('tolerance', tolerance())],
     availability: ['.answer', () => planning('availability', tolerance())],
     capacity: ['.answer', () => planning('capacity', capacity())],

@@ -15,6 +15,7 @@ import { MovesPage } from '../moves/MovesPage';
 import { FixAssumption } from '../shared/Assumptions';
 import { usePageState, type PageHost } from '../shared/host';
 import { Tabs } from '../shared/Tabs';
+import { TargetsPage } from '../targets/TargetsPage';
 import { TolerancePage } from '../tolerance/TolerancePage';
 import './planning.css';
 
@@ -54,6 +55,8 @@ interface PageProps {
 function Page({ host: tab, page, view }: PageProps): VNode {
   const host = useMemo(() => innerHost<never, unknown>(tab, page), [tab, page]);
   switch (page) {
+    case 'targets':
+      return <TargetsPage host={host} />;
     case 'tolerance':
       return <TolerancePage host={host} view={view} />;
     case 'moves':

@@ -1,9 +1,9 @@
-/** The state of the capacity and maintenance pages: the values of the user, and the answers that follow. */
+/** The state of the targets, capacity and maintenance pages: the values of the user, and the answers that follow. */
 import { useRef } from 'preact/hooks';
 import type { FromPlanPage, PlanPart, PlanResult, PlanValues, ToPlanPage } from '../../src/protocol/planning';
 import { usePageState, type PageHost } from './host';
 
-/** The connection of either page to the extension. */
+/** The connection of a page to the extension. */
 export type PlanHost = PageHost<ToPlanPage, FromPlanPage>;
 
 /** The newest answer to each part of a page. */
@@ -51,7 +51,10 @@ function reducePlan(shown: PlanState, message: ToPlanPage | Extract<FromPlanPage
       return { ...shown, isWorking: false, isStopped: true };
     case 'answer': {
       const { answer } = message;
-      return { ...shown, refused: undefined, answers: { ...shown.answers, [answer.part]: answer } };
+      const answers = { ...shown.answers, [answer.part]: answer };
+      // Remedies only hold for the figures that they were tried with.
+      if (answer.part === 'targets') delete answers.remedies;
+      return { ...shown, refused: undefined, answers };
     }
     case 'done':
       return { ...shown, isWorking: false, refused: undefined };

@@ -89,7 +89,8 @@ function hasDrawback(before: RunResult, after: RunResult): boolean {
   );
 }
 
-function candidatesFor(design: CheckedDesign, run: Run, result: RunResult): readonly Remedy[] {
+/** Returns the changes that might help in a run, the cheapest first. */
+export function remediesToTry(design: CheckedDesign, run: Run, result: RunResult): readonly Remedy[] {
   const { cluster } = design;
   const shortening = [...shorterPeriod(cluster, run), ...guestWitnesses(cluster, run)];
   if (result.mark !== 'red' && result.failedExpectations === 0) return shortening;
@@ -109,7 +110,7 @@ export function* findRemedies(
 ): Generator<Progress, readonly TestedRemedy[], undefined> {
   const { documents, cluster, findings } = design;
   const before = runResult(cluster, run);
-  const remedies = candidatesFor(design, run, before);
+  const remedies = remediesToTry(design, run, before);
   const reader = createDesignReader();
   const knownErrors = new Set(findings.filter(({ severity }) => severity === 'error').map(({ code }) => code));
   const harms = new HarmFinder(cluster);

@@ -139,7 +139,7 @@ const memoryFindings: ReadonlySet<string> = new Set(['capacity/not-tolerant', 'c
 /**
  * Tries the fixes of the design's findings, such as a witness, a path, or a list of owners that all resources share.
  */
-export const fixesOfFindings: RemedyKind = ({ findings }) =>
+export const fixesOfFindings = ({ findings }: Pick<RemedyContext, 'findings'>): readonly Remedy[] =>
   findings
     .filter(({ severity, code }) => (severity === 'error' || severity === 'warning') && !memoryFindings.has(code))
     .flatMap(({ fixes }) => fixes.find(({ snippet, edits }) => snippet !== true && edits.length > 0) ?? [])

@@ -13,6 +13,7 @@ import { missedRequirements } from './design/must-survive';
 import { notVerified, unexplainedFailures } from './design/not-tolerant';
 import { singlePointsOfFailure } from './design/single-point-of-failure';
 import { sitesMissing } from './design/site-missing';
+import { targetsNotMet } from './design/target-not-met';
 import { shareNeeds } from './storage/share-needs';
 import { checkTolerance } from './tolerance';
 
@@ -38,6 +39,7 @@ export function* simulationFindings(
     ...(yield* missedRequirements(simulator)),
     ...notVerified(cluster, tolerance),
     ...(yield* singlePointsOfFailure(design, simulator, tolerance)),
+    ...(yield* targetsNotMet(simulator)),
     ...sitesMissing(cluster),
     ...shareNeeds(cluster),
   ]);

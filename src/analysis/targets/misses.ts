@@ -1,12 +1,35 @@
-/** Orders and groups the results of targets. */
+/** The results of targets as their readers need them: calculated once, ordered and grouped. */
+import type { Cluster } from '../../model/cluster';
+import { tierHoldersOf } from '../../model/tiers';
 import { groupBy } from '../../util/arrays';
-import { type MissingFact, rankOf, targetStatuses } from '../recovery/ways';
-import type { TargetResult } from './targets';
+import type { FailureSimulator } from '../failures/simulator';
+import type { Progress } from '../progress';
+import { type WayBack, type MissingFact, rankOf, targetStatuses } from '../recovery/ways';
+import { checkTargets, type TargetsVerdict, type TargetResult } from './targets';
 
 export const figureNames = ['downtime', 'dataLoss'] as const;
 export type FigureName = (typeof figureNames)[number];
 
+export const targetNames = { downtime: 'rto', dataLoss: 'rpo' } as const;
+
 export type SomeResults = readonly [TargetResult, ...TargetResult[]];
+
+const known = new WeakMap<Cluster, TargetsVerdict>();
+
+/** Checks the targets once for each design; undefined if nothing has a tier, or there are no nodes. */
+export function* targetsOfDesign(
+  simulator: FailureSimulator,
+): Generator<Progress, TargetsVerdict | undefined, undefined> {
+  const { cluster } = simulator;
+  if (!hasTargets(cluster)) return undefined;
+  const verdict = known.get(cluster) ?? (yield* checkTargets(simulator));
+  known.set(cluster, verdict);
+  return verdict;
+}
+
+export function hasTargets(cluster: Cluster): boolean {
+  return cluster.nodes.all.length > 0 && tierHoldersOf(cluster).size > 0;
+}
 
 /** Identifies a result across versions of a design. */
 export function resultKey({ scope, holder }: TargetResult): string {
@@ -50,10 +73,10 @@ export function alikeResults(results: readonly TargetResult[]): readonly SomeRes
 
 /** Returns each fact once that a figure lacks whose target is not met. */
 export function missingFactsOf(results: readonly TargetResult[]): readonly MissingFact[] {
+  const factsOf = (way: WayBack, figure: FigureName): readonly MissingFact[] =>
+    [way[figure], ...(figure === 'downtime' ? way.parts : [])].flatMap(({ missing }) => missing ?? []);
   const all = results.flatMap((result) =>
-    figureNames.flatMap((figure) =>
-      result[figure].status === 'met' ? [] : (result[figure].way[figure].missing ?? []),
-    ),
+    figureNames.flatMap((figure) => (result[figure].status === 'met' ? [] : factsOf(result[figure].way, figure))),
   );
   const subjectOf = (fact: MissingFact): unknown =>
     'element' in fact ? fact.element : 'untested' in fact ? fact.untested : fact.faultKind;

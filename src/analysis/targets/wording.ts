@@ -5,7 +5,7 @@ import type { Scope, TierHolder } from '../../model/tiers';
 import { distinct } from '../../util/arrays';
 import { formatCount, formatList, formatSome } from '../../util/text';
 import { formatFailed, formatServiceCount } from '../failures/wording';
-import type { MissingFact, WayBack } from '../recovery/ways';
+import type { MissingFact, TargetStatus, WayBack } from '../recovery/ways';
 import type { FigureName } from './misses';
 import type { TargetResult, WorstCase } from './targets';
 
@@ -55,6 +55,25 @@ export function formatFigure(result: TargetResult, figure: FigureName): string {
   return target_ms < Infinity && formatRounded(ms) === formatRounded(target_ms)
     ? formatDuration(ms)
     : formatRounded(ms);
+}
+
+/** Returns `is down for 7 min 41 s` or `loses up to 5 min of data`. */
+export function describeFigure(result: TargetResult, figure: FigureName): string {
+  const [{ ms, missing }, text] = [result[figure].way[figure], formatFigure(result, figure)];
+  if (figure === 'downtime') return ms === 0 ? 'keeps running' : ms === Infinity ? 'stays down' : `is down for ${text}`;
+  if (missing) return 'can lose data';
+  return ms === 0 ? 'loses no data' : ms === Infinity ? 'loses all data' : `loses up to ${text} of data`;
+}
+
+/** Returns `misses its targets` or `meet their targets`, to follow the names of `count` holders. */
+export function describeStatus(
+  status: TargetStatus,
+  count: number,
+  targets = `${count === 1 ? 'its' : 'their'} targets`,
+): string {
+  if (status === 'unrecoverable') return 'cannot be recovered';
+  const verbs = { missed: ['misses', 'miss'], unknown: ['may miss', 'may miss'], met: ['meets', 'meet'] } as const;
+  return `${verbs[status][count === 1 ? 0 : 1]} ${targets}`;
 }
 
 /** Says why a figure is not known. */

@@ -8,6 +8,8 @@ import { hasLoadBalancing, type FailureOutcome, type FailureSimulator } from '..
 import { stateAfterStart } from '../placement/after-start';
 import { freeMemoryIn, machineHostKey, isMachineRunning, ownerIn, type FreeMemory } from '../placement/snapshot';
 import type { Progress } from '../progress';
+import { targetsOfDesign } from '../targets/misses';
+import type { TargetsVerdict } from '../targets/targets';
 import { checkNodeFailures, type NodeTolerance } from './node-failures';
 import { designFailures, type DesignFailures, type SingleFault } from './single-faults';
 
@@ -23,6 +25,8 @@ export interface NodeLoss extends SingleFault {
 
 /** Everything that a report says about failures. */
 export interface ReportedFailures extends DesignFailures {
+  /** Undefined if nothing has a tier. */
+  readonly targets: TargetsVerdict | undefined;
   readonly nodes: readonly NodeLoss[];
   /** Undefined if the cluster has fewer than three nodes, or does not even survive the failure of one. */
   readonly pairs: NodeTolerance | undefined;
@@ -80,6 +84,7 @@ export function* reportedFailures(simulator: FailureSimulator): Generator<Progre
   const free = freeMemoryIn(cluster, state);
   return {
     ...single,
+    targets: yield* targetsOfDesign(simulator),
     nodes,
     pairs,
     longest,

@@ -8,7 +8,10 @@ import { replicatedElements } from '../../model/replicas';
 import { distinct } from '../../util/arrays';
 import { faultsKey } from '../failures/faults';
 import { type Harm, type Outcome, allDown, harmedBy, harms, narrowOutcome, worstFirst } from '../failures/outcome';
+import { FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
+import { hasTargets, targetsOfDesign } from '../targets/misses';
+import type { TargetsVerdict } from '../targets/targets';
 import { serviceKey } from './compare';
 import { longerInterruptions, type LongerInterruption } from './longer-interruptions';
 import { assessSafety, assessWithAssumedDomain, type KindVerdict, type Safety } from './safety';
@@ -54,6 +57,8 @@ export interface SafetyComparison extends Readonly<Record<Side, Safety>> {
   readonly differsOnlyInPlacement: boolean;
   /** The design that looks better in something only because it declares no domain controllers. */
   readonly assumingDomain: Side | undefined;
+  /** Only if all kinds of failures are compared. They do not decide which is safer. */
+  readonly targets?: Readonly<Record<Side, TargetsVerdict | undefined>>;
 }
 
 /** Returns what suffers a harm in one outcome or another. */
@@ -294,10 +299,16 @@ export function* compareSafety(
   { kinds, differsOnlyInPlacement }: CompareOptions = {},
 ): Generator<Progress, SafetyComparison, undefined> {
   const nodes = nodesToCompare(a, b);
-  return compareAssessed(
+  const comparison = compareAssessed(
     yield* assessSafety(a, nodes, kinds),
     yield* assessSafety(b, nodes, kinds),
     differsOnlyInPlacement,
     { a: yield* assessWithAssumedDomain(a, b, nodes, kinds), b: yield* assessWithAssumedDomain(b, a, nodes, kinds) },
   );
+  if (kinds || ![a, b].some(hasTargets)) return comparison;
+  const targets = {
+    a: yield* targetsOfDesign(new FailureSimulator(a)),
+    b: yield* targetsOfDesign(new FailureSimulator(b)),
+  };
+  return { ...comparison, targets };
 }

@@ -147,6 +147,7 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
   const report = {
     version: 1,
     safer: safety?.safer ?? null,
+    ...(safety?.targets && { targets: { a: safety.targets.a?.status ?? null, b: safety.targets.b?.status ?? null } }),
     same: comparison.same,
     complete: comparison.differences.every(({ verdict }) => verdict !== 'unknown'),
     differences: comparison.differences.map(differenceJson),

@@ -1,9 +1,11 @@
 /** Prints the editor's verdict on a design, and its list *If it fails*. */
 
 import { FailureSimulator } from '../../analysis/failures/simulator';
+import { targetsOfDesign } from '../../analysis/targets/misses';
 import { designFailures } from '../../analysis/tolerance/single-faults';
 import { assumptionLines, describeErrors } from '../../presentation/assumptions';
-import { assumptionsOfFailures, singleFaultRows, verdictOnFailures } from '../../presentation/tolerance/single-faults';
+import { leadingVerdict } from '../../presentation/targets/verdict';
+import { assumptionsOfFailures, singleFaultRows } from '../../presentation/tolerance/single-faults';
 import { paragraph } from '../../util/text';
 import { printedOutcome, type CommandOutcome, type OnProgress, type OverviewCall } from '../call';
 import { readSource, readToRun } from '../io/read';
@@ -13,8 +15,10 @@ export function overviewCommand({ file }: OverviewCall, stdin: Uint8Array, onPro
   const { design, errors } = readToRun(readSource(file, stdin));
   if (errors.length > 0) return notRunOutcome('text', file, errors);
   const { cluster } = design;
-  const failures = runWithProgress(designFailures(new FailureSimulator(cluster)), 'failures checked', onProgress);
-  const { mark, predicate, sentence } = verdictOnFailures(cluster, failures);
+  const simulator = new FailureSimulator(cluster);
+  const targets = runWithProgress(targetsOfDesign(simulator), 'failures held to targets', onProgress);
+  const failures = runWithProgress(designFailures(simulator), 'failures checked', onProgress);
+  const { mark, predicate, sentence } = leadingVerdict(cluster, failures, targets, []);
   const rows = singleFaultRows(cluster, failures).map(
     ({ label, text, detail, action }) => `  ${paragraph(`${label}: ${text}.`, detail, `[${action}]`)}`,
   );

@@ -37,6 +37,7 @@ export const commands = {
   save: 'hacluster.save',
   performAction: 'hacluster.performAction',
   verifyMoves: 'hacluster.verifyMoves',
+  checkTargets: 'hacluster.checkTargets',
   verifyTolerance: 'hacluster.verifyTolerance',
   findSinglePoints: 'hacluster.findSinglePoints',
   estimateAvailability: 'hacluster.estimateAvailability',

@@ -1,8 +1,8 @@
-/** The logic that the pages of capacity and maintenance share: their answers follow the values on the page and the design. */
+/** The logic that the pages of targets, capacity and maintenance share: their answers follow the values on the page and the design. */
 import * as vscode from 'vscode';
 import { designChangedNotification } from '../../protocol/diagram';
 import { outdatedText } from '../../protocol/files';
-import { isRecord } from '../../protocol/parse';
+import { isRecord, isStringList } from '../../protocol/parse';
 import {
   planActionRequest,
   stopPlanNotification,
@@ -28,7 +28,7 @@ import type { Services } from './services';
 /** How long to wait after an edit of the design, ms. */
 const editDelay_ms = 400;
 
-/** The options that differ between the two pages. */
+/** The options that differ between the pages. */
 export interface PlanPageOptions {
   /** The answers that the page requests from the server, in this order. */
   readonly parts: readonly PlanPart[];
@@ -51,12 +51,18 @@ export function numbersWithin<Name extends string>(
 
 /** Returns the parser for the messages of a page. */
 export function planParser({ actions, parseValues }: PlanPageOptions): PageParser<FromPlanPage> {
-  return ({ type, values, action: name, host, typed }) => {
+  return ({ type, values, action: name, host, typed, texts }) => {
     if (type === 'stop' || type === 'again') return { type };
     if (type === 'change') return { type, values: parseValues(isRecord(values) ? values : {}) };
     const action = actions.find((one) => one === name);
     if (type !== 'act' || !action) return undefined;
-    return { type, action, ...(typeof host === 'string' && { host }), ...(typeof typed === 'number' && { typed }) };
+    return {
+      type,
+      action,
+      ...(typeof host === 'string' && { host }),
+      ...(typeof typed === 'number' && { typed }),
+      ...(isStringList(texts) && { texts }),
+    };
   };
 }
 
@@ -165,11 +171,12 @@ export function planPage(options: PlanPageOptions): PlanningPage<ToPlanPage> {
       stop: { task: 'stop the calculation', run: stop },
       act: {
         task: 'use the plan',
-        run: async ({ action, host, typed }) => {
+        run: async ({ action, host, typed, texts }) => {
           const params = {
             uri: address,
             action,
             typed,
+            texts,
             values: host === undefined ? values : { ...values, order: [host] },
           };
           await performAction(services, uri, await server.request(planActionRequest, params));

@@ -1,4 +1,4 @@
-/** The one tab that holds the planning pages of a design: failure tolerance, moves, capacity and maintenance. */
+/** The one tab that holds the planning pages of a design: targets, failure tolerance, moves, capacity and maintenance. */
 import * as vscode from 'vscode';
 import {
   planningPageNames,
@@ -49,6 +49,7 @@ type PlanningPages = Readonly<Record<PlanningPageName, PlanningPage>>;
 
 /** The command that opens each view. `task` completes the sentence "Could not …". */
 const viewCommands: Readonly<Record<PlanningView, { readonly command: CommandId; readonly task: string }>> = {
+  targets: { command: commands.checkTargets, task: 'check the recovery targets' },
   tolerance: { command: commands.verifyTolerance, task: 'verify the failure tolerance' },
   availability: { command: commands.estimateAvailability, task: 'estimate the availability' },
   moves: { command: commands.verifyMoves, task: 'verify the moves' },

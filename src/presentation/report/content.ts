@@ -15,10 +15,13 @@ import { isConnected } from '../../model/networks';
 import { logicalProcessorsOf } from '../../model/processors';
 import { availabilityGroupOf } from '../../model/replicas';
 import { isAssumed, isStated, type AnyElement } from '../../model/stated';
+import { distinct } from '../../util/arrays';
 import { countOf, formatList, formatSome, paragraph } from '../../util/text';
 import { alternativesSections } from '../capacity/alternatives';
 import { capacitySection, sizingSections, sizingSentences, type ReportedSizing } from '../capacity/report';
 import { formatToBuy } from '../capacity/resources';
+import { targetsSection } from '../targets/report';
+import { assumptionsOfTargets, leadingVerdict } from '../targets/verdict';
 import {
   describeFailures,
   describeSinglePoints,
@@ -26,7 +29,7 @@ import {
   singlePointsSections,
   testsSection,
 } from '../tolerance/report';
-import { assumptionsOfFailures, verdictOnFailures } from '../tolerance/single-faults';
+import { assumptionsOfFailures } from '../tolerance/single-faults';
 import { describeAssumed, isElementAssumed, isReleaseAssumed, markAssumed } from './assumed';
 import { reportSection, type ReportAnswer, type ReportDocument, type ReportSection } from './document';
 import { describeFailedScenarios, scenarioSections, type ReportedScenario } from './scenarios';
@@ -183,12 +186,13 @@ function describeBootTime(cluster: Cluster): readonly string[] {
 
 function assumptionsSection(cluster: Cluster, failures: ReportedFailures): ReportSection {
   const list = [
+    ...(failures.targets ? assumptionsOfTargets(cluster, failures.targets).map(({ text }) => text) : []),
     ...[...assumptionsOfFailures(cluster, failures), ...failures.assumptions].map(({ text }) => text),
     ...describeBootTime(cluster),
     `Processor load, storage performance and ${hasAdapters(cluster) ? 'the network beyond its switches' : 'switches and cables'} are not part of the design.`,
     'Failures are simulated, not provoked on a real cluster.',
   ];
-  return { title: 'Assumptions', lead: '', tables: [], list };
+  return { title: 'Assumptions', lead: '', tables: [], list: distinct(list) };
 }
 
 function hasSteps({ steps = [], sections = [] }: ReportSection): boolean {
@@ -204,7 +208,9 @@ export function clusterReport(
   scenarios: readonly ReportedScenario[] = [],
   runbook?: ReportSection,
 ): ReportDocument {
-  const { mark, predicate } = verdictOnFailures(cluster, failures);
+  const { targets } = failures;
+  const errors = describeProblems(diagnostics.filter(({ severity }) => severity === 'error'));
+  const { mark, predicate } = leadingVerdict(cluster, failures, targets, errors);
   const failedScenarios = describeFailedScenarios(scenarios);
   const isDoubtful = mark === 'none' || (mark === 'green' && failedScenarios.length > 0);
   const hasNodes = cluster.nodes.all.length > 0;
@@ -231,6 +237,7 @@ export function clusterReport(
     sentences: [],
     answers: answers.filter(([, text]) => text !== ''),
     sections: [
+      ...(targets ? [targetsSection(cluster, targets)] : []),
       ...sizingSections(cluster, sizing),
       ...alternativesSections(sizing?.alternatives ?? []),
       ...singlePointsSections(cluster, failures),

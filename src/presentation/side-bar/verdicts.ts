@@ -21,6 +21,7 @@ import { faultName } from '../verdict';
 import { describeWhyUntested } from '../assumptions';
 
 const titles = {
+  targets: 'Recovery targets',
   tolerance: 'Failure tolerance',
   singlePoints: 'Single points of failure',
   capacity: 'Capacity',
@@ -58,8 +59,8 @@ export function blockedVerdict(problem: string): VerdictRow {
 const verdictMarks = { green: 'good', amber: 'warning', red: 'bad', none: 'open' } as const;
 
 /** The row is narrow, so it has the brief form. The tooltip has all of the verdict. */
-function toleranceRow({ mark, headline, sentence, brief }: DesignVerdict): VerdictRow {
-  return { ...verdictRow('tolerance', verdictMarks[mark], ...brief), detail: `${headline}. ${sentence}`.trim() };
+export function designVerdictRow(name: VerdictName, { mark, headline, sentence, brief }: DesignVerdict): VerdictRow {
+  return { ...verdictRow(name, verdictMarks[mark], ...brief), detail: `${headline}. ${sentence}`.trim() };
 }
 
 function elementOf({ kind, name, adapter, sites }: Fault): string {
@@ -121,7 +122,7 @@ export function failureVerdicts(
   verdict: DesignVerdict,
   isAccepted: (fault: Fault) => boolean,
 ): readonly VerdictRow[] {
-  return [toleranceRow(verdict), singlePointsVerdict(cluster, found, verdict, isAccepted)];
+  return [designVerdictRow('tolerance', verdict), singlePointsVerdict(cluster, found, verdict, isAccepted)];
 }
 
 /** Shows the short answer of the capacity page. */

@@ -140,7 +140,7 @@ export function resultsByRow({ results }: TargetsVerdict): readonly SomeResults[
   });
 }
 
-/** `errors`: what `describeErrors` says of the design. */
+/** `errors`: sentences about those of the design. */
 export function targetsView(cluster: Cluster, found: TargetsVerdict, errors: readonly string[] = []): TargetsView {
   return {
     verdict: verdictView(verdictOnTargets(found, errors)),

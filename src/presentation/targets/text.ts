@@ -10,9 +10,16 @@ export function targetCells({ label, tier, downtime, dataLoss, status }: TargetR
   return [label, tier, downtime.text, downtime.target, dataLoss.text, dataLoss.target, status];
 }
 
-function caseLines({ title, parts, text }: TargetCase): readonly string[] {
-  const lines = [parts.map((part) => part.text).join(' + '), text].filter(Boolean);
-  return ['', `  ${title}`, ...lines.map((line) => `    ${line}`)];
+export function missedCases(rows: readonly TargetRow[]): readonly TargetCase[] {
+  return rows.filter(({ status }) => status !== 'met').flatMap(({ cases }) => cases);
+}
+
+export function formatSum({ parts }: TargetCase): string {
+  return parts.map(({ text }) => text).join(' + ');
+}
+
+function caseLines(missed: TargetCase): readonly string[] {
+  return ['', `  ${missed.title}`, ...[formatSum(missed), missed.text].filter(Boolean).map((line) => `    ${line}`)];
 }
 
 export function targetsText({ verdict, sections, assumptions }: TargetsView): string {
@@ -22,7 +29,7 @@ export function targetsText({ verdict, sections, assumptions }: TargetsView): st
       '',
       `${title}${remark && ` (${remark})`}:`,
       ...columnLines([targetColumns, ...rows.map(targetCells)]),
-      ...rows.filter(({ status }) => status !== 'met').flatMap(({ cases }) => cases.flatMap(caseLines)),
+      ...missedCases(rows).flatMap(caseLines),
     ]),
     ...assumptionLines(assumptions),
     '',

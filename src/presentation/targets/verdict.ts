@@ -1,26 +1,29 @@
 /** The verdict on the targets of a design, and what it assumes. */
+import { isFatal, isUntested } from '../../analysis/failures/outcome';
 import { decidingFigure, missingFactsOf } from '../../analysis/targets/misses';
 import type { TargetResult, TargetsVerdict } from '../../analysis/targets/targets';
-import { describeFailure, describeMissing, formatHolderCount, formatHolders } from '../../analysis/targets/wording';
+import {
+  describeStatus,
+  describeFailure,
+  describeMissing,
+  formatHolderCount,
+  formatHolders,
+} from '../../analysis/targets/wording';
+import type { DesignFailures } from '../../analysis/tolerance/single-faults';
+import { scenarioAt } from '../../checks/queries/syntax';
+import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import { reactionTimeOf, type TierHolder } from '../../model/tiers';
 import type { Assumption } from '../../protocol/assumptions';
 import { distinct } from '../../util/arrays';
-import { formatList, formatSome, paragraph } from '../../util/text';
+import { capitalised, formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { assumed, designAssumptions } from '../assumptions';
 import { fittingHeadline } from '../headline-length';
 import type { DesignVerdict } from '../tolerance/design-verdict';
+import { verdictOnFailures } from '../tolerance/single-faults';
 
 const marks = { unrecoverable: 'red', missed: 'red', unknown: 'amber', met: 'green' } as const;
-
-/** What each status says of one holder, of several, and in a narrow row. */
-const wordings = {
-  unrecoverable: ['cannot be recovered', 'cannot be recovered', 'Misses its targets'],
-  missed: ['misses its targets', 'miss their targets', 'Misses its targets'],
-  unknown: ['may miss its targets', 'may miss their targets', 'May miss its targets'],
-  met: ['meets its targets', 'meet their targets', 'Meets its targets'],
-} as const;
 
 function holdersOf(results: readonly TargetResult[]): readonly TierHolder[] {
   return distinct(results.map(({ holder }) => holder));
@@ -45,13 +48,13 @@ function describeNotCounted({ notCounted }: TargetsVerdict): string {
   return parts.length > 0 ? `Not counted: ${parts.join(', and ')}.` : '';
 }
 
-/** Returns the verdict on the targets alone. `errors`: what `describeErrors` says of the design. */
+/** Returns the verdict on the targets alone. `errors`: sentences about those of the design. */
 export function verdictOnTargets(found: TargetsVerdict, errors: readonly string[] = []): DesignVerdict {
   const { status, results } = found;
   const worst = results.filter((result) => result.status === status);
   const holders = holdersOf(worst);
-  const [mark, [singular, plural, label]] = [marks[status], wordings[status]];
-  const verb = holders.length === 1 ? singular : plural;
+  const [mark, verb] = [marks[status], describeStatus(status, holders.length)];
+  const ofDesign = describeStatus(mark === 'red' ? 'missed' : status, 1);
   const failure = mark === 'red' && describeFailures(worst);
   const [named, counted] = [formatHolders(holders), formatHolderCount(holders)];
   const full = paragraph(named, verb, failure);
@@ -61,14 +64,45 @@ export function verdictOnTargets(found: TargetsVerdict, errors: readonly string[
   return {
     mark: mark === 'green' && errors.length > 0 ? 'amber' : mark,
     headline: fittingHeadline(full, paragraph(counted, verb, failure), paragraph(counted, verb)),
-    predicate: mark === 'red' ? `does not meet its targets: ${full}` : `${singular} for ${named}`,
-    brief: [label, paragraph(named, failure)],
+    predicate: mark === 'red' ? `does not meet its targets: ${full}` : `${ofDesign} for ${named}`,
+    brief: [capitalised(ofDesign), paragraph(named, failure)],
     sentence: paragraph(
       ...errors,
       missing && describeMissing(missing),
       areOthersMet && 'All other targets are met.',
       describeNotCounted(found),
     ),
+  };
+}
+
+/** Returns a sentence if a design has errors outside its scenarios. */
+export function describeDesignErrors(findings: readonly Finding[]): readonly string[] {
+  const { length } = findings.filter(({ severity, place }) => severity === 'error' && !scenarioAt(place));
+  return length > 0 ? [`The design has ${formatCount(length, 'error')}, so it may not work as simulated.`] : [];
+}
+
+/** Returns the verdict that a design with tiers leads with. It is only green if the design also survives its nodes. */
+export function leadingVerdict(
+  cluster: Cluster,
+  failures: DesignFailures,
+  found: TargetsVerdict | undefined,
+  errors: readonly string[],
+): DesignVerdict {
+  const tolerance = verdictOnFailures(cluster, failures);
+  if (!found) return tolerance;
+  const targets = verdictOnTargets(found, errors);
+  const losesNode = failures.results.some(
+    (result) => result.fault.kind === 'node' && (isFatal(result) || isUntested(result)),
+  );
+  if (targets.mark === 'red' || (tolerance.mark !== 'red' && !losesNode)) return targets;
+  const [[label], joint] = [targets.brief, found.status === 'met' ? 'but' : 'and'];
+  const rest = `${joint} ${tolerance.predicate}`;
+  return {
+    ...tolerance,
+    mark: tolerance.mark === 'red' ? 'red' : 'amber',
+    headline: fittingHeadline(`${label}, ${rest}`, tolerance.headline),
+    predicate: `${targets.predicate}, ${rest}`,
+    brief: [label, rest],
   };
 }
 

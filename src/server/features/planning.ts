@@ -1,4 +1,4 @@
-/** Answers the requests of the capacity and maintenance pages, in slices, and cancels work that a newer request replaces. */
+/** Answers the requests of the targets, capacity and maintenance pages, in slices, and cancels work that a newer request replaces. */
 import { canProposeNodes } from '../../analysis/capacity/answers';
 import type { CapacityAction } from '../../protocol/capacity';
 import {
@@ -15,6 +15,7 @@ import {
   type StopPlanParams,
   type PlanAction,
 } from '../../protocol/planning';
+import type { TargetsAction } from '../../protocol/targets';
 import { inSlices } from '../jobs/scheduling';
 import { plannedFiles } from '../lsp/edits';
 import type { ServerContext } from '../requests';
@@ -22,8 +23,9 @@ import { simulationProblemOf, type Analysis, type Workspace } from '../workspace
 import { CapacityPlanner, capacityActions } from './capacity';
 import { MaintenancePlanner, maintenanceActions } from './maintenance';
 import { planOutdated, type PlanActionContext, type PlanWork } from './planner';
+import { TargetsPlanner, targetsActions } from './targets';
 
-/** The answers behind the pages *Plan Capacity* and *Plan Maintenance*. */
+/** The answers behind the pages. */
 interface Plans {
   plan(params: PlanParams): Promise<PlanRequestResult>;
   act(params: PlanActionParams): Promise<PlanActionResult>;
@@ -35,11 +37,17 @@ interface Plans {
 const progressPause_ms = 300;
 
 interface Planners {
+  readonly targets: TargetsPlanner;
   readonly capacity: CapacityPlanner;
   readonly maintenance: MaintenancePlanner;
 }
 
-function answerTo({ capacity, maintenance }: Planners, { part, values }: PlanParams): PlanWork<PlanResult | undefined> {
+function answerTo(
+  { targets, capacity, maintenance }: Planners,
+  { part, values }: PlanParams,
+): PlanWork<PlanResult | undefined> {
+  if (part === 'targets') return targets.view();
+  if (part === 'remedies') return targets.offers(values);
   if (part === 'maintenance') return maintenance.view(values);
   return part === 'hosts' || part === 'alternatives' ? capacity.nodes[part](values) : capacity.more(values);
 }
@@ -48,7 +56,11 @@ function isCapacityAction(action: PlanAction): action is CapacityAction {
   return Object.hasOwn(capacityActions, action);
 }
 
-/** Calculates what the extension has to do for a button of either page. */
+function isTargetsAction(action: PlanAction): action is TargetsAction {
+  return Object.hasOwn(targetsActions, action);
+}
+
+/** Calculates what the extension has to do for a button of a page. */
 export function* planAction(
   planners: Planners,
   action: PlanAction,
@@ -56,7 +68,9 @@ export function* planAction(
 ): PlanWork<PlanActionResult> {
   const result = isCapacityAction(action)
     ? capacityActions[action](planners.capacity, context)
-    : maintenanceActions[action](planners.maintenance, context);
+    : isTargetsAction(action)
+      ? targetsActions[action](planners.targets, context)
+      : maintenanceActions[action](planners.maintenance, context);
   return Symbol.iterator in result ? yield* result : result;
 }
 
@@ -66,6 +80,7 @@ function createPlans(workspace: Workspace, report: (progress: PlanProgressParams
   const plannersOf = (analysis: Analysis): Planners => {
     const { design } = analysis;
     const planners = known.get(analysis) ?? {
+      targets: new TargetsPlanner(design, analysis.findings),
       capacity: new CapacityPlanner(design),
       maintenance: new MaintenancePlanner(design),
     };
@@ -104,7 +119,7 @@ function createPlans(workspace: Workspace, report: (progress: PlanProgressParams
     plan: async (params) => {
       const key = `${params.part} ${params.uri}`;
       newest.set(key, params);
-      const analysis = await read(params.uri, params.part !== 'maintenance');
+      const analysis = await read(params.uri, params.part !== 'maintenance' && params.part !== 'targets');
       if ('refused' in analysis) return analysis;
       const result = await inSlices(
         () => reporting(params, answerTo(plannersOf(analysis), params)),
@@ -116,7 +131,7 @@ function createPlans(workspace: Workspace, report: (progress: PlanProgressParams
     stop: ({ uri, parts }) => {
       for (const part of parts) newest.delete(`${part} ${uri}`);
     },
-    act: async ({ uri, action, values, typed }) => {
+    act: async ({ uri, action, values, typed, texts }) => {
       const analysis = await read(uri, isCapacityAction(action));
       if ('refused' in analysis) return analysis;
       const [document] = analysis.design.documents;
@@ -124,6 +139,7 @@ function createPlans(workspace: Workspace, report: (progress: PlanProgressParams
       const context: PlanActionContext = {
         values,
         typed,
+        texts,
         document,
         edit: (edits, summary) => ({
           kind: 'edit',
@@ -140,7 +156,7 @@ function createPlans(workspace: Workspace, report: (progress: PlanProgressParams
   };
 }
 
-/** Registers the requests of both pages. */
+/** Registers the requests of the pages. */
 export function servePlans({ requests, workspace }: ServerContext): void {
   const plans = createPlans(workspace, (progress) => requests.notify(planProgressNotification, progress));
   requests.handle(planRequest, 'The plan', (params) => plans.plan(params));

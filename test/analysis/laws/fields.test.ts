@@ -1,4 +1,5 @@
 /** Law 4 for the fields of the planning pages: whatever a saved answer depends on is in the design. */
+import { TargetsPlanner } from '../../../src/server/features/targets';
 import { expect, it } from 'vitest';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { verifyRequired } from '../../../src/analysis/tolerance/required';
@@ -41,7 +42,11 @@ function edited(text: string, action: PlanAction, typed?: number, values: PlanVa
       .reduceRight((one, { range, newText }) => one.change(range, newText), document);
     return { kind: 'edit', files: [] };
   };
-  const planners = { capacity: new CapacityPlanner(design), maintenance: new MaintenancePlanner(design) };
+  const planners = {
+    targets: new TargetsPlanner(design, []),
+    capacity: new CapacityPlanner(design),
+    maintenance: new MaintenancePlanner(design),
+  };
   runToEnd(planAction(planners, action, { values, typed, document, edit }));
   return readDesign([document]);
 }

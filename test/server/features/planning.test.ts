@@ -1,3 +1,4 @@
+import { TargetsPlanner } from '../../../src/server/features/targets';
 import { describe, expect, it } from 'vitest';
 import type { PlanAction, PlanActionResult, PlanValues } from '../../../src/protocol/planning';
 import { CapacityPlanner } from '../../../src/server/features/capacity';
@@ -15,7 +16,13 @@ describe('the buttons of the capacity and maintenance pages', () => {
     });
     const [document] = design.documents;
     if (!document) throw new Error('The design has no file.');
-    return runToEnd(planAction({ capacity, maintenance }, action, { values, document, edit }));
+    return runToEnd(
+      planAction({ targets: new TargetsPlanner(design, []), capacity, maintenance }, action, {
+        values,
+        document,
+        edit,
+      }),
+    );
   };
   it.each<readonly [PlanAction, PlanValues, RegExp]>([
     ['addMachines', { vmMemory: 16 }, /^\\n\\ngroup \\"NEW-1\\" \{ owner = \\"HV-02\\"/],

@@ -33,6 +33,7 @@ const colors: Readonly<Record<RowTone, string | undefined>> = {
 
 const pageCommands: Readonly<Record<NonNullable<SideBarRow['page']>, string>> = {
   tolerance: commands.verifyTolerance,
+  targets: commands.checkTargets,
   singlePoints: commands.findSinglePoints,
   capacity: commands.planCapacity,
   problems: 'workbench.panel.markers.view.focus',

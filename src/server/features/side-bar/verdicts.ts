@@ -1,6 +1,7 @@
 /** Calculates the verdicts of the side bar and runs the scenarios, in the background, for one version of a design. */
 
 import { runScenarioInSlices } from '../../../analysis/scenarios';
+import { hasTargets } from '../../../analysis/targets/misses';
 import type { Cluster } from '../../../model/cluster';
 import type { Scenario } from '../../../model/elements';
 import { capacitySummary } from '../../../presentation/capacity/verdict';
@@ -37,7 +38,7 @@ interface VerdictSources {
 }
 
 export class DesignVerdicts {
-  failures: readonly VerdictRow[] = [calculatingVerdict('tolerance'), calculatingVerdict('singlePoints')];
+  failures: readonly VerdictRow[];
   capacity = calculatingVerdict('capacity');
   /** By the keys of the scenarios. */
   readonly scenarios = new Map<string, ScenarioOutcome>();
@@ -48,6 +49,10 @@ export class DesignVerdicts {
     readonly cluster: Cluster,
     sources: VerdictSources,
   ) {
+    const names = (['targets', 'tolerance', 'singlePoints'] as const).filter(
+      (name) => name !== 'targets' || hasTargets(cluster),
+    );
+    this.failures = names.map(calculatingVerdict);
     const failed = (error: unknown): string => {
       sources.onError(error);
       return 'An internal error occurred. See the log.';
@@ -55,7 +60,7 @@ export class DesignVerdicts {
     void this.#awaitFailures(sources)
       .catch((error: unknown) => {
         const reason = failed(error);
-        this.failures = [skippedVerdict('tolerance', reason), skippedVerdict('singlePoints', reason)];
+        this.failures = names.map((name) => skippedVerdict(name, reason));
       })
       .then(sources.onChange);
     if (cluster.groups.all.length > maxUnasked.roles) {

@@ -1,0 +1,267 @@
+/** Changes of copies, replicas and times that might meet a target. None of them has been tried yet. */
+import { withValues } from '../../checks/edits/new-blocks';
+import { addProtection, protectWith } from '../../checks/edits/new-copies';
+import type { BlockAt } from '../../checks/edits/text';
+import { UnusedValues } from '../../checks/edits/unused-values';
+import {
+  durationUnits,
+  formatSize,
+  sizeUnits,
+  writeDuration,
+  writeSize,
+  writeSpeed,
+} from '../../language/schema/units';
+import { membersBehind } from '../../model/applications';
+import type { Cluster } from '../../model/cluster';
+import {
+  copiesOf,
+  type Copy,
+  type DataOwner,
+  dataOwnersOf,
+  destinationOf,
+  intervalOf,
+  replicationIntervals,
+  whyNotCopied,
+} from '../../model/copies';
+import type { Design } from '../../model/design';
+import { formatDuration } from '../../model/duration';
+import { runningMemory } from '../../model/memory';
+import { storageKeysOf } from '../../model/needs/storage';
+import { availabilityGroupOf } from '../../model/replicas';
+import { siteOf } from '../../model/sites';
+import { present, sumBy } from '../../util/arrays';
+import { capitalised, formatList, formatSome, paragraph } from '../../util/text';
+import { elementToRate } from '../availability/rates';
+import type { Remedy } from '../remedies/remedy';
+import { figureNames, largestOf, type SomeResults, targetNames } from './misses';
+import type { TargetResult } from './targets';
+import { formatHolders } from './wording';
+
+const { m, h, d } = durationUnits;
+
+/** Times that people agree on, ms. */
+const usualTimes = [5 * m, 10 * m, 15 * m, 30 * m, h, 2 * h, 4 * h, 8 * h, 12 * h, d];
+
+/** Mbit/s. */
+const usualSpeeds = [1000, 2000, 5000, 10_000, 25_000];
+
+function remedy(title: string, price: string, edits: Remedy['edits']): Remedy {
+  return { title, line: undefined, cost: 'setting', price, edits };
+}
+
+/** Returns the memory that the replicas of some virtual machines need, in bytes, rounded up to GB. */
+function memoryFor(owners: readonly DataOwner[]): number {
+  const bytes = sumBy(owners, (owner) => (owner.kind === 'virtual_machine' ? runningMemory(owner) : 0));
+  return Math.ceil(bytes / sizeUnits.GB) * sizeUnits.GB;
+}
+
+/** Returns the longest interval that meets an RPO. */
+function intervalFor(cluster: Cluster, kind: Copy['kind'], rpo_ms: number): number | undefined {
+  const possible = kind === 'replication' ? replicationIntervals(cluster) : usualTimes.filter((ms) => ms >= h);
+  return possible.findLast((ms) => ms <= rpo_ms);
+}
+
+function fasterReplicas(cluster: Cluster, owners: readonly DataOwner[]): readonly Remedy[] {
+  const keys = new Set(owners.flatMap((owner) => [...storageKeysOf(cluster, owner)]));
+  const replicated = [
+    ...cluster.disks.all
+      .filter(({ key }) => keys.has(key))
+      .map(({ name, replica }) => ({ name, replicas: present(replica) })),
+    ...owners.flatMap((owner) => (owner.kind === 'group' ? present(availabilityGroupOf(owner)) : [])),
+  ];
+  return [false, true].flatMap((isAutomatic) => {
+    const changes = replicated.map(({ name, replicas }) => ({
+      name,
+      edits: replicas.flatMap((replica) =>
+        withValues(replica, {
+          ...(!replica.isSynchronous && { mode: 'synchronous', lag: undefined }),
+          ...(isAutomatic && replica.values.failover_mode === 'manual' && { failover_mode: 'automatic' }),
+        }),
+      ),
+    }));
+    const names = formatSome(changes.filter(({ edits }) => edits.length > 0).map(({ name }) => name));
+    const title = `Replicate ${names} synchronously${isAutomatic ? ', with automatic failover' : ''}`;
+    const price = paragraph(
+      'Every write waits for the replica, so the link must be fast.',
+      isAutomatic && 'Nobody is asked before a failover.',
+    );
+    return {
+      ...remedy(
+        title,
+        price,
+        changes.flatMap(({ edits }) => edits),
+      ),
+      series: 'replicas',
+    };
+  });
+}
+
+/** Lets a copy hold all the owners, often enough; first without more memory on its server, then with it. */
+function extendedCopy(design: Design, copy: Copy, owners: readonly DataOwner[], rpo_ms: number): readonly Remedy[] {
+  const { cluster } = design;
+  const destination = destinationOf(cluster, copy);
+  if (!destination) return [];
+  const added = new Set(
+    owners.filter((owner) => !whyNotCopied(cluster, copy.kind, owner) && !copiesOf(cluster, owner).includes(copy)),
+  );
+  const steps: Remedy[] = [];
+  if (added.size > 0)
+    steps.push(
+      remedy(
+        `add ${formatHolders([...added])} to ${copy.name}`,
+        `space on ${destination.name}`,
+        protectWith(design, copy.name, [...added]),
+      ),
+    );
+  const interval = intervalOf(cluster, copy) > rpo_ms ? intervalFor(cluster, copy.kind, rpo_ms) : undefined;
+  if (interval !== undefined)
+    steps.push(
+      remedy(
+        `run ${copy.name} every ${formatDuration(interval)}`,
+        'more bandwidth',
+        withValues(copy, { interval: writeDuration(interval) }),
+      ),
+    );
+  const variants = [steps];
+  if (copy.kind === 'replication' && destination.kind === 'server') {
+    const isThere = (other: Copy): boolean =>
+      other.kind === 'replication' && destinationOf(cluster, other) === destination;
+    const needed = memoryFor(
+      dataOwnersOf(cluster).filter((owner) => added.has(owner) || copiesOf(cluster, owner).some(isThere)),
+    );
+    const lacking = needed - (destination.values.memory ?? Infinity);
+    const title = `give ${destination.name} ${formatSize(needed)} for replicas`;
+    if (lacking > 0)
+      variants.push([
+        ...steps,
+        remedy(title, `${formatSize(lacking)} more memory`, withValues(destination, { memory: writeSize(needed) })),
+      ]);
+  }
+  return variants.map((all) => ({
+    ...remedy(
+      capitalised(all.map(({ title }) => title).join(', and ')),
+      `That needs ${formatList(all.flatMap(({ price }) => present(price)))}.`,
+      all.flatMap(({ edits }) => edits),
+    ),
+    series: copy.kind,
+  }));
+}
+
+/** The new server is in a site without nodes, if the design has sites. */
+function newCopy(design: Design, kind: Copy['kind'], needed: readonly DataOwner[], rpo_ms: number): readonly Remedy[] {
+  const { cluster } = design;
+  const owners = needed.filter((owner) => !whyNotCopied(cluster, kind, owner));
+  if (owners.length === 0 || (kind === 'replication' && replicationIntervals(cluster).length === 0)) return [];
+  const unused = new UnusedValues(cluster);
+  const remote = cluster.sites.all.find(({ key }) => !cluster.nodes.all.some((node) => siteOf(cluster, node) === key));
+  const site = cluster.sites.all.length > 0 ? (remote?.name ?? unused.name('Recovery')) : undefined;
+  const where = site === undefined ? '' : ` in ${remote?.name ?? 'a further site'}`;
+  const [who, memory] = [formatHolders(owners), memoryFor(owners)];
+  const { usual, name, server, title, need } = {
+    backup: {
+      usual: d,
+      name: 'Backup',
+      server: { name: unused.name('BackupServer'), site },
+      title: `Back up ${who}`,
+      need: 'a backup server',
+    },
+    replication: {
+      usual: 5 * m,
+      name: 'ToStandby',
+      server: { name: unused.name('Standby'), site, memory: writeSize(memory) },
+      title: `Protect ${who} with Hyper-V Replica`,
+      need: `another server with ${formatSize(memory)} for replicas`,
+    },
+  }[kind];
+  const values = { interval: writeDuration(intervalFor(cluster, kind, Math.min(rpo_ms, usual)) ?? usual) };
+  const edits = addProtection(design, { kind, name: unused.name(name), values, server, owners });
+  return [{ ...remedy(title, `That needs ${need}${where}.`, edits), cost: 'hardware', series: kind }];
+}
+
+/** Shortens one term of the downtime by all that is too much. */
+function shorterParts(cluster: Cluster, { downtime: { way, fault }, targets }: TargetResult): readonly Remedy[] {
+  const excess = way.downtime.ms - targets.rto_ms;
+  if (!(excess > 0 && excess < Infinity)) return [];
+  return way.parts.flatMap(({ kind, ms }): readonly Remedy[] => {
+    const within = (
+      at: BlockAt | undefined,
+      attribute: string,
+      what: string,
+      price: string,
+      min_ms = 0,
+    ): readonly Remedy[] => {
+      const time = usualTimes.findLast((usual) => usual >= min_ms && usual <= ms - excess);
+      return at && time
+        ? [
+            remedy(
+              `${what} within ${formatDuration(time)}`,
+              price,
+              withValues(at, { [attribute]: writeDuration(time) }),
+            ),
+          ]
+        : [];
+    };
+    if (kind === 'reaction')
+      return within(cluster.settings, 'reaction_time', 'React', 'Somebody has to be on call at all hours.');
+    if (kind === 'repair' && fault)
+      return within(
+        elementToRate(cluster, fault),
+        'mttr',
+        `Repair or replace ${fault.name}`,
+        'That needs spare hardware or a service contract.',
+        h,
+      );
+    if (kind !== 'restore' || way.copy?.kind !== 'backup') return [];
+    const {
+      name,
+      values: { restore_speed = Infinity },
+    } = way.copy;
+    const speed = usualSpeeds.find((usual) => (ms * restore_speed) / usual <= ms - excess);
+    const price = 'The backup server, the network and the storage all have to reach that.';
+    return speed
+      ? [
+          remedy(
+            `Restore from ${name} at ${speed / 1000} Gbps`,
+            price,
+            withValues(way.copy, { restore_speed: writeSpeed(speed) }),
+          ),
+        ]
+      : [];
+  });
+}
+
+/** Returns the changes for some results with one cause, the cheapest first. */
+export function changesForTargets(design: Design, results: SomeResults): readonly Remedy[] {
+  const { cluster } = design;
+  const members = new Set(results.flatMap(({ holder }) => [...membersBehind(cluster, holder)]));
+  const owners = dataOwnersOf(cluster).filter((owner) => members.has(owner));
+  const slowest = largestOf(results, 'downtime');
+  const { rpo_ms } = slowest.targets;
+  const copies = [...cluster.backups.all, ...cluster.replications.all];
+  return [
+    ...fasterReplicas(cluster, owners),
+    ...copies.flatMap((copy) => extendedCopy(design, copy, owners, rpo_ms)),
+    ...shorterParts(cluster, slowest),
+    ...(slowest.status === 'unrecoverable' ? newCopy(design, 'backup', owners, rpo_ms) : []),
+    ...newCopy(design, 'replication', owners, rpo_ms),
+  ].filter(({ edits }) => edits.length > 0);
+}
+
+/** Raises the missed targets to their figures, in whole minutes or hours. Undefined if a figure is not known or has no end. */
+export function relaxedTargets(results: SomeResults): Remedy | undefined {
+  const [first] = results;
+  const missed = figureNames
+    .filter((figure) => first[figure].status !== 'met')
+    .map((figure) => {
+      const { ms, missing } = largestOf(results, figure)[figure].way[figure];
+      const step = ms > 2 * h ? h : m;
+      return { target: targetNames[figure], ms: missing ? Infinity : Math.ceil(ms / step) * step };
+    });
+  if (missed.some(({ ms }) => ms === Infinity)) return undefined;
+  const prefix = first.scope === 'disaster' ? 'disaster_' : '';
+  return remedy(
+    `Accept ${formatList(missed.map(({ target, ms }) => `an ${target.toUpperCase()} of ${formatDuration(ms)}`))}`,
+    `That applies to everything in ${first.tier.name}.`,
+    withValues(first.tier, Object.fromEntries(missed.map(({ target, ms }) => [prefix + target, writeDuration(ms)]))),
+  );
+}

@@ -1,0 +1,117 @@
+/** Finds the changes that would meet a missed target. All targets are checked again with each. */
+import { errorFindings } from '../../checks/check';
+import { editedDocument } from '../../checks/fix';
+import type { Finding } from '../../language/declaration';
+import { createDesignReader, type Design } from '../../model/design';
+import { unique } from '../../util/arrays';
+import { FailureSimulator } from '../failures/simulator';
+import type { Progress } from '../progress';
+import { rankOf, targetStatuses } from '../recovery/ways';
+import { HarmFinder } from '../remedies/harm';
+import { remediesToTry } from '../remedies/remedies';
+import type { Remedy } from '../remedies/remedy';
+import { fixesOfFindings } from '../remedies/settings';
+import { runResult } from '../result/result';
+import { changesForTargets, relaxedTargets } from './changes';
+import { type FigureName, figureNames, largestOf, resultKey, type SomeResults } from './misses';
+import { checkTargets, type TargetResult, type TargetsVerdict } from './targets';
+
+/** A change, and the results that it was made for, with it. */
+export interface TargetRemedy {
+  readonly remedy: Remedy;
+  readonly results: SomeResults;
+  /** `may_meet`: only facts are missing then. `helps`: a target is still missed. */
+  readonly effect: 'meets' | 'may_meet' | 'helps' | 'relaxes';
+}
+
+const maxRemedies = 3;
+
+/** Is positive if the status of a figure has become better. */
+function gainOf(before: TargetResult, after: TargetResult, figure: FigureName): number {
+  return targetStatuses.indexOf(after[figure].status) - targetStatuses.indexOf(before[figure].status);
+}
+
+/** A figure may grow as long as it meets its target. */
+function isWorse(before: TargetResult, after: TargetResult | undefined): boolean {
+  if (!after) return true;
+  return figureNames.some((figure) => {
+    const hasGrown =
+      after[figure].status !== 'met' && rankOf(after[figure].way, figure) > rankOf(before[figure].way, figure);
+    return (gainOf(before, after, figure) || -Number(hasGrown)) < 0;
+  });
+}
+
+function effectOf(results: SomeResults): TargetRemedy['effect'] {
+  if (results.every(({ status }) => status === 'met')) return 'meets';
+  const isOpen = (result: TargetResult, figure: FigureName): boolean =>
+    ['met', 'unknown'].includes(result[figure].status) || result[figure].way[figure].missing?.kind === 'mttr';
+  return results.every((result) => figureNames.every((figure) => isOpen(result, figure))) ? 'may_meet' : 'helps';
+}
+
+/** Settings come before hardware. No change of the failover brings destroyed data back. */
+function candidatesFor(design: Design, findings: readonly Finding[], missed: SomeResults): readonly Remedy[] {
+  const { way, actions } = largestOf(missed, 'downtime').downtime;
+  const run =
+    way.way === 'unrecoverable' || way.way === 'backup' ? undefined : new FailureSimulator(design.cluster).run(actions);
+  const all = [
+    ...changesForTargets(design, missed),
+    ...(run ? remediesToTry({ ...design, findings }, run, runResult(design.cluster, run)) : []),
+    ...fixesOfFindings({ findings }),
+  ];
+  const editsOf = ({ edits }: Remedy): unknown =>
+    edits.map(({ place, newText }) => [place.declaration.text, place.span.start, newText]);
+  return unique(unique(all, editsOf), ({ title }) => title).sort(
+    (left, right) => Number(left.cost === 'hardware') - Number(right.cost === 'hardware'),
+  );
+}
+
+/**
+ * Returns the changes for some results with one cause. None makes a target worse, causes an error or does harm. Those that
+ * only help are left out if another one does more, and relaxing the target comes last.
+ */
+export function* findTargetRemedies(
+  design: Design,
+  findings: readonly Finding[],
+  before: TargetsVerdict,
+  missed: SomeResults,
+): Generator<Progress, readonly TargetRemedy[], undefined> {
+  const reader = createDesignReader();
+  const harms = new HarmFinder(design.cluster);
+  const knownErrors = new Set(findings.filter(({ severity }) => severity === 'error').map(({ code }) => code));
+
+  function* resultsWith(
+    { edits }: Remedy,
+    progress: Progress,
+  ): Generator<Progress, SomeResults | undefined, undefined> {
+    const changed = reader.read(design.documents.map((document) => editedDocument(document, edits)));
+    yield progress;
+    if (errorFindings(changed).some(({ code }) => !knownErrors.has(code))) return undefined;
+    const work = checkTargets(new FailureSimulator(changed.cluster));
+    let step = work.next();
+    for (; !step.done; step = work.next()) yield progress;
+    const after = new Map(step.value.results.map((result) => [resultKey(result), result]));
+    if (before.results.some((result) => isWorse(result, after.get(resultKey(result))))) return undefined;
+    const now = (result: TargetResult): TargetResult => after.get(resultKey(result)) ?? result;
+    const helps = missed.some((result) => figureNames.some((figure) => gainOf(result, now(result), figure) > 0));
+    if (!helps || (yield* harms.isHarmful(changed.cluster, progress))) return undefined;
+    return [now(missed[0]), ...missed.slice(1).map(now)];
+  }
+
+  const candidates = candidatesFor(design, findings, missed);
+  const total = candidates.length + 1;
+  const [enough, helping]: [TargetRemedy[], TargetRemedy[]] = [[], []];
+  for (const [done, remedy] of candidates.entries()) {
+    const isSameSeries = (other: TargetRemedy): boolean =>
+      remedy.series !== undefined && other.remedy.series === remedy.series;
+    if (enough.length === maxRemedies || enough.some(isSameSeries)) continue;
+    const results = yield* resultsWith(remedy, { done, total });
+    if (!results) continue;
+    const effect = effectOf(results);
+    if (effect !== 'helps') enough.push({ remedy, results, effect });
+    else if (!helping.some(isSameSeries)) helping.push({ remedy, results, effect });
+  }
+  const found = enough.length > 0 ? enough : helping.slice(0, maxRemedies);
+  const remedy = relaxedTargets(missed);
+  const results = remedy && (yield* resultsWith(remedy, { done: total - 1, total }));
+  return results && effectOf(results) === 'meets' ? [...found, { remedy, results, effect: 'relaxes' }] : found;
+}

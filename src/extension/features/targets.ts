@@ -1,0 +1,8 @@
+/** *Check Recovery Targets*: holds everything that has a tier to its RTO and RPO. */
+import type { PlanPageOptions } from '../shared/plan-page';
+
+export const targetsPlan: PlanPageOptions = {
+  parts: ['targets', 'remedies'],
+  actions: ['addTiers', 'setFact', 'applyRemedy', 'stepThroughCase'],
+  parseValues: ({ row }) => (typeof row === 'string' ? { row } : {}),
+};

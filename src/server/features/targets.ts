@@ -1,0 +1,106 @@
+/** Calculates the page *Targets*, and what its buttons do. */
+import { FailureSimulator } from '../../analysis/failures/simulator';
+import { maxTestedMachines } from '../../analysis/rules/change-tester';
+import { resultKey, targetsOfDesign } from '../../analysis/targets/misses';
+import { findTargetRemedies, type TargetRemedy } from '../../analysis/targets/remedies';
+import type { TargetsVerdict } from '../../analysis/targets/targets';
+import { addFirstTiers, possibleHolders, tierAttributes, type TypedTier } from '../../checks/edits/first-tiers';
+import { withValues } from '../../checks/edits/new-blocks';
+import { readTyped } from '../../checks/edits/properties/typed-values';
+import type { Finding } from '../../language/declaration';
+import { attributeSchema, blocks } from '../../language/schema/schema';
+import type { Design } from '../../model/design';
+import { factFields, factsByLabel, firstTiersView, offerOf } from '../../presentation/targets/offers';
+import { resultsByRow, targetsView } from '../../presentation/targets/table';
+import { describeDesignErrors } from '../../presentation/targets/verdict';
+import type { RemediesAnswer, TargetsAction, TargetsAnswer, TargetsValues } from '../../protocol/targets';
+import { subjectKey } from '../../run/trace';
+import { createCache, fieldEdit, type PlanActions, planOutdated, type PlanWork } from './planner';
+
+/** Keeps the answers for one version of a design. */
+export class TargetsPlanner {
+  readonly #verdict = createCache<TargetsVerdict | undefined>();
+  readonly #remedies = createCache<readonly TargetRemedy[]>();
+
+  constructor(
+    readonly design: Design,
+    readonly findings: readonly Finding[],
+  ) {}
+
+  verdict(): PlanWork<TargetsVerdict | undefined> {
+    return this.#verdict(null, () => targetsOfDesign(new FailureSimulator(this.design.cluster)));
+  }
+
+  *view(): PlanWork<TargetsAnswer> {
+    const { cluster } = this.design;
+    const found = yield* this.verdict();
+    if (!found) return firstTiersView(cluster);
+    return {
+      part: 'targets',
+      ...targetsView(cluster, found, describeDesignErrors(this.findings)),
+      fields: factFields(cluster, found),
+    };
+  }
+
+  /** Returns the remedies for a row, by default the worst. A large design is only searched on request. */
+  *remedies(key: string | undefined): PlanWork<{ readonly row: string; readonly found: readonly TargetRemedy[] }> {
+    const { design, findings } = this;
+    const verdict = yield* this.verdict();
+    const rows = verdict ? resultsByRow(verdict) : [];
+    const isSmall = design.cluster.virtualMachines.all.length <= maxTestedMachines;
+    const missed = rows.find(([first]) => resultKey(first) === key) ?? (isSmall ? rows[0] : undefined);
+    if (!verdict || !missed || missed[0].status === 'met' || missed[0].status === 'unknown')
+      return { row: '', found: [] };
+    const row = resultKey(missed[0]);
+    return { row, found: yield* this.#remedies(row, () => findTargetRemedies(design, findings, verdict, missed)) };
+  }
+
+  *offers(values: TargetsValues): PlanWork<RemediesAnswer> {
+    const { row, found } = yield* this.remedies(values.row);
+    return { part: 'remedies', row, offers: found.map(offerOf) };
+  }
+}
+
+export const targetsActions: PlanActions<TargetsAction, TargetsPlanner> = {
+  *addTiers(planner, context) {
+    const { firstTiers } = yield* planner.view();
+    const [{ design }, { texts = [] }, columns] = [planner, context, tierAttributes.length + 1];
+    if (firstTiers?.tiers.length !== texts.length / columns) return planOutdated;
+    const tiers = firstTiers.tiers.map(({ name }, index): TypedTier => {
+      const own = texts.slice(index * columns, (index + 1) * columns);
+      const key = own.pop();
+      return {
+        name,
+        texts: own,
+        holder: key === 'others' ? key : possibleHolders(design.cluster).find((holder) => subjectKey(holder) === key),
+      };
+    });
+    const change = addFirstTiers(design, tiers);
+    return 'refused' in change ? change : fieldEdit(design, change.edits, context);
+  },
+  *setFact(planner, context) {
+    const [label = '', text = ''] = context.texts ?? [];
+    const { cluster } = planner.design;
+    const verdict = yield* planner.verdict();
+    const facts = verdict && factsByLabel(verdict).get(label);
+    const schema = facts && attributeSchema(blocks[facts[0].element.kind], facts[0].kind);
+    if (!schema) return planOutdated;
+    const value = readTyped(text, schema, { cluster, keyword: facts[0].element.kind, candidates: cluster.sites.all });
+    if ('refused' in value) return value;
+    return fieldEdit(
+      planner.design,
+      facts.flatMap(({ kind, element }) => withValues(element, { [kind]: value.written })),
+      context,
+    );
+  },
+  *applyRemedy(planner, context) {
+    const [row, title] = context.texts ?? [];
+    const chosen = (yield* planner.remedies(row)).found.find(({ remedy }) => remedy.title === title);
+    return chosen ? fieldEdit(planner.design, chosen.remedy.edits, context) : planOutdated;
+  },
+  *stepThroughCase(planner, { texts: [row, index] = [] }) {
+    const { sections } = yield* planner.view();
+    const chosen = sections.flatMap(({ rows }) => rows).find(({ key }) => key === row)?.cases[Number(index)];
+    return chosen ? { kind: 'simulate', name: chosen.title, text: null, actions: chosen.actions } : planOutdated;
+  },
+};

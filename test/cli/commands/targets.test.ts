@@ -1,0 +1,105 @@
+import { describe, expect, it } from 'vitest';
+import { simulationFindings } from '../../../src/analysis/rules/rules';
+import { compareSafety } from '../../../src/analysis/tolerance/safer';
+import { designsVerdict } from '../../../src/presentation/compare-designs';
+import { designsView } from '../../../src/presentation/compare-table';
+import { simulateSingleFaults } from '../../../src/presentation/overview';
+import { runToEnd } from '../../../src/util/slices';
+import { clusterOf, designOf } from '../../support/design';
+import { tiered, tieredDesign } from '../../support/tiered-design';
+import { run } from '../run';
+
+describe('hacluster targets', () => {
+  it.each([
+    ['met', 0, 'good', 'Shop meets its targets', []],
+    [
+      'slowFailover',
+      1,
+      'bad',
+      'Shop misses its targets if H1 fails',
+      ['3m: Shop misses the RTO of Gold: it is down for 5 min 41 s if H1 fails.'],
+    ],
+    [
+      'oldBackup',
+      1,
+      'bad',
+      'Shop misses its targets if SAN is lost',
+      ['4h: Shop misses the RPO of Gold: it loses up to 1 d of data if SAN is lost.'],
+    ],
+    [
+      'noSpeed',
+      1,
+      'warning',
+      'Shop may miss its targets',
+      ['5d: Shop may miss the RTO of Gold. The design does not say how fast Nightly restores.'],
+    ],
+    [
+      'noCopy',
+      1,
+      'bad',
+      'Shop cannot be recovered if SAN is lost',
+      ['5d: Shop cannot be recovered: it has no copy left if SAN is lost.'],
+    ],
+  ] as const)(
+    'agrees with the Overview, the side bar, the report and the warning: %s',
+    async (name, status, tone, headline, warnings) => {
+      const text = tieredDesign(tiered[name]);
+      const outcome = await run(['targets', '-'], text);
+      expect([outcome.status, outcome.stdout.split('.')[0]]).toEqual([status, headline]);
+      const { overview, sideBar } = runToEnd(simulateSingleFaults(designOf(text)));
+      expect([overview.verdict?.title, sideBar[0]?.page, sideBar[0]?.tone]).toEqual([headline, 'targets', tone]);
+      expect((await run(['export', '-', '--to', 'markdown'], text)).stdout).toContain(headline);
+      const found = runToEnd(simulationFindings(designOf(text))).filter(({ code }) => code === 'design/target-not-met');
+      expect(
+        found.map(
+          ({ place: { declaration, span }, message }) => `${declaration.text.slice(span.start, span.end)}: ${message}`,
+        ),
+      ).toEqual(warnings);
+    },
+  );
+
+  it.each([
+    ['noSpeed', { ms: null, way: 'backup' }, { ms: 86_400_000, way: 'backup' }],
+    ['noCopy', { ms: null, way: 'unrecoverable' }, { ms: null, fault: { kind: 'storage', name: 'SAN' } }],
+  ] as const)('writes null for a figure that is no number: %s', async (name, downtime, data_loss) => {
+    const { stdout } = await run(['targets', '-', '--format', 'json'], tieredDesign(tiered[name]));
+    expect(JSON.parse(stdout)).toMatchObject({
+      results: [
+        { scope: 'component', status: 'met' },
+        { downtime, data_loss },
+      ],
+    });
+  });
+
+  it('gives an example that works if nothing has a tier', async () => {
+    const text = tieredDesign(tiered.noTiers)
+      .replace(/^defaults.*/m, '')
+      .replaceAll(/^node H\d/gm, '$& { memory = 64GB }');
+    const { status, stderr } = await run(['targets', '-'], text);
+    expect(status).toBe(2);
+    expect((await run(['targets', '-'], text + stderr.slice(stderr.indexOf('tier Gold')))).stdout).toContain(
+      'unrecoverable',
+    );
+  });
+
+  it.each(['text', 'json'])('names the errors of a design in %s', async (format) => {
+    const text = `${tieredDesign()}group X { virtual_machine X { memory = 1GB  vhd "C:/ClusterStorage/None/x.vhdx" { size = 1GB } } }`;
+    expect((await run(['targets', '-', '--format', format], text)).stdout).toContain('The design has 1 error');
+  });
+});
+
+it('met targets are not green if a node is not survived', () => {
+  const text = `${tieredDesign()}group Big { owner = H3  priority = low  virtual_machine Big { memory = 90GB  vhd "C:/ClusterStorage/V/b.vhdx" { size = 1GB } } }`;
+  const { overview } = runToEnd(simulateSingleFaults(designOf(text.replace('node H3', 'node H3 { memory = 128GB }'))));
+  expect(overview.verdict).toMatchObject({
+    state: 'failed',
+    title: expect.stringMatching(/^Meets its targets, but does not survive/) as string,
+  });
+});
+
+it('a comparison shows the targets of both designs', () => {
+  const comparison = runToEnd(compareSafety(clusterOf(tieredDesign(tiered.notCopied)), clusterOf(tieredDesign())));
+  const names = { a: 'A', b: 'B' };
+  expect(designsVerdict(comparison, names).title).toBe('Only B meets its targets');
+  expect(designsView(comparison, names).rows[0]).toMatchObject({ a: { state: 'failed' }, b: { state: 'online' } });
+});

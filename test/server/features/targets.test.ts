@@ -1,0 +1,117 @@
+import { describe, expect, it } from 'vitest';
+import { checkDesign } from '../../../src/checks/check';
+import { readDesign } from '../../../src/model/design';
+import { tierHoldersOf } from '../../../src/model/tiers';
+import type { TargetsAction } from '../../../src/protocol/targets';
+import type { PlanActionContext } from '../../../src/server/features/planner';
+import { targetsActions, TargetsPlanner } from '../../../src/server/features/targets';
+import { runToEnd } from '../../../src/util/slices';
+import { documentOf } from '../../support/design';
+import { tiered, tieredDesign, type TieredOptions } from '../../support/tiered-design';
+
+function pageOf(text: string) {
+  const document = documentOf(text);
+  const design = readDesign([document]);
+  const planner = new TargetsPlanner(design, checkDesign(design));
+  /** Returns the changed text, or the refusal. */
+  const act = (action: TargetsAction, ...texts: readonly string[]): string => {
+    let changed = document;
+    const edit: PlanActionContext['edit'] = (edits) => {
+      changed = edits
+        .toSorted(
+          ({ range: { start: left } }, { range: { start: right } }) =>
+            left.line - right.line || left.character - right.character,
+        )
+        .reduceRight((all, { range, newText }) => all.change(range, newText), document);
+      return { kind: 'edit', files: [] };
+    };
+    const work = targetsActions[action](planner, { values: {}, texts, document, edit });
+    const result = Symbol.iterator in work ? runToEnd(work) : work;
+    return 'refused' in result ? result.refused : changed.text();
+  };
+  return { planner, act, view: runToEnd(planner.view()) };
+}
+
+describe('the remedies of a missed target', () => {
+  const replica = 'Protect WEB and DB with Hyper-V Replica';
+  it.each<readonly [string, TieredOptions, readonly string[]]>([
+    ['nothing is missed', tiered.met, []],
+    ['a slow failover', tiered.slowFailover, ['Resiliency period of 10 s instead of 4 min', 'Accept an RTO of 6 min']],
+    [
+      'a slow restore',
+      tiered.slowRestore,
+      ['Repair or replace SAN within 4 h', 'Restore from Nightly at 2 Gbps', replica, 'Accept an RTO of 11 h'],
+    ],
+    ['an old backup', tiered.oldBackup, ['Run Nightly every 4 h', replica, 'Accept an RPO of 1 d']],
+    ['both targets', tiered.strict, [replica, 'Accept an RTO of 11 h and an RPO of 1 d']],
+    ['an unused backup', tiered.notCopied, ['Add WEB and DB to Nightly', replica]],
+    ['no copy', tiered.noCopy, ['Back up WEB and DB', replica]],
+    ['a small replica server', tiered.smallStandby, ['Give DR 48 GB for replicas']],
+    ['small nodes', tiered.smallNodes, ['Give all nodes 64 GB', 'Add node H4']],
+    [
+      'an asynchronous replica',
+      {
+        gold: 'rto = 15m',
+        roles: '',
+        copies: 'storage SAN2 { kind = sas }',
+        disk: 'replica SAN2 { mode = asynchronous  lag = 5m }',
+      },
+      ['Replicate CSV synchronously', 'Accept an RTO of 1 h 2 min and an RPO of 5 min'],
+    ],
+    [
+      'a restore that would delay another',
+      {
+        roles: '',
+        copies: `server NAS\nbackup Nightly { destination = NAS  restore_speed = 1Gbps }
+tier Tight { rto = 15m  disaster_rto = 9h  disaster_rpo = 1d }
+group ERP { tier = Tight  protected_by = [Nightly]  virtual_machine ERP { memory = 1GB  vhd "C:/ClusterStorage/V/E.vhdx" { size = 9GB } } }`,
+      },
+      ['Back up WEB and DB', replica],
+    ],
+  ])('for %s do what they say', (_, options, titles) => {
+    const { planner, act } = pageOf(tieredDesign(options));
+    const { row, offers } = runToEnd(planner.offers({}));
+    expect(offers.map(({ title }) => title)).toEqual(titles);
+    for (const { title, effect } of offers)
+      expect(pageOf(act('applyRemedy', row, title)).view.verdict.state, title).toBe(
+        effect === 'may_meet' ? 'pending' : 'online',
+      );
+  });
+});
+
+describe('the field of a missing fact', () => {
+  it.each([
+    ['noSpeed', '200 MB/s', 'restore_speed = 1600Mbps'],
+    ['noSpeed', 'fast', 'Type a speed'],
+    ['noRepairTime', '1 day', 'kind = sas  mttr = 1d'],
+    ['noRepairTime', '8', 'Add a unit'],
+  ] as const)('%s: %s gives %s', (name, typed, expected) => {
+    const { view, act } = pageOf(tieredDesign(tiered[name]));
+    expect(view.fields).toHaveLength(1);
+    expect(act('setFact', view.fields[0]?.label ?? '', typed)).toContain(expected);
+  });
+});
+
+describe('the first tiers', () => {
+  const submit = (options: TieredOptions, change = (texts: string[]) => texts): string => {
+    const { view, act } = pageOf(tieredDesign(options));
+    return act('addTiers', ...change(view.firstTiers?.tiers.flatMap(({ texts }) => texts) ?? []));
+  };
+
+  it.each([
+    ['are added', tiered.noTiers, 'Gold Rest Rest Rest'],
+    ['are those that the design declares', { shop: '' }, 'Gold Gold Gold Gold'],
+  ])('%s', (_, options, tiers) => {
+    const { design, findings } = pageOf(submit(options)).planner;
+    expect([...tierHoldersOf(design.cluster).values()].map(({ name }) => name).join(' ')).toBe(tiers);
+    expect(findings.filter(({ severity }) => severity === 'error')).toEqual([]);
+  });
+
+  it.each([
+    [0, '', /^Gold needs an RTO/],
+    [7, 'soon', /^Silver, .*: Type a time/],
+    [9, 'others', /^Two tiers/],
+  ])('refuse field %i as "%s"', (index, text, message) => {
+    expect(submit(tiered.noTiers, (texts) => texts.with(index, text))).toMatch(message);
+  });
+});

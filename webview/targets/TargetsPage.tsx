@@ -1,0 +1,177 @@
+/** The page *Targets*: downtime and lost data beside their targets, and for the selected row its sum and remedies. */
+import type { ComponentChildren, VNode } from 'preact';
+import type { TargetCase, TargetCell, TargetOffer, TargetRow, TargetSection } from '../../src/protocol/targets';
+import { Assumptions } from '../shared/Assumptions';
+import { Button, LinkButton } from '../shared/controls';
+import { StateGlyph } from '../shared/drawing';
+import { Icon } from '../shared/icons';
+import { type PlanHost, usePlan } from '../shared/plan-state';
+import { PlanPage } from '../shared/planning';
+import { type Act, Fact, FirstTiers } from './Forms';
+import './targets.css';
+
+function isMissed({ status }: TargetCell | TargetRow): boolean {
+  return status === 'missed' || status === 'unrecoverable';
+}
+
+function Figure(cell: TargetCell): VNode {
+  const { status, text, target } = cell;
+  return (
+    <>
+      <td>
+        <span class={isMissed(cell) ? 'target-figure missed' : 'target-figure'}>
+          <span role="img" aria-label={status}>
+            {status === 'unknown' ? (
+              <Icon name="warning" size={14} />
+            ) : (
+              <StateGlyph state={isMissed(cell) ? 'failed' : 'online'} />
+            )}
+          </span>
+          {text}
+        </span>
+      </td>
+      <td class="quiet">{target}</td>
+    </>
+  );
+}
+
+function Case({ title, parts, text, actions, onStep }: TargetCase & { readonly onStep: () => void }): VNode {
+  return (
+    <div>
+      <header>
+        <b>{title}</b>
+        {actions.length > 0 && <LinkButton onClick={onStep}>Step Through</LinkButton>}
+      </header>
+      {parts.length > 0 && (
+        <ol aria-label="Parts of the downtime">
+          {parts.map((part) => (
+            <li key={part.text} style={{ flexGrow: 1 + 100 * part.share }}>
+              {part.text}
+            </li>
+          ))}
+        </ol>
+      )}
+      {text !== '' && <p>{text}</p>}
+    </div>
+  );
+}
+
+function Offers({
+  offers,
+  apply,
+}: {
+  readonly offers: readonly TargetOffer[];
+  readonly apply: (title: string) => void;
+}): VNode {
+  if (offers.length === 0) return <p>None of the changes that were tried helps.</p>;
+  const preferred = offers.findIndex(({ effect }) => effect === 'meets');
+  return (
+    <ul aria-label="Changes that were tried">
+      {offers.map(({ title, text, effect }, index) => (
+        <li key={title}>
+          <div>
+            {title}
+            <p>{text}</p>
+          </div>
+          {effect === 'relaxes' ? (
+            <LinkButton onClick={() => apply(title)}>Change Target</LinkButton>
+          ) : (
+            <Button primary={index === preferred} title={title} onClick={() => apply(title)}>
+              Apply
+            </Button>
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+interface SectionProps extends TargetSection {
+  readonly selected: TargetRow | undefined;
+  readonly select: (key: string) => void;
+  /** The details of the selected row. */
+  readonly children: ComponentChildren;
+}
+
+function Section({ title, remark, rows, selected, select, children }: SectionProps): VNode {
+  return (
+    <section class="targets">
+      <h3>
+        {title} <span>{remark}</span>
+      </h3>
+      <table aria-label={title}>
+        <thead>
+          <tr>
+            <td />
+            {['Downtime', 'RTO', 'Data loss up to', 'RPO'].map((head) => (
+              <th key={head}>{head}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.flatMap((row) => [
+            <tr key={row.key} class="target-row" onClick={() => select(row.key)}>
+              <th scope="row">
+                <button type="button" aria-expanded={row === selected}>
+                  {row.label} <span class="quiet">{row.tier}</span>
+                </button>
+              </th>
+              <Figure {...row.downtime} />
+              <Figure {...row.dataLoss} />
+            </tr>,
+            row === selected && (
+              <tr key="details">
+                <td colSpan={5}>{children}</td>
+              </tr>
+            ),
+          ])}
+        </tbody>
+      </table>
+    </section>
+  );
+}
+
+export function TargetsPage({ host }: { readonly host: PlanHost }): VNode {
+  const [shown, change] = usePlan(host);
+  const { targets, remedies } = shown.answers;
+  const act: Act = (action, ...texts) => host.send({ type: 'act', action, texts });
+  const rows = targets?.sections.flatMap((section) => section.rows) ?? [];
+  const selected = rows.find(({ key }) => key === shown.values?.row) ?? rows.find(isMissed);
+  const remediesOf = ({ key }: TargetRow): VNode => {
+    if (remedies?.row === key)
+      return <Offers offers={remedies.offers} apply={(title) => act('applyRemedy', key, title)} />;
+    return (
+      <p>
+        {shown.isWorking ? (
+          'Trying changes…'
+        ) : (
+          <LinkButton onClick={() => change({ row: key })}>Try Changes</LinkButton>
+        )}
+      </p>
+    );
+  };
+  return (
+    <PlanPage host={host} shown={shown} verdict={targets?.verdict} waiting="Simulating each failure…">
+      {targets?.firstTiers && (
+        <FirstTiers key={JSON.stringify(targets.firstTiers.tiers)} {...targets.firstTiers} act={act} />
+      )}
+      {targets?.fields.map((field) => (
+        <Fact key={field.label} {...field} act={act} />
+      ))}
+      {targets?.sections.map((section) => (
+        <Section key={section.title} {...section} selected={selected} select={(row) => change({ row })}>
+          {selected && (
+            <div class="target-details">
+              {selected.cases.map((worst, index) => (
+                <Case key={index} {...worst} onStep={() => act('stepThroughCase', selected.key, String(index))} />
+              ))}
+              {selected.names !== '' && <p>In this row: {selected.names}.</p>}
+              {isMissed(selected) && remediesOf(selected)}
+            </div>
+          )}
+        </Section>
+      ))}
+      <Assumptions assumptions={targets?.assumptions ?? []} />
+    </PlanPage>
+  );
+}
