@@ -59,6 +59,7 @@ describe('the tools', () => {
     ['check', 'a missing file', { path: 'no.hacluster' }, /^ERROR cannot read no\.hacluster/],
     ['check', 'a page too many', { ...lab, page: 2 }, /^ERROR .*only 1 page/],
     ['capacity', 'an option that writes', { ...lab, write: true }, /^ERROR .*"write"/],
+    ['targets', 'no tier', { text: 'cluster C\nnode A { memory = 8GB }' }, /^ERROR .*has a tier/],
     ['verify', 'an unknown kind', { ...lab, kinds: 'rain' }, /^ERROR .*Expected kinds/],
     ['simulate', 'an unknown node', { ...lab, at: ['fail node LAB-9'] }, /^ERROR .*LAB-9/],
     ['language', 'an unknown block', { block: 'vm' }, /^ERROR .*Available: .*virtual_machine/],
@@ -80,6 +81,7 @@ describe('the tools', () => {
     ['verify', 'a pool', { text: example('hyper-converged') }, /^HCI-CLUSTER survives any one node or rack(?!.*(?:Pool|Volume))/],
     ['verify', 'tolerates = 2', { text: labText.replace('tolerates = 1', 'tolerates = 2') }, /^LAB-CLUSTER does not survive .* together/],
     ['verify', 'options', { ...lab, failures: 1, moves: true }, /^LAB-CLUSTER survives any one node\.[^]*moves tested/],
+    ['targets', 'a miss', { text: `${labText}tier Gold { rto = 1s }\napplication Till { needs = SQL-01  tier = Gold }` }, /^Till cannot be recovered/],
     ['capacity', 'options', { ...lab, growth: 20, 'host-memory': '256GB' }, /^With 20% growth, you need 2 nodes of 256 GB/],
   ])('%s with %s', async (tool, _, input, expected) => {
     const answer = await askTool(client, tool, input);

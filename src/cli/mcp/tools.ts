@@ -59,6 +59,12 @@ export const designTools: readonly DesignTool[] = [
     defaultCall: (file) => ({ command: 'overview', file }),
   },
   {
+    name: 'targets',
+    title: 'Test recovery targets',
+    description: 'Says whether a .hacluster design meets the targets of its tiers (RTO, RPO), and why not.',
+    options: [],
+  },
+  {
     name: 'capacity',
     title: 'Plan the capacity of a cluster',
     description:

@@ -6,7 +6,7 @@ import { run } from '../run';
 
 const example = /~~~hacluster\n([^]*?)~~~/.exec(languageGuide())?.[1];
 
-it.each(['check - --max-warnings 0', 'test - --strict', 'verify - --strict'])(
+it.each(['check - --max-warnings 0', 'test - --strict', 'verify - --strict', 'targets -'])(
   'the example of the guide passes %s',
   async (line) => {
     const { status, stdout } = await run(line.split(' '), example);
