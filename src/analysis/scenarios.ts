@@ -9,6 +9,7 @@ import { candidatesOf, type PlacementHistory } from '../run/placements';
 import { declaredSubjects, findSubject, type DeclaredSubject } from '../run/subjects';
 import { causesOf, type Run, type Subject, type SubjectKind, type TraceEvent } from '../run/trace';
 import { simulateInSlices, type RunProgress } from '../simulation/simulate';
+import { memoize } from '../util/memoize';
 import { runToEnd } from '../util/slices';
 
 /** The result of a scenario: its run, with the verdicts; or why it cannot be run, with the place of the problem. */
@@ -74,8 +75,6 @@ const isListed: Readonly<Record<SubjectKind, boolean>> = {
 // `Object.keys` does not keep the type of the keys.
 const order = (Object.keys(isListed) as SubjectKind[]).filter((kind) => isListed[kind]);
 
-const known = new WeakMap<Cluster, readonly CoverableElement[]>();
-
 function rowOf(cluster: Cluster, kind: SubjectKind): readonly DeclaredSubject[] {
   if (kind === 'virtual_machine') return cluster.virtualMachines.all.filter(({ group }) => group === '');
   if (kind === 'resource') return cluster.resources.all.filter(({ isImplied }) => isImplied !== true);
@@ -92,11 +91,7 @@ function collect(cluster: Cluster): readonly CoverableElement[] {
  * The elements of a design that a run can be about, each once, by kind and in the order of the file. A virtual machine in a group is
  * listed as its resource, without the resources it implies. Computed once for each version of a design.
  */
-export function coverableElements(cluster: Cluster): readonly CoverableElement[] {
-  const found = known.get(cluster) ?? collect(cluster);
-  known.set(cluster, found);
-  return found;
-}
+export const coverableElements = memoize(collect);
 
 /**
  * Returns the keys of the declarations of a subject. A virtual machine, also as a node of a guest cluster, can be

@@ -2,6 +2,7 @@
 
 import type { Finding } from '../language/declaration';
 import type { Cluster } from '../model/cluster';
+import { memoize } from '../util/memoize';
 import { allGroupsIn, machinesIn } from './queries/elements';
 import { checksFor } from './rule-index';
 import { checkDeclaration, designWithFacts } from './run-rules';
@@ -30,11 +31,5 @@ function findWarnings(cluster: Cluster): readonly Finding[] {
   );
 }
 
-const known = new WeakMap<Cluster, readonly Finding[]>();
-
 /** Returns those about roles and virtual machines that the design does not hide. They are found once. */
-export function startWarnings(cluster: Cluster): readonly Finding[] {
-  const warnings = known.get(cluster) ?? findWarnings(cluster);
-  known.set(cluster, warnings);
-  return warnings;
-}
+export const startWarnings = memoize(findWarnings);

@@ -1,5 +1,6 @@
 /** Finds the declaration of an element from an event, a name or a position in the text. */
 
+import { memoize } from '../util/memoize';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import type { Declaration } from '../language/declaration';
 import { spanTouches } from '../language/span';
@@ -115,17 +116,11 @@ function indexDeclarations(cluster: Cluster): DeclarationIndex {
   };
 }
 
-const known = new WeakMap<Cluster, DeclarationIndex>();
-
 /**
  * Returns the index of a design's elements, cached for each design. If a name is declared twice, the first declaration
  * is found.
  */
-export function declarationIndexOf(cluster: Cluster): DeclarationIndex {
-  const declarations = known.get(cluster) ?? indexDeclarations(cluster);
-  known.set(cluster, declarations);
-  return declarations;
-}
+export const declarationIndexOf = memoize(indexDeclarations);
 
 /** Keywords that can precede a name in an expression, and the kind they stand for. Some kinds have several keywords. */
 export const kindWords: Readonly<Record<string, SubjectKind>> = {

@@ -1,5 +1,6 @@
 /** Applications: their members, what each member stands for, and the order in which they build on each other. */
 import { append, distinct, present } from '../util/arrays';
+import { memoize } from '../util/memoize';
 import type { Cluster } from './cluster';
 import type { Application, Group, GuestCluster, NlbCluster, Server, VirtualMachine, Workload } from './elements';
 import { guestOf, membersOf } from './guest-clusters';
@@ -46,13 +47,7 @@ function createIndex(cluster: Cluster): ApplicationIndex {
   return { ordered: distinct([...ordered, ...all]), needs };
 }
 
-const indexes = new WeakMap<Cluster, ApplicationIndex>();
-
-function indexOf(cluster: Cluster): ApplicationIndex {
-  const index = indexes.get(cluster) ?? createIndex(cluster);
-  indexes.set(cluster, index);
-  return index;
-}
+const indexOf = memoize(createIndex);
 
 /** Returns the applications, each after those that it needs. */
 export function applicationsInOrder(cluster: Cluster): readonly Application[] {

@@ -1,5 +1,6 @@
 /** SMB file shares: the disks that are shares, and who serves the share in a path. */
 
+import { memoize } from '../util/memoize';
 import type { Cluster } from './cluster';
 import type { ClusterNode, Disk, Group, Server, Storage, VirtualMachine } from './elements';
 
@@ -33,19 +34,13 @@ function computerNamesOf({ key, resources }: Group): readonly string[] {
   });
 }
 
-const rolesByCluster = new WeakMap<Cluster, ReadonlyMap<string, Group>>();
-
 /** Returns the roles of the cluster and its guest clusters by their computer names. */
-function rolesByComputerName(cluster: Cluster): ReadonlyMap<string, Group> {
-  const known = rolesByCluster.get(cluster);
-  if (known) return known;
+const rolesByComputerName = memoize((cluster: Cluster): ReadonlyMap<string, Group> => {
   const isNamed = ({ resources }: Group): boolean =>
     resources.some(({ kind }) => kind === 'network_name' || kind === 'file_server' || kind === 'ip_address');
   const groups = [...cluster.groups.all, ...cluster.guestClusters.all.flatMap((guest) => guest.groups)].filter(isNamed);
-  const roles = new Map(groups.toReversed().flatMap((group) => computerNamesOf(group).map((name) => [name, group])));
-  rolesByCluster.set(cluster, roles);
-  return roles;
-}
+  return new Map(groups.toReversed().flatMap((group) => computerNamesOf(group).map((name) => [name, group])));
+});
 
 /** Returns the keys that the computer in a path `\\server\share` can have: with its domain, and without. */
 export function computerKeysIn(path: string): readonly [string, string] {

@@ -5,6 +5,7 @@
 import type { Declaration } from '../language/declaration';
 import { endOfLine } from '../language/span';
 import type { Block } from '../language/tree';
+import { memoize } from '../util/memoize';
 import type { Defaults } from './bind/read-values';
 import type { Cluster } from './cluster';
 import { attributeItemsOf } from './elements';
@@ -17,11 +18,12 @@ export interface AnyElement {
   readonly declaration: Declaration;
 }
 
-const defaultsByCluster = new WeakMap<Cluster, ReadonlyMap<Declaration, Defaults>>();
+const defaultsByDeclaration = memoize(
+  (cluster: Cluster) => new Map(cluster.bound.map((one) => [one.declaration, one.defaults])),
+);
 
 function defaultsFor(cluster: Cluster, declaration: Declaration): Defaults | undefined {
-  const known = defaultsByCluster.get(cluster) ?? new Map(cluster.bound.map((one) => [one.declaration, one.defaults]));
-  defaultsByCluster.set(cluster, known);
+  const known = defaultsByDeclaration(cluster);
   return known.get(declaration);
 }
 

@@ -14,6 +14,7 @@ import { collectionOfKind } from '../model/kinds';
 import { allOf, elementsIn, elementsLacking, isNeedMet, type Need } from '../model/needs/needs';
 import { shouldRun } from '../model/owners';
 import { distinct, groupBy, isSameList, ofEach } from '../util/arrays';
+import { memoize } from '../util/memoize';
 import { gapsOf, outagesOf, type RunRecord, shouldServe } from './outages';
 import type { ClusterState } from './state';
 import { isServing, machineSubject } from './subjects';
@@ -57,12 +58,8 @@ export function servingIn(cluster: Cluster, state: ClusterState): (member: Membe
   return serves;
 }
 
-const knownUnlisted = new WeakMap<Cluster, ReadonlyMap<string, Member>>();
-
 /** Returns the roles of guest clusters, and the members whose outages a run does not list from its start, by their keys. */
-function unlistedPartsOf(cluster: Cluster): ReadonlyMap<string, Member> {
-  const known = knownUnlisted.get(cluster);
-  if (known) return known;
+const unlistedPartsOf = memoize((cluster: Cluster): ReadonlyMap<string, Member> => {
   const needed = elementsIn(applicationsInOrder(cluster).map((application) => needOfApplication(cluster, application)));
   const isUnlisted = (part: Member): boolean =>
     part.kind === 'server' || (part.kind === 'group' && !isOtherRole(part)) || isOffByDesign(cluster, part);
@@ -70,10 +67,8 @@ function unlistedPartsOf(cluster: Cluster): ReadonlyMap<string, Member> {
     ...cluster.guestClusters.all.flatMap(({ groups }) => groups),
     ...needed.flatMap(partsOfMember).filter(isUnlisted),
   ];
-  const byKey = new Map(parts.map((part) => [subjectKey(part), part]));
-  knownUnlisted.set(cluster, byKey);
-  return byKey;
-}
+  return new Map(parts.map((part) => [subjectKey(part), part]));
+});
 
 /** Returns the periods in which a need is not met, each with the members that it waits for. */
 function outagesOfNeed(subject: Subject, need: Need<Member>, outagesOfMember: OutagesOfMember): readonly Outage[] {

@@ -1,5 +1,6 @@
 /** Tells a node that runs without quorum from one without power. A run records both as down, as the cluster does. */
 import type { ClusterNode } from '../model/elements';
+import { memoize } from '../util/memoize';
 import { eventOf, type Run } from './trace';
 
 /** An event in which a node goes down, or changes while it is down. */
@@ -11,22 +12,16 @@ export interface NodeStop {
   readonly lacksQuorum: boolean;
 }
 
-const known = new WeakMap<Run, readonly NodeStop[]>();
-
-export function nodeStops(run: Run): readonly NodeStop[] {
-  const stops =
-    known.get(run) ??
-    run.events.flatMap((event) => {
-      const { id, kind, code, time_ms, subject, to } = event;
-      if (kind !== 'node' || subject.kind !== 'node' || subject.cluster !== undefined) return [];
-      const lacksQuorum = code === 'no_quorum';
-      const isOrdered = code !== 'refused' && eventOf(run.events, event.cause ?? 0)?.kind === 'action';
-      const isStop = to === 'down' || (to === undefined && (lacksQuorum || isOrdered));
-      return isStop ? [{ node: subject.name, step: id, time_ms, lacksQuorum }] : [];
-    });
-  known.set(run, stops);
-  return stops;
-}
+export const nodeStops = memoize((run: Run): readonly NodeStop[] =>
+  run.events.flatMap((event) => {
+    const { id, kind, code, time_ms, subject, to } = event;
+    if (kind !== 'node' || subject.kind !== 'node' || subject.cluster !== undefined) return [];
+    const lacksQuorum = code === 'no_quorum';
+    const isOrdered = code !== 'refused' && eventOf(run.events, event.cause ?? 0)?.kind === 'action';
+    const isStop = to === 'down' || (to === undefined && (lacksQuorum || isOrdered));
+    return isStop ? [{ node: subject.name, step: id, time_ms, lacksQuorum }] : [];
+  }),
+);
 
 /** Returns the last stop of each node up to a step, by its name. */
 export function lastStops(run: Run, step: number): ReadonlyMap<string, NodeStop> {

@@ -45,9 +45,9 @@ describe('from the cursor to a shape', () => {
   const table = [
     ['overview', 'subnet = "10', 'network:LAN'],
     ['overview', 'witness = Witness', 'disk:Witness'],
-    ['overview', 'failover_period', 'resource:VM2'],
+    ['overview', 'preferred_owners = [HostA', 'resource:VM2'],
     ['overview', 'workload "Order', 'resource:VM2'],
-    ['storage', 'memory         = 32GB', 'node:HostA'],
+    ['storage', 'memory = 32GB', 'node:HostA'],
     ['storage', 'guid = ', 'disk:LUN2'],
     ['storage', 'physical_disk LUN2', 'disk:LUN2'],
     ['storage', 'kind = differencing', 'resource:VM2'],
@@ -55,9 +55,9 @@ describe('from the cursor to a shape', () => {
     ['dependencies', 'kind = differencing', 'resource:VM2'],
     ['dependencies', 'path       = "G', 'resource:VM2 Configuration'],
     ['dependencies', 'workload "Order', 'workload:Order entry'],
-    ['dependencies', 'failover_period', 'group:VM2'],
+    ['dependencies', 'preferred_owners = [HostA', 'group:VM2'],
     ['dependencies', 'lun     = 2', 'resource:LUN2'],
-    ['dependencies', 'memory         = 32GB', undefined],
+    ['dependencies', 'memory = 32GB', undefined],
   ] as const;
   it.each(table)('in the %s view "%s" is in %s', (view, piece, expected) => {
     const { declaration, offset } = find(piece);

@@ -1,5 +1,4 @@
 /** The state of the page of moves, and the sentences about its progress. */
-import type { Refusal } from '../../src/protocol/jobs';
 import type {
   MoveDetails,
   MoveProgress,
@@ -12,45 +11,30 @@ import { verdictLetter, verdictIndex } from '../../src/protocol/pages';
 import { formatCount, formatNumber } from '../../src/util/text';
 import type { CellAt } from '../shared/Grid';
 import type { PageVerdict } from '../shared/parts';
+import { initialTableState, reduceTable, type TableAction, type TableState } from '../shared/table-state';
 
 /** The results, and the selection and filters of the user. */
-export interface MovesState {
+export interface MovesState extends TableState<CellAt, MoveDetails> {
   readonly table: MoveTable | undefined;
   /** The rows that have arrived, with one letter for each cell. */
   readonly rows: readonly string[];
   readonly progress: MoveProgress | undefined;
   readonly work: MovesTriedParams['state'];
-  /** Errors in the design that prevent the simulation. */
-  readonly refused: readonly Refusal[];
-  readonly failed: string | undefined;
-  readonly outdated: boolean;
-  readonly selected: CellAt | undefined;
-  readonly details: (CellAt & { readonly details: MoveDetails }) | undefined;
   /** Shows only rows with a move that fails. */
   readonly onlyFailed: boolean;
-  readonly words: string;
 }
 
 /** A message from the extension, or an action of the user. */
-export type MovesAction =
-  | ToMovesPage
-  | { readonly type: 'select'; readonly cell: CellAt }
-  | { readonly type: 'onlyFailed'; readonly only: boolean }
-  | { readonly type: 'find'; readonly words: string };
+export type MovesAction = ToMovesPage | { readonly type: 'onlyFailed'; readonly only: boolean } | TableAction<CellAt>;
 
 /** The state before the table arrives. */
 export const initialMovesState: MovesState = {
+  ...initialTableState,
   table: undefined,
   rows: [],
   progress: undefined,
   work: 'working',
-  refused: [],
-  failed: undefined,
-  outdated: false,
-  selected: undefined,
-  details: undefined,
   onlyFailed: false,
-  words: '',
 };
 
 /** Returns the state after an action. */
@@ -65,22 +49,14 @@ export function reduceMoves(state: MovesState, action: MovesAction): MovesState 
       if (id !== state.table?.id) return state;
       return { ...state, rows: [...state.rows.slice(0, first), ...rows], progress, work };
     }
-    case 'refused':
-      return { ...initialMovesState, refused: action.problems };
-    case 'failed':
-      return { ...initialMovesState, failed: action.message };
-    case 'outdated':
-      return { ...state, outdated: true };
     case 'details': {
       const { row, column, details } = action;
       return { ...state, details: { row, column, details } };
     }
-    case 'select':
-      return { ...state, selected: action.cell };
     case 'onlyFailed':
       return { ...state, onlyFailed: action.only };
-    case 'find':
-      return { ...state, words: action.words };
+    default:
+      return reduceTable(state, action, initialMovesState);
   }
 }
 

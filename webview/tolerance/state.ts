@@ -7,36 +7,22 @@ import type {
   ToleranceTable,
 } from '../../src/protocol/tolerance';
 import type { RateRefusal } from '../../src/protocol/availability';
-import type { Refusal } from '../../src/protocol/jobs';
+import { initialTableState, reduceTable, type TableAction, type TableState } from '../shared/table-state';
 
 /** The results, and the selection and search of the user. */
-export interface ToleranceState {
+export interface ToleranceState extends TableState<ToleranceCellAt, ToleranceDetails> {
   readonly table: ToleranceTable | undefined;
-  readonly refused: readonly Refusal[];
-  readonly failed: string | undefined;
-  readonly outdated: boolean;
-  readonly selected: ToleranceCellAt | undefined;
-  readonly details: (ToleranceCellAt & { readonly details: ToleranceDetails }) | undefined;
-  readonly words: string;
   /** The typed failure rates that cannot be read. */
   readonly refusals: readonly RateRefusal[];
 }
 
 /** A message from the extension, or an action of the user. */
-export type ToleranceAction =
-  | ToTolerancePage
-  | { readonly type: 'select'; readonly cell: ToleranceCellAt }
-  | { readonly type: 'find'; readonly words: string };
+export type ToleranceAction = ToTolerancePage | TableAction<ToleranceCellAt>;
 
 /** The state before the first table arrives. */
 export const initialToleranceState: ToleranceState = {
+  ...initialTableState,
   table: undefined,
-  refused: [],
-  failed: undefined,
-  outdated: false,
-  selected: undefined,
-  details: undefined,
-  words: '',
   refusals: [],
 };
 
@@ -73,21 +59,13 @@ export function reduceTolerance(state: ToleranceState, action: ToleranceAction):
         words: isSame ? state.words : '',
       };
     }
-    case 'refused':
-      return { ...initialToleranceState, refused: action.problems };
-    case 'failed':
-      return { ...initialToleranceState, failed: action.message };
     case 'ratesRefused':
       return { ...state, refusals: action.refusals };
-    case 'outdated':
-      return { ...state, outdated: true };
     case 'details': {
       const { row, column, details } = action;
       return { ...state, details: { row, column, details } };
     }
-    case 'select':
-      return { ...state, selected: action.cell };
-    case 'find':
-      return { ...state, words: action.words };
+    default:
+      return reduceTable(state, action, initialToleranceState);
   }
 }

@@ -2,6 +2,7 @@
 import { subjectKey, type Outage, type Run } from '../../run/trace';
 import { isTemporary, type Wait, type WaitReason } from '../../run/waits';
 import { distinct, groupBy } from '../../util/arrays';
+import { memoize } from '../../util/memoize';
 import { shortListOf } from '../../util/text';
 import { downReasonOf, downReasonTexts, type DownReason } from './reasons';
 import type { Service } from './services';
@@ -16,14 +17,13 @@ export interface Loss {
   readonly missing?: readonly string[] | undefined;
 }
 
-const knownOutages = new WeakMap<Run, ReadonlyMap<string, Outage>>();
+const openOutagesOf = memoize(
+  (run: Run) => new Map(run.outages.filter(({ to_ms }) => to_ms === null).map((one) => [subjectKey(one.subject), one])),
+);
 
 /** Returns the outage of a service that lasts until the end of a run. */
 function openOutageOf(run: Run, { kind, name }: Service): Outage | undefined {
-  const open =
-    knownOutages.get(run) ??
-    new Map(run.outages.filter(({ to_ms }) => to_ms === null).map((one) => [subjectKey(one.subject), one]));
-  knownOutages.set(run, open);
+  const open = openOutagesOf(run);
   return open.get(subjectKey({ kind, name }));
 }
 

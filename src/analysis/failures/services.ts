@@ -4,6 +4,7 @@ import { isOtherRole, type Group, type VirtualMachine } from '../../model/elemen
 import type { StorageUser } from '../../model/needs/storage';
 import { possibleOwners, shouldRun, startingMachines } from '../../model/owners';
 import type { Subject } from '../../run/trace';
+import { memoize } from '../../util/memoize';
 
 /** As in the outages of a run; `group` is a role without virtual machines. */
 export type ServiceKind = 'virtual_machine' | 'group' | 'guest_cluster' | 'nlb_cluster';
@@ -67,13 +68,7 @@ function createIndex(cluster: Cluster): ServiceIndex {
   return { all, byName };
 }
 
-const indexes = new WeakMap<Cluster, ServiceIndex>();
-
-function indexOf(cluster: Cluster): ServiceIndex {
-  const index = indexes.get(cluster) ?? createIndex(cluster);
-  indexes.set(cluster, index);
-  return index;
-}
+const indexOf = memoize(createIndex);
 
 /** Returns the services of a design: virtual machines, roles, guest clusters and NLB clusters, each in the order of the file. */
 export function servicesOf(cluster: Cluster): readonly Service[] {

@@ -6,6 +6,7 @@ import { domainControllersOf } from '../../model/needs/needs';
 import { providersBehind, providersOfWitness } from '../../model/needs/storage';
 import { siteOf } from '../../model/sites';
 import { append, distinct, groupBy, present } from '../../util/arrays';
+import { memoize } from '../../util/memoize';
 import { faultsKey, possibleFaults, type Fault } from './faults';
 import type { UntestedFaults } from './outcome';
 import { servicesOf, storageUserOf, type Service } from './services';
@@ -118,12 +119,11 @@ class UntestedIndex {
   }
 }
 
-const indexes = new WeakMap<Cluster, UntestedIndex>();
+const untestedIndexOf = memoize((cluster: Cluster) => new UntestedIndex(cluster));
 
 /** Returns the smallest sets among some faults that cannot be judged. A larger one only counts if it adds a service. */
 export function untestedAmong(cluster: Cluster, faults: readonly Fault[]): readonly UntestedFaults[] {
-  const index = indexes.get(cluster) ?? new UntestedIndex(cluster);
-  indexes.set(cluster, index);
+  const index = untestedIndexOf(cluster);
   const all = distinct(faults.flatMap((fault) => index.beginningWith(fault)));
   const addsNothing = (set: UntestedFaults): boolean =>
     set.faults

@@ -21,6 +21,7 @@ import { reactionTimeOf } from '../../model/tiers';
 import { dependencyKeys } from '../../model/values';
 import { isOffByDesign } from '../../run/applications';
 import { append, distinct, present, sumBy } from '../../util/arrays';
+import { memoize } from '../../util/memoize';
 import type { Fault } from '../failures/faults';
 import { repairTimeOf } from './timed-runs';
 import { type DowntimePart, endless, type MissingFact, sumOfFigures, type WayBack, withMissing } from './ways';
@@ -48,13 +49,13 @@ export function startOf(owner: DataOwner): DowntimePart {
   return { kind: 'start', ms: values.online_time + values.boot_time + workloads_ms };
 }
 
-const knownPlaces = new WeakMap<Cluster, ReadonlySet<string>>();
+const placesWithData = memoize(
+  (cluster: Cluster) => new Set(dataOwnersOf(cluster).flatMap((owner) => [...storageKeysOf(cluster, owner)])),
+);
 
 /** Checks whether a virtual machine or role has data on a disk, storage or server. */
 export function holdsData(cluster: Cluster, place: Pick<StorageProvider, 'kind' | 'key'>): boolean {
-  const keys =
-    knownPlaces.get(cluster) ?? new Set(dataOwnersOf(cluster).flatMap((owner) => [...storageKeysOf(cluster, owner)]));
-  knownPlaces.set(cluster, keys);
+  const keys = placesWithData(cluster);
   const isOnIt = (disk: Disk): boolean => keys.has(disk.key) && disk.values.storage?.key === place.key;
   return keys.has(providerKey(place)) || (place.kind === 'storage' && cluster.disks.all.some(isOnIt));
 }

@@ -14,6 +14,7 @@ import { dataLossIn, failoversOf } from '../../run/data-loss';
 import { type Outage, type Run, subjectKey, type TraceEvent } from '../../run/trace';
 import type { WaitReason } from '../../run/waits';
 import { groupBy, present, sumBy } from '../../util/arrays';
+import { memoize } from '../../util/memoize';
 import { runToEnd } from '../../util/slices';
 import { outageLengthsIn, serviceOfMember, untestedNeedsOf } from '../failures/applications';
 import { findService, type Service } from '../failures/services';
@@ -321,14 +322,10 @@ export class WaysBack {
   }
 }
 
-const knownUnplaced = new WeakMap<Cluster, ReadonlySet<DataOwner>>();
-
-function unplacedOwnersOf(cluster: Cluster): ReadonlySet<DataOwner> {
-  const owners =
-    knownUnplaced.get(cluster) ?? new Set(dataOwnersOf(cluster).filter((owner) => isDataPlaceUnknown(cluster, owner)));
-  knownUnplaced.set(cluster, owners);
-  return owners;
-}
+const unplacedOwnersOf = memoize(
+  (cluster: Cluster): ReadonlySet<DataOwner> =>
+    new Set(dataOwnersOf(cluster).filter((owner) => isDataPlaceUnknown(cluster, owner))),
+);
 
 function withStart(parts: readonly DowntimePart[], start: DowntimePart): readonly DowntimePart[] {
   return parts.map((part) => (part.kind === 'start' ? { ...part, ms: part.ms + start.ms } : part));

@@ -23,6 +23,7 @@ import {
 } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
 import { distinct, groupBy } from '../../util/arrays';
+import { memoize } from '../../util/memoize';
 import { faultsKey, possibleFaults, type Fault } from '../failures/faults';
 import type { Outcome, UntestedFaults } from '../failures/outcome';
 import type { Service } from '../failures/services';
@@ -176,14 +177,8 @@ function endsEarly(cluster: Cluster, { input, events, bounded }: Run): boolean {
   return simulate(cluster, { ...input, expectations: [], until_ms: undefined }).events.length > events.length;
 }
 
-const simulators = new WeakMap<Cluster, FailureSimulator>();
-
 /** Returns the simulator that all results of a cluster share. */
-export function simulatorOf(cluster: Cluster): FailureSimulator {
-  const simulator = simulators.get(cluster) ?? new FailureSimulator(cluster);
-  simulators.set(cluster, simulator);
-  return simulator;
-}
+export const simulatorOf = memoize((cluster: Cluster): FailureSimulator => new FailureSimulator(cluster));
 
 function affectedApplications(cluster: Cluster, run: Run, outcome: Outcome): readonly Affected[] {
   const losing = new Set(outcome.applications.filter(({ mayLoseData }) => mayLoseData).map(({ name }) => name));

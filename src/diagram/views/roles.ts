@@ -13,6 +13,7 @@ import { providersOf } from '../../model/needs/storage';
 import { machinesOf, possibleOwners, shouldRun } from '../../model/owners';
 import { observedState } from '../../run/observed';
 import type { ClusterState } from '../../run/state';
+import { memoize } from '../../util/memoize';
 import { formatCount, formatList, formatNumber } from '../../util/text';
 import type { ShapeKind } from '../diagram';
 import type { MergedEntry } from '../filter/merge';
@@ -72,12 +73,8 @@ export function isDomainController({ settings }: Cluster, { key }: { readonly ke
   return settings?.values.domain_controllers?.some((one) => one.key === key) === true;
 }
 
-const infos = new WeakMap<Group | VirtualMachine, RoleInfo>();
-
 /** Cached, because an edit changes few of thousands of groups. */
-function roleInfoOf(element: Group | VirtualMachine): RoleInfo {
-  const known = infos.get(element);
-  if (known) return known;
+const roleInfoOf = memoize((element: Group | VirtualMachine): RoleInfo => {
   const group = element.kind === 'group' ? element : undefined;
   const machine = element.kind === 'group' ? soleMachineOf(element) : element;
   const machines = element.kind === 'group' ? machinesOf(element) : [element];
@@ -91,9 +88,8 @@ function roleInfoOf(element: Group | VirtualMachine): RoleInfo {
     mb: running.reduce((sum, one) => sum + machineMb(one), 0),
     isWanted: (!group || shouldRun(group)) && (!machine || machine.values.state === 'running'),
   };
-  infos.set(element, info);
   return info;
-}
+});
 
 interface Placement {
   readonly node: string | undefined;

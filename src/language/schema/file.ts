@@ -1,5 +1,6 @@
 /** The blocks that do not describe the cluster: scenarios, defaults and included files. */
 
+import { resourceKeywords } from './group';
 import type { BlockSchema } from './types';
 
 export const fileBlocks = {
@@ -29,19 +30,7 @@ export const fileBlocks = {
       'disk',
       'volume',
       'group',
-      'physical_disk',
-      'virtual_machine_configuration',
-      'virtual_machine',
-      'ip_address',
-      'network_name',
-      'file_server',
-      'file_share',
-      'generic_service',
-      'generic_application',
-      'generic_script',
-      'availability_group',
-      'storage_class',
-      'resource',
+      ...resourceKeywords,
       'vhd',
       'workload',
     ],

@@ -8,6 +8,7 @@ import { countWhile } from '../../run/columns';
 import { isAvailable } from '../../run/outages';
 import { causesOf, type Run, type TraceEvent } from '../../run/trace';
 import type { RuleId } from '../../simulation/rules';
+import { memoize } from '../../util/memoize';
 
 /** In the order in which they follow an action. */
 const kinds = ['action', 'detected', 'waits', 'moves', 'outcome'] as const;
@@ -175,19 +176,13 @@ function withStopInWait({ events }: Run, phase: Phase): Phase {
   return { ...phase, stop: before.id, waiting_ms: Math.round((before.time_ms + half_ms) / unit_ms) * unit_ms };
 }
 
-const known = new WeakMap<Run, readonly Phase[]>();
-
 /** Returns the phases of a run: at least one. Each event is in exactly one, and the last stops at the end of the run. */
-export function phasesOf(run: Run): readonly Phase[] {
-  const found = known.get(run);
-  if (found) return found;
+export const phasesOf = memoize((run: Run): readonly Phase[] => {
   const all = folded(episodesOf(run).flatMap((episode) => phasesOfEpisode(run, episode)));
-  const phases = all.map((phase) =>
+  return all.map((phase) =>
     phase.last === run.events.length ? { ...phase, stop: phase.last } : withStopInWait(run, phase),
   );
-  known.set(run, phases);
-  return phases;
-}
+});
 
 /** Returns the time at which the wait after a step is shown; undefined if none follows. */
 export function waitingTimeAfter(run: Run, step: number): number | undefined {

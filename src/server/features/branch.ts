@@ -25,6 +25,7 @@ import { observedState, stateAtStep } from '../../run/observed';
 import { totalDuration } from '../../run/outages';
 import { subjectKey, type Outage, type Run } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
+import { memoize } from '../../util/memoize';
 import { formatSome, formatState } from '../../util/text';
 import type { ServerContext } from '../requests';
 import { stepOf, type RunningSimulation, type Simulations } from './simulation/sessions';
@@ -152,16 +153,10 @@ export function compareRuns(simulations: Simulations, { session, other, lead }: 
 /** The outages of a run, by kind and name of the element. */
 type Outages = ReadonlyMap<string, readonly Outage[]>;
 
-const known = new WeakMap<Run, Outages>();
-
 /** Returns the outages of a run. Cached. */
-function outagesOf(run: Run): Outages {
-  const before = known.get(run);
-  if (before) return before;
-  const elements = groupBy(run.outages, ({ subject }) => subjectKey(subject));
-  known.set(run, elements);
-  return elements;
-}
+const outagesOf = memoize((run: Run): Outages => {
+  return groupBy(run.outages, ({ subject }) => subjectKey(subject));
+});
 
 const none: readonly Outage[] = [];
 

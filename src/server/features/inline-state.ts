@@ -18,6 +18,7 @@ import { lastStops, shownNodeState } from '../../run/node-stops';
 import { observedState, stateAtStep } from '../../run/observed';
 import { freeMemory } from '../../run/subjects';
 import { causesOf, type Run, type StateProperty, type Subject, type TraceEvent } from '../../run/trace';
+import { memoize } from '../../util/memoize';
 import { formatState } from '../../util/text';
 import { describeFreeMemory } from '../lsp/free-memory';
 import type { ServerContext } from '../requests';
@@ -61,12 +62,8 @@ interface Placed {
   readonly declared: CoverableElement;
 }
 
-const byDeclaration = new WeakMap<Cluster, ReadonlyMap<Declaration, readonly CoverableElement[]>>();
-
 /** Groups the elements of a design by top-level declaration. Cached for each version of the design. */
-function elementsByDeclaration(cluster: Cluster): ReadonlyMap<Declaration, readonly CoverableElement[]> {
-  const known = byDeclaration.get(cluster);
-  if (known) return known;
+const elementsByDeclaration = memoize((cluster: Cluster): ReadonlyMap<Declaration, readonly CoverableElement[]> => {
   const made = new Map<Declaration, CoverableElement[]>();
   const applications = cluster.applications.all.map(({ kind, name, declaration, block }) => ({
     subject: { kind, name },
@@ -78,9 +75,8 @@ function elementsByDeclaration(cluster: Cluster): ReadonlyMap<Declaration, reado
     if (together) together.push(one);
     else made.set(one.declaration, [one]);
   }
-  byDeclaration.set(cluster, made);
   return made;
-}
+});
 
 function declarationsIn(document: Document, { ranges }: LineStatesParams): ReadonlySet<Declaration> {
   const found = new Set<Declaration>();

@@ -1,5 +1,6 @@
 /** Folding ranges and selection ranges, both from the syntax tree. */
 
+import { memoize } from '../../util/memoize';
 import { FoldingRangeKind, type FoldingRange, type SelectionRange } from 'vscode-languageserver';
 import type { Declaration } from '../../language/declaration';
 import type { Document } from '../../language/document';
@@ -58,13 +59,12 @@ function rangesIn(declaration: Declaration): FoldingRange[] {
   return ranges.filter(({ startLine, endLine }) => endLine > startLine);
 }
 
-const known = new WeakMap<Declaration, readonly FoldingRange[]>();
+const rangesOf = memoize((declaration: Declaration) => rangesIn(declaration));
 
 /** Returns the foldable ranges: blocks, lists and comments of several lines. */
 export function foldingOf(document: Document): FoldingRange[] {
   return document.declarations.flatMap((declaration) => {
-    const ranges = known.get(declaration) ?? rangesIn(declaration);
-    known.set(declaration, ranges);
+    const ranges = rangesOf(declaration);
     const first = document.lineOf(declaration) ?? 0;
     return ranges.map((range) => ({
       ...range,

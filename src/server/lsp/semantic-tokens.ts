@@ -1,5 +1,6 @@
 /** Semantic highlighting: colors each name by the kind of element that it refers to. */
 
+import { memoize } from '../../util/memoize';
 import {
   SemanticTokenModifiers,
   SemanticTokenTypes,
@@ -140,14 +141,10 @@ interface Token {
   readonly modifiers: number;
 }
 
-const known = new WeakMap<Declaration, readonly Token[]>();
-
-function tokensOf(declaration: Declaration): readonly Token[] {
-  const made = known.get(declaration);
-  if (made) return made;
+const tokensOf = memoize((declaration: Declaration): readonly Token[] => {
   const { lineStarts } = declaration;
   let line = 0;
-  const tokens = colouredIn(declaration).map(({ span, type, declares }): Token => {
+  return colouredIn(declaration).map(({ span, type, declares }): Token => {
     while ((lineStarts[line + 1] ?? Number.POSITIVE_INFINITY) <= span.start) line += 1;
     return {
       line,
@@ -157,9 +154,7 @@ function tokensOf(declaration: Declaration): readonly Token[] {
       modifiers: declares ? declarationBit : 0,
     };
   });
-  known.set(declaration, tokens);
-  return tokens;
-}
+});
 
 /**
  * Returns the tokens of a document or range. As the protocol requires, positions are relative to the previous token.

@@ -4,6 +4,7 @@ import { isAtLeast } from '../../language/schema/version';
 import type { Cluster } from '../../model/cluster';
 import { bytesPerMb, machineMb } from '../../model/memory';
 import { siteOf } from '../../model/sites';
+import { memoize } from '../../util/memoize';
 import { canMoveLive } from '../groups/live-migration';
 import { mayMove, moveGroup, type MoveOrder } from '../groups/moves';
 import { newRivalOn, wouldBreakAffinityRule } from '../placement/affinity';
@@ -60,16 +61,10 @@ function usedShare({ usedMb, totalMb }: Host): number {
   return usedMb / totalMb;
 }
 
-const smallest = new WeakMap<Cluster, number>();
-
 /** Returns the memory in MB that a host has to have spare for anything to move there. */
-function smallestMachineMb(cluster: Cluster): number {
-  const mb =
-    smallest.get(cluster) ??
-    cluster.virtualMachines.all.reduce((least, one) => Math.min(least, machineMb(one)), Infinity);
-  smallest.set(cluster, mb);
-  return mb;
-}
+const smallestMachineMb = memoize((cluster: Cluster): number =>
+  cluster.virtualMachines.all.reduce((least, one) => Math.min(least, machineMb(one)), Infinity),
+);
 
 /** A live migration that makes a full host less full. */
 interface BalancingMove {

@@ -46,13 +46,8 @@ export function isBooting({ bootEnd }: NodeRun): boolean {
 /** Returns why a node takes no groups at all now; undefined if it does. */
 export function exclusionOf(node: NodeRun): Rejection | undefined {
   if (node.excludedAs !== undefined) return node.excludedAs;
-  const { powered, service, member, stopping, shuttingDown, paused } = node;
-  // Every placement asks this for every node, so it repeats `isUp` with comparisons, which are faster than truth tests.
-  /* eslint-disable @typescript-eslint/no-unnecessary-boolean-literal-compare -- see above */
-  if (powered === false || service !== 'running' || member === false) return 'down';
-  if (stopping === true || shuttingDown === true) return 'down';
-  return paused === true ? 'paused' : undefined;
-  /* eslint-enable @typescript-eslint/no-unnecessary-boolean-literal-compare */
+  if (!isUp(node) || !node.member || node.stopping || node.shuttingDown) return 'down';
+  return node.paused ? 'paused' : undefined;
 }
 
 /** Checks whether a node takes groups now. */

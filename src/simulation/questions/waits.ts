@@ -4,6 +4,7 @@ import { wholeStoragesOf } from '../../model/needs/storage';
 import { shouldRun } from '../../model/owners';
 import { quorumSetup } from '../../model/quorum';
 import { isTemporary, type Reason, type WaitReason } from '../../run/waits';
+import { memoize } from '../../util/memoize';
 import type { Engine, GuestRun } from '../state/engine';
 import type { GroupRun, LocalMachine, MachineRun, NodeRun, ResourceRun } from '../state/records';
 import type { DiskPart } from '../structure/structure';
@@ -64,13 +65,7 @@ export function whyStopped(engine: Engine): Reason {
   return { why: tallies.some(({ present, needed }) => present >= needed) ? 'no_domain' : 'quorum' };
 }
 
-const knownNames = new WeakMap<DiskPart, readonly string[]>();
-
-function namesOfDisk(disk: DiskPart): readonly string[] {
-  const names = knownNames.get(disk) ?? [describeDisk(disk)];
-  knownNames.set(disk, names);
-  return names;
-}
+const namesOfDisk = memoize((disk: DiskPart): readonly string[] => [describeDisk(disk)]);
 
 /** Returns the reason for disks that are lost: their replicas are taking over, wait for an administrator, or cannot help. */
 function whyLost(host: Engine, lost: readonly DiskPart[]): Reason {

@@ -9,6 +9,7 @@ import type { ClusterNode } from '../../../model/elements';
 import { elementKinds, type Namespace } from '../../../model/kinds';
 import type { Ref } from '../../../model/values';
 import { ofEach, concatenated } from '../../../util/arrays';
+import { memoize } from '../../../util/memoize';
 import { foreignParts } from './action-parts';
 import { differsByNumber, nearest, formatList } from '../../../util/text';
 import { writeTerm } from '../../edits/dependency';
@@ -165,17 +166,14 @@ function suggestion(design: Checked, reference: Reference): Suggestion {
   return { meant: nearest(ref.name, names), isSure: !differsByNumber(ref.name, names) };
 }
 
-const orders = new WeakMap<readonly Reference[], ReadonlyMap<Span, number>>();
-
 /**
  * Returns the index of each reference in a list of undeclared ones. Cached, because a list can have thousands of
  * entries.
  */
-function orderOf(references: readonly Reference[]): ReadonlyMap<Span, number> {
-  const known = orders.get(references) ?? new Map(references.map(({ ref }, index) => [ref.place.span, index]));
-  orders.set(references, known);
-  return known;
-}
+const orderOf = memoize(
+  (references: readonly Reference[]): ReadonlyMap<Span, number> =>
+    new Map(references.map(({ ref }, index) => [ref.place.span, index])),
+);
 
 /** Returns the names, in lower case, in the same list, or before the `=` of the same attribute in the same block. */
 function namesBeside({ ref, attribute }: Reference): readonly string[] {

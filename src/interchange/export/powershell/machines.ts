@@ -12,6 +12,7 @@ import { possibleOwners } from '../../../model/owners';
 import { isStated } from '../../../model/stated';
 import { endState } from '../../../run/state';
 import { simulate } from '../../../simulation/simulate';
+import { memoize } from '../../../util/memoize';
 import { formatList } from '../../../util/text';
 import { newDeviceCommands } from './machine-devices';
 import { commandLines, indented, literal, wrappedLiterals } from './text';
@@ -163,18 +164,12 @@ export function switchesToConnect(
 
 const keyOf = ({ path }: Vhd): string => path.text.toLowerCase();
 
-/** The files that are disks of several virtual machines, in lower case. */
-const sharedFiles = new WeakMap<Cluster, ReadonlySet<string>>();
-
-function sharedFilesOf(cluster: Cluster): ReadonlySet<string> {
-  const known = sharedFiles.get(cluster);
-  if (known) return known;
+const sharedFilesOf = memoize((cluster: Cluster): ReadonlySet<string> => {
   const [once, several] = [new Set<string>(), new Set<string>()];
   for (const { vhds } of cluster.virtualMachines.all)
     for (const file of new Set(drivesOf(vhds).map(keyOf))) (once.has(file) ? several : once).add(file);
-  sharedFiles.set(cluster, several);
   return several;
-}
+});
 
 /** The disks that a virtual machine opens itself: not the parents of others. */
 function drivesOf(vhds: readonly Vhd[]): readonly Vhd[] {
