@@ -57,7 +57,7 @@ describe('the work', () => {
         "simulate | 1 starts | 2 runs | 135 events",
         "check | 1 starts | 4 runs | 338 events",
         "verify | 1 starts | 5 runs | 401 events",
-        "targets | 1 starts | 9 runs | 591 events",
+        "targets | 1 starts | 11 runs | 4204 events",
         "availability | 1 starts | 47 runs | 9273 events",
         "maintenance | 1 starts | 14 runs | 4415 events",
         "capacity | 15 starts | 53 runs | 4054 events",

@@ -70,7 +70,7 @@ function Offers({
       {offers.map(({ title, text, effect }, index) => (
         <li key={title}>
           <div>
-            {title}
+            <b>{title}</b>
             <p>{text}</p>
           </div>
           {effect === 'relaxes' ? (

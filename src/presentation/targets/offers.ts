@@ -104,7 +104,7 @@ export function offerOf({ remedy: { title, price, cost }, results, effect }: Tar
     const largest = largestOf(results, figure);
     return largest[figure].way[figure].missing ? [] : describeFigure(largest, figure);
   });
-  const figures = known.length > 0 && `${results.length > 1 ? 'At worst, each' : 'It'} then ${known.join(' and ')}.`;
+  const figures = known.length > 0 && `Then${results.length > 1 ? ', at worst, each' : ' it'} ${known.join(' and ')}.`;
   const missed = results.filter(({ status }) => status !== 'met').length;
   const outcomes = {
     meets: figures,

@@ -1,0 +1,54 @@
+import { describe, expect, it } from 'vitest';
+import { mixedDesign, mixedTiers } from '../../bench/generate';
+import type { FromPlanPage, ToPlanPage } from '../../src/protocol/planning';
+import { TargetsPlanner } from '../../src/server/features/targets';
+import { runToEnd } from '../../src/util/slices';
+import { designOf } from '../support/design';
+import { tiered, tieredDesign } from '../support/tiered-design';
+import { accessibilityProblems } from './accessibility';
+import { hasBrowser, type Page } from './harness/browser.mjs';
+import { usePlanningPage } from './planning-tab';
+import { screenshot } from './screenshot';
+
+describe.skipIf(!hasBrowser)('the page Targets (needs scripts/workbench)', () => {
+  const { blank, send, lastSent } = usePlanningPage<ToPlanPage, FromPlanPage>('targets');
+  const open = async (text: string, theme?: string): Promise<Page> => {
+    const [page, planner] = [await blank(theme), new TargetsPlanner(designOf(text), [])];
+    await send(page, { type: 'answer', answer: runToEnd(planner.view()) });
+    await send(page, { type: 'answer', answer: runToEnd(planner.offers({})) });
+    await send(page, { type: 'done' });
+    await page.locator('main[aria-busy=false]').waitFor();
+    return page;
+  };
+
+  it.each([
+    ['light', tieredDesign(tiered.noTiers)],
+    ['dark', mixedDesign(4, 60) + mixedTiers.replace('15m', '3m')],
+    ['high-contrast', tieredDesign(tiered.slowRestore)],
+  ])('is accessible in the theme %s', async (theme, text) => {
+    const page = await open(text, theme);
+    await screenshot(page, `targets-${theme}`);
+    expect(await accessibilityProblems(page)).toEqual([]);
+  });
+
+  it('sends the tiers as they were typed and assigned', async () => {
+    const page = await open(tieredDesign({ shop: '' }));
+    await page.getByLabel('RTO of Gold', { exact: true }).fill('20 min');
+    await page.getByLabel('Gold is for').selectOption({ label: 'nothing' });
+    await page.getByText('Add to Design').click();
+    await expect
+      .poll(() => lastSent(page))
+      .toMatchObject({ action: 'addTiers', texts: ['20 min', '0 s', '5 d', '1 d', ''] });
+  });
+
+  it('withdraws its remedies when the figures change', async () => {
+    const page = await open(tieredDesign(tiered.slowFailover));
+    const offers = page.getByRole('list', { name: 'Changes that were tried' });
+    expect(await offers.count()).toBe(1);
+    await send(page, {
+      type: 'answer',
+      answer: runToEnd(new TargetsPlanner(designOf(tieredDesign(tiered.smallNodes)), []).view()),
+    });
+    await expect.poll(() => offers.count()).toBe(0);
+  });
+});
