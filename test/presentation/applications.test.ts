@@ -143,6 +143,16 @@ describe('applications in tables', () => {
     expect(details.at(-1)?.scenario).toContain('expect outage of application Records below 10m');
   });
 
+  it('deny no single point of failure if a server alone stops one', () => {
+    const titles = ['GATE', 'Lab'].map(
+      (member) =>
+        singleFaultTable(
+          clusterOf(`${automatic.replace('network LAN', 'server Lab')}\napplication Tests { needs = ${member} }`),
+        ).singlePoints.title,
+    );
+    expect(titles).toEqual([expect.stringContaining('No single point'), '']);
+  });
+
   it('lead a maintenance plan', () => {
     const cluster = clusterOf(withLab.replace('priority = high', 'priority = low'));
     const plan = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 600_000 }));

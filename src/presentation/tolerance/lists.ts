@@ -4,7 +4,7 @@ import { describeReason } from '../../analysis/failures/losses';
 import { worstFirst } from '../../analysis/failures/outcome';
 import { outcomeRow } from '../../analysis/failures/wording';
 import { singlePointAdvice } from '../../analysis/rules/design/single-point-of-failure';
-import { servicesDown, type TableOutcome } from '../../analysis/tolerance/effects';
+import { allEffectsOf, servicesDown, type TableOutcome } from '../../analysis/tolerance/effects';
 import { partsOfPoints, singlePointsAmong } from '../../analysis/tolerance/single-faults';
 import type { AvailabilityView } from '../../protocol/availability';
 import type { ToleranceFact, ToleranceList, ToleranceVerdict } from '../../protocol/tolerance';
@@ -60,7 +60,11 @@ function pointsTitle(results: ToleranceResults, count: number, overall: Toleranc
   const isComplete = typeof state !== 'object' && ['online', 'pending', 'failed'].includes(overall.state);
   if (count > 0)
     return `${formatCount(count, 'single point of failure', 'single points of failure')}${isComplete ? '' : ' so far'}`;
-  if (!isComplete || found.some((failure) => failure.faults.length <= 1 && servicesDown(failure).length > 0)) return '';
+  if (
+    !isComplete ||
+    found.some((failure) => failure.faults.length <= 1 && servicesDown({ effects: allEffectsOf(failure) }).length > 0)
+  )
+    return '';
   const gaps = [unselectedKinds(results), untestedIn({ ...results, failures: 1 })];
   return `No single point of failure${gaps.some(({ length }) => length > 0) ? ' among those tested' : ''}`;
 }
