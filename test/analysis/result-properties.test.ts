@@ -159,7 +159,10 @@ describe('the result of a run', () => {
       const down = downIn(one);
       const isStopped = endState(run).get('cluster', cluster.name, 'state') === 'stopped';
       const isWorkloadDown = run.outages.some(({ subject, to_ms }) => subject.kind === 'workload' && to_ms === null);
-      expect(mark === 'red').toBe(down.length > 0 || isStopped || isWorkloadDown);
+      const applicationsDown = cluster.applications.all
+        .filter((application) => observedState(cluster, endState(run), application) === 'down')
+        .map(({ name }) => name);
+      expect(mark === 'red').toBe(down.length + applicationsDown.length > 0 || isStopped || isWorkloadDown);
 
       const isOfAction = (cause: number | null): boolean => run.events[(cause ?? 0) - 1]?.kind === 'action';
       const mayLoseData = run.events.some(({ details }) => details?.may_lose_data === true);
@@ -174,7 +177,10 @@ describe('the result of a run', () => {
           expect(observedState(cluster, endState(run), service)).toBe('online');
       }
 
-      const said = /(?:^|\. )([^.]+) stays? down/.exec(`${headline}. ${sentence}`)?.[1] ?? '';
+      for (const name of applicationsDown) expect(headline).toContain(name);
+      const ofServices =
+        applicationsDown.length > 0 || / stays? down/.test(sentence) ? sentence : headline.replace(/.*, but /, '');
+      const said = /(?:^|\. )([^.]+) stays? down/.exec(ofServices)?.[1] ?? '';
       if (down.length > 2) expect(parseInt(said)).toBe(down.length);
       else if (!said.includes('workload')) for (const { name } of down) expect(said.split(' and ')).toContain(name);
 
@@ -182,7 +188,7 @@ describe('the result of a run', () => {
       expect([phases.at(-1)?.headline, phases.at(-1)?.state === 'online']).toEqual([headline, mark === 'green']);
       for (const { bars, outage } of rows)
         if (outage === 'stays down') expect(bars.at(-1)?.state).not.toMatch(/^(online|queued)$/);
-      const longest = /back after (?:outages of up to )?(.+?)(?: of outages|, but|$)/.exec(headline)?.[1];
+      const longest = /back after (?:outages of up to )?(.+?)(?: of outages|, but|\. Data|$)/.exec(headline)?.[1];
       if (longest !== undefined) expect(rows.map(({ outage }) => outage)).toContain(longest);
 
       const reasons = reasonsIn(cluster, run);
@@ -209,7 +215,7 @@ describe('the result of a run', () => {
         const { down, affected } = runResult(after.cluster, after.run);
         if (downIn(before).length > 0) expect(downIn(after).length).toBeLessThan(downIn(before).length);
         else if (totalOf(run) > 0 && totalOf(run) < Infinity) expect(totalOf(after.run)).toBeLessThan(totalOf(run));
-        expect(/still stays? down/.test(outcome)).toBe(totalOf(after.run) === Infinity);
+        expect(/stays? down/.test(outcome)).toBe(totalOf(after.run) === Infinity);
         const length = /back after (.+?)(?: of outages| instead|;|$)/.exec(outcome)?.[1];
         if (length !== undefined) expect(affected.map(({ outage_ms }) => formatRounded(outage_ms))).toContain(length);
         return down.length;

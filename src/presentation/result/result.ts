@@ -1,6 +1,12 @@
 /** The result of a simulation below its headline: key figures, outages and suggested changes, for the page and for a report. */
 
-import { formatServiceCount, formatServiceNames, serviceNoun } from '../../analysis/failures/wording';
+import { isAnyApplicationDown } from '../../analysis/failures/outcome';
+import {
+  describeApplications,
+  formatServiceCount,
+  formatServiceNames,
+  serviceNoun,
+} from '../../analysis/failures/wording';
 import type { TestedRemedy } from '../../analysis/remedies/remedies';
 import { runResult, type Affected, type RunResult } from '../../analysis/result/result';
 import type { Place } from '../../language/declaration';
@@ -139,7 +145,8 @@ function describeWithRemedy({ result, shortened, expectations }: TestedRemedy): 
     const length = after_ms === 0 ? 'has no outage' : `is back after ${formatRounded(after_ms)}`;
     return `${name} ${length} instead of ${formatRounded(before_ms)}`;
   };
-  return outcome() + loss + failed;
+  const applications = isAnyApplicationDown(result.outcome) ? describeApplications(result.outcome.applications) : '';
+  return outcome() + (applications && `; ${applications}`) + loss + failed;
 }
 
 /** Converts a suggested change to a row of the result page. */
