@@ -72,7 +72,7 @@ interface KindMenu {
 }
 
 const named = ['rename', 'duplicate', 'delete'] as const;
-const ofRoles = ['addApplication', 'addToRecovery', ...named] as const;
+const ofRoles = [...named, 'addApplication', 'addToRecovery'] as const;
 const bothViews = ['showInDependencies', 'showInStorage'] as const;
 
 /** By the part of the id before the colon. */
@@ -105,7 +105,7 @@ const menus: Readonly<Record<FailingKind, KindMenu> & Record<string, KindMenu>> 
   guest_cluster: { actions: [], edits: ofRoles, views: ['showInDependencies'] },
   nlb_cluster: { actions: [], edits: ofRoles, views: ['showInDependencies'] },
   affinity_rule: { actions: [], edits: named, views: [] },
-  application: { actions: [], edits: ['addToRecovery', ...named], views: ['showInDependencies'] },
+  application: { actions: [], edits: [...named, 'addToRecovery'], views: ['showInDependencies'] },
   tier: { actions: [], edits: named, views: [] },
   replication: { actions: [], edits: named, views: [] },
   backup: { actions: [], edits: named, views: [] },

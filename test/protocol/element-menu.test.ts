@@ -19,7 +19,7 @@ describe('the context menu of an element', () => {
       'virtual_machine',
       'offline',
       false,
-      'repair moveTo changeOwner changeMemory moveToVolume addApplication addToRecovery rename duplicate delete showInDependencies showInStorage goToText',
+      'repair moveTo changeOwner changeMemory moveToVolume rename duplicate delete addApplication addToRecovery showInDependencies showInStorage goToText',
     ],
     ['replica:Data/Far', 'replica', 'outdated', true, 'goToText'],
     ['affinity_rule:R', 'affinity_rule', undefined, false, 'rename duplicate delete goToText'],
