@@ -245,7 +245,9 @@ describe('the first failover of a new user', function () {
   it('shows storage and dependencies', async () => {
     const { page } = window();
     for (const view of /** @type {const} */ (['storage', 'dependencies'])) {
-      await diagram().locator('.tabs').getByText(view).click();
+      const tab = diagram().locator('.tabs').getByText(view).filter({ visible: true });
+      if (!(await tab.isVisible())) await diagram().getByRole('button', { name: 'More tabs' }).click();
+      await tab.click();
       await shape(await drawn(page, view), 'disk:CSV1').waitFor();
       await screenshot(page, `first failover ${view}`);
     }
