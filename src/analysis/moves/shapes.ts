@@ -63,8 +63,8 @@ function homeOfFiles(cluster: Cluster, group: Group): string | undefined {
   return paths.some(({ text }) => staysBehind(resolvePath(cluster, text))) ? group.values.owner?.key : undefined;
 }
 
-/** Properties that hold a position in the text, not a setting. */
-const positional: ReadonlySet<string> = new Set(['place', 'parenthesized']);
+/** Properties that hold a position or a free text, not a setting. */
+const notSettings: ReadonlySet<string> = new Set(['place', 'parenthesized', 'description']);
 
 /** Returns attributes as plain data: a reference becomes what `nameOf` returns, and a path the storage that it leads to. */
 function withoutNames(cluster: Cluster, value: unknown, nameOf: Naming): unknown {
@@ -73,7 +73,7 @@ function withoutNames(cluster: Cluster, value: unknown, nameOf: Naming): unknown
   if (!isRecord(value)) return value;
   if (typeof value['key'] === 'string') return nameOf(value['key']);
   if (typeof value['text'] === 'string') return describePath(cluster, value['text'], nameOf);
-  const entries = Object.entries(value).filter(([key]) => !positional.has(key));
+  const entries = Object.entries(value).filter(([key]) => !notSettings.has(key));
   return Object.fromEntries(entries.map(([key, one]) => [key, withoutNames(cluster, one, nameOf)]));
 }
 
@@ -155,7 +155,7 @@ function withKeys(value: unknown): unknown {
  * and its groups.
  */
 export function nodeShape(cluster: Cluster, { key, values, adapters }: ClusterNode): string {
-  const attributes = Object.entries(values).map(([name, value]) => [name, withKeys(value)]);
+  const attributes = Object.entries(values).filter(([name]) => !notSettings.has(name)).map(([name, value]) => [name, withKeys(value)]);
   const storages = cluster.storages.all.filter((storage) => storage.values.nodes?.some((node) => node.key === key));
   // A direct cable leads to one particular node.
   const cables = adapters.map(({ values: { switch: to, networks } }) => [to?.key ?? key, withKeys(networks)]);

@@ -1,5 +1,6 @@
 /** Converts the value of an attribute to a form that can be shown and compared. */
 
+import { isDocumentation } from '../../language/schema/description';
 import { attributeSchema, blockSchema, type BlockName } from '../../language/schema/schema';
 import type { AttributeSchema } from '../../language/schema/types';
 import { writeDuration, writeSize } from '../../language/schema/units';
@@ -151,7 +152,7 @@ export function configurationFolder(path: string): string {
 
 /** Attributes of an element that are compared. */
 export function comparedAttributeNames(kind: BlockName): readonly string[] {
-  const own = Object.keys(blockSchema(kind)?.attributes ?? {}).filter((name) => name !== 'assumed');
+  const own = Object.keys(blockSchema(kind)?.attributes ?? {}).filter((name) => name !== 'assumed' && !isDocumentation(name));
   return kind === 'cluster' ? ['name', ...own] : own;
 }
 

@@ -3,6 +3,7 @@
 import { sources } from '../sources';
 import { assumedAttribute } from './assumed';
 import { computerName, plausible } from './constraints';
+import { documentationAttributes } from './description';
 import { rulesBlock } from './rules';
 import type { BlockSchema } from './types';
 import { versions } from './version';
@@ -57,6 +58,7 @@ export const clusterBlocks = {
         doc: 'Servers or virtual machines that provide Active Directory and DNS to the cluster.',
         source: sources.domainControllers,
       },
+      ...documentationAttributes,
       reaction_time: {
         label: 'Reaction time',
         section: 'Recovery',

@@ -3,6 +3,7 @@
 import { sources } from '../sources';
 import { assumedAttribute } from './assumed';
 import { computerName, plausible } from './constraints';
+import { descriptionAttribute } from './description';
 import type { BlockSchema } from './types';
 
 /** The attributes of all elements that can fail in the availability calculation. */
@@ -74,6 +75,7 @@ export const fabricBlocks = {
         source: sources.networkAdapter,
       },
       ...reliabilityAttributes,
+description: descriptionAttribute,
     },
   },
   node: {
@@ -242,6 +244,7 @@ export const fabricBlocks = {
         doc: 'Time that the node needs to start, until its cluster service is running.',
       },
       ...reliabilityAttributes,
+description: descriptionAttribute,
     },
   },
   site: {

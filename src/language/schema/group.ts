@@ -3,7 +3,7 @@
 import { sources } from '../sources';
 import { assumedAttribute } from './assumed';
 import { plausible } from './constraints';
-import { recoveryAttributes } from './targets';
+import { sharedAttributes } from './targets';
 import type { BlockSchema } from './types';
 
 /** Resource types that a group can contain, in the order of Failover Cluster Manager. */
@@ -179,7 +179,7 @@ export const groupBlocks = {
         doc: 'Site in which the role should run.',
         source: sources.groupProperties,
       },
-      ...recoveryAttributes,
+      ...sharedAttributes,
       assumed: assumedAttribute,
     },
   },

@@ -3,7 +3,7 @@
 import { sources } from '../sources';
 import { commonResourceAttributes } from './resource';
 import { plausible } from './constraints';
-import { recoveryAttributes } from './targets';
+import { sharedAttributes } from './targets';
 import type { BlockSchema } from './types';
 
 const memoryOrder = 'Hyper-V requires that minimum, startup and maximum memory rise in this order.';
@@ -240,7 +240,7 @@ export const machineBlocks = {
         property: 'State',
         doc: 'State of the virtual machine at the start of a simulation.',
       },
-      ...recoveryAttributes,
+      ...sharedAttributes,
       host: {
         label: 'Node',
         position: 3,

@@ -2,6 +2,7 @@
 
 import { sources } from '../sources';
 import { assumedAttribute } from './assumed';
+import { descriptionAttribute } from './description';
 import { reliabilityAttributes } from './fabric';
 import { plausible } from './constraints';
 import type { BlockSchema } from './types';
@@ -139,6 +140,7 @@ export const storageBlocks = {
         source: sources.planVolumes,
       },
       ...reliabilityAttributes,
+description: descriptionAttribute,
     },
   },
   disk: {

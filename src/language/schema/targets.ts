@@ -2,10 +2,10 @@
 import { sources } from '../sources';
 import { assumedAttribute } from './assumed';
 import { plausible } from './constraints';
+import { descriptionAttribute } from './description';
 import type { BlockSchema, FieldSchema } from './types';
 import { durationUnits } from './units';
 
-/** The attributes that roles and virtual machines share. */
 export const recoveryAttributes = {
   tier: {
     label: 'Tier',
@@ -27,6 +27,9 @@ export const recoveryAttributes = {
     doc: 'Replications and backups that copy its data. A virtual machine without a list has that of its role.',
   },
 } as const satisfies Readonly<Record<string, FieldSchema>>;
+
+/** The attributes that roles and virtual machines share. */
+export const sharedAttributes = { ...recoveryAttributes, description: descriptionAttribute } as const;
 
 const target = { type: 'duration', min: 0, plausible: plausible.period } as const;
 
@@ -52,6 +55,7 @@ export const targetBlocks = {
         position: 2,
         doc: 'Tier with its recovery targets. Its members do not inherit it.',
       },
+description: descriptionAttribute,
     },
   },
   tier: {
@@ -90,6 +94,7 @@ export const targetBlocks = {
         unknownIfAbsent: false,
         doc: 'Longest period whose data may be lost in a disaster.',
       },
+description: descriptionAttribute,
       assumed: assumedAttribute,
     },
   },

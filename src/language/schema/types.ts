@@ -89,6 +89,7 @@ export const formSections = [
   'Storage Spaces Direct',
   'Restarts and health checks',
   'Availability',
+  'Documentation',
   'Findings',
   'Defaults',
   'Other',

@@ -12,7 +12,7 @@ import { soleMachineOf } from '../../diagram/ids';
 import { inventoryFields } from '../../interchange/import/inventory/columns';
 import type { Place } from '../../language/declaration';
 import { blocks } from '../../language/schema/schema';
-import { recoveryAttributes } from '../../language/schema/targets';
+import { sharedAttributes } from '../../language/schema/targets';
 import type { FieldSchema } from '../../language/schema/types';
 import { sizeUnits } from '../../language/schema/units';
 import { membersBehind } from '../../model/applications';
@@ -72,7 +72,7 @@ const ofMachine = attributesIn(blocks.virtual_machine.attributes);
 const ofRole = attributesIn(blocks.group.attributes);
 
 /** A virtual machine without a value of its own has that of its role. */
-const inheritedFromRole = Object.keys(recoveryAttributes);
+const inheritedFromRole = Object.keys(sharedAttributes);
 
 const kindsOfTypes: Readonly<Record<string, ColumnHead['kind']>> = {
   size: 'size',

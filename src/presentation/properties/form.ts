@@ -8,7 +8,7 @@ import { blockLabelOf } from '../../checks/queries/syntax';
 import type { ShapeKind } from '../../diagram/diagram';
 import type { Finding, Place } from '../../language/declaration';
 import { blockSchema, isBlockName, type BlockName } from '../../language/schema/schema';
-import { recoveryAttributes } from '../../language/schema/targets';
+import { sharedAttributes } from '../../language/schema/targets';
 import { formSections, type BlockSchema, type FormSection } from '../../language/schema/types';
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
@@ -110,10 +110,10 @@ class FormBuilder {
     this.#findings = new FormFindings(findings, subjects.flat());
   }
 
-  /** A role and its only virtual machine share their fields for recovery: those of the role, unless the machine has a value. */
+  /** A role and its only virtual machine share some fields: those of the role, unless the machine has a value. */
   #applies(blocks: Subject, attribute: FormAttribute): boolean {
     const [machines, roles] = this.parts;
-    if (!machines || !roles || !(attribute.name in recoveryAttributes)) return true;
+    if (!machines || !roles || !(attribute.name in sharedAttributes)) return true;
     return blocks === (machines.some((machine) => statedAttribute(machine, attribute)) ? machines : roles);
   }
 

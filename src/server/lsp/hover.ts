@@ -21,7 +21,7 @@ import type { AtStatement, NumberValue, Value } from '../../language/tree';
 import type { Cluster } from '../../model/cluster';
 import { copiesOf, type DataOwner } from '../../model/copies';
 import { formatDuration } from '../../model/duration';
-import { labelOfKind } from '../../model/kinds';
+import { collectionOfKind, labelOfKind, namespaces } from '../../model/kinds';
 import { runningMemory } from '../../model/memory';
 import { isPlacedByLoad, groupOfDisk, machinesOf } from '../../model/owners';
 import { resolvePath } from '../../model/paths';
@@ -312,5 +312,14 @@ const ofResource: ElementFacts = (cluster, key) => {
 
 /** Returns the most important properties of an element as short texts, for example `32 GB memory` or `12 GB free`. */
 export function elementFactsOf(cluster: Cluster, { kind, key }: Pick<DeclaredName, 'kind' | 'key'>): readonly string[] {
-  return (facts[kind] ?? ofResource)(cluster, key).flatMap((fact) => fact ?? []);
+  return [descriptionOf(cluster, kind, key), ...(facts[kind] ?? ofResource)(cluster, key)].flatMap((fact) => fact ?? []);
+}
+
+/** A virtual machine without a description has that of its role. */
+function descriptionOf(cluster: Cluster, kind: string, key: string): string | undefined {
+  if (kind === 'cluster') return cluster.settings?.values.description;
+  const namespace = namespaces.find((known) => known === kind);
+  const element = namespace && collectionOfKind(cluster, namespace).get(key);
+  const own = element && 'description' in element.values ? element.values.description : undefined;
+  return own ?? (element?.kind === 'virtual_machine' ? descriptionOf(cluster, 'group', element.group) : undefined);
 }

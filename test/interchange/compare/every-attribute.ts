@@ -1,4 +1,5 @@
 /** A design with every kind of block, and two values for every attribute. */
+import { isDocumentation } from '../../../src/language/schema/description';
 import { blocks, type BlockName } from '../../../src/language/schema/schema';
 import type { AttributeSchema } from '../../../src/language/schema/types';
 
@@ -171,6 +172,6 @@ const kinds = (Object.keys(blocks) as BlockName[]).filter(
 /** The attributes that are compared. */
 export const attributes = kinds.flatMap((kind) =>
   Object.entries<AttributeSchema>(blocks[kind].attributes)
-    .filter(([name]) => name !== 'assumed')
+    .filter(([name]) => name !== 'assumed' && !isDocumentation(name))
     .map(([name, schema]) => ({ kind, name, values: valuesOf(kind, name, schema) })),
 );

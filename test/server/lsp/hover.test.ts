@@ -26,6 +26,8 @@ describe('text from a design is escaped in Markdown', () => {
 
 describe('hover says', () => {
   it.each([
+    ['a description, as text', 'node N¦ { description = "<b> in row 2" }', 'N', [String.raw`- \<b\> in row 2`]],
+    ['the description of the role', 'group G { description = "Payroll"  virtual_machine V¦ { } }', 'V', ['- Payroll']],
     ['what a block is', 'no¦de N { memory = 1GB }', 'node', ['A server in the cluster']],
     ['the Windows resource type', 'group G { physical¦_disk D }', 'physical_disk', ['`Physical Disk`']],
     [
