@@ -32,13 +32,30 @@ export function isAssumed({ values }: { readonly values: object }, attribute = '
   return 'assumed' in values && Array.isArray(values.assumed) && values.assumed.includes(attribute);
 }
 
-const assumedComment = /^(?:#|\/\/)\s*assumed\b:?\s*(.*)/;
-
-/** Returns what follows `# assumed:` in each such comment in the block of an element, or at the end of its last line. */
-export function assumedCommentsOf({ block, declaration: { comments, text } }: AnyElement): readonly string[] {
+function commentsMatching(
+  { block, declaration: { comments, text } }: Pick<AnyElement, 'block' | 'declaration'>,
+  pattern: RegExp,
+): readonly string[] {
   const end = endOfLine(text, block.span.end);
   const own = comments.filter(({ span }) => span.start > block.span.start && span.start < end);
-  return own.flatMap((one) => assumedComment.exec(one.text)?.[1]?.trim() ?? []);
+  return own.flatMap((comment) => pattern.exec(comment.text)?.[1]?.trim() ?? []);
+}
+
+/** Returns what follows `# assumed:` in each such comment in the block of an element, or at the end of its last line. */
+export function assumedCommentsOf(element: AnyElement): readonly string[] {
+  return commentsMatching(element, /^(?:#|\/\/)\s*assumed\b:?\s*(.*)/);
+}
+
+/** The same for `# left out:`. */
+export function leftOutCommentsOf(element: AnyElement): readonly string[] {
+  return commentsMatching(element, /^(?:#|\/\/)\s*left out:\s*(\S.*)/);
+}
+
+/** Whether an import or a new design has filled in the failure rate of an element. */
+export function isRateAssumed(cluster: Cluster, element: AnyElement): boolean {
+  const isOwn = attributeItemsOf(element, 'mtbf').length > 0;
+  const holder = isOwn ? element : defaultsFor(cluster, element.declaration)?.blocks.get(element.kind);
+  return holder !== undefined && commentsMatching(holder, /\bassumed: (mtbf)\b/).length > 0;
 }
 
 /** Whether an attribute is written in the block of an element or in the `defaults` of its file, and is not assumed. */

@@ -142,6 +142,8 @@ export interface ReportOptions {
 /** Creates the report of a design. */
 export interface DesignReportParams extends ReportOptions {
   readonly uri: string;
+  /** For the first page: `2026-12-20`. */
+  readonly date: string;
 }
 
 /** `refused`: the reason why there is no report. */

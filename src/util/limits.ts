@@ -23,6 +23,9 @@ export const traceLimits: SizeLimit = {
   why: '100,000 events take about 40 MB',
 };
 
+/** With more nodes or services, a report leaves out what takes minutes. A table with more rows is collapsed. */
+export const reportLimits = { nodes: 16, services: 1000, rows: 1000 } as const;
+
 /** Returns the limit for a file that the editor reads. */
 export function sizeLimitOf(uri: string): SizeLimit {
   return /\.hatrace$/i.test(uri) ? traceLimits : fileLimits;

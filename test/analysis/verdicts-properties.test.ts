@@ -162,7 +162,7 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     if (tolerates(cluster.tolerates)) expect(later.filter((one) => problems.includes(one))).toEqual([]);
     else expect(problems).not.toEqual([]);
 
-    const report = clusterReport(cluster, runToEnd(reportedFailures(simulator)), []);
+    const report = clusterReport({ design: designOf(text), failures: runToEnd(reportedFailures(simulator)) });
     expect(report.mark === 'red').toBe(!tolerates(cluster.tolerates));
     if (report.mark === 'green') expect(tolerates(1)).toBe(true);
     const isSaid = report.answers?.some(([, text]) => text.includes('any two nodes'));

@@ -61,7 +61,7 @@ describe('the work', () => {
         "availability | 1 starts | 47 runs | 9273 events",
         "maintenance | 1 starts | 14 runs | 4415 events",
         "capacity | 15 starts | 53 runs | 4054 events",
-        "report | 10 starts | 53 runs | 3737 events",
+        "report | 10 starts | 115 runs | 17390 events",
         "diagram | 1 starts | 1 runs | 0 events",
         "If it fails | 1 starts | 21 runs | 2313 events",
         "tolerance page | 1 starts | 20 runs | 2313 events",

@@ -8,8 +8,7 @@ import { smallDesign } from '../analysis/small-design';
 import { clusterOf, designOf } from '../support/design';
 
 function reportOf(text: string): string {
-  const { cluster, failures, sizing, scenarios } = runToEnd(simulateForReport(designOf(text), []));
-  return markdownReport(clusterReport(cluster, failures, [], sizing, scenarios), '');
+  return markdownReport(clusterReport(runToEnd(simulateForReport(designOf(text), []))), '');
 }
 
 const wellPlaced = ['24@H1', '24@H1', '40@H2'];
@@ -45,7 +44,7 @@ describe('the report agrees with itself and with the side bar', () => {
     ],
     ['memory after rebalancing', smallDesign(3, ['28@H1', '28@H1']), /are those after the cluster has rebalanced/],
     ['memory without rebalancing', smallDesign(3, ['8@H1']), /after the loss of one node\.(?!.*rebalanced)/],
-    ['a role that starts on another node', smallDesign(2, ['40@H1', '40@H1']), /\| H2 \| V2 \|/],
+    ['a role that starts on another node', smallDesign(2, ['40@H1', '40@H1']), /\| V2 \| H2 \|/],
   ])('%s', (_, text, expected) => {
     expect(reportOf(text)).toMatch(expected);
   });

@@ -2,13 +2,12 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { reportedFailures } from '../../src/analysis/tolerance/report';
-import { element } from '../../src/diagram/paint/tree';
 import { clusterReport } from '../../src/presentation/report/content';
 import type { ReportDocument } from '../../src/presentation/report/document';
 import { htmlReport, markdownReport } from '../../src/presentation/report/render';
 import { runToEnd } from '../../src/util/slices';
 import { headOf, machineGroup, nodeName } from '../simulation/support';
-import { clusterOf } from '../support/design';
+import { designOf as readText } from '../support/design';
 
 function designOf(nodes: number, memory: readonly string[]): string {
   const groups = memory.map((size, index) =>
@@ -25,17 +24,21 @@ const noDisk = expect.stringMatching(/^disk .+ (is|are) unavailable$/) as string
 
 const localMachine = 'virtual_machine "PRINT" { memory = 10GB  host = HV-02 }';
 
-function reported(design: string): ReportDocument {
-  const cluster = clusterOf(design);
-  return clusterReport(cluster, runToEnd(reportedFailures(new FailureSimulator(cluster))), []);
+function reported(text: string): ReportDocument {
+  const design = readText(text);
+  return clusterReport({ design, failures: runToEnd(reportedFailures(new FailureSimulator(design.cluster))) });
 }
 
 function answerOf({ answers = [] }: ReportDocument, topic: string): string | undefined {
   return new Map(answers).get(topic);
 }
 
-function rowsOf({ sections }: ReportDocument, title: string): readonly (readonly string[])[] {
-  return sections
+function sectionsOf(report: ReportDocument): ReportDocument['sections'] {
+  return report.sections.flatMap(({ sections = [] }) => sections);
+}
+
+function rowsOf(report: ReportDocument, title: string): readonly (readonly string[])[] {
+  return sectionsOf(report)
     .filter((section) => section.title === title)
     .flatMap(({ tables }) => tables.flatMap(({ rows }) => rows));
 }
@@ -105,7 +108,7 @@ describe('the report of a design', () => {
 
   it('has the answers directly after the verdict', () => {
     const report = reported(designOf(3, ['4GB', '4GB']));
-    expect(htmlReport(report, [], '')).toMatch(
+    expect(htmlReport(report, {}, '')).toMatch(
       /<\/h1>\s*<dl>\s*<dt>Failover today<\/dt>\s*<dd>When one of the 3 nodes /,
     );
     expect(markdownReport(report, '')).toMatch(/\.\*\*\n\n- \*\*Failover today:\*\* When one of the 3 nodes /);
@@ -125,11 +128,11 @@ describe('the report of a design', () => {
     ['without a single point of failure', withoutMachines, 'Single points of failure'],
     ['without nodes', 'cluster "C" { version = "2022" }', 'What was tested'],
   ])('leaves out a chapter %s', (_, design, title) => {
-    expect(reported(design).sections.map((one) => one.title)).not.toContain(title);
+    expect(sectionsOf(reported(design)).map((one) => one.title)).not.toContain(title);
   });
 
   it('leaves out a column without any text', () => {
-    expect(markdownReport(reported(withoutMachines), '')).toContain('| Node | Other roles |\n');
+    expect(markdownReport(reported(withoutMachines), '')).toContain('| Role | Node | Priority |\n');
   });
 
   const madeUp = `cluster C {
@@ -154,15 +157,21 @@ group V { virtual_machine V { memory = 1GB  assumed = ["memory"] } }`;
 
   it('marks what is assumed wherever it appears', () => {
     const report = reported(madeUp);
-    const cells = [report.subtitle, ...report.sections.flatMap(({ title }) => rowsOf(report, title).flat())];
+    const cells = [report.subtitle, ...sectionsOf(report).flatMap(({ title }) => rowsOf(report, title).flat())];
     expect(cells.filter((cell) => cell.includes('(assumed)'))).toEqual([
       'Windows Server 2025 (assumed), 2 nodes',
+      'FS (assumed)',
+      '1 Gbit/s (assumed)',
       'S (assumed)',
+      '\\\\FS\\W (assumed)',
       'witness \\\\FS\\W (assumed)',
       'switch S (assumed)',
       'any one of 2 adapters (assumed)',
       'server FS (assumed)',
       'S (assumed)',
+      'Block the access to the witness (assumed).',
+      'Unplug adapter NIC on A (assumed).',
+      'Turn off server FS (assumed).',
       '1 GB (assumed)',
     ]);
   });
@@ -233,7 +242,7 @@ group Files { owner = HV-01  physical_disk Data { possible_owners = [HV-01] }  g
       'stays down with its own node',
     ]);
     expect(rowsOf(report, 'Single points of failure')).toEqual([['SAN', 'storage', '2', 'VM1 and Files', noDisk]]);
-    expect(rowsOf(report, 'Inventory')).toContainEqual(['Files', 'HV-01', 'medium']);
+    expect(rowsOf(report, 'Roles without virtual machines')).toContainEqual(['Files', 'HV-01', 'medium', '']);
   });
 
   it('does not say that anything survives if the cluster restarts no virtual machine', () => {
@@ -292,23 +301,12 @@ ${machines.join('\n')}`);
     expect(rows).toContainEqual(['storage SAN', '2', '2 VMs stay down', noDisk]);
   });
 
-  it('collapses long tables', () => {
-    const memory = Array.from({ length: 201 }, () => '64MB');
-    const one = (design: string): string => htmlReport(reported(design), [element('svg', {})], '');
-    const machines = memory.map(
-      (size, index) => `group G${String(index)} { virtual_machine V${String(index)} { memory = ${size} } }`,
-    );
-    const head = headOf({ nodes: 2, version: '2022' });
-    expect(one([head, ...machines].join('\n'))).toContain('<details><summary>Virtual machine: 201 rows</summary>');
-    expect(one([head, ...machines.slice(1)].join('\n'))).not.toContain('<details>');
-  });
-
   it('keeps names as text', () => {
     const evil = `<img src=x onerror=alert(1)>|**b** [x](http://e.example)`;
     const report = reported(
       designOf(2, ['4GB']).replaceAll('"VM1"', `"${evil}"`).replace('cluster "C"', `cluster "${evil}"`),
     );
-    const html = htmlReport(report, [element('svg', {})], 'Made today.');
+    const html = htmlReport(report, {}, 'Made today.');
     expect(html).not.toMatch(/<img|<script|href="(?!#s\d)|src=(?!x onerror)/);
     expect(html).toContain('&lt;img src=x onerror=alert(1)&gt;');
     const markdown = markdownReport(report, 'Made today.');

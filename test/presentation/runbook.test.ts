@@ -12,8 +12,7 @@ function runbookOf(design: string): string {
 }
 
 function reportOf(design: string) {
-  const { cluster, failures, sizing, scenarios, runbook } = runToEnd(simulateForReport(designOf(design), []));
-  return clusterReport(cluster, failures, [], sizing, scenarios, runbook);
+  return clusterReport(runToEnd(simulateForReport(designOf(design), [])));
 }
 
 const sound = `cluster C { version = "2022" }
@@ -128,8 +127,10 @@ describe('the runbook', () => {
 
   it('is a chapter of the report', () => {
     const report = reportOf(databaseDesign());
-    expect(markdownReport(report, '')).toMatch(/\n## Runbook\n[^]*\n### Site London fails\n[^#]*#### 1\. /);
-    expect(htmlReport(report, [], '')).toMatch(/ Runbook<\/h2>[^]*<h3>Site London fails[^]*<pre>Stop-ClusterNode/);
+    expect(markdownReport(report, '')).toMatch(/\n### Runbook\n[^]*\n#### Site London fails\n[^#]*##### 1\. /);
+    expect(htmlReport(report, {}, '')).toMatch(
+      />Runbook<\/h3>[^]*<h4 [^>]*>Site London fails[^]*<pre>Stop-ClusterNode/,
+    );
   });
 
   it('keeps names as text', () => {
@@ -139,7 +140,7 @@ describe('the runbook', () => {
     const prose = markdown.replace(/^(`{3,})\w+\n[^]*?^\1$/gm, '');
     expect(prose).toContain(String.raw`\<b\>\|\[x\]\(y\)`);
     expect(prose).not.toMatch(/<b>|<script>|``|\[x\]/);
-    expect(htmlReport(reportOf(design), [], '')).not.toMatch(/<script|<b>\|/);
+    expect(htmlReport(reportOf(design), {}, '')).not.toMatch(/<script|<b>\|/);
   });
 });
 

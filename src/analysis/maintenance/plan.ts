@@ -224,8 +224,8 @@ function displacedIn({ groups }: Cluster, start: ClusterState, run: Run): Mainte
 export function* planMaintenance(
   cluster: Cluster,
   { order, update_ms, moveFirst = false }: MaintenanceRequest,
+  simulator = new FailureSimulator(cluster),
 ): Generator<Progress, Maintenance, undefined> {
-  const simulator = new FailureSimulator(cluster);
   const start = stateAtStart(simulator.atRest.run);
   const { hosts, orderedBy } = hostsInOrder(cluster, order, start);
   const total = 2 * hosts.length;

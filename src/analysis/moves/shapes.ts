@@ -155,7 +155,9 @@ function withKeys(value: unknown): unknown {
  * and its groups.
  */
 export function nodeShape(cluster: Cluster, { key, values, adapters }: ClusterNode): string {
-  const attributes = Object.entries(values).filter(([name]) => !notSettings.has(name)).map(([name, value]) => [name, withKeys(value)]);
+  const attributes = Object.entries(values)
+    .filter(([name]) => !notSettings.has(name))
+    .map(([name, value]) => [name, withKeys(value)]);
   const storages = cluster.storages.all.filter((storage) => storage.values.nodes?.some((node) => node.key === key));
   // A direct cable leads to one particular node.
   const cables = adapters.map(({ values: { switch: to, networks } }) => [to?.key ?? key, withKeys(networks)]);

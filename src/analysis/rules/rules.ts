@@ -24,11 +24,12 @@ import { checkTolerance } from './tolerance';
 export function* simulationFindings(
   design: Design,
   found?: readonly Finding[],
+  shared?: FailureSimulator,
 ): Generator<Progress, readonly Finding[], undefined> {
   const { cluster } = design;
   if (!cluster.settings || found?.some(blocksDesign)) return [];
   yield { done: 0, total: 1 };
-  const simulator = new FailureSimulator(cluster);
+  const simulator = shared ?? new FailureSimulator(cluster);
   const tolerance = yield* checkTolerance(simulator);
   const shown = (): readonly Finding[] => found ?? checkDesign(design);
   return shownSimulationFindings(design, [

@@ -2,7 +2,6 @@
 import { isOtherRole, type Group, type VirtualMachine } from '../../model/elements';
 import { endState } from '../../run/state';
 import type { Run } from '../../run/trace';
-import { assumptionsIn, type Assumption } from '../../simulation/rules';
 import { longestInterruption } from '../failures/outcome';
 import { hasLoadBalancing, type FailureOutcome, type FailureSimulator } from '../failures/simulator';
 import { stateAfterStart } from '../placement/after-start';
@@ -41,7 +40,6 @@ export interface ReportedFailures extends DesignFailures {
   readonly delayedMachines: readonly VirtualMachine[];
   /** Whether the load balancer moves virtual machines even without a fault. */
   readonly isBalanced: boolean;
-  readonly assumptions: readonly Assumption[];
 }
 
 function longestResiliencyPeriod({ events }: Run): number {
@@ -54,12 +52,10 @@ function longestResiliencyPeriod({ events }: Run): number {
 /** Simulates the failures that a report describes. */
 export function* reportedFailures(simulator: FailureSimulator): Generator<Progress, ReportedFailures, undefined> {
   const { cluster, atRest, services, isBalanced } = simulator;
-  const assumptions = new Map(assumptionsIn(atRest.run.events).map((one) => [one.text, one]));
   const nodes: NodeLoss[] = [];
   let longest: FailureOutcome | undefined;
   const single = yield* designFailures(simulator, (result, outcome) => {
     const { run } = outcome;
-    for (const one of assumptionsIn(run.events)) assumptions.set(one.text, one);
     if (result.fault.kind !== 'node') return;
     nodes.push({
       ...result,
@@ -93,6 +89,5 @@ export function* reportedFailures(simulator: FailureSimulator): Generator<Progre
     free,
     delayedMachines,
     isBalanced,
-    assumptions: [...assumptions.values()],
   };
 }

@@ -77,5 +77,5 @@ export function reportText(
   growth?: number,
 ): Promise<string> {
   const simulated = runWithProgress(simulateForReport(design, findings, new Set(), growth), simulating, onProgress);
-  return writeReport({ ...simulated, origin: originOn(today) }, format, inlineLayout());
+  return writeReport({ ...simulated, date: today }, { format, origin: originOn(today) }, inlineLayout());
 }

@@ -56,10 +56,12 @@ function isMarkdown({ path }: vscode.Uri): boolean {
 }
 
 /** Returns how a report for this file is written. */
-export function reportOptions(target: vscode.Uri, version: string): ReportOptions {
+export function reportOptions(target: vscode.Uri, version: string): ReportOptions & { readonly date: string } {
+  const date = new Date().toISOString().slice(0, 10);
   return {
+    date,
     format: isMarkdown(target) ? 'markdown' : 'html',
-    origin: `Made with HA Cluster Designer ${version} on ${new Date().toISOString().slice(0, 10)}.`,
+    origin: `Made with HA Cluster Designer ${version} on ${date}.`,
   };
 }
 

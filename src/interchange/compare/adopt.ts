@@ -13,6 +13,7 @@ import {
   type BlockAt,
 } from '../../checks/edits/text';
 import type { Edit } from '../../language/declaration';
+import { isDocumentation } from '../../language/schema/description';
 import { attributeSchema, blockSchema } from '../../language/schema/schema';
 import { recoveryAttributes } from '../../language/schema/targets';
 import type { AttributeSchema } from '../../language/schema/types';
@@ -214,6 +215,7 @@ function statedDefaults(adoption: Adoption, { block }: BlockAt): readonly string
   );
   const statements = [...new Set(names)].flatMap((name) => {
     const attribute = schema && attributeSchema(schema, name);
+    if (isDocumentation(name)) return [];
     if (!attribute || attributeIn(block, name) || (adoption.isFromImport && name in recoveryAttributes)) return [];
     const own = adoption.otherDefaults.get(keyword)?.find((one) => attributeIn(one.block, name));
     const item = own && attributeIn(own.block, name);

@@ -152,7 +152,9 @@ export function configurationFolder(path: string): string {
 
 /** Attributes of an element that are compared. */
 export function comparedAttributeNames(kind: BlockName): readonly string[] {
-  const own = Object.keys(blockSchema(kind)?.attributes ?? {}).filter((name) => name !== 'assumed' && !isDocumentation(name));
+  const own = Object.keys(blockSchema(kind)?.attributes ?? {}).filter(
+    (name) => name !== 'assumed' && !isDocumentation(name),
+  );
   return kind === 'cluster' ? ['name', ...own] : own;
 }
 

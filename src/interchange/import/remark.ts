@@ -37,6 +37,8 @@ const maxNames = 5;
 interface CollectOptions extends RemarkDetails {
   /** Words for a comment `# assumed:` in the design, so that its report says this, too. */
   readonly toConfirm?: ((subjects: string) => string) | undefined;
+  /** The reason for a comment `# left out:`, which the report of the design lists. */
+  readonly whyLeftOut?: string;
 }
 
 interface Collected extends CollectOptions {
@@ -79,9 +81,10 @@ export class ImportReport {
 
   /** Returns the comments for the cluster block. */
   notes(): readonly string[] {
-    return this.#entries.flatMap(({ subjects, toConfirm }) =>
-      toConfirm ? `assumed: ${toConfirm(formatSubjects(subjects))}` : [],
-    );
+    return this.#entries.flatMap(({ subjects, toConfirm, whyLeftOut }) => [
+      ...(toConfirm ? [`assumed: ${toConfirm(formatSubjects(subjects))}`] : []),
+      ...(whyLeftOut ? [`left out: ${formatSubjects(subjects)} (${whyLeftOut})`] : []),
+    ]);
   }
 
   remarks(): readonly Remark[] {

@@ -75,7 +75,7 @@ export const fabricBlocks = {
         source: sources.networkAdapter,
       },
       ...reliabilityAttributes,
-description: descriptionAttribute,
+      description: descriptionAttribute,
     },
   },
   node: {
@@ -244,7 +244,7 @@ description: descriptionAttribute,
         doc: 'Time that the node needs to start, until its cluster service is running.',
       },
       ...reliabilityAttributes,
-description: descriptionAttribute,
+      description: descriptionAttribute,
     },
   },
   site: {

@@ -140,7 +140,7 @@ export const storageBlocks = {
         source: sources.planVolumes,
       },
       ...reliabilityAttributes,
-description: descriptionAttribute,
+      description: descriptionAttribute,
     },
   },
   disk: {

@@ -29,7 +29,7 @@ interface MemoryCase {
 }
 
 /** With more nodes, only the worst loss has a column. */
-const maxNodeColumns = 8;
+const maxNodeColumns = 6;
 
 function freeMb({ free }: MemoryCase): number {
   return sum(free.map(({ mb }) => mb));

@@ -31,6 +31,9 @@ import {
 const minute = 60_000;
 const day = 24 * 60 * minute;
 
+/** The values that apply until the user chooses others. */
+export const maintenanceDefaults = { updateMinutes: 20, start: '22:00' } as const;
+
 /** Limits of the page: names for each target, labels on the time line, and interrupted services for each reason. */
 const maxShown = { names: 8, ticks: 8, interrupted: 60 } as const;
 

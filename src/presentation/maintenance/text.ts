@@ -71,7 +71,7 @@ function stepTable(cluster: Cluster, plan: Maintenance): readonly string[] {
 }
 
 /** Says what an administrator has to do beside a drain, and what breaks down. */
-function stepLines({ breakdowns }: Maintenance, step: MaintenanceStep): readonly Line[] {
+export function stepLines({ breakdowns }: Maintenance, step: MaintenanceStep): readonly Line[] {
   const { host, stoppedFirst, memoryMoves, movesBack } = step;
   const failovers = describeFailovers(step);
   return [
@@ -85,7 +85,7 @@ function stepLines({ breakdowns }: Maintenance, step: MaintenanceStep): readonly
 }
 
 /** Names the steps in which a second failure keeps roles down, and describes the worst. */
-function riskLines({ steps, breakdowns }: Maintenance): readonly string[] {
+export function riskLines({ steps, breakdowns }: Maintenance): readonly string[] {
   const risks = steps
     .filter(({ host }) => !breakdowns.some((one) => one.host === host))
     .flatMap(({ host, risk, repairRisk }) =>

@@ -11,15 +11,21 @@ export function markAssumed(text: string, isMarked: boolean): string {
 }
 
 /** Whether an element itself is made up, not only one of its values. */
-export function isElementAssumed(element: AnyElement | undefined): boolean {
+function isElementAssumed(element: AnyElement | undefined): boolean {
   return element !== undefined && (isAssumed(element) || assumedCommentsOf(element).length > 0);
+}
+
+export type NamedElement = AnyElement & { readonly name: string };
+
+export function markedName(element: NamedElement | undefined): string {
+  return markAssumed(element?.name ?? '', isElementAssumed(element));
 }
 
 export function isReleaseAssumed(cluster: Cluster): boolean {
   return !cluster.settings || !isStated(cluster, cluster.settings, 'version');
 }
 
-function isWitnessAssumed({ quorum }: Cluster): boolean {
+export function isWitnessAssumed({ quorum }: Cluster): boolean {
   return quorum !== undefined && (isAssumed(quorum, 'witness') || assumedCommentsOf(quorum).length > 0);
 }
 
@@ -56,6 +62,10 @@ export function describeAssumed(cluster: Cluster): string {
       'VM',
       virtualMachines.all.filter((one) => isAssumed(one, 'memory')),
     ).map((some) => `the memory of ${some}`),
+    ...named(
+      'tier',
+      cluster.tiers.all.filter(({ values }) => values.assumed?.length),
+    ).map((some) => `the targets of ${some}`),
   ];
   return parts.length > 0 ? `Confirm these before you order: ${parts.join('; ')}.` : '';
 }

@@ -1,6 +1,11 @@
 /** A report as plain text in parts. HTML and Markdown are both written from it. */
+import type { ViewName } from '../../diagram/diagram';
 import type { FollowUp, Instruction, StepView } from '../../protocol/result';
 import { sumBy } from '../../util/arrays';
+import { markedName, type NamedElement } from './assumed';
+
+/** Names that are written out in a cell or sentence. */
+export const maxNames = 12;
 
 /** A table; `numbers` are the columns that are aligned to the right. A column without any text is left out. */
 export interface ReportTable {
@@ -9,6 +14,22 @@ export interface ReportTable {
   readonly rows: readonly (readonly string[])[];
   /** Number of rows at the end that add up the others. */
   readonly sums?: number;
+  /** The user's own text for each row. */
+  readonly descriptions?: readonly (string | undefined)[];
+  /** Titles of further columns, for the reader to fill in. */
+  readonly blanks?: readonly string[];
+}
+
+/** Returns a table with a row for each element: its name, its cells and its description. */
+export function elementTable<T extends NamedElement>(
+  head: readonly string[],
+  numbers: readonly number[],
+  elements: readonly T[],
+  cellsOf: (element: T) => readonly (string | number | undefined)[],
+): ReportTable {
+  const rows = elements.map((element) => [markedName(element), ...cellsOf(element).map((cell) => String(cell ?? ''))]);
+  const descriptions = elements.map(({ values }: { values: { description?: string } }) => values.description);
+  return { head, numbers, rows, descriptions };
 }
 
 export interface ReportSection {
@@ -16,8 +37,8 @@ export interface ReportSection {
   readonly lead: string;
   readonly tables: readonly ReportTable[];
   readonly list: readonly string[];
-  /** Whether the diagram of the cluster belongs here. */
-  readonly hasDiagram?: true;
+  /** Only in HTML. */
+  readonly diagram?: ViewName;
   /** Numbered steps, after the list. */
   readonly steps?: readonly Instruction[];
   /** The number of the first step; 1 by default. */
@@ -66,5 +87,7 @@ export interface ReportDocument extends ReportSummary {
   readonly kind: string;
   readonly name: string;
   readonly subtitle: string;
+  /** With a cover, the summary and the contents get a page of their own. */
+  readonly cover?: { readonly description: string; readonly facts: readonly ReportAnswer[] };
   readonly sections: readonly ReportSection[];
 }

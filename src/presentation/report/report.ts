@@ -5,41 +5,27 @@ import { FailureSimulator } from '../../analysis/failures/simulator';
 import type { Progress } from '../../analysis/progress';
 import { simulationFindings } from '../../analysis/rules/rules';
 import { withLaterFindings } from '../../checks/suppressions';
-import { reportedFailures, type ReportedFailures } from '../../analysis/tolerance/report';
+import { reportedFailures } from '../../analysis/tolerance/report';
 import { listSingleFaults } from '../../analysis/tolerance/single-faults';
-import type { ViewName } from '../../diagram/diagram';
-import { drawDiagram } from '../../diagram/draw';
-import { imageOf } from '../../diagram/paint/paint';
-import { diagnosticsOf, type FileDiagnostics } from '../../interchange/diagnostics';
+import { diagnosticsOf } from '../../interchange/diagnostics';
 import { isSamePlace, type Finding } from '../../language/declaration';
-import { hasAdapters } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import { faultKinds } from '../../model/kinds';
-import type { ReportFormat } from '../../protocol/result';
+import type { ReportOptions } from '../../protocol/result';
 import type { LayoutEngine } from '../../diagram/layout/engine';
 import { listAlternatives } from '../capacity/alternatives';
 import type { ReportedSizing } from '../capacity/report';
 import { distinct } from '../../util/arrays';
 import { describeAssumption, designAssumptions } from '../assumptions';
-import { sourceAtStart } from '../diagram-source';
-import { clusterReport } from './content';
-import { reportSection, type ReportSection } from './document';
+import { reportAssumptions } from './appendix';
+import { clusterReport, type ReportSource } from './content';
+import { reportSection } from './document';
+import { drawPictures } from './pictures';
+import { reportedPlans } from './plans';
 import { htmlReport, markdownReport, markdownSection } from './render';
 import { runbookSection } from './runbook';
-import { reportedScenarios, type ReportedScenario } from './scenarios';
-
-/** The data of a report. `origin`: name of the program and date. */
-interface ReportSource {
-  readonly cluster: Cluster;
-  readonly failures: ReportedFailures;
-  /** Undefined if the design has no services. */
-  readonly sizing: ReportedSizing | undefined;
-  readonly scenarios: readonly ReportedScenario[];
-  readonly runbook: ReportSection;
-  readonly files: readonly FileDiagnostics[];
-  readonly origin: string;
-}
+import { reportedScenarios } from './scenarios';
 
 function* sizeForReport(design: Design, growth: number | undefined): Generator<Progress, ReportedSizing, undefined> {
   const sizing = yield* answerSizing(design, { growth });
@@ -58,43 +44,34 @@ export function* simulateForReport(
   found: readonly Finding[],
   hidden: ReadonlySet<string> = new Set(),
   growth?: number,
-): Generator<Progress, Omit<ReportSource, 'origin'>, undefined> {
+): Generator<Progress, ReportSource, undefined> {
   const { cluster, documents } = design;
   const simulator = new FailureSimulator(cluster);
   const failures = yield* reportedFailures(simulator);
   const runbook = yield* runbookSection(simulator, failures);
   const sizing = simulator.services.length > 0 ? yield* sizeForReport(design, growth) : undefined;
   const scenarios = yield* reportedScenarios(cluster);
-  const simulated = yield* simulationFindings(design, found);
+  const plans =
+    simulator.services.length > 0 && cluster.nodes.all.length > 0
+      ? yield* reportedPlans(simulator, reportAssumptions(cluster, failures))
+      : undefined;
+  const simulated = yield* simulationFindings(design, found, simulator);
   const isKnown = ({ code, place }: Finding): boolean =>
     hidden.has(code) || found.some((one) => one.code === code && isSamePlace(one.place, place));
   const further = simulated.filter((finding) => !isKnown(finding));
-  return {
-    cluster,
-    failures,
-    sizing,
-    scenarios,
-    runbook,
-    files: diagnosticsOf(documents, withLaterFindings(found, further)),
-  };
+  const diagnostics = diagnosticsOf(documents, withLaterFindings(found, further)).flatMap((file) => file.diagnostics);
+  return { design, failures, sizing, scenarios, runbook, plans, diagnostics };
 }
-
-/** Width of the diagrams on the page, in px. */
-const diagramWidth = 860;
 
 /** Creates the report of a design. */
 export async function writeReport(
-  { cluster, failures, sizing, scenarios, runbook, files, origin }: ReportSource,
-  format: ReportFormat,
+  source: ReportSource,
+  { format, origin }: ReportOptions,
   layout: LayoutEngine,
 ): Promise<string> {
-  const diagnostics = files.flatMap((file) => file.diagnostics);
-  const report = clusterReport(cluster, failures, diagnostics, sizing, scenarios, runbook);
+  const report = clusterReport(source);
   if (format === 'markdown') return markdownReport(report, origin);
-  const source = sourceAtStart(cluster);
-  const views: readonly ViewName[] = hasAdapters(cluster) ? ['overview', 'network'] : ['overview'];
-  const images = views.map(async (view) => imageOf(await drawDiagram(source, { view, width: diagramWidth }, layout)));
-  return htmlReport(report, await Promise.all(images), origin);
+  return htmlReport(report, await drawPictures(source.design.cluster, report, layout), origin);
 }
 
 /** Simulates the single failures of a design, and writes its runbook as Markdown. */

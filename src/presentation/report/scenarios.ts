@@ -2,6 +2,7 @@
 import type { Progress } from '../../analysis/progress';
 import { runScenario } from '../../analysis/scenarios';
 import type { Cluster } from '../../model/cluster';
+import { formatDuration } from '../../model/duration';
 import type { Scenario } from '../../model/elements';
 import { formatSome } from '../../util/text';
 import { describeResult } from '../result/headline';
@@ -11,6 +12,8 @@ export interface ReportedScenario {
   readonly name: string;
   readonly result: 'passed' | 'failed' | 'no expectations';
   readonly headline: string;
+  readonly actions: readonly string[];
+  readonly expectations: readonly string[];
   /** The expectations that did not hold, or why it cannot be run. */
   readonly problems: readonly string[];
 }
@@ -18,13 +21,30 @@ export interface ReportedScenario {
 function reportedScenario(cluster: Cluster, scenario: Scenario): ReportedScenario {
   const { name } = scenario;
   const attempt = runScenario(cluster, scenario);
-  if ('refused' in attempt) return { name, result: 'failed', headline: 'Cannot be run', problems: [attempt.refused] };
-  const { verdicts } = attempt.run;
+  if ('refused' in attempt)
+    return {
+      name,
+      result: 'failed',
+      headline: 'Cannot be run',
+      actions: [],
+      expectations: [],
+      problems: [attempt.refused],
+    };
+  const { verdicts, input } = attempt.run;
   const problems = verdicts.flatMap(({ passed, text, detail }) =>
     passed ? [] : `Expected ${text}, but found: ${detail}.`,
   );
   const result = problems.length > 0 ? 'failed' : verdicts.length > 0 ? 'passed' : 'no expectations';
-  return { name, result, headline: describeResult(cluster, attempt.run).headline, problems };
+  return {
+    name,
+    result,
+    headline: describeResult(cluster, attempt.run).headline,
+    actions: input.actions.map(({ time_ms, text }) =>
+      time_ms > 0 ? `after ${formatDuration(time_ms)}, ${text}` : text,
+    ),
+    expectations: verdicts.map(({ text }) => text),
+    problems,
+  };
 }
 
 /** Runs all scenarios of a design. */

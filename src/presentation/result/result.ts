@@ -230,5 +230,5 @@ export function resultReport(
     figures: figuresOf(run, runResult(cluster, run)),
     sections: [...(recovery ? [recoverySection(recovery)] : []), ...sectionsOf(cluster, run, remedies)],
   };
-  return format === 'markdown' ? markdownReport(report, origin) : htmlReport(report, [], origin);
+  return format === 'markdown' ? markdownReport(report, origin) : htmlReport(report, {}, origin);
 }

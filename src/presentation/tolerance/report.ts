@@ -20,9 +20,11 @@ import {
   outcomeHeadline,
   serviceNoun,
 } from '../../analysis/failures/wording';
+import { isAcceptedPoint } from '../../analysis/rules/design/single-point-of-failure';
 import type { NodeLoss, ReportedFailures } from '../../analysis/tolerance/report';
 import { singlePointsAmong, type SingleFault } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
+import type { Design } from '../../model/design';
 import { formatRounded } from '../../model/duration';
 import { distinct } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber, pluralOf } from '../../util/text';
@@ -199,10 +201,12 @@ export function longestFailoverSections({ longest, nodes }: ReportedFailures): r
 }
 
 /** Returns the section *Single points of failure*, if there are any. */
-export function singlePointsSections(cluster: Cluster, failures: ReportedFailures): readonly ReportSection[] {
+export function singlePointsSections(design: Design, failures: ReportedFailures): readonly ReportSection[] {
+  const { cluster } = design;
   const points = singlePointsAmong(cluster, failures.results);
   const rows = points.map((one) => [
-    markAssumed(one.fault.name, isFaultAssumed(cluster, one.fault)),
+    markAssumed(one.fault.name, isFaultAssumed(cluster, one.fault)) +
+      (isAcceptedPoint(design, one.fault) ? ' (accepted)' : ''),
     one.fault.kind,
     formatNumber(allDown(one).length),
     (isAnyApplicationDown(one) ? `${describeApplications(one.applications, maxNames)}. Roles: ` : '') +

@@ -11,15 +11,12 @@ import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import { carriesHeartbeats } from '../../model/networks';
 import { describeWarnings } from '../../presentation/maintenance/advice';
-import { maintenanceView } from '../../presentation/maintenance/plan';
+import { maintenanceDefaults, maintenanceView } from '../../presentation/maintenance/plan';
 import { megabitsPerGigabit, isSavedForPriority, migrationSpeed } from '../../presentation/maintenance/sentences';
 import { formatAction } from '../../presentation/verdict';
 import type { MaintenanceView, MaintenanceAction, MaintenanceValues } from '../../protocol/maintenance';
 import { placedEdits } from '../lsp/edits';
 import { appendDeclarations, createCache, fieldEdit, planOutdated, type PlanActions, type PlanWork } from './planner';
-
-/** The values that apply until the user chooses others. */
-const defaults = { updateMinutes: 20, start: '22:00' } as const;
 
 /** Returns the edits that give the fastest network for live migrations a speed, in Mbit/s. A design without one gets one. */
 function speedEdits(design: Design, speed: number): readonly Edit[] {
@@ -40,13 +37,17 @@ export class MaintenancePlanner {
 
   constructor(readonly design: Design) {}
 
-  plan({ order, updateMinutes = defaults.updateMinutes, moveFirst = false }: MaintenanceValues): PlanWork<Maintenance> {
+  plan({
+    order,
+    updateMinutes = maintenanceDefaults.updateMinutes,
+    moveFirst = false,
+  }: MaintenanceValues): PlanWork<Maintenance> {
     const request = { order, update_ms: updateMinutes * 60_000, moveFirst };
     return this.#plans(request, () => planMaintenance(this.design.cluster, request));
   }
 
   *view(values: MaintenanceValues): PlanWork<MaintenanceView> {
-    const { start = defaults.start, updateMinutes = defaults.updateMinutes } = values;
+    const { start = maintenanceDefaults.start, updateMinutes = maintenanceDefaults.updateMinutes } = values;
     return maintenanceView(this.design.cluster, yield* this.plan(values), start, updateMinutes);
   }
 }

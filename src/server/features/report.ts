@@ -30,13 +30,13 @@ async function simulateOpenDesign<T>(
 }
 
 export function serveReport({ requests, workspace, layout }: ServerContext): void {
-  requests.handle(designReportRequest, 'The report of the design', async ({ uri, format, origin }) => {
+  requests.handle(designReportRequest, 'The report of the design', async ({ uri, format, origin, date }) => {
     const simulated = await simulateOpenDesign(workspace, uri, 'report', ({ design, findings, hidden }) =>
       simulateForReport(design, withoutFailedExpectations(findings), hidden),
     );
     return 'refused' in simulated
       ? simulated
-      : { text: await writeReport({ ...simulated.result, origin }, format, layout) };
+      : { text: await writeReport({ ...simulated.result, date }, { format, origin }, layout) };
   });
   requests.handle(runbookRequest, 'The runbook of the design', async ({ uri, origin }) => {
     const written = await simulateOpenDesign(workspace, uri, 'runbook', ({ design }) =>

@@ -312,7 +312,9 @@ const ofResource: ElementFacts = (cluster, key) => {
 
 /** Returns the most important properties of an element as short texts, for example `32 GB memory` or `12 GB free`. */
 export function elementFactsOf(cluster: Cluster, { kind, key }: Pick<DeclaredName, 'kind' | 'key'>): readonly string[] {
-  return [descriptionOf(cluster, kind, key), ...(facts[kind] ?? ofResource)(cluster, key)].flatMap((fact) => fact ?? []);
+  return [descriptionOf(cluster, kind, key), ...(facts[kind] ?? ofResource)(cluster, key)].flatMap(
+    (fact) => fact ?? [],
+  );
 }
 
 /** A virtual machine without a description has that of its role. */

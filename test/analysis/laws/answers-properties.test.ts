@@ -12,7 +12,7 @@ import { clusterReport } from '../../../src/presentation/report/content';
 import { failureVerdicts } from '../../../src/presentation/side-bar/verdicts';
 import { verdictOnFailures } from '../../../src/presentation/tolerance/single-faults';
 import { runToEnd } from '../../../src/util/slices';
-import { clusterOf } from '../../support/design';
+import { designOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
 import { singleFaultTable, tableOutcomes } from '../../support/tolerance';
 import { anyDesign } from '../any-design';
@@ -25,7 +25,8 @@ function keysOf(some: readonly Pick<Outcome, 'faults'>[]): ReadonlySet<string> {
 
 it('a design has one answer', () => {
   const property = fc.property(anyDesign, (text) => {
-    const cluster = clusterOf(text);
+    const design = designOf(text);
+    const { cluster } = design;
     const simulator = new FailureSimulator(cluster);
     const failures = runToEnd(reportedFailures(simulator));
     const verdict = verdictOnFailures(cluster, failures);
@@ -35,7 +36,7 @@ it('a design has one answer', () => {
     const found = tableOutcomes(cluster, request);
     const page = singleFaultTable(cluster, found).verdict;
     const [sideBar] = failureVerdicts(cluster, failures, verdict, () => false);
-    const report = clusterReport(cluster, failures, []);
+    const report = clusterReport({ design, failures });
     expect([page.title, page.state, sideBar?.tone, report.mark, report.verdict]).toEqual([
       verdict.headline,
       ...looks[verdict.mark],

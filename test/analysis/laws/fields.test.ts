@@ -52,8 +52,7 @@ function edited(text: string, action: PlanAction, typed?: number, values: PlanVa
 }
 
 function reportOf(design: Design) {
-  const { cluster, failures, sizing } = runToEnd(simulateForReport(design, []));
-  return clusterReport(cluster, failures, [], sizing);
+  return clusterReport(runToEnd(simulateForReport(design, [])));
 }
 
 const pageOf = (design: Design) => runToEnd(new CapacityPlanner(design).nodes.hosts({}));

@@ -358,7 +358,7 @@ describe('leaving out virtual machines', () => {
       VMs: names.map((name) => machine(name)),
     });
     const { text, totals } = imported([fileOf('cluster.json', JSON.stringify(cluster))], { exclude: ['dc'] });
-    expect(text).not.toContain('DC');
+    expect(text.match(/\S.*DC.*/g)).toEqual(['# left out: DC (on request)']);
     expect(totals).toMatchObject({ vms: 1, memory: 4096, storage: 40_960 });
   });
 

@@ -11,8 +11,8 @@ import { soundDesign } from '../../cli/run';
 const tooLarge = soundDesign.replaceAll(/memory( +)= 2GB/g, 'memory$1= 5GB');
 
 function codesOf(design: Design, found: readonly Finding[], hidden?: ReadonlySet<string>): readonly string[] {
-  const { files } = runToEnd(simulateForReport(design, found, hidden));
-  return files.flatMap(({ diagnostics }) => diagnostics.map(({ code }) => code)).toSorted();
+  const { diagnostics = [] } = runToEnd(simulateForReport(design, found, hidden));
+  return diagnostics.map(({ code }) => code).toSorted();
 }
 
 describe('the findings in a report', () => {

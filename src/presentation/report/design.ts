@@ -1,0 +1,216 @@
+/** The chapter *Design* of the report: the four diagrams, each with the tables of what is to be built. */
+import type { ReportedFailures } from '../../analysis/tolerance/report';
+import { formatBytes } from '../../diagram/labels';
+import { sizeUnits } from '../../language/schema/units';
+import { adaptersOf } from '../../model/cabling';
+import type { Cluster } from '../../model/cluster';
+import { copiesOf, dataOwnersOf, destinationOf, intervalOf } from '../../model/copies';
+import { formatDuration } from '../../model/duration';
+import {
+  isOtherRole,
+  type Adapter,
+  type ClusterNode,
+  type Server,
+  type Storage,
+  type Switch,
+} from '../../model/elements';
+import { allGroups } from '../../model/guest-clusters';
+import { isConnected, networkOfAddress } from '../../model/networks';
+import { logicalProcessorsOf } from '../../model/processors';
+import { quorumSetup } from '../../model/quorum';
+import { availabilityGroupOf } from '../../model/replicas';
+import { siteOf } from '../../model/sites';
+import { isAssumed, isStated } from '../../model/stated';
+import { groupBy, present } from '../../util/arrays';
+import { capitalised, formatSome, formatState } from '../../util/text';
+import { formatToBuy } from '../capacity/resources';
+import { megabitsPerGigabit } from '../maintenance/sentences';
+import { isWitnessAssumed, markAssumed, markedName } from './assumed';
+import { elementTable, maxNames, reportSection, type ReportSection, type ReportTable } from './document';
+
+function formatDiskSize(bytes: number | undefined): string {
+  if (bytes === undefined) return '';
+  return bytes >= sizeUnits.TB ? formatToBuy(bytes) : formatBytes(bytes);
+}
+
+function namesOf(elements: readonly { readonly name: string }[] = []): string {
+  const names = elements.map(({ name }) => name);
+  return formatSome(names, maxNames);
+}
+
+function formatNodes({ nodes }: Cluster, some: readonly ClusterNode[]): string {
+  return some.length === nodes.all.length && some.length > 1 ? 'all' : some.map(({ name }) => name).join(', ');
+}
+
+function formatLocation(cluster: Cluster, element: ClusterNode | Server | Storage | Switch): string {
+  const places = [cluster.sites.get(siteOf(cluster, element)), cluster.racks.get(element.values.rack?.key)];
+  return places.map(markedName).filter(Boolean).join(', ');
+}
+
+function nodeTable(cluster: Cluster): ReportTable {
+  return elementTable(
+    ['Node', 'Location', 'Memory', 'Cores', 'Logical processors'],
+    [2, 3, 4],
+    cluster.nodes.all,
+    (node) => [
+      formatLocation(cluster, node),
+      node.values.memory && formatBytes(node.values.memory),
+      node.values.cores,
+      logicalProcessorsOf(node.values),
+    ],
+  );
+}
+
+function serverTable(cluster: Cluster): ReportTable {
+  return elementTable(['Server', 'Location', 'Switch', 'Memory'], [3], cluster.servers.all, (server) => [
+    formatLocation(cluster, server),
+    markedName(cluster.switches.get(server.values.switch?.key)),
+    server.values.memory && formatBytes(server.values.memory),
+  ]);
+}
+
+function networkTables(cluster: Cluster): readonly ReportTable[] {
+  const { networks, nodes } = cluster;
+  const addresses = allGroups(cluster).flatMap(({ name, resources }) =>
+    resources
+      .filter((resource) => resource.kind === 'ip_address')
+      .map((ip) => [ip.values.address ?? 'not stated', markedName(networkOfAddress(cluster, ip)), name, ip.name]),
+  );
+  return [
+    elementTable(
+      ['Network', 'Subnet', 'Cluster use', 'Speed', 'Virtual switches', 'Nodes'],
+      [3],
+      networks.all,
+      (network) => [
+        network.values.subnet,
+        formatState(network.values.role),
+        markAssumed(`${network.values.speed / megabitsPerGigabit} Gbit/s`, !isStated(cluster, network, 'speed')),
+        network.values.virtual_switches?.join(', '),
+        formatNodes(
+          cluster,
+          nodes.all.filter((node) => isConnected(node, network)),
+        ),
+      ],
+    ),
+    { head: ['IP address', 'Network', 'Role', 'Resource'], numbers: [], rows: addresses },
+  ];
+}
+
+function cablingTables(cluster: Cluster): readonly ReportTable[] {
+  const { switches, nodes } = cluster;
+  const cellsOf = ({ name, values }: Adapter): readonly string[] => [
+    name,
+    markedName(switches.get(values.switch?.key)) || 'direct cable',
+    namesOf(values.networks),
+  ];
+  const rows = [...groupBy(adaptersOf(cluster), (adapter) => cellsOf(adapter).join('\n')).values()].map((alike) => [
+    ...cellsOf(alike[0]),
+    formatNodes(
+      cluster,
+      alike.flatMap(({ node }) => nodes.get(node) ?? []),
+    ),
+  ]);
+  const hasDetails = switches.all.some(({ values }) => values.uplinks ?? values.site ?? values.rack);
+  return [
+    { head: ['Adapter', 'Switch', 'Networks', 'Nodes'], numbers: [], rows },
+    elementTable(['Switch', 'Location', 'Uplinks'], [], hasDetails ? switches.all : [], (device) => [
+      formatLocation(cluster, device),
+      namesOf(device.values.uplinks),
+    ]),
+  ];
+}
+
+const storageKinds: Readonly<Record<Storage['values']['kind'], string>> = {
+  fibre_channel: 'Fibre Channel',
+  iscsi: 'iSCSI',
+  sas: 'SAS',
+  smb: 'SMB',
+  third_party: 'third party',
+  storage_spaces_direct: 'Storage Spaces Direct',
+};
+
+function storageTables(cluster: Cluster): readonly ReportTable[] {
+  const { storages, disks } = cluster;
+  return [
+    elementTable(['Storage', 'Connection', 'Location', 'Networks', 'Switches'], [], storages.all, (storage) => [
+      markAssumed(storageKinds[storage.values.kind], !isStated(cluster, storage, 'kind')),
+      formatLocation(cluster, storage),
+      namesOf(storage.values.networks),
+      namesOf(storage.values.switches),
+    ]),
+    elementTable(['Disk', 'Storage', 'LUN', 'Size', 'Volumes'], [2, 3], disks.all, (disk) => [
+      markedName(storages.get(disk.values.storage?.key)),
+      disk.values.lun,
+      markAssumed(formatDiskSize(disk.values.size), isAssumed(disk, 'size')),
+      disk.volumes.flatMap(({ path }) => path?.text ?? []).join(', '),
+    ]),
+  ];
+}
+
+function quorumTable(cluster: Cluster): ReportTable {
+  const { model, witness, dynamic } = quorumSetup(cluster);
+  const row = [
+    capitalised(formatState(model)),
+    markAssumed(witness ?? 'none', isWitnessAssumed(cluster)),
+    cluster.settings?.values.witness_site?.name ?? '',
+    dynamic ? 'on' : 'off',
+    namesOf(cluster.nodes.all.filter(({ values }) => values.node_weight === 0)),
+  ];
+  return {
+    head: ['Model', 'Witness', 'Site of the witness', 'Dynamic quorum', 'Without a vote'],
+    numbers: [],
+    rows: [row],
+  };
+}
+
+function copyTables(cluster: Cluster): readonly ReportTable[] {
+  const { disks, groups, replications, backups } = cluster;
+  const replicated = [
+    ...disks.all.map(({ name, replica }) => ({ name, replicas: present(replica) })),
+    ...groups.all.flatMap((group) => availabilityGroupOf(group) ?? []),
+  ];
+  const rows = replicated.flatMap(({ name, replicas }) =>
+    replicas.map((replica) => [name, replica.name, replica.values.mode, replica.isAutomatic ? 'automatic' : 'manual']),
+  );
+  return [
+    { head: ['Replica of', 'On', 'Mode', 'Failover'], numbers: [], rows },
+    elementTable(
+      ['Copy', 'Kind', 'Destination', 'Every', 'Protects'],
+      [],
+      [...replications.all, ...backups.all],
+      (copy) => [
+        copy.kind === 'backup' ? 'backup' : 'Hyper-V Replica',
+        markedName(destinationOf(cluster, copy)),
+        formatDuration(intervalOf(cluster, copy)),
+        namesOf(dataOwnersOf(cluster).filter((owner) => copiesOf(cluster, owner).includes(copy))) || 'nothing',
+      ],
+    ),
+  ];
+}
+
+export function designSections(cluster: Cluster, { owners }: ReportedFailures): readonly ReportSection[] {
+  const { nodes, groups, networks, disks } = cluster;
+  const roles = groups.all.filter(isOtherRole);
+  const roleTable = elementTable(['Role', 'Node', 'Priority', 'Tier'], [], roles, (role) => [
+    nodes.get(owners.get(role))?.name,
+    formatState(role.values.priority),
+    role.values.tier?.name,
+  ]);
+  return [
+    reportSection('Nodes', { tables: [nodeTable(cluster)], ...(nodes.all.length > 0 && { diagram: 'overview' }) }),
+    reportSection('Servers outside the cluster', { tables: [serverTable(cluster)] }),
+    reportSection('Roles without virtual machines', { tables: [roleTable] }),
+    reportSection('Dependencies', groups.all.length > 0 ? { diagram: 'dependencies' } : {}),
+    reportSection('Networks and addresses', {
+      tables: networkTables(cluster),
+      ...(networks.all.length > 0 && { diagram: 'network' }),
+    }),
+    reportSection('Cabling', { tables: cablingTables(cluster) }),
+    reportSection('Storage and volumes', {
+      tables: storageTables(cluster),
+      ...(disks.all.length > 0 && { diagram: 'storage' }),
+    }),
+    reportSection('Quorum', { tables: nodes.all.length > 0 ? [quorumTable(cluster)] : [] }),
+    reportSection('Copies', { tables: copyTables(cluster) }),
+  ];
+}

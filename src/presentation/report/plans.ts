@@ -1,0 +1,106 @@
+/** The parts of the report that need many further runs: the pages *Availability*, *Maintenance* and *Moves*. */
+import { estimateAvailability } from '../../analysis/availability/availability';
+import { elementToRate, ratedFaults } from '../../analysis/availability/rates';
+import { possibleFaults } from '../../analysis/failures/faults';
+import type { FailureSimulator } from '../../analysis/failures/simulator';
+import { planMaintenance } from '../../analysis/maintenance/plan';
+import type { Progress } from '../../analysis/progress';
+import { faultKinds } from '../../model/kinds';
+import { isRateAssumed } from '../../model/stated';
+import type { Assumption } from '../../protocol/assumptions';
+import { reportLimits } from '../../util/limits';
+import { capitalised, formatNumber, formatSome, paragraph, shortListOf } from '../../util/text';
+import { availabilityView } from '../availability';
+import { maintenanceDefaults, maintenanceView } from '../maintenance/plan';
+import { riskLines, stepLines } from '../maintenance/text';
+import { moveTests } from './acceptance';
+import { maxNames, reportSection, type ReportSection } from './document';
+
+export type ReportedPlans = Readonly<Record<'downtime' | 'updates' | 'moves', ReportSection>>;
+
+type SectionWork = Generator<Progress, Partial<ReportSection>, undefined>;
+
+function textsWithout(assumptions: readonly Assumption[], known: readonly string[]): readonly string[] {
+  return assumptions.map(({ text }) => text).filter((text) => !known.includes(text));
+}
+
+function* downtimeParts(simulator: FailureSimulator, known: readonly string[]): SectionWork {
+  const { cluster } = simulator;
+  const estimate = yield* estimateAvailability(simulator, faultKinds);
+  const { verdict, rows, note, assumptions } = availabilityView(cluster, estimate);
+  const assumed = estimate.rated
+    .flatMap((fault) => elementToRate(cluster, fault) ?? [])
+    .filter((element) => isRateAssumed(cluster, element))
+    .map(({ name }) => name);
+  const cells = rows.map(({ name, down, available, cause }) => [name, down, available, cause]);
+  return {
+    lead: paragraph(
+      `${verdict.title}.`,
+      verdict.detail,
+      assumed.length > 0 && `The failure rate of ${formatSome(assumed)} is assumed.`,
+    ),
+    tables: [{ head: ['Service', 'Down', 'Available', 'Mostly because of'], numbers: [1, 2], rows: cells }],
+    list: [note, ...textsWithout(assumptions, known)].filter(Boolean),
+  };
+}
+
+function* updateParts(simulator: FailureSimulator, known: readonly string[]): SectionWork {
+  const { cluster } = simulator;
+  const { start, updateMinutes } = maintenanceDefaults;
+  const plan = yield* planMaintenance(cluster, { order: undefined, update_ms: updateMinutes * 60_000 }, simulator);
+  if (plan.steps.length === 0) return {};
+  const view = maintenanceView(cluster, plan, start, updateMinutes);
+  const head = ['Node', 'When', 'Moves', 'Drain', 'Update', 'Return', capitalised(view.catchUp)];
+  const rows = view.steps.map((step) => [
+    step.host,
+    step.when,
+    step.load,
+    step.drain,
+    step.update,
+    step.back ?? '',
+    step.repair ?? '',
+  ]);
+  const interrupted = view.interrupted.map(({ why, machines, others }) => {
+    const names = machines.map(({ name, duration }) => `${name} (${duration})`);
+    return `Interrupted: ${shortListOf(names, maxNames, names.length + others)}. ${why}`;
+  });
+  const list = [
+    view.obstacles,
+    view.advice,
+    ...plan.steps.flatMap((step) => stepLines(plan, step)),
+    ...interrupted,
+    paragraph(...riskLines(plan).map((line) => line.trim())),
+    view.displaced,
+    `The plan assumes a start at ${start}, and ${updateMinutes} min to update and restart a node.`,
+    ...textsWithout(view.assumptions, known),
+  ];
+  return {
+    lead: paragraph(`${view.verdict.title}.`, view.verdict.detail),
+    tables: [{ head, numbers: [3, 4, 5, 6], rows }],
+    list: list.filter((line) => typeof line === 'string').filter(Boolean),
+  };
+}
+
+/** `known`: the assumptions in the appendix, which are not repeated. */
+export function* reportedPlans(
+  simulator: FailureSimulator,
+  known: readonly string[],
+): Generator<Progress, ReportedPlans, undefined> {
+  const { cluster, services } = simulator;
+  const isLarge = services.length > reportLimits.services || cluster.nodes.all.length > reportLimits.nodes;
+  const isRated = ratedFaults(cluster, possibleFaults(cluster, faultKinds)).length > 0;
+  function* unlessLarge(page: string, work: SectionWork): SectionWork {
+    const limit = `${reportLimits.nodes} nodes or ${formatNumber(reportLimits.services)} running roles`;
+    return isLarge
+      ? { lead: `Left out for a design with more than ${limit}. See the page ${page} in HA Cluster Designer.` }
+      : yield* work;
+  }
+  return {
+    downtime: reportSection(
+      'Downtime in a year',
+      isRated ? yield* unlessLarge('Availability', downtimeParts(simulator, known)) : {},
+    ),
+    updates: reportSection('Plan for updates', yield* unlessLarge('Maintenance', updateParts(simulator, known))),
+    moves: reportSection('Planned moves', yield* unlessLarge('Moves', moveTests(cluster))),
+  };
+}

@@ -1,0 +1,112 @@
+/** The style sheet of an HTML report. */
+
+const lightColors =
+  '--text: #3b3b3b; --muted: #616161; --page: #fff; --desk: #f8f8f8; --line: #e0e0e0; --rule: #ececec; --good: #388a34; --warning: #bf8803; --bad: #cd3131; --accent: #005fb8;';
+const darkColors =
+  '--text: #ccc; --muted: #9d9d9d; --page: #1f1f1f; --desk: #181818; --line: #3a3a3a; --rule: #2e2e2e; --good: #89d185; --warning: #cca700; --bad: #f14c4c; --accent: #4daafc;';
+
+/** Light or dark as the reader's system or editor, always light on paper. */
+export const reportStyle = `
+:root { color-scheme: light dark; ${lightColors} }
+@media (prefers-color-scheme: dark) {
+  :root { ${darkColors} }
+}
+* { box-sizing: border-box; }
+body.vscode-light, body.vscode-high-contrast-light { ${lightColors} }
+body.vscode-dark, body.vscode-high-contrast:not(.vscode-high-contrast-light) { ${darkColors} }
+body { margin: 0; padding: 0; background: var(--desk); color: var(--text); font: 13px/20px "Segoe UI", "Open Sans", system-ui, sans-serif; font-variant-numeric: tabular-nums; }
+.layout { display: grid; grid-template-columns: 200px minmax(0, 880px); gap: 32px; justify-content: center; padding: 32px 24px; }
+nav { position: sticky; top: 32px; align-self: start; font-size: 12px; }
+nav a { display: block; padding: 4px 8px; border-radius: 4px; color: inherit; text-decoration: none; }
+nav a:hover, nav a:focus-visible { color: var(--accent); text-decoration: underline; }
+main { overflow-wrap: break-word; min-width: 0; padding: 48px; border: 1px solid var(--line); border-radius: 4px; background: var(--page); }
+header { display: flex; justify-content: space-between; gap: 24px; padding-bottom: 12px; border-bottom: 1px solid var(--line); color: var(--muted); font-size: 12px; }
+header b { color: var(--text); font-size: 16px; }
+h1 { margin: 24px 0 8px; padding-left: 14px; border-left: 4px solid var(--good); font-size: 24px; line-height: 30px; font-weight: 600; overflow-wrap: break-word; }
+h1.amber { border-color: var(--warning); }
+h1.red { border-color: var(--bad); }
+h2, h3, h4, h5 { font-weight: 600; break-after: avoid; }
+h2 { margin: 36px 0 8px; padding-bottom: 4px; border-bottom: 2px solid var(--muted); font-size: 19px; line-height: 26px; }
+h3 { margin: 22px 0 6px; font-size: 15px; }
+h4 { margin: 18px 0 6px; padding-top: 10px; border-top: 1px solid var(--line); font-size: 13px; }
+h5 { margin: 16px 0 4px; font-size: 13px; color: var(--muted); }
+p { margin: 0 0 12px; }
+ol { margin: 0 0 12px; padding-left: 24px; overflow-wrap: anywhere; }
+ol > li { margin-bottom: 12px; break-inside: avoid; }
+ol p { margin: 0 0 4px; font-size: 12px; line-height: 18px; }
+ol .risk { padding-left: 8px; border-left: 3px solid var(--warning); font-weight: 600; }
+pre { margin: 0 0 4px; padding: 6px 10px; border: 1px solid var(--line); border-radius: 4px; background: var(--desk); font: 12px/18px Consolas, ui-monospace, monospace; white-space: pre-wrap; }
+.lead, footer { color: var(--muted); font-size: 12px; line-height: 18px; }
+dl { display: grid; grid-template-columns: 160px minmax(0, 1fr); margin: 20px 0; border-top: 1px solid var(--line); }
+dt, dd { margin: 0; padding: 8px 12px 8px 0; border-bottom: 1px solid var(--line); overflow-wrap: break-word; }
+dt { font-weight: 600; }
+.facts { display: flex; flex-wrap: wrap; gap: 0 48px; margin-top: 16px; font-size: 15px; overflow-wrap: anywhere; }
+.facts span { display: block; color: var(--muted); font-size: 11px; }
+.contents dl { margin: 4px 0; border: 0; font-size: 12px; line-height: 18px; }
+.contents dt, .contents dd { padding: 2px 0; border: 0; }
+.contents a { color: inherit; text-decoration: none; white-space: nowrap; }
+.contents a:hover { text-decoration: underline; }
+.figures { display: grid; grid-auto-flow: column; grid-auto-columns: minmax(0, 1fr); margin: 20px 0; border: 1px solid var(--line); border-radius: 8px; }
+.figures div { display: grid; grid-row: span 3; grid-template-rows: subgrid; padding: 10px 14px; overflow-wrap: anywhere; }
+.figures div + div { border-left: 1px solid var(--line); }
+.figures b { display: block; font-size: 16px; line-height: 24px; font-weight: 600; }
+.figures span { font-size: 12px; line-height: 16px; }
+.figures p { margin: 8px 0 6px; color: var(--muted); font-size: 11px; line-height: 16px; }
+.picture { overflow-x: auto; margin: 12px 0; padding: 8px; border-radius: 8px; background: #fff; }
+.picture svg { display: block; min-width: 640px; max-width: 100%; height: auto; margin: auto; }
+summary { margin-bottom: 12px; font-size: 12px; font-weight: 600; cursor: pointer; }
+.scroll { overflow-x: auto; margin-bottom: 20px; }
+table { width: 100%; border-collapse: collapse; font-size: 12px; line-height: 18px; }
+th { color: var(--muted); font-size: 11px; font-weight: 600; text-align: left; vertical-align: bottom; }
+th, td { padding: 6px 12px 6px 0; border-bottom: 1px solid var(--rule); }
+td { vertical-align: top; overflow-wrap: break-word; }
+td:first-child { font-weight: 600; }
+td.short { white-space: nowrap; }
+td.long { min-width: 120px; overflow-wrap: anywhere; }
+tr:has(+ .note) td { padding-bottom: 0; border: 0; }
+tr.note td { padding-top: 0; color: var(--muted); font-weight: 400; overflow-wrap: anywhere; }
+.dense { font-size: 11px; line-height: 16px; }
+.dense th, .dense td { padding: 3px 6px 3px 0; }
+.form { table-layout: fixed; }
+.form th:nth-child(n + 3) { width: 14%; }
+.form td { height: 44px; font-weight: 400; }
+.form tr > :nth-child(n + 3) { padding-left: 6px; border-left: 1px solid var(--line); }
+.number { text-align: right; }
+.number + :not(.number) { padding-left: 12px; }
+.sum { font-weight: 600; }
+tr:not(.sum):has(+ .sum) td { border-color: var(--muted); }
+ul { margin: 0 0 12px; padding-left: 18px; font-size: 12px; line-height: 18px; }
+.scroll + ul { margin-top: -8px; color: var(--muted); }
+@media screen and (max-width: 1000px) {
+  .layout { grid-template-columns: minmax(0, 880px); padding: 0; }
+  nav { display: none; }
+  main { padding: 24px; border: 0; }
+}
+@media screen and (max-width: 760px) {
+  header { flex-direction: column; gap: 0; }
+  .figures { grid-auto-flow: row; grid-template-columns: repeat(2, minmax(0, 1fr)); }
+  .figures div:nth-child(odd) { border-left: 0; }
+  .figures div:nth-child(n + 3) { border-top: 1px solid var(--line); }
+}
+@page { size: A4; margin: 14mm; @bottom-right { content: counter(page) " / " counter(pages); color: #616161; font: 10px system-ui, sans-serif; } }
+@media print {
+  :root { color-scheme: light; --text: #3b3b3b; --muted: #616161; --page: #fff; --desk: #f8f8f8; --line: #e0e0e0; --rule: #ececec; --good: #388a34; --warning: #bf8803; --bad: #cd3131; --accent: #005fb8; }
+  body { background: none; }
+  .layout { display: block; padding: 0; }
+  nav { display: none; }
+  main { padding: 0; border: 0; }
+  .contents { break-inside: avoid; }
+  .contents + section, main > section:has(.form), main > section:has(.form) + section { break-before: page; }
+  main > section { margin-bottom: 32px; }
+  h2 { margin-top: 0; }
+  th, td { padding-block: 4px; }
+  :is(h2, h3, h4, h5) + .lead:not(:last-child), tr:nth-child(-n + 2):not(:last-child) { break-after: avoid; }
+  tr:nth-last-child(-n + 2), .note, .sum, footer, .scroll + ul, ol + .lead { break-before: avoid; }
+  .picture { margin: 4px 0; padding: 0; }
+  .scroll, .picture { overflow: visible; }
+  .picture svg { min-width: 0; }
+  thead { display: table-header-group; }
+  table:not(:has(tr:nth-child(11))), tr, p, ul, li, dd, .figures { break-inside: avoid; }
+  * { print-color-adjust: exact; }
+}
+`;

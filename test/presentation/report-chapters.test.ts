@@ -1,0 +1,102 @@
+import { describe, expect, it } from 'vitest';
+import { inlineLayout } from '../../src/diagram/layout/engine';
+import { clusterReport } from '../../src/presentation/report/content';
+import { reportSection } from '../../src/presentation/report/document';
+import { htmlReport, markdownReport } from '../../src/presentation/report/render';
+import { simulateForReport, writeReport } from '../../src/presentation/report/report';
+import { reportLimits } from '../../src/util/limits';
+import { runToEnd } from '../../src/util/slices';
+import { smallDesign } from '../analysis/small-design';
+import { run } from '../cli/run';
+import { designOf } from '../support/design';
+import { cabledDesign, replicatedDesign } from '../support/infrastructure';
+import { clinic, harbor } from '../support/targets';
+
+const sourceOf = (text: string) => ({ ...runToEnd(simulateForReport(designOf(text), [])), date: '2026-12-20' });
+const reportOf = (text: string) => clusterReport(sourceOf(text));
+const htmlOf = (text: string) => writeReport(sourceOf(text), { format: 'html', origin: '' }, inlineLayout());
+
+function sectionOf(text: string, title: string): string | undefined {
+  return markdownReport(reportOf(text), '')
+    .split(/^#{2,3} /m)
+    .find((part) => part.startsWith(`${title}\n`));
+}
+
+const accepted = clinic.replace('quorum', 'rules { off = ["design/single-point-of-failure"] }  quorum');
+const withScenario = `${clinic}scenario Drill {\n at 0s fail node A\n expect no outage of FE1\n}`;
+
+describe('the chapters of the report', () => {
+  it('are in order', () => {
+    const titles = reportOf(clinic).sections.map(({ title }) => title);
+    expect(titles.join()).toBe('Requirements,Design,Failures,Sizing,Operation,Acceptance tests,Appendix');
+  });
+
+  it.each([
+    ['Applications', '| Records | (FE1 or FE2) and SQL | Top |', clinic],
+    ['Tiers', '| Top | 10 min (assumed) | 0 s | 12 h |', clinic.replace('rto = 10m', '$&  assumed = ["rto"]')],
+    ['Nodes', '| A | 64 GB | Row 2 |', clinic.replace('node A {', '$& description = "Row 2"')],
+    ['Cabling', /\| NIC2 \| LAN1 \| .* \| H3 \|/, cabledDesign('adapter NIC2 { switch = LAN1 }')],
+    ['Copies', '| CSV1 | SouthSAN | synchronous | automatic |', replicatedDesign],
+    ['Single points of failure', '| Array |', clinic],
+    ['Single points of failure', '| Array (accepted) |', accepted],
+    ['Downtime in a year', /Down about .* a year/, clinic.replace('mttr', 'mtbf = 3650d  mttr')],
+    [
+      'Downtime in a year',
+      'rate of A, B and C is assumed',
+      `${clinic}defaults { node {\n# assumed: mtbf\nmtbf = 660d } }`,
+    ],
+    ['Plan for updates', 'All 3 nodes are updated by 23:', clinic],
+    ['Plan for updates', 'Left out for a design with more than 16 nodes', smallDesign(17, ['8@H1'])],
+    ['Planned moves', /FE2 to A, .*\n.*FE1 to B, .*\n.*FE1 to C, .* \| {2}\| {2}\|\n/, clinic],
+    ['Single failures', '| Cut the power of node C. |', clinic],
+    ['Scenarios of the design', /fail node A.*no outage of FE1\. This check fails/, withScenario],
+    ['Virtual machines', '| 3 in total |  | 24 GB | 3 | 300 GB |', clinic],
+    ['Virtual machines', '| at least 200 GB |', clinic.replace('size = 100GB', '')],
+    ['Virtual machines', '| 2 running |  | 16 GB |', clinic.replace('owner = A', '$&  state = offline')],
+  ])('%s has %s', (title, expected, text) => {
+    expect(sectionOf(text, title)).toMatch(expected);
+  });
+
+  it.each([
+    ['keeps roles down', 'Array', clinic],
+    ['may lose data', /Dock|Low/, harbor.replace('lag = 7m', 'failover_mode = automatic')],
+  ])('ask for no test that %s', (_, element, text) => {
+    expect(sectionOf(text, 'Single failures')).not.toMatch(element);
+  });
+
+  it('name what an import has left out', async () => {
+    const { stdout } = await run(['import', '-', '--exclude', 'OLD*'], 'Name,RAM GB\nWEB,4\nOLD-ERP,8\n');
+    expect(sectionOf(stdout, 'Left out by the import')).toContain('- OLD-ERP (on request)');
+  });
+});
+
+describe('the written report', () => {
+  it('has four diagrams and the date, and keeps figures on one line', async () => {
+    const html = await htmlOf(clinic);
+    expect(html.match(/class="picture"/g)).toHaveLength(4);
+    expect(html).toContain('Date</span>2026-12-20');
+    expect(html).toContain('5\u00a0min\u00a041\u00a0s');
+  });
+
+  it('keeps free texts as text', async () => {
+    const value = '"<img src=x> | [x](y)"';
+    const text = clinic
+      .replace('version', `customer = ${value}  author = ${value}  version`)
+      .replace(
+        /(?:cluster Clinic|node A|storage Array|group SQL|application Records|tier Top) \{/g,
+        `$& description = ${value} `,
+      );
+    const [html, markdown] = [await htmlOf(text), markdownReport(reportOf(text), '')];
+    expect([html.match(/&lt;img/g)?.length, markdown.match(/\\<img/g)?.length]).toEqual([8, 8]);
+    expect(html + markdown).not.toMatch(/(?<!\\)<img/);
+  });
+
+  it.each([
+    [reportLimits.rows, false],
+    [reportLimits.rows + 1, true],
+  ])('collapses a table of %i rows: %s', (length, isCollapsed) => {
+    const tables = [{ head: ['Name'], numbers: [], rows: Array.from({ length }, () => ['A']) }];
+    const report = { ...reportOf(clinic), sections: [reportSection('Long', { tables })] };
+    expect(htmlReport(report, {}, '').includes('<details>')).toBe(isCollapsed);
+  });
+});
