@@ -69,7 +69,7 @@ const rows: Readonly<Record<string, readonly (readonly [design: string, words?: 
 };
 
 describe.each(Object.entries(rows))('%s', (code, designs) => {
-  it.each(designs)('is at the marked places of design %#, and each fix removes it', (design, words = '') => {
+  it.each(designs)('is at the marked places of design %#, and each fix removes it', (design = '', words = '') => {
     const { text, spans } = unmark(design);
     const { document, findings } = findingsOf(text);
     const own = findings.filter((finding) => finding.code === code);
