@@ -120,16 +120,17 @@ const maxDepth = 50;
 export function cachedByMember<T>(cluster: Cluster, compute: (member: Member) => T): (member: Member) => T {
   const known = new Map<Member, T>();
   let depth = 0;
+  let isInOrder = false;
   const valueOf = (member: Member): T => {
     const cached = known.get(member);
     if (cached !== undefined) return cached;
-    depth += 1;
-    if (depth >= maxDepth && member.kind === 'application') {
+    if (depth >= maxDepth && member.kind === 'application' && !isInOrder) {
       const ordered = applicationsInOrder(cluster);
-      depth = -Infinity;
+      isInOrder = true;
       for (const earlier of ordered.slice(0, ordered.indexOf(member))) valueOf(earlier);
-      depth = maxDepth;
+      isInOrder = false;
     }
+    depth += 1;
     const value = compute(member);
     depth -= 1;
     known.set(member, value);

@@ -1,7 +1,8 @@
 /** Who may lose data in a run, and the verdict on `expect no data loss`. */
 import { cachedByMember, type Member, needOfMember } from '../model/applications';
 import type { Cluster } from '../model/cluster';
-import { type DataOwner, dataOwnersOf } from '../model/copies';
+import { type DataOwner } from '../model/copies';
+import { allGroups } from '../model/guest-clusters';
 import { DestroyedData, isDataPlaceUnknown } from '../model/needs/data';
 import type { FailingElement } from '../model/needs/failures';
 import { elementsBackFirst } from '../model/needs/needs';
@@ -67,7 +68,9 @@ export function checkNoDataLoss(run: RunRecord, subject: Subject | undefined) {
   const member = subject && memberOfSubject(cluster, subject);
   const verdict = (passed: boolean, detail: string) => ({ passed, detail, settled_ms: end_ms });
   if (subject && !member) return verdict(false, `${subject.name} is no virtual machine, role or application`);
-  const owners = member ? dataOwnersIn(cluster, allOutagesOf(run))(member) : dataOwnersOf(cluster);
+  const owners = member
+    ? dataOwnersIn(cluster, allOutagesOf(run))(member)
+    : [...cluster.virtualMachines.all, ...allGroups(cluster)];
   const [failovers, faults] = [dataLossIn({ events: log.all() }), unrepairedIn({ events: log.all() })];
   const destroyed = new DestroyedData(cluster, faults);
   const problems: readonly (readonly [(owner: DataOwner) => boolean, (names: string) => string])[] = [
@@ -77,7 +80,9 @@ export function checkNoDataLoss(run: RunRecord, subject: Subject | undefined) {
       (names) => `${names} may lose data`,
     ],
     [
-      (owner) => faults.some(({ kind }) => kind !== 'node') && isDataPlaceUnknown(cluster, owner),
+      (owner) =>
+        (faults.some(({ kind }) => kind !== 'node') || destroyed.includesHostOf(owner)) &&
+        isDataPlaceUnknown(cluster, owner),
       (names) => `the design does not say where the data of ${names} is`,
     ],
   ];

@@ -38,6 +38,12 @@ const designs = {
   clinic,
   harbor,
   either: harbor.replace('GATE and LOGS', 'GATE or LOGS'),
+  guests:
+    clinic +
+    guest.replace(
+      'generic_service Broker',
+      'availability_group AG { replica FE1  replica FE2 { mode = asynchronous } }',
+    ),
   unnamed: `${clinic}virtual_machine Old { host = A  memory = 1GB }`,
 };
 
@@ -55,6 +61,9 @@ it.each<readonly [keyof typeof designs, string, string, boolean]>([
   ['clinic', 'at 0s fail disk Two; at 1h repair disk Two', 'no data loss', true],
   ['clinic', 'at 0s fail node C', 'no data loss of node A', false],
   ['unnamed', 'at 0s fail disk One', 'no data loss of Old', false],
+  ['unnamed', 'at 0s fail node A', 'no data loss of Old', false],
+  ['guests', 'at 0s fail disk One', 'no data loss of Queue', false],
+  ['guests', 'at 0s fail disk Two', 'no data loss of Queue', true],
   ['harbor', forced, 'no data loss of GATE', true],
   ['harbor', forced, 'no data loss of group LOGS', false],
   ['harbor', forced, 'no data loss of Records', false],

@@ -73,9 +73,9 @@ function whatIsLeft(destroyed: DestroyedData, copy: Copy): CopyLeft | undefined 
     if (destroyed.includes(element)) return undefined;
     return isDataPlaceUnknown(cluster, element) ? { missing: { kind: 'files', element } } : {};
   }
-  const isInCluster = holdsData(cluster, element) || (element.kind === 'storage' && isPool(element));
-  if (isInCluster && destroyed.isDestroyed(element)) return undefined;
   const mayBeInside = faults.some(({ kind }) => kind === 'site') && siteOf(cluster, element) === undefined;
+  const isWithNodes = holdsData(cluster, element) || (element.kind === 'storage' && (isPool(element) || !mayBeInside));
+  if (isWithNodes && destroyed.isDestroyed(element)) return undefined;
   return mayBeInside ? { missing: { kind: 'site', element } } : {};
 }
 

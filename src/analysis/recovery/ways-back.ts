@@ -9,6 +9,7 @@ import { allOf, domainControllersOf, elementsBackFirst, type Need } from '../../
 import { ownProviders } from '../../model/needs/storage';
 import { availabilityGroupOf } from '../../model/replicas';
 import { reactionTimeOf, type Scope, type Targets } from '../../model/tiers';
+import { dependencyKeys } from '../../model/values';
 import { isOffByDesign } from '../../run/applications';
 import { dataLossIn, failoversOf } from '../../run/data-loss';
 import { type Outage, type Run, subjectKey, type TraceEvent } from '../../run/trace';
@@ -53,10 +54,12 @@ function isDataOwner(member: Member): member is DataOwner {
 }
 
 /** An unknown lag is more than nothing. */
+const leastLag_ms = 1;
+
 function lagOf(element: Replica): Figure {
-  if (element.isSynchronous) return { ms: 1, missing: { kind: 'outdated', element } };
+  if (element.isSynchronous) return { ms: leastLag_ms, missing: { kind: 'outdated', element } };
   const { lag } = element.values;
-  return lag === undefined ? { ms: 1, missing: { kind: 'lag', element } } : { ms: lag };
+  return lag === undefined ? { ms: leastLag_ms, missing: { kind: 'lag', element } } : { ms: lag };
 }
 
 /** Returns the replica whose lag a failover loses. All secondaries of an asynchronous primary lag behind it. */
@@ -177,8 +180,10 @@ export class WaysBack {
     if (read) return this.#asSimulated(member, read);
     if (!isDataOwner(member)) return this.#afterNeeds(member);
     const ways = (this.#copies().get(member) ?? []).map((way) =>
-      // A restored role of a guest cluster still needs a member.
-      member.kind === 'group' ? later(way, this.#ofNeed(needOfMember(cluster, member))) : way,
+      // A restored role still needs the domain and, in a guest cluster, a member.
+      member.kind === 'group'
+        ? [this.#ofNeed(needOfMember(cluster, member)), this.#ofDomain(member)].reduce(later, way)
+        : way,
     );
     if (!this.#destroyed.includesDirectly(member)) ways.push(this.#afterNeeds(member));
     return chooseWay(ways, this.choice.targetsOf(member));
@@ -188,10 +193,7 @@ export class WaysBack {
     const cluster = this.#cluster;
     const untested = this.#untested.size > 0 ? this.#untested.get(serviceOfMember(cluster, member)) : undefined;
     if (!isDataOwner(member)) return untested;
-    // Outside the cluster, files that are not named can be on the drives of the host.
-    const host =
-      member.kind === 'virtual_machine' && member.group === '' ? cluster.nodes.get(member.values.host?.key) : undefined;
-    const mayBeHit = this.choice.scope === 'disaster' || this.#destroyed.failed.has(host);
+    const mayBeHit = this.choice.scope === 'disaster' || this.#destroyed.includesHostOf(member);
     return mayBeHit && unplacedOwnersOf(cluster).has(member) ? { kind: 'files', element: member } : untested;
   }
 
@@ -273,7 +275,7 @@ export class WaysBack {
   #afterNeeds(member: Member): WayBack {
     if (this.#following.has(member)) return unrecoverable;
     this.#following.add(member);
-    const [needed, domain] = [this.#ofNeed(this.#needWithShares(member)), this.#ofDomain(member)];
+    const [needed, domain] = [this.#ofNeed(this.#needWithDestroyed(member)), this.#ofDomain(member)];
     this.#following.delete(member);
     if (isDataOwner(member)) {
       const before = later(needed, domain);
@@ -292,18 +294,24 @@ export class WaysBack {
     return { ...way, downtime: largestFigure([way.downtime, { ms: 0, missing: needed.downtime.missing }]) };
   }
 
-  #needWithShares(member: Member): Need<Member> {
+  /** Adds the destroyed virtual machines and roles whose shares a member uses, or that it depends on. */
+  #needWithDestroyed(member: Member): Need<Member> {
     const providers = isDataOwner(member) ? ownProviders(this.#cluster, member) : [];
-    const hosts = providers.filter((host) => host.kind === 'virtual_machine' || host.kind === 'group');
+    const keys = member.kind === 'virtual_machine' ? dependencyKeys(member.values.depends_on) : [];
+    const hosts = [...providers, ...keys.flatMap((key) => this.#cluster.virtualMachines.get(key) ?? [])].filter(
+      (host) => host.kind === 'virtual_machine' || host.kind === 'group',
+    );
     return allOf<Member>([
       needOfMember(this.#cluster, member),
       ...hosts.filter((host) => host !== member && this.#destroyed.includes(host)),
     ]);
   }
 
-  /** Returns the way of the first domain controller, if a member waits for one and all are destroyed. It loses no data by that. */
+  /** Returns the way of the first domain controller, if all are destroyed and a member waits for one or has a network name. */
   #ofDomain(member: Member): WayBack {
-    if (this.#outages.get(subjectKey(member))?.at(-1)?.waits.at(-1)?.why !== 'no_domain') return keepsRunning;
+    const hasName = member.kind === 'group' && member.resources.some(({ kind }) => kind === 'network_name');
+    if (!hasName && this.#outages.get(subjectKey(member))?.at(-1)?.waits.at(-1)?.why !== 'no_domain')
+      return keepsRunning;
     const of = domainControllersOf(this.#cluster);
     if (!of.every((controller) => controller.kind === 'virtual_machine' && this.#destroyed.includes(controller)))
       return keepsRunning;

@@ -46,13 +46,15 @@ export function unplacedDatabaseOf(cluster: Cluster, { resources }: Group): Reso
   );
 }
 
-/** Checks whether a design leaves open where some data is: it names no files, or a share that it does not declare. */
+/** Checks whether a design leaves open where some data is: it names no files, or a share or shared drive that it does not declare. */
 export function isDataPlaceUnknown(cluster: Cluster, owner: DataOwner): boolean {
   const isUndeclared = (path: string): boolean =>
     resolvePath(cluster, path).kind === 'share' && providersOfShare(cluster, path).length === 0;
+  const isGuest = owner.kind === 'group' && owner.guestCluster !== undefined;
   return (owner.kind === 'group' ? owner.resources : [owner]).some(
     (resource) =>
       (lacksFiles(cluster, resource) && !onlyPlaceOf(cluster, resource)) ||
+      (isGuest && folderOf(resource) !== undefined && providersOf(cluster, resource).length === 0) ||
       filePathsOf(cluster, resource).some(({ text }) => isUndeclared(text)),
   );
 }
@@ -100,6 +102,15 @@ export class DestroyedData {
     return [owner, ...places].some((holder) => this.isDestroyed(holder));
   }
 
+  /** Outside the cluster, files that are not named can be on the drives of the host. */
+  includesHostOf(owner: DataOwner): boolean {
+    return (
+      owner.kind === 'virtual_machine' &&
+      owner.group === '' &&
+      this.failed.has(this.cluster.nodes.get(owner.values.host?.key))
+    );
+  }
+
   /** For a virtual machine or role, only its local drives count. */
   isDestroyed(holder: StorageProvider): boolean {
     if (this.failed.has(holder)) return true;
@@ -125,9 +136,16 @@ export class DestroyedData {
       const [source, replica] = [cluster.storages.get(disk.values.storage?.key), usableReplicaOf(cluster, disk)];
       return source && replica && !replica.isSynchronous && this.#isPlaceLost(source, disk) ? replica : [];
     });
-    if (owner.kind !== 'group' || !this.failed.has(startingNode(cluster, owner))) return ofDisks;
-    const left =
-      availabilityGroupOf(owner)?.replicas.filter(({ key }) => !this.failed.has(cluster.nodes.get(key))) ?? [];
+    const replicas = (owner.kind === 'group' ? availabilityGroupOf(owner)?.replicas : undefined) ?? [];
+    if (owner.kind !== 'group' || replicas.length === 0) return ofDisks;
+    const isGuest = owner.guestCluster !== undefined;
+    const left = replicas.filter(({ key }) =>
+      isGuest
+        ? !present(cluster.virtualMachines.get(key)).some((member) => this.includes(member))
+        : !this.failed.has(cluster.nodes.get(key)),
+    );
+    const primary = isGuest ? owner.values.owner : startingNode(cluster, owner);
+    if (left.length === replicas.length || left.some(({ key }) => key === primary?.key)) return ofDisks;
     return left.some(({ isSynchronous }) => isSynchronous) ? ofDisks : [...ofDisks, ...left];
   }
 
