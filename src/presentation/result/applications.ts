@@ -74,23 +74,23 @@ export function leadWithApplications(
   const loss = risk.dataAtRisk.length > 0 ? '. Data may be lost' : '';
   const but = reservation === undefined || isDown || (loss && !isRed) ? '' : `, but ${reservation}`;
   const [full, brief] = [describe(formatApplications(subjects)) + but, describe(formatApplications(subjects, 1)) + but];
+  const state = isDown ? 'down' : longest ? 'interrupted' : 'running';
   const losers = formatSome(namesLosingData(risk), 2);
   const headline = fittingHeadline(
     full + loss + (losers && ` in ${losers}`),
     full + loss,
     brief + loss,
-    isDown ? brief : services.headline,
+    describeState(state, formatApplications(subjects, 1), names.length) + but + loss,
   );
 
-  const isOwn = headline !== services.headline;
-  const who = isOwn && names.length === 1 && but + loss === '' ? 'It' : names[0];
+  const who = names.length === 1 && but + loss === '' ? 'It' : names[0];
   const isSameLength = affected.length > 1 && affected[0]?.outage_ms === longest?.outage_ms;
   const addsNothing = isRed
-    ? but !== '' && reservation === services.headline
+    ? but !== '' && isClusterRunning && !recovery && down.length === 1
     : affected.length === 0 || isSameLength || reservation !== undefined;
   const sentences = [
     longest && `${who ?? ''} ${describeOutageReason(run, longest, reasonOf(longest))}.`,
-    isOwn && !addsNothing && `${services.headline}.`,
+    !addsNothing && `${services.headline}.`,
     services.sentence,
   ];
   const label = isDown ? (isCutShort ? 'Down' : 'Stays down') : 'Available';
