@@ -84,8 +84,8 @@ describe('the Dependencies view', () => {
 
 describe('the dependents of the selected element', () => {
   it.each([
-    ['a shared volume', lab, 'disk:CSV2', ['WEB-02', 'SQL-01', 'BUILD-01']],
-    ['a VM', lab, 'resource:SQL-01', ['Orders']],
+    ['a shared volume', lab, 'disk:CSV2', ['Shop', 'WEB-02', 'SQL-01', 'BUILD-01']],
+    ['a VM', lab, 'resource:SQL-01', ['Orders', 'Shop']],
     ['a disk in a role', sql, 'disk:SQL Logs', ['SQL Server', 'SQL Server Agent']],
     ['a network', sql, 'network:LAN', ['SQL Server (MSSQLSERVER)', 'Files']],
     ['one of two addresses', twoSubnets, 'resource:IP1', []],
@@ -103,8 +103,14 @@ describe('the dependents of the selected element', () => {
     const dimmed = drawing.children.flatMap((child) =>
       typeof child !== 'string' && child.attributes['opacity'] ? [child.key] : [],
     );
-    expect(dimmed.toSorted()).toEqual(['disk:CSV1', 'gate:resource:WEB-01', 'network:Management', 'resource:WEB-01']);
-    expect(sentence).toEqual({ lead: '3 of 4 roles need CSV2', rest: ': WEB-02, SQL-01 and BUILD-01.' });
+    expect(dimmed.toSorted()).toEqual([
+      'disk:CSV1',
+      'gate:application:Shop/0',
+      'gate:resource:WEB-01',
+      'network:Management',
+      'resource:WEB-01',
+    ]);
+    expect(sentence).toEqual({ lead: 'Shop needs CSV2', rest: ', as do 3 roles.' });
   });
 
   it('are empty for an element of another view', async () => {

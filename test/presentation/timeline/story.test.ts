@@ -13,7 +13,9 @@ import { exampleText } from '../../diagram/examples';
 import { actionOf, headOf, inputOf, machineGroup, runOf } from '../../simulation/support';
 import { clusterOf } from '../../support/design';
 
-const [lab, twoNodes, campus] = [example('three-node-lab'), example('two-nodes-2008'), example('sixteen-hosts')];
+/** Without its application, the headlines are about roles. */
+const lab = clusterOf(exampleText('three-node-lab').replace(/^application [^}]*\}/m, ''));
+const [twoNodes, campus] = [example('two-nodes-2008'), example('sixteen-hosts')];
 const unswitched = clusterOf(exampleText('two-nodes-2008').replace('virtual_switches = ["LAN"]', ''));
 const clusters = { lab, twoNodes, campus, unswitched };
 
