@@ -33,8 +33,8 @@ describe.skipIf(!hasBrowser)('the page Targets (needs scripts/workbench)', () =>
 
   it('sends the tiers as they were typed and assigned', async () => {
     const page = await open(tieredDesign({ shop: '' }));
-    await page.getByLabel('RTO of Gold', { exact: true }).fill('20 min');
-    await page.getByLabel('Gold is for').selectOption({ label: 'nothing' });
+    await page.locator('[aria-label="RTO of Gold"]').fill('20 min');
+    await page.locator('select').selectOption('nothing');
     await page.getByText('Add to Design').click();
     await expect
       .poll(() => lastSent(page))

@@ -106,14 +106,14 @@ export function offerOf({ remedy: { title, price, cost }, results, effect }: Tar
   });
   const figures = known.length > 0 && `Then${results.length > 1 ? ', at worst, each' : ' it'} ${known.join(' and ')}.`;
   const missed = results.filter(({ status }) => status !== 'met').length;
-  const outcomes = {
-    meets: figures,
-    may_meet: paragraph(figures, 'This page then asks for the missing facts.'),
+  const remarks = {
+    meets: '',
+    may_meet: 'This page will ask for the missing facts.',
     helps:
       missed < results.length
-        ? `That is enough for ${results.length - missed} of ${results.length}.`
-        : paragraph(figures, 'A target is still missed.'),
+        ? `It is enough for ${results.length - missed} of ${results.length}.`
+        : 'A target is still missed.',
     relaxes: '',
   };
-  return { title, text: paragraph(outcomes[effect], price ?? prices[cost]), effect };
+  return { title, text: paragraph(effect !== 'relaxes' && figures, price ?? prices[cost], remarks[effect]), effect };
 }
