@@ -43,7 +43,7 @@ describe.skipIf(!hasBrowser)('the page Targets (needs scripts/workbench)', () =>
 
   it('withdraws its remedies when the figures change', async () => {
     const page = await open(tieredDesign(tiered.slowFailover));
-    const offers = page.getByRole('list', { name: 'Changes that were tried' });
+    const offers = page.locator('.target-details ul');
     expect(await offers.count()).toBe(1);
     await send(page, {
       type: 'answer',

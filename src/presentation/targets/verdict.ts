@@ -65,7 +65,7 @@ export function verdictOnTargets(found: TargetsVerdict, errors: readonly string[
     mark: mark === 'green' && errors.length > 0 ? 'amber' : mark,
     headline: fittingHeadline(full, paragraph(counted, verb, failure), paragraph(counted, verb)),
     predicate: mark === 'red' ? `does not meet its targets: ${full}` : `${ofDesign} for ${named}`,
-    brief: [capitalised(ofDesign), paragraph(named, failure)],
+    brief: [capitalised(ofDesign), paragraph('for', named, failure)],
     sentence: paragraph(
       ...errors,
       missing && describeMissing(missing),
