@@ -60,6 +60,17 @@ describe.skipIf(!hasBrowser)('the page with the table of virtual machines', () =
     expect(edits.join('|')).toBe(expected);
   });
 
+  it('loses no key if the active cell is out of view', async () => {
+    await open('light');
+    const many = Array.from({ length: 99 }, (_, index) => `virtual_machine V${index} { }`).join('\n');
+    await send({ type: 'table', table: presentMachineTable(designOf(many)), canUndo: false });
+    await page.getByText('99 VMs').waitFor();
+    await press('Right Right Control+Space');
+    await page.getByText('V98').waitFor();
+    await page.keyboard.type('128\n');
+    expect(JSON.stringify(await page.evaluate(() => window.sent)).match(/"memory":"128"/g)).toHaveLength(99);
+  });
+
   it.each(allThemes)('keeps an unreadable text, and is accessible in the theme %s', async (theme) => {
     await open(theme);
     await press('Tab Tab x Enter');

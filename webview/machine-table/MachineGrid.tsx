@@ -230,6 +230,7 @@ export function MachineGrid({ state, act }: TableProps): VNode {
         children: index === 0 ? formatCount(ids.length - 1, 'VM') : totals[index],
       })}
       active={active}
+      isEditing={typing !== undefined}
       revealed={typing ? active : rows.rangeEnd}
     />
   );

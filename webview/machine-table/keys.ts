@@ -41,6 +41,8 @@ function move(state: TableState, { key, shiftKey, ctrlKey, metaKey }: KeyboardEv
 function pressWhileTyping(state: TableState, event: KeyboardEvent): boolean {
   const { key } = event;
   if (key === 'Escape') state.typing = undefined;
+  // A cell only gets its field once it has been scrolled into view.
+  else if (state.typing && key.length === 1 && !(event.target instanceof HTMLInputElement)) state.typing.text += key;
   else if (key === 'Enter' || key === 'Tab' || (state.typing?.isReplacing && key.startsWith('Arrow'))) {
     const isRange = key === 'Enter' && (state.typing?.names.size ?? 0) > 1;
     state.commit();

@@ -33,6 +33,8 @@ interface GridTableProps {
   readonly active: CellAt | undefined;
   /** The cell that is scrolled into view, if not the active one. */
   readonly revealed?: CellAt | undefined;
+  /** Scrolls to that cell again when it changes. */
+  readonly isEditing?: boolean;
 }
 
 function indices(first: number, end: number): readonly number[] {
@@ -78,7 +80,7 @@ export function GridTable(props: GridTableProps): VNode {
       leftOf(index) - leftOf(1),
       Math.max(view.scrollLeft, leftOf(index + 1) - view.clientWidth),
     );
-  }, [line, revealed?.column, leftOf(1)]);
+  }, [line, revealed?.column, leftOf(1), props.isEditing]);
 
   const idOf = ({ row, column }: CellAt): string => `${id}-${row}-${column}`;
   const cells = (scope: 'col' | 'row', propsOf: (column: number) => object) =>

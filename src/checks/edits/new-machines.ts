@@ -75,6 +75,18 @@ function filePlaces(cluster: Cluster): readonly FilePlace[] {
   return [...volumes, ...[...shares].map((path) => ({ path, label: path, nodes: cluster.nodes.all, score: 1 }))];
 }
 
+/** Returns a function that gives each of many new virtual machines the place that is emptiest by then, as the value of `place`. */
+export function spreadOverPlaces(cluster: Cluster): (bytes: number) => string | undefined {
+  const places = filePlaces(cluster).map(({ path, score }) => ({ path, score }));
+  return (bytes) => {
+    const best = lowest(places, ({ score }) => score);
+    if (!best) return undefined;
+    const found = resolvePath(cluster, best.path);
+    best.score += bytes / ((found.kind === 'volume' ? found.disk.values.size : undefined) ?? 64 * TB);
+    return writeString(best.path);
+  };
+}
+
 /** Returns the last virtual machine with the most common size. */
 function usualMachine({ virtualMachines }: Cluster): VirtualMachine | undefined {
   const sizes = [...groupBy(virtualMachines.all, ({ values }) => values.memory).values()];

@@ -33,6 +33,7 @@ const typingPause_ms = 200;
 class MachineTablePanel extends PagePanel<ToMachineTable> {
   /** Counts the requests for rows. An answer for an earlier one is dropped. */
   #revision = 0;
+  #verdictCommand: string = commands.verifyTolerance;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   readonly #updateFindings = latestOnly(() =>
@@ -45,6 +46,7 @@ class MachineTablePanel extends PagePanel<ToMachineTable> {
   readonly #updateOutages = latestOnly(() =>
     this.#load(async (uri) => {
       const outages = await this.services.server.request(machineOutagesRequest, { uri });
+      if (outages) this.#verdictCommand = outages.isOfTargets ? commands.checkTargets : commands.verifyTolerance;
       return outages && { type: 'outages', outages };
     }),
   );
@@ -88,7 +90,7 @@ class MachineTablePanel extends PagePanel<ToMachineTable> {
       view: { task: 'arrange the table', run: (message) => this.#arrange(message.view) },
       select: { task: 'select the rows', run: ({ elements }) => selection.select(uri, elements, 'table') },
       csv: { task: 'save the table', run: ({ text }) => saveBeside(uri, { label: 'CSV', suffix: '.csv' }, text) },
-      verdict: { task: 'show the verdict', run: () => vscode.commands.executeCommand(commands.verifyTolerance, uri) },
+      verdict: { task: 'show the verdict', run: () => vscode.commands.executeCommand(this.#verdictCommand, uri) },
     });
     this.keep({ uri: uri.toString(), view });
   }

@@ -3,7 +3,7 @@
 import { newNameProblem } from '../../../checks/edits/add-elements';
 import { moveFiles } from '../../../checks/edits/move-to-volume';
 import { addBlocks, inLineBreaksOf, type NewTopBlock } from '../../../checks/edits/new-blocks';
-import { machineTemplate } from '../../../checks/edits/new-machines';
+import { machineTemplate, spreadOverPlaces } from '../../../checks/edits/new-machines';
 import { changeAttribute } from '../../../checks/edits/properties/attributes';
 import { readTyped, withoutQuotes } from '../../../checks/edits/properties/typed-values';
 import { bytesIn } from '../../../checks/edits/templates';
@@ -75,7 +75,7 @@ function newNameIn({ texts }: RowChange): string {
   return withoutQuotes(texts['name']?.trim() ?? '');
 }
 
-/** Adds the usual virtual machine for each new row. Its sizes are set at once, because they decide its owner. */
+/** Adds the usual virtual machine for each new row. Its sizes are set at once, because they decide its owner and its volume. */
 function addMachines(design: Design, changes: readonly RowChange[]): TableEdits {
   if (changes.every(({ machine }) => machine)) return { edits: [] };
   const { cluster, documents } = design;
@@ -94,6 +94,7 @@ function addMachines(design: Design, changes: readonly RowChange[]): TableEdits 
   });
   if ('refused' in template) return template;
   const usual = Object.fromEntries(template.fields.map(({ name, value }) => [name, value]));
+  const placeFor = spreadOverPlaces(cluster);
   const added: NewTopBlock[] = [];
   for (const [index, change] of changes.entries()) {
     if (change.machine) continue;
@@ -102,8 +103,9 @@ function addMachines(design: Design, changes: readonly RowChange[]): TableEdits 
     if (problem !== undefined) return refusalAt(index, 'name', problem);
     const memory = writtenSize(design, 'memory', change.texts['memory']) ?? usual['memory'];
     const disk_size = writtenSize(design, 'storage', change.texts['storage']) ?? usual['disk_size'];
+    const place = placeFor(bytesIn(disk_size)) ?? usual['place'];
     unused.reserveName(name);
-    const text = template.write(name, { ...usual, memory, disk_size }, added.length === 0);
+    const text = template.write(name, { ...usual, memory, disk_size, place }, added.length === 0);
     if ('refused' in text) return refusalAt(index, 'name', text.refused);
     added.push(...(text.blocks ?? []));
   }

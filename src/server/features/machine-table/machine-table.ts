@@ -37,7 +37,12 @@ export function serveMachineTable({ requests, workspace }: ServerContext, single
     const problem = simulationProblemOf(analysis);
     if (problem !== undefined) return { verdict: { state: 'pending', title: problem, detail: '' }, cells: {} };
     const faults = await singleFaultsOf(uri, analysis.design);
-    return faults?.overview.verdict ? { verdict: faults.overview.verdict, cells: faults.machines } : null;
+    if (!faults?.overview.verdict) return null;
+    return {
+      verdict: faults.overview.verdict,
+      isOfTargets: faults.sideBar[0]?.page === 'targets',
+      cells: faults.machines,
+    };
   });
   requests.handle(machineChangeRequest, 'The change in the table', async ({ uri, rows }) => {
     const analysis = await analysisOf(uri);

@@ -56,9 +56,10 @@ describe('pasting into the table of virtual machines', () => {
     expect(open().paste('Name\tNotes\tvCPU\nDB\told\t2').state.notice).toBe('Not pasted: Notes.');
   });
 
-  it('adds rows without errors, spread over the nodes', () => {
+  it('adds rows without errors, spread over the nodes and volumes', () => {
     const user = new TableUser([hardware]).paste('A\t\t100\t8\t50\tCSV2\thigh\nB\t\t8\nC\t\t8');
     expect(user.column('owner')).toEqual(['H1', 'H2', 'H2']);
+    expect(user.column('volume')).toEqual(['CSV2', 'CSV2', 'CSV1']);
     expect(checkDesign(user.design).filter(({ severity }) => severity === 'error')).toEqual([]);
   });
 });
