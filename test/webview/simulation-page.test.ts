@@ -81,8 +81,7 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
   });
 
   it('keeps nodes and buttons in their places, and ends with the result', async () => {
-    // With an application, the sentence of the result takes a second line.
-    const page = await open(lab.replace(/^application [^}]*\}/m, ''), { faults: failover });
+    const page = await open(lab, { faults: failover });
     const places = () =>
       Promise.all([page.locator('[data-id="node:LAB-03"]').boundingBox(), button(page, 'Next').boundingBox()]);
     const first = await places();

@@ -114,7 +114,7 @@ export const targetBlocks = {
         to: 'server',
         required: true,
         property: 'ReplicaServerName',
-        doc: 'Server with the replicas: a standalone host, the broker of another cluster, or a cloud service.',
+        doc: 'Server with the replicas: a Hyper-V server, the broker of another cluster, or a cloud service.',
       },
       interval: {
         label: 'Interval',
