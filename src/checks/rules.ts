@@ -15,6 +15,7 @@ import { configurationStorageDependencyMissing } from './rules/configuration/sto
 import { incompleteCopy } from './rules/copy/incomplete';
 import { replicationInterval } from './rules/copy/interval';
 import { copyOnSameStorage } from './rules/copy/same-storage';
+import { secondReplication } from './rules/copy/second-replication';
 import { tooLittleReplicaMemory } from './rules/copy/too-little-memory';
 import { ambiguousDependency } from './rules/dependency/ambiguous';
 import { crossGroupDependency } from './rules/dependency/cross-group';
@@ -295,6 +296,7 @@ export const allRules: readonly Rule[] = [
   incompleteCopy,
   tooLittleReplicaMemory,
   replicationInterval,
+  secondReplication,
   lagWithoutEffect,
   unreachable,
   impossibleState,

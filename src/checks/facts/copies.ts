@@ -44,6 +44,14 @@ export const copyFacts: FactTable<CopyFacts> = {
         ),
       ),
   },
+  replicatedTwice: {
+    about: ['protected_by='],
+    collect: (bound, design) =>
+      protectionsIn(bound, design)
+        .filter(({ kind, obstacle }) => kind === 'replication' && !obstacle)
+        .filter(({ owner }, index, all) => all[index - 1]?.owner === owner)
+        .map(({ copy, owner }) => [copy, owner.name] as const),
+  },
   replicaBytes: {
     about: ['protected_by='],
     collect: (bound, design) =>

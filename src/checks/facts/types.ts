@@ -44,6 +44,8 @@ export interface CopyFacts {
   readonly protectedNames: string;
   /** By replication key: the memory of each of its virtual machines that should run. */
   readonly replicaBytes: number;
+  /** By replication key: the virtual machines whose list names another replication before it. */
+  readonly replicatedTwice: string;
 }
 
 /** Facts about names: which are used, which are not declared, and which may be declared in text that could not be read. */

@@ -54,6 +54,10 @@ const rows: Readonly<Record<string, readonly (readonly [design: string, words?: 
     [shop('storage DR\ndisk D { storage = SAN  replica DR { «lag = 1m» } }'), 'on DR'],
     [shop('storage DR\ndisk D { storage = SAN  replica DR }\ndefaults { replica { lag = 1m } }')],
   ],
+'copy/second-replication': [
+[shop('replication A { destination = NAS }\n«replication B» { destination = NAS }', 'protected_by = [A, B]')],
+[shop('replication A { destination = NAS }\nbackup B { destination = NAS }', 'protected_by = [A, B]')],
+],
   'language/unused': [
     [shop('«tier Gold» { rto = 1h }\n«backup Copy» { destination = NAS }')],
     [shop(`${allProtected}tier Gold { rto = 1h }\nstorage Vault\nbackup Copy { destination = Vault }`, 'tier = Gold')],
