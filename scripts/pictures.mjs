@@ -8,6 +8,7 @@ import { openFile } from '../test/browser/driver/editor.mjs';
 import { answerNewDesign } from '../test/browser/driver/new-design.mjs';
 import { panel, panelFrames, propertiesView } from '../test/browser/driver/panel.mjs';
 import { treeRow } from '../test/browser/driver/side-bar.mjs';
+import { repeatUntil } from '../test/browser/driver/until.mjs';
 import { closeWorkbench, openWindow } from '../test/browser/driver/workbench.mjs';
 import { buildProject, installWorkbench } from './lib/prepare.mjs';
 import { inProject } from './lib/project.mjs';
@@ -33,7 +34,13 @@ const machines = Array.from({ length: 60 }, (_, index) => {
   const size = 2 ** (index % 4);
   return `APP${index + 10},poweredOn,${2 * size},${8192 * size},${102400 * size},PROD`;
 });
-const designs = { [inventory]: ['VM,Powerstate,CPUs,Memory,Provisioned MiB,Cluster', ...machines, ''].join('\n') };
+const example = (name) => readFileSync(inProject(`examples/${name}.hacluster`), 'utf8');
+const withMistake = example('three-node-lab').replace(/ *shared_volume *= true\n/, '');
+const designs = {
+  'lab.hacluster': withMistake,
+  'office.hacluster': example('small-business').replace(/(protected_by *= \[)\w+, /g, '$1'),
+  [inventory]: ['VM,Powerstate,CPUs,Memory,Provisioned MiB,Cluster', ...machines, ''].join('\n'),
+};
 
 /** The browser of the tests has no monospace font, so it gets that of the system. @param {import('playwright-core').Page} page */
 async function addMonospaceFont(page) {
@@ -81,6 +88,16 @@ const windows = {
     await pick(page, 'three-node-lab');
     await (await fail(page, 'LAB-02', 'Fails over')).locator('.candidates').waitFor();
   },
+  'media/readme/finding': async (page) => {
+    await page.setViewportSize({ width: 1100, height: 460 });
+    await openFile(page, 'lab.hacluster');
+    await repeatUntil(
+      () => runCommand(page, 'Go to Next Problem (Error, Warning, Info)'),
+      page.locator('.marker-widget'),
+    );
+    await page.keyboard.press('Control+.');
+    await page.locator('.action-widget').waitFor();
+  },
   'docs/images/new-design': async (page) => {
     await fromSideBar(page, 'New Design…');
     await answerNewDesign(page);
@@ -92,7 +109,7 @@ const windows = {
 
 /** Pictures of the panel alone. @type {typeof windows} */
 const panels = {
-  'docs/images/dependencies': (page) => diagram(page, 'sql-and-file-server', 'dependencies'),
+  'docs/images/dependencies': (page) => diagram(page, 'three-node-lab', 'dependencies'),
   'docs/images/storage': (page) => diagram(page, 'three-node-lab', 'storage'),
   'docs/images/network': (page) => diagram(page, 'two-switches', 'network'),
   'docs/images/result': async (page) => {
@@ -108,6 +125,7 @@ const panels = {
       .getByRole('button', { name: 'Step Through Recovery' })
       .waitFor();
   },
+  'docs/images/targets': (page) => plan(page, 'office', 'Check Recovery Targets (RTO and RPO)'),
   'docs/images/tolerance': (page) => plan(page, 'three-node-lab', 'Verify Failure Tolerance'),
   'docs/images/capacity': (page) => plan(page, 'sixteen-hosts', 'Plan Capacity'),
   'docs/images/maintenance': (page) => plan(page, 'three-node-lab', 'Plan Maintenance'),
