@@ -132,7 +132,7 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     const rated = possibleFaults(simulator.cluster, kinds).filter(
       ({ name }) => !names(unrated).split(' ').includes(name),
     );
-    const services = subjects.filter(({ subject }) => subject.kind !== 'workload');
+    const services = subjects.filter(({ subject }) => subject.kind !== 'workload' && subject.kind !== 'application');
     expect(names(services.map(({ subject }) => subject))).toBe(names(simulator.services));
     const sorted = (faults: readonly Fault[]): string =>
       faults

@@ -21,7 +21,7 @@ function outageCell(service: Service, result: SingleFault | undefined): MachineC
   if (!result || result.notTested.includes(service))
     return { text: 'not tested', state: 'pending', amount: endless - 2 };
   const [text, amount] = effect ? [formatRounded(effect.outage_ms), effect.outage_ms] : ['no outage', 0];
-  return result.dataAtRisk.length > 0
+  return result.losingData.includes(service)
     ? { text: `${text}, data may be lost`, state: 'pending', amount }
     : { text, state: 'online', amount };
 }

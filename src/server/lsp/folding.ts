@@ -59,7 +59,7 @@ function rangesIn(declaration: Declaration): FoldingRange[] {
   return ranges.filter(({ startLine, endLine }) => endLine > startLine);
 }
 
-const rangesOf = memoize((declaration: Declaration) => rangesIn(declaration));
+const rangesOf = memoize(rangesIn);
 
 /** Returns the foldable ranges: blocks, lists and comments of several lines. */
 export function foldingOf(document: Document): FoldingRange[] {

@@ -1,14 +1,23 @@
 /** The laws for recovery targets, on random designs with a tier and copies. */
+import { targetsNotMet } from '../../../src/analysis/rules/design/target-not-met';
+import { alikeResults } from '../../../src/analysis/targets/misses';
+import { findTargetRemedies } from '../../../src/analysis/targets/remedies';
+import { checkTargets } from '../../../src/analysis/targets/targets';
+import { checkDesign } from '../../../src/checks/check';
 import { designAssumptions } from '../../../src/presentation/assumptions';
+import { clusterReport } from '../../../src/presentation/report/content';
+import { simulateForReport } from '../../../src/presentation/report/report';
 import { writeAction } from '../../../src/run/input';
+import { TargetsPlanner } from '../../../src/server/features/targets';
+import { runToEnd } from '../../../src/util/slices';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
-import type { TargetStatus } from '../../../src/analysis/recovery/ways';
+import { worstStatus, type TargetStatus } from '../../../src/analysis/recovery/ways';
 import { faultKinds } from '../../../src/model/kinds';
 import { totalDuration } from '../../../src/run/outages';
 import { groupBy, sumBy } from '../../../src/util/arrays';
-import { clusterOf } from '../../support/design';
+import { designOf, editedDesign, clusterOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
 import { targetsVerdictOf } from '../../support/targets';
 import { assumed, errorsIn, newNames, omissionsIn, renamed, reordered } from './changes';
@@ -114,4 +123,32 @@ law('a downtime is the sum of its parts, and that of a plain run with the same a
       way.downtime.ms,
     );
   }
+});
+
+law('a remedy keeps every target that was met, and meets those that it says', 3, (text, [choice = 0]) => {
+  const design = designOf(text);
+  const before = runToEnd(checkTargets(new FailureSimulator(design.cluster)));
+  const rows = alikeResults(before.results).filter(([{ status }]) => status === 'missed' || status === 'unrecoverable');
+  const missed = rows[choice % rows.length];
+  if (!missed) return;
+  for (const { remedy, effect } of runToEnd(findTargetRemedies(design, checkDesign(design), before, missed))) {
+    const changed = editedDesign(design, remedy.edits).documents[0]?.text() ?? '';
+    const promised = effect === 'meets' ? missed.map(({ holder, scope }) => `${holder.name} ${scope}`) : [];
+    expect(rowsWith(changed, 'met'), remedy.title).toEqual(
+      expect.arrayContaining([...rowsWith(text, 'met'), ...promised]),
+    );
+    expect(errorsIn(changed), remedy.title).toBeLessThanOrEqual(errorsIn(text));
+  }
+});
+
+law('page, warnings and report give one answer', 3, (text) => {
+  const design = designOf(text);
+  const { status, results } = targetsVerdictOf(text);
+  if (results.length === 0) return;
+  const rows = runToEnd(new TargetsPlanner(design, []).view()).sections.flatMap((section) => section.rows);
+  const warnings = runToEnd(targetsNotMet(new FailureSimulator(clusterOf(text))));
+  expect([worstStatus(rows.map((row) => row.status)), warnings.length === 0]).toEqual([status, status === 'met']);
+  const report = JSON.stringify(clusterReport(runToEnd(simulateForReport(designOf(text), []))));
+  for (const { downtime, dataLoss } of rows)
+    expect(report).toContain([downtime.text, downtime.target, dataLoss.text].join('","'));
 });
