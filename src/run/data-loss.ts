@@ -3,7 +3,7 @@ import { cachedByMember, type Member, needOfMember } from '../model/applications
 import type { Cluster } from '../model/cluster';
 import { type DataOwner } from '../model/copies';
 import { allGroups } from '../model/guest-clusters';
-import { DestroyedData, isDataPlaceUnknown } from '../model/needs/data';
+import { type ChangedReplicaState, DestroyedData, isDataPlaceUnknown } from '../model/needs/data';
 import type { FailingElement } from '../model/needs/failures';
 import { elementsBackFirst } from '../model/needs/needs';
 import { storageKeysOf } from '../model/needs/storage';
@@ -11,6 +11,7 @@ import { distinct, ofEach } from '../util/arrays';
 import { formatSome } from '../util/text';
 import { allOutagesOf, memberOfSubject, memberOutagesIn, type RunOutages } from './applications';
 import { type RunRecord, totalDuration } from './outages';
+import { replicaSubject } from './subjects';
 import { formOf, type Run, type Subject, subjectKey, type TraceEvent } from './trace';
 
 /** Returns the failovers of a run to a replica that may lack data. */
@@ -62,6 +63,12 @@ export function unrepairedIn({ events }: Pick<Run, 'events'>): readonly (Failing
   });
 }
 
+function replicaStatesAfter(events: readonly TraceEvent[]): ChangedReplicaState {
+  const changes = events.filter(({ subject, to }) => subject.kind === 'replica' && to !== undefined);
+  const states = new Map(changes.map(({ subject, to }) => [subject.name.toLowerCase(), to]));
+  return (replicated, location) => states.get(replicaSubject(replicated, location).name.toLowerCase());
+}
+
 /** Checks that a subject, or else everything, loses no data: neither by a failover, nor with an element that stays failed. */
 export function checkNoDataLoss(run: RunRecord, subject: Subject | undefined) {
   const { cluster, log, end_ms } = run;
@@ -73,10 +80,11 @@ export function checkNoDataLoss(run: RunRecord, subject: Subject | undefined) {
     : [...cluster.virtualMachines.all, ...allGroups(cluster)];
   const [failovers, faults] = [dataLossIn({ events: log.all() }), unrepairedIn({ events: log.all() })];
   const destroyed = new DestroyedData(cluster, faults);
+  const stateOf = replicaStatesAfter(log.all());
   const problems: readonly (readonly [(owner: DataOwner) => boolean, (names: string) => string])[] = [
     [(owner) => destroyed.includes(owner), (names) => `nothing that is left in the cluster holds the data of ${names}`],
     [
-      (owner) => failoversOf(cluster, owner, failovers).length + destroyed.laggingReplicasOf(owner).length > 0,
+      (owner) => failoversOf(cluster, owner, failovers).length + destroyed.laggingReplicasOf(owner, stateOf).length > 0,
       (names) => `${names} may lose data`,
     ],
     [

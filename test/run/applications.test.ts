@@ -34,7 +34,12 @@ it('a long chain of applications is followed to its end', () => {
 });
 
 const forced = 'at 0s fail site Dock; at 20m force failover of Far to High';
+const cut = 'at 0s disconnect site Dock from site Hill';
+const withDatabase = (mode: string): string =>
+  `${harbor}group DB { owner = D1  availability_group AG { replica d1 { mode = ${mode} }  replica h1 } }`;
 const designs = {
+  database: withDatabase('synchronous'),
+  asynchronousPrimary: withDatabase('asynchronous'),
   clinic,
   harbor,
   either: harbor.replace('GATE and LOGS', 'GATE or LOGS'),
@@ -69,6 +74,19 @@ it.each<readonly [keyof typeof designs, string, string, boolean]>([
   ['harbor', forced, 'no data loss of Records', false],
   ['either', forced, 'no data loss of Records', true],
   ['harbor', 'at 0s fail site Dock', 'no data loss of LOGS', false],
+  ['harbor', `${cut}; at 5h fail site Dock`, 'no data loss of GATE', false],
+  ['harbor', `${cut}; at 5h fail site Hill`, 'no data loss', true],
+  ['harbor', `${cut}; at 1h connect site Dock to site Hill; at 5h fail site Dock`, 'no data loss of GATE', true],
+  [
+    'harbor',
+    'at 0s fail storage Low; at 1h fail storage High; at 2h repair storage Low',
+    'no data loss of GATE',
+    false,
+  ],
+  ['database', 'at 0s fail node D1', 'no data loss of DB', true],
+  ['database', `${cut}; at 5h fail site Dock`, 'no data loss of DB', false],
+  ['database', 'at 0s fail node D1; at 1h fail node H1; at 2h repair node D1', 'no data loss of DB', false],
+  ['asynchronousPrimary', 'at 0s fail node D1', 'no data loss of DB', false],
 ])('%s, %s: expect %s is %s', (name, actions, expectation, passed) => {
   expect(runOf(designs[name], `${actions}; expect ${expectation}`)[1].verdicts).toMatchObject([{ passed }]);
 });

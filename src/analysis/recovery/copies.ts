@@ -169,7 +169,11 @@ function replicaObstacles(
     (owner): owner is VirtualMachine => owner.kind === 'virtual_machine' && !isOffByDesign(cluster, owner),
   );
   const isCutOff = machines.length > 0 && losesSwitches(cluster, server, [...failed]);
-  const starting = new Set<DataOwner>(isCutOff ? [] : replicasThatFit(cluster, server, machines));
-  return (owner) =>
-    starting.has(owner) || isOffByDesign(cluster, owner) ? undefined : isCutOff ? 'cut_off' : 'memory';
+  const withLocalTpm = new Set<DataOwner>(machines.filter(({ values }) => values.virtual_tpm === 'local'));
+  const others = machines.filter((machine) => !withLocalTpm.has(machine));
+  const starting = new Set<DataOwner>(isCutOff ? [] : replicasThatFit(cluster, server, others));
+  return (owner) => {
+    if (starting.has(owner) || isOffByDesign(cluster, owner)) return undefined;
+    return withLocalTpm.has(owner) ? 'local_tpm' : isCutOff ? 'cut_off' : 'memory';
+  };
 }

@@ -45,8 +45,8 @@ export interface WayBack {
   /** With these, `simulate` shows the downtime. Undefined if that is calculated, or has no end. */
   readonly actions?: readonly TimedAction[] | undefined;
   readonly copy?: Copy | undefined;
-  /** The replica does not fit the memory of its server, or that server is cut off. */
-  readonly cannotStart?: 'memory' | 'cut_off' | undefined;
+  /** Why the replica does not start on its server. */
+  readonly cannotStart?: 'memory' | 'cut_off' | 'local_tpm' | undefined;
   /** For what follows its needs: the member that it waits for longest, and the one that loses most. */
   readonly waitsFor?: Member | undefined;
   readonly losesWith?: { readonly member: Member; readonly way: WayBack } | undefined;

@@ -30,6 +30,13 @@ export function describeFailure({ fault, status }: WorstCase, scope: Scope): str
   return status === 'unknown' || status === 'met' ? '' : 'even without a failure';
 }
 
+/** Why a replica does not start, after the name of its server. */
+export const replicaObstacleTexts: Readonly<Record<NonNullable<WayBack['cannotStart']>, string>> = {
+  memory: 'has too little memory',
+  cut_off: 'is cut off',
+  local_tpm: 'lacks the certificates of the virtual TPM',
+};
+
 /** Returns the way that decides how much data is lost. */
 export function wayOfLoss(way: WayBack): WayBack {
   return way.losesWith?.way ?? way;

@@ -73,6 +73,7 @@ const attributeSynonyms: Synonyms = {
   interval: ['frequency', 'every', 'schedule'],
   restore_speed: ['speed', 'restorerate', 'throughput'],
   lag: ['rpo', 'asyncrpo', 'delay'],
+  resiliency_default_period: ['resiliencyperiod'],
   auto_failback: ['failback', 'allowfailback'],
   anti_affinity_class_names: ['antiaffinity'],
   node_weight: ['vote', 'votes', 'weight'],

@@ -74,6 +74,27 @@ function localHoldersOf(cluster: Cluster, owner: DataOwner): readonly ClusterNod
   return present(role && startingNode(cluster, role));
 }
 
+/** Returns the state of a replica of a disk or availability group at the end of a run; undefined if it never changed. */
+export type ChangedReplicaState = (replicated: string, location: string) => string | undefined;
+
+interface ReplicaPlace {
+  readonly key: string;
+  readonly replica: Replica;
+  readonly state: string | undefined;
+  readonly isLost: boolean;
+}
+
+/** Returns the replicas whose lag is lost, unless one that is left has every write. All lag behind an asynchronous primary. */
+function laggingAmong(places: readonly ReplicaPlace[], firstPrimary: string | undefined): readonly Replica[] {
+  const primary = places.find(({ state }) => state === 'primary') ?? places.find(({ key }) => key === firstPrimary);
+  const left = places.filter(({ isLost }) => !isLost);
+  const isCurrent = (place: ReplicaPlace): boolean =>
+    place === primary ||
+    (place.state !== 'outdated' && place.replica.isSynchronous && primary?.replica.isSynchronous !== false);
+  if (left.length === places.length || left.some(isCurrent)) return [];
+  return left.map(({ replica }) => (replica.isSynchronous ? (primary?.replica ?? replica) : replica));
+}
+
 /** What some failed elements have held, if none of them can be read again. */
 export class DestroyedData {
   /** The elements that fail, with their contents. */
@@ -128,25 +149,32 @@ export class DestroyedData {
     }
   }
 
-  /** Returns the asynchronous replicas that are all that is left of some of the data. */
-  laggingReplicasOf(owner: DataOwner): readonly Replica[] {
+  /** Returns the replicas that can lack writes, and are all that is left of some of the data. */
+  laggingReplicasOf(owner: DataOwner, stateOf?: ChangedReplicaState): readonly Replica[] {
     const { cluster } = this;
     const ofDisks = [...providersBehind(cluster, owner)].flatMap((disk) => {
-      if (disk.kind !== 'disk') return [];
-      const [source, replica] = [cluster.storages.get(disk.values.storage?.key), usableReplicaOf(cluster, disk)];
-      return source && replica && !replica.isSynchronous && this.#isPlaceLost(source, disk) ? replica : [];
+      const replica = disk.kind === 'disk' && usableReplicaOf(cluster, disk);
+      if (!replica) return [];
+      const places = storagesOf(cluster, disk).map((storage) => ({
+        key: storage.key,
+        replica,
+        state: stateOf?.(disk.name, storage.name),
+        isLost: this.#isPlaceLost(storage, disk),
+      }));
+      return laggingAmong(places, disk.values.storage?.key);
     });
-    const replicas = (owner.kind === 'group' ? availabilityGroupOf(owner)?.replicas : undefined) ?? [];
-    if (owner.kind !== 'group' || replicas.length === 0) return ofDisks;
+    const database = owner.kind === 'group' && availabilityGroupOf(owner);
+    if (!database) return ofDisks;
     const isGuest = owner.guestCluster !== undefined;
-    const left = replicas.filter(({ key }) =>
-      isGuest
-        ? !present(cluster.virtualMachines.get(key)).some((member) => this.includes(member))
-        : !this.failed.has(cluster.nodes.get(key)),
-    );
-    const primary = isGuest ? owner.values.owner : startingNode(cluster, owner);
-    if (left.length === replicas.length || left.some(({ key }) => key === primary?.key)) return ofDisks;
-    return left.some(({ isSynchronous }) => isSynchronous) ? ofDisks : [...ofDisks, ...left];
+    const places = database.replicas.map((replica) => ({
+      key: replica.key,
+      replica,
+      state: stateOf?.(database.name, replica.name),
+      isLost: isGuest
+        ? present(cluster.virtualMachines.get(replica.key)).some((member) => this.includes(member))
+        : this.failed.has(cluster.nodes.get(replica.key)),
+    }));
+    return [...ofDisks, ...laggingAmong(places, (isGuest ? owner.values.owner : startingNode(cluster, owner))?.key)];
   }
 
   /** A storage or server that names no site or rack is lost with the one that holds all its nodes. */

@@ -1,7 +1,7 @@
 /** The ways back from replicas and backups in words: how long they take, and what they lose. */
 import type { CopyUse } from '../../analysis/recovery/copy-uses';
 import type { DowntimePart } from '../../analysis/recovery/ways';
-import { describeMissing } from '../../analysis/targets/wording';
+import { describeMissing, replicaObstacleTexts } from '../../analysis/targets/wording';
 import type { Cluster } from '../../model/cluster';
 import { type Copy, destinationOf } from '../../model/copies';
 import { formatRounded } from '../../model/duration';
@@ -32,7 +32,7 @@ const partNames: Readonly<Partial<Record<DowntimePart['kind'], string>>> = {
 export function describeCopyUse({ members, way: { downtime, dataLoss, parts, cannotStart } }: CopyUse): string {
   const names = members.map(({ name }) => name);
   if (cannotStart) {
-    const why = cannotStart === 'memory' ? 'has too little memory' : 'is cut off';
+    const why = replicaObstacleTexts[cannotStart];
     return `${namesWithVerb(names, 'waits', 'wait')} for the repair: the replica server ${why}.`;
   }
   const isApplication = members.some(({ kind }) => kind === 'application');

@@ -15,6 +15,7 @@ import {
   describeMissing,
   formatFigure,
   formatHolders,
+  replicaObstacleTexts,
   targetOf,
   wayOfLoss,
 } from '../../analysis/targets/wording';
@@ -55,7 +56,7 @@ function describeWay({ way, copy, cannotStart, waitsFor }: WayBack): string | un
   const [who, destination] = [waitsFor?.name, copy?.values.destination?.name ?? ''];
   if (way === 'unrecoverable') return `${who ? `The data of ${who}` : 'Its data'} is destroyed, and no copy is left.`;
   if (cannotStart) {
-    const why = cannotStart === 'memory' ? 'has too little memory' : 'is cut off';
+    const why = replicaObstacleTexts[cannotStart];
     return `${who ? `The replica of ${who}` : 'Its replica'} cannot start: ${destination} ${why}.`;
   }
   const how =

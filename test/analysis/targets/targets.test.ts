@@ -114,3 +114,13 @@ it('an application with alternatives on two disks is only down without both', ()
     contributions: [{ faults }],
   });
 });
+
+it.each([
+  ['shared', 'met'],
+  ['local', 'missed'],
+])('with only a replica and virtual_tpm = %s, the targets are %s', (tpm, status) => {
+  const design = `${clinic.replace('tier = Top', '')}tier Slow { rto = 1d  rpo = 1h }
+replication Out { destination = Lab }
+${roleWithMachine('Vault', 'owner = A  tier = Slow  protected_by = [Out]', 'One', `generation = 2  virtual_tpm = ${tpm}`)}`;
+  expect(targetsVerdictOf(design).status).toBe(status);
+});
