@@ -61,6 +61,12 @@ export function lexInvalid(text: string, at: number, tokens: Token[], push: Push
     lexUnquoted(word, at, push, report);
     return at + word.length;
   }
+  if (bad === '&&' || bad === '||') {
+    const operator = bad === '&&' ? 'and' : 'or';
+    report(`Expected '${operator}', found '${bad}'.`, at, end, replaced(at, end, operator));
+    push('name', at, end, operator);
+    return end;
+  }
   const advice = /^<=?$/.test(bad)
     ? "For a limit of time, write 'below' or 'within'."
     : 'Put text in straight double quotation marks ("…").';

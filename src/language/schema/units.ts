@@ -86,8 +86,8 @@ export function writeSpeed(megabits: number): string {
   return write(speedUnits, megabits, 'Mbps');
 }
 
-/** Returns `1600Mbps` for `200MB/s` or `200 MB/s`, as backup products show a rate; undefined for any other text. */
+/** Returns `1600Mbps` for `200MB/s` or `200 MBps`, as backup products show a rate; undefined for any other text. */
 export function speedOfByteRate(text: string): string | undefined {
-  const [, number, prefix] = /^(\d+(?:\.\d+)?)\s*([MG])B\/s$/.exec(text) ?? [];
+  const [, number, prefix] = /^(\d+(?:\.\d+)?)\s*([MG])B[/p]s$/.exec(text) ?? [];
   return prefix && `${Number(number) * 8}${prefix}bps`;
 }

@@ -43,12 +43,13 @@ export function readNumber(name: string, schema: NumberSchema, value: Value, rep
     reporter.report('language/wrong-type', message, value.span, fixes);
     return undefined;
   };
+  const meant = intendedValue(name, schema, value);
+  if (meant)
+    return wrong(
+      `${name} ${meant.reason}.`,
+      meant.texts.map((text) => reporter.replacement(`Write ${text}`, value.span, text, meant.texts.length === 1)),
+    );
   if (value.kind === 'string') {
-    const rate = schema.type === 'speed' && speedOfByteRate(value.text);
-    if (rate)
-      return wrong(`${name} is written in bits per second: ${rate}.`, [
-        reporter.replacement(`Write ${rate}`, value.span, rate),
-      ]);
     const parts = numberWithUnit.exec(value.text.trim());
     const plain = `${parts?.[1] ?? ''}${parts?.[2] ?? ''}`;
     const result = parts ? toBaseUnit(schema, Number(parts[1]), parts[2]) : undefined;
@@ -86,6 +87,29 @@ export function readNumber(name: string, schema: NumberSchema, value: Value, rep
     );
   }
   return validateRange(name, schema, result, value, reporter);
+}
+
+const schedules = new Map(Object.entries({ hourly: '1h', daily: '1d', nightly: '1d', weekly: '7d' }));
+
+/** Translates the notation of backup products. Units ignore case, so `MBps` would be read as bits and `1M` as a minute. */
+function intendedValue(
+  name: string,
+  schema: NumberSchema,
+  value: Value,
+): { readonly reason: string; readonly texts: readonly string[] } | undefined {
+  if (!('text' in value)) return undefined;
+  // The `10GBps` of an adapter means bits.
+  const mayBeBytes = name === 'restore_speed' || (schema.type === 'speed' && value.text.endsWith('/s'));
+  const rate = mayBeBytes && speedOfByteRate(value.text);
+  if (rate) return { reason: `is written in bits per second: ${rate}`, texts: [rate] };
+  if (name !== 'interval') return undefined;
+  if (value.kind === 'number' && value.unit === 'M')
+    return {
+      reason: `= ${value.text} can mean minutes or months. Use m or d`,
+      texts: [`${value.value}m`, `${Math.ceil(value.value * 31)}d`],
+    };
+  const time = schedules.get(value.text.toLowerCase());
+  return time === undefined ? undefined : { reason: `is written as a time: ${time}`, texts: [time] };
 }
 
 /** Returns `Gbps` for `G`, `Gb`, `Gbit` or `GbE`. `GB` can mean bytes, and has none. */

@@ -71,6 +71,8 @@ function reportUnknownBlock(block: Block, parent: Block | undefined, reporter: R
 /** Describes where a block is allowed. `defaults` is left out, because it only describes blocks that are elsewhere. */
 function placeOf(keyword: string): string {
   if (keyword === 'witness') return ' Write quorum { witness = … } inside the cluster.';
+  if (keyword === 'replica')
+    return ' Put it inside a disk or availability_group. For Hyper-V Replica, write replication.';
   const parents = ['cluster', 'node', 'disk', 'group', 'virtual_machine', 'availability_group', 'guest_cluster'].filter(
     (parent) => mayContain(parent, keyword),
   );

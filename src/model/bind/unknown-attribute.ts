@@ -70,6 +70,7 @@ function placeHint(name: string, block: Block, schema: BlockSchema): string {
     return ` Write tier NAME { ${name.toLowerCase()} = … } at the top of the file, and tier = NAME here.`;
   if ('destination' in schema.attributes && /^(?:vms|roles|groups|members|protects|source)$/i.test(name))
     return ' Write protected_by = […] in the roles that it copies, or in defaults.';
+  if (certainAttribute(name, schema) === 'protected_by') return ' List all its copies in protected_by = […].';
   if (block.keyword.text === 'application' && name === 'protected_by') return ' Write it in the roles that it needs.';
   if (block.keyword.text === 'group' && isDependsOn(name))
     return ' To start it after other roles, write starts_after = […]. Only its resources have dependencies.';

@@ -91,6 +91,10 @@ it.each([
   ['destination = NAS  interval = 5m', shop('replication R { target = NAS  frequency = 5m }')],
   ['restore_speed = 1600Mbps }', shop('backup B { destination = NAS  restore_speed = 200MB/s }')],
   ['restore_speed = 12Gbps }', shop('backup B { destination = NAS  restore_speed = 1.5 GB/s }')],
+  ['restore_speed = 800Mbps }', shop('backup B { destination = NAS  restore_speed = 100MBps }')],
+  ['restore_speed = 8Gbps }', shop('backup B { destination = NAS  restore_speed = 1 GBps }')],
+  ['interval = 1d }', shop('backup B { destination = NAS  schedule = Nightly }')],
+  ['needs = DB and (WEB1 or WEB2)', shop('application A { needs = DB && (WEB1 || WEB2) }')],
   ['protected_by = [B]', shop('backup B { destination = NAS }', 'backup = B')],
   ['workload Orders', shop('', '', 'application Orders { }')],
   ['generic_application Orders', shop('', 'application Orders { }')],
@@ -101,6 +105,18 @@ it.each([
   const { text } = fixText(design);
   expect(text).toContain(expected);
   expect(errorsOf(text)).toEqual([]);
+});
+
+it.each([
+  ['minutes or months', 'language/wrong-type', shop('backup B { destination = NAS  interval = 1M }')],
+  ['write replication', 'language/unknown-block', shop('replica R { destination = NAS }')],
+  [
+    'all its copies',
+    'language/unknown-attribute',
+    shop('backup B { destination = NAS }', 'backup = B  replication = R'),
+  ],
+])('what is not corrected automatically gets the advice "%s"', (words, code, design) => {
+  expect(findingOf(fixText(design).text, code).finding.message).toContain(words);
 });
 
 it('offers to declare an unknown copy as either kind', () => {
