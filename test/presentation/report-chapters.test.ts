@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { twoSiteDesign } from '../../bench/generate';
 import { inlineLayout } from '../../src/diagram/layout/engine';
 import { clusterReport } from '../../src/presentation/report/content';
 import { reportSection } from '../../src/presentation/report/document';
+import { describeSitesLimit } from '../../src/presentation/report/plans';
 import { htmlReport, markdownReport } from '../../src/presentation/report/render';
 import { simulateForReport, writeReport } from '../../src/presentation/report/report';
 import { reportLimits } from '../../src/util/limits';
@@ -62,6 +64,13 @@ describe('the chapters of the report', () => {
     ['may lose data', /Dock|Low/, harbor.replace('lag = 7m', 'failover_mode = automatic')],
   ])('ask for no test that %s', (_, element, text) => {
     expect(sectionOf(text, 'Single failures')).not.toMatch(element);
+  });
+
+  it.each([
+    [reportLimits.services, false],
+    [reportLimits.services + 1, true],
+  ])('have a limit for %i roles in two sites: %s', (count, isLeftOut) => {
+    expect(describeSitesLimit(designOf(twoSiteDesign(4, count)).cluster) !== undefined).toBe(isLeftOut);
   });
 
   it('name what an import has left out', async () => {

@@ -24,7 +24,7 @@ import { appendixSections } from './appendix';
 import { describeAssumed, isReleaseAssumed, markAssumed } from './assumed';
 import { designSections } from './design';
 import { maxNames, reportSection, type ReportAnswer, type ReportDocument, type ReportSection } from './document';
-import type { ReportedPlans } from './plans';
+import { describeSitesLimit, type ReportedPlans } from './plans';
 import { requirementSections } from './requirements';
 import { describeFailedScenarios, scenarioSections, type ReportedScenario } from './scenarios';
 
@@ -33,7 +33,6 @@ export interface ReportSource {
   readonly design: Design;
   readonly failures: ReportedFailures;
   readonly diagnostics?: readonly Diagnostic[];
-  /** Both are undefined if the design has no services. */
   readonly sizing?: ReportedSizing | undefined;
   readonly plans?: ReportedPlans | undefined;
   readonly scenarios?: readonly ReportedScenario[];
@@ -78,6 +77,7 @@ function chaptersOf(source: ReportSource): readonly ReportSection[] {
   const { design, failures, diagnostics = [], sizing, plans, scenarios = [], runbook } = source;
   const { cluster } = design;
   const hasNodes = cluster.nodes.all.length > 0;
+  const limit = describeSitesLimit(cluster);
   return [
     ...chapter('Requirements', [
       ...requirementSections(cluster),
@@ -92,6 +92,9 @@ function chaptersOf(source: ReportSource): readonly ReportSection[] {
       ...scenarioSections(scenarios),
     ]),
     ...chapter('Sizing', [
+      ...(limit
+        ? [reportSection('What is needed', { lead: `${limit} See the page Capacity in HA Cluster Designer.` })]
+        : []),
       ...sizingSections(cluster, sizing),
       ...alternativesSections(sizing?.alternatives ?? []),
       ...(failures.hosts.size > 0 ? [capacitySection(cluster, failures)] : []),

@@ -2,9 +2,11 @@
 import { estimateAvailability } from '../../analysis/availability/availability';
 import { elementToRate, ratedFaults } from '../../analysis/availability/rates';
 import { possibleFaults } from '../../analysis/failures/faults';
+import { servicesOf } from '../../analysis/failures/services';
 import type { FailureSimulator } from '../../analysis/failures/simulator';
 import { planMaintenance } from '../../analysis/maintenance/plan';
 import type { Progress } from '../../analysis/progress';
+import type { Cluster } from '../../model/cluster';
 import { faultKinds } from '../../model/kinds';
 import { isRateAssumed } from '../../model/stated';
 import type { Assumption } from '../../protocol/assumptions';
@@ -17,6 +19,12 @@ import { moveTests } from './acceptance';
 import { maxNames, reportSection, type ReportSection } from './document';
 
 export type ReportedPlans = Readonly<Record<'downtime' | 'updates' | 'moves', ReportSection>>;
+
+/** Says why sizing and runbook are left out, if they are: both simulate the loss of a site many times. */
+export function describeSitesLimit(cluster: Cluster): string | undefined {
+  if (cluster.sites.all.length < 2 || servicesOf(cluster).length <= reportLimits.services) return undefined;
+  return `Left out for a design with several sites and more than ${formatNumber(reportLimits.services)} running roles.`;
+}
 
 type SectionWork = Generator<Progress, Partial<ReportSection>, undefined>;
 

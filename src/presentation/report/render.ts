@@ -117,7 +117,7 @@ function answerTrees([topic, text]: ReportAnswer): readonly Tree[] {
 
 function coverTrees({ description, facts }: NonNullable<ReportDocument['cover']>): readonly Tree[] {
   const cells = facts.map(([label, text]) => h('p', {}, [h('span', {}, [label]), text]));
-  return [h('div', { class: 'facts' }, cells), ...(description ? [h('p', {}, [description])] : [])];
+  return [h('div', { class: 'facts' }, [...cells, '']), ...(description ? [h('p', {}, [description])] : [])];
 }
 
 function contentsTree(chapters: readonly ReportSection[]): Tree {

@@ -22,7 +22,7 @@ import { reportAssumptions } from './appendix';
 import { clusterReport, type ReportSource } from './content';
 import { reportSection } from './document';
 import { drawPictures } from './pictures';
-import { reportedPlans } from './plans';
+import { describeSitesLimit, reportedPlans } from './plans';
 import { htmlReport, markdownReport, markdownSection } from './render';
 import { runbookSection } from './runbook';
 import { reportedScenarios } from './scenarios';
@@ -48,8 +48,11 @@ export function* simulateForReport(
   const { cluster, documents } = design;
   const simulator = new FailureSimulator(cluster);
   const failures = yield* reportedFailures(simulator);
-  const runbook = yield* runbookSection(simulator, failures);
-  const sizing = simulator.services.length > 0 ? yield* sizeForReport(design, growth) : undefined;
+  const limit = describeSitesLimit(cluster);
+  const runbook = limit
+    ? reportSection('Runbook', { lead: `${limit} Save the runbook as a file of its own.` })
+    : yield* runbookSection(simulator, failures);
+  const sizing = simulator.services.length > 0 && !limit ? yield* sizeForReport(design, growth) : undefined;
   const scenarios = yield* reportedScenarios(cluster);
   const plans =
     simulator.services.length > 0 && cluster.nodes.all.length > 0
