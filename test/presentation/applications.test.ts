@@ -90,11 +90,10 @@ describe('applications in tables', () => {
     const own = applications[0]?.rows ?? [];
     expect(own.map(({ text }) => text)).toEqual([
       'Records stays down',
-      'Records needs an administrator',
       'Records is back after 8 min 41 s',
       'No outage',
     ]);
-    expect(own[2]?.action).toBe('0s fail node C');
+    expect(own[1]?.action).toBe('0s fail node C');
     const cluster = clusterOf(withLab);
     const [table] = testsSection(cluster, runToEnd(reportedFailures(new FailureSimulator(cluster)))).tables;
     expect(table?.rows).toContainEqual(['Tests', 'Lab', 'Tests stays down']);

@@ -262,8 +262,10 @@ class RecoverySearch {
 
   /** Returns the orders of the first kind that has any for the services that stay down. */
   #openOrders(possible: readonly Intervention[], taken: ReadonlySet<string>): readonly Intervention[] {
+    // A virtual machine that names no network would count as restored on a node that nobody reaches.
+    const useful = possible.filter((order) => order.kind !== 'force quorum' || order.canServe);
     for (const kind of sequence) {
-      const open = possible.filter(
+      const open = useful.filter(
         (one) => one.kind === kind && !taken.has(keyOf(one)) && !taken.has(keyOfAnyTarget(one)),
       );
       const orders = open.every(isFailover) ? bestTargets(open.filter(({ isDown }) => isDown)) : open;

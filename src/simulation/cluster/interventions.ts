@@ -2,7 +2,7 @@
 import { mayForceGroupFailover, riskOfGroupFailover } from '../groups/availability-groups';
 import { mayMove } from '../groups/moves';
 import { staysOffline } from '../questions/groups';
-import { inContact } from '../questions/networks';
+import { hasLink, inContact, reachesOutside } from '../questions/networks';
 import { isBooting, isUp, waitsToJoin } from '../questions/nodes';
 import { obstacleOf } from '../questions/obstacles';
 import { riskOfFailover, type DataRisk } from '../questions/replicas';
@@ -22,6 +22,8 @@ export interface ForcedQuorum {
   readonly hasLatestConfiguration: boolean;
   /** It has the primary of an availability group. */
   readonly hasPrimary: boolean;
+  /** It or a node that it reaches still has a network for clients or virtual machines. */
+  readonly canServe: boolean;
 }
 
 export interface ForcedFailover {
@@ -100,6 +102,10 @@ function forcedQuorums(engine: Engine): readonly ForcedQuorum[] {
     ({ group }) => engine.groups.of(group).owner,
   );
   const candidates = engine.nodeList.filter((node) => isReady(node) && node.excludedAs !== 'isolated');
+  const ofMachines = engine.cluster.networks.all.filter(({ values }) => values.virtual_switches);
+  const serving = candidates.filter(
+    (node) => reachesOutside(engine, node) || ofMachines.some((network) => hasLink(engine, node, network)),
+  );
   return candidates.map((node) => ({
     kind: 'force quorum',
     node: node.subject.name,
@@ -108,6 +114,7 @@ function forcedQuorums(engine: Engine): readonly ForcedQuorum[] {
       .map(({ subject }) => subject.name),
     hasLatestConfiguration: node.hasLatestConfiguration,
     hasPrimary: primaries.includes(node),
+    canServe: serving.some((other) => inContact(engine, node, other)),
   }));
 }
 

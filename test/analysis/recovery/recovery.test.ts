@@ -26,6 +26,9 @@ const pair = (group = ''): string =>
 const twoSubnets = `${readFileSync('examples/sql-two-sites.hacluster', 'utf8').replace(/^scenario[^]*/m, '')}
 node DR2 { site = Leeds  networks = [Leeds-LAN, Leeds-Cluster]  node_weight = 0 }`;
 
+const oneNetwork = `${replicatedDesign}network LAN`;
+const machineNetwork = `${oneNetwork}\nnetwork VMs { role = none  virtual_switches = ["Guests"] }`;
+
 const london = 'at 0s fail site London';
 /** DR is outdated from the start, and DB2 from 4 h, until DB1 is lost. */
 const drOlder = 'at 0s fail node DR; at 4h fail node DB2; at 5h fail node DB1; at 6h repair node DR';
@@ -46,6 +49,13 @@ describe('the steps of a recovery', () => {
   it.each<readonly [what: string, design: string, statements: string, expected: string]>([
     ['nothing stays down', sales, 'at 0s fail node DB1', 'none'],
     ['no node is left', sales, `${london}; at 0s fail node DR`, 'none'],
+    ['no network is left for clients', oneNetwork, 'at 0s fail network LAN', 'none'],
+    [
+      'the network of virtual machines is left',
+      edited(machineNetwork, ['replica N1', 'replica S2'], ['Sales {\n  owner = N1', 'Sales { owner = S1']),
+      'at 0s fail network LAN; at 0s fail site South',
+      'force quorum on node N1 | ERP | Sales',
+    ],
     ['an asynchronous replica', sales, london, 'force quorum on node DR, force failover of AG to DR! | Sales |'],
     ['a synchronized replica', synchronous, london, 'force quorum on node DR, force failover of AG to DR | Sales |'],
     [

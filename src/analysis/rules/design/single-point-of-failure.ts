@@ -153,7 +153,7 @@ export function isAcceptedPoint(design: Design, fault: Fault): boolean {
 }
 
 const automaticReplicas =
-  'An automatic failover needs quorum, and a replica with failover_mode = automatic that has caught up. In an availability group, it and the primary must both be synchronous and automatic.';
+  'An automatic failover without loss of data needs quorum, and two synchronous copies that fail over automatically and are up to date.';
 
 /** Checks whether there are nodes outside a site or rack, and none of them has a vote, as in a site for manual recovery. */
 function hasAllVotes(cluster: Cluster, location: Fault): boolean {
