@@ -89,7 +89,11 @@ export function copiesOf(cluster: Cluster, owner: DataOwner): readonly Copy[] {
 /** Returns the files of a virtual machine or the disks of another role, with the bytes that a restore copies. */
 export function dataSizesOf(cluster: Cluster, owner: DataOwner) {
   if (owner.kind === 'virtual_machine')
-    return owner.vhds.map((element) => ({ element, bytes: element.values.used_size ?? element.values.size }));
+    return owner.vhds.map((element) => {
+      const { parent, used_size, size } = element.values;
+      // The parent of a differencing disk has to be restored too.
+      return { element, bytes: parent ? size : (used_size ?? size) };
+    });
   const disks = distinct(owner.resources.flatMap((resource) => disksUsedBy(cluster, resource)));
   return disks.map((element) => ({ element, bytes: element.values.size }));
 }

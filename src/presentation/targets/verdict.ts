@@ -13,6 +13,7 @@ import type { DesignFailures } from '../../analysis/tolerance/single-faults';
 import { scenarioAt } from '../../checks/queries/syntax';
 import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
+import { copiesOf } from '../../model/copies';
 import { formatDuration } from '../../model/duration';
 import { reactionTimeOf, type TierHolder } from '../../model/tiers';
 import type { Assumption } from '../../protocol/assumptions';
@@ -114,11 +115,18 @@ export function assumptionsOfTargets(cluster: Cluster, found: TargetsVerdict): r
     advice: `Set ${attribute} in the ${kind}.`,
     fix: { action: 'goToText', kind, name },
   });
+  const withTpm = cluster.virtualMachines.all.filter(
+    (machine) =>
+      machine.values.virtual_tpm !== 'off' && copiesOf(cluster, machine).some((copy) => copies.includes(copy)),
+  );
   const reaction = `An administrator acts ${formatDuration(reactionTimeOf(cluster))} after a failure.`;
   return [
     ...(assumesReactionTime ? [settable(reaction, 'reaction_time', 'cluster', cluster.name)] : []),
     ...(copies.length > 0
       ? [assumed(`The last copy of ${formatList(copies.map(({ name }) => name))} succeeded.`)]
+      : []),
+    ...(withTpm.length > 0
+      ? [assumed(`The certificates for the virtual TPM of ${formatHolders(withTpm)} are kept with the copies.`)]
       : []),
     ...withoutMemory.map(({ kind, name }) =>
       settable(`${name} has enough memory for its replicas.`, 'memory', kind, name),

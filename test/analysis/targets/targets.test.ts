@@ -45,6 +45,7 @@ const cases: readonly (readonly [title: string, design: string, row: `${string} 
   ['the high priority is restored first', backup, 'SQL disaster', 'met backup Array 22719 86400'],
   ['the last member decides', backup, 'Records disaster', 'met backup Array 24257 86400'],
   ['the used size', edited(backup, ['100GB', '1TB  used_size = 100GB']), 'SQL disaster', 'met backup Array 22719 86400'],
+  ['a differencing disk', edited(backup, ['100GB', '100GB  used_size = 1GB  parent = "C:/ClusterStorage/Two/base.vhdx"']), 'SQL disaster', 'met backup Array 22719 86400'],
   ['a quick repair', edited(backup, ['6h', '1m']), 'SQL disaster', 'met backup Array 4719 86400'],
   ['no speed', edited(backup, ['restore_speed = 1Gbps', '']), 'SQL disaster', 'unknown backup Array restore_speed? 86400'],
   ['no speed could be enough', edited(backup, ['restore_speed = 1Gbps', ''], ['12h', '5h']), 'SQL disaster', 'missed backup Array restore_speed? 86400'],

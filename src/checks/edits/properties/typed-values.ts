@@ -93,11 +93,14 @@ function readAmount(typed: string, schema: SchemaOf<keyof typeof examples>, cont
   if (/(?<!\d)[1-9]\d{0,2}[.,]\d{3}(?!\d)/.test(withoutMilliseconds))
     return { refused: 'Type the number without a separator for thousands, and with at most two decimals.' };
   const text = typed.replaceAll(',', '.');
+  const isOfBackup = context.keyword === 'backup';
+  if (schema.type === 'duration' && isOfBackup && /\d\s*M$/.test(text))
+    return { refused: 'M can mean minutes or months. Type min or days.' };
   if (schema.type === 'duration') return readDuration(text, schema) ?? unreadable;
   const [, number, unit = ''] = amount.exec(text) ?? [];
   if (number === undefined) return unreadable;
   if (schema.type === 'size' && unit === '') return sizeWithoutUnit(number, context);
-  const rate = schema.type === 'speed' && speedOfByteRate(text);
+  const rate = schema.type === 'speed' && (isOfBackup || unit.endsWith('/s')) && speedOfByteRate(text);
   if (rate) return { written: rate };
   const written = {
     integer: unit === '' ? '' : undefined,

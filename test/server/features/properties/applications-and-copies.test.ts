@@ -1,10 +1,12 @@
+import { readTyped } from '../../../../src/checks/edits/properties/typed-values';
+import { blocks } from '../../../../src/language/schema/schema';
 import { describe, expect, it } from 'vitest';
 import { deleteElements } from '../../../../src/checks/edits/delete-element';
 import { findElement } from '../../../../src/presentation/side-bar/elements';
 import { present } from '../../../../src/util/arrays';
 import { allProtected, shop } from '../../../checks/shop';
 import { errorsOf } from '../../../checks/support';
-import { designOf, editedDesign } from '../../../support/design';
+import { clusterOf, designOf, editedDesign } from '../../../support/design';
 import { fieldsOf, FormUser } from './form-user';
 
 const copy = 'backup Copy { destination = NAS }\n';
@@ -73,4 +75,13 @@ it.each([
   const design = designOf(text);
   const edit = deleteElements(design, present(findElement(design.cluster, id)));
   expect('refused' in edit ? edit.refused : editedDesign(design, edit.edits).documents[0]?.text()).toContain(expected);
+});
+
+it.each([
+  ['backup', blocks.backup.attributes.interval, '1M', undefined],
+  ['backup', blocks.backup.attributes.restore_speed, '1 GBps', '8Gbps'],
+  ['network', blocks.network.attributes.speed, '1 GBps', '1Gbps'],
+])('a field of a %s reads an ambiguous unit (%#)', (keyword, schema, text, written) => {
+  const value = readTyped(text, schema, { cluster: clusterOf('cluster C'), keyword, candidates: [] });
+  expect('written' in value ? value.written : undefined).toBe(written);
 });
