@@ -2,6 +2,12 @@
 
 export type TextRows = readonly (readonly string[])[];
 
+export const sumWords =
+  '(?:grand ?|sub-?|sous-|zwischen|teil|gesamt)?(?:totals?|totale|totaal|sums?|summe|somme|suma|ergebnis|gesamt)';
+
+/** The whole name is a word for sums. */
+export const sumName = new RegExp(`^${sumWords}\\b(?!-\\d)[^a-z]*$`, 'i');
+
 /** Texts that Excel would turn into a formula, a number, a date or a truth value, after any apostrophes. */
 const convertedByExcel =
   /^'*\s*(?:[=+\-@]|(?:\d[\d\s.,:/%e+-]*|true|false|(?:\d+[ -]?)?(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[ -]?\d*)$)/i;

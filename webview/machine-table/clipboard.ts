@@ -1,7 +1,14 @@
 /** Copies, pastes and fills cells. Only rows that are shown take part. */
 
 import type { ColumnHead, MachineColumn } from '../../src/protocol/machine-table';
-import { readClipboard, spreadsheetRows, writeClipboard, writeCsv, type TextRows } from '../../src/util/spreadsheet';
+import {
+  readClipboard,
+  spreadsheetRows,
+  sumName,
+  writeClipboard,
+  writeCsv,
+  type TextRows,
+} from '../../src/util/spreadsheet';
 import { formatCount, formatSome } from '../../src/util/text';
 import { newRow } from './rows';
 import type { TableState } from './state';
@@ -85,7 +92,9 @@ function pasteLines(
     }
     // Another case is the same name.
     if (id === known && row['name']?.toLowerCase() === state.cell(id, 'name').text.toLowerCase()) delete row['name'];
-    texts.set(id, row);
+    const name = row['name']?.trim() ?? '';
+    if (sumName.test(name)) skipped.add(`the row ${name}`);
+    else texts.set(id, row);
   }
   if (!columns.some(({ head }) => head?.key === 'name') && texts.size > ids.length) {
     state.notice = `Nothing was changed. The clipboard has ${formatCount(lines.length, 'row')}, and the table has ${ids.length} from here on. New rows need a name.`;
@@ -107,11 +116,18 @@ export function pasteCells(state: TableState, clipboard: string): void {
     const byName = new Map<string | undefined, string>(
       shown.map((id) => [state.cell(id, 'name').text.trim().toLowerCase(), id]),
     );
+    const names = others.map((line) => line[nameAt]?.trim().toLowerCase());
+    const added = new Set(names.filter((name) => !byName.has(name)));
+    const hidden = rows.table.columns[0]?.cells.find(({ text }) => added.has(text.trim().toLowerCase()));
+    if (hidden && shown.length < rows.table.elements.length) {
+      state.notice = `Nothing was changed. The filter hides ${hidden.text}. Clear it, and paste again.`;
+      return;
+    }
     return pasteLines(
       state,
       others,
       titled,
-      others.map((line) => byName.get(line[nameAt]?.trim().toLowerCase())),
+      names.map((name) => byName.get(name)),
     );
   }
   if (lines.length === 1 && first.length === 1 && selected.length > 0) return fillCells(state, () => first[0] ?? '');

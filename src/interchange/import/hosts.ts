@@ -1,11 +1,13 @@
 /** Applies the choices of the user to an import: new hosts, and the name and release of the new cluster. */
 import { bytesPerMb, formatMemory, recommendedReserve } from '../../model/memory';
 import { usualPerCore } from '../../model/processors';
+import { groupBy, sumBy } from '../../util/arrays';
 import { countOf } from '../../util/text';
 import type { Version } from '../../language/schema/version';
 import type { Draft } from './draft';
 import { withoutDanglingReferences } from './cluster/cluster';
 import { withInfrastructure } from './infrastructure';
+import type { InventoryMachine } from './inventory/elements';
 import type { Remark, ImportReport } from './remark';
 
 /** New hosts in place of those in the input. */
@@ -71,9 +73,29 @@ export function withPlanning(
   };
 }
 
+function newNodeNames({ first = 'HV01', count }: NewHosts): readonly string[] {
+  const [, beginning = first, digits = ''] = /^(.*?)(\d{1,9})$/.exec(first) ?? [];
+  const start = digits === '' ? 1 : Number(digits);
+  return Array.from({ length: count }, (_, index) => beginning + String(start + index).padStart(digits.length, '0'));
+}
+
+/** Returns the host of each virtual machine if these hosts are exactly the new nodes, and each has enough memory. */
+export function keptOwners(machines: readonly InventoryMachine[], hosts: NewHosts): readonly (string | undefined)[] {
+  const { memory = 0, reserve = recommendedReserve(memory) } = hosts;
+  const byHost = groupBy(
+    machines.filter(({ host }) => host !== undefined),
+    ({ host }) => host?.toLowerCase(),
+  );
+  const fits = newNodeNames(hosts).every((name) => {
+    const running = byHost.get(name.toLowerCase())?.filter(({ state }) => state === 'running');
+    return running && sumBy(running, (vm) => Math.max(vm.memory ?? 0, vm.assignedMemory ?? 0)) <= memory - reserve;
+  });
+  return fits && byHost.size === hosts.count ? machines.map(({ host }) => host) : [];
+}
+
 /**
- * Replaces the nodes of a design by equal new ones, HV01 and so on, with their infrastructure. It first drops all references to nodes, because the
- * old ones may have had the same names.
+ * Replaces the nodes of a design by equal new ones, HV01 and so on, with their infrastructure. It first drops all references to old nodes, because
+ * they may have had the same names.
  */
 export function withNewHosts(
   drafts: readonly Draft[],
@@ -81,8 +103,7 @@ export function withNewHosts(
   version: Version,
   report: ImportReport,
 ): readonly Draft[] {
-  const { first = 'HV01', count, cores, processors = cores && 2 * cores } = hosts;
-  const [, beginning = first, digits = ''] = /^(.*?)(\d{1,9})$/.exec(first) ?? [];
+  const { count, cores, processors = cores && 2 * cores } = hosts;
   const reserve = hosts.reserve ?? (hosts.memory && recommendedReserve(hosts.memory));
   if (hosts.reserve === undefined && reserve !== undefined)
     report.add(
@@ -91,15 +112,18 @@ export function withNewHosts(
       `Each new node keeps ${formatMemory(reserve / bytesPerMb)} of memory for itself (memory_reserve).`,
       { option: 'For another amount, add --host-reserve.' },
     );
-  const nodes = Array.from({ length: count }, (_, index): Draft => ({
+  const nodes = newNodeNames(hosts).map((label): Draft => ({
     keyword: 'node',
-    label: `${beginning}${String((digits === '' ? 1 : Number(digits)) + index).padStart(digits.length, '0')}`,
+    label,
     values: { memory: hosts.memory, memory_reserve: reserve, processors, cores },
     notes: hosts.memory === undefined ? ['memory: not stated (--host-memory)'] : [],
   }));
   const kept = drafts.filter(({ keyword }) => !old.has(keyword)).map(asPlanned);
-  const [cluster, ...others] = withoutDanglingReferences(kept, () => undefined);
   const replaced = drafts.filter(({ keyword }) => keyword === 'node').length;
+  const known = replaced > 0 ? kept : [...kept, ...nodes];
+  const [cluster, ...others] = withoutDanglingReferences(known, () => undefined).filter(
+    ({ keyword }) => keyword !== 'node',
+  );
   if (replaced > 0)
     report.add(
       'left_out',

@@ -86,7 +86,8 @@ const titlesIn = (...lists: readonly string[]): readonly string[] => lists.flatM
 
 /** What differs from the schema. The titles are those that the import knows. */
 const heads: Readonly<Record<string, Partial<ColumnHead>>> = {
-  owner: { titles: titlesIn(imported.host.names) },
+  // The import does not read `Owner`, which is often a person.
+  owner: { label: 'Owner node', titles: titlesIn('Owner', imported.host.names) },
   memory: { titles: titlesIn(imported.memory.names) },
   processors: { kind: 'count', titles: titlesIn(imported.processors.names) },
   state: { label: 'State', titles: titlesIn(imported.state.names) },

@@ -26,7 +26,7 @@ describe('hacluster export', () => {
   it('writes the virtual machines as CSV, which the import reads with a named column', async () => {
     const text = `${soundDesign}\ntier Gold { rto = 1h }\nvirtual_machine X { host = HostA  memory = 1GB  tier = Gold }`;
     const { stdout } = await run(['export', '-', '--to', 'csv'], text);
-    expect(stdout).toMatch(/^\uFEFFName,Owner,.*,Tier\r\n[^]*X,HostA,1,1,+Gold\r\n$/);
+    expect(stdout).toMatch(/^\uFEFFName,Owner node,.*,Tier\r\n[^]*X,HostA,1,1,+Gold\r\n$/);
     expect((await run(['import', '-', '--tier-column', 'Tier'], stdout)).stdout).toContain('tier = Gold');
   });
 

@@ -1,7 +1,7 @@
 /** Turns one cluster of an inventory into the blocks of a design. */
 import { UniqueNames, plainText, writeDraftName, type Draft } from '../draft';
 import { excludeAdvice } from '../exclude';
-import { withPlanning, type NewHosts } from '../hosts';
+import { keptOwners, withPlanning, type NewHosts } from '../hosts';
 import { demandFor } from '../cluster/machines';
 import { entryOf } from '../read/record';
 import type { ImportReport } from '../remark';
@@ -11,7 +11,7 @@ import { InventoryStorage, folderName } from './storage';
 import { withTargets } from './targets';
 
 /**
- * The restart priorities of VMware as priorities of groups. `disabled` is not `no_auto_start`: such a virtual machine runs today and needs its
+ * The restart priorities of inventories as priorities of groups. `disabled` is not `no_auto_start`: such a virtual machine runs today and needs its
  * memory after a failure, too.
  */
 const priorities: Readonly<Record<string, string>> = {
@@ -21,6 +21,7 @@ const priorities: Readonly<Record<string, string>> = {
   low: 'low',
   lowest: 'low',
   disabled: 'low',
+  'no auto start': 'no_auto_start',
 };
 
 /** An example of a witness. The server must be outside the cluster. */
@@ -42,6 +43,7 @@ const notes = {
     (names) =>
       `VMware does not restart these virtual machines after the failure of a host (HA Restart Priority). They get the priority low, so that their memory counts: ${names}.`,
   ],
+  unknownPriority: ['left_out', (names) => `The priority of ${names} is not high, medium or low: medium applies.`],
   renamed: ['assumed', (names) => `Virtual machines whose name occurs more than once have a number: ${names}.`],
   demand: ['assumed', (names) => `More memory is in use than at startup in ${names}: it counts as memory_demand.`],
   paused: [
@@ -123,12 +125,13 @@ function clusterNamed({ clusters }: ChosenInventory, name: string | undefined): 
 function groupBlocks(
   inventory: ChosenInventory,
   nodes: ReadonlyMap<InventoryHost, string>,
+  owners: readonly (string | undefined)[],
   storage: InventoryStorage,
   report: ImportReport,
 ): readonly Draft[] {
   const findHost = hostFinder(inventory.hosts);
   const [names, folders] = [new UniqueNames([]), new UniqueNames([])];
-  return inventory.machines.map((machine): Draft => {
+  return inventory.machines.map((machine, index): Draft => {
     const host = findHost(machine.host);
     const name = names.take(machine.name);
     const restart =
@@ -150,6 +153,7 @@ function groupBlocks(
       machine.processors === undefined && notes.noProcessors,
       !isRunning && notes.stopped,
       isRunning && restart === 'disabled' && notes.notRestarted,
+      restart !== undefined && !entryOf(priorities, restart) && notes.unknownPriority,
       name !== plainText(machine.name) && notes.renamed,
       block.values?.['memory_demand'] !== undefined && notes.demand,
     ];
@@ -161,7 +165,7 @@ function groupBlocks(
       keyword: 'group',
       label: name,
       values: {
-        owner: host && nodes.get(host),
+        owner: host ? nodes.get(host) : owners[index],
         priority: entryOf(priorities, restart),
         anti_affinity_class_names: machine.antiAffinity.length > 0 ? machine.antiAffinity : undefined,
       },
@@ -233,7 +237,8 @@ export function inventoryDrafts(
   const names = nodeNames(hosts);
   const staying: typeof names = newHosts ? new Map() : names;
   const storage = new InventoryStorage(inventory, newHosts, report);
-  const groups = withTargets(inventory.machines, groupBlocks(inventory, staying, storage, report), report);
+  const owners = newHosts && hosts.length === 0 ? keptOwners(inventory.machines, newHosts) : [];
+  const groups = withTargets(inventory.machines, groupBlocks(inventory, staying, owners, storage, report), report);
   for (const [host, label] of staying) {
     const own = [
       host.isPaused && notes.paused,

@@ -1,18 +1,13 @@
 /** Finds the rows of a list that hold sums or averages of other rows. */
+import { sumName, sumWords } from '../../../util/spreadsheet';
 import type { ImportReport } from '../remark';
 import { possibleFigures } from '../unusable';
 
-const words =
-  '(?:grand ?|sub-?|sous-|zwischen|teil|gesamt)?(?:totals?|totale|totaal|sums?|summe|somme|suma|ergebnis|gesamt)';
-
-/** The whole name is a word for sums. */
-const onlyWord = new RegExp(`^${words}\\b(?!-\\d)[^a-z]*$`, 'i');
-
 /** The name has such a word, as `Production Total` does. */
-const withWord = new RegExp(`(?:^|[\\s(:])${words}(?:$|[\\s):])`, 'i');
+const withWord = new RegExp(`(?:^|[\\s(:])${sumWords}(?:$|[\\s):])`, 'i');
 
 /** The name has it as a part, as `Prod_Total` does. A virtual machine can have such a name, too. */
-const withPart = new RegExp(`(?:^|[^a-z])${words}(?:$|[^a-z])`, 'i');
+const withPart = new RegExp(`(?:^|[^a-z])${sumWords}(?:$|[^a-z])`, 'i');
 
 const statistic = /^(?:average|avg|minimum|maximum|durchschnitt|mittelwert|anzahl|moyenne)\W*$/i;
 
@@ -97,7 +92,7 @@ function findSums(rows: readonly Row[]): { readonly sums: ReadonlySet<Row>; read
     statistic.test(row.name) ? !row.isDescribed : shortStatistic.test(row.name) && isBare(row);
   const listed = rows.filter((row) => !isStatistic(row));
   const sums = new Set([
-    ...rows.filter((row) => isStatistic(row) || (!row.isDescribed && onlyWord.test(row.name))),
+    ...rows.filter((row) => isStatistic(row) || (!row.isDescribed && sumName.test(row.name))),
     ...sumsOfRowsBefore(listed, (row) => byName(row) ?? (isBare(row) ? byNumbers(row) : undefined)),
     ...sumsOfRowsBefore(listed.toReversed(), byName),
   ]);

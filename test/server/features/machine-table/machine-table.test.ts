@@ -37,7 +37,7 @@ describe('pasting into the table of virtual machines', () => {
     [3, 'memory', '1\n2', 'New rows need a name'],
     [0, 'name', 'A\na', 'Another row has this name'],
     [4, 'name', 'DB', 'already exists'],
-    [4, 'name', 'A\tH1\t8\nB\tH7\t8', 'Owner of B'],
+    [4, 'name', 'A\tH1\t8\nB\tH7\t8', 'Owner node of B'],
   ])('row %i, %s: %j changes nothing', (row, key, text, message) => {
     const user = open().select(row, key).paste(text);
     expect(user.state.notice).toContain(message);
@@ -50,6 +50,18 @@ describe('pasting into the table of virtual machines', () => {
     expect(user.select(0, 'memory').paste('30\n20\n10').column('name')).toEqual(['LAB', 'WEB9', 'WEB10']);
     user.state.arrange({ filter: '', sortBy: 'name' });
     expect(user.column('memory')).toEqual(['64 GB', '30 GB', '20 GB', '10 GB']);
+  });
+
+  it.each(['Total', 'Summe', 'Ergebnis'])('leaves out the row %s', (name) => {
+    const user = new TableUser([hardware]).paste(`VM\tRAM\nSUM01\t8\nB\t4\n${name}\t12`);
+    expect([user.state.notice, user.column('name')]).toEqual([`Not pasted: the row ${name}.`, ['SUM01', 'B']]);
+  });
+
+  it('names a pasted row that the filter hides', () => {
+    const user = open();
+    user.state.arrange({ filter: 'web' });
+    expect(user.paste('VM\tRAM\nWEB9\t1\ndb\t8').state.notice).toContain('The filter hides DB');
+    expect(user.texts).toEqual([fourMachines]);
   });
 
   it('names the columns that it leaves out', () => {
@@ -120,11 +132,30 @@ describe('the cells of the table', () => {
     ).toMatchObject([{ element: 'resource:WEB10', column: 'memory', fixes: ['Write 8GB'] }]);
   });
 
+  it.each([
+    ['H1', 2, 256, 'H2|H1'],
+    ['H1', 2, 64, '|'],
+    ['H1', 3, 256, '|'],
+    ['H2', 2, 256, '|'],
+  ])('keep priorities in an import onto %s, %i nodes of %i GB, and the owners %s', (first, count, gb, owners) => {
+    const user = new TableUser([hardware]).paste('VM\tOwner\tRAM\tPriority\nA\tH2\t64\thigh\nB\tH1\t8\tno auto start');
+    const { text } = importFiles([{ name: 'vms.csv', bytes: new TextEncoder().encode(machineCsv(user.design)) }], {
+      decode: (bytes) => new TextDecoder().decode(bytes),
+      cluster: undefined,
+      hosts: { first, count, memory: gb * 2 ** 30, processors: undefined },
+    });
+    const imported = new TableUser([text]);
+    expect([imported.column('owner').join('|'), imported.column('priority')]).toEqual([
+      owners,
+      ['High', 'No auto start'],
+    ]);
+  });
+
   it('stay text in a CSV file, whose import has the same virtual machines', () => {
     const user = open().select(0, 'name').paste('=SUM(1;2)\n007\nDEC01\nMüller, "B"');
     const csv = machineCsv(user.design);
     expect(csv.split('\r\n').slice(0, 3)).toEqual([
-      '\uFEFFName,Owner,Memory (GB),Processors,Storage (MB),Volume,Priority',
+      '\uFEFFName,Owner node,Memory (GB),Processors,Storage (MB),Volume,Priority',
       `"'=SUM(1;2)",H1,64,4,1360691,"CSV1, CSV2",Medium`,
       "'007,H2,8,4,61440,CSV1,Medium",
     ]);
