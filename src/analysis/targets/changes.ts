@@ -29,7 +29,7 @@ import { runningMemory } from '../../model/memory';
 import { storageKeysOf } from '../../model/needs/storage';
 import { availabilityGroupOf } from '../../model/replicas';
 import { siteOf } from '../../model/sites';
-import { present, sumBy } from '../../util/arrays';
+import { distinct, present, sumBy } from '../../util/arrays';
 import { capitalised, formatList, formatSome, paragraph } from '../../util/text';
 import { elementToRate } from '../availability/rates';
 import type { Remedy } from '../remedies/remedy';
@@ -147,11 +147,17 @@ function extendedCopy(design: Design, copy: Copy, owners: readonly DataOwner[], 
   }));
 }
 
-/** The new server is in a site without nodes, if the design has sites. */
+/**
+ * The new server is in a site without nodes, if the design has sites. A backup also takes all other virtual machines that have
+ * none: those with the strictest targets would otherwise end with only a replica, which copies deletions too.
+ */
 function newCopy(design: Design, kind: Copy['kind'], needed: readonly DataOwner[], rpo_ms: number): readonly Remedy[] {
   const { cluster } = design;
-  const owners = needed.filter((owner) => !whyNotCopied(cluster, kind, owner));
-  if (owners.length === 0 || (kind === 'replication' && replicationIntervals(cluster).length === 0)) return [];
+  const canCopy = (owner: DataOwner): boolean => !whyNotCopied(cluster, kind, owner);
+  const lacksBackup = (owner: DataOwner): boolean => !copiesOf(cluster, owner).some((copy) => copy.kind === 'backup');
+  const others = kind === 'backup' ? cluster.virtualMachines.all.filter(lacksBackup) : [];
+  const owners = distinct([...needed, ...others]).filter(canCopy);
+  if (!needed.some(canCopy) || (kind === 'replication' && replicationIntervals(cluster).length === 0)) return [];
   const unused = new UnusedValues(cluster);
   const remote = cluster.sites.all.find(({ key }) => !cluster.nodes.all.some((node) => siteOf(cluster, node) === key));
   const site = cluster.sites.all.length > 0 ? (remote?.name ?? unused.name('Recovery')) : undefined;
@@ -170,7 +176,7 @@ function newCopy(design: Design, kind: Copy['kind'], needed: readonly DataOwner[
       name: 'ToStandby',
       server: { name: unused.name('Standby'), site, memory: writeSize(memory) },
       title: `Protect ${who} with Hyper-V Replica`,
-      need: `another server with ${formatSize(memory)} for replicas`,
+      need: `another server with ${formatSize(memory)} of memory for replicas`,
     },
   }[kind];
   const values = { interval: writeDuration(intervalFor(cluster, kind, Math.min(rpo_ms, usual)) ?? usual) };
@@ -178,8 +184,8 @@ function newCopy(design: Design, kind: Copy['kind'], needed: readonly DataOwner[
   return [{ ...remedy(title, `That needs ${need}${where}.`, edits), cost: 'hardware', series: kind }];
 }
 
-/** Shortens one term of the downtime by all that is too much. */
-function shorterParts(cluster: Cluster, { downtime: { way, fault }, targets }: TargetResult): readonly Remedy[] {
+/** States a better figure for one term of the downtime, shorter by all that is too much. */
+export function shorterParts(cluster: Cluster, { downtime: { way, fault }, targets }: TargetResult): readonly Remedy[] {
   const excess = way.downtime.ms - targets.rto_ms;
   if (!(excess > 0 && excess < Infinity)) return [];
   return way.parts.flatMap(({ kind, ms }): readonly Remedy[] => {
@@ -241,7 +247,6 @@ export function changesForTargets(design: Design, results: SomeResults): readonl
   return [
     ...fasterReplicas(cluster, owners),
     ...copies.flatMap((copy) => extendedCopy(design, copy, owners, rpo_ms)),
-    ...shorterParts(cluster, slowest),
     ...(slowest.status === 'unrecoverable' ? newCopy(design, 'backup', owners, rpo_ms) : []),
     ...newCopy(design, 'replication', owners, rpo_ms),
   ].filter(({ edits }) => edits.length > 0);

@@ -12,7 +12,7 @@ import { remediesToTry } from '../remedies/remedies';
 import type { Remedy } from '../remedies/remedy';
 import { fixesOfFindings } from '../remedies/settings';
 import { runResult } from '../result/result';
-import { changesForTargets, relaxedTargets } from './changes';
+import { changesForTargets, relaxedTargets, shorterParts } from './changes';
 import { type FigureName, figureNames, largestOf, resultKey, type SomeResults } from './misses';
 import { checkTargets, type TargetResult, type TargetsVerdict } from './targets';
 
@@ -48,9 +48,10 @@ function effectOf(results: SomeResults): TargetRemedy['effect'] {
   return results.every((result) => figureNames.every((figure) => isOpen(result, figure))) ? 'may_meet' : 'helps';
 }
 
-/** Settings come before hardware. No change of the failover brings destroyed data back. */
+/** Settings come before hardware, and both before figures that are only stated. No change of the failover brings destroyed data back. */
 function candidatesFor(design: Design, findings: readonly Finding[], missed: SomeResults): readonly Remedy[] {
-  const { way, actions } = largestOf(missed, 'downtime').downtime;
+  const slowest = largestOf(missed, 'downtime');
+  const { way, actions } = slowest.downtime;
   const run =
     way.way === 'unrecoverable' || way.way === 'backup' ? undefined : new FailureSimulator(design.cluster).run(actions);
   const all = [
@@ -60,9 +61,10 @@ function candidatesFor(design: Design, findings: readonly Finding[], missed: Som
   ];
   const editsOf = ({ edits }: Remedy): unknown =>
     edits.map(({ place, newText }) => [place.declaration.text, place.span.start, newText]);
-  return unique(unique(all, editsOf), ({ title }) => title).sort(
+  const changes = unique(unique(all, editsOf), ({ title }) => title).sort(
     (left, right) => Number(left.cost === 'hardware') - Number(right.cost === 'hardware'),
   );
+  return [...changes, ...shorterParts(design.cluster, slowest)];
 }
 
 /**

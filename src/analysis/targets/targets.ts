@@ -136,7 +136,7 @@ class WorstCases {
       scope,
       targetsOf: (owner) => this.#strictest.get(owner),
     });
-    for (const { kind } of outcome.faults) this.kinds.add(kind);
+    for (const { kind } of outcome.faults) this.kinds.add(kind === 'disk' && scope === 'component' ? 'witness' : kind);
     this.#add(ways.of, outcome.faults[0], outcome.actions);
   }
 

@@ -4,9 +4,10 @@ import { servicesOf, stoppedMachines } from '../../analysis/failures/services';
 import type { FreeMemory } from '../../analysis/placement/snapshot';
 import type { NodeLoss, ReportedFailures } from '../../analysis/tolerance/report';
 import type { Cluster } from '../../model/cluster';
+import { copiesOf, dataOwnersOf, destinationOf } from '../../model/copies';
 import type { ClusterNode } from '../../model/elements';
 import { formatMemory, machineMb, machineOverheadMb, nodeMb } from '../../model/memory';
-import { sum } from '../../util/arrays';
+import { distinct, sum } from '../../util/arrays';
 import { formatSome, paragraph } from '../../util/text';
 import type { ReportSection } from '../report/document';
 import { describeUncountedMemory } from '../verdict';
@@ -59,6 +60,9 @@ export function sizingSentences(cluster: Cluster, sizing: ExplainedSizing | unde
   const stopped = stoppedMachines(cluster).map(({ name }) => name);
   const uncounted = describeUncounted(cluster, needed).map(({ text }) => text);
   const off = stopped.length > 0 && `No memory is counted for what is switched off: ${formatSome(stopped)}.`;
+  const servers = distinct(dataOwnersOf(cluster).flatMap((owner) => copiesOf(cluster, owner)))
+    .map((copy) => destinationOf(cluster, copy))
+    .flatMap((destination) => (destination?.kind === 'server' ? destination.name : []));
   return [
     paragraph(
       describeNeedAlone(cluster, sizing),
@@ -70,6 +74,7 @@ export function sizingSentences(cluster: Cluster, sizing: ExplainedSizing | unde
       ...describeStorageUnits(needed),
       ...uncounted,
       off,
+      servers.length > 0 && `You also need ${formatSome(distinct(servers))}, with space for the copies.`,
     ),
   ];
 }

@@ -94,7 +94,7 @@ function storageRows({ totals, freeSpace }: HostsNeeded): readonly Row[] {
       : sites.map((one) => ({ ...one, name: `Storage in ${one.site}` }));
   const purchases = sites.length > 0 ? ofSites : [{ ...totals, name: 'Storage' }];
   const why = paragraph(
-    `The virtual hard disks, saved memory and any replicas, with ${freeSpace}% of each volume free.`,
+    `The virtual hard disks, saved memory and any replicas in the cluster, with ${freeSpace}% of each volume free.`,
     whole.length > 0 && `Counted with their size: ${formatSome(whole.map(({ name }) => name))}.`,
   );
   return purchases

@@ -78,13 +78,13 @@ function replicaChapter(cluster: Cluster, copies: readonly [Copy, ...Copy[]], ca
 
 function backupChapter(cluster: Cluster, backup: Backup, cases: readonly CopyCase[]): CopyChapter {
   const place = destinationName(cluster, backup);
-  const restores = contentsOf(cluster, [backup]).map((owners, index) => {
+  const restores = contentsOf(cluster, [backup]).map((owners, index, all) => {
     const off = owners.filter((owner) => isOffByDesign(cluster, owner)).map(({ name }) => name);
     const replicated = owners
       .filter((owner) => copiesOf(cluster, owner).some(({ kind }) => kind === 'replication'))
       .map(({ name }) => name);
     return instruction({
-      title: index === 0 ? 'Restore the highest priority' : 'Restore the next priority',
+      title: all.length === 1 ? 'Restore the data' : `Restore the ${index === 0 ? 'highest' : 'next'} priority`,
       warning: index === 0 ? 'Data is lost from here on: every change since the backup.' : '',
       text: paragraph(
         `Restore ${formatList(owners.map(({ name }) => name))}.`,
@@ -97,7 +97,7 @@ function backupChapter(cluster: Cluster, backup: Backup, cases: readonly CopyCas
   });
   const repair = instruction({
     title: 'Repair or replace what has failed',
-    text: 'Build a destroyed cluster again, and create lost volumes with the same paths.',
+    text: 'Build a destroyed cluster or witness again, and create lost volumes with the same paths.',
     expect: `the hosts reach the volumes, and the backup software can read ${place}.`,
   });
   const protect = instruction({

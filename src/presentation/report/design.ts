@@ -62,7 +62,7 @@ function nodeTable(cluster: Cluster): ReportTable {
 }
 
 function serverTable(cluster: Cluster): ReportTable {
-  return elementTable(['Server', 'Location', 'Switch', 'Memory'], [3], cluster.servers.all, (server) => [
+  return elementTable(['Server', 'Location', 'Switch', 'Memory for replicas'], [3], cluster.servers.all, (server) => [
     formatLocation(cluster, server),
     markedName(cluster.switches.get(server.values.switch?.key)),
     server.values.memory && formatBytes(server.values.memory),

@@ -10,6 +10,7 @@ import { sizingSentences } from '../../../src/presentation/capacity/report';
 import { describeNeed, sizingVerdict } from '../../../src/presentation/capacity/verdict';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf, designOf } from '../../support/design';
+import { tieredDesign } from '../../support/tiered-design';
 import { smallDesign } from '../small-design';
 
 const head = 'cluster C { version = "2025"  quorum { witness = "account" } }\nnetwork LAN\n';
@@ -122,7 +123,8 @@ describe('what to buy, in the report', () => {
     [design(['cores = 2', 'cores = 2'], [40, 40], '', 'processors = 4'), 'Memory and processors are the limit.'],
     [design(['cores = 4', 'cores = 4'], [40, 40], '', 'processors = 4'), 'Memory is the limit.'],
     [pooled(['', '', '']), 'Storage sizes are binary: in a vendor’s decimal TB, order 10% more.'],
-  ])('%#: says the limit and the units', (text, sentence) => {
+    [tieredDesign(), 'You also need NAS, with space for the copies.'],
+  ])('%#: says the limit, the units and the servers of copies', (text, sentence) => {
     const cluster = clusterOf(text);
     expect(sizingSentences(cluster, runToEnd(explainSizing(cluster, { perCore: 2 })))[0]).toContain(sentence);
   });

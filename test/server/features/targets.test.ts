@@ -40,12 +40,12 @@ describe('the remedies of a missed target', () => {
     [
       'a slow restore',
       tiered.slowRestore,
-      ['Repair or replace SAN within 4 h', 'Restore from Nightly at 2 Gbps', replica, 'Accept an RTO of 11 h'],
+      [replica, 'Repair or replace SAN within 4 h', 'Restore from Nightly at 2 Gbps', 'Accept an RTO of 11 h'],
     ],
     ['an old backup', tiered.oldBackup, ['Run Nightly every 4 h', replica, 'Accept an RPO of 1 d']],
     ['both targets', tiered.strict, [replica, 'Accept an RTO of 11 h and an RPO of 1 d']],
     ['an unused backup', tiered.notCopied, ['Add WEB and DB to Nightly', replica]],
-    ['no copy', tiered.noCopy, ['Back up WEB and DB', replica]],
+    ['no copy', tiered.noCopy, ['Back up WEB, DB and MAIL', replica]],
     ['a small replica server', tiered.smallStandby, ['Give DR 48 GB for replicas']],
     ['small nodes', tiered.smallNodes, ['Give all nodes 64 GB', 'Add node H4']],
     [
@@ -66,7 +66,7 @@ describe('the remedies of a missed target', () => {
 tier Tight { rto = 15m  disaster_rto = 9h  disaster_rpo = 1d }
 group ERP { tier = Tight  protected_by = [Nightly]  virtual_machine ERP { memory = 1GB  vhd "C:/ClusterStorage/V/E.vhdx" { size = 9GB } } }`,
       },
-      ['Back up WEB and DB', replica],
+      ['Back up WEB, DB and MAIL', replica],
     ],
   ])('for %s do what they say', (_, options, titles) => {
     const { planner, act } = pageOf(tieredDesign(options));
