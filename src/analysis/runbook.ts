@@ -1,15 +1,13 @@
 /** The single failures of a design that keep services down, each with the steps that recover it, if there are any. */
 import type { Cluster } from '../model/cluster';
-import { copiesOf } from '../model/copies';
+import { copiesOf, type DataOwner, dataOwnersOf } from '../model/copies';
 import type { FaultKind } from '../model/kinds';
 import { DestroyedData } from '../model/needs/data';
 import { failsWith } from '../model/needs/failures';
-import { memberOfSubject } from '../run/applications';
 import { endState } from '../run/state';
 import { type Fault, waysOf } from './failures/faults';
 import type { Loss } from './failures/losses';
 import { allDown, narrowOutcome, worstOutcome } from './failures/outcome';
-import type { Service } from './failures/services';
 import type { FailureSimulator } from './failures/simulator';
 import { lossesDespiteQuorum } from './obstacles';
 import type { Progress } from './progress';
@@ -140,11 +138,9 @@ export function* findCopyCases(
 }
 
 /** Returns what has its data destroyed by a failure, and is in no copy at all. */
-export function destroyedWithoutCopy(cluster: Cluster, fault: Fault, down: readonly Service[]): readonly Service[] {
+export function destroyedWithoutCopy(cluster: Cluster, fault: Fault): readonly DataOwner[] {
   const destroyed = new DestroyedData(cluster, [fault]);
-  return down.filter((service) => {
-    const owner = memberOfSubject(cluster, service);
-    const hasData = owner?.kind === 'virtual_machine' || owner?.kind === 'group';
-    return hasData && copiesOf(cluster, owner).length === 0 && destroyed.includesDirectly(owner);
-  });
+  return dataOwnersOf(cluster).filter(
+    (owner) => destroyed.includesDirectly(owner) && copiesOf(cluster, owner).length === 0,
+  );
 }

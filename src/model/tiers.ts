@@ -1,6 +1,7 @@
 /** Tiers: who has one, and the targets that it sets. */
 import { clusterBlocks } from '../language/schema/cluster';
 import { present } from '../util/arrays';
+import { membersBehind } from './applications';
 import type { Cluster } from './cluster';
 import { type DataOwner, dataOwnersOf, roleOfOwner } from './copies';
 import type { Application, Tier } from './elements';
@@ -27,6 +28,12 @@ export function tierOf(cluster: Cluster, holder: TierHolder): Tier | undefined {
 export function tierHoldersOf(cluster: Cluster): ReadonlyMap<TierHolder, Tier> {
   const all = cluster.tiers.all.length === 0 ? [] : [...cluster.applications.all, ...dataOwnersOf(cluster)];
   return new Map(all.flatMap((holder) => present(tierOf(cluster, holder)).map((tier) => [holder, tier] as const)));
+}
+
+/** Returns what no target covers: it has no tier, and nothing with a tier needs it. */
+export function ownersWithoutTarget(cluster: Cluster): readonly DataOwner[] {
+  const covered = new Set([...tierHoldersOf(cluster).keys()].flatMap((holder) => [...membersBehind(cluster, holder)]));
+  return dataOwnersOf(cluster).filter((owner) => !covered.has(owner));
 }
 
 /** Returns the attribute that sets a target: those of a disaster default to the others. */

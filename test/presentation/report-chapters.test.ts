@@ -13,6 +13,7 @@ import { run } from '../cli/run';
 import { designOf } from '../support/design';
 import { cabledDesign, replicatedDesign } from '../support/infrastructure';
 import { clinic, harbor } from '../support/targets';
+import { tiered, tieredDesign } from '../support/tiered-design';
 
 const sourceOf = (text: string) => ({ ...runToEnd(simulateForReport(designOf(text), [])), date: '2026-12-20' });
 const reportOf = (text: string) => clusterReport(sourceOf(text));
@@ -49,6 +50,11 @@ describe('the chapters of the report', () => {
     ],
     ['Plan for updates', 'All 3 nodes are updated by 23:', clinic],
     ['Plan for updates', 'Left out for a design with more than 16 nodes', smallDesign(17, ['8@H1'])],
+    [
+      'Runbook',
+      'no copy left of WEB, DB and MAIL',
+      tieredDesign(tiered.noCopy).replace('owner = H3', 'state = offline'),
+    ],
     ['Planned moves', /FE2 to A, .*\n.*FE1 to B, .*\n.*FE1 to C, .* \| {2}\| {2}\|\n/, clinic],
     ['Single failures', '| Cut the power of node C. |', clinic],
     ['Scenarios of the design', /fail node A.*no outage of FE1\. This check fails/, withScenario],
@@ -57,6 +63,18 @@ describe('the chapters of the report', () => {
     ['Virtual machines', '| 2 running |  | 16 GB |', clinic.replace('owner = A', '$&  state = offline')],
   ])('%s has %s', (title, expected, text) => {
     expect(sectionOf(text, title)).toMatch(expected);
+  });
+
+  it('have no heading in Markdown for a diagram alone', () => {
+    expect(sectionOf(clinic, 'Dependencies')).toBeUndefined();
+  });
+
+  it.each([
+    [tiered.met, 'The recovery of MAIL is not checked.'],
+    [{ roles: 'tier = Gold' }, undefined],
+    [tiered.noTiers, undefined],
+  ])('follow a page that names what no target covers: %j', (options, expected) => {
+    expect(new Map(reportOf(tieredDesign(options)).answers).get('Without a tier')).toBe(expected);
   });
 
   it.each([

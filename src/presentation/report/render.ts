@@ -209,9 +209,7 @@ function stepLines(step: Instruction, number: number, level: number): readonly s
 function sectionLines(section: ReportSection, level: number): readonly string[] {
   const { title, lead, tables, list, steps = [], firstStep = 1, sections = [] } = section;
   const links = pagesOf(steps).map((page) => `[${page.title}](${page.url})`);
-  return [
-    `${'#'.repeat(level)} ${plain(title)}`,
-    '',
+  const body = [
     ...(lead ? [plain(lead), ''] : []),
     ...tablesOf(tables).flatMap(tableLines),
     ...(list.length > 0 ? [...list.map((text) => `- ${plain(text)}`), ''] : []),
@@ -219,6 +217,7 @@ function sectionLines(section: ReportSection, level: number): readonly string[] 
     ...(links.length > 0 ? [`Microsoft: ${links.join(', ')}.`, ''] : []),
     ...sections.flatMap((one) => sectionLines(one, level + 1)),
   ];
+  return body.length > 0 ? [`${'#'.repeat(level)} ${plain(title)}`, '', ...body] : [];
 }
 
 function answerLine([topic, text]: ReportAnswer): string {

@@ -2,7 +2,6 @@
 import { elementsFailedBy, type Fault } from '../../analysis/failures/faults';
 import { describeFutileFailover } from '../../analysis/failures/losses';
 import { allDown, untestedFaultsIn } from '../../analysis/failures/outcome';
-import type { Service } from '../../analysis/failures/services';
 import type { FailureSimulator } from '../../analysis/failures/simulator';
 import { describeByReason, describeServices } from '../../analysis/failures/wording';
 import { describeFutileQuorum, domainAdvice } from '../../analysis/obstacles';
@@ -75,16 +74,16 @@ function procedureOf(
           describeLeftDown(cluster, run),
           describeFutileFailover(failure.despiteFailover),
           `Repair ${formatFault(failure.fault)}.`,
-          describeCopies(cluster, cases, failure.fault, staysDown),
+          describeCopies(cluster, cases, failure.fault),
         )
       : '';
   return { failure, steps, situation: situationAfter(cluster, run, restores), leftDown };
 }
 
 /** Refers to the sections of the copies that a failure needs, and names what has none. */
-function describeCopies(cluster: Cluster, cases: readonly CopyCase[], fault: Fault, down: readonly Service[]): string {
+function describeCopies(cluster: Cluster, cases: readonly CopyCase[], fault: Fault): string {
   const uses = cases.find((known) => known.fault.kind === fault.kind && known.fault.key === fault.key)?.uses;
-  if (!uses) return describeNoCopy(destroyedWithoutCopy(cluster, fault, down));
+  if (!uses) return describeNoCopy(destroyedWithoutCopy(cluster, fault));
   const titles = distinct(uses.flatMap(({ way: { copy } }) => (copy ? `“${copyTitle(cluster, copy)}”` : [])));
   return paragraph(titles.length > 0 && `See ${formatList(titles)}.`, describeNoCopy(membersWithoutCopy(uses)));
 }
@@ -179,7 +178,7 @@ function repairSections(
       describeFutileFailover(failure.despiteFailover),
       describeFutileQuorum(failure.despiteQuorum ?? []),
     ),
-    copies: describeCopies(cluster, cases, failure.fault, allDown(failure)),
+    copies: describeCopies(cluster, cases, failure.fault),
   }));
   const alike = groupBy(described, ({ happens, copies }) => happens + copies);
   const rows = [...alike.values()].map((all) => repairRow(cluster, all));

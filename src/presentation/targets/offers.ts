@@ -101,6 +101,7 @@ const prices = {
 
 export function offerOf({ remedy: { title, price, cost }, results, effect }: TargetRemedy): TargetOffer {
   const known = figureNames.flatMap((figure) => {
+    if (figure === 'downtime' && results.every(({ targets }) => targets.rto_ms === Infinity)) return [];
     const largest = largestOf(results, figure);
     return largest[figure].way[figure].missing ? [] : describeFigure(largest, figure);
   });
