@@ -167,7 +167,8 @@ export function describeLonger(
   names: SideNames,
 ): string {
   const there = other_ms > 0 ? `for at most ${formatRounded(other_ms)}` : 'not at all';
-  return `${service.name} is interrupted for ${formatRounded(outage_ms)} in ${names[side]}, ${there} in ${names[otherSide[side]]}`;
+  const here = outage_ms === Infinity ? 'stays down' : `is interrupted for ${formatRounded(outage_ms)}`;
+  return `${service.name} ${here} in ${names[side]}, ${there} in ${names[otherSide[side]]}`;
 }
 
 /** The verdict if neither design is safer. A much longer interruption is still a difference, and never green. */
@@ -191,7 +192,7 @@ function verdictWithoutWeakness(comparison: SafetyComparison, names: SideNames):
     (one) => `if ${formatFault(one.fault)} fails, ${describeLonger(one, names)}`,
   );
   return {
-    state: isFailed ? 'failed' : 'pending',
+    state: isFailed || first.outage_ms === Infinity ? 'failed' : 'pending',
     title: opposite
       ? 'Each design interrupts something much longer'
       : `${atStart(names[first.side])} interrupts ${formatServiceNames(services, 2)} much longer`,

@@ -182,7 +182,8 @@ function failureView({ side, own, other }: DifferentFailure, names: SideNames): 
 function interruptionView(interruption: DifferentInterruption, names: SideNames): DifferentFailureView {
   const { fault, side, actions } = interruption;
   const text = describeLonger(interruption, names);
-  return { kind: fault.kind, name: fault.name, state: 'pending', text, side, actions: actions.map(formatAction) };
+  const state = interruption.outage_ms === Infinity ? 'failed' : 'pending';
+  return { kind: fault.kind, name: fault.name, state, text, side, actions: actions.map(formatAction) };
 }
 
 /** What only one design assumes begins with its name. */

@@ -81,14 +81,14 @@ export function formatList(words: readonly string[], joint: 'and' | 'or' = 'and'
  * Lists at most `maxWords` words and counts the others: `A, B and 3 more`. `count`: their total, if `words` are only
  * the first.
  */
-export function shortListOf(words: readonly string[], maxWords: number, count = words.length): string {
+export function shortListOf(words: readonly string[], maxWords: number, count = words.length, joint?: 'or'): string {
   const first = words.slice(0, maxWords);
-  return formatList(count > first.length ? [...first, `${formatNumber(count - first.length)} more`] : first);
+  return formatList(count > first.length ? [...first, `${formatNumber(count - first.length)} more`] : first, joint);
 }
 
 /** Like `shortListOf`, but lists a single remaining word instead of `1 more`. */
-export function formatSome(words: readonly string[], maxWords = 3): string {
-  return words.length === maxWords + 1 ? formatList(words) : shortListOf(words, maxWords);
+export function formatSome(words: readonly string[], maxWords = 3, joint?: 'or'): string {
+  return words.length === maxWords + 1 ? formatList(words, joint) : shortListOf(words, maxWords, words.length, joint);
 }
 
 /** Returns `1 node` or `2 nodes`. */

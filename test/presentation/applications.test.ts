@@ -12,6 +12,7 @@ import { resultToJson } from '../../src/interchange/run-json';
 import { maintenanceText } from '../../src/presentation/maintenance/text';
 import { simulateSingleFaults } from '../../src/presentation/overview';
 import { describeResult } from '../../src/presentation/result/headline';
+import { timelineRows } from '../../src/presentation/timeline/rows';
 import { describePhases } from '../../src/presentation/timeline/story';
 import { toleranceDetails } from '../../src/presentation/tolerance/details';
 import { testsSection } from '../../src/presentation/tolerance/report';
@@ -75,6 +76,20 @@ describe('applications in a run', () => {
     expect(lines).toContain(line);
     expect(runOf(withLab, lines.join(';'))[1].verdicts.every(({ passed }) => passed)).toBe(passes);
   });
+
+  it('do not wait for themselves', () => {
+    const [first] = describePhases(...runOf(`${clinic}application Portal { needs = Records }`, 'at 0s fail node C'));
+    expect(first?.sentence).toContain('are down until SQL serves again.');
+  });
+
+  it('are only not tested in the time line if they need what is not tested', () => {
+    const design = `${withLab.replace('kind = sas', 'kind = iscsi')}\nnetwork Other { role = none }`;
+    const rows = runToEnd(timelineRows(...runOf(design, 'at 0s fail network Other')));
+    expect(rows.slice(0, 2)).toMatchObject([
+      { name: 'Records', outage: 'not tested' },
+      { name: 'Tests', outage: 'none' },
+    ]);
+  });
 });
 
 describe('applications in tables', () => {
@@ -94,6 +109,7 @@ describe('applications in tables', () => {
       'No outage',
     ]);
     expect(own[1]?.action).toBe('0s fail node C');
+    expect(own.at(-1)?.label).toMatch(/ or \d+ more$/);
     const cluster = clusterOf(withLab);
     const [table] = testsSection(cluster, runToEnd(reportedFailures(new FailureSimulator(cluster)))).tables;
     expect(table?.rows).toContainEqual(['Tests', 'Lab', 'Tests stays down']);

@@ -1,5 +1,5 @@
 /**
- * Finds the services that are built to outlast the loss of a member, and that one of two designs interrupts much longer.
+ * Finds the applications, and the services built to outlast the loss of a member, that one of two designs interrupts much longer.
  * Other roles only wait in another order when they are placed elsewhere, which does not count, unless they are preempted.
  */
 import { availabilityGroupOf } from '../../model/replicas';
@@ -9,16 +9,19 @@ import { serviceKey } from './compare';
 import type { Safety } from './safety';
 import type { SingleFault } from './single-faults';
 
-/** An interruption of a service that is much longer than any by this kind of failure in the other design. */
+/** An interruption of a service or application that is much longer than any by this kind of failure in the other design. */
 export interface LongerInterruption extends Pick<SingleFault, 'fault' | 'actions'> {
-  readonly service: Service;
+  readonly service: Pick<Service, 'name'>;
+  /** Infinity for an application that stays down. */
   readonly outage_ms: number;
   /** The longest in the other design; 0 if the service keeps running there. */
   readonly other_ms: number;
 }
 
 /** Much longer is at least half as long again, and a minute more. */
-const muchLonger = { times: 1.5, by_ms: 60_000 } as const;
+function isMuchLonger({ outage_ms, other_ms }: LongerInterruption): boolean {
+  return other_ms < Infinity && outage_ms >= Math.max(other_ms * 1.5, other_ms + 60_000);
+}
 
 function hasMembers({ kind, group }: Service): boolean {
   if (kind === 'group') return group !== undefined && availabilityGroupOf(group) !== undefined;
@@ -55,13 +58,22 @@ export function longerInterruptions(own: Safety, other: Safety): readonly Longer
       onceStarted.filter(({ fault }) => fault.kind === kind);
     const [results, otherResults] = [ofKind(own), ofKind(other)];
     if (otherResults.length === 0 || otherResults.some(isUntested)) return [];
-    return services.flatMap((service): readonly LongerInterruption[] => {
+    const ofApplications = own.cluster.applications.all.flatMap((service) => {
+      const counterpart = other.cluster.applications.get(service.key);
+      if (!counterpart) return [];
+      const cases = otherResults.flatMap(({ applicationCases }) => applicationCases.get(counterpart.name) ?? []);
+      const other_ms = Math.max(0, ...cases.map(({ isTested, outage_ms }) => (isTested ? outage_ms : Infinity)));
+      return results.flatMap(({ fault, applicationCases }) => {
+        const effect = applicationCases.get(service.name);
+        return effect ? { fault, actions: effect.actions, service, outage_ms: effect.outage_ms, other_ms } : [];
+      });
+    });
+    const ofServices = services.flatMap((service): readonly LongerInterruption[] => {
       const counterparts = counterpartsOf(service, services, otherServices);
       if (counterparts.length === 0) return [];
       const other_ms = counterparts
         .flatMap((one) => otherResults.map((result) => outageOf(result, one)))
         .reduce((longest, ms) => Math.max(longest, ms));
-      const least_ms = Math.max(other_ms * muchLonger.times, other_ms + muchLonger.by_ms);
       return results
         .map((one) => ({
           fault: one.fault,
@@ -70,8 +82,9 @@ export function longerInterruptions(own: Safety, other: Safety): readonly Longer
           outage_ms: outageOf(one, service),
           other_ms,
         }))
-        .filter(({ outage_ms }) => outage_ms >= least_ms && outage_ms < Infinity);
+        .filter(({ outage_ms }) => outage_ms < Infinity);
     });
+    return [...ofApplications, ...ofServices].filter(isMuchLonger);
   });
   return found.sort((one, next) => next.outage_ms - next.other_ms - (one.outage_ms - one.other_ms));
 }

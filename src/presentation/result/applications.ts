@@ -21,10 +21,16 @@ export function describeApplicationsAt(cluster: Cluster, run: Run, step: number)
     .filter(({ from_ms, began, ended }) => from_ms <= now_ms && (began ?? 0) <= step && step < (ended ?? Infinity));
   if (open.length === 0) return '';
   const down = `${formatApplications(open.map(({ subject }) => subject))} ${open.length === 1 ? 'is' : 'are'} down`;
-  const lacking = distinct(
+  const named = new Set(open.map(({ subject }) => subject.name));
+  // An application that another one needs is already named as down. A member can have the name of its application.
+  const causesAmong = (members: readonly string[]): readonly string[] => {
+    const causes = members.filter((name) => !named.has(name));
+    return distinct(causes.length > 0 ? causes : members);
+  };
+  const lacking = causesAmong(
     open.flatMap(({ waits }) => waits.findLast(({ from_ms }) => from_ms <= now_ms)?.members ?? []),
   );
-  const awaited = distinct(open.flatMap((outage) => awaitedMembers(cluster, run, outage)));
+  const awaited = causesAmong(open.flatMap((outage) => awaitedMembers(cluster, run, outage)));
   return open.every(({ to_ms }) => to_ms !== null) && awaited.every((name) => lacking.includes(name))
     ? `${down} until ${formatSome(awaited)} ${awaited.length === 1 ? 'serves' : 'serve'} again.`
     : `${down} without ${formatSome(lacking)}.`;
@@ -86,7 +92,7 @@ export function leadWithApplications(
   const who = names.length === 1 && but + loss === '' ? 'It' : names[0];
   const isSameLength = affected.length > 1 && affected[0]?.outage_ms === longest?.outage_ms;
   const addsNothing = isRed
-    ? but !== '' && isClusterRunning && !recovery && down.length === 1
+    ? but !== '' && isClusterRunning && !recovery && (down.length === 1 || reservation === services.headline)
     : affected.length === 0 || isSameLength || reservation !== undefined;
   const sentences = [
     longest && `${who ?? ''} ${describeOutageReason(run, longest, reasonOf(longest))}.`,

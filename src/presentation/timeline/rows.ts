@@ -211,13 +211,13 @@ function stepsEndingOutages({ recoverySteps, affected, reasonOf }: RunResult): R
   return steps;
 }
 
-/** An application is down during its outages. Those without one share a row. */
-function applicationRows({ applications }: Cluster, run: Run, isTested: boolean): readonly TimelineRow[] {
+/** An application is down during its outages. Those without one share a row, or two if some are not tested. */
+function applicationRows(cluster: Cluster, run: Run): readonly TimelineRow[] {
   const outages = groupBy(
     run.outages.filter(({ subject }) => subject.kind === 'application'),
     ({ subject }) => subject.name,
   );
-  const rows = applications.all.map(({ name }): Row => {
+  const rows = cluster.applications.all.map(({ name }): Row => {
     const states = new Map([[0, 'online']]);
     const own = outages.get(name) ?? [];
     for (const { began, ended } of own) {
@@ -231,16 +231,20 @@ function applicationRows({ applications }: Cluster, run: Run, isTested: boolean)
       bars: Array.from(states, ([step, state]) => ({ step, ...readingOf(state) })),
     };
   });
-  const others = merged(
-    rows.filter(({ name }) => !outages.has(name)),
-    1,
-  ).map(withOutage);
+  const { applications } = runResult(cluster, run).outcome;
+  const untested = new Set(applications.filter(({ isTested }) => !isTested).map(({ name }) => name));
+  const others = (isTested: boolean): readonly TimelineRow[] =>
+    merged(
+      rows.filter(({ name }) => !outages.has(name) && untested.has(name) !== isTested),
+      1,
+    ).map(withOutage);
   return [
     ...merged(
       rows.filter(({ name }) => outages.has(name)),
       maxRows.application,
     ).map(withOutage),
-    ...(isTested ? others : others.map(asNotTested)),
+    ...others(false).map(asNotTested),
+    ...others(true),
   ];
 }
 
@@ -320,7 +324,7 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
   const rest: readonly Row[] = others.length > 0 ? [{ ...foldedRow(others), kind: 'rest' }] : [];
   const isTested = runResult(cluster, run).outcome.notTested.length === 0;
   return [
-    ...applicationRows(cluster, run, isTested),
+    ...applicationRows(cluster, run),
     ...affected.map(withOutage),
     ...rest.map(withOutage).map((row) => (isTested ? row : asNotTested(row))),
   ];

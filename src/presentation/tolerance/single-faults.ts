@@ -196,7 +196,11 @@ function rowsOfApplication(cluster: Cluster, results: readonly SingleFault[], na
     const effect: Partial<ApplicationCase> = applicationCases.get(name) ?? {};
     const { outage_ms = 0, isTested = true, needsAdministrator = false, actions = alike[0].actions } = effect;
     const row: SingleFaultRow = {
-      label: formatSome(alike.map((result) => faultLabel(cluster, result.fault))),
+      label: formatSome(
+        alike.map((result) => faultLabel(cluster, result.fault)),
+        3,
+        'or',
+      ),
       faults: [{ kind: fault.kind, name: fault.name }],
       outcome:
         outage_ms === Infinity ? 'staysDown' : !isTested ? 'notTested' : outage_ms > 0 ? 'interrupted' : 'keepsRunning',

@@ -43,6 +43,19 @@ const spread = `${large}guest_cluster ERP { members = [V1, V2]  quorum { witness
 const farm = `${large}nlb_cluster Shop { members = [V1, V2]  minimum = 1 }`;
 const together = (text: string): string => text.replace('owner = N2', 'owner = N1');
 
+describe('an application in two designs', () => {
+  const shop = `${large}server Lic\napplication Shop { needs = V1 or V2 }`;
+  it.each([
+    [/^Both survive/, 'pending', shop],
+    [/N1 fails, Shop is interrupted for 5 min .* in B, not at all in A/, 'pending', together(shop)],
+    [/Lic fails, Shop stays down in B, not at all in A/, 'failed', shop.replace('V1 or V2', 'Lic')],
+  ])('is compared: %s', (detail, state, other) => {
+    const verdict = designsVerdict(compare(shop, other), names);
+    expect(verdict.detail).toMatch(detail);
+    expect(verdict.state).toBe(state);
+  });
+});
+
 describe('a design that leaves a fact out', () => {
   const iscsi = `${large.replace('fibre_channel', 'iscsi').replaceAll('30GB', '30GB  virtual_switches = ["G"]')}
 network LAN { virtual_switches = ["G"] }\nnetwork HB { role = cluster }\nnetwork I { role = none }`;
