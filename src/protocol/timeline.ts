@@ -64,6 +64,7 @@ export interface TimelineRow {
   readonly name: string;
   /** The first bar begins at step 0. */
   readonly bars: readonly TimelineBar[];
+  readonly mayLoseData?: true;
   /** The total outage: a duration, `none` or `stays down`. Empty for elements without outages, such as nodes. */
   readonly outage: string;
   /** The rows into which a merged row unfolds. */

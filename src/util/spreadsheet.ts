@@ -8,6 +8,9 @@ export const sumWords =
 /** The whole name is a word for sums. */
 export const sumName = new RegExp(`^${sumWords}\\b(?!-\\d)[^a-z]*$`, 'i');
 
+/** The name has such a word, as `Production Total` does. */
+export const subtotalName = new RegExp(`(?:^|[\\s(:])${sumWords}(?:$|[\\s):])`, 'i');
+
 /** Texts that Excel would turn into a formula, a number, a date or a truth value, after any apostrophes. */
 const convertedByExcel =
   /^'*\s*(?:[=+\-@]|(?:\d[\d\s.,:/%e+-]*|true|false|(?:\d+[ -]?)?(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[ -]?\d*)$)/i;

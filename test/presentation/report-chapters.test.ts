@@ -70,11 +70,11 @@ describe('the chapters of the report', () => {
   });
 
   it.each([
-    [tiered.met, 'The recovery of MAIL is not checked.'],
+    [tiered.met, 'MAIL'],
     [{ roles: 'tier = Gold' }, undefined],
     [tiered.noTiers, undefined],
   ])('follow a page that names what no target covers: %j', (options, expected) => {
-    expect(new Map(reportOf(tieredDesign(options)).answers).get('Without a tier')).toBe(expected);
+    expect(/Without a tier: (\w+)/.exec(JSON.stringify(reportOf(tieredDesign(options))))?.[1]).toBe(expected);
   });
 
   it.each([

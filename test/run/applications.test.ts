@@ -1,3 +1,5 @@
+import { timelineRows } from '../../src/presentation/timeline/rows';
+import { runToEnd } from '../../src/util/slices';
 import { expect, it } from 'vitest';
 import { runOf } from '../support/result';
 import { clinic, harbor, roleWithMachine } from '../support/targets';
@@ -89,4 +91,9 @@ it.each<readonly [keyof typeof designs, string, string, boolean]>([
   ['asynchronousPrimary', 'at 0s fail node D1', 'no data loss of DB', false],
 ])('%s, %s: expect %s is %s', (name, actions, expectation, passed) => {
   expect(runOf(designs[name], `${actions}; expect ${expectation}`)[1].verdicts).toMatchObject([{ passed }]);
+});
+
+it('the time line marks who may lose data', () => {
+  const rows = runToEnd(timelineRows(...runOf(harbor, forced)));
+  expect(rows.filter(({ mayLoseData }) => mayLoseData).map(({ name }) => name)).toEqual(['Records', 'LOGS']);
 });

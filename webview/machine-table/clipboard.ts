@@ -4,6 +4,7 @@ import type { ColumnHead, MachineColumn } from '../../src/protocol/machine-table
 import {
   readClipboard,
   spreadsheetRows,
+  subtotalName,
   sumName,
   writeClipboard,
   writeCsv,
@@ -93,7 +94,7 @@ function pasteLines(
     // Another case is the same name.
     if (id === known && row['name']?.toLowerCase() === state.cell(id, 'name').text.toLowerCase()) delete row['name'];
     const name = row['name']?.trim() ?? '';
-    if (sumName.test(name)) skipped.add(`the row ${name}`);
+    if (sumName.test(name) || subtotalName.test(name)) skipped.add(`the row ${name}`);
     else texts.set(id, row);
   }
   if (!columns.some(({ head }) => head?.key === 'name') && texts.size > ids.length) {

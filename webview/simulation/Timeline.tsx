@@ -148,6 +148,11 @@ export function Timeline({ view, step, time_ms, goTo, isResult, onlyAffected }: 
                 <span
                   class={`outage ${current?.state === 'online' ? '' : 'lasting'} ${row.outage === 'none' ? 'quiet' : ''}`}
                 >
+                  {row.mayLoseData && (
+                    <span role="img" aria-label="may lose data" title="May lose data">
+                      <Icon name="warning" size={12} />
+                    </span>
+                  )}
                   {row.outage}
                 </span>
               )}

@@ -61,6 +61,14 @@ function intervalFor(cluster: Cluster, kind: Copy['kind'], rpo_ms: number): numb
   return possible.findLast((ms) => ms <= rpo_ms);
 }
 
+/** Hyper-V sends a virtual machine to one server only. */
+function canGetCopy(cluster: Cluster, kind: Copy['kind'], owner: DataOwner): boolean {
+  return (
+    !whyNotCopied(cluster, kind, owner) &&
+    (kind === 'backup' || !copiesOf(cluster, owner).some((copy) => copy.kind === kind))
+  );
+}
+
 function fasterReplicas(cluster: Cluster, owners: readonly DataOwner[]): readonly Remedy[] {
   const keys = new Set(owners.flatMap((owner) => [...storageKeysOf(cluster, owner)]));
   const replicated = [
@@ -102,7 +110,7 @@ function extendedCopy(design: Design, copy: Copy, owners: readonly DataOwner[], 
   const destination = destinationOf(cluster, copy);
   if (!destination) return [];
   const added = new Set(
-    owners.filter((owner) => !whyNotCopied(cluster, copy.kind, owner) && !copiesOf(cluster, owner).includes(copy)),
+    owners.filter((owner) => canGetCopy(cluster, copy.kind, owner) && !copiesOf(cluster, owner).includes(copy)),
   );
   const steps: Remedy[] = [];
   if (added.size > 0)
@@ -153,7 +161,7 @@ function extendedCopy(design: Design, copy: Copy, owners: readonly DataOwner[], 
  */
 function newCopy(design: Design, kind: Copy['kind'], needed: readonly DataOwner[], rpo_ms: number): readonly Remedy[] {
   const { cluster } = design;
-  const canCopy = (owner: DataOwner): boolean => !whyNotCopied(cluster, kind, owner);
+  const canCopy = (owner: DataOwner): boolean => canGetCopy(cluster, kind, owner);
   const lacksBackup = (owner: DataOwner): boolean => !copiesOf(cluster, owner).some((copy) => copy.kind === 'backup');
   const others = kind === 'backup' ? cluster.virtualMachines.all.filter(lacksBackup) : [];
   const owners = distinct([...needed, ...others]).filter(canCopy);
@@ -181,7 +189,11 @@ function newCopy(design: Design, kind: Copy['kind'], needed: readonly DataOwner[
   }[kind];
   const values = { interval: writeDuration(intervalFor(cluster, kind, Math.min(rpo_ms, usual)) ?? usual) };
   const edits = addProtection(design, { kind, name: unused.name(name), values, server, owners });
-  return [{ ...remedy(title, `That needs ${need}${where}.`, edits), cost: 'hardware', series: kind }];
+  const price = paragraph(
+    `That needs ${need}${where}.`,
+    kind === 'replication' && owners.some(lacksBackup) && 'It replaces no backup.',
+  );
+  return [{ ...remedy(title, price, edits), cost: 'hardware', series: kind }];
 }
 
 /** States a better figure for one term of the downtime, shorter by all that is too much. */

@@ -1,12 +1,20 @@
 /** Holds everything that has a tier to its recovery targets, for each single failure (docs/targets.md). */
 import { type Member, membersBehind } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
-import { type Copy, destinationOf } from '../../model/copies';
+import { type DataOwner, type Copy, destinationOf } from '../../model/copies';
 import type { Server, Tier } from '../../model/elements';
 import { type FaultKind, faultKinds } from '../../model/kinds';
 import { quorumSetup } from '../../model/quorum';
 import { isStated } from '../../model/stated';
-import { type Scope, scopes, type Targets, targetsOf, type TierHolder, tierHoldersOf } from '../../model/tiers';
+import {
+  ownersWithoutTarget,
+  type Scope,
+  scopes,
+  type Targets,
+  targetsOf,
+  type TierHolder,
+  tierHoldersOf,
+} from '../../model/tiers';
 import { isOffByDesign } from '../../run/applications';
 import type { TimedAction } from '../../run/input';
 import { distinct } from '../../util/arrays';
@@ -59,6 +67,8 @@ export interface TargetsVerdict {
   readonly kinds: Readonly<Record<Scope, readonly FaultKind[]>>;
   /** Networks without adapters, and the building of a design without sites. */
   readonly notCounted: readonly { readonly kind: 'network' | 'building'; readonly name: string }[];
+  /** What has no tier, and is needed by nothing that has one. */
+  readonly withoutTarget: readonly DataOwner[];
   /** Whether a downtime includes a `reaction_time` that the design does not state. */
   readonly assumesReactionTime: boolean;
   /** The copies that are relied on. The last one of each is assumed to have succeeded. */
@@ -194,6 +204,7 @@ export function* checkTargets(simulator: FailureSimulator): Generator<Progress, 
     ],
     assumesReactionTime:
       all.some(({ hasReaction }) => hasReaction) && !(settings && isStated(cluster, settings, 'reaction_time')),
+    withoutTarget: ownersWithoutTarget(cluster),
     copies,
     withoutMemory: servers.all.filter(
       (server) =>

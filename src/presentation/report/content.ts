@@ -5,9 +5,8 @@ import type { ReportedFailures } from '../../analysis/tolerance/report';
 import type { Diagnostic } from '../../interchange/diagnostics';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
-import { ownersWithoutTarget } from '../../model/tiers';
 import { present } from '../../util/arrays';
-import { countOf, formatList, formatSome, paragraph } from '../../util/text';
+import { countOf, formatList, paragraph } from '../../util/text';
 import { alternativesSections } from '../capacity/alternatives';
 import { capacitySection, sizingSections, sizingSentences, type ReportedSizing } from '../capacity/report';
 import { targetsSection } from '../targets/report';
@@ -124,9 +123,7 @@ export function clusterReport(source: ReportSource): ReportDocument {
   const hasNodes = cluster.nodes.all.length > 0;
   const exempt = exemptServices(cluster);
   const unprotected = exempt.length > 0 && `${describeServices('unprotected', exempt, maxNames)}.`;
-  const unchecked = targets ? formatSome(ownersWithoutTarget(cluster).map(({ name }) => name)) : '';
   const answers: readonly ReportAnswer[] = [
-    ['Without a tier', unchecked && `The recovery of ${unchecked} is not checked.`],
     ['What it survives', targets ? `${cluster.name} ${verdictOnFailures(cluster, failures).predicate}.` : ''],
     [
       'Failover today',

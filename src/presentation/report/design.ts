@@ -1,7 +1,7 @@
 /** The chapter *Design* of the report: the four diagrams, each with the tables of what is to be built. */
 import type { ReportedFailures } from '../../analysis/tolerance/report';
 import { formatBytes } from '../../diagram/labels';
-import { sizeUnits } from '../../language/schema/units';
+import { formatSize, sizeUnits } from '../../language/schema/units';
 import { adaptersOf } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import { copiesOf, dataOwnersOf, destinationOf, intervalOf } from '../../model/copies';
@@ -65,7 +65,7 @@ function serverTable(cluster: Cluster): ReportTable {
   return elementTable(['Server', 'Location', 'Switch', 'Memory for replicas'], [3], cluster.servers.all, (server) => [
     formatLocation(cluster, server),
     markedName(cluster.switches.get(server.values.switch?.key)),
-    server.values.memory && formatBytes(server.values.memory),
+    server.values.memory && formatSize(server.values.memory),
   ]);
 }
 

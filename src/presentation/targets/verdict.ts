@@ -71,6 +71,7 @@ export function verdictOnTargets(found: TargetsVerdict, errors: readonly string[
       ...errors,
       missing && describeMissing(missing),
       areOthersMet && 'All other targets are met.',
+      found.withoutTarget.length > 0 && `Without a tier: ${formatHolders(found.withoutTarget)}.`,
       describeNotCounted(found),
     ),
   };

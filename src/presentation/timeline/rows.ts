@@ -9,6 +9,8 @@ import type { Cluster } from '../../model/cluster';
 import { isVirtualMachine, type ClusterNode, type Group } from '../../model/elements';
 import { allGroups, findGroup } from '../../model/guest-clusters';
 import type { TimelineBar, TimelineRow } from '../../protocol/timeline';
+import { memberOfSubject } from '../../run/applications';
+import { losesDataIn } from '../../run/data-loss';
 import { historyOf, type History } from '../../run/history';
 import { lastStops, nodeStops, shownNodeState } from '../../run/node-stops';
 import { observedState } from '../../run/observed';
@@ -16,7 +18,7 @@ import { totalDuration } from '../../run/outages';
 import type { ClusterState } from '../../run/state';
 import { declaredSubjects, holderOfReplica } from '../../run/subjects';
 import { subjectKey, subjectOf, type Run, type Subject } from '../../run/trace';
-import { distinct, groupBy } from '../../util/arrays';
+import { present, distinct, groupBy } from '../../util/arrays';
 import { countOf, formatState, shortListOf } from '../../util/text';
 import { formatOutageTotal } from '../result/reasons';
 
@@ -172,7 +174,8 @@ function merged(rows: readonly Row[], max: number, kept: readonly string[] = [])
   if (rows.length <= max) return rows;
   const alike = groupBy(
     rows.filter(({ name }) => !kept.includes(name)),
-    ({ bars, outage_ms }) => `${bars.at(-1)?.state ?? ''} ${String(outage_ms === 0)}`,
+    ({ bars, outage_ms, mayLoseData }) =>
+      `${bars.at(-1)?.state ?? ''} ${String(outage_ms === 0)} ${String(mayLoseData)}`,
   );
   return [...rows.filter(({ name }) => kept.includes(name)), ...Array.from(alike.values(), foldedRow)];
 }
@@ -212,7 +215,11 @@ function stepsEndingOutages({ recoverySteps, affected, reasonOf }: RunResult): R
 }
 
 /** An application is down during its outages. Those without one share a row, or two if some are not tested. */
-function applicationRows(cluster: Cluster, run: Run): readonly TimelineRow[] {
+function applicationRows(
+  cluster: Cluster,
+  run: Run,
+  lossOf: (subject: Subject) => Pick<Row, 'mayLoseData'>,
+): readonly TimelineRow[] {
   const outages = groupBy(
     run.outages.filter(({ subject }) => subject.kind === 'application'),
     ({ subject }) => subject.name,
@@ -228,6 +235,7 @@ function applicationRows(cluster: Cluster, run: Run): readonly TimelineRow[] {
       kind: 'application',
       name,
       outage_ms: totalDuration(own),
+      ...lossOf(subjectOf('application', name)),
       bars: Array.from(states, ([step, state]) => ({ step, ...readingOf(state) })),
     };
   });
@@ -254,11 +262,14 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
   const totals = new Map(runResult(cluster, run).affected.map((one) => [subjectKey(one.subject), one.outage_ms]));
   const totalOf = (subject: Subject): number => totals.get(subjectKey(subject)) ?? 0;
   const endingSteps = stepsEndingOutages(runResult(cluster, run));
+  const losesData = losesDataIn(cluster, run);
+  const lossOf = (subject: Subject): Pick<Row, 'mayLoseData'> =>
+    present(memberOfSubject(cluster, subject)).some(losesData) ? { mayLoseData: true } : {};
   const rowOf = (kind: Row['kind'], subject: Subject, outage_ms: number | undefined): Row => {
     const bars = barsOf(history, stepsOf(cluster, history, subject), (at) =>
       readingOf(observedState(cluster, at, subject) ?? 'offline'),
     );
-    return { kind, name: subject.name, bars, outage_ms };
+    return { kind, name: subject.name, bars, outage_ms, ...lossOf(subject) };
   };
   const serviceRow = (kind: Row['kind'] & Subject['kind'], name: string): Row =>
     rowOf(kind, { kind, name }, totalOf({ kind, name }));
@@ -324,7 +335,7 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
   const rest: readonly Row[] = others.length > 0 ? [{ ...foldedRow(others), kind: 'rest' }] : [];
   const isTested = runResult(cluster, run).outcome.notTested.length === 0;
   return [
-    ...applicationRows(cluster, run),
+    ...applicationRows(cluster, run, lossOf),
     ...affected.map(withOutage),
     ...rest.map(withOutage).map((row) => (isTested ? row : asNotTested(row))),
   ];

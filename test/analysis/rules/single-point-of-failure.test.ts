@@ -9,6 +9,7 @@ import { readDesign, type Design } from '../../../src/model/design';
 import { runToEnd } from '../../../src/util/slices';
 import { paragraph } from '../../../src/util/text';
 import { designOf } from '../../support/design';
+import { tiered, tieredDesign } from '../../support/tiered-design';
 import { databaseDesign, onlyController, rackDesign, replicaDesign } from '../../presentation/recovery/designs';
 import { headOf, machineGroup } from '../../simulation/support';
 
@@ -130,6 +131,14 @@ describe('the message names what goes down and what would help', () => {
     expect(pointsOf(designOf([headOf({ nodes: 2, version }), ...machines(2)].join('\n')))).toEqual([
       { on: san, message },
     ]);
+  });
+
+  it.each([
+    [tiered.met, 'what Nightly can bring back'],
+    [tiered.notCopied, 'Mirror its data'],
+    [{ copies: 'backup Nightly { destination = SAN }' }, 'Mirror its data'],
+  ])('for a storage with copies: %j', (options, advice) => {
+    expect(pointsOf(designOf(tieredDesign(options)))[0]?.message).toContain(advice);
   });
 
   it('for racks', () => {

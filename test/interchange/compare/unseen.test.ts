@@ -141,7 +141,7 @@ backup Nightly { destination = DC }
       'unknown',
     ],
   ])('report the replica of a disk for %s', (_, tables, verdict) => {
-    expect(reported(design, real(tables)).filter((row) => row.startsWith('replica'))).toEqual([
+    expect(reported(design, real(tables)).filter((row) => row.startsWith('replica '))).toEqual([
       `replica block: ${verdict}`,
     ]);
   });

@@ -5,11 +5,13 @@ import { formatSomeNames } from '../../../checks/phrases';
 import { shownSimulationFindings } from '../../../checks/suppressions';
 import { blockHeaderOf, findingSubject, isAbout, type Finding, type Place } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
+import { copiesOf, destinationOf } from '../../../model/copies';
 import type { Design } from '../../../model/design';
 import type { Site } from '../../../model/elements';
 import { describeLink, linkOfSites, siteLinks, type SiteLink } from '../../../model/links';
 import { allLocations } from '../../../model/locations';
 import { failsWith } from '../../../model/needs/failures';
+import { distinct, present } from '../../../util/arrays';
 import { capitalised, formatList, paragraph } from '../../../util/text';
 import { faultKinds, type FaultKind } from '../../../model/kinds';
 import { isAssumedMirrored, type Fault } from '../../failures/faults';
@@ -163,12 +165,19 @@ function hasAllVotes(cluster: Cluster, location: Fault): boolean {
 }
 
 /** Says what ends a single point of failure; undefined for the kinds that have rules of their own. */
-export function singlePointAdvice(cluster: Cluster, fault: Fault, lost: Reasons): string | undefined {
+export function singlePointAdvice(cluster: Cluster, fault: Fault, lost: readonly Loss[]): string | undefined {
   const { kind, name } = fault;
   switch (findingsByKind[kind]) {
     case 'storage': {
       const direct = cluster.profile.maximumPoolServers === undefined ? '' : ', or use Storage Spaces Direct';
-      return waitsForFailover(lost) ? automaticReplicas : `Mirror its data to a second storage${direct}.`;
+      if (waitsForFailover(lost)) return automaticReplicas;
+      const owners = lost.flatMap(({ service }) => present(service.machine ?? service.group));
+      const copies = distinct(owners.flatMap((owner) => copiesOf(cluster, owner))).filter(
+        (copy) => destinationOf(cluster, copy) !== cluster.storages.get(fault.key),
+      );
+      return copies.length > 0
+        ? `Check the recovery targets to see what ${formatSomeNames(copies)} can bring back, and how soon.`
+        : `Mirror its data to a second storage${direct}.`;
     }
     case 'device':
       return kind === 'switch'

@@ -1,10 +1,7 @@
 /** Finds the rows of a list that hold sums or averages of other rows. */
-import { sumName, sumWords } from '../../../util/spreadsheet';
+import { subtotalName, sumName, sumWords } from '../../../util/spreadsheet';
 import type { ImportReport } from '../remark';
 import { possibleFigures } from '../unusable';
-
-/** The name has such a word, as `Production Total` does. */
-const withWord = new RegExp(`(?:^|[\\s(:])${sumWords}(?:$|[\\s):])`, 'i');
 
 /** The name has it as a part, as `Prod_Total` does. A virtual machine can have such a name, too. */
 const withPart = new RegExp(`(?:^|[^a-z])${sumWords}(?:$|[^a-z])`, 'i');
@@ -16,7 +13,7 @@ const shortStatistic = /^(?:mean|median|min|max|count)\W*$/i;
 
 /** Checks whether a text has a word for sums, or is one such as `Average`. */
 export function namesSummary(text: string): boolean {
-  return withWord.test(text) || statistic.test(text);
+  return subtotalName.test(text) || statistic.test(text);
 }
 
 /** Subtotals are nested, so a sum can begin after any of this many earlier ones. */
@@ -72,7 +69,7 @@ function sumsOfRowsBefore(rows: readonly Row[], evidenceFor: (row: Row) => Evide
 }
 
 function byName({ name, isDescribed }: Row): Evidence | undefined {
-  if (withWord.test(name)) return { rows: 1, isMemoryEnough: !isDescribed };
+  if (subtotalName.test(name)) return { rows: 1, isMemoryEnough: !isDescribed };
   return !isDescribed && withPart.test(name) ? { rows: 2 } : undefined;
 }
 
@@ -99,7 +96,7 @@ function findSums(rows: readonly Row[]): { readonly sums: ReadonlySet<Row>; read
   const kept = rows.filter((row) => !sums.has(row));
   const largest = described.reduce((max, { memory }) => Math.max(max, memory), 0);
   const isNamed = ({ name, memory, isDescribed }: Row): boolean =>
-    !isDescribed && memory > 0 && (withWord.test(name) || shortStatistic.test(name));
+    !isDescribed && memory > 0 && (subtotalName.test(name) || shortStatistic.test(name));
   const doubtful = new Set([
     ...kept.filter((row) => isNamed(row) || (isBare(row) && row.memory > largest)),
     ...sumsOfRowsBefore(kept, (row) => (isBare(row) ? { rows: 2, isMemoryEnough: true } : undefined)),

@@ -52,7 +52,7 @@ describe('pasting into the table of virtual machines', () => {
     expect(user.column('memory')).toEqual(['64 GB', '30 GB', '20 GB', '10 GB']);
   });
 
-  it.each(['Total', 'Summe', 'Ergebnis'])('leaves out the row %s', (name) => {
+  it.each(['Total', 'Summe', 'Ergebnis', 'HV1 Ergebnis'])('leaves out the row %s', (name) => {
     const user = new TableUser([hardware]).paste(`VM\tRAM\nSUM01\t8\nB\t4\n${name}\t12`);
     expect([user.state.notice, user.column('name')]).toEqual([`Not pasted: the row ${name}.`, ['SUM01', 'B']]);
   });
