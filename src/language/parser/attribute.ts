@@ -5,9 +5,9 @@ import { speedOfByteRate } from '../schema/units';
 import { coveringSpan } from '../span';
 import { writeName, writeString, type Token } from '../tokens';
 import type { Attribute, Value, Word } from '../tree';
-import { isSign, onSameLine, spanOf, wordOfToken, type Cursor } from './cursor';
+import { isSign, isWord, onSameLine, spanOf, wordOfToken, type Cursor } from './cursor';
 import { parseForeignList, startsNext } from './foreign-list';
-import { parseValue, startsItem } from './values';
+import { isOperator, parseValue, startsItem } from './values';
 
 /**
  * Parses `name = value`. The syntax of other languages (`"name": value`, `$name = value`, `name => value`) is reported
@@ -27,9 +27,10 @@ export function parseAttribute(cursor: Cursor, parent: string | undefined, key: 
   const isEmpty = startsNextAttribute(cursor);
   const type = typeOf(parent, name.text);
   const isSingle = type !== undefined && !lists.has(type);
-  const value = isEmpty
-    ? undefined
-    : (parseForeignList(cursor, isSingle) ?? withFurtherWords(cursor, parseValue(cursor, `${name.text} =`)));
+  const value =
+    isEmpty || (type === 'dependency' && skipListWithOr(cursor))
+      ? undefined
+      : (parseForeignList(cursor, isSingle) ?? withFurtherWords(cursor, parseValue(cursor, `${name.text} =`)));
   if (isEmpty) cursor.report(`Expected a value after '${name.text} ='.`, span);
   else if (value !== undefined && (isNameWrong || isSignWrong)) {
     const meant = `${name.text}${keyWord ? ` ${writeName(keyWord.text)}` : ''} =`;
@@ -53,6 +54,20 @@ const lists: ReadonlySet<string> = new Set(['strings', 'references', 'dependency
 function typeOf(parent: string | undefined, name: string): string | undefined {
   const schema = parent === undefined ? undefined : blockSchema(parent);
   return schema && attributeSchema(schema, name)?.type;
+}
+
+/** Skips and reports `A, B or C`. It has no fix: with `and` for the comma, C alone would be enough. */
+function skipListWithOr(cursor: Cursor): boolean {
+  const tokens: Token[] = [];
+  for (let token = cursor.peek(); onSameLine(token); token = cursor.peek(tokens.length)) {
+    if (isWord(token) ? startsNext(cursor, tokens.length) : !['(', ')', '[', ']', ','].includes(token.kind)) break;
+    tokens.push(token);
+  }
+  const comma = tokens.slice(0, -1).find(({ kind }) => kind === ',');
+  if (!comma || !tokens.some((token) => isOperator(token, 'or'))) return false;
+  cursor.skip(tokens.length);
+  cursor.report("A list cannot contain 'or'. Write an expression such as A and (B or C).", spanOf(comma));
+  return true;
 }
 
 /** Reads and reports a text with spaces that lacks its quotation marks: `Windows Server 2022`. `200 MB/s` is one value, too. */

@@ -81,7 +81,7 @@ function join(kind: 'and' | 'or', operands: readonly Value[]): Value | undefined
   return { kind, span: coveringSpan(first.span, last.span), operands: trimmedToLength(operands), parenthesized: false };
 }
 
-function isOperator(token: Token, operator: string): boolean {
+export function isOperator(token: Token, operator: string): boolean {
   return token.kind === 'name' && token.text.length === operator.length && token.text.toLowerCase() === operator;
 }
 

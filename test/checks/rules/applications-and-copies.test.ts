@@ -109,6 +109,10 @@ it.each([
 
 it.each([
   ['minutes or months', 'language/wrong-type', shop('backup B { destination = NAS  interval = 1M }')],
+  ['A and (B or C)', 'language/syntax', shop('application A { needs = DB, WEB1 or WEB2 }')],
+  ['A and (B or C)', 'language/syntax', shop('application A { needs = WEB1 || WEB2, DB }')],
+  ['A and (B or C)', 'language/syntax', shop('application A { needs = [DB, (WEB1 or WEB2)] }')],
+  ['without parentheses', 'dependency/ambiguous', shop('application A { needs = WEB1 or WEB2 and DB }')],
   ['write replication', 'language/unknown-block', shop('replica R { destination = NAS }')],
   [
     'all its copies',

@@ -5,6 +5,7 @@ import { designsVerdict } from '../../../src/presentation/compare-designs';
 import { designsView } from '../../../src/presentation/compare-table';
 import { simulateSingleFaults } from '../../../src/presentation/overview';
 import { runToEnd } from '../../../src/util/slices';
+import { shop } from '../../checks/shop';
 import { clusterOf, designOf } from '../../support/design';
 import { tiered, tieredDesign } from '../../support/tiered-design';
 import { run } from '../run';
@@ -69,6 +70,22 @@ describe('hacluster targets', () => {
         { downtime, data_loss },
       ],
     });
+  });
+
+  it.each([
+    ['replication', true],
+    ['backup', false],
+  ])('assumes devices on the destination of a %s: %s', async (kind, isAssumed) => {
+    const text = shop(
+      `tier T { rto = 1d }\n${kind} Copy { destination = NAS }`,
+      'tier = T  protected_by = [Copy]',
+      'assigned_devices = ["GPU"]',
+    )
+      .replace('2022', '2025')
+      .replaceAll('128GB', '$&  devices = ["GPU"]');
+    const { stdout } = await run(['targets', '-'], text);
+    expect(stdout).toContain('The last copy of Copy');
+    expect(stdout.includes('the replica server has the assigned devices')).toBe(isAssumed);
   });
 
   it('gives an example that works if nothing has a tier', async () => {

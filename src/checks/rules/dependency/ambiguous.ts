@@ -17,14 +17,15 @@ export const ambiguousDependency: DeclarationRule = {
   oncePerPlace: true,
   check: (bound) =>
     concatenated(
-      ofEach(resourcesIn(bound), ({ name, values }) => mixedIn(name, values.depends_on)),
-      ofEach(bound.parts.applications, ({ name, values }) => mixedIn(name, values.needs)),
+      ofEach(resourcesIn(bound), ({ name, values }) => mixedIn(name, values.depends_on, true)),
+      // Not fixed unasked: the wrong reading would meet targets without a member that is needed.
+      ofEach(bound.parts.applications, ({ name, values }) => mixedIn(name, values.needs, false)),
     ),
 };
 
-function mixedIn(name: string, expression: Dependency | undefined): readonly Found[] {
+function mixedIn(name: string, expression: Dependency | undefined, preferred: boolean): readonly Found[] {
   if (!expression || expression.kind === 'resource') return [];
-  const inner = ofEach(expression.operands, (operand) => mixedIn(name, operand));
+  const inner = ofEach(expression.operands, (operand) => mixedIn(name, operand, preferred));
   const loose = expression.operands.filter((operand) => operand.kind === 'and' && !operand.parenthesized);
   if (expression.kind === 'and' || loose.length === 0) return inner;
   const edits = loose.flatMap((operand): readonly Edit[] => {
@@ -36,7 +37,7 @@ function mixedIn(name: string, expression: Dependency | undefined): readonly Fou
       message: `The dependency of ${name} combines 'and' and 'or' without parentheses.`,
       detail: `It is read as ${formatExpression(expression)}.`,
       place: dependencyPlace(expression),
-      fixes: [{ title: 'Add parentheses', preferred: true, edits }],
+      fixes: [{ title: 'Add parentheses', preferred, edits }],
     },
     ...inner,
   ];
