@@ -37,6 +37,11 @@ import { figureNames, largestOf, type SomeResults, targetNames } from './misses'
 import type { TargetResult } from './targets';
 import { formatHolders } from './wording';
 
+export interface TargetChange extends Remedy {
+  /** Set if each part has a price of its own, and some may not be needed. */
+  readonly parts?: { readonly count: number; readonly without: (index: number) => TargetChange };
+}
+
 const { m, h, d } = durationUnits;
 
 /** Times that people agree on, ms. */
@@ -69,7 +74,7 @@ function canGetCopy(cluster: Cluster, kind: Copy['kind'], owner: DataOwner): boo
   );
 }
 
-function fasterReplicas(cluster: Cluster, owners: readonly DataOwner[]): readonly Remedy[] {
+function fasterReplicas(cluster: Cluster, owners: readonly DataOwner[]): readonly TargetChange[] {
   const keys = new Set(owners.flatMap((owner) => [...storageKeysOf(cluster, owner)]));
   const replicated = [
     ...cluster.disks.all
@@ -77,30 +82,34 @@ function fasterReplicas(cluster: Cluster, owners: readonly DataOwner[]): readonl
       .map(({ name, replica }) => ({ name, replicas: present(replica) })),
     ...owners.flatMap((owner) => (owner.kind === 'group' ? present(availabilityGroupOf(owner)) : [])),
   ];
-  return [false, true].flatMap((isAutomatic) => {
-    const changes = replicated.map(({ name, replicas }) => ({
-      name,
-      edits: replicas.flatMap((replica) =>
-        withValues(replica, {
+  return [false, true].map((isAutomatic) => {
+    const changes = replicated.flatMap(({ name, replicas }) =>
+      replicas.map((replica) => ({
+        name,
+        edits: withValues(replica, {
           ...(!replica.isSynchronous && { mode: 'synchronous', lag: undefined }),
           ...(isAutomatic && replica.values.failover_mode === 'manual' && { failover_mode: 'automatic' }),
         }),
-      ),
-    }));
-    const names = formatSome(changes.filter(({ edits }) => edits.length > 0).map(({ name }) => name));
-    const title = `Replicate ${names} synchronously${isAutomatic ? ', with automatic failover' : ''}`;
+      })),
+    );
     const price = paragraph(
       'Every write waits for the replica, so the link must be fast.',
       isAutomatic && 'Nobody is asked before a failover.',
     );
-    return {
-      ...remedy(
-        title,
-        price,
-        changes.flatMap(({ edits }) => edits),
-      ),
-      series: 'replicas',
+    const changeOf = (parts: typeof changes): TargetChange => {
+      const names = formatSome(distinct(parts.map(({ name }) => name)));
+      const title = `Replicate ${names} synchronously${isAutomatic ? ', with automatic failover' : ''}`;
+      return {
+        ...remedy(
+          title,
+          price,
+          parts.flatMap(({ edits }) => edits),
+        ),
+        series: 'replicas',
+        parts: { count: parts.length, without: (index) => changeOf(parts.toSpliced(index, 1)) },
+      };
     };
+    return changeOf(changes.filter(({ edits }) => edits.length > 0));
   });
 }
 
@@ -249,7 +258,7 @@ export function shorterParts(cluster: Cluster, { downtime: { way, fault }, targe
 }
 
 /** Returns the changes for some results with one cause, the cheapest first. */
-export function changesForTargets(design: Design, results: SomeResults): readonly Remedy[] {
+export function changesForTargets(design: Design, results: SomeResults): readonly TargetChange[] {
   const { cluster } = design;
   const members = new Set(results.flatMap(({ holder }) => [...membersBehind(cluster, holder)]));
   const owners = dataOwnersOf(cluster).filter((owner) => members.has(owner));

@@ -12,7 +12,7 @@ import { remediesToTry } from '../remedies/remedies';
 import type { Remedy } from '../remedies/remedy';
 import { fixesOfFindings } from '../remedies/settings';
 import { runResult } from '../result/result';
-import { changesForTargets, relaxedTargets, shorterParts } from './changes';
+import { changesForTargets, relaxedTargets, shorterParts, type TargetChange } from './changes';
 import { type FigureName, figureNames, largestOf, resultKey, type SomeResults } from './misses';
 import { checkTargets, type TargetResult, type TargetsVerdict } from './targets';
 
@@ -25,6 +25,9 @@ export interface TargetRemedy {
 }
 
 const maxRemedies = 3;
+
+/** Leaving out a part of a change costs a check of all targets. */
+const maxPartsTried = 12;
 
 /** Is positive if the status of a figure has become better. */
 function gainOf(before: TargetResult, after: TargetResult, figure: FigureName): number {
@@ -49,7 +52,7 @@ function effectOf(results: SomeResults): TargetRemedy['effect'] {
 }
 
 /** Settings come before hardware, and both before figures that are only stated. No change of the failover brings destroyed data back. */
-function candidatesFor(design: Design, findings: readonly Finding[], missed: SomeResults): readonly Remedy[] {
+function candidatesFor(design: Design, findings: readonly Finding[], missed: SomeResults): readonly TargetChange[] {
   const slowest = largestOf(missed, 'downtime');
   const { way, actions } = slowest.downtime;
   const run =
@@ -99,6 +102,23 @@ export function* findTargetRemedies(
     return [now(missed[0]), ...missed.slice(1).map(now)];
   }
 
+  /** Tries a change, and leaves out the parts without which it does as well. */
+  function* smallestOf(
+    change: TargetChange,
+    progress: Progress,
+  ): Generator<Progress, TargetRemedy | undefined, undefined> {
+    let remedy = change;
+    let results = yield* resultsWith(remedy, progress);
+    if (!results) return undefined;
+    for (let index = Math.min(change.parts?.count ?? 0, maxPartsTried) - 1; index >= 0; index--) {
+      if (!remedy.parts || remedy.parts.count === 1) break;
+      const smaller = remedy.parts.without(index);
+      const after = yield* resultsWith(smaller, progress);
+      if (after && !results.some((result, row) => isWorse(result, after[row]))) [remedy, results] = [smaller, after];
+    }
+    return { remedy, results, effect: effectOf(results) };
+  }
+
   const candidates = candidatesFor(design, findings, missed);
   const total = candidates.length + 1;
   const [enough, helping]: [TargetRemedy[], TargetRemedy[]] = [[], []];
@@ -106,11 +126,10 @@ export function* findTargetRemedies(
     const isSameSeries = (other: TargetRemedy): boolean =>
       remedy.series !== undefined && other.remedy.series === remedy.series;
     if (enough.length === maxRemedies || enough.some(isSameSeries)) continue;
-    const results = yield* resultsWith(remedy, { done, total });
-    if (!results) continue;
-    const effect = effectOf(results);
-    if (effect !== 'helps') enough.push({ remedy, results, effect });
-    else if (!helping.some(isSameSeries)) helping.push({ remedy, results, effect });
+    const tried = yield* smallestOf(remedy, { done, total });
+    if (!tried) continue;
+    if (tried.effect !== 'helps') enough.push(tried);
+    else if (!helping.some(isSameSeries)) helping.push(tried);
   }
   const found = enough.length > 0 ? enough : helping.slice(0, maxRemedies);
   const remedy = relaxedTargets(missed);

@@ -121,3 +121,20 @@ it('states no downtime in a remedy for what is off by design', () => {
   const offers = JSON.stringify(runToEnd(pageOf(text).planner.offers({})).offers);
   expect(offers).toContain('Then it loses up to 5 min of data.');
 });
+
+it.each([
+  ['replica N2 {}', 'Replicate B synchronously', 2],
+  ['', 'Replicate A and B synchronously', 1],
+])('makes only the replicas synchronous that a target needs: "%s"', (further, title, asynchronous) => {
+  const behind = '{ mode = asynchronous  lag = 1m }';
+  const { planner, act } = pageOf(`cluster C { version = "2022" }
+defaults { node { memory = 64GB } }
+network LAN {}  node N1 {}  node N2 {}  node N3 {}
+tier Gold { rto = 2h }
+group A { owner = N1  availability_group A { replica N1 {}  ${further}  replica N3 ${behind} } }
+group B { owner = N1  availability_group B { replica N1 {}  replica N2 ${behind}  replica N3 ${behind} } }
+application Shop { needs = A and B  tier = Gold }`);
+  const changed = act('applyRemedy', runToEnd(planner.offers({})).row, title);
+  expect(changed.match(/asynchronous/g)).toHaveLength(asynchronous);
+  expect(pageOf(changed).view.verdict.title).toContain('meets');
+});
