@@ -3,6 +3,7 @@ import type { ExplainedSizing } from '../../analysis/capacity/sizing';
 import { servicesOf, stoppedMachines } from '../../analysis/failures/services';
 import type { FreeMemory } from '../../analysis/placement/snapshot';
 import type { NodeLoss, ReportedFailures } from '../../analysis/tolerance/report';
+import { formatSize } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
 import { copiesOf, dataOwnersOf, destinationOf } from '../../model/copies';
 import type { ClusterNode } from '../../model/elements';
@@ -62,7 +63,8 @@ export function sizingSentences(cluster: Cluster, sizing: ExplainedSizing | unde
   const off = stopped.length > 0 && `No memory is counted for what is switched off: ${formatSome(stopped)}.`;
   const servers = distinct(dataOwnersOf(cluster).flatMap((owner) => copiesOf(cluster, owner)))
     .map((copy) => destinationOf(cluster, copy))
-    .flatMap((destination) => (destination?.kind === 'server' ? destination.name : []));
+    .flatMap((destination) => (destination?.kind === 'server' ? destination : []))
+    .map(({ name, values: { memory } }) => (memory ? `${name} (${formatSize(memory)} of memory today)` : name));
   return [
     paragraph(
       describeNeedAlone(cluster, sizing),

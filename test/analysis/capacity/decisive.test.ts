@@ -124,6 +124,13 @@ describe('what to buy, in the report', () => {
     [design(['cores = 4', 'cores = 4'], [40, 40], '', 'processors = 4'), 'Memory is the limit.'],
     [pooled(['', '', '']), 'Storage sizes are binary: in a vendor’s decimal TB, order 10% more.'],
     [tieredDesign(), 'You also need NAS, with space for the copies.'],
+    [
+      tieredDesign({
+        copies: 'server S { memory = 1032GB }  replication R { destination = S }',
+        roles: 'protected_by = [R]',
+      }),
+      'You also need S (1032 GB of memory today),',
+    ],
   ])('%#: says the limit, the units and the servers of copies', (text, sentence) => {
     const cluster = clusterOf(text);
     expect(sizingSentences(cluster, runToEnd(explainSizing(cluster, { perCore: 2 })))[0]).toContain(sentence);
