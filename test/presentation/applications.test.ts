@@ -4,6 +4,7 @@ import { planMaintenance } from '../../src/analysis/maintenance/plan';
 import { findRecovery } from '../../src/analysis/recovery/recovery';
 import { runResult } from '../../src/analysis/result/result';
 import { scenarioStatements } from '../../src/analysis/result/scenario';
+import { simulationFindings } from '../../src/analysis/rules/rules';
 import { planEffects } from '../../src/analysis/tolerance/effects';
 import { reportedFailures } from '../../src/analysis/tolerance/report';
 import { replayedRun } from '../../src/interchange/hatrace/replay';
@@ -15,7 +16,7 @@ import { describeResult } from '../../src/presentation/result/headline';
 import { timelineRows } from '../../src/presentation/timeline/rows';
 import { describePhases } from '../../src/presentation/timeline/story';
 import { toleranceDetails } from '../../src/presentation/tolerance/details';
-import { testsSection } from '../../src/presentation/tolerance/report';
+import { describeSinglePoints, singlePointsSections, testsSection } from '../../src/presentation/tolerance/report';
 import { runToEnd } from '../../src/util/slices';
 import { visibleColumns } from '../../webview/tolerance/visible';
 import { clusterOf, designOf } from '../support/design';
@@ -93,6 +94,22 @@ describe('applications in a run', () => {
 });
 
 describe('applications in tables', () => {
+  it('make a server a single point of failure, unless they are down anyway', () => {
+    const design = designOf(`${withLab}
+virtual_machine Old { host = A  memory = 1GB  state = off }
+application Archive { needs = Old }`);
+    const failures = runToEnd(reportedFailures(new FailureSimulator(design.cluster)));
+    expect(describeSinglePoints(design.cluster, failures)).toBe(
+      'Storage Array: 3 VMs stay down. Network LAN: 3 VMs stay down. Server Lab: Tests stays down.',
+    );
+    expect(singlePointsSections(design, failures)[0]?.tables[0]?.rows.at(-1)?.join()).toMatch(
+      /Roles: none,an application needs it$/,
+    );
+    expect(runToEnd(simulationFindings(design, [])).map(({ message }) => message)).toContain(
+      'Server Lab is a single point of failure: if it fails, Tests stays down.',
+    );
+  });
+
   it('lead the rows of If it fails, and have their own, also in the report', () => {
     const { rows, applications = [] } = runToEnd(simulateSingleFaults(designOf(withLab))).overview;
     expect(rows.map(({ label, outcome, text }) => `${label} ${outcome}: ${text}`)).toEqual(
@@ -158,14 +175,14 @@ describe('applications in tables', () => {
     expect(details.at(-1)?.scenario).toContain('expect outage of application Records below 10m');
   });
 
-  it('deny no single point of failure if a server alone stops one', () => {
+  it('have a single point of failure if a server alone stops one', () => {
     const titles = ['GATE', 'Lab'].map(
       (member) =>
         singleFaultTable(
           clusterOf(`${automatic.replace('network LAN', 'server Lab')}\napplication Tests { needs = ${member} }`),
         ).singlePoints.title,
     );
-    expect(titles).toEqual([expect.stringContaining('No single point'), '']);
+    expect(titles).toEqual([expect.stringContaining('No single point'), '1 single point of failure']);
   });
 
   it('lead a maintenance plan', () => {

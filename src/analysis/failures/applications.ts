@@ -76,6 +76,7 @@ export function applicationEffects(
     .map((application) => ({
       name: application.name,
       outage_ms: outageOf(application),
+      isDownAnyway: memberOutagesIn(cluster, atRest ?? run)(application).at(-1)?.to_ms === null,
       isTested: isTested(application),
       mayLoseData: losesData(application),
       needsAdministrator: false,

@@ -16,6 +16,8 @@ export interface ApplicationEffect {
   readonly name: string;
   /** Infinity if it stays down. */
   readonly outage_ms: number;
+  /** It stays down even without the faults. */
+  readonly isDownAnyway: boolean;
   /** It stays down, but the steps of `recovery` bring it back. */
   readonly needsAdministrator: boolean;
   readonly mayLoseData: boolean;
@@ -126,6 +128,11 @@ export function isFatal({ down }: Outcome): boolean {
 /** Checks whether an application stays down. It can do so while all services run, for example without a server. */
 export function isAnyApplicationDown({ applications }: Pick<Outcome, 'applications'>): boolean {
   return applications.some(({ outage_ms }) => outage_ms === Infinity);
+}
+
+/** Returns the applications that stay down because of the faults. */
+export function lostApplications({ applications }: Outcome): readonly ApplicationEffect[] {
+  return applications.filter(({ outage_ms, isDownAnyway }) => outage_ms === Infinity && !isDownAnyway);
 }
 
 /** Checks whether the faults are neither survived nor a counterexample. */

@@ -7,6 +7,7 @@ import type { Fault } from './faults';
 import { describeReason, type Loss } from './losses';
 import {
   isAnyApplicationDown,
+  lostApplications,
   type ApplicationEffect,
   allDown,
   longestInterruption,
@@ -195,6 +196,11 @@ export function outcomeCell(outcome: DescribedOutcome): string {
   if (outcome.interrupted.length === 0) return (outcome.stillDown?.length ? 'no further outage' : 'no outage') + data;
   const time = formatRounded(longestInterruption(outcome));
   return `${preempted.length > 0 ? `down for up to ${time}, with preemption` : `back after ${time}`}${data}`;
+}
+
+/** The same for a single point of failure, which may only keep applications down. */
+export function singlePointCell(outcome: DescribedOutcome): string {
+  return outcome.down.length > 0 ? outcomeCell(outcome) : describeApplications(lostApplications(outcome));
 }
 
 /** The form beside the name of a fault: `3 VMs stay down: manual steps recover them`. `total`: the services of the design. */

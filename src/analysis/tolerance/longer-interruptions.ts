@@ -2,6 +2,9 @@
  * Finds the applications, and the services built to outlast the loss of a member, that one of two designs interrupts much longer.
  * Other roles only wait in another order when they are placed elsewhere, which does not count, unless they are preempted.
  */
+import { membersBehind } from '../../model/applications';
+import type { Application } from '../../model/elements';
+import type { FaultKind } from '../../model/kinds';
 import { availabilityGroupOf } from '../../model/replicas';
 import { isUntested, outageOf } from '../failures/outcome';
 import type { Service } from '../failures/services';
@@ -14,7 +17,7 @@ export interface LongerInterruption extends Pick<SingleFault, 'fault' | 'actions
   readonly service: Pick<Service, 'name'>;
   /** Infinity for an application that stays down. */
   readonly outage_ms: number;
-  /** The longest in the other design; 0 if the service keeps running there. */
+  /** The longest that ends in the other design; 0 if the service keeps running there. */
   readonly other_ms: number;
 }
 
@@ -46,6 +49,43 @@ function slowestPreempted({ onceStarted }: Safety): readonly Service[] {
   return slowest ? [slowest.service] : [];
 }
 
+function failuresOfKind({ onceStarted }: Safety, kind: FaultKind): readonly SingleFault[] {
+  return onceStarted.filter(({ fault }) => fault.kind === kind);
+}
+
+/** The failures that keep an application down are counted, so that an element of another name is no difference. */
+function outagesOfApplication(
+  service: Application,
+  kind: FaultKind,
+  own: Safety,
+  other: Safety,
+): readonly LongerInterruption[] {
+  const counterpart = other.cluster.applications.get(service.key);
+  if (!counterpart || other.verdicts.length === 0 || other.single.skipped.includes(kind)) return [];
+  if (other.single.atRest.applications.some(({ name, isDownAnyway }) => isDownAnyway && name === counterpart.name))
+    return [];
+  const lengthsIn = (design: Safety, { name }: Application): ReadonlyMap<string, number> =>
+    new Map(
+      failuresOfKind(design, kind).map(({ fault, applicationCases }) => {
+        const { isTested = true, outage_ms = 0 } = applicationCases.get(name) ?? {};
+        return [fault.key, isTested ? outage_ms : Infinity];
+      }),
+    );
+  const [here, there] = [lengthsIn(own, service), lengthsIn(other, counterpart)];
+  const countFatal = (lengths: typeof here): number => [...lengths.values()].filter((ms) => ms === Infinity).length;
+  const excess = countFatal(here) - countFatal(there);
+  const other_ms = Math.max(0, ...[...there.values()].filter(Number.isFinite));
+  const needed = [...membersBehind(own.cluster, service)].filter((member) => member.kind === kind);
+  return failuresOfKind(own, kind).flatMap(({ fault, applicationCases }) => {
+    const effect = applicationCases.get(service.name);
+    // A design can leave its hardware out, but not what an application needs.
+    const isKnown = there.size > 0 || needed.some(({ key }) => key === fault.key);
+    if (!effect || !isKnown || there.get(fault.key) === Infinity) return [];
+    const { actions, outage_ms } = effect;
+    return excess > 0 || (excess === 0 && outage_ms < Infinity) ? { fault, actions, service, outage_ms, other_ms } : [];
+  });
+}
+
 /** Returns the interruptions that are much longer in `own`, the largest difference first. */
 export function longerInterruptions(own: Safety, other: Safety): readonly LongerInterruption[] {
   const preempted = slowestPreempted(own);
@@ -54,20 +94,11 @@ export function longerInterruptions(own: Safety, other: Safety): readonly Longer
     services.filter((one) => hasMembers(one) || isPreempted(one));
   const [services, otherServices] = [comparedIn(own), comparedIn(other)];
   const found = [...new Set(own.single.results.map(({ fault }) => fault.kind))].flatMap((kind) => {
-    const ofKind = ({ onceStarted }: Safety): readonly SingleFault[] =>
-      onceStarted.filter(({ fault }) => fault.kind === kind);
-    const [results, otherResults] = [ofKind(own), ofKind(other)];
-    if (otherResults.length === 0 || otherResults.some(isUntested)) return [];
-    const ofApplications = own.cluster.applications.all.flatMap((service) => {
-      const counterpart = other.cluster.applications.get(service.key);
-      if (!counterpart) return [];
-      const cases = otherResults.flatMap(({ applicationCases }) => applicationCases.get(counterpart.name) ?? []);
-      const other_ms = Math.max(0, ...cases.map(({ isTested, outage_ms }) => (isTested ? outage_ms : Infinity)));
-      return results.flatMap(({ fault, applicationCases }) => {
-        const effect = applicationCases.get(service.name);
-        return effect ? { fault, actions: effect.actions, service, outage_ms: effect.outage_ms, other_ms } : [];
-      });
-    });
+    const [results, otherResults] = [failuresOfKind(own, kind), failuresOfKind(other, kind)];
+    const ofApplications = own.cluster.applications.all.flatMap((application) =>
+      outagesOfApplication(application, kind, own, other),
+    );
+    if (otherResults.length === 0 || otherResults.some(isUntested)) return ofApplications;
     const ofServices = services.flatMap((service): readonly LongerInterruption[] => {
       const counterparts = counterpartsOf(service, services, otherServices);
       if (counterparts.length === 0) return [];
@@ -84,7 +115,9 @@ export function longerInterruptions(own: Safety, other: Safety): readonly Longer
         }))
         .filter(({ outage_ms }) => outage_ms < Infinity);
     });
-    return [...ofApplications, ...ofServices].filter(isMuchLonger);
+    return [...ofApplications, ...ofServices];
   });
-  return found.sort((one, next) => next.outage_ms - next.other_ms - (one.outage_ms - one.other_ms));
+  return found
+    .filter(isMuchLonger)
+    .sort((one, next) => next.outage_ms - next.other_ms - (one.outage_ms - one.other_ms));
 }

@@ -13,6 +13,7 @@ import {
   type ApplicationCase,
   allDown,
   isFatal,
+  lostApplications,
   narrowOutcome,
   worstEffects,
   worstOutcome,
@@ -190,13 +191,14 @@ export function partsAmong(cluster: Cluster, fatal: readonly Outcome[]): Readonl
   );
 }
 
-/** Returns the single points of failure: faults that keep a service down alone, and are not part of a larger one. */
+/** Returns the single points of failure: faults that keep a service or application down alone, and are not part of a larger one. */
 export function singlePointsAmong<T extends Outcome>(
   cluster: Cluster,
   outcomes: readonly T[],
 ): readonly (T & Pick<SingleFault, 'fault'>)[] {
   const parts = partsOfPoints(cluster, outcomes);
-  return outcomes.filter(isFatal).flatMap((outcome) => {
+  return outcomes.flatMap((outcome) => {
+    if (!isFatal(outcome) && lostApplications(outcome).length === 0) return [];
     const [fault, second] = outcome.faults;
     return fault && !second && !parts.has(fault) ? { ...outcome, fault } : [];
   });

@@ -1,9 +1,9 @@
 /** The verdicts at the top of the side bar, each in a few words. They use the results behind the pages that they open. */
 
 import type { Fault } from '../../analysis/failures/faults';
-import { untestedFaultsIn, worstFirst } from '../../analysis/failures/outcome';
+import { lostApplications, untestedFaultsIn, worstFirst } from '../../analysis/failures/outcome';
 import { servicesOf } from '../../analysis/failures/services';
-import { formatServiceNames, outcomeCell } from '../../analysis/failures/wording';
+import { formatServiceNames, singlePointCell } from '../../analysis/failures/wording';
 import {
   partsOfPoints,
   singlePointsAmong,
@@ -70,8 +70,8 @@ function elementOf({ kind, name, adapter, sites }: Fault): string {
 
 function pointRow(point: SingleFault, isAccepted: boolean, mark: keyof typeof marks, parts: string): SideBarRow {
   const { fault, down } = point;
-  const description = `${parts && `${parts} · `}${outcomeCell(point)}${isAccepted ? ' · accepted' : ''}`;
-  const detail = `If it fails, these stay down: ${formatServiceNames(down)}.`;
+  const description = `${parts && `${parts} · `}${singlePointCell(point)}${isAccepted ? ' · accepted' : ''}`;
+  const detail = `If it fails, these stay down: ${formatServiceNames(down.length > 0 ? down : lostApplications(point))}.`;
   const element = elementOf(fault);
   return { key: element, element, menu: 'fail goToText', ...marks[mark], label: faultName(fault), description, detail };
 }
@@ -98,7 +98,7 @@ function singlePointsVerdict(
   if (points.length > 0) {
     const label = formatCount(points.length, 'single point of failure', 'single points of failure');
     const names = formatSome(points.map(({ fault }) => `${faultName(fault)}${isAccepted(fault) ? ' (accepted)' : ''}`));
-    const mark = verdictMarks[verdict.mark];
+    const mark = verdictMarks[verdict.mark === 'green' ? 'amber' : verdict.mark];
     const parts = partsOfPoints(cluster, results);
     const row = verdictRow('singlePoints', mark, label, detail === undefined ? names : `${names} · not all tested`);
     return {

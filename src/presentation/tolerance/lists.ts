@@ -48,7 +48,7 @@ function pointFact(results: ToleranceResults, { columns }: TableGrouping, point:
           `After the loss of ${formatFault(fault)}${parts && ` ${parts}`}, ${first.service.name} is down: ${describeReason([first])}.`,
           ...present(advice),
         ]
-      : [],
+      : present(advice),
     cell: column ? { row: id, column: `${column[0] ?? ''}` } : null,
     fix: action ? { action, kind: fault.kind, name: fault.name } : null,
   };

@@ -18,6 +18,7 @@ import {
   formatServiceNames,
   outcomeCell,
   outcomeHeadline,
+  singlePointCell,
   serviceNoun,
 } from '../../analysis/failures/wording';
 import { isAcceptedPoint } from '../../analysis/rules/design/single-point-of-failure';
@@ -88,7 +89,7 @@ export function describeSinglePoints(cluster: Cluster, { results, atRest }: Repo
     .slice(0, maxPoints)
     .map(
       (one) =>
-        `${markAssumed(capitalised(formatFault(one.fault)), isFaultAssumed(cluster, one.fault))}: ${outcomeCell(one)}.`,
+        `${markAssumed(capitalised(formatFault(one.fault)), isFaultAssumed(cluster, one.fault))}: ${singlePointCell(one)}.`,
     );
   const more = points.length - named.length;
   return [...named, ...(more > 0 ? [`${formatCount(more, 'more is', 'more are')} listed below.`] : [])].join(' ');
@@ -210,8 +211,9 @@ export function singlePointsSections(design: Design, failures: ReportedFailures)
     one.fault.kind,
     formatNumber(allDown(one).length),
     (isAnyApplicationDown(one) ? `${describeApplications(one.applications, maxNames)}. Roles: ` : '') +
-      formatServiceNames(allDown(one), maxNames),
-    describeCause(one, failures) + describeStepsAndData(one, '; '),
+      (formatServiceNames(allDown(one), maxNames) || 'none'),
+    (allDown(one).length > 0 ? describeCause(one, failures) : 'an application needs it') +
+      describeStepsAndData(one, '; '),
   ]);
   const table = { head: ['Element', 'Kind', 'Down', 'Which', 'Why'], numbers: [2], rows };
   return rows.length > 0 ? [{ title: 'Single points of failure', lead: '', tables: [table], list: [] }] : [];

@@ -54,6 +54,22 @@ describe('an application in two designs', () => {
     expect(verdict.detail).toMatch(detail);
     expect(verdict.state).toBe(state);
   });
+
+  const plain = `${large}disk CSV2 { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\Volume2" }
+application Shop { needs = V1 and V2 }`;
+  const needing = (text: string, server: string): string =>
+    `${text.replace('and V2', `and V2 and ${server}`)}\nserver ${server}`;
+  const off = plain.replace('30GB', '30GB  state = off');
+  it.each([
+    ['a second disk', plain, plain.replace('Volume1\\V2', 'Volume2\\V2'), ['b CSV2']],
+    ['the only server', plain, needing(plain, 'Lic'), ['b Lic']],
+    ['a second server', needing(needing(plain, 'Lic'), 'Fax'), needing(plain, 'Lic'), ['a Fax']],
+    ['a renamed disk', plain, plain.replace('CSV1', 'Data'), []],
+    ['switches that one leaves out', plain, cabled('S1', plain), []],
+    ['down anyway', off, needing(off, 'Lic'), []],
+  ])('stays down after more failures, or not: %s', (_, a, b, expected) => {
+    expect(compare(a, b).interruptions.map(({ side, fault }) => `${side} ${fault.name}`)).toEqual(expected);
+  });
 });
 
 describe('a design that leaves a fact out', () => {

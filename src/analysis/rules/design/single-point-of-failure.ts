@@ -16,7 +16,7 @@ import { capitalised, formatList, paragraph } from '../../../util/text';
 import { faultKinds, type FaultKind } from '../../../model/kinds';
 import { isAssumedMirrored, type Fault } from '../../failures/faults';
 import { describeFutileFailover, describeReason, type Loss } from '../../failures/losses';
-import { allDown, narrowOutcome, worstFirst } from '../../failures/outcome';
+import { allDown, lostApplications, narrowOutcome, worstFirst } from '../../failures/outcome';
 import type { DownReason } from '../../failures/reasons';
 import type { Service } from '../../failures/services';
 import type { FailureOutcome, FailureSimulator } from '../../failures/simulator';
@@ -78,12 +78,14 @@ function helpsOnlySome({ recovery, left }: Point): boolean {
   return recovery !== undefined && left.length > 0;
 }
 
-function stayDown(services: readonly Service[]): string {
+function stayDown(services: readonly Pick<Service, 'name'>[]): string {
   return describeState('down', formatSomeNames(services), services.length);
 }
 
 /** Returns `Site East is a single point of failure: if it fails, A and B stay down.` */
-function describePoint({ fault, down }: Point, link?: SiteLink, alike: readonly Point[] = []): string {
+function describePoint(point: Point, link?: SiteLink, alike: readonly Point[] = []): string {
+  const { fault } = point;
+  const down = point.down.length > 0 ? point.down : lostApplications(point);
   // An import names its storage "Storage".
   const subject = fault.key === fault.kind ? fault.name : `${capitalised(fault.kind)} ${fault.name}`;
   const like = alike.length === 0 ? '' : `, like ${formatSomeNames(alike.map((one) => one.fault))},`;
@@ -139,9 +141,7 @@ function singlePointFinding(message: string, detail: string, place: Place, cause
   });
 }
 
-/** Checks whether the design accepts an element as a single point of failure: it hides the finding at that element. */
-export function isAcceptedPoint(design: Design, fault: Fault): boolean {
-  const { cluster } = design;
+function placeOfPoint(cluster: Cluster, fault: Fault): Place | undefined {
   const elements = {
     storage: () => cluster.storages.get(fault.key),
     device: () => failsWith(cluster, fault).devices[0],
@@ -150,8 +150,13 @@ export function isAcceptedPoint(design: Design, fault: Fault): boolean {
     'own rules': () => undefined,
   };
   const element = elements[findingsByKind[fault.kind]]();
-  if (!element) return false;
-  return shownSimulationFindings(design, [singlePointFinding('', '', blockHeaderOf(element))]).length === 0;
+  return element && blockHeaderOf(element);
+}
+
+/** Checks whether the design accepts an element as a single point of failure: it hides the finding at that element. */
+export function isAcceptedPoint(design: Design, fault: Fault): boolean {
+  const place = placeOfPoint(design.cluster, fault);
+  return place !== undefined && shownSimulationFindings(design, [singlePointFinding('', '', place)]).length === 0;
 }
 
 const automaticReplicas =
@@ -250,6 +255,15 @@ function deviceFinding(cluster: Cluster, point: Point): readonly Finding[] {
   return [singlePointFinding(describePoint(point), detail, blockHeaderOf(device), point.cause)];
 }
 
+/** Reports a fault that keeps only applications down. */
+function applicationFinding(cluster: Cluster, point: Point): readonly Finding[] {
+  if (point.lost.length > 0 || lostApplications(point).length === 0) return [];
+  const [place, link] = [placeOfPoint(cluster, point.fault), linkOfFault(cluster, point.fault)];
+  if (!place) return [];
+  const finding = singlePointFinding(describePoint(point, link), adviceOn(cluster, point), place);
+  return [link ? { ...finding, subjects: [findingSubject(link)] } : finding];
+}
+
 function linkFinding(cluster: Cluster, point: Point): readonly Finding[] {
   const [link, element] = [linkOfFault(cluster, point.fault), elementOfLinkFindings(cluster)];
   if (!link || !element || point.lost.length === 0) return [];
@@ -323,5 +337,6 @@ export function* singlePointsOfFailure(
     ...devices.flatMap((point) => deviceFinding(cluster, point)),
     ...[...byReason.values()].flatMap((points) => locationFinding(cluster, points)),
     ...links.flatMap((point) => linkFinding(cluster, point)),
+    ...results.flatMap((point) => applicationFinding(cluster, point)),
   ];
 }
