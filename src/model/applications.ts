@@ -138,3 +138,10 @@ export function cachedByMember<T>(cluster: Cluster, compute: (member: Member) =>
   };
   return valueOf;
 }
+
+/** Returns the servers that some application needs. */
+export const serversOfApplications = memoize((cluster: Cluster): readonly Server[] =>
+  elementsIn(cluster.applications.all.map((application) => needOfApplication(cluster, application))).filter(
+    (member) => member.kind === 'server',
+  ),
+);

@@ -39,10 +39,21 @@ export function isOffByDesign(cluster: Cluster, member: Member): boolean {
   return member.kind === 'virtual_machine' && !shouldServe(cluster, member);
 }
 
+/** Returns the names of the applications that cannot serve because the design has members turned off. */
+export const applicationsOffByDesign = memoize((cluster: Cluster): ReadonlySet<string> => {
+  const isOn = cachedByMember(cluster, (member): boolean =>
+    member.kind === 'application'
+      ? isNeedMet(needOfApplication(cluster, member), isOn)
+      : !partsOfMember(member).some((part) => isOffByDesign(cluster, part)),
+  );
+  return new Set(cluster.applications.all.filter((one) => !isOn(one)).map(({ name }) => name));
+});
+
 /** The role of a guest cluster is still recorded as online until the other members miss its owner. */
 function isPartServing(cluster: Cluster, state: ClusterState, part: Member): boolean {
-  if (part.kind !== 'group')
-    return state.get(part.kind, part.name, 'state') === (part.kind === 'server' ? 'up' : 'serving');
+  if (part.kind === 'server')
+    return state.get('server', part.name, 'state') === 'up' && state.get('server', part.name, 'reachable') !== false;
+  if (part.kind !== 'group') return state.get(part.kind, part.name, 'state') === 'serving';
   const owner = String(state.get('group', part.name, 'owner'));
   const hasOwner = part.guestCluster === undefined || state.get('virtual_machine', owner, 'state') === 'serving';
   return hasOwner && isServing(cluster, state, part);

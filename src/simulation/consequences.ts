@@ -29,6 +29,7 @@ import { followQuorumDisk, joinCluster, reviewContact } from './cluster/membersh
 import { countVotesNow } from './cluster/quorum';
 import { continueEvacuations, evacuate, monitorGroupsAgain } from './cluster/resiliency';
 import { reviewRoleAccess } from './cluster/role-access';
+import { reviewServerAccess } from './cluster/server-access';
 import { reviewShareHosts } from './cluster/share-hosts';
 import { continueShutdowns, stopEmptyNodes, stopPostponedNodes, switchOffHosts } from './cluster/start-and-stop';
 import { planToFollowVolume } from './cluster/storage-affinity';
@@ -248,6 +249,7 @@ export function reactToTask(engine: Engine): void {
   followLocalDisks(engine);
   reviewDomain(engine);
   reviewRoleAccess(engine);
+  reviewServerAccess(engine);
   for (const guest of engine.guests.takeAffected()) reactInGuest(engine, guest);
   for (const nlb of engine.nlbClusters.takeAffected()) {
     followNlbCluster(engine, nlb);

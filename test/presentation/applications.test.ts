@@ -21,10 +21,11 @@ import { runToEnd } from '../../src/util/slices';
 import { visibleColumns } from '../../webview/tolerance/visible';
 import { clusterOf, designOf } from '../support/design';
 import { runOf } from '../support/result';
-import { clinic, harbor } from '../support/targets';
+import { clinic, harbor, roleWithMachine } from '../support/targets';
 import { singleFaultTable, tableOutcomes } from '../support/tolerance';
 
 const withLab = `${clinic}application Tests { needs = Lab }`;
+const withOff = `${clinic}${roleWithMachine('Spare', 'owner = A', 'One', 'state = off')}\napplication Old { needs = Spare }`;
 const automatic = harbor.replace('lag = 7m', 'failover_mode = automatic');
 const bothCrash = 'at 0s crash virtual_machine FE1;at 40s crash virtual_machine FE2';
 const labPause = 'at 0s fail server Lab;at 10m repair server Lab';
@@ -34,6 +35,7 @@ describe('applications in a run', () => {
   it.each([
     ['at 0s fail node C', clinic, 'green', 'Records is back after 8 min 41 s', 'It waited for SQL.'],
     ['at 0s fail node A', clinic, 'green', 'Records keeps running', 'FE1 is back after 5 min 41 s.'],
+    ['at 0s fail node C', withOff, 'green', 'Records is back after 8 min 41 s', 'It waited for SQL.'],
     [bothCrash, clinic, 'green', 'Records is back after 40.5 s', 'It waited for FE1.'],
     ['at 0s fail server Lab', clinic, 'green', 'No outage', 'Every role kept running.'],
     ['at 0s fail server Lab', withLab, 'red', 'Tests stays down', 'It lacks Lab.'],

@@ -51,6 +51,8 @@ const designs = {
       'generic_service Broker',
       'availability_group AG { replica FE1  replica FE2 { mode = asynchronous } }',
     ),
+  remote: `${harbor}server Left { site = Dock }\nserver Right { site = Hill }\napplication L { needs = Left }\napplication R { needs = Right }`,
+  keyword: clinic + roleWithMachine('application', 'owner = B', 'One'),
   unnamed: `${clinic}virtual_machine Old { host = A  memory = 1GB }`,
 };
 
@@ -67,6 +69,10 @@ it.each<readonly [keyof typeof designs, string, string, boolean]>([
   ['clinic', 'at 0s fail disk Two', 'no data loss of Charts', false],
   ['clinic', 'at 0s fail disk Two; at 1h repair disk Two', 'no data loss', true],
   ['clinic', 'at 0s fail node C', 'no data loss of node A', false],
+  ['remote', cut, 'no outage of L', true],
+  ['remote', cut, 'R serving at 10m', false],
+  ['remote', `${cut}; at 5m connect site Dock to site Hill`, 'R serving at 10m', true],
+  ['keyword', 'at 0s fail node A', 'no outage of application always', true],
   ['unnamed', 'at 0s fail disk One', 'no data loss of Old', false],
   ['unnamed', 'at 0s fail node A', 'no data loss of Old', false],
   ['guests', 'at 0s fail disk One', 'no data loss of Queue', false],

@@ -91,7 +91,7 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
       expect(await places()).toEqual(first);
     } while (await next(page));
     expect(labels).toEqual(['Fails', 'Detected', 'Waits', 'Fails over', 'Available']);
-    expect((await textsOf(page, '.outage')).join(', ')).toMatch(/^\d min.*, \d min.*, none$/);
+    expect((await textsOf(page, '.outage')).join(', ')).toMatch(/^none, \d min.*, \d min.*, none$/);
     await button(page, 'Show Change').first().click();
     expect(await lastOf(page, 'showRemedy')).toMatchObject({ remedy: 0 });
   });

@@ -125,13 +125,13 @@ export function isFatal({ down }: Outcome): boolean {
   return down.length > 0;
 }
 
-/** Checks whether an application stays down. It can do so while all services run, for example without a server. */
-export function isAnyApplicationDown({ applications }: Pick<Outcome, 'applications'>): boolean {
-  return applications.some(({ outage_ms }) => outage_ms === Infinity);
+/** Checks whether the faults keep an application down. They can do so while all services run, for example without a server. */
+export function isAnyApplicationDown(outcome: Pick<Outcome, 'applications'>): boolean {
+  return lostApplications(outcome).length > 0;
 }
 
 /** Returns the applications that stay down because of the faults. */
-export function lostApplications({ applications }: Outcome): readonly ApplicationEffect[] {
+export function lostApplications({ applications }: Pick<Outcome, 'applications'>): readonly ApplicationEffect[] {
   return applications.filter(({ outage_ms, isDownAnyway }) => outage_ms === Infinity && !isDownAnyway);
 }
 

@@ -152,8 +152,9 @@ function describeDataLoss(outcome: Outcome, lead: string): string {
   return `${lead} data may be lost${isNamed ? '' : ` in ${formatSome(names, 2)}`}`;
 }
 
-/** Describes the applications that are affected most: `Shop stays down`. Empty if all keep running. */
-export function describeApplications(effects: readonly ApplicationEffect[], maxNames?: number): string {
+/** Describes the applications that the faults affect most: `Shop stays down`. Empty if there are none. */
+export function describeApplications(all: readonly ApplicationEffect[], maxNames?: number): string {
+  const effects = all.filter(({ isDownAnyway, outage_ms }) => !isDownAnyway || outage_ms < Infinity);
   const describe = (state: keyof typeof predicates, some: readonly ApplicationEffect[]): string =>
     describeState(state, formatApplications(some, maxNames), some.length);
   const down = effects.filter(({ outage_ms }) => outage_ms === Infinity);

@@ -5,6 +5,7 @@
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group } from '../../model/elements';
 import { availabilityGroupOf, hasAvailabilityGroup } from '../../model/replicas';
+import { applicationsOffByDesign } from '../../run/applications';
 import type { TimedAction } from '../../run/input';
 import { endState, type ClusterState } from '../../run/state';
 import type { Run } from '../../run/trace';
@@ -63,7 +64,7 @@ export interface Maintenance {
    */
   readonly orderedBy: 'request' | 'replicas' | 'priority' | 'file';
   readonly steps: readonly MaintenanceStep[];
-  /** Each application with the total length of its outages; Infinity if it stays down. */
+  /** Each application that should serve, with the total length of its outages; Infinity if it stays down. */
   readonly applications: readonly { readonly name: string; readonly ms: number }[];
   readonly interrupted: readonly PlannedOutage[];
   readonly breakdowns: readonly Breakdown[];
@@ -267,10 +268,12 @@ export function* planMaintenance(
     isPossible: !hasObstacle && steps.every(({ stuck, stuckRoles }) => stuck.length + stuckRoles.length === 0),
     orderedBy,
     steps,
-    applications: cluster.applications.all.map((application) => ({
-      name: application.name,
-      ms: outageOf(application),
-    })),
+    applications: cluster.applications.all
+      .filter(({ name }) => !applicationsOffByDesign(cluster).has(name))
+      .map((application) => ({
+        name: application.name,
+        ms: outageOf(application),
+      })),
     interrupted,
     breakdowns,
     downAtRest,

@@ -18,6 +18,7 @@ import { providerKey, storageKeysOf, type StorageProvider } from '../../model/ne
 import { isPool } from '../../model/pools';
 import { siteOf } from '../../model/sites';
 import { reactionTimeOf } from '../../model/tiers';
+import { hasDevices, isRestricted } from '../../model/ties';
 import { dependencyKeys } from '../../model/values';
 import { isOffByDesign } from '../../run/applications';
 import { append, distinct, present, sumBy } from '../../util/arrays';
@@ -169,11 +170,11 @@ function replicaObstacles(
     (owner): owner is VirtualMachine => owner.kind === 'virtual_machine' && !isOffByDesign(cluster, owner),
   );
   const isCutOff = machines.length > 0 && losesSwitches(cluster, server, [...failed]);
-  const withLocalTpm = new Set<DataOwner>(machines.filter(({ values }) => values.virtual_tpm === 'local'));
-  const others = machines.filter((machine) => !withLocalTpm.has(machine));
+  const others = machines.filter((machine) => !isRestricted(machine));
   const starting = new Set<DataOwner>(isCutOff ? [] : replicasThatFit(cluster, server, others));
   return (owner) => {
     if (starting.has(owner) || isOffByDesign(cluster, owner)) return undefined;
-    return withLocalTpm.has(owner) ? 'local_tpm' : isCutOff ? 'cut_off' : 'memory';
+    if (owner.kind === 'virtual_machine' && isRestricted(owner)) return hasDevices(owner) ? 'devices' : 'local_tpm';
+    return isCutOff ? 'cut_off' : 'memory';
   };
 }

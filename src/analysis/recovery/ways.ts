@@ -46,7 +46,7 @@ export interface WayBack {
   readonly actions?: readonly TimedAction[] | undefined;
   readonly copy?: Copy | undefined;
   /** Why the replica does not start on its server. */
-  readonly cannotStart?: 'memory' | 'cut_off' | 'local_tpm' | undefined;
+  readonly cannotStart?: 'memory' | 'cut_off' | 'local_tpm' | 'devices' | undefined;
   /** For what follows its needs: the member that it waits for longest, and the one that loses most. */
   readonly waitsFor?: Member | undefined;
   readonly losesWith?: { readonly member: Member; readonly way: WayBack } | undefined;

@@ -5,7 +5,7 @@
 
 import type { Cluster } from '../../model/cluster';
 import { faultKinds } from '../../model/kinds';
-import { memberOutagesIn } from '../../run/applications';
+import { applicationsOffByDesign, memberOutagesIn } from '../../run/applications';
 import { dataLossIn } from '../../run/data-loss';
 import { historyOf } from '../../run/history';
 import { totalDuration } from '../../run/outages';
@@ -187,6 +187,7 @@ function affectedApplications(cluster: Cluster, run: Run, outcome: Outcome): rea
       const outages = memberOutagesIn(cluster, run)(application);
       const [subject, outage_ms] = [outages[0]?.subject, totalDuration(outages)];
       const mayLoseData = losing.has(application.name);
+      if (outages[0]?.to_ms === null && applicationsOffByDesign(cluster).has(application.name)) return [];
       return subject ? [{ subject, service: undefined, outages, outage_ms, isUnprotected: false, mayLoseData }] : [];
     })
     .sort((left, right) => (left.outage_ms === right.outage_ms ? 0 : right.outage_ms - left.outage_ms));

@@ -34,6 +34,7 @@ export function describeFailure({ fault, status }: WorstCase, scope: Scope): str
 export const replicaObstacleTexts: Readonly<Record<NonNullable<WayBack['cannotStart']>, string>> = {
   memory: 'has too little memory',
   cut_off: 'is cut off',
+  devices: 'lacks the assigned devices',
   local_tpm: 'lacks the certificates of the virtual TPM',
 };
 

@@ -91,13 +91,17 @@ function parseState(line: ParsedLine, subject: SubjectPhrase): ExpectTerm | unde
   return line.failed ? undefined : { kind: 'state', subject, state: wordOfToken(token), on };
 }
 
+const timeWords = ['always', 'within', 'at'];
+
 function parseSubject(line: ParsedLine): SubjectPhrase | undefined {
   const first = takeName(line, 'the name of an element');
   if (!first) return undefined;
   const token = peekInLine(line);
   const isKind = !first.quoted && (subjectKinds as readonly string[]).includes(first.text);
   const named = token && isWord(token) && (token.kind === 'string' || !isStateWord(token.text));
-  if (!isKind || !named) return { kind: undefined, name: first };
+  // An element can be called `application`.
+  const isTime = first.text === 'application' && token?.kind !== 'string' && timeWords.includes(token?.text ?? '');
+  if (!isKind || !named || isTime) return { kind: undefined, name: first };
   line.at += 1;
   return { kind: first, name: wordOfToken(token) };
 }

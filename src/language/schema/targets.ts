@@ -84,7 +84,7 @@ export const targetBlocks = {
         position: 3,
         defaultText: 'the same as rto',
         unknownIfAbsent: false,
-        doc: 'Longest downtime after a disaster: the loss of a disk, storage, rack, site, or the link between sites.',
+        doc: 'Longest downtime after a disaster: the loss of a disk, storage, server with files, rack, site, or the link between sites.',
       },
       disaster_rpo: {
         ...target,

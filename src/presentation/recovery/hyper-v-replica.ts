@@ -5,6 +5,7 @@ import { sources } from '../../language/sources';
 import type { Cluster } from '../../model/cluster';
 import { roleOfOwner } from '../../model/copies';
 import type { VirtualMachine } from '../../model/elements';
+import { machinesOf } from '../../model/owners';
 import type { Instruction } from '../../protocol/result';
 import { isOffByDesign } from '../../run/applications';
 import { distinct, isSameList } from '../../util/arrays';
@@ -38,8 +39,17 @@ function needsRoleList(set: ReplicaSet): boolean {
   return !isSameList(roleNames(set), namesOf(set.machines.filter(({ group }) => group !== '')));
 }
 
+/** The roles are looked up by `$names`, so that a name which the reader removes there keeps running. */
+function roleTable({ cluster, machines }: ReplicaSet): readonly string[] {
+  const entries = machines.flatMap((machine) => {
+    const role = roleOfOwner(cluster, machine);
+    return role ? `    ${literal(machine.name)} = ${literal(role.name)}` : [];
+  });
+  return ['$roleOf = @{', ...entries, '}'];
+}
+
 function findRoles(set: ReplicaSet): string {
-  return `Get-ClusterGroup | Where-Object Name -in ${needsRoleList(set) ? '$roles' : '$names'}`;
+  return `Get-ClusterGroup | Where-Object Name -in ${needsRoleList(set) ? '$roleOf[$names]' : '$names'}`;
 }
 
 function startCommands({ cluster, machines }: ReplicaSet): readonly string[] {
@@ -81,9 +91,14 @@ export function testFailoverInstructions({ server, machines }: ReplicaSet): read
 
 function keepOriginalsOff(set: ReplicaSet): Instruction {
   const hasOthers = set.machines.some(({ group }) => group === '');
+  const roles = distinct(set.machines.flatMap((machine) => roleOfOwner(set.cluster, machine) ?? []));
+  const shared = roles.filter((role) => machinesOf(role).length > 1).map(({ name }) => name);
   const outside = 'Get-VM | Where-Object { $_.Name -in $names -and -not $_.IsClustered }';
   return instruction({
     title: 'Keep the originals off',
+    ...(shared.length > 0 && {
+      warning: `This stops every virtual machine of ${formatSome(shared, maxNames)}, also those that are not listed.`,
+    }),
     text: 'Otherwise they start after the repair, and both copies run. If the commands fail or cannot be run, pull the power cords of the hosts, or block their access to the clients.',
     ...inPowerShell(hasOthers ? 'each host that runs' : 'a node that runs', [
       ...(roleNames(set).length > 0 ? [`${findRoles(set)} | Stop-ClusterGroup`] : []),
@@ -100,10 +115,7 @@ export function replicaFailoverInstructions(set: ReplicaSet): readonly Instructi
       title: 'List what is really down',
       text: `From ${server}, a broken link looks the same: ask someone at the hosts. Remove every name that still serves clients, or that ${server} has no memory for. The highest priority is first.`,
       where: 'In each window of Windows PowerShell that you use below:',
-      commands: [
-        ...assignment('$names', namesOf(machines)),
-        ...(needsRoleList(set) ? assignment('$roles', roleNames(set)) : []),
-      ],
+      commands: [...assignment('$names', namesOf(machines)), ...(needsRoleList(set) ? roleTable(set) : [])],
       expect: 'no client reaches any of these.',
     }),
     keepOriginalsOff(set),

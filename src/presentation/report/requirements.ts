@@ -23,7 +23,7 @@ export function requirementSections(cluster: Cluster): readonly ReportSection[] 
   ]);
   const head = ['Tier', 'RTO', 'RPO', 'RTO in a disaster', 'RPO in a disaster'];
   const tiers = reportSection('Tiers', {
-    lead: 'The RTO is the longest downtime, and the RPO the longest period whose data may be lost. A disaster is the loss of a disk, storage, rack, site, or the link between sites.',
+    lead: 'The RTO is the longest downtime, and the RPO the longest period whose data may be lost. A disaster is the loss of a disk, storage, server with files, rack, site, or the link between sites.',
     tables: [elementTable(head, [], cluster.tiers.all, tierCells)],
   });
   return [reportSection('Applications', { tables: [applications] }), ...(cluster.tiers.all.length > 0 ? [tiers] : [])];

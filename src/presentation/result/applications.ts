@@ -6,6 +6,7 @@ import { applicationsKeptRunning, awaitedMembers } from '../../analysis/result/a
 import { runResult } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
+import { applicationsOffByDesign } from '../../run/applications';
 import { isOfApplication } from '../../run/outages';
 import { eventOf, type Run } from '../../run/trace';
 import { distinct } from '../../util/arrays';
@@ -18,6 +19,7 @@ export function describeApplicationsAt(cluster: Cluster, run: Run, step: number)
   const now_ms = eventOf(run.events, step)?.time_ms ?? 0;
   const open = run.outages
     .filter(isOfApplication)
+    .filter(({ subject, began }) => began !== null || !applicationsOffByDesign(cluster).has(subject.name))
     .filter(({ from_ms, began, ended }) => from_ms <= now_ms && (began ?? 0) <= step && step < (ended ?? Infinity));
   if (open.length === 0) return '';
   const down = `${formatApplications(open.map(({ subject }) => subject))} ${open.length === 1 ? 'is' : 'are'} down`;

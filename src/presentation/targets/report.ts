@@ -17,8 +17,9 @@ export function targetsSection(cluster: Cluster, found: TargetsVerdict): ReportS
     })),
     list: sections
       .flatMap(({ rows }) => missedCases(rows))
-      .map((missed) =>
-        paragraph(`${missed.title}${missed.parts.length > 0 ? ` (${formatSum(missed)})` : ''}.`, missed.text),
+      .map(
+        (missed) =>
+          `${missed.title}${missed.parts.length > 0 ? ` (${formatSum(missed)})` : ''}${missed.text ? `: ${missed.text}` : '.'}`,
       ),
   });
 }

@@ -16,7 +16,6 @@ import type { Cluster } from '../../model/cluster';
 import { copiesOf } from '../../model/copies';
 import { formatDuration } from '../../model/duration';
 import { reactionTimeOf, type TierHolder } from '../../model/tiers';
-import { hasDevices } from '../../model/ties';
 import type { Assumption } from '../../protocol/assumptions';
 import { distinct } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatSome, paragraph } from '../../util/text';
@@ -121,11 +120,6 @@ export function assumptionsOfTargets(cluster: Cluster, found: TargetsVerdict): r
     (machine) =>
       machine.values.virtual_tpm !== 'off' && copiesOf(cluster, machine).some((copy) => copies.includes(copy)),
   );
-  const withDevices = cluster.virtualMachines.all.filter(
-    (machine) =>
-      hasDevices(machine) &&
-      copiesOf(cluster, machine).some((copy) => copy.kind === 'replication' && copies.includes(copy)),
-  );
   const reaction = `An administrator acts ${formatDuration(reactionTimeOf(cluster))} after a failure.`;
   return [
     ...(assumesReactionTime ? [settable(reaction, 'reaction_time', 'cluster', cluster.name)] : []),
@@ -134,9 +128,6 @@ export function assumptionsOfTargets(cluster: Cluster, found: TargetsVerdict): r
       : []),
     ...(withTpm.length > 0
       ? [assumed(`The certificates for the virtual TPM of ${formatHolders(withTpm)} are kept with the copies.`)]
-      : []),
-    ...(withDevices.length > 0
-      ? [assumed(`${formatHolders(withDevices)} can be replicated, and the replica server has the assigned devices.`)]
       : []),
     ...withoutMemory.map(({ kind, name }) =>
       settable(`${name} has enough memory for its replicas.`, 'memory', kind, name),

@@ -64,7 +64,9 @@ export function assumptionsOfFailures(
 function levelOf(outcome: Outcome): SingleFaultRow['outcome'] {
   if (allDown(outcome).length > 0 || isAnyApplicationDown(outcome)) return 'staysDown';
   if (outcome.untested) return 'notTested';
-  return outcome.interrupted.length + outcome.applications.length > 0 ? 'interrupted' : 'keepsRunning';
+  return outcome.interrupted.length > 0 || outcome.applications.some(({ isDownAnyway }) => !isDownAnyway)
+    ? 'interrupted'
+    : 'keepsRunning';
 }
 
 /** Returns `SQL stays down`, of the services that are down even without the fault; empty if there are none. */
@@ -186,6 +188,7 @@ const levels: readonly SingleFaultRow['outcome'][] = ['staysDown', 'notTested', 
 
 function describeCase(effect: ApplicationCase | undefined): string {
   if (!effect) return 'No outage';
+  if (effect.isDownAnyway) return 'Down even without a failure';
   return `${effect.isAfterSettling ? 'After rebalancing: ' : ''}${describeApplications([effect]) || 'No outage'}${effect.mayLoseData ? '; data may be lost' : ''}`;
 }
 

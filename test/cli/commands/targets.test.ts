@@ -75,17 +75,16 @@ describe('hacluster targets', () => {
   it.each([
     ['replication', true],
     ['backup', false],
-  ])('assumes devices on the destination of a %s: %s', async (kind, isAssumed) => {
+  ])('misses the assigned devices at the destination of a %s: %s', async (kind, isMissed) => {
     const text = shop(
-      `tier T { rto = 1d }\n${kind} Copy { destination = NAS }`,
+      `tier T { disaster_rto = 1d }\n${kind} Copy { destination = NAS }`,
       'tier = T  protected_by = [Copy]',
       'assigned_devices = ["GPU"]',
     )
       .replace('2022', '2025')
       .replaceAll('128GB', '$&  devices = ["GPU"]');
     const { stdout } = await run(['targets', '-'], text);
-    expect(stdout).toContain('The last copy of Copy');
-    expect(stdout.includes('the replica server has the assigned devices')).toBe(isAssumed);
+    expect(/lacks\s+the\s+assigned\s+devices/.test(stdout)).toBe(isMissed);
   });
 
   it('gives an example that works if nothing has a tier', async () => {

@@ -57,7 +57,11 @@ describe('the runbook', () => {
     ],
     ['restores by priority', office, /Restore SQL\.[^]*Restore ERP and FILES\. Leave out ERP if [^]*Restore PRINT\./],
     ['refers to the copies', office, /Repair site Main\. See “Fail over to the replicas on STANDBY” and “Restore/],
-    ['lists roles with other names', office.replace('group ERP', 'group Books'), /\$roles = @\('SQL', 'Books'\)/],
+    [
+      'lists roles with other names',
+      office.replace('group ERP', 'group Books'),
+      /\$roleOf = @\{\n +'SQL' = 'SQL'\n +'ERP' = 'Books'[^]*-in \$roleOf\[\$names\]/,
+    ],
     ['does not start what is off', office.replace('memory = 16GB', '$&  state = off'), /\$staysOff = @\('ERP'\)/],
     ['covers a pool', pool, /\| Storage Array.* \| SQL and ERP are back/],
     [

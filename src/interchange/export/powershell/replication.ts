@@ -76,7 +76,8 @@ function Add-Replication([string] $Server, [int] $Seconds, [string[]] $Names) {
         }
         $state = { [string] (Find-Machine $name).ReplicationState }
         Step "Replicate $name to $Server" { '', 'Disabled' -notcontains (& $state) } {
-            Enable-VMReplication -VM (Find-Machine $name) -ReplicaServerName $Server -ReplicaServerPort 80 -AuthenticationType Kerberos ${option} -AutoResynchronizeEnabled $true -AutoResynchronizeIntervalStart '00:00:00' -AutoResynchronizeIntervalEnd '23:59:59'
+            $resync = @{ AutoResynchronizeEnabled = $true; AutoResynchronizeIntervalStart = '00:00:00'; AutoResynchronizeIntervalEnd = '23:59:59' }
+            Enable-VMReplication -VM (Find-Machine $name) -ReplicaServerName $Server -ReplicaServerPort 80 -AuthenticationType Kerberos ${option} @resync
         }
         Step "Send the first copy of $name" { '', 'Disabled', 'ReadyForInitialReplication' -notcontains (& $state) } {
             Start-VMInitialReplication -VM (Find-Machine $name)
