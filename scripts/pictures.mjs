@@ -89,14 +89,19 @@ const windows = {
     await (await fail(page, 'LAB-02', 'Fails over')).locator('.candidates').waitFor();
   },
   'media/readme/finding': async (page) => {
-    await page.setViewportSize({ width: 1100, height: 460 });
+    await page.setViewportSize({ width: 1100, height: 600 });
     await openFile(page, 'lab.hacluster');
     await repeatUntil(
       () => runCommand(page, 'Go to Next Problem (Error, Warning, Info)'),
       page.locator('.marker-widget'),
     );
+    // The menu would cover the message.
+    await page.keyboard.press('Escape');
+    await runCommand(page, 'Problems: Focus on Problems View');
+    await page.keyboard.press('Control+b');
+    await runCommand(page, 'View: Focus Active Editor Group');
     await page.keyboard.press('Control+.');
-    await page.locator('.action-widget').waitFor();
+    await page.locator('.action-widget').first().waitFor();
   },
   'docs/images/new-design': async (page) => {
     await fromSideBar(page, 'New Design…');

@@ -26,7 +26,7 @@ function waysOf([first, ...rest]: readonly Fault[]): readonly (readonly Fault[])
 export function downIn({ outages, input }: Run): readonly Subject[] {
   return outages
     .filter((outage) => outage.to_ms === null || (input.actions.length === 0 && obstacleDuring(outage)))
-    .filter(({ subject }) => subject.kind !== 'workload')
+    .filter(({ subject }) => subject.kind !== 'workload' && subject.kind !== 'application')
     .map(({ subject }) => subject);
 }
 

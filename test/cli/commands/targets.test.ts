@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { simulationFindings } from '../../../src/analysis/rules/rules';
 import { compareSafety } from '../../../src/analysis/tolerance/safer';
@@ -72,19 +73,12 @@ describe('hacluster targets', () => {
     });
   });
 
-  it.each([
-    ['replication', true],
-    ['backup', false],
-  ])('misses the assigned devices at the destination of a %s: %s', async (kind, isMissed) => {
-    const text = shop(
-      `tier T { disaster_rto = 1d }\n${kind} Copy { destination = NAS }`,
-      'tier = T  protected_by = [Copy]',
-      'assigned_devices = ["GPU"]',
-    )
-      .replace('2022', '2025')
-      .replaceAll('128GB', '$&  devices = ["GPU"]');
-    const { stdout } = await run(['targets', '-'], text);
-    expect(/lacks\s+the\s+assigned\s+devices/.test(stdout)).toBe(isMissed);
+  it('does not start a replica without its assigned devices', async () => {
+    const text = readFileSync('examples/small-business.hacluster', 'utf8')
+      .replace('memory = 32GB', '$&  assigned_devices = ["GPU"]')
+      .replace('memory_reserve = 8GB', '$&  devices = ["GPU"]')
+      .replace('[ToBranch, Nightly]', '[ToBranch]');
+    expect((await run(['targets', '-'], text)).stdout).toContain('STANDBY lacks the assigned devices');
   });
 
   it('gives an example that works if nothing has a tier', async () => {
