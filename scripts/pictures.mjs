@@ -37,7 +37,7 @@ const machines = Array.from({ length: 60 }, (_, index) => {
 const example = (name) => readFileSync(inProject(`examples/${name}.hacluster`), 'utf8');
 const withMistake = example('three-node-lab').replace(/ *shared_volume *= true\n/, '');
 const designs = {
-  'lab.hacluster': withMistake,
+  'draft.hacluster': withMistake,
   'office.hacluster': example('small-business').replace(/(protected_by *= \[)\w+, /g, '$1'),
   [inventory]: ['VM,Powerstate,CPUs,Memory,Provisioned MiB,Cluster', ...machines, ''].join('\n'),
 };
@@ -90,7 +90,7 @@ const windows = {
   },
   'media/readme/finding': async (page) => {
     await page.setViewportSize({ width: 1100, height: 600 });
-    await openFile(page, 'lab.hacluster');
+    await openFile(page, 'draft.hacluster');
     await repeatUntil(
       () => runCommand(page, 'Go to Next Problem (Error, Warning, Info)'),
       page.locator('.marker-widget'),
