@@ -126,9 +126,9 @@ describe('the first failover of a new user', function () {
     await window().page.setViewportSize({ width, height: 900 });
     await until('the new width of the diagram', now, (after) => after !== before);
   };
-  /** Goes to a finding, wherever it is in the list. @param {RegExp} words */
-  const goToFinding = async (words) => {
-    await found([words]);
+  /** Goes to a finding, wherever it is in the list. @param {RegExp} words @param {RegExp[]} others */
+  const goToFinding = async (words, ...others) => {
+    await found([words, ...others]);
     const row = window().page.locator('.markers-panel .monaco-list-row', { hasText: words }).first();
     // A note that comes late moves the rows, and the click may meet another one.
     await until('the finding to be selected', async () => {
@@ -191,7 +191,7 @@ describe('the first failover of a new user', function () {
 
   it('offers the declared disks for a path that is on none of them', async () => {
     const { page } = window();
-    await goToFinding(/no disk is Cluster Shared Volume/);
+    await goToFinding(/no disk is Cluster Shared Volume/, /This expectation fails: VM-12/);
     await applyFix(page, String.raw`Change to C:\ClusterStorage\Volume1`);
     await nothingElseFound();
   });
