@@ -1,7 +1,7 @@
 /** Who may lose data in a run, and the verdict on `expect no data loss`. */
 import { cachedByMember, type Member, needOfMember } from '../model/applications';
 import type { Cluster } from '../model/cluster';
-import { type DataOwner } from '../model/copies';
+import type { DataOwner } from '../model/copies';
 import { allGroups } from '../model/guest-clusters';
 import { type ChangedReplicaState, DestroyedData, isDataPlaceUnknown } from '../model/needs/data';
 import type { FailingElement } from '../model/needs/failures';

@@ -324,7 +324,7 @@ const convergences: readonly Convergence[] = [
 describe('worked examples of an NLB cluster that converges', () => {
   it.each(convergences)('9.3: $says', ({ lines, until_ms, converged }) => {
     const { events } = runOf(clusterOf(web), lines, until_ms);
-    const told = events.flatMap(({ time_ms, details }) => (details?.hosts ? [[time_ms, details['hosts']]] : []));
+    const told = events.flatMap(({ time_ms, details }) => (details?.hosts ? [[time_ms, details.hosts]] : []));
     expect(told).toEqual(converged.map(([time_ms, ...hosts]) => [time_ms, hosts]));
   });
 });

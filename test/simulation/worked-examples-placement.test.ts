@@ -319,7 +319,7 @@ describe('the details of a placement decision', () => {
   it('show the conflicting groups and the status of group and resources', () => {
     const cluster = clusterOf(pair('cluster_enforced_anti_affinity = true', 2).join('\n'));
     const run = runOf(cluster, ['0s fail node HV-01']);
-    expect(lastPlacement(run)?.['candidates']).toMatchObject([
+    expect(lastPlacement(run)?.candidates).toMatchObject([
       { node: 'HV-01', rejected_by: 'down' },
       { node: 'HV-02', rejected_by: 'affinity' },
     ]);
@@ -331,7 +331,7 @@ describe('the details of a placement decision', () => {
 
   it('show a node that is skipped for one without a group of the class', () => {
     const run = runOf(clusterOf(pair('', 3).join('\n')), ['0s fail node HV-01']);
-    expect(lastPlacement(run)?.['candidates']).toMatchObject([
+    expect(lastPlacement(run)?.candidates).toMatchObject([
       { node: 'HV-01', rejected_by: 'down' },
       { node: 'HV-02', rejected_by: 'affinity' },
       { node: 'HV-03', chosen: true },

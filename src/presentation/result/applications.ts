@@ -94,7 +94,7 @@ export function leadWithApplications(
   const who = names.length === 1 && but + loss === '' ? 'It' : names[0];
   const isSameLength = affected.length > 1 && affected[0]?.outage_ms === longest?.outage_ms;
   const addsNothing = isRed
-    ? but !== '' && isClusterRunning && !recovery && (down.length === 1 || reservation === services.headline)
+    ? but !== '' && isClusterRunning && !recovery
     : affected.length === 0 || isSameLength || reservation !== undefined;
   const sentences = [
     longest && `${who ?? ''} ${describeOutageReason(run, longest, reasonOf(longest))}.`,

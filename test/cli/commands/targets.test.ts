@@ -6,7 +6,6 @@ import { designsVerdict } from '../../../src/presentation/compare-designs';
 import { designsView } from '../../../src/presentation/compare-table';
 import { simulateSingleFaults } from '../../../src/presentation/overview';
 import { runToEnd } from '../../../src/util/slices';
-import { shop } from '../../checks/shop';
 import { clusterOf, designOf } from '../../support/design';
 import { tiered, tieredDesign } from '../../support/tiered-design';
 import { run } from '../run';
