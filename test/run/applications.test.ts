@@ -72,6 +72,8 @@ it.each<readonly [keyof typeof designs, string, string, boolean]>([
   ['remote', cut, 'no outage of L', true],
   ['remote', cut, 'R serving at 10m', false],
   ['remote', `${cut}; at 5m connect site Dock to site Hill`, 'R serving at 10m', true],
+  ['remote', 'at 0s partition [D1, D2] from [H1, H2]', 'R serving at 10m', false],
+  ['remote', 'at 0s partition [D1, D2, H1] from [H2]', 'no outage of R', true],
   ['keyword', 'at 0s fail node A', 'no outage of application always', true],
   ['unnamed', 'at 0s fail disk One', 'no data loss of Old', false],
   ['unnamed', 'at 0s fail node A', 'no data loss of Old', false],
