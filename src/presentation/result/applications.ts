@@ -93,8 +93,9 @@ export function leadWithApplications(
 
   const who = names.length === 1 && but + loss === '' ? 'It' : names[0];
   const isSameLength = affected.length > 1 && affected[0]?.outage_ms === longest?.outage_ms;
+  // The reservation names one service and counts more; the headline of the services names up to two.
   const addsNothing = isRed
-    ? but !== '' && isClusterRunning && !recovery
+    ? but !== '' && isClusterRunning && !recovery && down.length !== 2
     : affected.length === 0 || isSameLength || reservation !== undefined;
   const sentences = [
     longest && `${who ?? ''} ${describeOutageReason(run, longest, reasonOf(longest))}.`,
