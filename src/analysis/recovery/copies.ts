@@ -160,7 +160,7 @@ export function waysFromCopies(
   return new Map([...waiting, ...ways]);
 }
 
-/** Returns a function that tells why a replica does not start on a server. One that is off by design need not. */
+/** Returns a function that says why a replica does not start on a server. One that is off by design need not. */
 function replicaObstacles(
   { cluster, failed }: DestroyedData,
   server: Server,

@@ -53,7 +53,7 @@ function failuresOfKind({ onceStarted }: Safety, kind: FaultKind): readonly Sing
   return onceStarted.filter(({ fault }) => fault.kind === kind);
 }
 
-/** The failures that keep an application down are counted, so that an element of another name is no difference. */
+/** The failures that keep an application down are counted, so that renaming an element changes nothing. */
 function outagesOfApplication(
   service: Application,
   kind: FaultKind,
