@@ -4,10 +4,16 @@ import type { Block } from '../language/tree';
 import type { Cluster } from '../model/cluster';
 import type { Scenario } from '../model/elements';
 import { inputOfScenario, problemsOfInput, type RunInput } from '../run/input';
-import type { ExpectationVerdict } from '../run/outcome';
 import { candidatesOf, type PlacementHistory } from '../run/placements';
 import { declaredSubjects, findSubject, type DeclaredSubject } from '../run/subjects';
-import { causesOf, type Run, type Subject, type SubjectKind, type TraceEvent } from '../run/trace';
+import {
+  type ExpectationVerdict,
+  causesOf,
+  type Run,
+  type Subject,
+  type SubjectKind,
+  type TraceEvent,
+} from '../run/trace';
 import { simulateInSlices, type RunProgress } from '../simulation/simulate';
 import { memoize } from '../util/memoize';
 import { runToEnd } from '../util/slices';

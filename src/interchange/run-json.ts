@@ -7,10 +7,18 @@ import type { Range } from '../language/span';
 import type { Cluster } from '../model/cluster';
 import type { GuestCluster } from '../model/elements';
 import { membersOf } from '../model/guest-clusters';
-import type { ExpectationVerdict } from '../run/outcome';
 import { placementDetailsOf } from '../run/placements';
 import { endState, type ClusterState } from '../run/state';
-import type { Outage, Run, StateProperty, StateValue, Subject, SubjectKind, TraceEvent } from '../run/trace';
+import type {
+  ExpectationVerdict,
+  Outage,
+  Run,
+  StateProperty,
+  StateValue,
+  Subject,
+  SubjectKind,
+  TraceEvent,
+} from '../run/trace';
 
 /** Properties of a subject that have a value, by name. */
 type Properties = Readonly<Record<string, StateValue>>;

@@ -1,6 +1,5 @@
 /** Checks the expectations of a scenario against a run. */
 
-import type { Place } from '../language/declaration';
 import type { ExpectTerm, ExpectTime } from '../language/tree';
 import type { Cluster } from '../model/cluster';
 import { durationOf, formatRounded } from '../model/duration';
@@ -23,23 +22,7 @@ import {
   locationOfSubject,
   stateOf,
 } from './subjects';
-import { subjectOf, type StateValue, type Subject } from './trace';
-
-export interface ExpectationVerdict {
-  readonly text: string;
-  readonly place: Place;
-  readonly passed: boolean;
-  /** The state that was found instead, or the time at which the expectation came true. */
-  readonly detail: string;
-  /** Simulated time in ms from which the verdict could not change any more. */
-  readonly settled_ms: number;
-  /** It held for a time, but did not last until the end of its period. */
-  readonly lapsed?: true;
-  /** The first of those that fail an expectation about all services. */
-  readonly firstDown?: Subject;
-  /** Names an outage despite which it passed: one before the time from which it counts, or one that the cluster does not report. */
-  readonly note?: string;
-}
+import { type ExpectationVerdict, subjectOf, type StateValue, type Subject } from './trace';
 
 /** A condition on a state, and a description of what was found. */
 interface Claim {

@@ -1,9 +1,9 @@
 /** A run and its events, as everyone outside the simulation reads them. */
 
+import type { Place } from '../language/declaration';
 import type { kindsWithState } from '../model/kinds';
 import type { EventCode } from './event-codes';
 import type { RunInput, TimedAction } from './input';
-import type { ExpectationVerdict } from './outcome';
 import type { PlacementRecord } from './placements';
 import type { ClusterState } from './state';
 import type { Wait } from './waits';
@@ -243,4 +243,20 @@ export interface Run {
   readonly waiting: readonly string[];
   /** Whether the run was cut off because it had too many events. */
   readonly bounded: boolean;
+}
+
+export interface ExpectationVerdict {
+  readonly text: string;
+  readonly place: Place;
+  readonly passed: boolean;
+  /** The state that was found instead, or the time at which the expectation came true. */
+  readonly detail: string;
+  /** Simulated time in ms from which the verdict could not change any more. */
+  readonly settled_ms: number;
+  /** It held for a time, but did not last until the end of its period. */
+  readonly lapsed?: true;
+  /** The first of those that fail an expectation about all services. */
+  readonly firstDown?: Subject;
+  /** Names an outage despite which it passed: one before the time from which it counts, or one that the cluster does not report. */
+  readonly note?: string;
 }

@@ -147,7 +147,12 @@ const calls: readonly (readonly [readonly string[], number, RegExp, RegExp?])[] 
   [['graph', large, '--view', 'placement', '--format', 'svg', '--cards'], 0, /^<svg [^]*VM1500[^]*<\/svg>\s*$/],
   [['graph', large, '--view', 'placement', '--format', 'json'], 0, /VM1500/],
   [['graph', large, '--view', 'dependencies', '--format', 'svg', '--show', 'vm77'], 0, /^<svg (?![^]*VM1)[^]*VM77/],
-  [['graph', sound, '--view', 'dependencies', '--format', 'svg', '--show', 'Nope'], 2, /^$/, /no application or role/],
+  [
+    ['graph', sound, '--view', 'dependencies', '--format', 'svg', '--show', 'Nope'],
+    2,
+    /^$/,
+    /not an application or a role/,
+  ],
   [['graph', sound, '--view', 'storage', '--show', 'VM1'], 2, /^$/, /--view dependencies/],
   [['graph', part, '--view', 'storage'], 1, /missing-attribute/],
   [['graph', sound, '--view', 'storage', '--after', 'fail node HostC'], 2, /^$/, /HostC/],

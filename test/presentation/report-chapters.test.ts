@@ -100,7 +100,7 @@ describe('the chapters of the report', () => {
 describe('the written report', () => {
   it('has four diagrams and the date, and keeps figures on one line', async () => {
     const html = await htmlOf(clinic);
-    expect(html.match(/class="picture"/g)).toHaveLength(4);
+    expect(html.match(/class="image"/g)).toHaveLength(4);
     expect(html).toContain('Date</span>2026-12-20');
     expect(html).toContain('5\u00a0min\u00a041\u00a0s');
   });

@@ -76,7 +76,7 @@ export function formatAny(kinds: readonly FaultKind[], count = 1): string {
 /** The phrase after a fault that is only a problem once the load balancer has changed the placement. */
 export const afterSettling = 'after the cluster has redistributed its roles';
 
-/** What can be said of services, in the singular and in the plural. */
+/** Statements about services, in the singular and in the plural. */
 const predicates = {
   running: ['keeps running', 'keep running'],
   untested: ['is not tested', 'are not tested'],

@@ -1,4 +1,4 @@
-/** The ways back from Hyper-V replicas and backups. They are outside the cluster, so they are calculated and not simulated. */
+/** The recovery options from Hyper-V replicas and backups. They are outside the cluster, so they are calculated and not simulated. */
 import { losesSwitches } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import {
@@ -25,7 +25,7 @@ import { append, distinct, present, sumBy } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
 import type { Fault } from '../failures/faults';
 import { repairTimeOf } from './timed-runs';
-import { type DowntimePart, endless, type MissingFact, sumOfFigures, type WayBack, withMissing } from './ways';
+import { type DowntimePart, endless, type MissingFact, sumOfFigures, type RecoveryOption, withMissing } from './option';
 
 /** Returns the time in ms that the longest chain of dependencies in a role needs to come online. */
 function startTimeOfRole({ resources }: Group): number {
@@ -109,14 +109,14 @@ function restoresFrom(
 }
 
 /**
- * Returns the ways back from their copies for all that stay down after some faults, or are off. They share the memory of
+ * Returns the recovery options from their copies for all that stay down after some faults, or are off. They share the memory of
  * a replica server, and the speed of a restore.
  */
-export function waysFromCopies(
+export function optionsFromCopies(
   cluster: Cluster,
   faults: readonly Fault[],
   owners: readonly DataOwner[],
-): ReadonlyMap<DataOwner, readonly WayBack[]> {
+): ReadonlyMap<DataOwner, readonly RecoveryOption[]> {
   const destroyed = new DestroyedData(cluster, faults);
   const all: readonly Copy[] = [...cluster.replications.all, ...cluster.backups.all];
   const left = new Map(
@@ -126,13 +126,13 @@ export function waysFromCopies(
   for (const owner of owners)
     for (const copy of copiesOf(cluster, owner)) if (left.has(copy)) append(users, copy, owner);
   const reaction: DowntimePart = { kind: 'reaction', ms: reactionTimeOf(cluster) };
-  const wayFrom = (copy: Copy, parts: readonly DowntimePart[]): WayBack =>
+  const optionFrom = (copy: Copy, parts: readonly DowntimePart[]): RecoveryOption =>
     withMissing(
-      { way: copy.kind, downtime: sumOfFigures(parts), dataLoss: { ms: intervalOf(cluster, copy) }, parts, copy },
+      { method: copy.kind, downtime: sumOfFigures(parts), dataLoss: { ms: intervalOf(cluster, copy) }, parts, copy },
       left.get(copy)?.missing,
     );
 
-  const [ways, waiting] = [new Map<DataOwner, WayBack[]>(), new Map<DataOwner, WayBack[]>()];
+  const [options, waiting] = [new Map<DataOwner, RecoveryOption[]>(), new Map<DataOwner, RecoveryOption[]>()];
   for (const server of cluster.servers.all) {
     const replications = cluster.replications.all.filter((copy) => destinationOf(cluster, copy) === server);
     const obstacleOf = replicaObstacles(
@@ -143,21 +143,25 @@ export function waysFromCopies(
     for (const copy of replications)
       for (const owner of users.get(copy) ?? []) {
         const cannotStart = obstacleOf(owner);
-        if (!cannotStart) append(ways, owner, wayFrom(copy, [reaction, startOf(owner)]));
+        if (!cannotStart) append(options, owner, optionFrom(copy, [reaction, startOf(owner)]));
         else if (destroyed.includes(owner))
-          append(waiting, owner, { ...wayFrom(copy, []), downtime: endless, cannotStart });
+          append(waiting, owner, { ...optionFrom(copy, []), downtime: endless, cannotStart });
       }
   }
 
   const repair: DowntimePart = { kind: 'repair', ...repairTimeOf(cluster, faults) };
   const hasReplica = (owner: DataOwner): boolean =>
-    ways.get(owner)?.some(({ way, downtime }) => way === 'replication' && !downtime.missing) === true;
+    options.get(owner)?.some(({ method, downtime }) => method === 'replication' && !downtime.missing) === true;
   for (const backup of cluster.backups.all) {
     const restored = users.get(backup)?.filter((owner) => !hasReplica(owner) && destroyed.includes(owner)) ?? [];
     for (const [owner, restore] of restoresFrom(cluster, backup, restored))
-      append(ways, owner, wayFrom(backup, [repair.ms >= reaction.ms ? repair : reaction, restore, startOf(owner)]));
+      append(
+        options,
+        owner,
+        optionFrom(backup, [repair.ms >= reaction.ms ? repair : reaction, restore, startOf(owner)]),
+      );
   }
-  return new Map([...waiting, ...ways]);
+  return new Map([...waiting, ...options]);
 }
 
 /** Returns a function that says why a replica does not start on a server. One that is off by design need not. */
@@ -165,7 +169,7 @@ function replicaObstacles(
   { cluster, failed }: DestroyedData,
   server: Server,
   owners: readonly DataOwner[],
-): (owner: DataOwner) => WayBack['cannotStart'] {
+): (owner: DataOwner) => RecoveryOption['cannotStart'] {
   const machines = distinct(owners).filter(
     (owner): owner is VirtualMachine => owner.kind === 'virtual_machine' && !isOffByDesign(cluster, owner),
   );

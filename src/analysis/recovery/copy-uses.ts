@@ -1,4 +1,4 @@
-/** Who comes back from which copy after a failure: the ways that the targets count, grouped for results and runbooks. */
+/** Who comes back from which copy after a failure: the options that the targets count, grouped for results and runbooks. */
 import type { Cluster } from '../../model/cluster';
 import { dataOwnersOf } from '../../model/copies';
 import type { TierHolder } from '../../model/tiers';
@@ -12,14 +12,14 @@ import { simulatorOf } from '../result/result';
 import { scopeOf, strictestTargets } from '../targets/targets';
 import type { Recovery } from './recovery';
 import { failuresInEffect, keyOfAction } from './repairs';
-import { later, rankOf, type WayBack } from './ways';
-import { WaysBack } from './ways-back';
+import { later, rankOf, type RecoveryOption } from './option';
+import { RecoveryOptions } from './options';
 
 /** Applications, or virtual machines and roles, that come back together. */
 export interface CopyUse {
   readonly members: readonly TierHolder[];
   /** That of the last one. It has no copy if none is left. */
-  readonly way: WayBack;
+  readonly option: RecoveryOption;
 }
 
 export function hasCopies({ replications, backups }: Cluster): boolean {
@@ -27,7 +27,7 @@ export function hasCopies({ replications, backups }: Cluster): boolean {
 }
 
 /** Equal for virtual machines and roles that differ only in the time that they need to start. */
-function keyOfUse(member: TierHolder, { copy, cannotStart, parts, downtime, dataLoss }: WayBack): string {
+function keyOfUse(member: TierHolder, { copy, cannotStart, parts, downtime, dataLoss }: RecoveryOption): string {
   const times = member.kind === 'application' ? downtime.ms : parts.map(({ kind, ms }) => kind !== 'start' && ms);
   return JSON.stringify([copy?.kind, copy?.key, cannotStart, times, downtime.missing?.kind, dataLoss.ms]);
 }
@@ -41,15 +41,18 @@ export function copyUsesAfter(
   const { cluster } = simulator;
   const scope = outcome.faults.some((fault) => scopeOf(cluster, fault) === 'disaster') ? 'disaster' : 'component';
   const targets = strictestTargets(cluster, scope);
-  const ways = new WaysBack(simulator, outcome, recovery, { scope, targetsOf: (owner) => targets.get(owner) });
+  const options = new RecoveryOptions(simulator, outcome, recovery, {
+    scope,
+    targetsOf: (owner) => targets.get(owner),
+  });
   const isListed = (member: TierHolder): boolean =>
-    ways.of(member).way === 'unrecoverable'
-      ? member.kind !== 'application' && !ways.of(member).waitsFor
-      : ways.of(member).copy !== undefined && !isOffByDesign(cluster, member);
+    options.of(member).method === 'unrecoverable'
+      ? member.kind !== 'application' && !options.of(member).waitsFor
+      : options.of(member).copy !== undefined && !isOffByDesign(cluster, member);
   return [cluster.applications.all, dataOwnersOf(cluster)].flatMap((all: readonly TierHolder[]) =>
-    [...groupBy(all.filter(isListed), (member) => keyOfUse(member, ways.of(member))).values()]
-      .map((members) => ({ members, way: members.map((member) => ways.of(member)).reduce(later) }))
-      .toSorted((left, right) => rankOf(left.way, 'downtime') - rankOf(right.way, 'downtime')),
+    [...groupBy(all.filter(isListed), (member) => keyOfUse(member, options.of(member))).values()]
+      .map((members) => ({ members, option: members.map((member) => options.of(member)).reduce(later) }))
+      .toSorted((left, right) => rankOf(left.option, 'downtime') - rankOf(right.option, 'downtime')),
   );
 }
 

@@ -12,7 +12,7 @@ import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
 import { onlyLackHardware } from '../tolerance/recoverable';
 import { findRecoveryFrom, preferPlanned, type Recovery, servicesDownIn } from './recovery';
 import { interventionAction } from './steps';
-import { type Figure, largestFigure } from './ways';
+import { type Figure, largestFigure } from './option';
 
 /** Returns the stated `mttr` of the slowest of some faults. A disk without one has that of its storage. */
 export function repairTimeOf(cluster: Cluster, faults: readonly Fault[]): Figure {

@@ -206,10 +206,13 @@ function newCopy(design: Design, kind: Copy['kind'], needed: readonly DataOwner[
 }
 
 /** States a better figure for one term of the downtime, shorter by all that is too much. */
-export function shorterParts(cluster: Cluster, { downtime: { way, fault }, targets }: TargetResult): readonly Remedy[] {
-  const excess = way.downtime.ms - targets.rto_ms;
+export function shorterParts(
+  cluster: Cluster,
+  { downtime: { option, fault }, targets }: TargetResult,
+): readonly Remedy[] {
+  const excess = option.downtime.ms - targets.rto_ms;
   if (!(excess > 0 && excess < Infinity)) return [];
-  return way.parts.flatMap(({ kind, ms }): readonly Remedy[] => {
+  return option.parts.flatMap(({ kind, ms }): readonly Remedy[] => {
     const within = (
       at: BlockAt | undefined,
       attribute: string,
@@ -238,11 +241,11 @@ export function shorterParts(cluster: Cluster, { downtime: { way, fault }, targe
         'That needs spare hardware or a service contract.',
         h,
       );
-    if (kind !== 'restore' || way.copy?.kind !== 'backup') return [];
+    if (kind !== 'restore' || option.copy?.kind !== 'backup') return [];
     const {
       name,
       values: { restore_speed = Infinity },
-    } = way.copy;
+    } = option.copy;
     const speed = usualSpeeds.find((usual) => (ms * restore_speed) / usual <= ms - excess);
     const price = 'The backup server, the network and the storage all have to reach that.';
     return speed
@@ -250,7 +253,7 @@ export function shorterParts(cluster: Cluster, { downtime: { way, fault }, targe
           remedy(
             `Restore from ${name} at ${speed / 1000} Gbps`,
             price,
-            withValues(way.copy, { restore_speed: writeSpeed(speed) }),
+            withValues(option.copy, { restore_speed: writeSpeed(speed) }),
           ),
         ]
       : [];
@@ -279,7 +282,7 @@ export function relaxedTargets(results: SomeResults): Remedy | undefined {
   const missed = figureNames
     .filter((figure) => first[figure].status !== 'met')
     .map((figure) => {
-      const { ms, missing } = largestOf(results, figure)[figure].way[figure];
+      const { ms, missing } = largestOf(results, figure)[figure].option[figure];
       const step = ms > 2 * h ? h : m;
       return { target: targetNames[figure], ms: missing ? Infinity : Math.ceil(ms / step) * step };
     });

@@ -4,7 +4,7 @@ import { tierHoldersOf } from '../../model/tiers';
 import { groupBy } from '../../util/arrays';
 import type { FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
-import { type WayBack, type MissingFact, rankOf, targetStatuses } from '../recovery/ways';
+import { type RecoveryOption, type MissingFact, rankOf, targetStatuses } from '../recovery/option';
 import { checkTargets, type TargetsVerdict, type TargetResult } from './targets';
 
 export const figureNames = ['downtime', 'dataLoss'] as const;
@@ -43,19 +43,19 @@ export function decidingFigure({ status, downtime }: TargetResult): FigureName {
 
 /** Returns the result with the largest figure; of equal ones the first. */
 export function largestOf(results: SomeResults, figure: FigureName): TargetResult {
-  const rank = (result: TargetResult): number => rankOf(result[figure].way, figure);
+  const rank = (result: TargetResult): number => rankOf(result[figure].option, figure);
   return results.reduce((largest, result) => (rank(result) > rank(largest) ? result : largest));
 }
 
 /** Is equal for figures that have the same status for the same kind of reason. */
 export function causeKey(result: TargetResult, figure: FigureName): string {
-  const { status, way, fault } = result[figure];
+  const { status, option, fault } = result[figure];
   if (status === 'met') return status;
-  const { ms, missing } = way[figure];
+  const { ms, missing } = option[figure];
   return [
     status,
     missing?.kind,
-    status !== 'unknown' && [way.way, way.cannotStart, ms === Infinity, fault?.kind],
+    status !== 'unknown' && [option.method, option.cannotStart, ms === Infinity, fault?.kind],
   ].join();
 }
 
@@ -73,10 +73,10 @@ export function alikeResults(results: readonly TargetResult[]): readonly SomeRes
 
 /** Returns each fact once that a figure lacks whose target is not met. */
 export function missingFactsOf(results: readonly TargetResult[]): readonly MissingFact[] {
-  const factsOf = (way: WayBack, figure: FigureName): readonly MissingFact[] =>
-    [way[figure], ...(figure === 'downtime' ? way.parts : [])].flatMap(({ missing }) => missing ?? []);
+  const factsOf = (option: RecoveryOption, figure: FigureName): readonly MissingFact[] =>
+    [option[figure], ...(figure === 'downtime' ? option.parts : [])].flatMap(({ missing }) => missing ?? []);
   const all = results.flatMap((result) =>
-    figureNames.flatMap((figure) => (result[figure].status === 'met' ? [] : factsOf(result[figure].way, figure))),
+    figureNames.flatMap((figure) => (result[figure].status === 'met' ? [] : factsOf(result[figure].option, figure))),
   );
   const subjectOf = (fact: MissingFact): unknown =>
     'element' in fact ? fact.element : 'untested' in fact ? fact.untested : fact.faultKind;

@@ -6,7 +6,7 @@ import { createDesignReader, type Design } from '../../model/design';
 import { unique } from '../../util/arrays';
 import { FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
-import { rankOf, targetStatuses } from '../recovery/ways';
+import { rankOf, targetStatuses } from '../recovery/option';
 import { HarmFinder } from '../remedies/harm';
 import { remediesToTry } from '../remedies/remedies';
 import type { Remedy } from '../remedies/remedy';
@@ -39,7 +39,7 @@ function isWorse(before: TargetResult, after: TargetResult | undefined): boolean
   if (!after) return true;
   return figureNames.some((figure) => {
     const hasGrown =
-      after[figure].status !== 'met' && rankOf(after[figure].way, figure) > rankOf(before[figure].way, figure);
+      after[figure].status !== 'met' && rankOf(after[figure].option, figure) > rankOf(before[figure].option, figure);
     return (gainOf(before, after, figure) || -Number(hasGrown)) < 0;
   });
 }
@@ -47,16 +47,18 @@ function isWorse(before: TargetResult, after: TargetResult | undefined): boolean
 function effectOf(results: SomeResults): TargetRemedy['effect'] {
   if (results.every(({ status }) => status === 'met')) return 'meets';
   const isOpen = (result: TargetResult, figure: FigureName): boolean =>
-    ['met', 'unknown'].includes(result[figure].status) || result[figure].way[figure].missing?.kind === 'mttr';
+    ['met', 'unknown'].includes(result[figure].status) || result[figure].option[figure].missing?.kind === 'mttr';
   return results.every((result) => figureNames.every((figure) => isOpen(result, figure))) ? 'may_meet' : 'helps';
 }
 
 /** Settings come before hardware, and both before figures that are only stated. No change of the failover brings destroyed data back. */
 function candidatesFor(design: Design, findings: readonly Finding[], missed: SomeResults): readonly TargetChange[] {
   const slowest = largestOf(missed, 'downtime');
-  const { way, actions } = slowest.downtime;
+  const { option, actions } = slowest.downtime;
   const run =
-    way.way === 'unrecoverable' || way.way === 'backup' ? undefined : new FailureSimulator(design.cluster).run(actions);
+    option.method === 'unrecoverable' || option.method === 'backup'
+      ? undefined
+      : new FailureSimulator(design.cluster).run(actions);
   const all = [
     ...changesForTargets(design, missed),
     ...(run ? remediesToTry({ ...design, findings }, run, runResult(design.cluster, run)) : []),

@@ -30,17 +30,17 @@ import {
   statusOf,
   type TargetStatus,
   targetStatuses,
-  type WayBack,
+  type RecoveryOption,
   withMissing,
   worstStatus,
-} from '../recovery/ways';
-import { WaysBack } from '../recovery/ways-back';
+} from '../recovery/option';
+import { RecoveryOptions } from '../recovery/options';
 import { listSingleFaults } from '../tolerance/single-faults';
 
 /** The failure that is worst for one figure. */
 export interface WorstCase {
   readonly status: TargetStatus;
-  readonly way: WayBack;
+  readonly option: RecoveryOption;
   /** Undefined if no failure makes the figure worse than it is without one. */
   readonly fault: Fault | undefined;
   /** The actions of the failure alone. */
@@ -106,13 +106,13 @@ export function strictestTargets(cluster: Cluster, scope: Scope): ReadonlyMap<Me
 }
 
 const figures = ['downtime', 'dataLoss'] as const;
-const unaffected: WorstCase = { status: 'met', way: keepsRunning, fault: undefined, actions: [] };
+const unaffected: WorstCase = { status: 'met', option: keepsRunning, fault: undefined, actions: [] };
 
 /** By status, then by size. Of equal ones the first stays, but a storage stands for its disks. */
 function isWorse(next: WorstCase, known: WorstCase, figure: (typeof figures)[number]): boolean {
   const excess =
     targetStatuses.indexOf(known.status) - targetStatuses.indexOf(next.status) ||
-    rankOf(next.way, figure) - rankOf(known.way, figure);
+    rankOf(next.option, figure) - rankOf(known.option, figure);
   return excess > 0 || (excess === 0 && known.fault?.kind === 'disk' && next.fault?.kind === 'storage');
 }
 
@@ -142,26 +142,30 @@ class WorstCases {
 
   addOutcome(outcome: FailureOutcome, recovery: Recovery | undefined): void {
     const { simulator, scope } = this;
-    const ways = new WaysBack(simulator, outcome, recovery, {
+    const options = new RecoveryOptions(simulator, outcome, recovery, {
       scope,
       targetsOf: (owner) => this.#strictest.get(owner),
     });
     for (const { kind } of outcome.faults) this.kinds.add(kind === 'disk' && scope === 'component' ? 'witness' : kind);
-    this.#add(ways.of, outcome.faults[0], outcome.actions);
+    this.#add(options.of, outcome.faults[0], outcome.actions);
   }
 
   addSkipped(faultKind: FaultKind): void {
     this.#add(() => withMissing(keepsRunning, { kind: 'skipped', faultKind }), undefined, []);
   }
 
-  #add(wayOf: (holder: TierHolder) => WayBack, fault: Fault | undefined, actions: readonly TimedAction[]): void {
+  #add(
+    optionOf: (holder: TierHolder) => RecoveryOption,
+    fault: Fault | undefined,
+    actions: readonly TimedAction[],
+  ): void {
     for (const row of this.#rows) {
-      const way = wayOf(row.holder);
-      if (way === keepsRunning) continue;
-      for (const copy of [way.copy, way.losesWith?.way.copy]) if (copy) this.copies.add(copy);
-      this.hasReaction ||= way.parts.some(({ kind }) => kind === 'reaction');
+      const option = optionOf(row.holder);
+      if (option === keepsRunning) continue;
+      for (const copy of [option.copy, option.losesWith?.option.copy]) if (copy) this.copies.add(copy);
+      this.hasReaction ||= option.parts.some(({ kind }) => kind === 'reaction');
       for (const figure of figures) {
-        const next = { status: statusOf(way, figure, row.targets), way, fault, actions };
+        const next = { status: statusOf(option, figure, row.targets), option, fault, actions };
         if (isWorse(next, row[figure], figure)) row[figure] = next;
       }
     }

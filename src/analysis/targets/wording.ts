@@ -5,7 +5,7 @@ import type { Scope, TierHolder } from '../../model/tiers';
 import { distinct } from '../../util/arrays';
 import { formatCount, formatList, formatSome } from '../../util/text';
 import { formatFailed, formatServiceCount } from '../failures/wording';
-import type { MissingFact, TargetStatus, WayBack } from '../recovery/ways';
+import type { MissingFact, TargetStatus, RecoveryOption } from '../recovery/option';
 import type { FigureName } from './misses';
 import type { TargetResult, WorstCase } from './targets';
 
@@ -31,16 +31,16 @@ export function describeFailure({ fault, status }: WorstCase, scope: Scope): str
 }
 
 /** Why a replica does not start, after the name of its server. */
-export const replicaObstacleTexts: Readonly<Record<NonNullable<WayBack['cannotStart']>, string>> = {
+export const replicaObstacleTexts: Readonly<Record<NonNullable<RecoveryOption['cannotStart']>, string>> = {
   memory: 'has too little memory',
   cut_off: 'is cut off',
   devices: 'lacks the assigned devices',
   local_tpm: 'lacks the certificates of the virtual TPM',
 };
 
-/** Returns the way that decides how much data is lost. */
-export function wayOfLoss(way: WayBack): WayBack {
-  return way.losesWith?.way ?? way;
+/** Returns the option that decides how much data is lost. */
+export function optionOfLoss(option: RecoveryOption): RecoveryOption {
+  return option.losesWith?.option ?? option;
 }
 
 export function targetOf({ targets }: TargetResult, figure: FigureName): number {
@@ -52,10 +52,11 @@ const minBound_ms = 1000;
 
 /** Returns a figure for a cell: `7 min 41 s`, `none`, `unknown` or `until repaired`. A miss is never rounded to its target. */
 export function formatFigure(result: TargetResult, figure: FigureName): string {
-  const { way, status, fault } = result[figure];
-  const { ms, missing } = way[figure];
+  const { option, status, fault } = result[figure];
+  const { ms, missing } = option[figure];
   if (ms === Infinity && figure === 'dataLoss') return 'all';
-  if (ms === Infinity) return way.way === 'unrecoverable' ? 'never back' : fault ? 'until repaired' : 'does not run';
+  if (ms === Infinity)
+    return option.method === 'unrecoverable' ? 'never back' : fault ? 'until repaired' : 'does not run';
   if (missing && status !== 'missed') return 'unknown';
   if (missing) return ms < minBound_ms ? 'the last writes' : `at least ${formatRounded(ms)}`;
   if (ms === 0) return 'none';
@@ -67,7 +68,7 @@ export function formatFigure(result: TargetResult, figure: FigureName): string {
 
 /** Returns `is down for 7 min 41 s` or `loses up to 5 min of data`. */
 export function describeFigure(result: TargetResult, figure: FigureName): string {
-  const [{ ms, missing }, text] = [result[figure].way[figure], formatFigure(result, figure)];
+  const [{ ms, missing }, text] = [result[figure].option[figure], formatFigure(result, figure)];
   if (figure === 'downtime') return ms === 0 ? 'keeps running' : ms === Infinity ? 'stays down' : `is down for ${text}`;
   if (missing) return 'can lose data';
   return ms === 0 ? 'loses no data' : ms === Infinity ? 'loses all data' : `loses up to ${text} of data`;

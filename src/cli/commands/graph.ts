@@ -70,7 +70,7 @@ function shownId({ cluster }: DiagramSource, { show }: GraphCall): string | unde
   if (found) return found.kind === 'virtual_machine' ? machineId(found) : ids[found.kind](found.name);
   const names = [...cluster.applications.all, ...allGroups(cluster)].map(({ name }) => name);
   throw new UsageError(
-    `--show: “${show}” is no application or role. The design has ${formatSome(names, 8) || 'none'}.`,
+    `--show: “${show}” is not an application or a role. The design has ${formatSome(names, 8) || 'none'}.`,
   );
 }
 

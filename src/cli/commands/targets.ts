@@ -3,7 +3,7 @@
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import type { FigureName } from '../../analysis/targets/misses';
 import { checkTargets, type TargetResult, type TargetsVerdict } from '../../analysis/targets/targets';
-import { targetOf, wayOfLoss } from '../../analysis/targets/wording';
+import { targetOf, optionOfLoss } from '../../analysis/targets/wording';
 import type { Cluster } from '../../model/cluster';
 import { tierHoldersOf } from '../../model/tiers';
 import { describeErrors } from '../../presentation/assumptions';
@@ -23,12 +23,12 @@ import { designErrors, namedJson, notRunOutcome, runWithProgress } from './commo
 
 /** JSON writes an endless time as null. */
 function figureJson(result: TargetResult, figure: FigureName): unknown {
-  const { way, fault } = result[figure];
-  const { ms, missing } = way[figure];
+  const { option, fault } = result[figure];
+  const { ms, missing } = option[figure];
   return {
     target_ms: targetOf(result, figure),
     ms: missing ? null : ms,
-    way: (figure === 'dataLoss' ? wayOfLoss(way) : way).way,
+    way: (figure === 'dataLoss' ? optionOfLoss(option) : option).method,
     fault: fault ? namedJson(fault) : null,
   };
 }

@@ -134,7 +134,7 @@ export function wordWidth(card: Card): number {
 /** Space left and right of a list of names. */
 export const listInset = 8;
 
-/** No card has room for more names. */
+/** No card has space for more names. */
 const maxListed = 60;
 
 /** Returns the list of a merged card; undefined if it is unfolded, or not merged. */

@@ -125,7 +125,7 @@ function withAccessibleNames(drawn: readonly Drawn[]): readonly Drawn[] {
   return drawn.map((one) => ({ ...one, vertices: one.vertices.map(described) }));
 }
 
-/** A card says which roles it starts after, unless arrows to their own cards do. A run has no room for either. */
+/** A card says which roles it starts after, unless arrows to their own cards do. A run has no space for either. */
 function withStartOrder(drawn: readonly Drawn[], input: ViewInput): readonly Drawn[] {
   if (isStepping(input)) return drawn;
   const cards = new Set(drawn.map(({ entry }) => entry.id));

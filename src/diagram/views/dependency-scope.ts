@@ -83,7 +83,7 @@ function withFailedNeeds(
   });
 }
 
-/** Whether the view has to leave room for the phases of a run. */
+/** Whether the view has to leave space for the phases of a run. */
 export function isStepping({ source, options }: ViewInput): boolean {
   return source.run !== undefined && options.height !== undefined;
 }
@@ -100,7 +100,7 @@ export function affectedAmong(items: readonly UnitAtStep[], { source: { run } }:
   return down.length > 0 ? down : items.filter(({ role }) => role?.isAffected);
 }
 
-/** Everything. In a larger design, a selected application gets the graph to itself: other roles would stand between its members. */
+/** Everything. In a larger design, a selected application gets the graph to itself: other roles would be placed between its members. */
 export function wholeScope(graph: DependencyGraph, roles: number, input: ViewInput): DependencyScope {
   const { applications } = graph;
   const areFew = applications.length <= maxConnected.applications && roles <= maxConnected.roles;

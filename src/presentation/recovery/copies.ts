@@ -1,6 +1,6 @@
-/** The ways back from replicas and backups in words: how long they take, and what they lose. */
+/** The recovery options from replicas and backups in words: how long they take, and what they lose. */
 import type { CopyUse } from '../../analysis/recovery/copy-uses';
-import type { DowntimePart } from '../../analysis/recovery/ways';
+import type { DowntimePart } from '../../analysis/recovery/option';
 import { describeMissing, replicaObstacleTexts } from '../../analysis/targets/wording';
 import type { Cluster } from '../../model/cluster';
 import { type Copy, destinationOf } from '../../model/copies';
@@ -29,7 +29,7 @@ const partNames: Readonly<Partial<Record<DowntimePart['kind'], string>>> = {
 };
 
 /** Returns `DB is back after about 1 h 2 min (1 h to react, 2 min to start), and can lose 5 min of data.` */
-export function describeCopyUse({ members, way: { downtime, dataLoss, parts, cannotStart } }: CopyUse): string {
+export function describeCopyUse({ members, option: { downtime, dataLoss, parts, cannotStart } }: CopyUse): string {
   const names = members.map(({ name }) => name);
   if (cannotStart) {
     const why = replicaObstacleTexts[cannotStart];
@@ -55,9 +55,9 @@ export function describeCopyUse({ members, way: { downtime, dataLoss, parts, can
 /** Names what the figures of some uses assume. */
 export function describeCopyAssumptions(cluster: Cluster, uses: readonly CopyUse[]): string {
   const { settings } = cluster;
-  const reaction = uses.flatMap(({ way }) => way.parts).find(({ kind }) => kind === 'reaction');
+  const reaction = uses.flatMap(({ option }) => option.parts).find(({ kind }) => kind === 'reaction');
   const servers = distinct(
-    uses.flatMap(({ way: { copy } }) => (copy?.kind === 'replication' ? present(destinationOf(cluster, copy)) : [])),
+    uses.flatMap(({ option: { copy } }) => (copy?.kind === 'replication' ? present(destinationOf(cluster, copy)) : [])),
   );
   const assumed = [
     'the last copy succeeded',
@@ -80,7 +80,7 @@ export function describeNoCopy(members: readonly { readonly name: string }[]): s
 }
 
 export function membersWithoutCopy(uses: readonly CopyUse[]): CopyUse['members'] {
-  return uses.flatMap(({ members, way }) => (way.copy ? [] : members));
+  return uses.flatMap(({ members, option }) => (option.copy ? [] : members));
 }
 
 /** Further lines of applications are left out: those of their members follow. */
@@ -88,12 +88,12 @@ const maxApplicationLines = 3;
 
 /** Returns one estimate for each replica server and backup that is used. */
 export function copyEstimates(cluster: Cluster, uses: readonly CopyUse[]): readonly CopyEstimate[] {
-  return [...groupBy(uses, ({ way }) => way.copy && copyTitle(cluster, way.copy))].flatMap(([title, same]) => {
+  return [...groupBy(uses, ({ option }) => option.copy && copyTitle(cluster, option.copy))].flatMap(([title, same]) => {
     if (title === undefined) return [];
     const shown = same.filter(
       ({ members }, index) => index < maxApplicationLines || members[0]?.kind !== 'application',
     );
-    const condition = same[0].way.way === 'backup' ? ', if the data is destroyed' : '';
+    const condition = same[0].option.method === 'backup' ? ', if the data is destroyed' : '';
     return {
       title: title + condition,
       lines: shown.map(describeCopyUse),

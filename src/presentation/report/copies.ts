@@ -33,7 +33,7 @@ function contentsOf(cluster: Cluster, copies: readonly Copy[]): readonly (readon
 function estimateParts(cluster: Cluster, copies: readonly Copy[], cases: readonly CopyCase[]): Partial<ReportSection> {
   const own = cases.flatMap(({ fault, uses: all }) => {
     const uses = all.filter(
-      ({ members, way }) => way.copy && copies.includes(way.copy) && members[0]?.kind !== 'application',
+      ({ members, option }) => option.copy && copies.includes(option.copy) && members[0]?.kind !== 'application',
     );
     return uses.length > 0 ? { fault, uses } : [];
   });

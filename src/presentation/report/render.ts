@@ -6,7 +6,7 @@ import { unique } from '../../util/arrays';
 import { reportLimits } from '../../util/limits';
 import { capitalised, formatNumber } from '../../util/text';
 import type { ReportAnswer, ReportDocument, ReportFigure, ReportSection, ReportTable } from './document';
-import type { ReportPictures } from './pictures';
+import type { ReportDiagrams } from './diagrams';
 import { reportStyle } from './style';
 
 function withoutEmptyColumns(table: ReportTable): ReportTable {
@@ -92,18 +92,18 @@ function stepTree({ title, warning, text, where, commands, expect }: Instruction
 function sectionTree(
   { title, lead, tables, list, diagram, steps = [], firstStep = 1, sections = [] }: ReportSection,
   path: readonly number[],
-  pictures: ReportPictures,
+  diagrams: ReportDiagrams,
 ): Tree {
-  const picture = diagram && pictures[diagram];
+  const image = diagram && diagrams[diagram];
   return h('section', {}, [
     h(`h${path.length + 1}`, { id: `s${path.join('-')}` }, [path.length === 1 ? `${path.join()} ${title}` : title]),
     ...(lead ? [h('p', { class: 'lead' }, [withUnits(lead)])] : []),
-    ...(picture ? [h('div', { class: 'picture' }, picture)] : []),
+    ...(image ? [h('div', { class: 'image' }, image)] : []),
     ...tablesOf(tables).map(tableTree),
     ...listTrees(list),
     ...(steps.length > 0 ? [h('ol', { start: firstStep }, steps.map(stepTree))] : []),
     ...pagesOf(steps).map(({ title, url }) => h('p', { class: 'lead' }, [`Microsoft: ${title}, ${url}`])),
-    ...sections.map((section, index) => sectionTree(section, [...path, index + 1], pictures)),
+    ...sections.map((section, index) => sectionTree(section, [...path, index + 1], diagrams)),
   ]);
 }
 
@@ -137,7 +137,7 @@ function contentsTree(chapters: readonly ReportSection[]): Tree {
  * Writes a report as one HTML page without scripts and links to other files. `origin` says what
  * the report was made of and when.
  */
-export function htmlReport(report: ReportDocument, pictures: ReportPictures, origin: string): string {
+export function htmlReport(report: ReportDocument, diagrams: ReportDiagrams, origin: string): string {
   const { kind, name, subtitle, cover, mark, verdict, sentences, answers = [], figures = [], sections } = report;
   const [sentence = '', ...list] = sentences;
   const body = h('div', { class: 'layout' }, [
@@ -154,7 +154,7 @@ export function htmlReport(report: ReportDocument, pictures: ReportPictures, ori
       ...(answers.length > 0 ? [h('dl', {}, answers.flatMap(answerTrees))] : []),
       ...(figures.length > 0 ? [h('div', { class: 'figures' }, figures.map(figureTree))] : []),
       ...(cover ? [contentsTree(sections)] : []),
-      ...sections.map((section, index) => sectionTree(section, [index + 1], pictures)),
+      ...sections.map((section, index) => sectionTree(section, [index + 1], diagrams)),
       h('footer', {}, [origin]),
     ]),
   ]);

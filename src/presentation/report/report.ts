@@ -21,7 +21,7 @@ import { describeAssumption, designAssumptions } from '../assumptions';
 import { reportAssumptions } from './appendix';
 import { clusterReport, type ReportSource } from './content';
 import { reportSection } from './document';
-import { drawPictures } from './pictures';
+import { drawDiagrams } from './diagrams';
 import { describeSitesLimit, reportedPlans } from './plans';
 import { htmlReport, markdownReport, markdownSection } from './render';
 import { runbookSection } from './runbook';
@@ -74,7 +74,7 @@ export async function writeReport(
 ): Promise<string> {
   const report = clusterReport(source);
   if (format === 'markdown') return markdownReport(report, origin);
-  return htmlReport(report, await drawPictures(source.design.cluster, report, layout), origin);
+  return htmlReport(report, await drawDiagrams(source.design.cluster, report, layout), origin);
 }
 
 /** Simulates the single failures of a design, and writes its runbook as Markdown. */

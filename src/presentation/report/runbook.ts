@@ -84,7 +84,7 @@ function procedureOf(
 function describeCopies(cluster: Cluster, cases: readonly CopyCase[], fault: Fault): string {
   const uses = cases.find((known) => known.fault.kind === fault.kind && known.fault.key === fault.key)?.uses;
   if (!uses) return describeNoCopy(destroyedWithoutCopy(cluster, fault));
-  const titles = distinct(uses.flatMap(({ way: { copy } }) => (copy ? `“${copyTitle(cluster, copy)}”` : [])));
+  const titles = distinct(uses.flatMap(({ option: { copy } }) => (copy ? `“${copyTitle(cluster, copy)}”` : [])));
   return paragraph(titles.length > 0 && `See ${formatList(titles)}.`, describeNoCopy(membersWithoutCopy(uses)));
 }
 

@@ -52,8 +52,8 @@ dt { font-weight: 600; }
 .figures b { display: block; font-size: 16px; line-height: 24px; font-weight: 600; }
 .figures span { font-size: 12px; line-height: 16px; }
 .figures p { margin: 8px 0 6px; color: var(--muted); font-size: 11px; line-height: 16px; }
-.picture { overflow-x: auto; margin: 12px 0; padding: 8px; border-radius: 8px; background: #fff; }
-.picture svg { display: block; min-width: 640px; max-width: 100%; height: auto; margin: auto; }
+.image { overflow-x: auto; margin: 12px 0; padding: 8px; border-radius: 8px; background: #fff; }
+.image svg { display: block; min-width: 640px; max-width: 100%; height: auto; margin: auto; }
 summary { margin-bottom: 12px; font-size: 12px; font-weight: 600; cursor: pointer; }
 .scroll { overflow-x: auto; margin-bottom: 20px; }
 table { width: 100%; border-collapse: collapse; font-size: 12px; line-height: 18px; }
@@ -102,9 +102,9 @@ ul { margin: 0 0 12px; padding-left: 18px; font-size: 12px; line-height: 18px; }
   th, td { padding-block: 4px; }
   :is(h2, h3, h4, h5) + .lead:not(:last-child), tr:nth-child(-n + 2):not(:last-child) { break-after: avoid; }
   tr:nth-last-child(-n + 2), .note, .sum, footer, .scroll + ul, ol + .lead { break-before: avoid; }
-  .picture { margin: 4px 0; padding: 0; }
-  .scroll, .picture { overflow: visible; }
-  .picture svg { min-width: 0; }
+  .image { margin: 4px 0; padding: 0; }
+  .scroll, .image { overflow: visible; }
+  .image svg { min-width: 0; }
   thead { display: table-header-group; }
   table:not(:has(tr:nth-child(11))), tr, p, ul, li, dd, .figures { break-inside: avoid; }
   * { print-color-adjust: exact; }

@@ -1,5 +1,5 @@
 /** What the page *Targets* offers to write into a design: the first tiers, missing facts, and remedies. */
-import type { MissingFact } from '../../analysis/recovery/ways';
+import type { MissingFact } from '../../analysis/recovery/option';
 import { figureNames, largestOf, missingFactsOf } from '../../analysis/targets/misses';
 import type { TargetRemedy } from '../../analysis/targets/remedies';
 import type { TargetsVerdict } from '../../analysis/targets/targets';
@@ -103,7 +103,7 @@ export function offerOf({ remedy: { title, price, cost }, results, effect }: Tar
   const known = figureNames.flatMap((figure) => {
     if (figure === 'downtime' && results.every(({ targets }) => targets.rto_ms === Infinity)) return [];
     const largest = largestOf(results, figure);
-    return largest[figure].way[figure].missing ? [] : describeFigure(largest, figure);
+    return largest[figure].option[figure].missing ? [] : describeFigure(largest, figure);
   });
   const figures = known.length > 0 && `Then${results.length > 1 ? ', at worst, each' : ' it'} ${known.join(' and ')}.`;
   const missed = results.filter(({ status }) => status !== 'met').length;

@@ -1,6 +1,6 @@
 /** The tables of the page *Targets*: a row for those that fare alike, with the sum of its downtime. */
 import { formatFailed } from '../../analysis/failures/wording';
-import type { DowntimePart, MissingFact, WayBack } from '../../analysis/recovery/ways';
+import type { DowntimePart, MissingFact, RecoveryOption } from '../../analysis/recovery/option';
 import {
   alikeResults,
   type FigureName,
@@ -17,7 +17,7 @@ import {
   formatHolders,
   replicaObstacleTexts,
   targetOf,
-  wayOfLoss,
+  optionOfLoss,
 } from '../../analysis/targets/wording';
 import { formatBytes } from '../../diagram/labels';
 import type { Cluster } from '../../model/cluster';
@@ -38,37 +38,38 @@ const maxRowsAlike = { services: 4, applications: 20 };
 /** The details of a row name this many of its members. */
 const maxNames = 30;
 
-function describePart({ kind, ms, missing, bytes }: DowntimePart, { fault, way }: WorstCase): string {
+function describePart({ kind, ms, missing, bytes }: DowntimePart, { fault, option }: WorstCase): string {
   const labels: Record<DowntimePart['kind'], string> = {
     detection: 'detection',
     resiliency: 'resiliency period',
     waiting: 'waiting',
     reaction: 'an administrator reacts',
     steps: 'manual steps and start',
-    repair: fault ? `${formatFailed(fault)} is ${way.way === 'backup' ? 'replaced' : 'repaired'}` : 'repair',
+    repair: fault ? `${formatFailed(fault)} is ${option.method === 'backup' ? 'replaced' : 'repaired'}` : 'repair',
     restore: bytes && !missing ? `${formatBytes(bytes)} restored` : 'restore',
     start: 'start',
   };
   return `${labels[kind]}: ${missing || ms === Infinity ? 'unknown' : formatRounded(ms)}`;
 }
 
-function describeWay({ way, copy, cannotStart, waitsFor }: WayBack): string | undefined {
+function describeOption({ method, copy, cannotStart, waitsFor }: RecoveryOption): string | undefined {
   const [who, destination] = [waitsFor?.name, copy?.values.destination?.name ?? ''];
-  if (way === 'unrecoverable') return `${who ? `The data of ${who}` : 'Its data'} is destroyed, and no copy is left.`;
+  if (method === 'unrecoverable')
+    return `${who ? `The data of ${who}` : 'Its data'} is destroyed, and no copy is left.`;
   if (cannotStart) {
     const why = replicaObstacleTexts[cannotStart];
     return `${who ? `The replica of ${who}` : 'Its replica'} cannot start: ${destination} ${why}.`;
   }
   const how =
-    copy && (way === 'backup' ? `is restored from ${copy.name}` : `starts from its replica on ${destination}`);
+    copy && (method === 'backup' ? `is restored from ${copy.name}` : `starts from its replica on ${destination}`);
   return who ? `It waits for ${who}${how ? `, which ${how}` : ''}.` : how && `It ${how}.`;
 }
 
-function describeLoss(way: WayBack): string | undefined {
-  if (way.dataLoss.ms === 0 || way.dataLoss.ms === Infinity) return undefined;
-  const { copy } = wayOfLoss(way);
+function describeLoss(option: RecoveryOption): string | undefined {
+  if (option.dataLoss.ms === 0 || option.dataLoss.ms === Infinity) return undefined;
+  const { copy } = optionOfLoss(option);
   const what = copy ? `was written since the last copy of ${copy.name}` : 'has not reached the replica';
-  return `${way.losesWith?.member.name ?? 'It'} loses what ${what}.`;
+  return `${option.losesWith?.member.name ?? 'It'} loses what ${what}.`;
 }
 
 function describeFact(missing: MissingFact): string {
@@ -78,33 +79,35 @@ function describeFact(missing: MissingFact): string {
 }
 
 function caseOf({ holder, scope }: TargetResult, worst: WorstCase): TargetCase {
-  const { way, actions } = worst;
-  const facts = figureNames.flatMap((figure) => way[figure].missing ?? []);
+  const { option, actions } = worst;
+  const facts = figureNames.flatMap((figure) => option[figure].missing ?? []);
   return {
     title: [holder.name, describeFailure(worst, scope)].filter(Boolean).join(', '),
-    parts: way.parts.map((part) => ({
+    parts: option.parts.map((part) => ({
       text: describePart(part, worst),
-      share: part.ms < way.downtime.ms ? part.ms / way.downtime.ms : 1,
+      share: part.ms < option.downtime.ms ? part.ms / option.downtime.ms : 1,
     })),
     text: paragraph(
-      way.way === 'none' && facts.length === 0 ? 'It is not interrupted.' : describeWay(way),
-      describeLoss(way),
+      option.method === 'none' && facts.length === 0 ? 'It is not interrupted.' : describeOption(option),
+      describeLoss(option),
       ...distinct(facts.map(describeFact)),
     ),
-    actions: (way.actions ?? actions).map(formatAction),
+    actions: (option.actions ?? actions).map(formatAction),
   };
 }
 
 function cellOf(results: SomeResults, figure: FigureName): TargetCell {
   const largest = largestOf(results, figure);
-  const [text, target_ms, { status, way }] = [
+  const [text, target_ms, { status, option }] = [
     formatFigure(largest, figure),
     targetOf(largest, figure),
     largest[figure],
   ];
   if (target_ms === Infinity && status === 'met') return { status, text: 'off by design', target: '–' };
   const varies =
-    figure === 'downtime' && !way.downtime.missing && results.some((result) => formatFigure(result, figure) !== text);
+    figure === 'downtime' &&
+    !option.downtime.missing &&
+    results.some((result) => formatFigure(result, figure) !== text);
   return {
     status,
     text: varies ? `up to ${text}` : text,
@@ -114,7 +117,7 @@ function cellOf(results: SomeResults, figure: FigureName): TargetCell {
 
 function rowOf(results: SomeResults): TargetRow {
   const [slowest, losing] = [largestOf(results, 'downtime'), largestOf(results, 'dataLoss')];
-  const [loss, shownLoss] = [losing.dataLoss.way.dataLoss, slowest.downtime.way.dataLoss];
+  const [loss, shownLoss] = [losing.dataLoss.option.dataLoss, slowest.downtime.option.dataLoss];
   const isLossShown = loss.ms === shownLoss.ms && loss.missing?.kind === shownLoss.missing?.kind;
   const cases = [caseOf(slowest, slowest.downtime), ...(isLossShown ? [] : [caseOf(losing, losing.dataLoss)])];
   const holders = results.map(({ holder }) => holder);

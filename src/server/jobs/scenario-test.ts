@@ -23,8 +23,7 @@ import type {
   ScenarioVerdict,
   VerdictCause,
 } from '../../protocol/scenarios';
-import type { ExpectationVerdict } from '../../run/outcome';
-import type { TraceEvent, Run } from '../../run/trace';
+import type { ExpectationVerdict, TraceEvent, Run } from '../../run/trace';
 import { rangeIn } from '../lsp/edits';
 
 /** A request to run one scenario of a design. */

@@ -13,7 +13,7 @@ import { runToEnd } from '../../../src/util/slices';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
-import { worstStatus, type TargetStatus } from '../../../src/analysis/recovery/ways';
+import { worstStatus, type TargetStatus } from '../../../src/analysis/recovery/option';
 import { faultKinds } from '../../../src/model/kinds';
 import { totalDuration } from '../../../src/run/outages';
 import { groupBy, sumBy } from '../../../src/util/arrays';
@@ -64,7 +64,9 @@ function rowsWith(text: string, wanted: TargetStatus): readonly string[] {
 
 function figuresOf(text: string): readonly string[] {
   return targetsVerdictOf(text).results.map(({ holder, scope, status, downtime, dataLoss }) =>
-    [holder.name, scope, status, downtime.way.way, downtime.way.downtime.ms, dataLoss.way.dataLoss.ms].join(' '),
+    [holder.name, scope, status, downtime.option.method, downtime.option.downtime.ms, dataLoss.option.dataLoss.ms].join(
+      ' ',
+    ),
   );
 }
 
@@ -109,18 +111,18 @@ law('a downtime is the sum of its parts, and that of a plain run with the same a
   const simulator = new FailureSimulator(clusterOf(text));
   for (const {
     holder,
-    downtime: { way },
+    downtime: { option },
   } of targetsVerdictOf(text).results) {
-    if (way.downtime.ms === Infinity) continue;
-    expect(sumBy(way.parts, ({ ms }) => ms)).toBe(way.downtime.ms);
-    if (!['automatic', 'administrator', 'repair'].includes(way.way)) continue;
-    const { outages, unlistedOutages } = simulator.run(way.actions ?? []);
+    if (option.downtime.ms === Infinity) continue;
+    expect(sumBy(option.parts, ({ ms }) => ms)).toBe(option.downtime.ms);
+    if (!['automatic', 'administrator', 'repair'].includes(option.method)) continue;
+    const { outages, unlistedOutages } = simulator.run(option.actions ?? []);
     const last = (holder.kind === 'virtual_machine' ? holder.workloads[0] : undefined) ?? holder;
     const own = [...outages, ...unlistedOutages].filter(
       ({ subject }) => subject.kind === last.kind && subject.name === last.name,
     );
-    expect(totalDuration(own), `${holder.name}: ${way.actions?.map(writeAction).join('; ') ?? ''}`).toBe(
-      way.downtime.ms,
+    expect(totalDuration(own), `${holder.name}: ${option.actions?.map(writeAction).join('; ') ?? ''}`).toBe(
+      option.downtime.ms,
     );
   }
 });

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { estimateAvailability } from '../../../src/analysis/availability/availability';
 import { findCutSets } from '../../../src/analysis/availability/cut-sets';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
-import type { Figure } from '../../../src/analysis/recovery/ways';
+import type { Figure } from '../../../src/analysis/recovery/option';
 import type { Scope } from '../../../src/model/tiers';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf } from '../../support/design';
@@ -88,8 +88,10 @@ function seconds({ ms, missing }: Figure): string {
 it.each(cases)('%s', (_, design, row, expected) => {
   const found = targetsVerdictOf(design).results.filter(({ holder, scope }) => `${holder.name} ${scope}` === row);
   expect(
-    found.map(({ status, downtime: { way, fault }, dataLoss }) =>
-      [status, way.way, fault?.name ?? '-', seconds(way.downtime), seconds(dataLoss.way.dataLoss)].join(' '),
+    found.map(({ status, downtime: { option, fault }, dataLoss }) =>
+      [status, option.method, fault?.name ?? '-', seconds(option.downtime), seconds(dataLoss.option.dataLoss)].join(
+        ' ',
+      ),
     ),
   ).toEqual([expected]);
 });

@@ -1,4 +1,4 @@
-/** A way back from a failure, with its downtime and its loss of data, and how it compares with a target. */
+/** A recovery option from a failure, with its downtime and its loss of data, and how it compares with a target. */
 import type { Member } from '../../model/applications';
 import type { Copy, DataOwner } from '../../model/copies';
 import type { Backup, Disk, Element, Replica, Server, Storage, Vhd } from '../../model/elements';
@@ -8,7 +8,8 @@ import type { TimedAction } from '../../run/input';
 import type { UntestedFaults } from '../failures/outcome';
 
 /** These words are part of the JSON output. */
-export type Way = 'none' | 'automatic' | 'administrator' | 'repair' | 'replication' | 'backup' | 'unrecoverable';
+export type RecoveryMethod =
+  'none' | 'automatic' | 'administrator' | 'repair' | 'replication' | 'backup' | 'unrecoverable';
 
 /** Why a figure is not known. The first five are named after the attribute that the element lacks. */
 export type MissingFact =
@@ -37,8 +38,8 @@ export interface DowntimePart extends Figure {
   readonly bytes?: number;
 }
 
-export interface WayBack {
-  readonly way: Way;
+export interface RecoveryOption {
+  readonly method: RecoveryMethod;
   readonly downtime: Figure;
   readonly dataLoss: Figure;
   readonly parts: readonly DowntimePart[];
@@ -49,13 +50,18 @@ export interface WayBack {
   readonly cannotStart?: 'memory' | 'cut_off' | 'local_tpm' | 'devices' | undefined;
   /** For what follows its needs: the member that it waits for longest, and the one that loses most. */
   readonly waitsFor?: Member | undefined;
-  readonly losesWith?: { readonly member: Member; readonly way: WayBack } | undefined;
+  readonly losesWith?: { readonly member: Member; readonly option: RecoveryOption } | undefined;
 }
 
 export const zero: Figure = { ms: 0 };
 export const endless: Figure = { ms: Infinity };
-export const keepsRunning: WayBack = { way: 'none', downtime: zero, dataLoss: zero, parts: [] };
-export const unrecoverable: WayBack = { way: 'unrecoverable', downtime: endless, dataLoss: endless, parts: [] };
+export const keepsRunning: RecoveryOption = { method: 'none', downtime: zero, dataLoss: zero, parts: [] };
+export const unrecoverable: RecoveryOption = {
+  method: 'unrecoverable',
+  downtime: endless,
+  dataLoss: endless,
+  parts: [],
+};
 
 /** The fact that makes a figure endless comes first. */
 function missingIn(figures: readonly Figure[]): MissingFact | undefined {
@@ -70,20 +76,20 @@ export function sumOfFigures(figures: readonly Figure[]): Figure {
   return { ms: figures.reduce((sum, { ms }) => sum + ms, 0), missing: missingIn(figures) };
 }
 
-/** Returns a way whose figures are only lower bounds if a fact is missing. */
-export function withMissing(way: WayBack, missing: MissingFact | undefined): WayBack {
-  if (!missing) return way;
+/** Returns an option whose figures are only lower bounds if a fact is missing. */
+export function withMissing(option: RecoveryOption, missing: MissingFact | undefined): RecoveryOption {
+  if (!missing) return option;
   const open = (figure: Figure): Figure => largestFigure([{ ms: 0, missing }, figure]);
-  return { ...way, downtime: open(way.downtime), dataLoss: open(way.dataLoss) };
+  return { ...option, downtime: open(option.downtime), dataLoss: open(option.dataLoss) };
 }
 
 /** More than any time of a design, in ms. */
 const beyondAll = 1e15;
 
 /** Returns a number that orders figures: the known ones, then the unknown, the endless, and the unrecoverable. */
-export function rankOf(way: WayBack, figure: 'downtime' | 'dataLoss'): number {
-  const { ms, missing } = way[figure];
-  if (ms === Infinity) return (way.way === 'unrecoverable' ? 3 : 2) * beyondAll;
+export function rankOf(option: RecoveryOption, figure: 'downtime' | 'dataLoss'): number {
+  const { ms, missing } = option[figure];
+  if (ms === Infinity) return (option.method === 'unrecoverable' ? 3 : 2) * beyondAll;
   return missing ? beyondAll + ms : ms;
 }
 
@@ -95,21 +101,27 @@ export function worstStatus(statuses: readonly TargetStatus[]): TargetStatus {
   return targetStatuses.find((status) => statuses.includes(status)) ?? 'met';
 }
 
-/** Compares one figure of a way with its target. Equal is met, and so is an endless target. */
-export function statusOf(way: WayBack, figure: 'downtime' | 'dataLoss', { rto_ms, rpo_ms }: Targets): TargetStatus {
-  const [{ ms, missing }, target_ms] = [way[figure], figure === 'downtime' ? rto_ms : rpo_ms];
-  if (way.way === 'unrecoverable') return 'unrecoverable';
+/** Compares one figure of an option with its target. Equal is met, and so is an endless target. */
+export function statusOf(
+  option: RecoveryOption,
+  figure: 'downtime' | 'dataLoss',
+  { rto_ms, rpo_ms }: Targets,
+): TargetStatus {
+  const [{ ms, missing }, target_ms] = [option[figure], figure === 'downtime' ? rto_ms : rpo_ms];
+  if (option.method === 'unrecoverable') return 'unrecoverable';
   if (ms > target_ms) return 'missed';
   return missing && target_ms < Infinity ? 'unknown' : 'met';
 }
 
-/** Returns the fastest of the ways that meet the targets; else of those that may; else of all. */
-export function chooseWay(ways: readonly WayBack[], targets: Targets | undefined): WayBack {
-  const fit = (way: WayBack): number =>
+/** Returns the fastest of the options that meet the targets; else of those that may; else of all. */
+export function chooseOption(options: readonly RecoveryOption[], targets: Targets | undefined): RecoveryOption {
+  const fit = (option: RecoveryOption): number =>
     targets
-      ? targetStatuses.indexOf(worstStatus([statusOf(way, 'downtime', targets), statusOf(way, 'dataLoss', targets)]))
+      ? targetStatuses.indexOf(
+          worstStatus([statusOf(option, 'downtime', targets), statusOf(option, 'dataLoss', targets)]),
+        )
       : 0;
-  const [best] = ways.toSorted(
+  const [best] = options.toSorted(
     (left, right) =>
       fit(right) - fit(left) ||
       rankOf(left, 'downtime') - rankOf(right, 'downtime') ||
@@ -118,14 +130,14 @@ export function chooseWay(ways: readonly WayBack[], targets: Targets | undefined
   return best ?? unrecoverable;
 }
 
-/** Returns a way with the loss of another, if that is larger. */
-export function withLossOf(way: WayBack, other: WayBack): WayBack {
-  const { losesWith } = other.dataLoss.ms > way.dataLoss.ms ? other : way;
-  return { ...way, dataLoss: largestFigure([way.dataLoss, other.dataLoss]), losesWith };
+/** Returns an option with the loss of another, if that is larger. */
+export function withLossOf(option: RecoveryOption, other: RecoveryOption): RecoveryOption {
+  const { losesWith } = other.dataLoss.ms > option.dataLoss.ms ? other : option;
+  return { ...option, dataLoss: largestFigure([option.dataLoss, other.dataLoss]), losesWith };
 }
 
-/** Returns the later of two ways that both have to end, with the larger loss. */
-export function later(first: WayBack, second: WayBack): WayBack {
+/** Returns the later of two options that both have to end, with the larger loss. */
+export function later(first: RecoveryOption, second: RecoveryOption): RecoveryOption {
   const excess = second.downtime.ms - first.downtime.ms || rankOf(second, 'downtime') - rankOf(first, 'downtime');
   const [slower, faster] = excess > 0 ? [second, first] : [first, second];
   return { ...withLossOf(slower, faster), downtime: largestFigure([slower.downtime, faster.downtime]) };

@@ -9,7 +9,7 @@ import { sourceAtStart } from '../diagram-source';
 import type { ReportDocument } from './document';
 
 /** The parts of each diagram, from the top. */
-export type ReportPictures = Partial<Record<ViewName, readonly Tree[]>>;
+export type ReportDiagrams = Partial<Record<ViewName, readonly Tree[]>>;
 
 /** What fits on a page below two headings, in px. */
 const page = { width: 688, height: 920 } as const;
@@ -39,14 +39,14 @@ function partsOf(diagram: Diagram): readonly Tree[] {
   return parts;
 }
 
-export async function drawPictures(
+export async function drawDiagrams(
   cluster: Cluster,
   report: ReportDocument,
   layout: LayoutEngine,
-): Promise<ReportPictures> {
+): Promise<ReportDiagrams> {
   const source = sourceAtStart(cluster);
-  const pictures: ReportPictures = {};
+  const diagrams: ReportDiagrams = {};
   for (const { diagram: view } of report.sections.flatMap(({ sections = [] }) => sections))
-    if (view) pictures[view] = partsOf(await drawDiagram(source, { view, width: page.width }, layout));
-  return pictures;
+    if (view) diagrams[view] = partsOf(await drawDiagram(source, { view, width: page.width }, layout));
+  return diagrams;
 }

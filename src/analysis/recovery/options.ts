@@ -21,13 +21,13 @@ import { outageLengthsIn, serviceOfMember, untestedNeedsOf } from '../failures/a
 import { findService, type Service } from '../failures/services';
 import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
 import { untestedAmong } from '../failures/untested';
-import { startOf, waysFromCopies } from './copies';
+import { startOf, optionsFromCopies } from './copies';
 import type { Recovery } from './recovery';
 import { recoveryAfterReaction, repairTimeOf, runWithRepair } from './timed-runs';
 import {
   later,
   withLossOf,
-  chooseWay,
+  chooseOption,
   type DowntimePart,
   endless,
   type Figure,
@@ -37,10 +37,10 @@ import {
   rankOf,
   sumOfFigures,
   unrecoverable,
-  type WayBack,
+  type RecoveryOption,
   withMissing,
   zero,
-} from './ways';
+} from './option';
 
 /** A run, and what it does to each member. */
 interface ReadRun {
@@ -120,22 +120,22 @@ function divided(
   });
 }
 
-function isSimulated({ way }: WayBack): boolean {
-  return way !== 'replication' && way !== 'backup' && way !== 'unrecoverable';
+function isSimulated({ method }: RecoveryOption): boolean {
+  return method !== 'replication' && method !== 'backup' && method !== 'unrecoverable';
 }
 
-const neverBack: WayBack = { way: 'repair', downtime: endless, dataLoss: zero, parts: [] };
+const neverBack: RecoveryOption = { method: 'repair', downtime: endless, dataLoss: zero, parts: [] };
 
-/** What decides between the ways that apply. */
-interface WayChoice {
+/** What decides between the options that apply. */
+interface OptionCriteria {
   readonly scope: Scope;
   /** The strictest targets of a virtual machine or role, and of what needs it. */
   readonly targetsOf: (owner: DataOwner) => Targets | undefined;
 }
 
-/** The ways back from an outcome. Each is found when it is first asked for, and so is the run with the repair. */
-export class WaysBack {
-  readonly of: (member: Member) => WayBack;
+/** The recovery options from an outcome. Each is found when it is first asked for, and so is the run with the repair. */
+export class RecoveryOptions {
+  readonly of: (member: Member) => RecoveryOption;
   readonly #cluster: Cluster;
   readonly #atRest: (member: Member) => number;
   readonly #failed: ReadRun;
@@ -147,14 +147,14 @@ export class WaysBack {
   readonly #following = new Set<Member>();
   #repaired: ReadRun | undefined;
   #recoveredAfterRepair: ReadRun | undefined;
-  #fromCopies: ReadonlyMap<DataOwner, readonly WayBack[]> | undefined;
+  #fromCopies: ReadonlyMap<DataOwner, readonly RecoveryOption[]> | undefined;
 
   /** `recovery`: the result of `timedRecovery`. */
   constructor(
     readonly simulator: FailureSimulator,
     readonly outcome: FailureOutcome,
     recovery: Recovery | undefined,
-    readonly choice: WayChoice,
+    readonly criteria: OptionCriteria,
   ) {
     const { cluster, atRest } = simulator;
     this.#cluster = cluster;
@@ -171,7 +171,7 @@ export class WaysBack {
     this.of = cachedByMember(cluster, (member) => withMissing(this.#find(member), this.#missingOf(member)));
   }
 
-  #find(member: Member): WayBack {
+  #find(member: Member): RecoveryOption {
     const cluster = this.#cluster;
     if (isOffByDesign(cluster, member)) return isDataOwner(member) ? this.#whileOff(member) : keepsRunning;
     const service = findService(cluster, member);
@@ -179,21 +179,21 @@ export class WaysBack {
     const read = this.#runThatEnds(member);
     if (read) return this.#asSimulated(member, read);
     if (!isDataOwner(member)) return this.#afterNeeds(member);
-    const ways = (this.#copies().get(member) ?? []).map((way) =>
+    const options = (this.#copies().get(member) ?? []).map((option) =>
       // A restored role still needs the domain and, in a guest cluster, a member.
       member.kind === 'group'
-        ? [this.#ofNeed(needOfMember(cluster, member)), this.#ofDomain(member)].reduce(later, way)
-        : way,
+        ? [this.#ofNeed(needOfMember(cluster, member)), this.#ofDomain(member)].reduce(later, option)
+        : option,
     );
-    if (!this.#destroyed.includesDirectly(member)) ways.push(this.#afterNeeds(member));
-    return chooseWay(ways, this.choice.targetsOf(member));
+    if (!this.#destroyed.includesDirectly(member)) options.push(this.#afterNeeds(member));
+    return chooseOption(options, this.criteria.targetsOf(member));
   }
 
   #missingOf(member: Member): MissingFact | undefined {
     const cluster = this.#cluster;
     const untested = this.#untested.size > 0 ? this.#untested.get(serviceOfMember(cluster, member)) : undefined;
     if (!isDataOwner(member)) return untested;
-    const mayBeHit = this.choice.scope === 'disaster' || this.#destroyed.includesHostOf(member);
+    const mayBeHit = this.criteria.scope === 'disaster' || this.#destroyed.includesHostOf(member);
     return mayBeHit && unplacedOwnersOf(cluster).has(member) ? { kind: 'files', element: member } : untested;
   }
 
@@ -203,15 +203,19 @@ export class WaysBack {
     return this.#recovered && this.#recovered.outageOf(member) < Infinity ? this.#recovered : undefined;
   }
 
-  #copies(): ReadonlyMap<DataOwner, readonly WayBack[]> {
+  #copies(): ReadonlyMap<DataOwner, readonly RecoveryOption[]> {
     const cluster = this.#cluster;
     const staysDown = (owner: DataOwner): boolean => isOffByDesign(cluster, owner) || !this.#runThatEnds(owner);
-    return (this.#fromCopies ??= waysFromCopies(cluster, this.outcome.faults, dataOwnersOf(cluster).filter(staysDown)));
+    return (this.#fromCopies ??= optionsFromCopies(
+      cluster,
+      this.outcome.faults,
+      dataOwnersOf(cluster).filter(staysDown),
+    ));
   }
 
-  #whileOff(owner: DataOwner): WayBack {
+  #whileOff(owner: DataOwner): RecoveryOption {
     if (this.#destroyed.includes(owner))
-      return chooseWay(this.#copies().get(owner) ?? [], this.choice.targetsOf(owner));
+      return chooseOption(this.#copies().get(owner) ?? [], this.criteria.targetsOf(owner));
     return { ...keepsRunning, dataLoss: this.#lossWithout(owner, this.#recovered ?? this.#failed) };
   }
 
@@ -221,7 +225,7 @@ export class WaysBack {
     return largestFigure([read.lossOf(member), ...replicas.map(lagOf)]);
   }
 
-  #asSimulated(member: Member, read: ReadRun): WayBack {
+  #asSimulated(member: Member, read: ReadRun): RecoveryOption {
     const cluster = this.#cluster;
     const [ms, dataLoss] = [read.outageOf(member), read.lossOf(member)];
     if (member.kind === 'virtual_machine' && ms + dataLoss.ms === 0) return keepsRunning;
@@ -230,8 +234,8 @@ export class WaysBack {
     if (member.kind === 'application' && needed.downtime.ms === Infinity) return needed;
     const isAutomatic = read === this.#failed;
     const waiting = needed.waitsFor && needed.downtime.ms >= ms ? needed.waitsFor : member;
-    const own: WayBack = {
-      way: ms === 0 ? 'none' : isAutomatic ? 'automatic' : 'administrator',
+    const own: RecoveryOption = {
+      method: ms === 0 ? 'none' : isAutomatic ? 'automatic' : 'administrator',
       downtime: { ms },
       dataLoss,
       parts: isAutomatic
@@ -245,11 +249,11 @@ export class WaysBack {
     return withMissing(withLossOf(own, needed), untested && missingOf(untested));
   }
 
-  #afterRepair(member: Member): WayBack {
+  #afterRepair(member: Member): RecoveryOption {
     const { simulator, outcome } = this;
     const repair: DowntimePart = { kind: 'repair', ...repairTimeOf(this.#cluster, outcome.faults) };
     if (repair.ms === Infinity)
-      return { way: 'repair', downtime: repair, dataLoss: this.#lossWithout(member, this.#failed), parts: [repair] };
+      return { method: 'repair', downtime: repair, dataLoss: this.#lossWithout(member, this.#failed), parts: [repair] };
     let read = (this.#repaired ??= readRun(simulator, runWithRepair(simulator, outcome, repair.ms)));
     const first = [repair];
     if (read.outageOf(member) === Infinity) {
@@ -263,7 +267,7 @@ export class WaysBack {
     const [ms, dataLoss] = [read.outageOf(member), this.#lossWithout(member, read)];
     if (ms === Infinity) return { ...neverBack, dataLoss };
     return {
-      way: 'repair',
+      method: 'repair',
       downtime: { ms },
       dataLoss,
       parts: divided(ms, first, 'start'),
@@ -272,7 +276,7 @@ export class WaysBack {
   }
 
   /** A run with the repair finds all data intact, so it only decides if nothing that the member needs comes from a copy. */
-  #afterNeeds(member: Member): WayBack {
+  #afterNeeds(member: Member): RecoveryOption {
     if (this.#following.has(member)) return unrecoverable;
     this.#following.add(member);
     const [needed, domain] = [this.#ofNeed(this.#needWithDestroyed(member)), this.#ofDomain(member)];
@@ -290,8 +294,8 @@ export class WaysBack {
     }
     if (!isSimulated(needed)) return needed;
     const own = { ...this.#afterRepair(member), waitsFor: needed.waitsFor };
-    const way = needed.way === 'repair' ? later(own, needed) : withLossOf(own, needed);
-    return { ...way, downtime: largestFigure([way.downtime, { ms: 0, missing: needed.downtime.missing }]) };
+    const option = needed.method === 'repair' ? later(own, needed) : withLossOf(own, needed);
+    return { ...option, downtime: largestFigure([option.downtime, { ms: 0, missing: needed.downtime.missing }]) };
   }
 
   /** Adds the destroyed virtual machines and roles whose shares a member uses, or that it depends on. */
@@ -307,8 +311,8 @@ export class WaysBack {
     ]);
   }
 
-  /** Returns the way of the first domain controller, if all are destroyed and a member waits for one or has a network name. */
-  #ofDomain(member: Member): WayBack {
+  /** Returns the option of the first domain controller, if all are destroyed and a member waits for one or has a network name. */
+  #ofDomain(member: Member): RecoveryOption {
     const hasName = member.kind === 'group' && member.resources.some(({ kind }) => kind === 'network_name');
     if (!hasName && this.#outages.get(subjectKey(member))?.at(-1)?.waits.at(-1)?.why !== 'no_domain')
       return keepsRunning;
@@ -318,14 +322,18 @@ export class WaysBack {
     return { ...this.#ofNeed({ kind: 'some', of, enough: 1 }), dataLoss: zero, losesWith: undefined };
   }
 
-  /** Returns the way of the member that a need waits for longest, with the most that one of them loses. */
-  #ofNeed(need: Need<Member>): WayBack {
+  /** Returns the option of the member that a need waits for longest, with the most that one of them loses. */
+  #ofNeed(need: Need<Member>): RecoveryOption {
     const backAt = (member: Member): number =>
       isOffByDesign(this.#cluster, member) ? Infinity : rankOf(this.of(member), 'downtime');
     return elementsBackFirst(need, backAt).reduce((whole, member) => {
-      const way = this.of(member);
-      if (way === keepsRunning) return whole;
-      return later(whole, { ...way, waitsFor: way.waitsFor ?? member, losesWith: way.losesWith ?? { member, way } });
+      const option = this.of(member);
+      if (option === keepsRunning) return whole;
+      return later(whole, {
+        ...option,
+        waitsFor: option.waitsFor ?? member,
+        losesWith: option.losesWith ?? { member, option },
+      });
     }, keepsRunning);
   }
 }
