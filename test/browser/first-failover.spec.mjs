@@ -47,6 +47,9 @@ guest_cluster SQL-FC {
   }
 }`;
 
+/** @param {import('playwright-core').Page} page @param {string} hasText */
+const activeTab = (page, hasText) => page.locator('.editor-group-container.active .tab.active', { hasText });
+
 describe('the first failover of a new user', function () {
   this.timeout(4 * patience);
   const window = useWindow({ own: { examples: false, isResized: true } });
@@ -245,9 +248,7 @@ describe('the first failover of a new user', function () {
   it('shows storage and dependencies', async () => {
     const { page } = window();
     for (const view of /** @type {const} */ (['storage', 'dependencies'])) {
-      const tab = diagram().locator('.tabs').getByText(view).filter({ visible: true });
-      if (!(await tab.isVisible())) await diagram().getByRole('button', { name: 'More tabs' }).click();
-      await tab.click();
+      await diagram().locator('.tabs').getByText(view).click();
       await shape(await drawn(page, view), 'disk:CSV1').waitFor();
       await screenshot(page, `first failover ${view}`);
     }
@@ -255,6 +256,10 @@ describe('the first failover of a new user', function () {
 
   it('simulates the host that is highlighted when Enter is pressed, in the view that is shown', async () => {
     const { page } = window();
+    // The walkthrough opens in the active group, where it would cover the diagram. VS Code notices a click into a page late.
+    await activeTab(page, 'Diagram').waitFor();
+    await showText();
+    await activeTab(page, fileName).waitFor();
     await follow('Fail a node', 'Simulate Failover…');
     await chooseFault('Simulate Failover', 'HV-01');
     await isDebugging(page).waitFor();

@@ -26,6 +26,8 @@ const usualSettings = {
   'editor.cursorBlinking': 'solid',
   'editor.minimap.enabled': false,
   'editor.stickyScroll.enabled': false,
+  // The mouse rests where it has clicked, and a tooltip there would cover the target of the next click.
+  'workbench.hover.delay': 3_600_000,
   // Tests find a line by its text, which a wrapped line has in two elements.
   '[hacluster]': { 'editor.wordWrap': 'off' },
   // Keys follow each other faster than a person presses them, so the editor adds nothing of its own between them.
