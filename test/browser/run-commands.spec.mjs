@@ -98,12 +98,7 @@ describe('a paused run', () => {
     await pick(page, 'VM2 crashes');
     await page.keyboard.press('Enter');
     await page.locator('.tab.active', { hasText: /Side by Side: .*VM1/ }).waitFor();
-    // The diagram can stay visible beside it.
-    const words = 'That is the result of the branch, with “crash virtual_machine VM2”';
-    await until('the result of the branch', async () => {
-      const counts = await Promise.allSettled(page.frames().map((one) => one.getByText(words).count()));
-      return counts.some((count) => count.status === 'fulfilled' && count.value > 0);
-    });
+    await panel(page).getByText('That is the result of the branch, with “crash virtual_machine VM2”').waitFor();
   });
 });
 

@@ -20,14 +20,12 @@ function showsPage({ activeTab }: vscode.TabGroup): boolean {
 }
 
 /**
- * Returns the column for a new page. If a page is active, that is its column, so that no third column is created.
- * Otherwise it is the one next to the editor. A column with a page is returned by its number, because the focus may be
- * moving there.
+ * Returns the column for a new page: the first that shows one, from the active column on, or else that next to the
+ * editor. A column with a page is returned by its number, because the focus may be moving there.
  */
 export function columnOfPages(): vscode.ViewColumn {
   const { all, activeTabGroup: active } = vscode.window.tabGroups;
-  const next = all[all.indexOf(active) + 1];
-  return [active, next].find((group) => group && showsPage(group))?.viewColumn ?? vscode.ViewColumn.Beside;
+  return all.slice(all.indexOf(active)).find(showsPage)?.viewColumn ?? vscode.ViewColumn.Beside;
 }
 
 /** Returns the icon for the tabs of pages. */
