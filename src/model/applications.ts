@@ -139,9 +139,11 @@ export function cachedByMember<T>(cluster: Cluster, compute: (member: Member) =>
   return valueOf;
 }
 
-/** Returns the servers that some application needs. */
-export const serversOfApplications = memoize((cluster: Cluster): readonly Server[] =>
-  elementsIn(cluster.applications.all.map((application) => needOfApplication(cluster, application))).filter(
-    (member) => member.kind === 'server',
-  ),
-);
+/** Returns the applications that name each server in their needs. */
+export const applicationsByServer = memoize((cluster: Cluster): ReadonlyMap<Server, readonly Application[]> => {
+  const byServer = new Map<Server, Application[]>();
+  for (const application of cluster.applications.all)
+    for (const member of elementsIn([needOfApplication(cluster, application)]))
+      if (member.kind === 'server') append(byServer, member, application);
+  return byServer;
+});
