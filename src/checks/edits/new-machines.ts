@@ -48,6 +48,13 @@ interface FilePlace {
   readonly score: number;
 }
 
+/** A volume without a size counts as full with so many files. */
+const filesOfFullVolume = 10_000;
+
+function fullnessOf(size: number | undefined, files: number, bytes: number): number {
+  return size ? bytes / size : files / filesOfFullVolume;
+}
+
 /** Returns the Cluster Shared Volumes, and the shares that virtual machines use. */
 function filePlaces(cluster: Cluster): readonly FilePlace[] {
   const used = new Map<Disk, { files: number; bytes: number }>();
@@ -69,7 +76,7 @@ function filePlaces(cluster: Cluster): readonly FilePlace[] {
     const { files = 0, bytes = 0 } = used.get(disk) ?? {};
     const free = size === undefined ? '' : ` · ${formatSpace(Math.max(0, size - bytes), Math.floor)} free`;
     const nodes = nodesWithPath(cluster, disk);
-    const fullness = size ? bytes / size : files / (files + 1);
+    const fullness = fullnessOf(size, files, bytes);
     return [{ path, label: disk.name + free, nodes, score: cluster.nodes.all.length - nodes.length + fullness }];
   });
   return [...volumes, ...[...shares].map((path) => ({ path, label: path, nodes: cluster.nodes.all, score: 1 }))];
@@ -82,7 +89,7 @@ export function spreadOverPlaces(cluster: Cluster): (bytes: number) => string | 
     const best = lowest(places, ({ score }) => score);
     if (!best) return undefined;
     const found = resolvePath(cluster, best.path);
-    best.score += bytes / ((found.kind === 'volume' ? found.disk.values.size : undefined) ?? 64 * TB);
+    best.score += fullnessOf(found.kind === 'volume' ? found.disk.values.size : undefined, 1, bytes);
     return writeString(best.path);
   };
 }

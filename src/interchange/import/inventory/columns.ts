@@ -161,6 +161,7 @@ export const inventoryFields = {
     isTemplate: { names: 'Template, Is Template' },
     isPlaceholder: { names: 'SRM Placeholder' },
     folder: { names: 'Folder' },
+    volume: { names: 'Volume' },
     priority: { names: 'HA Restart Priority, Priority' },
     rules: { names: 'Cluster rule(s)' },
     ruleNames: { names: 'Cluster rule name(s)' },

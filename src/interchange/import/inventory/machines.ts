@@ -123,6 +123,12 @@ function plainDisk(size: number): InventoryDisk {
   return { size, path: undefined, isRaw: false, isThin: false, shared: undefined };
 }
 
+/** Returns the first volume that a row names, as the path of a datastore. A size, a drive letter or a share is not a name. */
+function pathOnVolume(row: InventoryRow<'machines'>): string | undefined {
+  const name = /^\p{L}[^,:\\\]]+(?=,|$)/u.exec(row.text('volume') ?? '')?.[0];
+  return name && `[${name}]`;
+}
+
 const sizeOf = (disks: readonly InventoryDisk[]): number => disks.reduce((sum, { size = 0 }) => sum + size, 0);
 
 /** Sizes that differ by less than this factor are the same one, rounded. */
@@ -271,7 +277,7 @@ export class MachineReader {
     const [listed, disksNote] =
       diskRows.length > 0 ? [diskRows.map((disk) => this.#diskOf(disk))] : disksInColumns(number);
     const hasOneDisk = listed.length === 0 && total !== undefined;
-    const disks = hasOneDisk ? [plainDisk(total)] : listed;
+    const disks = hasOneDisk ? [{ ...plainDisk(total), path: pathOnVolume(row) }] : listed;
     // In VMware, the storage in use includes a swap file as large as the memory.
     const usedByDisks = (number('storageInUse') ?? 0) - (memory ?? 0);
     const own: readonly (InventoryNote | false | undefined)[] = [

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { checkDesign } from '../../../../src/checks/check';
+import type { NewHosts } from '../../../../src/interchange/import/hosts';
 import { importFiles } from '../../../../src/interchange/import';
 import { machineCsv, presentCellFindings } from '../../../../src/presentation/machine-table/table';
 import { simulateSingleFaults } from '../../../../src/presentation/overview';
@@ -8,6 +9,15 @@ import { designOf } from '../../../support/design';
 import { fourMachines, hardware, TableUser } from './table-user';
 
 const open = (): TableUser => new TableUser([fourMachines]);
+
+function importedFrom(csv: string, hosts: NewHosts): TableUser {
+  const { text } = importFiles([{ name: 'vms.csv', bytes: new TextEncoder().encode(csv) }], {
+    decode: (bytes) => new TextDecoder().decode(bytes),
+    cluster: undefined,
+    hosts,
+  });
+  return new TableUser([text]);
+}
 
 describe('pasting into the table of virtual machines', () => {
   it.each([
@@ -66,6 +76,11 @@ describe('pasting into the table of virtual machines', () => {
 
   it('names the columns that it leaves out', () => {
     expect(open().paste('Name\tNotes\tvCPU\nDB\told\t2').state.notice).toBe('Not pasted: Notes.');
+  });
+
+  it('spreads new rows over volumes without a size', () => {
+    const user = new TableUser([hardware.replace(/size = \w+/g, '')]).paste('A\t\t8').settle();
+    expect(user.paste('VM\tRAM\nB\t8\nC\t8\nD\t8').column('volume')).toEqual(['CSV1', 'CSV2', 'CSV1', 'CSV2']);
   });
 
   it('adds rows without errors, spread over the nodes and volumes', () => {
@@ -139,16 +154,27 @@ describe('the cells of the table', () => {
     ['H2', 2, 256, '|'],
   ])('keep priorities in an import onto %s, %i nodes of %i GB, and the owners %s', (first, count, gb, owners) => {
     const user = new TableUser([hardware]).paste('VM\tOwner\tRAM\tPriority\nA\tH2\t64\thigh\nB\tH1\t8\tno auto start');
-    const { text } = importFiles([{ name: 'vms.csv', bytes: new TextEncoder().encode(machineCsv(user.design)) }], {
-      decode: (bytes) => new TextDecoder().decode(bytes),
-      cluster: undefined,
-      hosts: { first, count, memory: gb * 2 ** 30, processors: undefined },
+    const imported = importedFrom(machineCsv(user.design), {
+      first,
+      count,
+      memory: gb * 2 ** 30,
+      processors: undefined,
     });
-    const imported = new TableUser([text]);
     expect([imported.column('owner').join('|'), imported.column('priority')]).toEqual([
       owners,
       ['High', 'No auto start'],
     ]);
+  });
+
+  it.each([
+    ['CSV2', 'CSV2'],
+    ['"Fast Data, CSV1"', 'Fast Data'],
+    ['C:', 'Volume1'],
+    ['500', 'Volume1'],
+  ])('are imported with the volume %s onto %s', (volume, expected) => {
+    const csv = `Name,Memory (GB),Storage (GB),Volume\nA,8,100,${volume}\nB,8,50,CSV1\n`;
+    const hosts = { count: 2, memory: 2 ** 37, processors: undefined };
+    expect(importedFrom(csv, hosts).column('volume')).toEqual([expected, 'CSV1']);
   });
 
   it('stay text in a CSV file, whose import has the same virtual machines', () => {
