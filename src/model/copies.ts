@@ -86,6 +86,11 @@ export function copiesOf(cluster: Cluster, owner: DataOwner): readonly Copy[] {
   );
 }
 
+/** Returns the first replication of a virtual machine: Hyper-V sends it to one server only. */
+export function replicationOf(cluster: Cluster, owner: DataOwner): Copy | undefined {
+  return copiesOf(cluster, owner).find(({ kind }) => kind === 'replication');
+}
+
 /** Returns the files of a virtual machine or the disks of another role, with the bytes that a restore copies. */
 export function dataSizesOf(cluster: Cluster, owner: DataOwner) {
   if (owner.kind === 'virtual_machine')

@@ -2,6 +2,7 @@
 import { losesSwitches } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import {
+  replicationOf,
   byPriority,
   copiesOf,
   type Copy,
@@ -13,6 +14,7 @@ import {
   replicasThatFit,
 } from '../../model/copies';
 import type { Disk, Backup, Group, Server, VirtualMachine } from '../../model/elements';
+import { runningMemory } from '../../model/memory';
 import { DestroyedData, isDataPlaceUnknown } from '../../model/needs/data';
 import { providerKey, storageKeysOf, type StorageProvider } from '../../model/needs/storage';
 import { isPool } from '../../model/pools';
@@ -143,7 +145,9 @@ export function optionsFromCopies(
     for (const copy of replications)
       for (const owner of users.get(copy) ?? []) {
         const cannotStart = obstacleOf(owner);
-        if (!cannotStart) append(options, owner, optionFrom(copy, [reaction, startOf(owner)]));
+        const missing: MissingFact | undefined =
+          copy === replicationOf(cluster, owner) ? undefined : { kind: 'second_replication', element: copy };
+        if (!cannotStart) append(options, owner, withMissing(optionFrom(copy, [reaction, startOf(owner)]), missing));
         else if (destroyed.includes(owner))
           append(waiting, owner, { ...optionFrom(copy, []), downtime: endless, cannotStart });
       }
@@ -181,4 +185,13 @@ function replicaObstacles(
     if (owner.kind === 'virtual_machine' && isRestricted(owner)) return hasDevices(owner) ? 'devices' : 'local_tpm';
     return isCutOff ? 'cut_off' : 'memory';
   };
+}
+
+/** Returns the bytes of memory that the replicas on a server need to start. */
+export function replicaMemoryOn(cluster: Cluster, server: Server): number {
+  const isThere = ({ kind, values }: Copy): boolean => kind === 'replication' && values.destination?.key === server.key;
+  const starting = cluster.virtualMachines.all.filter(
+    (machine) => !isOffByDesign(cluster, machine) && !isRestricted(machine) && copiesOf(cluster, machine).some(isThere),
+  );
+  return sumBy(starting, runningMemory);
 }

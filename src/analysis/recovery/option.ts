@@ -21,6 +21,8 @@ export type MissingFact =
   | { readonly kind: 'files'; readonly element: DataOwner }
   /** A synchronous replica takes over after it has lost contact. */
   | { readonly kind: 'outdated'; readonly element: Replica }
+  /** Hyper-V sends a virtual machine to one server only, which can pass it on. */
+  | { readonly kind: 'second_replication'; readonly element: Copy }
   | { readonly kind: 'not_tested'; readonly untested: UntestedFaults }
   | { readonly kind: 'skipped'; readonly faultKind: FaultKind };
 

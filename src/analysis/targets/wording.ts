@@ -103,6 +103,8 @@ export function describeMissing(missing: MissingFact): string {
       return unsaid(`which files or disks hold the data of ${missing.element.name}`);
     case 'outdated':
       return `The replica on ${missing.element.name} takes over after it has lost contact.`;
+    case 'second_replication':
+      return `${missing.element.name} is a second replication, but Hyper-V sends a virtual machine to one server only.`;
     case 'not_tested':
       return `The loss of ${formatList(missing.untested.faults.map(formatFailed))} is not tested.`;
     case 'skipped':

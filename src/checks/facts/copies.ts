@@ -8,6 +8,7 @@ import { roleOfOwner, whyNotCopied, type DataOwner } from '../../model/copies';
 import { isOtherRole } from '../../model/elements';
 import { runningMemory } from '../../model/memory';
 import { shouldRun } from '../../model/owners';
+import { isRestricted } from '../../model/ties';
 import { distinct, ofEach, present } from '../../util/arrays';
 import { holderKey, soleHoldersOf } from '../queries/copies';
 import { allGroupsIn, machinesIn } from '../queries/elements';
@@ -56,7 +57,7 @@ export const copyFacts: FactTable<CopyFacts> = {
     about: ['protected_by='],
     collect: (bound, design) =>
       ofEach(protectionsIn(bound, design), ({ owner, role, copy, kind, obstacle }) => {
-        if (kind !== 'replication' || obstacle || owner.kind === 'group') return noFacts;
+        if (kind !== 'replication' || obstacle || owner.kind === 'group' || isRestricted(owner)) return noFacts;
         return owner.values.state === 'running' && (!role || shouldRun(role))
           ? [[copy, runningMemory(owner)] as const]
           : noFacts;

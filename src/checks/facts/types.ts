@@ -42,7 +42,7 @@ export interface MachineFacts {
 export interface CopyFacts {
   /** By `copyFactKey` with the reason why they are not copied, or else with each holder of their data: virtual machines and roles. */
   readonly protectedNames: string;
-  /** By replication key: the memory of each of its virtual machines that should run. */
+  /** By replication key: the memory of each of its virtual machines that should and can start there. */
   readonly replicaBytes: number;
   /** By replication key: the virtual machines whose list names another replication before it. */
   readonly replicatedTwice: string;

@@ -1,13 +1,14 @@
 /** Capacity in the report of a design: what is needed, and the memory of each node today and after the loss of one node. */
 import type { ExplainedSizing } from '../../analysis/capacity/sizing';
+import { withGrownMemory } from '../../analysis/capacity/totals';
 import { servicesOf, stoppedMachines } from '../../analysis/failures/services';
 import type { FreeMemory } from '../../analysis/placement/snapshot';
+import { replicaMemoryOn } from '../../analysis/recovery/copies';
 import type { NodeLoss, ReportedFailures } from '../../analysis/tolerance/report';
-import { formatSize } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
 import { copiesOf, dataOwnersOf, destinationOf } from '../../model/copies';
-import type { ClusterNode } from '../../model/elements';
-import { formatMemory, machineMb, machineOverheadMb, nodeMb } from '../../model/memory';
+import type { ClusterNode, Server } from '../../model/elements';
+import { bytesPerMb, formatMemory, machineMb, machineOverheadMb, nodeMb } from '../../model/memory';
 import { distinct, sum } from '../../util/arrays';
 import { formatSome, paragraph } from '../../util/text';
 import type { ReportSection } from '../report/document';
@@ -54,6 +55,12 @@ function areAlike(losses: readonly NodeLoss[], valueOf: (loss: NodeLoss) => numb
   return losses.length > 1 && new Set(losses.map(valueOf)).size === 1;
 }
 
+/** Returns `Standby (96 GB of memory for its replicas)`, after growth. */
+function describeCopyServer(cluster: Cluster, server: Server, growth: number): string {
+  const bytes = replicaMemoryOn(withGrownMemory(cluster, growth), server);
+  return bytes > 0 ? `${server.name} (${formatMemory(bytes / bytesPerMb)} of memory for its replicas)` : server.name;
+}
+
 /** Returns the sentence about what is needed, for the top of the report; nothing if the design has no services. */
 export function sizingSentences(cluster: Cluster, sizing: ExplainedSizing | undefined): readonly string[] {
   if (!sizing || servicesOf(cluster).length === 0) return [];
@@ -64,7 +71,7 @@ export function sizingSentences(cluster: Cluster, sizing: ExplainedSizing | unde
   const servers = distinct(dataOwnersOf(cluster).flatMap((owner) => copiesOf(cluster, owner)))
     .map((copy) => destinationOf(cluster, copy))
     .flatMap((destination) => (destination?.kind === 'server' ? destination : []))
-    .map(({ name, values: { memory } }) => (memory ? `${name} (${formatSize(memory)} of memory today)` : name));
+    .map((server) => describeCopyServer(cluster, server, needed.growth));
   return [
     paragraph(
       describeNeedAlone(cluster, sizing),

@@ -74,7 +74,11 @@ function describeLoss(option: RecoveryOption): string | undefined {
 
 function describeFact(missing: MissingFact): string {
   if (missing.kind === 'not_tested') return `${describeMissing(missing)} ${describeWhyUntested(missing.untested)}`;
-  const isAttribute = missing.kind !== 'files' && missing.kind !== 'outdated' && missing.kind !== 'skipped';
+  const isAttribute =
+    missing.kind !== 'files' &&
+    missing.kind !== 'outdated' &&
+    missing.kind !== 'second_replication' &&
+    missing.kind !== 'skipped';
   return paragraph(describeMissing(missing), isAttribute && `Set ${missing.kind} in the ${missing.element.kind}.`);
 }
 

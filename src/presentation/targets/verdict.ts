@@ -16,6 +16,7 @@ import type { Cluster } from '../../model/cluster';
 import { copiesOf } from '../../model/copies';
 import { formatDuration } from '../../model/duration';
 import { reactionTimeOf, type TierHolder } from '../../model/tiers';
+import { isRestricted } from '../../model/ties';
 import type { Assumption } from '../../protocol/assumptions';
 import { distinct } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatSome, paragraph } from '../../util/text';
@@ -118,7 +119,10 @@ export function assumptionsOfTargets(cluster: Cluster, found: TargetsVerdict): r
   });
   const withTpm = cluster.virtualMachines.all.filter(
     (machine) =>
-      machine.values.virtual_tpm !== 'off' && copiesOf(cluster, machine).some((copy) => copies.includes(copy)),
+      machine.values.virtual_tpm !== 'off' &&
+      copiesOf(cluster, machine).some(
+        (copy) => copies.includes(copy) && (copy.kind === 'backup' || !isRestricted(machine)),
+      ),
   );
   const reaction = `An administrator acts ${formatDuration(reactionTimeOf(cluster))} after a failure.`;
   return [

@@ -129,7 +129,7 @@ describe('what to buy, in the report', () => {
         copies: 'server S { memory = 1032GB }  replication R { destination = S }',
         roles: 'protected_by = [R]',
       }),
-      'You also need S (1032 GB of memory today),',
+      'You also need S (48 GB of memory for its replicas),',
     ],
   ])('%#: says the limit, the units and the servers of copies', (text, sentence) => {
     const cluster = clusterOf(text);

@@ -55,6 +55,8 @@ const cases: readonly (readonly [title: string, design: string, row: `${string} 
   ['a shared disk', edited(backup, ['SQL.vhdx', 'SQL.vhds']), 'SQL disaster', 'unrecoverable unrecoverable Array endless endless'],
   ['replicas that just fit', replica, 'Records disaster', 'met replication Array 3860 300'],
   ['a replica that does not fit', edited(replica, ['24GB', '23GB']), 'FE1 disaster', 'missed replication Array endless 300'],
+  ['a second replication', `${copies('Mirror, Fast')}replication Fast { destination = Vault  interval = 30s }`, 'SQL disaster', 'met replication Array 3860 300'],
+  ['meets no target', `${edited(copies('Mirror, Fast'), ['24GB', '1GB'])}replication Fast { destination = Vault }`, 'SQL disaster', 'unknown replication Array second_replication? second_replication?'],
   ['takes the backup', edited(both, ['24GB', '23GB']), 'FE1 disaster', 'met backup Array 23398 86400'],
   ['a destination without a site', inSite(replica), 'SQL disaster', 'unknown replication Main site? site?'],
   ['beside one with a site', edited(inSite(both), ['Vault {', 'Vault { site = Annex']), 'SQL disaster', 'met backup Main 26319 86400'],

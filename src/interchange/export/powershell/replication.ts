@@ -2,7 +2,7 @@
 import { durationUnits } from '../../../language/schema/units';
 import { isAtLeast, type Version } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
-import { copiesOf, dataOwnersOf, destinationOf, intervalOf, namedCopiesOf } from '../../../model/copies';
+import { replicationOf, dataOwnersOf, destinationOf, intervalOf, namedCopiesOf } from '../../../model/copies';
 import type { Group } from '../../../model/elements';
 import { isAssumed } from '../../../model/stated';
 import { distinct, groupBy } from '../../../util/arrays';
@@ -89,11 +89,11 @@ function Add-Replication([string] $Server, [int] $Seconds, [string[]] $Names) {
 /** A note counts further virtual machines: the design has their names. */
 const maxNames = 30;
 
-/** Returns the steps for each replication that holds a virtual machine. Hyper-V sends each to one server only. */
+/** Returns the steps for each replication that holds a virtual machine. */
 export function replicationParts({ cluster, missing }: ScriptContext): readonly ScriptPart[] {
   if (cluster.replications.all.length === 0) return [];
   const owners = dataOwnersOf(cluster).filter((owner) => !isAssumed(owner));
-  const byReplication = groupBy(owners, (owner) => copiesOf(cluster, owner).find(({ kind }) => kind === 'replication'));
+  const byReplication = groupBy(owners, (owner) => replicationOf(cluster, owner));
   const servers: string[] = [];
   let lacksBroker = impliesReplicaBroker(cluster);
   const parts = cluster.replications.all.flatMap((element): readonly ScriptPart[] => {
