@@ -29,7 +29,10 @@ function combined(findings: readonly [Finding, ...Finding[]], { place, message, 
     get subjects() {
       return (subjects ??= findings.flatMap((finding) => finding.subjects ?? []));
     },
-    related: findings.slice(0, maxRelated).map((finding) => ({ place: finding.place, message: finding.message })),
+    related: findings
+      .slice(0, maxRelated)
+      .filter((finding) => finding.message !== message)
+      .map((finding) => ({ place: finding.place, message: finding.message })),
     fixes: fixes
       .filter(({ title }) => findings.every((finding) => fixOf(finding, title)))
       .map(({ title, preferred }) => ({

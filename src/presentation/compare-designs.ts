@@ -188,14 +188,16 @@ function verdictWithoutWeakness(comparison: SafetyComparison, names: SideNames):
   const opposite = interruptions.find(({ side }) => side !== first.side);
   const services = distinct(interruptions.map(({ service }) => service));
   const isFailed = equal.state === 'failed';
+  const who = formatServiceNames(services, 2);
+  const effect = interruptions.every(({ outage_ms }) => outage_ms === Infinity)
+    ? `leaves ${who} down after more failures`
+    : `interrupts ${who} much longer`;
   const clauses = [first, ...(opposite ? [opposite] : [])].map(
     (one) => `if ${formatFault(one.fault)} fails, ${describeLonger(one, names)}`,
   );
   return {
     state: isFailed || first.outage_ms === Infinity ? 'failed' : 'pending',
-    title: opposite
-      ? 'Each design interrupts something much longer'
-      : `${atStart(names[first.side])} interrupts ${formatServiceNames(services, 2)} much longer`,
+    title: opposite ? 'Each design interrupts something much longer' : `${atStart(names[first.side])} ${effect}`,
     detail: `${capitalised([...(isFailed ? [equal.detail] : []), ...clauses].join('; '))}.`,
   };
 }

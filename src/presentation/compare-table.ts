@@ -1,6 +1,6 @@
 /** The comparison of two designs below its headline: their verdicts side by side, and the failures that end differently. */
 import { licensedCores } from '../analysis/capacity/alternatives';
-import { worstOutcome } from '../analysis/failures/outcome';
+import { lostApplications, worstOutcome } from '../analysis/failures/outcome';
 import { formatServiceNames, outcomeCell } from '../analysis/failures/wording';
 import type { TargetsVerdict } from '../analysis/targets/targets';
 import {
@@ -50,7 +50,7 @@ function verdictCell(verdict: KindVerdict): ComparedCell {
   if (!worst) return { state: 'online', text: 'no outage' };
   if (result === 'survived') {
     const text = outcomeCell({ ...worst, unprotected: harmedInAny('unprotected', failures) });
-    return { state: doesHarm(worst) ? 'pending' : 'online', text };
+    return { state: doesHarm(worst) || lostApplications(worst).length > 0 ? 'pending' : 'online', text };
   }
   const isAlways = failures.every((one) => outcomeCell(one) === outcomeCell(worst));
   return { state: 'failed', text: `${isAlways ? '' : 'at worst '}${outcomeCell(worst)}` };

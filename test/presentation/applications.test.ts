@@ -112,6 +112,15 @@ application Archive { needs = Old }`);
     );
   });
 
+  it('report such a server, and not its rack as well', () => {
+    const findings = runToEnd(
+      simulationFindings(designOf(`${withLab.replace('Lab {', 'Lab { rack = Far')}\nrack Far`), []),
+    );
+    expect(findings.map(({ message }) => message).filter((text) => text.endsWith('Tests stays down.'))).toEqual([
+      'Server Lab is a single point of failure: if it fails, Tests stays down.',
+    ]);
+  });
+
   it('lead the rows of If it fails, and have their own, also in the report', () => {
     const { rows, applications = [] } = runToEnd(simulateSingleFaults(designOf(withLab))).overview;
     expect(rows.map(({ label, outcome, text }) => `${label} ${outcome}: ${text}`)).toEqual(

@@ -169,13 +169,16 @@ export const harmedBy = {
   data: ({ dataAtRisk }: Outcome) => dataAtRisk,
 } as const satisfies Record<Harm, unknown>;
 
-/** The one order of outcomes, for `sort`: more of the gravest harm that differs, or else the longer interruption. */
+/** The one order of outcomes, for `sort`: more of the gravest harm that differs, more applications down, or the longer interruption. */
 export function worstFirst(one: Outcome, other: Outcome): number {
   for (const harm of harms) {
     const excess = harmedBy[harm](other).length - harmedBy[harm](one).length;
     if (excess !== 0) return excess;
   }
-  return longestInterruption(other) - longestInterruption(one);
+  return (
+    lostApplications(other).length - lostApplications(one).length ||
+    longestInterruption(other) - longestInterruption(one)
+  );
 }
 
 /** Returns the worst of some outcomes; of equal ones the first. */

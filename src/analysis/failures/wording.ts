@@ -192,16 +192,13 @@ export function outcomeCell(outcome: DescribedOutcome): string {
   const state = recovery && needingRepair(outcome).length === 0 ? 'administrator' : 'down';
   if (down.length > 0)
     return `${describeServices(state, allDown(outcome))}${notTested.length > 0 ? ', maybe more' : ''}${data}`;
+  const applications = describeApplications(lostApplications(outcome));
+  if (applications) return `${applications}${untested ? ', maybe more' : ''}${data}`;
   if (untested) return 'not tested';
   if (unprotected.length > 0) return describeServices('unprotected', unprotected) + data;
   if (outcome.interrupted.length === 0) return (outcome.stillDown?.length ? 'no further outage' : 'no outage') + data;
   const time = formatRounded(longestInterruption(outcome));
   return `${preempted.length > 0 ? `down for up to ${time}, with preemption` : `back after ${time}`}${data}`;
-}
-
-/** The same for a single point of failure, which may only keep applications down. */
-export function singlePointCell(outcome: DescribedOutcome): string {
-  return outcome.down.length > 0 ? outcomeCell(outcome) : describeApplications(lostApplications(outcome));
 }
 
 /** The form beside the name of a fault: `3 VMs stay down: manual steps recover them`. `total`: the services of the design. */

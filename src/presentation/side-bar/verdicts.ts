@@ -3,7 +3,7 @@
 import type { Fault } from '../../analysis/failures/faults';
 import { lostApplications, untestedFaultsIn, worstFirst } from '../../analysis/failures/outcome';
 import { servicesOf } from '../../analysis/failures/services';
-import { formatServiceNames, singlePointCell } from '../../analysis/failures/wording';
+import { formatServiceNames, outcomeCell } from '../../analysis/failures/wording';
 import {
   partsOfPoints,
   singlePointsAmong,
@@ -70,7 +70,7 @@ function elementOf({ kind, name, adapter, sites }: Fault): string {
 
 function pointRow(point: SingleFault, isAccepted: boolean, mark: keyof typeof marks, parts: string): SideBarRow {
   const { fault, down } = point;
-  const description = `${parts && `${parts} · `}${singlePointCell(point)}${isAccepted ? ' · accepted' : ''}`;
+  const description = `${parts && `${parts} · `}${outcomeCell(point)}${isAccepted ? ' · accepted' : ''}`;
   const detail = `If it fails, these stay down: ${formatServiceNames(down.length > 0 ? down : lostApplications(point))}.`;
   const element = elementOf(fault);
   return { key: element, element, menu: 'fail goToText', ...marks[mark], label: faultName(fault), description, detail };

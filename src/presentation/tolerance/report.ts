@@ -18,7 +18,6 @@ import {
   formatServiceNames,
   outcomeCell,
   outcomeHeadline,
-  singlePointCell,
   serviceNoun,
 } from '../../analysis/failures/wording';
 import { isAcceptedPoint } from '../../analysis/rules/design/single-point-of-failure';
@@ -89,7 +88,7 @@ export function describeSinglePoints(cluster: Cluster, { results, atRest }: Repo
     .slice(0, maxPoints)
     .map(
       (one) =>
-        `${markAssumed(capitalised(formatFault(one.fault)), isFaultAssumed(cluster, one.fault))}: ${singlePointCell(one)}.`,
+        `${markAssumed(capitalised(formatFault(one.fault)), isFaultAssumed(cluster, one.fault))}: ${outcomeCell(one)}.`,
     );
   const more = points.length - named.length;
   return [...named, ...(more > 0 ? [`${formatCount(more, 'more is', 'more are')} listed below.`] : [])].join(' ');

@@ -70,6 +70,16 @@ application Shop { needs = V1 and V2 }`;
   ])('stays down after more failures, or not: %s', (_, a, b, expected) => {
     expect(compare(a, b).interruptions.map(({ side, fault }) => `${side} ${fault.name}`)).toEqual(expected);
   });
+
+  it('is named in the headline and in the cell of a switch that only keeps it down', () => {
+    const switches = `${plain}\nswitch Idle\nswitch Edge`;
+    const comparison = compare(needing(switches, 'Lic'), `${needing(switches, 'Lic')} { switch = Edge }`);
+    expect(designsVerdict(comparison, names).title).toBe('B leaves Shop down after more failures');
+    expect(designsView(comparison, names).rows.find(({ label }) => label === 'Any one switch')?.b).toEqual({
+      state: 'pending',
+      text: 'Shop stays down',
+    });
+  });
 });
 
 describe('a design that leaves a fact out', () => {

@@ -255,12 +255,26 @@ function deviceFinding(cluster: Cluster, point: Point): readonly Finding[] {
   return [singlePointFinding(describePoint(point), detail, blockHeaderOf(device), point.cause)];
 }
 
+/** Checks whether the devices that fail with a site or rack already explain its lost applications. */
+function isExplainedByDevices(cluster: Cluster, location: Point, devices: readonly Point[]): boolean {
+  const inside = failsWith(cluster, location.fault).devices;
+  const failed = devices.filter(({ fault }) =>
+    inside.some(({ kind, key }) => kind === fault.kind && key === fault.key),
+  );
+  const explained = new Set(failed.flatMap(lostApplications).map(({ name }) => name));
+  return lostApplications(location).every(({ name }) => explained.has(name));
+}
+
 /** Reports a fault that keeps only applications down. */
 function applicationFinding(cluster: Cluster, point: Point): readonly Finding[] {
   if (point.lost.length > 0 || lostApplications(point).length === 0) return [];
   const [place, link] = [placeOfPoint(cluster, point.fault), linkOfFault(cluster, point.fault)];
   if (!place) return [];
-  const finding = singlePointFinding(describePoint(point, link), adviceOn(cluster, point), place);
+  const finding = singlePointFinding(
+    describePoint(point, link),
+    'Give each application an alternative that does not fail with it.',
+    place,
+  );
   return [link ? { ...finding, subjects: [findingSubject(link)] } : finding];
 }
 
@@ -337,6 +351,8 @@ export function* singlePointsOfFailure(
     ...devices.flatMap((point) => deviceFinding(cluster, point)),
     ...[...byReason.values()].flatMap((points) => locationFinding(cluster, points)),
     ...links.flatMap((point) => linkFinding(cluster, point)),
-    ...results.flatMap((point) => applicationFinding(cluster, point)),
+    ...results
+      .filter((point) => !locations.includes(point) || !isExplainedByDevices(cluster, point, devices))
+      .flatMap((point) => applicationFinding(cluster, point)),
   ];
 }
