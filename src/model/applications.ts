@@ -139,11 +139,15 @@ export function cachedByMember<T>(cluster: Cluster, compute: (member: Member) =>
   return valueOf;
 }
 
-/** Returns the applications that name each server in their needs. */
+/** Returns the applications that need each server, directly or through others. */
 export const applicationsByServer = memoize((cluster: Cluster): ReadonlyMap<Server, readonly Application[]> => {
   const byServer = new Map<Server, Application[]>();
+  const serversOf = cachedByMember(cluster, (member): readonly Server[] => {
+    if (member.kind === 'application')
+      return distinct(elementsIn([needOfApplication(cluster, member)]).flatMap(serversOf));
+    return member.kind === 'server' ? [member] : [];
+  });
   for (const application of cluster.applications.all)
-    for (const member of elementsIn([needOfApplication(cluster, application)]))
-      if (member.kind === 'server') append(byServer, member, application);
+    for (const server of serversOf(application)) append(byServer, server, application);
   return byServer;
 });
