@@ -249,12 +249,12 @@ export function reactToTask(engine: Engine): void {
   followLocalDisks(engine);
   reviewDomain(engine);
   reviewRoleAccess(engine);
-  reviewServerAccess(engine);
   for (const guest of engine.guests.takeAffected()) reactInGuest(engine, guest);
   for (const nlb of engine.nlbClusters.takeAffected()) {
     followNlbCluster(engine, nlb);
     recordWaitOfNlb(engine, nlb);
   }
+  reviewServerAccess(engine);
   reviewShareHosts(engine);
   recordWaits(engine);
 }

@@ -54,6 +54,8 @@ const designs = {
   remote: `${harbor}server Left { site = Dock }\nserver Right { site = Hill }\napplication L { needs = Left }\napplication R { needs = Right }`,
   third: `${harbor}site Town\nserver Pay { site = Town }\napplication Till { needs = GATE and Pay }`,
   nested: `${harbor}site Town\nserver Pay { site = Town }\napplication Card { needs = Pay }\napplication Till { needs = GATE and Card }`,
+  guestRole: `${harbor}site Town\nserver Pay { site = Town }\napplication Till { needs = Queue and Pay }
+${guest}\nvirtual_machine FE1 { host = D1  memory = 1GB }\nvirtual_machine FE2 { host = H1  memory = 1GB }`,
   keyword: clinic + roleWithMachine('application', 'owner = B', 'One'),
   unnamed: `${clinic}virtual_machine Old { host = A  memory = 1GB }`,
 };
@@ -87,6 +89,8 @@ it.each<readonly [keyof typeof designs, string, string, boolean]>([
   ],
   ['third', 'at 0s disconnect site Dock from site Town; at 1m fail site Dock', 'Till serving at 20m', true],
   ['nested', 'at 0s disconnect site Dock from site Town', 'Till serving at 10m', false],
+  ['guestRole', 'at 0s disconnect site Dock from site Town', 'Till serving at 10m', false],
+  ['guestRole', 'at 0s disconnect site Hill from site Town', 'no outage of Till', true],
   ['keyword', 'at 0s fail node A', 'no outage of application always', true],
   ['unnamed', 'at 0s fail disk One', 'no data loss of Old', false],
   ['unnamed', 'at 0s fail node A', 'no data loss of Old', false],

@@ -7,7 +7,7 @@ import { applicationsOffByDesign, isOffByDesign } from '../../run/applications';
 import { subjectOf } from '../../run/trace';
 import { formatSome } from '../../util/text';
 import { reachesServer } from '../questions/domain';
-import { arePartitioned, reachesOutside } from '../questions/networks';
+import { hasNetworkFaults, arePartitioned, reachesOutside } from '../questions/networks';
 import { hostOf, isUp } from '../questions/nodes';
 import { record, type Engine } from '../state/engine';
 import type { NodeRun } from '../state/records';
@@ -24,9 +24,12 @@ function isBeyondPartition(engine: Engine, node: NodeRun, server: Server): boole
   return neighbors?.every((other) => arePartitioned(engine, node, other)) === true;
 }
 
-function nodeOfMember(engine: Engine, { kind, key }: Member): NodeRun | undefined {
-  if (kind === 'group') return engine.groups.get(key)?.owner;
-  const machine = kind === 'virtual_machine' ? engine.machines.get(key) : undefined;
+/** Returns the node on which a role or virtual machine runs. A role of a guest cluster runs in the virtual machine that owns it. */
+function nodeOfMember(engine: Engine, member: Member): NodeRun | undefined {
+  if (member.kind !== 'group' && member.kind !== 'virtual_machine') return undefined;
+  if (member.kind === 'group' && member.guestCluster === undefined) return engine.groups.get(member.key)?.owner;
+  const name = member.kind === 'group' ? engine.recorder.state.get('group', member.name, 'owner') : member.name;
+  const machine = engine.machines.get(String(name).toLowerCase());
   return machine && hostOf(engine, machine);
 }
 
@@ -47,6 +50,9 @@ function isNeededOn(engine: Engine, server: Server, nodes: readonly NodeRun[]): 
 export function reviewServerAccess(engine: Engine): void {
   const servers = applicationsByServer(engine.cluster);
   if (servers.size === 0) return;
+  const wasCutOff = ({ name }: Server): boolean => engine.recorder.state.get('server', name, 'reachable') === false;
+  const hasFaults = hasNetworkFaults(engine) || engine.infrastructure.devicesDown.size > 0;
+  if (!hasFaults && ![...servers.keys()].some(wasCutOff)) return;
   const serving = engine.nodeList.filter((node) => isUp(node) && reachesOutside(engine, node));
   for (const server of serving.length > 0 ? servers.keys() : []) {
     if (engine.infrastructure.devicesDown.has(server)) continue;
@@ -54,7 +60,7 @@ export function reviewServerAccess(engine: Engine): void {
       (node) => !reachesServer(engine, node, server) || isBeyondPartition(engine, node, server),
     );
     const isCutOff = apart.length === serving.length || (apart.length > 0 && isNeededOn(engine, server, apart));
-    if (isCutOff === (engine.recorder.state.get('server', server.name, 'reachable') === false)) continue;
+    if (isCutOff === wasCutOff(server)) continue;
     const subject = subjectOf('server', server.name);
     record(engine, {
       kind: 'network',
