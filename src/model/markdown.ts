@@ -1,8 +1,8 @@
 /** Escapes text from a design for Markdown. */
 
-/** Text that Markdown would read as formatting, a link or an HTML element. Hyphens and dots in names are harmless. */
+/** Text that Markdown would read as formatting, a formula, a link or an HTML element. Hyphens and dots in names are harmless. */
 const marks = [
-  /[`*|]|~~|\[.*\]|\\[!-/:-@[-`{-~]|<[a-z/!?]|&#?\w+;|@|:\/\/|\bwww\./i,
+  /[`*|]|~~|\$.*\$|\[.*\]|\\[!-/:-@[-`{-~]|<[a-z/!?]|&#?\w+;|@|:\/\/|\bwww\./i,
   /(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])/u,
   /^\s*(?:[#>+-]|\d+[.)](?:\s|$))/,
 ];
@@ -13,5 +13,5 @@ const marks = [
  */
 export function plainMarkdown(text: string): string {
   const line = text.replace(/\s+/g, ' ');
-  return marks.some((mark) => mark.test(line)) ? line.replace(/[\\`*_{}[\]()#+\-.!|<>&~@:]/g, String.raw`\$&`) : line;
+  return marks.some((mark) => mark.test(line)) ? line.replace(/[\\`*_{}[\]()#+\-.!|<>&~@:$]/g, String.raw`\$&`) : line;
 }

@@ -16,6 +16,7 @@ describe('text in a Markdown document', () => {
     ['<img src=x> [a](b)', String.raw`\<img src=x\> \[a\]\(b\)`],
     [String.raw`\\FS`, String.raw`\\\\FS`],
     ['http://a', String.raw`http\://a`],
+    ['SQL$A and SQL$B', String.raw`SQL\$A and SQL\$B`],
     ['# a', String.raw`\# a`],
     ['1. a', String.raw`1\. a`],
     ['a\n# b', 'a # b'],

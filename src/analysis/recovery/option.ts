@@ -1,4 +1,4 @@
-/** A recovery option from a failure, with its downtime and its loss of data, and how it compares with a target. */
+/** One option to recover from a failure, with its downtime and its loss of data, and how it compares with a target. */
 import type { Member } from '../../model/applications';
 import type { Copy, DataOwner } from '../../model/copies';
 import type { Backup, Disk, Element, Replica, Server, Storage, Vhd } from '../../model/elements';

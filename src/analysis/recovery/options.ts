@@ -133,7 +133,7 @@ interface OptionCriteria {
   readonly targetsOf: (owner: DataOwner) => Targets | undefined;
 }
 
-/** The recovery options from an outcome. Each is found when it is first asked for, and so is the run with the repair. */
+/** The recovery options of an outcome. Each is found when it is first asked for, and so is the run with the repair. */
 export class RecoveryOptions {
   readonly of: (member: Member) => RecoveryOption;
   readonly #cluster: Cluster;
