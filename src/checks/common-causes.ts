@@ -1,6 +1,13 @@
 /** Combines the findings that one setting causes in several elements, such as a virtual switch that one node lacks. */
 
-import type { CommonCause, Declaration, Edit, Finding, Fix } from '../language/declaration';
+import {
+  isSamePlace,
+  type CommonCause,
+  type Declaration,
+  type Edit,
+  type Finding,
+  type Fix,
+} from '../language/declaration';
 import { append, groupBy } from '../util/arrays';
 import { formatSome, paragraph } from '../util/text';
 
@@ -31,7 +38,7 @@ function combined(findings: readonly [Finding, ...Finding[]], { place, message, 
     },
     related: findings
       .slice(0, maxRelated)
-      .filter((finding) => finding.message !== message)
+      .filter((finding) => !isSamePlace(finding.place, place))
       .map((finding) => ({ place: finding.place, message: finding.message })),
     fixes: fixes
       .filter(({ title }) => findings.every((finding) => fixOf(finding, title)))
