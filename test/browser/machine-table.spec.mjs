@@ -56,10 +56,13 @@ describe('the table of virtual machines', () => {
     await hasText(design);
   });
 
-  it('moves the selected rows to a volume', async () => {
+  it('moves the selected rows to a volume, also if the page takes the focus back from the list', async () => {
     const { page } = window();
+    const volume = page.locator('.quick-input-list .label-name').getByText('CSV2');
     await fromContextMenu(page, cell(0, 2), 'Move to Volume…');
-    await page.locator('.quick-input-list .label-name').getByText('CSV2').click();
+    await volume.waitFor();
+    await panel(page).getByRole('textbox', { name: 'Filter' }).press('End');
+    await volume.click();
     await hasText(design.replaceAll('V1\\WEB', 'V2\\WEB'));
     await cell(1, 5).getByText('CSV2').waitFor();
   });

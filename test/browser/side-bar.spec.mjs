@@ -126,7 +126,7 @@ describe('the side bar, with the mouse', () => {
     await treeRow(page, 'VM-01', 'online on HV-01').waitFor();
   });
 
-  it('marks a virtual machine that is too large, and fixes it', async () => {
+  it('marks a virtual machine that is too large, and refuses its fix after the text has moved', async () => {
     const { page } = window();
     await fromContextMenu(page, treeRow(page, 'VM-01'), 'Change Memory…');
     // The form of the node that was selected before has a field of the same name.
@@ -139,6 +139,17 @@ describe('the side bar, with the mouse', () => {
     await treeRow(page, 'VM-01').getByRole('button', { name: 'Fix…' }).click();
     await listed(page, 'Reduce VM-01 to').waitFor();
     await screenshot(page, 'side bar mistake');
+    await page.locator('.editor-instance .monaco-editor').first().click();
+    await page.keyboard.press('Control+Home');
+    await page.keyboard.press('Enter');
+    await listed(page, 'Reduce VM-01 to').click();
+    await notification(page, 'no longer applies').waitFor();
+  });
+
+  it('fixes the virtual machine', async () => {
+    const { page } = window();
+    await treeRow(page, 'VM-01', 'cannot start').hover();
+    await treeRow(page, 'VM-01').getByRole('button', { name: 'Fix…' }).click();
     await pick(page, 'Reduce VM-01 to');
     await treeRow(page, 'Survives any one node').waitFor();
     await squiggles(page, 'error').first().waitFor({ state: 'detached' });

@@ -36,7 +36,8 @@ export async function fixAssumption(
   const items = choices.map(({ title, files }) => ({ label: title, files }));
   // The only fix for a shortage can be to tolerate less, which nobody should get unasked.
   const asks = items.length > (fix.action === 'fixCapacity' ? 0 : 1);
-  const chosen = asks ? await vscode.window.showQuickPick(items, { placeHolder: question }) : items[0];
+  const options = { placeHolder: question, ignoreFocusOut: true };
+  const chosen = asks ? await vscode.window.showQuickPick(items, options) : items[0];
   if (!chosen && asks) return false;
   if (chosen && !(await history.apply(chosen.files))) throw new UserError(outdatedText);
   const remark = chosen ? undefined : withoutFix[fix.action];

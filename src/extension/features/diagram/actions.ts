@@ -2,7 +2,6 @@
 
 import * as vscode from 'vscode';
 import type { FromPanel } from '../../../protocol/diagram-panel';
-import { outdatedText } from '../../../protocol/files';
 import {
   addScenarioRequest,
   applyRemedyRequest,
@@ -20,24 +19,12 @@ import { requestFromSession } from '../../shared/debugging';
 import { revealLine, revealRange, toEditorRange } from '../../shared/designs';
 import { errorMessageOf, UserError } from '../../shared/errors';
 import type { EditHistory } from '../../shared/history';
+import { applyQuickFix } from '../../shared/quick-fixes';
 import { askForReportFile, reportOptions, saveReportFile } from '../../shared/save';
 import type { Services } from '../../shared/services';
 import { locateElement } from './text-selection';
 
 type Action = Extract<FromPanel, { readonly type: 'reveal' | 'why' | 'place' | 'fix' | 'rule' | 'manual' | 'command' }>;
-
-async function applyFix(history: EditHistory, file: vscode.Uri, range: vscode.Range, title: string): Promise<void> {
-  await vscode.workspace.openTextDocument(file);
-  const actions = await vscode.commands.executeCommand<readonly vscode.CodeAction[]>(
-    'vscode.executeCodeActionProvider',
-    file,
-    range,
-    vscode.CodeActionKind.QuickFix.value,
-  );
-  const edit = actions.find((action) => action.title === title)?.edit;
-  if (!edit) throw new UserError(`The fix “${title}” no longer applies.`);
-  if (!(await history.applyFix(edit))) throw new UserError(outdatedText);
-}
 
 /** Performs an action that was requested in the panel, which shows the design `uri`. */
 export async function performPanelAction(
@@ -58,7 +45,7 @@ export async function performPanelAction(
     case 'place':
       return revealLine(vscode.Uri.parse(message.uri), message.line);
     case 'fix':
-      return applyFix(history, vscode.Uri.parse(message.uri), toEditorRange(message.range), message.title);
+      return applyQuickFix(history, vscode.Uri.parse(message.uri), toEditorRange(message.range), message.title);
     case 'rule':
       await vscode.commands.executeCommand(commands.openManual, `rules/${message.code}.md`);
       return;

@@ -18,6 +18,7 @@ import {
 import { commands, registerCommand } from '../../shared/commands';
 import { editorOf, isTextVisible, revealLine, revealRange } from '../../shared/designs';
 import { UserError } from '../../shared/errors';
+import { applyQuickFix, quickFixesAt } from '../../shared/quick-fixes';
 import type { Services } from '../../shared/services';
 import { additions, type Addition } from './additions';
 import type { SideBarTree } from './tree';
@@ -25,6 +26,14 @@ import type { SideBarTree } from './tree';
 function accepted<T extends object>(answer: T | ChangeRefusal): T {
   if ('refused' in answer) throw new UserError(answer.refused);
   return answer;
+}
+
+/** The list stays open without the focus, which a page can take back after its context menu has closed. */
+function pick<T extends vscode.QuickPickItem>(
+  items: readonly T[],
+  options: vscode.QuickPickOptions,
+): Thenable<T | undefined> {
+  return vscode.window.showQuickPick(items, { ...options, ignoreFocusOut: true });
 }
 
 /** How long the status bar says what was changed, in ms. */
@@ -120,24 +129,17 @@ class ElementCommands {
       .sort((one, other) => distanceOf(one) - distanceOf(other));
     if (!error) throw new UserError('The error is in another file. See the Problems view.');
     if (isTextVisible()) await revealRange(file, error.range);
-    else await vscode.workspace.openTextDocument(file);
-    const actions = await vscode.commands.executeCommand<readonly vscode.CodeAction[]>(
-      'vscode.executeCodeActionProvider',
-      file,
-      error.range,
-      vscode.CodeActionKind.QuickFix.value,
-    );
-    const fixes = actions.flatMap(({ title, edit }) => (edit ? [{ label: title, edit }] : []));
+    const fixes = (await quickFixesAt(file, error.range)).map(({ title }) => ({ label: title }));
     if (fixes.length === 0) throw new UserError(error.message);
-    const fix = await vscode.window.showQuickPick(fixes, { title: error.message, placeHolder: 'Select a fix' });
-    if (fix && !(await this.services.history.applyFix(fix.edit))) throw new UserError(outdatedText);
+    const fix = await pick(fixes, { title: error.message, placeHolder: 'Select a fix' });
+    if (fix) await applyQuickFix(this.services.history, file, error.range, fix.label);
   }
 
   /** `dropped` is the node on which the role was dropped; otherwise the user selects one. */
   async moveTo(dropped: unknown): Promise<void> {
     if (typeof dropped === 'string') return this.perform('moveTo', dropped);
     const best = { label: 'Best possible node', description: 'selected by the cluster' };
-    const node = await vscode.window.showQuickPick([best, ...(await this.#nodes())], {
+    const node = await pick([best, ...(await this.#nodes())], {
       title: `Simulate a Move of ${this.#name}`,
       placeHolder: 'Select a node. The design stays as it is.',
     });
@@ -148,7 +150,7 @@ class ElementCommands {
     if (typeof dropped === 'string') return this.change({ kind: 'changeOwner', node: dropped });
     const nodes = await this.#nodes();
     if (nodes.length === 0) throw new UserError('The design has no other node.');
-    const node = await vscode.window.showQuickPick(nodes, {
+    const node = await pick(nodes, {
       title: `Change Owner of ${this.#name}`,
       placeHolder: 'Select the node on which it starts. This changes the design.',
     });
@@ -161,7 +163,7 @@ class ElementCommands {
     await vscode.workspace.openTextDocument(this.#uri);
     const volumes = await this.services.server.request(volumeChoicesRequest, { uri });
     if (volumes.length === 0) throw new UserError('The design has no clustered volume. Add a disk first.');
-    const volume = await vscode.window.showQuickPick(volumes, {
+    const volume = await pick(volumes, {
       title: `Move ${this.#name}${others.length > 0 ? ` and ${others.length} more` : ''} to Volume`,
       placeHolder: 'Select a volume. This changes the paths in the design.',
     });
@@ -180,18 +182,18 @@ class ElementCommands {
   }
 
   async addOneOf(kinds: readonly Addition[]): Promise<void> {
-    const chosen = await vscode.window.showQuickPick(kinds, { placeHolder: 'Select what to add' });
+    const chosen = await pick(kinds, { placeHolder: 'Select what to add' });
     if (chosen?.adds === 'switches') await this.change({ kind: 'addSwitches' });
     else if (chosen) this.add(chosen.adds);
   }
 
   async rename(): Promise<void> {
     const value = this.#name;
-    const name = (await vscode.window.showInputBox({ title: `Rename ${value}`, value }))?.trim();
+    const name = (await vscode.window.showInputBox({ title: `Rename ${value}`, value, ignoreFocusOut: true }))?.trim();
     if (name === undefined || name === value) return;
     const planned = await this.#plan({ kind: 'rename', name });
     if (planned.folder === undefined) return this.#apply(planned);
-    const chosen = await vscode.window.showQuickPick(
+    const chosen = await pick(
       [
         { label: 'Rename the folder too', detail: `${planned.folder}, in all paths of the design`, withFolder: true },
         {
