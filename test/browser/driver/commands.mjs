@@ -9,6 +9,18 @@ const rows = '.quick-input-widget .quick-input-list .monaco-list-row';
 const palette = { tries: 6, timeout: 10_000 };
 
 /**
+ * Playwright's `fill` focuses first and types later. If the debugger takes the focus in between, it types into the design.
+ * @param {HTMLInputElement} input
+ * @param {string} text
+ */
+function setText(input, text) {
+  if (!input.checkVisibility()) throw new Error('The palette has closed.');
+  input.focus();
+  input.value = text;
+  input.dispatchEvent(new Event('input', { bubbles: true }));
+}
+
+/**
  * Opens the palette and types into it, once more where it was closed meanwhile.
  * @param {Page} page
  * @param {{ key: string, text: string, take: (wait: { timeout: number }) => Promise<void> }} how `take` chooses what the text has found
@@ -20,7 +32,7 @@ export async function typeInPalette(page, { key, text, take }) {
     try {
       await page.keyboard.press(key);
       await input.waitFor({ timeout });
-      await input.fill(text, { timeout });
+      await input.evaluate(setText, text, { timeout });
       await take({ timeout });
       return;
     } catch (error) {
