@@ -74,6 +74,8 @@ export interface DiagramOptions {
   readonly show?: string | undefined;
   /** Every element gets a card of its own. */
   readonly unmerged?: boolean | undefined;
+  /** The diagram is for a file or the report, where nothing can be selected or unfolded. */
+  readonly isPicture?: boolean | undefined;
 }
 
 /** In px from the top left corner of the diagram. */
@@ -155,6 +157,10 @@ export interface Diagram {
         readonly roles: readonly ShowChoice[];
       }
     | undefined;
+  /** Dependencies view: what the selected element needs directly, such as "DB and (WEB1 or WEB2)". */
+  readonly needs?: string | undefined;
+  /** Storage view: the height in px of the row of nodes, which stays visible while the diagram scrolls. */
+  readonly headerHeight?: number | undefined;
   /** Dependencies view: what needs the selected element. `listed` holds at most 50 of `count`. */
   readonly dependents:
     { readonly name: string; readonly count: number; readonly listed: readonly Dependent[] } | undefined;

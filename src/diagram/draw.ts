@@ -31,7 +31,7 @@ export async function drawDiagram(
   const options = { ...wanted, width: Math.max(minWidth, Math.floor(wanted.width)) };
   const input = viewInputOf(source, options);
   const [name, build] = views[options.view];
-  const { block, sentence, dependents, show } = await build(input, engine);
+  const { block, sentence, dependents, ...details } = await build(input, engine);
   const canvas: Canvas = { cards: [], lines: [], marks: [] };
   block.place(canvas, margins.side, margins.top);
   const whole = {
@@ -42,9 +42,9 @@ export async function drawDiagram(
   return {
     view: options.view,
     ...whole,
-    sentence,
-    dependents,
-    show,
+    ...details,
+    sentence: source.failure?.sentence ?? sentence,
+    dependents: source.failure?.dependents ?? dependents,
     selected: input.selected,
     matches: input.matches.size,
     ...paint(canvas, input, whole),

@@ -7,6 +7,7 @@ import type { ColorRole } from '../paint/theme';
 
 /**
  * - `frame` (filled) and `outline` hold other cards; `bar` is a network.
+ * - `row` and the gray `heading` are parts of a box, which draws their border.
  * - `ghost` is the place that something has left; `moved` is its new place.
  * - `adapter` is a small card at the edge of a node; `adapter-name` is the same without an icon.
  * - `pill` marks the owner of a disk; `gate` is AND or OR; `plain` and the gray `note` have no box; `link` is text that can be clicked.
@@ -14,6 +15,8 @@ import type { ColorRole } from '../paint/theme';
  */
 export type CardStyle =
   | 'card'
+  | 'row'
+  | 'heading'
   | 'frame'
   | 'outline'
   | 'bar'
@@ -91,6 +94,8 @@ const lineHeight = 14;
 /** Space left and right of the text, which holds icon and state, and the height of a card with one line. */
 const metrics: Readonly<Record<CardStyle, readonly [left: number, right: number, height: number]>> = {
   card: [29, 23, 26],
+  row: [29, 23, 26],
+  heading: [29, 23, 26],
   moved: [29, 23, 26],
   ghost: [29, 6, 26],
   frame: [31, 25, 30],

@@ -17,6 +17,8 @@ interface BoxLook {
 
 const boxes: Readonly<Record<CardStyle, BoxLook>> = {
   card: { fill: 'card', line: 'card-line', radius: 6 },
+  row: { fill: 'card', line: undefined, radius: 5 },
+  heading: { fill: 'block', line: undefined, radius: 5 },
   moved: { fill: 'moved-tint', line: 'accent', radius: 6 },
   ghost: { fill: undefined, line: 'faint', radius: 6 },
   frame: { fill: 'lane', line: 'card-line', radius: 8 },
@@ -46,10 +48,11 @@ function boxOf(card: PlacedCard): BoxLook {
   const box = boxes[card.style ?? 'card'];
   const state = stateLook(card.state);
   if (isInverted(card)) return { ...box, fill: 'muted', line: undefined };
-  if (state?.tint && box.line && (card.style !== 'outline' || state.glyph === 'failed'))
+  const isBox = (box.line ?? box.fill) !== undefined;
+  if (state?.tint && isBox && (card.style !== 'outline' || state.glyph === 'failed'))
     return { ...box, fill: box.fill && state.tint, line: state.role };
   if (card.emphasis === 'warned') return { ...box, fill: 'pending-tint', line: 'warning' };
-  return card.emphasis === 'marked' && box.line ? { ...box, fill: box.fill && 'moved-tint', line: 'accent' } : box;
+  return card.emphasis === 'marked' && isBox ? { ...box, fill: box.fill && 'moved-tint', line: 'accent' } : box;
 }
 
 function paintBox(card: PlacedCard): readonly Tree[] {

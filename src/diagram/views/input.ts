@@ -41,6 +41,14 @@ export interface DiagramRun {
   awaitsForcedFailover(role: string): boolean;
 }
 
+/** What the simulation says about the failure of the selected element. */
+export interface SelectedFailure {
+  readonly sentence: Diagram['sentence'];
+  /** Ids of the applications, roles, resources and other elements that go down with it. */
+  readonly lost: ReadonlySet<string>;
+  readonly dependents: Diagram['dependents'];
+}
+
 /** The design and the state that a diagram shows. */
 export interface DiagramSource {
   readonly cluster: Cluster;
@@ -52,6 +60,7 @@ export interface DiagramSource {
   readonly deviations?: Deviations | undefined;
   readonly run?: DiagramRun | undefined;
   readonly findings?: readonly Finding[] | undefined;
+  readonly failure?: SelectedFailure | undefined;
 }
 
 /** A source and the options, with what all views derive from them. */
@@ -90,7 +99,8 @@ export interface ViewInput {
 }
 
 /** A view that is ready to be placed. */
-export interface View extends Pick<Diagram, 'sentence'>, Partial<Pick<Diagram, 'dependents' | 'show'>> {
+export interface View
+  extends Pick<Diagram, 'sentence'>, Partial<Pick<Diagram, 'dependents' | 'show' | 'needs' | 'headerHeight'>> {
   readonly block: LayoutBlock;
 }
 
