@@ -95,6 +95,8 @@ export interface Shape extends Box {
    * shapes can show one element. undefined for merged cards and other shapes without a declaration.
    */
   readonly element: string | undefined;
+  /** The shape only refers to its element, which is drawn elsewhere: a tag, or a member that has its own piece. */
+  readonly isReference?: boolean | undefined;
   readonly kind: ShapeKind;
   readonly name: string;
   /** For screen readers: kind, name, state, details and findings. */

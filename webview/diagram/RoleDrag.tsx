@@ -64,8 +64,9 @@ export function useRoleDrag(
     const svg = down.currentTarget;
     if (!role || !canDrag(diagram, role, isSimulating) || down.button !== 0 || !(svg instanceof Element)) return;
     const pointOf = ({ clientX, clientY }: PointerEvent): Point => {
-      const { left, top } = svg.getBoundingClientRect();
-      return { x: clientX - left, y: clientY - top };
+      const { left, top, width } = svg.getBoundingClientRect();
+      const zoom = width / latest.current.diagram.width;
+      return { x: (clientX - left) / zoom, y: (clientY - top) / zoom };
     };
     const start = pointOf(down);
     let isDragging = false;

@@ -42,6 +42,7 @@ export interface NameList {
 export interface Card {
   readonly id: string;
   readonly element?: string | undefined;
+  readonly isReference?: Shape['isReference'];
   /** The elements in a merged card. */
   readonly members?: readonly { readonly id: string }[] | undefined;
   /** Shown below the title, as far as it fits. */

@@ -76,7 +76,7 @@ function paintBox(card: PlacedCard): readonly Tree[] {
 
 function paintLine(card: PlacedCard, x: number, { text, y, size, bold, isDetail, detail }: TextLine): Tree {
   const detailColor = card.detailColor ?? 'muted';
-  const plain: ColorRole = isFormer(card) ? 'muted' : card.style === 'link' ? 'accent-text' : 'text';
+  const plain: ColorRole = isFormer(card) ? 'muted' : card.style === 'link' && card.toggle ? 'accent-text' : 'text';
   const color = isDetail ? detailColor : isInverted(card) ? 'canvas' : plain;
   const behind = {
     dx: text === '' ? 0 : detailGap,
@@ -105,7 +105,7 @@ function chevron(x: number, y: number, isUp: boolean): Tree {
 function paintIcon(card: PlacedCard, { x, height }: CardText): readonly Tree[] {
   const { style, toggle, kind, width } = card;
   if (style === 'gate' || style === 'adapter-name' || style === 'line') return [];
-  if (style === 'link') return [chevron(width - 9, height / 2, toggle?.unfolded === true)];
+  if (style === 'link') return toggle ? [chevron(width - 9, height / 2, toggle.unfolded)] : [];
   if (toggle && (toggle.unfolded || style === 'plain')) return [chevron(x - 14, height / 2, toggle.unfolded)];
   return [icon(kind, x - 22, height / 2 - 8, isInverted(card) ? 'canvas' : isFormer(card) ? 'muted' : 'text', ink)];
 }
@@ -149,7 +149,9 @@ export function paintCard(card: PlacedCard, { findings, isSelected, isMatch }: C
       ...paintIcon(card, head),
       ...text.lines.map((line) => paintLine(card, text.x, line)),
       ...paintState(card, head),
-      ...(text.list?.lines ?? []).map((line) => paintLine({ ...card, detailColor: 'accent-text' }, listInset, line)),
+      ...(text.list?.lines ?? []).map((line) =>
+        paintLine({ ...card, detailColor: card.toggle && 'accent-text' }, listInset, line),
+      ),
     ];
     parts.push(...(text.top ? [element('g', { transform: `translate(0 ${text.top})` }, title)] : title));
   }

@@ -61,6 +61,7 @@ export function paint(
     shapes.push({
       id,
       element: card.element,
+      isReference: card.isReference,
       kind,
       name,
       accessibleName: described,
@@ -75,7 +76,8 @@ export function paint(
     const isSelected = selected !== undefined && card.element === selected && elementsOf(card).length > 0;
     const isPassedOver = Boolean(options.search) && !isMatch && card.style !== 'frame' && card.style !== 'outline';
     const opacity = card.emphasis === 'dimmed' || (isPassedOver && matches.size > 0) ? dimmedOpacity : undefined;
-    const parts = paintCard(card, { findings, isSelected, isMatch });
+    const painted = options.isPicture === true ? { ...card, toggle: undefined } : card;
+    const parts = paintCard(painted, { findings, isSelected, isMatch });
     groups.push(element('g', { 'data-id': id, transform: `translate(${x} ${y})`, opacity }, parts, id));
   }
   const marks = element('g', { 'pointer-events': 'none', 'aria-hidden': 'true' }, canvas.marks, 'marks');
