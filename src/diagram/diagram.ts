@@ -163,7 +163,13 @@ export interface Diagram {
   readonly needs?: string | undefined;
   /** Storage view: the height in px of the row of nodes, which stays visible while the diagram scrolls. */
   readonly headerHeight?: number | undefined;
-  /** Dependencies view: what needs the selected element. `listed` holds at most 50 of `count`. */
+  /** Dependencies view: what the failure of the selected element affects, and why. `listed` holds at most 50 of `count`. */
   readonly dependents:
-    { readonly name: string; readonly count: number; readonly listed: readonly Dependent[] } | undefined;
+    | {
+        readonly name: string;
+        readonly reason?: string | undefined;
+        readonly count: number;
+        readonly listed: readonly Dependent[];
+      }
+    | undefined;
 }

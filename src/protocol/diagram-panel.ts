@@ -59,6 +59,8 @@ export type FromPanel =
   | { readonly type: 'why'; readonly id: string }
   /** Start a simulation with an action such as `fail node HostA`, which can have a time, or add it to the one that is shown. */
   | { readonly type: 'simulate'; readonly action: string }
+  /** The same for the action that *Fail* in the menu of this element stands for. */
+  | { readonly type: 'fail'; readonly id: string }
   /** Apply the quick fix with this title. */
   | { readonly type: 'fix'; readonly uri: string; readonly range: WireRange; readonly title: string }
   /** Open the documentation of a rule. */

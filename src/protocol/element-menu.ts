@@ -14,6 +14,7 @@ export interface ElementTarget {
 /** Items that start a simulation or add an action to the running one. */
 export type ElementAction =
   | 'fail'
+  | 'failOnce'
   | 'repair'
   | 'drain'
   | 'resume'
@@ -75,6 +76,13 @@ const named = ['rename', 'duplicate', 'delete'] as const;
 const ofRoles = [...named, 'addApplication', 'addToRecovery'] as const;
 const bothViews = ['showInDependencies', 'showInStorage'] as const;
 
+const resource: KindMenu = {
+  actions: ['fail', 'failOnce'],
+  forced: 'forceFailover',
+  edits: ['rename', 'delete'],
+  views: ['showInDependencies'],
+};
+
 /** By the part of the id before the colon. */
 const menus: Readonly<Record<FailingKind, KindMenu> & Record<string, KindMenu>> = {
   node: {
@@ -83,8 +91,12 @@ const menus: Readonly<Record<FailingKind, KindMenu> & Record<string, KindMenu>> 
     edits: ['addVirtualMachine', 'changeMemory', ...named],
     views: ['showInStorage'],
   },
-  group: { actions: ['fail', 'moveTo'], forced: 'forceFailover', edits: ['changeOwner', ...ofRoles], views: bothViews },
-  resource: { actions: ['fail'], forced: 'forceFailover', edits: ['rename', 'delete'], views: ['showInDependencies'] },
+  group: {
+    actions: ['fail', 'failOnce', 'moveTo'],
+    forced: 'forceFailover',
+    edits: ['changeOwner', ...ofRoles],
+    views: bothViews,
+  },
   virtual_machine: {
     actions: ['fail', 'shutDown'],
     edits: ['changeMemory', 'moveToVolume', ...ofRoles],
@@ -118,6 +130,16 @@ const clusteredMachine: KindMenu = {
   views: bothViews,
 };
 
+const diskResource: KindMenu = { ...resource, views: bothViews };
+
+/** By the kind of the shape. */
+const resourceMenus: Readonly<Record<string, KindMenu>> = {
+  virtual_machine: clusteredMachine,
+  disk: diskResource,
+  mount_point: diskResource,
+  passthrough: diskResource,
+};
+
 /** Returns the actions that make sense in a state. */
 function actionsIn(state: string | undefined, actions: readonly ElementAction[]): readonly ElementAction[] {
   if (!actions.includes('fail')) return actions;
@@ -144,7 +166,7 @@ function actionsIn(state: string | undefined, actions: readonly ElementAction[])
 /** Returns the items for an element, separated by spaces, as the `when` clauses in package.json expect them. */
 export function elementMenu({ element, kind, state, findings, canForce }: MenuSubject, isSimulating: boolean): string {
   const prefix = element.slice(0, element.indexOf(':'));
-  const menu = prefix === 'resource' && kind === 'virtual_machine' ? clusteredMachine : menus[prefix];
+  const menu = prefix === 'resource' ? (resourceMenus[kind] ?? resource) : menus[prefix];
   if (!menu) return 'goToText';
   const needsFix = !isSimulating && findings?.severity === 'error';
   const edits = needsFix ? ['fix', ...menu.edits] : menu.edits;

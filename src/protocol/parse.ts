@@ -104,6 +104,7 @@ export function parseFromPanel(value: unknown): FromPanel | undefined {
     }
     case 'reveal':
     case 'why':
+    case 'fail':
       return typeof id === 'string' ? { type, id } : undefined;
     case 'simulate':
       return typeof action === 'string' ? { type, action } : undefined;

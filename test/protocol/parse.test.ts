@@ -15,6 +15,7 @@ describe('messages of a panel', () => {
     { type: 'rule', code: 'vm/storage-dependency-missing' },
     { type: 'problem', message: 'm' },
     { type: 'simulate', action: 'fail node HostA' },
+    { type: 'fail', id: 'node:HostA' },
     { type: 'reveal', id: 'disk:LUN2' },
     { type: 'select', id: null },
     { type: 'drop', id: 'group:SQL', node: 'HostB' },

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { faultOf } from '../../webview/diagram/faults';
 import { shapeAfterKey } from '../../webview/diagram/navigation';
 import { wrongCable } from '../diagram/cabled-designs';
 import { hasBrowser, type Page } from './harness/browser.mjs';
@@ -38,19 +37,6 @@ describe('the keys of a diagram', () => {
   });
 });
 
-describe('the fault of an element', () => {
-  it.each([
-    ['node:HV-01', 'fail node "HV-01"'],
-    ['disk:A "B": C', 'fail disk "A ""B"": C"'],
-    ['witness:\\\\FS\\W', 'fail witness'],
-    ['adapter:H1/Slot 1/2', 'fail adapter "Slot 1/2" on node "H1"'],
-    ['group:SQL', undefined],
-    ['constructor:x', undefined],
-  ])('%s is %s', (element, action) => {
-    expect(faultOf(element)).toBe(action);
-  });
-});
-
 describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', () => {
   const open = usePanels();
 
@@ -68,7 +54,7 @@ describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', (
   it.each(allThemes)('shows a wrong cable accessibly in a narrow panel in the %s theme', async (theme) => {
     const page = await open(wrongCable, { view: 'network', theme, size: [460, 600] });
     await button(page, 'Fail LAN1').first().click();
-    expect(await lastOf(page, 'simulate')).toEqual({ type: 'simulate', action: 'fail switch "LAN1"' });
+    expect(await lastOf(page, 'fail')).toEqual({ type: 'fail', id: 'switch:LAN1' });
     expect(await accessibilityProblems(page)).toEqual([]);
     expect(await unreadable(page)).toEqual([]);
   });
@@ -128,7 +114,7 @@ describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', (
     );
     expect(await lastOf(page, 'select')).toEqual({ type: 'select', id: 'disk:CSV2' });
     await button(page, 'Fail CSV2').click();
-    expect(await lastOf(page, 'simulate')).toEqual({ type: 'simulate', action: 'fail disk "CSV2"' });
+    expect(await lastOf(page, 'fail')).toEqual({ type: 'fail', id: 'disk:CSV2' });
   });
 
   it('is used with the keyboard alone', async () => {

@@ -11,7 +11,6 @@ import { KindIcon } from '../shared/drawing';
 import { Fold } from '../shared/Fold';
 import { Button, LinkButton } from '../shared/controls';
 import { Icon, type IconName } from '../shared/icons';
-import { faultOf } from './faults';
 import type { SendFromPanel } from './host';
 import type { PanelState } from './state';
 
@@ -123,7 +122,6 @@ const unnamed: Readonly<Record<string, string>> = { witness: 'the Witness', link
 /** A finding with its fixes and links. */
 export function FindingItem({ finding, fails, send }: FindingProps): VNode {
   const { severity, code, message, detail, fixes, uri, range } = finding;
-  const action = typeof fails === 'string' ? faultOf(fails) : undefined;
   const [kind = '', ...rest] = fails?.split(':') ?? [];
   const name = unnamed[kind] ?? rest.join(':');
   return (
@@ -140,8 +138,8 @@ export function FindingItem({ finding, fails, send }: FindingProps): VNode {
               {fix}
             </Button>
           ))}
-          {action !== undefined && (
-            <LinkButton onClick={() => send({ type: 'simulate', action })}>{`Fail ${name}`}</LinkButton>
+          {typeof fails === 'string' && (
+            <LinkButton onClick={() => send({ type: 'fail', id: fails })}>{`Fail ${name}`}</LinkButton>
           )}
           <LinkButton onClick={() => send({ type: 'place', uri, line: range.start.line })}>Go to Text</LinkButton>
           <LinkButton onClick={() => send({ type: 'rule', code })}>Show Rule</LinkButton>

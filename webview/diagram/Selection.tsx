@@ -1,12 +1,12 @@
-/** The details of the selected element: its state, its findings, what needs it, and what can be done with it. */
+/** The details of the selected element: its state, its findings, what it needs, what its failure does, and what can be done with it. */
 
 import type { VNode } from 'preact';
 import type { Diagram } from '../../src/protocol/diagram';
+import { elementMenu } from '../../src/protocol/element-menu';
 import { KindIcon } from '../shared/drawing';
 import { Button, IconButton, LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
 import { canShowAlone } from './Drawing';
-import { faultOf } from './faults';
 import type { SendFromPanel } from './host';
 import { FindingItem } from './Lists';
 import type { PanelAction, PanelState } from './state';
@@ -20,10 +20,14 @@ function Dependents({
   readonly dependents: NonNullable<Diagram['dependents']>;
   readonly act: Act;
 }): VNode {
-  const { name, count, listed } = dependents;
+  const { name, reason, count, listed } = dependents;
   return (
     <>
-      <ul class="rows" aria-label={`What needs ${name}`}>
+      <p>
+        <b>{`If ${name} fails: `}</b>
+        {reason}
+      </p>
+      <ul class="rows" aria-label={`If ${name} fails`}>
         {listed.map(({ element, kind, name: own, detail }) => (
           <li key={element}>
             <button type="button" onClick={() => act({ type: 'select', id: element })}>
@@ -41,38 +45,45 @@ function Dependents({
   );
 }
 
-/** Neither the Dependencies nor the Storage view shows these. */
-const onlyInCabling: readonly string[] = ['switch', 'adapter', 'server', 'link'];
-
 interface SelectionProps {
   readonly state: PanelState;
   readonly act: Act;
   readonly send: SendFromPanel;
 }
 
-/** An element that was clicked stays in view at the lower edge. One that was selected elsewhere only lists what needs it. */
+/** An element that was clicked stays in view at the lower edge. One that was selected elsewhere only has details in the Dependencies view. */
 export function SelectionDetails({ state, act, send }: SelectionProps): VNode | null {
   const { selection, diagram, run } = state;
-  const shape = diagram?.shapes.find(({ element }) => element !== undefined && element === diagram.selected);
-  if (!selection || !diagram || !shape || (!selection.isPicked && !diagram.dependents)) return null;
+  const element = diagram?.selected;
+  // The cards of an element say more about it than its tags, which are smaller.
+  const [shape] = (diagram?.shapes ?? [])
+    .filter((one) => one.element === element)
+    .sort((one, other) => other.height - one.height);
+  if (!selection || !diagram || !shape || element === undefined) return null;
   const { id, isPicked } = selection;
-  const { dependents } = diagram;
+  const { dependents, needs } = diagram;
+  if (!isPicked && !dependents && needs === undefined) return null;
   const details = state.details?.id === id ? state.details.details : undefined;
   const facts = [...(details?.facts ?? []).map(({ label, value }) => `${label}: ${value}`), ...(details?.notes ?? [])];
-  const action = ['down', 'failed', 'stays_down'].includes(shape.state ?? '') ? undefined : faultOf(id);
+  const menu = elementMenu({ ...shape, element }, run !== undefined).split(' ');
   const isApplication = id.startsWith('application:');
   const otherView = diagram.view === 'dependencies' ? 'storage' : 'dependencies';
   return (
     <section class={isPicked ? 'selection picked' : 'selection'} aria-label={`Selected: ${shape.name}`}>
       <h2>
-        {dependents && dependents.count > 0 ? `If ${dependents.name} fails` : shape.name}
-        <span>{dependents && dependents.count > 0 ? 'these need it' : ''}</span>
+        {shape.name}
         <IconButton title="Clear the selection" onClick={() => act({ type: 'select', id: undefined })}>
           <Icon name="close" />
         </IconButton>
       </h2>
       <div class="selection-body">
         {facts.length > 0 && <p class="quiet">{facts.join(' · ')}</p>}
+        {needs !== undefined && (
+          <p>
+            <b>{'Needs: '}</b>
+            {needs}
+          </p>
+        )}
         {details && details.findings.length > 0 && (
           <ul>
             {details.findings.map((finding, index) => (
@@ -80,11 +91,13 @@ export function SelectionDetails({ state, act, send }: SelectionProps): VNode | 
             ))}
           </ul>
         )}
-        {dependents && dependents.count > 0 && <Dependents dependents={dependents} act={act} />}
+        {dependents && (dependents.count > 0 || dependents.reason !== undefined) && (
+          <Dependents dependents={dependents} act={act} />
+        )}
       </div>
       <div class="actions">
-        {action !== undefined && (
-          <Button onClick={() => send({ type: 'simulate', action })}>
+        {menu.includes('fail') && (
+          <Button onClick={() => send({ type: 'fail', id: element })}>
             <span class="with-icon">
               <Icon name="inject" size={14} />
               {`Fail ${shape.kind === 'link' ? 'the Link' : shape.name}`}
@@ -97,7 +110,7 @@ export function SelectionDetails({ state, act, send }: SelectionProps): VNode | 
         {diagram.show && diagram.show.shown !== shape.element && canShowAlone(shape) && (
           <LinkButton onClick={() => act({ type: 'show', id })}>Show Alone</LinkButton>
         )}
-        {!onlyInCabling.includes(shape.kind) && !isApplication && (
+        {menu.includes(otherView === 'storage' ? 'showInStorage' : 'showInDependencies') && (
           <LinkButton onClick={() => act({ type: 'view', view: otherView })}>
             {otherView === 'storage' ? 'Show in Storage' : 'Show Dependencies'}
           </LinkButton>

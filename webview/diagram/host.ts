@@ -45,7 +45,7 @@ export function connectHost(): PanelHost {
   });
   return {
     send: (message) => {
-      if (['goToStep', 'session', 'simulate'].includes(message.type))
+      if (['goToStep', 'session', 'simulate', 'fail'].includes(message.type))
         focused = document.hasFocus() ? document.activeElement : null;
       page.send({ about, message });
     },

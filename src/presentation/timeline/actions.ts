@@ -28,6 +28,8 @@ export const actionVerbs: Readonly<Record<string, readonly [words: string, state
 };
 
 export function verbOf({ action }: TraceEvent): (typeof actionVerbs)[string] | undefined {
+  if (action?.phrase.form === 'fail resource' && !action.phrase.options.includes('permanently'))
+    return ['fails its health check once', 'failed'];
   return actionVerbs[action?.phrase.verb ?? ''];
 }
 

@@ -213,7 +213,11 @@ describe('an item of the menu', () => {
     ['node:A', 'shutDown', 'shutdown node A'],
     ['resource:WEB', 'fail', 'crash virtual_machine WEB'],
     ['resource:WEB', 'moveTo', 'move group WEB'],
-    ['group:My Files', 'fail', 'fail resource Files'],
+    ['group:My Files', 'fail', 'fail resource Files permanently'],
+    ['group:My Files', 'failOnce', 'fail resource Files'],
+    ['group:WEB', 'fail', 'crash virtual_machine WEB'],
+    ['resource:Data', 'fail', 'fail disk Data'],
+    ['resource:Data', 'failOnce', 'fail resource Data'],
     ['group:My Files', 'repair', 'online group "My Files"'],
     ['disk:CSV1', 'fail', 'fail disk CSV1'],
     ['witness:\\\\DC\\Witness', 'fail', 'fail witness'],
@@ -227,13 +231,16 @@ describe('an item of the menu', () => {
   });
 
   it.each([
-    ['fail node A', 'repair node A'],
-    ['isolate node A', 'rejoin node A'],
-    ['shutdown node A', 'start node A'],
-  ])('repairs a node after “%s” with “%s”', async (fault, expected) => {
+    ['node:A', 'fail node A', 'repair node A'],
+    ['node:A', 'isolate node A', 'rejoin node A'],
+    ['node:A', 'shutdown node A', 'start node A'],
+    ['resource:Data', 'fail disk Data', 'repair disk Data'],
+    ['resource:Data', 'offline resource Data', 'online resource Data'],
+    ['group:My Files', 'fail resource Files permanently', 'repair resource Files'],
+  ])('repairs %s after “%s” with “%s”', async (element, fault, expected) => {
     client.open(uri, lab);
     await simulate(`0s ${fault}`);
-    expect(await client.request(elementActionRequest, { uri, element: 'node:A', action: 'repair' })).toEqual({
+    expect(await client.request(elementActionRequest, { uri, element, action: 'repair' })).toEqual({
       action: expected,
     });
   });

@@ -4,6 +4,7 @@ import * as vscode from 'vscode';
 import type { DiagramOptions } from '../../../protocol/diagram';
 import type { ShownVersion, FromPanel, SavedPanelState, ToPanel, ViewName } from '../../../protocol/diagram-panel';
 import { parsePosted } from '../../../protocol/parse';
+import { elementActionRequest } from '../../../protocol/side-bar';
 import type { Disposable } from '../../shared/async';
 import { commands } from '../../shared/commands';
 import { editorOf, sameUri } from '../../shared/designs';
@@ -143,8 +144,14 @@ export function createDiagramPanel(
       case 'problem':
         log.error(`The panel of ${uri.toString()}: ${message.message}`);
         return;
+      case 'fail':
       case 'simulate': {
-        const { action } = message;
+        const found =
+          message.type === 'fail'
+            ? await server.request(elementActionRequest, { uri: uri.toString(), element: message.id, action: 'fail' })
+            : message;
+        if ('refused' in found) throw new UserError(found.refused);
+        const { action } = found;
         if (run.run !== undefined) return runs.inject(run.session, action);
         await vscode.commands.executeCommand(commands.simulateFailover, uri, [action], sessionNameOf(action));
         return;
@@ -263,7 +270,7 @@ function needsText(message: FromPanel): boolean {
 }
 
 function isStep(message: FromPanel): boolean {
-  return message.type === 'goToStep' || message.type === 'session' || message.type === 'simulate';
+  return ['goToStep', 'session', 'simulate', 'fail'].includes(message.type);
 }
 
 /**

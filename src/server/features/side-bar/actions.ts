@@ -27,7 +27,7 @@ const patterns: Readonly<Record<string, Partial<Record<ElementAction, string>>>>
     shutDown: 'stop virtual_machine {}',
   },
   group: { repair: 'online group {}' },
-  resource: { fail: 'fail resource {}', repair: 'online resource {}' },
+  resource: { repair: 'online resource {}' },
   witness: { fail: 'fail witness', repair: 'repair witness' },
 };
 
@@ -44,6 +44,21 @@ function mainResourceOf({ resources }: Group): Resource | undefined {
   const isSupporting = (one: Resource): boolean =>
     isDiskResource(one) || isConfiguration(one) || one.kind === 'ip_address' || one.kind === 'network_name';
   return resources.find((one) => !isSupporting(one)) ?? resources.at(-1);
+}
+
+/** Returns what *Fail* does to a resource. It is the same as for the disk or virtual machine that the resource stands for. */
+function failureOf(resource: Resource): string {
+  if (isDiskResource(resource)) return `fail disk ${writeName(resource.disk.name)}`;
+  const name = writeName(resource.name);
+  return resource.kind === 'virtual_machine' ? `crash virtual_machine ${name}` : `fail resource ${name} permanently`;
+}
+
+/** Returns the action that ends a lasting failure of a resource or of its disk; undefined if there is none. */
+function repairOf(resource: Resource, performed: readonly ActionPhrase[]): string | undefined {
+  const after = (failure: string, repair: string, name: string): string | undefined =>
+    lastPerformed(performed, [failure, repair], [name]) === failure ? `${repair} ${writeName(name)}` : undefined;
+  const ofDisk = isDiskResource(resource) ? after('fail disk', 'repair disk', resource.disk.name) : undefined;
+  return ofDisk ?? after('fail resource permanently', 'repair resource', resource.name);
 }
 
 /** The item that the user has selected. `node` is the target of a move; without it the cluster chooses. */
@@ -74,9 +89,12 @@ export function actionText(
     if (one === undefined || other === undefined) return undefined;
     return action === 'fail' ? `disconnect site ${one} from site ${other}` : `connect site ${one} to site ${other}`;
   }
-  if (kind === 'group' && action === 'fail') {
-    const resource = group && mainResourceOf(group);
-    return resource && `fail resource ${writeName(resource.name)}`;
+  if (kind === 'group' || kind === 'resource') {
+    const resource = kind === 'group' ? group && mainResourceOf(group) : cluster.resources.get(key);
+    if (action === 'fail') return resource && failureOf(resource);
+    if (action === 'failOnce') return resource && `fail resource ${writeName(resource.name)}`;
+    const repair = action === 'repair' ? resource && repairOf(resource, performed) : undefined;
+    if (repair !== undefined) return repair;
   }
   if (kind === 'node' && action === 'repair') {
     const lostBy = lastPerformed(performed, [...Object.keys(nodeRepairs), 'repair node', 'rejoin node'], [name]);
