@@ -1,6 +1,7 @@
 /** The views and formats that `hacluster graph` accepts. */
 
 import { InvalidArgumentError, Option } from 'commander';
+import { defaultPictureWidth } from '../diagram/formats/pixels';
 import type { GraphCall } from './call';
 import { wholeNumber } from './option-values';
 
@@ -8,8 +9,7 @@ type GraphFormat = GraphCall['format'];
 
 const graphViews: readonly GraphCall['view'][] = ['overview', 'dependencies', 'storage', 'network', 'placement'];
 
-/** In px. A PNG file has twice as many pixels. */
-const defaultImageWidth = 900;
+/** In px. */
 const imageWidths = { min: 320, max: 8000 } as const;
 
 function imageWidth(text: string): number {
@@ -44,5 +44,5 @@ export function graphFormatOption(): Option {
 export function widthOption(): Option {
   return new Option('--width <pixels>', 'svg, png: width to which the diagram is laid out')
     .argParser(imageWidth)
-    .default(defaultImageWidth);
+    .default(defaultPictureWidth);
 }

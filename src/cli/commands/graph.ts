@@ -2,20 +2,21 @@
 
 import { declaredPlaces } from '../../diagram/anchors';
 import type { ViewName } from '../../diagram/diagram';
-import { drawDiagram } from '../../diagram/draw';
 import { pngScale, drawingSize } from '../../diagram/formats/pixels';
 import { mermaidWarning, sceneToJson, toDot, toMermaid } from '../../diagram/formats/text';
 import { ids, machineId } from '../../diagram/ids';
 import { inlineLayout } from '../../diagram/layout/engine';
-import { imageOf } from '../../diagram/paint/paint';
 import { toSvgText } from '../../diagram/paint/tree';
+import { drawPicture } from '../../diagram/picture';
 import type { DiagramSource } from '../../diagram/views/input';
 import { locatorOf, type Diagnostic } from '../../interchange/diagnostics';
 import type { Range } from '../../language/span';
 import type { Design } from '../../model/design';
 import { allGroups, findGroup } from '../../model/guest-clusters';
 import { sceneOf, sourceAtStart, sourceInRun } from '../../presentation/diagram-source';
+import { runCaption } from '../../presentation/timeline/caption';
 import type { RunInput } from '../../run/input';
+import type { Run } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
 import { formatSome } from '../../util/text';
 import { printedOutcome, formatJson, UsageError, type CommandOutcome, type GraphCall } from '../call';
@@ -74,9 +75,10 @@ function shownId({ cluster }: DiagramSource, { show }: GraphCall): string | unde
   );
 }
 
-async function drawImage(source: DiagramSource, call: GraphCall): Promise<Drawn> {
+async function drawImage(source: DiagramSource, call: GraphCall, run: Run | undefined): Promise<Drawn> {
   const options = { view: viewOf(call), width: call.width, unmerged: call.cards, show: shownId(source, call) };
-  const image = imageOf(await drawDiagram(source, options, inlineLayout()));
+  const caption = run && runCaption(source.cluster, run);
+  const { image } = await drawPicture(source, { ...options, caption }, inlineLayout());
   const svg = toSvgText(image);
   if (call.format !== 'png') return { content: `${svg}\n` };
   const { hasUnknownLetters, toPng } = await import('../png');
@@ -85,9 +87,9 @@ async function drawImage(source: DiagramSource, call: GraphCall): Promise<Drawn>
   return { content: await toPng(svg, scale), notes };
 }
 
-async function draw(design: Design, call: GraphCall, source: DiagramSource): Promise<Drawn> {
+async function draw(design: Design, call: GraphCall, source: DiagramSource, run: Run | undefined): Promise<Drawn> {
   const { format } = call;
-  if (format === 'svg' || format === 'png') return drawImage(source, call);
+  if (format === 'svg' || format === 'png') return drawImage(source, call, run);
   const scene = sceneOf(source, viewOf(call));
   switch (format) {
     case 'json':
@@ -126,8 +128,9 @@ export async function graphCommand(call: GraphCall, stdin: Uint8Array): Promise<
   const errors = errorsBeforeRun(checked);
   if (input ? errors.length > 0 : design.cluster.settings === undefined) return refused(call, source.name, errors);
   const { cluster } = design;
-  const shown = input ? sourceInRun(cluster, findings, simulate(cluster, input)) : sourceAtStart(cluster, findings);
-  const { content, notes = [] } = await draw(design, call, shown);
+  const run = input && simulate(cluster, input);
+  const shown = run ? sourceInRun(cluster, findings, run) : sourceAtStart(cluster, findings);
+  const { content, notes = [] } = await draw(design, call, shown, run);
   const stderr = notes.map((note) => `hacluster: ${note}\n`).join('');
   if (call.output === undefined) return { ...printedOutcome(String(content), true), stderr };
   const bytes = typeof content === 'string' ? new TextEncoder().encode(content) : content;

@@ -1,6 +1,9 @@
-/** The size of a diagram as a PNG file. */
+/** The size of a diagram as a file. */
 
 import type { Tree } from '../paint/tree';
+
+/** In px. A PNG file has twice as many pixels. */
+export const defaultPictureWidth = 900;
 
 /** Width and height in px. */
 interface ImageSize {

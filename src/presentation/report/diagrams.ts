@@ -1,10 +1,11 @@
 /** The diagrams of a report. They are drawn to the width of an A4 page, and a tall one continues on the next page. */
-import type { Diagram, ViewName } from '../../diagram/diagram';
-import { drawDiagram } from '../../diagram/draw';
+import type { ViewName } from '../../diagram/diagram';
+import { drawingSize } from '../../diagram/formats/pixels';
 import type { LayoutEngine } from '../../diagram/layout/engine';
-import { imageOf } from '../../diagram/paint/paint';
 import { element, type Tree } from '../../diagram/paint/tree';
+import { drawPicture, type Picture, type VerticalSpan } from '../../diagram/picture';
 import type { Cluster } from '../../model/cluster';
+import { unique } from '../../util/arrays';
 import { sourceAtStart } from '../diagram-source';
 import type { ReportDocument } from './document';
 
@@ -14,26 +15,33 @@ export type ReportDiagrams = Partial<Record<ViewName, readonly Tree[]>>;
 /** What fits on a page below two headings, in px. */
 const page = { width: 688, height: 920 } as const;
 
-/** Returns where the part that begins at `top` ends: as low as possible, across the fewest shapes. */
-function endOfPart({ shapes, height }: Diagram, top: number): number {
+/**
+ * Returns where the part that begins at `top` ends: in the last gap between the shapes and lines. If what follows that
+ * gap is higher than a page, the part ends in the lower half of the page, where it cuts the fewest.
+ */
+export function endOfPart(spans: readonly VerticalSpan[], height: number, top: number): number {
   const bottom = top + page.height;
   if (height <= bottom) return height;
-  const crossed = (at: number): number => shapes.filter((shape) => shape.y < at && at < shape.y + shape.height).length;
-  const ends = shapes
-    .map((shape) => shape.y + shape.height + 2)
-    .filter((at) => at > top + page.height / 2 && at <= bottom);
-  return ends.sort((left, right) => crossed(left) - crossed(right) || right - left)[0] ?? bottom;
+  const lowest = spans.reduce((most, [, end]) => Math.max(most, end), 0);
+  const ends = unique(spans.map(([, end]) => Math.ceil(end) + 2))
+    .filter((at) => at > top && at < lowest && at <= bottom + page.height)
+    .sort((one, other) => one - other)
+    .map((at) => ({ at, cuts: spans.filter(([from, to]) => from < at && at < to).length }));
+  const gaps = ends.filter(({ cuts }) => cuts === 0).map(({ at }) => at);
+  const gap = gaps.findLast((at) => at <= bottom);
+  if (gap !== undefined && (gaps.find((at) => at > bottom) ?? height) - gap <= page.height) return gap;
+  const low = ends.filter(({ at }) => at > top + page.height / 2 && at <= bottom);
+  return low.sort((one, other) => one.cuts - other.cuts || other.at - one.at)[0]?.at ?? bottom;
 }
 
-function partsOf(diagram: Diagram): readonly Tree[] {
-  const { attributes, children } = imageOf(diagram);
+function partsOf(view: ViewName, { title, image, spans }: Picture): readonly Tree[] {
+  const whole = drawingSize(image);
   const parts: Tree[] = [];
-  for (let top = 0; top < diagram.height;) {
-    const height = endOfPart(diagram, top) - top;
-    const content =
-      top === 0 ? element('g', { id: diagram.view }, children) : element('use', { href: `#${diagram.view}` });
-    const viewBox = `0 ${top} ${diagram.width} ${height}`;
-    parts.push(element('svg', { ...attributes, height, viewBox, 'aria-label': diagram.title }, [content]));
+  for (let top = 0; top < whole.height;) {
+    const height = endOfPart(spans, whole.height, top) - top;
+    const content = top === 0 ? element('g', { id: view }, image.children) : element('use', { href: `#${view}` });
+    const viewBox = `0 ${top} ${whole.width} ${height}`;
+    parts.push(element('svg', { ...image.attributes, height, viewBox, 'aria-label': title }, [content]));
     top += height;
   }
   return parts;
@@ -47,6 +55,6 @@ export async function drawDiagrams(
   const source = sourceAtStart(cluster);
   const diagrams: ReportDiagrams = {};
   for (const { diagram: view } of report.sections.flatMap(({ sections = [] }) => sections))
-    if (view) diagrams[view] = partsOf(await drawDiagram(source, { view, width: page.width }, layout));
+    if (view) diagrams[view] = partsOf(view, await drawPicture(source, { view, width: page.width }, layout));
   return diagrams;
 }

@@ -158,7 +158,7 @@ export const registerDiagram: Feature = (services) => {
   return disposables;
 };
 
-/** Asks the user for a format and a location, by default next to the design, and saves what the panel shows. */
+/** Asks the user for a format and a location, by default next to the design, and saves the view of the panel. */
 async function exportDiagram(panel: DiagramPanel, server: DesignServer): Promise<void> {
   const { uri } = panel;
   const choice = await vscode.window.showQuickPick(exportFormats, {
@@ -167,8 +167,8 @@ async function exportDiagram(panel: DiagramPanel, server: DesignServer): Promise
   });
   if (!choice) return;
   const { format, label, extension } = choice;
-  const options = { ...(await panel.options()), selected: undefined, height: undefined };
-  const params = { ...options, uri: uri.toString(), format: format === 'png' ? 'svg' : format } as const;
+  const { view, show, unfolded } = await panel.options();
+  const params = { view, show, unfolded, uri: uri.toString(), format: format === 'png' ? 'svg' : format } as const;
   const text = await server.request(diagramTextRequest, params);
   if (text === null) throw new UserError('The design is no longer open.');
   const bytes = format === 'png' ? await panel.rasterize(text) : new TextEncoder().encode(text);
@@ -176,7 +176,7 @@ async function exportDiagram(panel: DiagramPanel, server: DesignServer): Promise
   const beside =
     uri.scheme === 'untitled' ? vscode.workspace.workspaceFolders?.[0]?.uri : vscode.Uri.joinPath(uri, '..');
   const target = await vscode.window.showSaveDialog({
-    ...(beside && { defaultUri: vscode.Uri.joinPath(beside, `${name} ${options.view}.${extension}`) }),
+    ...(beside && { defaultUri: vscode.Uri.joinPath(beside, `${name} ${view}.${extension}`) }),
     filters: { [`${label} image`]: [extension] },
   });
   if (target) await writeWhole(vscode.workspace.fs, target, bytes);

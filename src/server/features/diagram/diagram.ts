@@ -5,12 +5,13 @@ import { placeOfShape, shapeAt } from '../../../diagram/anchors';
 import { drawDiagram } from '../../../diagram/draw';
 import { mermaidWarning, toDot, toMermaid } from '../../../diagram/formats/text';
 import type { LayoutEngine } from '../../../diagram/layout/engine';
-import { imageOf } from '../../../diagram/paint/paint';
 import { toSvgText } from '../../../diagram/paint/tree';
+import { drawPicture } from '../../../diagram/picture';
 import type { DiagramSource } from '../../../diagram/views/input';
 import type { Finding } from '../../../language/declaration';
 import { includesOf } from '../../../model/includes';
 import { sceneOf, sourceAtStart, sourceInRun } from '../../../presentation/diagram-source';
+import { runCaption } from '../../../presentation/timeline/caption';
 import {
   designChangedNotification,
   diagramRequest,
@@ -117,7 +118,11 @@ export function createDiagrams(
       if (!open) return null;
       const analysis = workspace.analyse(open);
       const source = runSourceOf(uri, analysis.findings) ?? sourceAtStart(analysis.design.cluster, analysis.findings);
-      if (format === 'svg') return toSvgText(imageOf(await drawDiagram(source, params, layout)));
+      if (format === 'svg') {
+        const shown = simulations.presentationOf(uri)?.presentation;
+        const caption = shown && runCaption(source.cluster, shown.run, shown);
+        return toSvgText((await drawPicture(source, { ...params, caption }, layout)).image);
+      }
       const scene = sceneOf(source, view);
       return format === 'mermaid' ? toMermaid(scene) : toDot(scene);
     },

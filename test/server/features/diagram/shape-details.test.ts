@@ -70,11 +70,11 @@ describe('a diagram as text', () => {
   it.each([
     ['mermaid', /^flowchart LR\n[^]*subgraph/],
     ['dot', /^digraph [^]*subgraph cluster_/],
-    ['svg', /^<svg [^>]*width="700"[^]*#FFFFFF/],
+    ['svg', /^<svg [^>]*width="900"[^]*#FFFFFF/],
   ] as const)('in %s', async (format, pattern) => {
     client = await startClient();
     client.open(uri, twoNodes);
-    const text = await client.request(diagramTextRequest, { uri, view: 'dependencies', width: 700, format });
+    const text = await client.request(diagramTextRequest, { uri, view: 'dependencies', format });
     expect(text).toMatch(pattern);
     expect(text).toContain('VM2 Configuration');
   });
