@@ -39,6 +39,7 @@ export function paint(
   { title, width, height }: Pick<Diagram, 'title' | 'width' | 'height'>,
 ): Pick<Diagram, 'shapes' | 'drawing'> {
   const { options, findings: counts, matches, selected } = input;
+  const { isPicture = false } = options;
   const forcible = forcibleElements(input);
   const shapes: Shape[] = [];
   const groups: Tree[] = [];
@@ -76,8 +77,10 @@ export function paint(
     const isSelected = selected !== undefined && card.element === selected && elementsOf(card).length > 0;
     const isPassedOver = Boolean(options.search) && !isMatch && card.style !== 'frame' && card.style !== 'outline';
     const opacity = card.emphasis === 'dimmed' || (isPassedOver && matches.size > 0) ? dimmedOpacity : undefined;
-    const painted = options.isPicture === true ? { ...card, toggle: undefined } : card;
-    const parts = paintCard(painted, { findings, isSelected, isMatch });
+    // In a picture nothing unfolds, and no list explains the badge of a warning or note.
+    const badge = isPicture && findings?.severity !== 'error' ? undefined : findings;
+    const painted = isPicture ? { ...card, toggle: undefined } : card;
+    const parts = paintCard(painted, { findings: badge, isSelected, isMatch });
     groups.push(element('g', { 'data-id': id, transform: `translate(${x} ${y})`, opacity }, parts, id));
   }
   const marks = element('g', { 'pointer-events': 'none', 'aria-hidden': 'true' }, canvas.marks, 'marks');

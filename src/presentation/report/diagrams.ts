@@ -5,7 +5,6 @@ import type { LayoutEngine } from '../../diagram/layout/engine';
 import { element, type Tree } from '../../diagram/paint/tree';
 import { drawPicture, type Picture, type VerticalSpan } from '../../diagram/picture';
 import type { Cluster } from '../../model/cluster';
-import { unique } from '../../util/arrays';
 import { sourceAtStart } from '../diagram-source';
 import type { ReportDocument } from './document';
 
@@ -23,7 +22,7 @@ export function endOfPart(spans: readonly VerticalSpan[], height: number, top: n
   const bottom = top + page.height;
   if (height <= bottom) return height;
   const lowest = spans.reduce((most, [, end]) => Math.max(most, end), 0);
-  const ends = unique(spans.map(([, end]) => Math.ceil(end) + 2))
+  const ends = [...new Set(spans.map(([, end]) => Math.ceil(end) + 2))]
     .filter((at) => at > top && at < lowest && at <= bottom + page.height)
     .sort((one, other) => one - other)
     .map((at) => ({ at, cuts: spans.filter(([from, to]) => from < at && at < to).length }));
