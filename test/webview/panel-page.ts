@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { afterAll, afterEach, beforeAll, expect } from 'vitest';
-import { diagramRequest, shapeDetailsRequest, type DiagramOptions } from '../../src/protocol/diagram';
+import { diagramRequest, shapeDetailsRequest, type Diagram, type DiagramOptions } from '../../src/protocol/diagram';
 import type { FromPanel, ToPanel, ViewName } from '../../src/protocol/diagram-panel';
 import { singleFaultsRequest, findingsRequest } from '../../src/protocol/overview';
 import { parsePosted } from '../../src/protocol/parse';
@@ -32,6 +32,8 @@ interface PanelSettings {
   readonly size?: readonly [width: number, height: number];
   /** Actions with their times, which start a simulation. */
   readonly faults?: readonly string[];
+  /** Returns what the page gets in the place of the server's diagram. */
+  readonly replace?: (diagram: Diagram, at: { readonly search: string; readonly step: number }) => Diagram;
 }
 
 /** Sends a message from the extension to the page. */
@@ -44,7 +46,7 @@ export function send(page: Page, message: ToPanel): Promise<void> {
 /** Replaces the extension: returns a function that answers a message of the page. */
 function answering(
   client: TestClient,
-  { view = 'overview', faults }: PanelSettings,
+  { view = 'overview', faults, replace = (diagram) => diagram }: PanelSettings,
 ): (message: FromPanel) => AsyncGenerator<ToPanel> {
   let seq = 0;
   let options: DiagramOptions = { view, width: 540 };
@@ -53,7 +55,10 @@ function answering(
   };
   async function* draw(): AsyncGenerator<ToPanel> {
     const result = await client.request(diagramRequest, { ...options, uri });
-    if (result.kind === 'diagram') yield { type: 'diagram', ...result };
+    if (result.kind === 'diagram') {
+      const at = { search: options.search ?? '', step: result.currentStep?.step ?? 0 };
+      yield { type: 'diagram', ...result, diagram: replace(result.diagram, at) };
+    }
     const id = options.selected;
     if (id === undefined) return;
     yield { type: 'details', id, details: await client.request(shapeDetailsRequest, { uri, view: options.view, id }) };

@@ -1,6 +1,6 @@
 /** Shows the SVG that the server has drawn, and makes its shapes buttons for mouse, keyboard and screen reader. Each has the context menu of its element. */
 
-import { h, type VNode } from 'preact';
+import type { RefObject, VNode } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Diagram, Shape } from '../../src/diagram/diagram';
 import type { Tree } from '../../src/diagram/paint/tree';
@@ -9,16 +9,9 @@ import { renderDrawing } from '../shared/drawing';
 import type { SendFromPanel } from './host';
 import { shapeAfterKey } from './navigation';
 import { DragFeedback, useRoleDrag } from './RoleDrag';
+import { changedShapes, isInHeader, leadsToPiece } from './scroll-targets';
+import { elementOfShape, type DiagramScrolling } from './scrolling';
 import type { PanelAction, PanelSelection } from './state';
-
-function elementOf(id: string): SVGElement | null {
-  return document.querySelector<SVGElement>(`.drawing [data-id="${CSS.escape(id)}"]`);
-}
-
-/** Scrolls a shape into view. */
-export function scrollToShape(id: string): void {
-  elementOf(id)?.scrollIntoView({ block: 'nearest' });
-}
 
 const move_ms = 400;
 
@@ -35,7 +28,7 @@ function useMotion(diagram: Diagram, step: number | undefined): void {
       const old = places.get(id);
       if (!old || (old.x === x && old.y === y)) continue;
       const translate = [`${old.x - x}px ${old.y - y}px`, '0 0'];
-      elementOf(id)?.animate({ translate }, { duration: move_ms, easing: 'ease-in-out' });
+      elementOfShape(id)?.animate({ translate }, { duration: move_ms, easing: 'ease-in-out' });
     }
   }, [diagram]);
 }
@@ -63,9 +56,13 @@ function asButton(
   return { ...tree, attributes };
 }
 
+function focusShape(shape: Shape | undefined): void {
+  if (shape) elementOfShape(shape.id)?.focus({ preventScroll: true });
+}
+
 /** Opens the context menu at the title of a shape. Not every system does that for Shift+F10. */
 function openMenu({ id }: Shape): void {
-  const element = elementOf(id);
+  const element = elementOfShape(id);
   if (!element) return;
   const { left, top } = element.getBoundingClientRect();
   const options = { bubbles: true, cancelable: true, clientX: left + 24, clientY: top + 20 };
@@ -80,6 +77,9 @@ export function canShowAlone({ element = '', kind }: Shape): boolean {
 interface DrawingProps {
   readonly uri: string;
   readonly diagram: Diagram;
+  /** 1 at a zoom of 100 %. */
+  readonly scale: number;
+  readonly scrolling: DiagramScrolling;
   readonly selection: PanelSelection | undefined;
   /** The step of the simulation that the diagram shows. */
   readonly step: number | undefined;
@@ -87,36 +87,65 @@ interface DrawingProps {
   readonly send: SendFromPanel;
 }
 
-/** The diagram, with its selection, context menus and dragging. */
-export function Drawing({ uri, diagram, selection, step, act, send }: DrawingProps): VNode {
-  const { drawing, shapes, title, selected } = diagram;
+/** Brings a new selection into view, and what a step has changed. Returns the reference for the element of the drawing. */
+function useScrolling({ diagram, scale, scrolling, selection, step }: DrawingProps): RefObject<HTMLDivElement | null> {
+  const root = useRef<HTMLDivElement>(null);
+  const last = useRef<Pick<DrawingProps, 'diagram' | 'step'>>(undefined);
+  const hadFocus = document.hasFocus() && root.current?.contains(document.activeElement) === true;
+  useLayoutEffect(() => scrolling.attach(root.current), []);
+  useLayoutEffect(() => {
+    const before = last.current;
+    last.current = { diagram, step };
+    const targets = () => {
+      const element = diagram.selected;
+      if (element !== undefined && element !== before?.diagram.selected)
+        return scrolling.isKept(selection?.id) ? undefined : [{ element }];
+      if (step === before?.step) return undefined;
+      // A step that is chosen in the events or the time line leaves these on the screen.
+      return document.activeElement?.closest('.below-diagram') ? [] : changedShapes(diagram, before?.diagram);
+    };
+    scrolling.update(diagram, scale, targets());
+    // The focused shape may have been replaced by another of its element.
+    if (hadFocus && document.activeElement === document.body) focusShape(scrolling.shapes()[0]);
+  }, [diagram, scale]);
+  return root;
+}
+
+/** The diagram, with its selection, context menus and dragging. Its header is an SVG element of its own, which stays on the screen. */
+export function Drawing(props: DrawingProps): VNode {
+  const { uri, diagram, scale, scrolling, step, act, send } = props;
+  const { drawing, shapes, title, selected, width, headerHeight = 0 } = diagram;
   const isSimulating = step !== undefined;
   useMotion(diagram, step);
-  useLayoutEffect(() => {
-    const shape = shapes.find(({ element }) => element !== undefined && element === selected);
-    // A selected application moves from its list into the graph.
-    if (shape && (selection?.isPicked === false || shape.kind === 'application')) scrollToShape(shape.id);
-  }, [selected]);
+  const root = useScrolling(props);
   const [drag, press] = useRoleDrag(diagram, isSimulating, send);
   const menuOf = ({ element, kind, state, findings, canForce }: Shape): string | undefined =>
     element === undefined ? undefined : menuContext(uri, { element, kind, state, findings, canForce }, isSimulating);
   const [focused, setFocused] = useState<string>();
   const byId = useMemo(() => new Map(shapes.map((shape) => [shape.id, shape])), [shapes]);
   const tabStop = byId.get(focused ?? '') ?? shapes[0];
-  const children = useMemo(
-    () =>
-      drawing.children.map((child) => {
-        if (typeof child === 'string') return child;
-        const shape = byId.get(String(child.attributes['data-id']));
-        if (shape) return renderDrawing(asButton(child, shape, shape === tabStop, selected, menuOf(shape)));
-        return renderDrawing({ ...child, attributes: { ...child.attributes, 'aria-hidden': 'true' } });
-      }),
-    [drawing, tabStop],
-  );
+  const { header, body } = useMemo(() => {
+    const parts: Record<'header' | 'body', VNode[]> = { header: [], body: [] };
+    for (const child of drawing.children.filter((one) => typeof one !== 'string')) {
+      const shape = byId.get(String(child.attributes['data-id']));
+      const decoration = { ...child, attributes: { ...child.attributes, 'data-id': undefined, 'aria-hidden': 'true' } };
+      const part = shape && isInHeader(diagram, shape) ? 'header' : 'body';
+      parts[part].push(
+        renderDrawing(shape ? asButton(child, shape, shape === tabStop, selected, menuOf(shape)) : decoration),
+      );
+      // The header covers the body, so it repeats the lines, marks and frames that reach into it.
+      if (part === 'body' && (shape?.y ?? 0) < headerHeight) parts.header.push(renderDrawing(decoration));
+    }
+    return parts;
+  }, [drawing, tabStop]);
   const shapeOf = ({ target }: Event): Shape | undefined =>
     target instanceof Element ? byId.get(target.closest('[data-id]')?.getAttribute('data-id') ?? '') : undefined;
 
   const activate = (shape: Shape | undefined): void => {
+    if (shape && leadsToPiece(shape)) {
+      scrolling.show([{ element: shape.element }]);
+      focusShape(scrolling.shapes()[0]);
+    } else if (shape) scrolling.keep(shape);
     if (shape?.toggle) act({ type: 'toggle', id: shape.toggle.id });
     if (shape?.toggle && shape.element === undefined) return;
     act({ type: 'select', id: shape?.element });
@@ -137,28 +166,49 @@ export function Drawing({ uri, diagram, selection, step, act, send }: DrawingPro
     const shape = shapeOf(event);
     if (!shape || event.altKey) return;
     const next = shapeAfterKey(shapes, shape, event.key);
-    if (next) elementOf(next.id)?.focus();
-    else if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) goToText(shape);
+    if (next) {
+      focusShape(next);
+      scrolling.show([next]);
+    } else if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) goToText(shape);
     else if (event.key === 'Enter' || event.key === ' ') activate(shape);
     else if (event.key === 'Escape') activate(undefined);
     else if (event.key === 'F10' && event.shiftKey) openMenu(shape);
     else return;
     event.preventDefault();
   };
-  return h(
-    'svg',
-    {
-      ...drawing.attributes,
-      class: drag ? 'drawing dragging' : 'drawing',
-      role: 'group',
-      'aria-label': title,
-      onClick,
-      onPointerDown: (event: PointerEvent) => press(event, shapeOf(event)),
-      onContextMenu: (event: MouseEvent) => act({ type: 'select', id: shapeOf(event)?.element }),
-      onKeyDown,
-      onKeyUp: (event: KeyboardEvent) => setFocused(shapeOf(event)?.id),
-    },
-    children,
-    drag && <DragFeedback diagram={diagram} drag={drag} isSimulating={isSimulating} />,
+  const onContextMenu = (event: MouseEvent): void => {
+    const shape = shapeOf(event);
+    if (shape) scrolling.keep(shape);
+    act({ type: 'select', id: shape?.element });
+  };
+  const svgAttributes = (height: number) => ({
+    'font-family': String(drawing.attributes['font-family']),
+    width: width * scale,
+    height: height * scale,
+    viewBox: `0 0 ${width} ${height}`,
+    role: 'none' as const,
+  });
+  return (
+    <div
+      ref={root}
+      class={drag ? 'drawing dragging' : 'drawing'}
+      role="group"
+      aria-label={title}
+      onClick={onClick}
+      onPointerDown={(event) => press(event, shapeOf(event))}
+      onContextMenu={onContextMenu}
+      onKeyDown={onKeyDown}
+      onKeyUp={(event) => setFocused(shapeOf(event)?.id)}
+    >
+      {headerHeight > 0 && (
+        <svg class="header" {...svgAttributes(headerHeight)}>
+          {header}
+        </svg>
+      )}
+      <svg key="body" {...svgAttributes(diagram.height)}>
+        {body}
+        {drag && <DragFeedback diagram={diagram} drag={drag} isSimulating={isSimulating} />}
+      </svg>
+    </div>
   );
 }

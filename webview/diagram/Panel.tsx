@@ -12,6 +12,7 @@ import { isShortcut } from '../shared/keys';
 import { RunActions } from '../simulation/RunActions';
 import { RunControls } from '../simulation/RunControls';
 import { Headline, layoutOf, Simulation } from '../simulation/Simulation';
+import { DiagramColumn, type ColumnParts } from './DiagramColumn';
 import { Drawing } from './Drawing';
 import { FindingList, SingleFaultList } from './Lists';
 import { SelectionDetails } from './Selection';
@@ -19,7 +20,9 @@ import { ShowControl } from './ShowControl';
 import { Summary } from './Summary';
 import { DesignControls, SearchField, ViewTabs } from './Toolbar';
 import type { PanelHost, SendFromPanel } from './host';
+import { DiagramScrolling } from './scrolling';
 import { initialState, reducePanel, type PanelAction } from './state';
+import { useWheelZoom, zoomItems, type ZoomChange } from './zoom';
 
 function useWindowSize(): { readonly width: number; readonly height: number } {
   const read = () => ({ width: window.innerWidth, height: window.innerHeight });
@@ -120,14 +123,21 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
   const [error, resetError] = useErrorBoundary((thrown: unknown) => {
     send({ type: 'problem', message: thrown instanceof Error ? (thrown.stack ?? thrown.message) : String(thrown) });
   }) as readonly [unknown, () => void];
-  const { uri, view, unfolded, search, selection, diagram, run, problem, connection } = state;
+  const { uri, view, unfolded, zoom, search, selection, diagram, run, problem, connection } = state;
   const size = useWindowSize();
   const layout = layoutOf(size);
   const width = run ? layout.diagramWidth : size.width;
+  const scale = zoom / 100;
+  const [scrolling] = useState(() => new DiagramScrolling());
+  const onZoom = (change: ZoomChange): void => {
+    scrolling.keepPlace();
+    act({ type: 'zoom', change });
+  };
+  const onWheel = useWheelZoom(onZoom);
   const options: DiagramOptions = {
     view,
-    width,
-    height: layout.diagramHeight,
+    width: Math.floor(width / scale),
+    height: Math.floor(layout.diagramHeight / scale),
     unfolded,
     search,
     selected: selection?.id,
@@ -137,7 +147,7 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
   useLayoutEffect(() => {
     if (connection === 0) return;
     send({ type: 'options', options });
-    host.save({ uri, view, unfolded });
+    host.save({ uri, view, unfolded, zoom });
   }, [connection, JSON.stringify(options)]);
 
   if (error !== undefined) return <Failure message="" send={send} onRetry={resetError} />;
@@ -150,7 +160,17 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
         <Empty send={send} />
       )
     ) : (
-      <Drawing uri={uri} diagram={diagram} selection={selection} step={run?.currentStep.step} act={act} send={send} />
+      <Drawing
+        key={`${diagram.view} ${diagram.show?.shown ?? ''}`}
+        uri={uri}
+        diagram={diagram}
+        scale={scale}
+        scrolling={scrolling}
+        selection={selection}
+        step={run?.currentStep.step}
+        act={act}
+        send={send}
+      />
     ));
   // Only the picture of the cabling has the outside.
   const lacksSwitches = diagram?.view === 'network' && !diagram.shapes.some(({ kind }) => kind === 'outside');
@@ -158,49 +178,54 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
   const onView = (next: typeof view): void => act({ type: 'view', view: next });
   const toggleActions = (): void => act({ type: 'toggleActions' });
   const onFind = (): void => act({ type: 'search', search: '' });
+  const column: ColumnParts = {
+    width,
+    drawingWidth: Math.floor((diagram?.width ?? 0) * scale),
+    head: (
+      <>
+        {failure}
+        {run && <Headline run={run} send={send} />}
+        <ShowControl state={state} act={act} />
+        {!run && <Summary state={state} send={send} />}
+      </>
+    ),
+    drawing,
+    details: <SelectionDetails state={state} act={act} send={send} />,
+    hasDrawer: selection?.isPicked === true,
+  };
   return (
     <div
       class={layout.isCompact ? 'panel compact' : 'panel'}
       data-vscode-context={menuContext(uri, undefined, run !== undefined)}
+      onWheel={onWheel}
     >
       <header class="controls">
         {search === undefined ? (
           <ViewTabs view={view} asList={run !== undefined && !layout.isWide} onView={onView} />
         ) : (
-          <SearchField search={search} diagram={diagram} act={act} />
+          <SearchField search={search} diagram={diagram} scrolling={scrolling} act={act} />
         )}
         {run ? (
-          <RunControls run={run} onFind={onFind} onTitle={toggleActions} send={send} />
+          <RunControls
+            run={run}
+            zoomItems={zoomItems(zoom, onZoom)}
+            onFind={onFind}
+            onTitle={toggleActions}
+            send={send}
+          />
         ) : (
-          <DesignControls onFind={onFind} send={send} />
+          <DesignControls zoomItems={zoomItems(zoom, onZoom)} onFind={onFind} send={send} />
         )}
       </header>
       {run?.showsActions && <RunActions run={run} onClose={toggleActions} send={send} />}
       {run ? (
-        <Simulation
-          run={run}
-          layout={layout}
-          send={send}
-          below={<SelectionDetails state={state} act={act} send={send} />}
-        >
-          {failure}
-          <Headline run={run} send={send} />
-          <ShowControl state={state} act={act} />
-          {drawing}
-        </Simulation>
+        <Simulation run={run} layout={layout} send={send} column={column} />
       ) : (
-        <main key={`${uri} ${diagram?.view ?? ''}`} class="scroller">
-          <div class="content" style={{ width: `${width}px` }}>
-            {failure}
-            <ShowControl state={state} act={act} />
-            <Summary state={state} send={send} />
-            {drawing}
-            <SelectionDetails state={state} act={act} send={send} />
-            {diagram && diagram.shapes.length > 0 && <SingleFaultList state={state} send={send} />}
-            {lacksSwitches && <NoSwitches send={send} />}
-            {state.findings && <FindingList findings={state.findings} view={view} send={send} />}
-          </div>
-        </main>
+        <DiagramColumn key={`${uri} ${diagram?.view ?? ''}`} {...column}>
+          {diagram && diagram.shapes.length > 0 && <SingleFaultList state={state} send={send} />}
+          {lacksSwitches && <NoSwitches send={send} />}
+          {state.findings && <FindingList findings={state.findings} view={view} send={send} />}
+        </DiagramColumn>
       )}
     </div>
   );

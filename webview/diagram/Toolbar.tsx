@@ -3,12 +3,13 @@
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Diagram, ViewName } from '../../src/protocol/diagram';
-import { Menu } from '../shared/Menu';
+import { Menu, type MenuItem } from '../shared/Menu';
 import { Button, IconButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
 import { Tabs } from '../shared/Tabs';
-import { scrollToShape } from './Drawing';
 import type { SendFromPanel } from './host';
+import { matchingShapes } from './scroll-targets';
+import type { DiagramScrolling } from './scrolling';
 import type { PanelAction } from './state';
 
 const views: readonly (readonly [view: ViewName, label: string])[] = [
@@ -51,14 +52,15 @@ export const textMenu = JSON.stringify({ preventDefaultContextMenuItems: false, 
 interface SearchFieldProps {
   readonly search: string;
   readonly diagram: Diagram | undefined;
+  readonly scrolling: DiagramScrolling;
   readonly act: (action: PanelAction) => void;
 }
 
 /** The server unfolds and marks the matches. Enter and Shift+Enter go from one to the next. */
-export function SearchField({ search, diagram, act }: SearchFieldProps): VNode {
+export function SearchField({ search, diagram, scrolling, act }: SearchFieldProps): VNode {
   const input = useRef<HTMLInputElement>(null);
   const [position, setPosition] = useState(-1);
-  const matches = diagram?.shapes.filter(({ isMatch }) => isMatch) ?? [];
+  const matches = matchingShapes(diagram?.shapes ?? []);
   const count = diagram?.matches ?? 0;
   const first = matches[0]?.id;
   useEffect(() => {
@@ -66,7 +68,7 @@ export function SearchField({ search, diagram, act }: SearchFieldProps): VNode {
     setPosition(-1);
   }, [search]);
   useEffect(() => {
-    if (first !== undefined) scrollToShape(first);
+    if (first !== undefined) scrolling.show(matches.slice(0, 1));
   }, [first]);
   const close = (): void => act({ type: 'search', search: undefined });
   const onKeyDown = ({ key, shiftKey }: KeyboardEvent): void => {
@@ -75,7 +77,7 @@ export function SearchField({ search, diagram, act }: SearchFieldProps): VNode {
     const shape = key === 'Enter' ? matches[next] : undefined;
     if (!shape) return;
     setPosition(next);
-    scrollToShape(shape.id);
+    scrolling.show([shape]);
     if (shape.element !== undefined) act({ type: 'select', id: shape.element });
   };
   return (
@@ -108,8 +110,14 @@ export function WholeWindowButton({ send }: { readonly send: SendFromPanel }): V
   );
 }
 
+interface DesignControlsProps {
+  readonly zoomItems: readonly MenuItem[];
+  readonly onFind: () => void;
+  readonly send: SendFromPanel;
+}
+
 /** The right part of the row of controls outside a simulation. */
-export function DesignControls({ onFind, send }: { readonly onFind: () => void; readonly send: SendFromPanel }): VNode {
+export function DesignControls({ zoomItems, onFind, send }: DesignControlsProps): VNode {
   return (
     <>
       <IconButton title="Find (Ctrl+F)" onClick={onFind}>
@@ -118,6 +126,7 @@ export function DesignControls({ onFind, send }: { readonly onFind: () => void; 
       <WholeWindowButton send={send} />
       <Menu
         items={[
+          ...zoomItems,
           ['Export Diagram…', () => send({ type: 'command', command: 'exportPicture' })],
           ['New Design…', () => send({ type: 'command', command: 'newDesign' })],
         ]}

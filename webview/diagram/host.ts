@@ -9,12 +9,15 @@ import type {
 } from '../../src/protocol/diagram-panel';
 import { isRecord, isStringList, parseSavedPanelState } from '../../src/protocol/parse';
 import { connectWebview } from '../shared/host';
+import { zoomLevels } from './zoom';
 
 export type SendFromPanel = (message: FromPanel) => void;
 
 /** The state that the page keeps while it is hidden, and over a restart. */
 export interface SavedPageState extends SavedPanelState {
   readonly unfolded: readonly string[];
+  /** In percent. */
+  readonly zoom: number;
 }
 
 export interface PanelHost {
@@ -27,7 +30,8 @@ export interface PanelHost {
 function parseSaved(value: unknown): SavedPageState | undefined {
   const state = parseSavedPanelState(value);
   const unfolded = isRecord(value) ? value['unfolded'] : undefined;
-  return state && { ...state, unfolded: isStringList(unfolded) ? unfolded : [] };
+  const zoom = zoomLevels.find((level) => isRecord(value) && value['zoom'] === level) ?? 100;
+  return state && { ...state, unfolded: isStringList(unfolded) ? unfolded : [], zoom };
 }
 
 /** Can only be called once, because VS Code provides its interface only once. */

@@ -6,6 +6,7 @@ import type { FindingsView, PartialFaults, SingleFaultsView } from '../../src/pr
 import type { RecoveryView, RemedyRow, ResultView } from '../../src/protocol/result';
 import type { EventDetails, EventPage, RefusedChange, RunView } from '../../src/protocol/timeline';
 import type { SavedPageState } from './host';
+import { zoomAfter, type ZoomChange } from './zoom';
 
 /** A simulation. Its step is always that of the diagram; the rest arrives later, or on request. */
 export interface RunState {
@@ -50,17 +51,18 @@ export interface PanelState extends SavedPageState {
 export type PanelAction =
   | ToPanel
   | { readonly type: 'select' | 'show'; readonly id: string | undefined }
+  | { readonly type: 'zoom'; readonly change: ZoomChange }
   | { readonly type: 'toggleActions' }
   | { readonly type: 'toggle'; readonly id: string }
   | { readonly type: 'search'; readonly search: string | undefined };
 
 export function initialState(saved: SavedPageState | undefined): PanelState {
-  return { uri: '', view: 'overview', unfolded: [], ...saved, connection: 0 };
+  return { uri: '', view: 'overview', unfolded: [], zoom: 100, ...saved, connection: 0 };
 }
 
 function withDesign(state: PanelState, uri: string, view: ViewName): PanelState {
   const connection = state.connection + 1;
-  return uri === state.uri ? { ...state, view, connection } : { uri, view, unfolded: [], connection };
+  return uri === state.uri ? { ...state, view, connection } : { uri, view, unfolded: [], zoom: state.zoom, connection };
 }
 
 /** Adds an answer about a run, unless another run is shown by now. */
@@ -86,6 +88,8 @@ export function reducePanel(state: PanelState, action: PanelAction): PanelState 
       const others = state.unfolded.filter((id) => id !== action.id);
       return { ...state, unfolded: others.length < state.unfolded.length ? others : [...others, action.id] };
     }
+    case 'zoom':
+      return { ...state, zoom: zoomAfter(state.zoom, action.change) };
     case 'toggleActions':
       return { ...state, run: state.run && { ...state.run, showsActions: !state.run.showsActions } };
     case 'refusedChange':

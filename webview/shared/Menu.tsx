@@ -7,8 +7,10 @@ import './menu.css';
 
 const directions: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 };
 
+export type MenuItem = readonly [label: string, run: () => void];
+
 interface MenuProps {
-  readonly items: readonly (readonly [label: string, run: () => void])[];
+  readonly items: readonly MenuItem[];
   readonly title?: string;
   readonly icon?: IconName;
 }

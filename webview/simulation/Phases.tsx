@@ -19,7 +19,7 @@ interface PhasesProps {
 const phaseWidth = 76;
 
 /** Phases in the list of a wide panel. */
-const maxListed = 12;
+const maxListed = 8;
 
 /** Returns at most `count` phases around the current one. */
 function around({ view: { phases }, phase }: PhasesProps, count: number): readonly PhaseView[] {

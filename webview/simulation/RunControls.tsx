@@ -6,7 +6,7 @@ import type { SessionAction } from '../../src/protocol/timeline';
 import type { SendFromPanel } from '../diagram/host';
 import type { RunState } from '../diagram/state';
 import { WholeWindowButton } from '../diagram/Toolbar';
-import { Menu } from '../shared/Menu';
+import { Menu, type MenuItem } from '../shared/Menu';
 import { Button, IconButton, ToolButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
 
@@ -15,6 +15,7 @@ const phase_ms = 2500;
 
 interface RunControlsProps {
   readonly run: RunState;
+  readonly zoomItems: readonly MenuItem[];
   readonly onFind: () => void;
   /** Opens or closes the list of actions. */
   readonly onTitle: () => void;
@@ -22,7 +23,7 @@ interface RunControlsProps {
 }
 
 /** The right part of the row of controls during a simulation. */
-export function RunControls({ run, onFind, onTitle, send }: RunControlsProps): VNode {
+export function RunControls({ run, zoomItems, onFind, onTitle, send }: RunControlsProps): VNode {
   const { currentStep, view, earlierView, showsActions = false } = run;
   const { step, steps, isWaiting } = currentStep;
   const title = (view ?? earlierView)?.title ?? '';
@@ -70,6 +71,7 @@ export function RunControls({ run, onFind, onTitle, send }: RunControlsProps): V
           ['Run Again', act('runAgain')],
           ['Branch Here', act('branchHere')],
           ['Find', onFind],
+          ...zoomItems,
           ['Export Diagram…', () => send({ type: 'command', command: 'exportPicture' })],
         ]}
       />

@@ -1,9 +1,10 @@
 /** A simulation in the panel: a headline, the diagram, the phases with their explanation, and the time line. */
 
-import type { ComponentChildren, VNode } from 'preact';
+import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { formatDuration } from '../../src/diagram/labels';
 import type { PhaseView } from '../../src/protocol/timeline';
+import { DiagramColumn, type ColumnParts } from '../diagram/DiagramColumn';
 import type { SendFromPanel } from '../diagram/host';
 import type { RunState } from '../diagram/state';
 import { LinkButton } from '../shared/controls';
@@ -87,14 +88,11 @@ interface SimulationProps {
   readonly run: RunState;
   readonly layout: SimulationLayout;
   readonly send: SendFromPanel;
-  /** The headline and the diagram. */
-  readonly children: ComponentChildren;
-  /** The details of the selected element. */
-  readonly below: ComponentChildren;
+  readonly column: ColumnParts;
 }
 
 /** Arranges the diagram and the parts of a simulation in one column or, if the panel is wide, in two. */
-export function Simulation({ run, layout, send, children, below }: SimulationProps): VNode {
+export function Simulation({ run, layout, send, column }: SimulationProps): VNode {
   const { view, currentStep } = run;
   const { isWide, isCompact, diagramWidth } = layout;
   const [showsAll, setShowsAll] = useState(false);
@@ -127,29 +125,26 @@ export function Simulation({ run, layout, send, children, below }: SimulationPro
   );
   return (
     <div class="simulation">
-      <main class="scroller" style={{ width: `${diagramWidth}px` }}>
-        <div class="content" style={{ width: `${diagramWidth}px` }}>
-          {children}
-          {position && !isWide && (
-            <>
-              <Stepper {...position} width={diagramWidth} />
-              {explanation}
-              {events}
-              {recovery}
-              {timeline}
-              {footer}
-            </>
-          )}
-          {isWide && timeline}
-          {below}
-        </div>
-      </main>
+      <DiagramColumn {...column} stepper={position && !isWide && <Stepper {...position} width={diagramWidth} />}>
+        {position && !isWide && (
+          <>
+            {explanation}
+            {events}
+            {recovery}
+            {timeline}
+            {footer}
+          </>
+        )}
+        {isWide && timeline}
+      </DiagramColumn>
       {position && isWide && (
-        <aside class="scroller" aria-label="Phases">
+        <aside aria-label="Phases">
           <PhaseList {...position}>{explanation}</PhaseList>
-          {events}
-          {recovery}
-          {footer}
+          <div class="scroller">
+            {events}
+            {recovery}
+            {footer}
+          </div>
         </aside>
       )}
     </div>

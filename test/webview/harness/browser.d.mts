@@ -29,6 +29,7 @@ export interface Locator {
 export interface Page {
   readonly mouse: {
     move(x: number, y: number): Promise<void>;
+    wheel(x: number, y: number): Promise<void>;
     down(): Promise<void>;
     up(): Promise<void>;
     click(x: number, y: number): Promise<void>;
@@ -39,7 +40,12 @@ export interface Page {
     runFor(ms: number): Promise<void>;
     pauseAt(time: number): Promise<void>;
   };
-  readonly keyboard: { press(key: string): Promise<void>; type(text: string): Promise<void> };
+  readonly keyboard: {
+    down(key: string): Promise<void>;
+    up(key: string): Promise<void>;
+    press(key: string): Promise<void>;
+    type(text: string): Promise<void>;
+  };
   /** Makes a function of the test available to the page, as a property of `window`. */
   exposeFunction(name: string, work: (given: unknown) => void): Promise<void>;
   isClosed(): boolean;

@@ -1,0 +1,60 @@
+/** Decides which shapes the panel brings into view, and how far it scrolls for them. */
+
+import type { Box, Diagram, Shape } from '../../src/diagram/diagram';
+import { stateLook } from '../../src/diagram/paint/states';
+
+/** Returns the shape that shows an element itself or, if it has none, the first that refers to it. */
+export function ownShape(shapes: readonly Shape[], element: string | undefined): Shape | undefined {
+  const all = element === undefined ? [] : shapes.filter((shape) => shape.element === element);
+  const own = all.filter(({ isReference }) => isReference !== true);
+  return own.find(({ id }) => id === element) ?? own[0] ?? all[0];
+}
+
+/** Whether a click on a shape goes to the piece of its element. */
+export function leadsToPiece({ isReference, kind, element = '' }: Shape): boolean {
+  const hasPiece = kind === 'virtual_machine' || /^(application|group|guest_cluster|nlb_cluster):/.test(element);
+  return isReference === true && hasPiece;
+}
+
+/** Returns one shape for each element that matches the search, and the merged cards with further matches. */
+export function matchingShapes(shapes: readonly Shape[]): readonly Shape[] {
+  const matches = shapes.filter(({ isMatch }) => isMatch);
+  return matches.filter((shape) => (ownShape(matches, shape.element) ?? shape) === shape);
+}
+
+export function isInHeader({ headerHeight = 0 }: Diagram, { y, height }: Box): boolean {
+  return y + height <= headerHeight;
+}
+
+function isInside({ x, y }: Box, frame: Box): boolean {
+  return x >= frame.x && x < frame.x + frame.width && y >= frame.y && y < frame.y + frame.height;
+}
+
+/**
+ * Returns what a step has changed or, without a diagram before it, what has failed or is pending. If the selected shape
+ * contains changes, only those count.
+ */
+export function changedShapes({ shapes, selected }: Diagram, before: Diagram | undefined): readonly Shape[] {
+  const earlier = new Map(before?.shapes.map(({ id, accessibleName }) => [id, accessibleName]));
+  const changed = shapes.filter(({ id, accessibleName, state }) =>
+    before ? earlier.get(id) !== accessibleName : stateLook(state)?.tint !== undefined,
+  );
+  const frame = ownShape(shapes, selected);
+  const inFrame = changed.filter((shape) => frame && isInside(shape, frame));
+  return inFrame.length > 0 ? inFrame : changed;
+}
+
+/** Along one axis, in px. */
+type Extent = readonly [start: number, end: number];
+
+/** Returns the shortest distance to scroll that shows the most extents. One that is larger than the view counts by its start. */
+export function scrollDistance(extents: readonly Extent[], [from, to]: Extent): number {
+  const cut = extents.map(([start, end]): Extent => [start, end - start > to - from ? start + (to - from) / 2 : end]);
+  const distances = new Set([0, ...cut.flatMap(([start, end]) => [start - from, end - to])]);
+  const choices = [...distances].map((distance) => ({
+    distance,
+    shown: cut.filter(([start, end]) => start - from >= distance && end - to <= distance).length,
+  }));
+  choices.sort((one, other) => other.shown - one.shown || Math.abs(one.distance) - Math.abs(other.distance));
+  return choices[0]?.distance ?? 0;
+}

@@ -1,0 +1,121 @@
+/** Keeps a shape in view while the diagram and the space for it change, until the user scrolls. */
+
+import type { Diagram, Shape } from '../../src/diagram/diagram';
+import { isInHeader, ownShape, scrollDistance } from './scroll-targets';
+
+export function elementOfShape(id: string): SVGElement | null {
+  return document.querySelector<SVGElement>(`.drawing [data-id="${CSS.escape(id)}"]`);
+}
+
+/** Without `id`, or if that shape is gone, the target is the element's own shape. */
+interface Target {
+  readonly id?: string | undefined;
+  readonly element: string | undefined;
+}
+
+/** Space around a shape that is brought into view, in px. */
+const margin = 8;
+
+export class DiagramScrolling {
+  private parts: { readonly drawing: Element; readonly scroller: Element } | undefined;
+  private diagram: Diagram | undefined;
+  private scale = 1;
+  private targets: readonly Target[] = [];
+  /** Where a kept shape was on the screen, in px from the top. */
+  private keptAt: number | undefined;
+  /** The last position that was set here. Any other comes from the user. */
+  private position = '';
+
+  /** Starts to watch the element in which the drawing scrolls. Returns the function that ends this. */
+  attach(drawing: Element | null): (() => void) | undefined {
+    const scroller = drawing?.closest('.scroller');
+    if (!drawing || !scroller) return undefined;
+    this.parts = { drawing, scroller };
+    scroller.scrollTo(0, 0);
+    const onScroll = (): void => {
+      if (this.position !== `${scroller.scrollLeft} ${scroller.scrollTop}`) this.show([]);
+    };
+    // The details of a selection and the phases arrive later, and take space.
+    const observer = new ResizeObserver(() => this.scroll());
+    for (const element of [scroller, ...scroller.children]) observer.observe(element);
+    scroller.addEventListener('scroll', onScroll);
+    return () => {
+      observer.disconnect();
+      scroller.removeEventListener('scroll', onScroll);
+      this.show([]);
+    };
+  }
+
+  /** Call this when a diagram has been rendered. `targets` replace those that were shown. */
+  update(diagram: Diagram, scale: number, targets: readonly Target[] | undefined): void {
+    this.diagram = diagram;
+    this.scale = scale;
+    if (targets) this.show(targets);
+    else this.scroll();
+  }
+
+  /** Brings as many of the targets into view as fit. */
+  show(targets: readonly Target[]): void {
+    this.targets = targets;
+    this.keptAt = undefined;
+    this.scroll();
+  }
+
+  /** Keeps a shape at its height on the screen when the layout changes. */
+  keep(shape: Shape): void {
+    this.targets = [shape];
+    this.keptAt = this.topOf(shape);
+    this.notePosition();
+  }
+
+  /** Keeps the first visible shape, unless something else is kept in view. */
+  keepPlace(): void {
+    const top = this.parts?.scroller.getBoundingClientRect().top ?? 0;
+    const [first] = (this.diagram?.shapes ?? [])
+      .filter((shape) => this.topOf(shape) >= top)
+      .sort((one, other) => one.y - other.y);
+    if (first && this.targets.length === 0) this.keep(first);
+  }
+
+  isKept(element: string | undefined): boolean {
+    return this.keptAt !== undefined && this.targets[0]?.element === element;
+  }
+
+  /** The shapes of the targets in the current diagram. */
+  shapes(): readonly Shape[] {
+    const all = this.diagram?.shapes ?? [];
+    return this.targets.flatMap(({ id, element }) => all.find((one) => one.id === id) ?? ownShape(all, element) ?? []);
+  }
+
+  private topOf({ y }: Shape): number {
+    return (this.parts?.drawing.getBoundingClientRect().top ?? 0) + y * this.scale;
+  }
+
+  private notePosition(): void {
+    if (this.parts) this.position = `${this.parts.scroller.scrollLeft} ${this.parts.scroller.scrollTop}`;
+  }
+
+  private scroll(): void {
+    const { parts, diagram, scale, keptAt } = this;
+    if (!parts || !diagram) return;
+    const { drawing, scroller } = parts;
+    const shapes = this.shapes().filter((shape) => !isInHeader(diagram, shape));
+    const [first] = shapes;
+    if (!first) return;
+    if (keptAt !== undefined && scroller.scrollTop > 0) scroller.scrollTop += this.topOf(first) - keptAt;
+    const [view, { left, top }] = [scroller.getBoundingClientRect(), drawing.getBoundingClientRect()];
+    const stepper = scroller.querySelector('.stepper')?.clientHeight ?? 0;
+    scroller.scrollBy(
+      scrollDistance(
+        shapes.map(({ x, width }) => [left + x * scale, left + (x + width) * scale]),
+        [view.left + margin, view.right - 2 * margin * Math.min(1, scale)],
+      ),
+      scrollDistance(
+        shapes.map(({ y, height }) => [top + y * scale, top + (y + height) * scale]),
+        [view.top + (diagram.headerHeight ?? 0) * scale + margin, view.top + scroller.clientHeight - stepper - margin],
+      ),
+    );
+    if (keptAt !== undefined) this.keptAt = this.topOf(first);
+    this.notePosition();
+  }
+}
