@@ -30,7 +30,13 @@ import { describeCopy, describeTier } from '../../presentation/side-bar/recovery
 import { present } from '../../util/arrays';
 import { countOf, formatList } from '../../util/text';
 import { describeFreeMemory, freeMemoryOfNodes, hasKnownPlacement } from './free-memory';
-import { adapterFacts, describeReplica, infrastructureFacts, type ElementFacts } from './infrastructure-facts';
+import {
+  adapterFacts,
+  describeReplica,
+  infrastructureFacts,
+  type ChangingFact,
+  type ElementFacts,
+} from './infrastructure-facts';
 import { nameAt, pathAt, attributeSchemaOf, syntaxAt, type NamedSubject, type SyntaxPosition } from './lookup';
 
 /** The hover text for a range. */
@@ -196,16 +202,19 @@ function withSize(bytes: number | undefined, what: string): string | undefined {
   return bytes === undefined ? undefined : `${formatBytes(bytes)} ${what}`;
 }
 
-const ofDisk: ElementFacts = (cluster, key) => {
+const ofDisk: ElementFacts = (cluster, key, omitted) => {
   const disk = cluster.disks.get(key);
   if (!disk) return [];
   const { size, storage, lun, shared_volume: shared, clustered } = disk.values;
   const group = groupOfDisk(cluster, disk);
+  const places = [
+    storage && `on ${storage.name}${lun === undefined ? '' : `, LUN ${lun}`}`,
+    disk.replica && describeReplica(disk.replica),
+  ];
   const paths = disk.volumes.flatMap(({ path }) => path?.text ?? []);
   return [
     withSize(size, 'in size'),
-    storage && `on ${storage.name}${lun === undefined ? '' : `, LUN ${lun}`}`,
-    disk.replica && describeReplica(disk.replica),
+    ...(disk.replica && omitted?.includes('replica') ? [] : places),
     paths.length > 0 ? `holds ${formatList(paths)}` : undefined,
     group ? `in role ${group.name}` : shared ? 'Cluster Shared Volume' : clustered ? 'in no role' : 'not clustered',
   ];
@@ -232,14 +241,15 @@ const ofMachine: ElementFacts = (cluster, key) => {
 /** The most important properties of an element, by the keyword of its block. */
 const facts: Readonly<Record<string, ElementFacts>> = {
   ...infrastructureFacts,
-  node: (cluster, key) => {
+  node: (cluster, key, omitted) => {
     const node = cluster.nodes.get(key);
-    const free = hasKnownPlacement(cluster) ? freeMemoryOfNodes(cluster).get(key) : undefined;
+    const free =
+      !omitted?.includes('free_memory') && hasKnownPlacement(cluster) ? freeMemoryOfNodes(cluster).get(key) : undefined;
     return [
       withSize(node?.values.memory, 'memory'),
       node?.values.memory === undefined || free === undefined ? undefined : describeFreeMemory(free),
       node?.values.processors === undefined ? undefined : countOf(node.values.processors, 'processor'),
-      node && node.values.state !== 'up' ? node.values.state : undefined,
+      node && node.values.state !== 'up' && !omitted?.includes('state') ? node.values.state : undefined,
       ...adapterFacts(cluster, key),
     ];
   },
@@ -262,12 +272,12 @@ const facts: Readonly<Record<string, ElementFacts>> = {
   physical_disk: ofDisk,
   storage_class: ofDisk,
   virtual_machine: ofMachine,
-  group: (cluster, key) => {
+  group: (cluster, key, omitted) => {
     const group = cluster.groups.get(key);
     const owner = group && !isPlacedByLoad(cluster, group) ? stateViewOf(cluster, undefined).ownerOf(group) : undefined;
     return [
-      owner === undefined ? undefined : `owned by ${owner}`,
-      group && countOf(machinesOf(group).length, 'virtual machine'),
+      owner === undefined || omitted?.includes('owner') ? undefined : `owned by ${owner}`,
+      group && machinesOf(group).length > 0 ? countOf(machinesOf(group).length, 'virtual machine') : undefined,
       group && countOf(group.resources.length, 'resource'),
       ...(group && machinesOf(group).length === 0 ? recoveryFacts(cluster, group) : []),
     ];
@@ -311,8 +321,12 @@ const ofResource: ElementFacts = (cluster, key) => {
 };
 
 /** Returns the most important properties of an element as short texts, for example `32 GB memory` or `12 GB free`. */
-export function elementFactsOf(cluster: Cluster, { kind, key }: Pick<DeclaredName, 'kind' | 'key'>): readonly string[] {
-  return [descriptionOf(cluster, kind, key), ...(facts[kind] ?? ofResource)(cluster, key)].flatMap(
+export function elementFactsOf(
+  cluster: Cluster,
+  { kind, key }: Pick<DeclaredName, 'kind' | 'key'>,
+  omitted?: readonly ChangingFact[],
+): readonly string[] {
+  return [descriptionOf(cluster, kind, key), ...(facts[kind] ?? ofResource)(cluster, key, omitted)].flatMap(
     (fact) => fact ?? [],
   );
 }

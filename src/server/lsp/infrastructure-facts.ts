@@ -4,8 +4,15 @@ import type { Cluster } from '../../model/cluster';
 import { isAvailabilityGroup, type Adapter, type Replica } from '../../model/elements';
 import { countOf, formatList, shortListOf } from '../../util/text';
 
-/** Returns the texts about the element with a key. Undefined entries are left out. */
-export type ElementFacts = (cluster: Cluster, key: string) => readonly (string | undefined)[];
+/** The facts about the start of a cluster that a run can change. */
+export type ChangingFact = 'state' | 'owner' | 'free_memory' | 'replica';
+
+/** Returns the texts about the element with a key. Undefined entries are left out, and so are the `omitted` facts. */
+export type ElementFacts = (
+  cluster: Cluster,
+  key: string,
+  omitted?: readonly ChangingFact[],
+) => readonly (string | undefined)[];
 
 /** Maximum number of names in one text. */
 const maxNames = 4;

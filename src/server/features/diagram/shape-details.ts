@@ -13,6 +13,7 @@ import { resourceState, roleOf } from '../../../diagram/views/roles';
 import { adaptersOf } from '../../../model/cabling';
 import type { ShapeDetailsResult, ShapeFinding } from '../../../protocol/diagram';
 import { elementFactsOf } from '../../lsp/hover';
+import type { ChangingFact } from '../../lsp/infrastructure-facts';
 import type { Analysis } from '../../workspace/workspace';
 import { shapeFindingOf } from './findings';
 
@@ -90,9 +91,14 @@ export function shapeDetailsOf(
   analysis: Analysis,
   source: DiagramSource,
   view: ViewName,
-  id: string,
+  selected: string,
 ): ShapeDetailsResult {
-  const status = statusOf(id, viewInputOf(source, { view, width: 0 }));
+  const input = viewInputOf(source, { view, width: 0, selected });
+  const id = input.selected ?? selected;
+  const status = statusOf(id, input);
+  const omitted: readonly ChangingFact[] = source.run
+    ? ['state', 'owner', 'free_memory', 'replica']
+    : ['state', 'owner'];
   // The card has space for about one finding, so an error that has a fix comes first.
   const rank = ({ severity, fixes }: ShapeFinding): number => (severity === 'error' && fixes.length > 0 ? 0 : 1);
   const findings = findingsOn(id, view, analysis).toSorted((one, other) => rank(one) - rank(other));
@@ -100,7 +106,7 @@ export function shapeDetailsOf(
   const fact = (label: string, value: string | undefined) => (value === undefined ? [] : [{ label, value }]);
   return {
     facts: [...fact('State', stateLook(status?.state)?.word ?? status?.state), ...fact('Owner', status?.owner)],
-    notes: status ? elementFactsOf(source.cluster, { kind: status.kind, key: parseId(id).key }) : [],
+    notes: status ? elementFactsOf(source.cluster, { kind: status.kind, key: parseId(id).key }, omitted) : [],
     findings,
   };
 }
