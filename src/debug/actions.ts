@@ -117,13 +117,18 @@ function inputOfActions(given: readonly TimedAction[], until_ms?: number): RunIn
   return { scenario: actions.map(({ text }) => text).join(', '), seed: 1, actions, expectations: [], until_ms };
 }
 
+/** Returns the input of a run that has only these actions. */
+export function inputOfFaults(faults: readonly string[]): RunInput {
+  return inputOfActions(faults.map(timedAction));
+}
+
 /** Returns the input with actions that differ only in those that were injected. */
 function withInjected(cluster: Cluster, input: RunInput, actions: readonly TimedAction[]): RunInput {
   return isScenario(cluster, input) ? { ...input, actions } : inputOfActions(actions, input.until_ms);
 }
 
 function inputBeforeInjection(design: SimulatedDesign, { scenario, faults, injected }: LaunchActions): RunInput {
-  if (scenario === undefined && faults.length + injected.length > 0) return inputOfActions(faults.map(timedAction));
+  if (scenario === undefined && faults.length + injected.length > 0) return inputOfFaults(faults);
   const { cluster } = design;
   const [only, other] = scenario === undefined ? cluster.scenarios.all : [scenarioNamed(cluster, scenario)];
   if (!only || other) throw new DebugUserError('Set “scenario” or “faults” in the launch configuration.');

@@ -124,5 +124,5 @@ export const diagramTextRequest = new RequestType<DiagramTextParams, DiagramText
 /** Notifies the extension that designs have changed. */
 export const designChangedNotification = new NotificationType<DesignChangedParams>('hacluster/designChanged');
 
-/** Notifies the extension that the start of a large design has been simulated, so that it can be drawn exactly. */
+/** Notifies the extension that the start of a large design, or the failure of its selection, can now be drawn. */
 export const startSimulatedNotification = new NotificationType<{ readonly uri: string }>('hacluster/startSimulated');

@@ -24,8 +24,7 @@ function Dependents({
   return (
     <>
       <p>
-        <b>{`If ${name} fails: `}</b>
-        {reason}
+        <b>{`If ${name} fails:`}</b>
       </p>
       <ul class="rows" aria-label={`If ${name} fails`}>
         {listed.map(({ element, kind, name: own, detail }) => (
@@ -41,6 +40,7 @@ function Dependents({
         ))}
       </ul>
       {count > listed.length && <p class="quiet">{`and ${count - listed.length} more`}</p>}
+      {reason !== undefined && <p class="quiet">{reason}</p>}
     </>
   );
 }
@@ -55,10 +55,8 @@ interface SelectionProps {
 export function SelectionDetails({ state, act, send }: SelectionProps): VNode | null {
   const { selection, diagram, run } = state;
   const element = diagram?.selected;
-  // The cards of an element say more about it than its tags, which are smaller.
-  const [shape] = (diagram?.shapes ?? [])
-    .filter((one) => one.element === element)
-    .sort((one, other) => other.height - one.height);
+  const shapes = diagram?.shapes.filter((one) => one.element === element) ?? [];
+  const shape = shapes.find(({ isReference }) => isReference !== true) ?? shapes[0];
   if (!selection || !diagram || !shape || element === undefined) return null;
   const { id, isPicked } = selection;
   const { dependents, needs } = diagram;

@@ -35,9 +35,10 @@ import { stackTraceOf, type Log } from '../../errors';
 import { newestFor } from '../../jobs/scheduling';
 import type { ServerContext } from '../../requests';
 import { fileNameOf } from '../../../util/file-key';
-import type { Analysis, OpenDesign, Workspace } from '../../workspace/workspace';
+import { simulationProblemOf, type Analysis, type OpenDesign, type Workspace } from '../../workspace/workspace';
 import { stepOf, type Simulations } from '../simulation/sessions';
 import { hasTextChanged } from '../simulation/simulated-text';
+import { SelectedFailures } from './selected-failures';
 import { shapeDetailsOf } from './shape-details';
 import { Starts } from './starts';
 
@@ -75,6 +76,7 @@ export function createDiagrams(
   workspace: Pick<Workspace, 'ready' | 'get' | 'analyse' | 'checked'>,
   simulations: Pick<Simulations, 'presentationOf'>,
   starts: Pick<Starts, 'sourceOf'>,
+  failures: Pick<SelectedFailures, 'outcomeOf'>,
   layout: LayoutEngine,
   checked: (uri: string) => void,
   log: Log,
@@ -105,7 +107,10 @@ export function createDiagrams(
     const { version } = running?.presentation.design ?? open;
     const currentStep =
       running && stepOf(running, hasTextChanged(running.presentation.design.documents, analysis.design.documents));
-    const diagram = await drawDiagram(sourceOf(uri, analysis, checking ? [] : analysis.findings), params, layout);
+    const source = sourceOf(uri, analysis, checking ? [] : analysis.findings);
+    const showsFailure = params.view === 'dependencies' && !running && !checking && !simulationProblemOf(analysis);
+    const failure = failures.outcomeOf(uri, cluster, showsFailure ? params.selected : undefined);
+    const diagram = await drawDiagram({ ...source, failure }, params, layout);
     return { kind: 'diagram', version, diagram, currentStep };
   };
 
@@ -167,7 +172,15 @@ export function serveStarts({ requests, workspace, log, onShutdown }: ServerCont
 export function serveDiagram(context: ServerContext, simulations: Simulations, starts: Starts): void {
   const { connection, requests, workspace, layout, log } = context;
   const onChanged = (uri: string): void => requests.notify(designChangedNotification, { uris: [uri] });
-  const diagrams = createDiagrams(workspace, simulations, starts, layout, onChanged, log);
+  const failures = new SelectedFailures(
+    (uri) => requests.notify(startSimulatedNotification, { uri }),
+    (error) => log.error(`The failure of the selected element: ${stackTraceOf(error)}`),
+  );
+  workspace.onDidChange(({ uri, cause }) => {
+    if (cause === 'close') failures.cancel(uri);
+  });
+  context.onShutdown(() => failures.dispose());
+  const diagrams = createDiagrams(workspace, simulations, starts, failures, layout, onChanged, log);
   requests.handle(diagramRequest, 'The diagram', (params) => diagrams.draw(params));
   requests.handle(diagramTextRequest, 'The diagram as text', async (params) => {
     const text = await diagrams.text(params);

@@ -6,6 +6,7 @@ import { inlineLayout } from '../../../../src/diagram/layout/engine';
 import { sourceAtStart } from '../../../../src/presentation/diagram-source';
 import type { DiagramResult } from '../../../../src/protocol/diagram';
 import { createDiagrams } from '../../../../src/server/features/diagram/diagram';
+import { SelectedFailures } from '../../../../src/server/features/diagram/selected-failures';
 import { Starts } from '../../../../src/server/features/diagram/starts';
 import { designOf, documentOf } from '../../../support/design';
 
@@ -48,6 +49,7 @@ it('the first diagram of a large design does not wait for its findings: they com
     workspace,
     { presentationOf: () => undefined },
     { sourceOf: (_, cluster, findings) => sourceAtStart(cluster, findings) },
+    { outcomeOf: () => undefined },
     inlineLayout(),
     (one) => {
       notified.push(one);
@@ -84,6 +86,7 @@ it.each([
     },
     { presentationOf: () => undefined },
     starts,
+    new SelectedFailures(ignore, ignore),
     inlineLayout(),
     ignore,
     { error: ignore },

@@ -1,0 +1,145 @@
+/** What the Dependencies view says about its selection: the result of the run that *Fail* would start. */
+
+import { findRecoveryInSlices } from '../../../analysis/recovery/recovery';
+import { runResult } from '../../../analysis/result/result';
+import { inputOfFaults } from '../../../debug/actions';
+import { frameOrCardId } from '../../../diagram/anchors';
+import type { Dependent, ShapeKind } from '../../../diagram/diagram';
+import { ids, machineId, parseId, resourceId, soleMachineOf } from '../../../diagram/ids';
+import { groupOfElement, viewInputOf, type SelectedFailure } from '../../../diagram/views/input';
+import type { Cluster } from '../../../model/cluster';
+import { formatRounded } from '../../../model/duration';
+import type { Resource } from '../../../model/elements';
+import { allGroups } from '../../../model/guest-clusters';
+import { sourceInRun } from '../../../presentation/diagram-source';
+import { describeResult } from '../../../presentation/result/headline';
+import { describeAction, subjectName } from '../../../presentation/timeline/actions';
+import { elementMenu } from '../../../protocol/element-menu';
+import { historyInSlices } from '../../../run/history';
+import { problemsOfInput } from '../../../run/input';
+import { observedState } from '../../../run/observed';
+import { endState } from '../../../run/state';
+import type { Run, Subject } from '../../../run/trace';
+import { simulateInSlices } from '../../../simulation/simulate';
+import { actionText } from '../side-bar/actions';
+
+const maxListed = 50;
+
+/** Kinds that can fail, but that the view does not draw. */
+const notDrawn = ['node', 'site', 'rack', 'link', 'switch', 'adapter'];
+
+const view = { view: 'dependencies', width: 0 } as const;
+
+/** Returns the action of the button *Fail* of a selection; undefined if it has none. */
+export function failureOfSelection(cluster: Cluster, selected: string): string | undefined {
+  const element = viewInputOf({ cluster }, { ...view, selected }).selected ?? selected;
+  const { kind } = parseId(element);
+  const canFail = !notDrawn.includes(kind) && elementMenu({ element, kind }, false).split(' ').includes('fail');
+  return canFail ? actionText(cluster, { element, action: 'fail' }, []) : undefined;
+}
+
+function idOf(cluster: Cluster, { kind, name }: Subject): string {
+  const machine = kind === 'virtual_machine' ? cluster.virtualMachines.get(name.toLowerCase()) : undefined;
+  return machine ? machineId(machine) : `${kind}:${name}`;
+}
+
+/**
+ * Returns the ids of what has an outage, or is down in the end. A role that stays down has been tried on other nodes, so
+ * only those of its resources count that did not come back.
+ */
+function lostIn(cluster: Cluster, run: Run): ReadonlySet<string> {
+  const source = sourceInRun(cluster, [], run);
+  const { failedDisks, unreachableStorages } = viewInputOf(source, view);
+  const [lost, interrupted] = [new Set<string>(), new Set<string>()];
+  for (const { subject, began, to_ms } of [...run.outages, ...run.unlistedOutages]) {
+    if (began === null) continue;
+    const id = idOf(cluster, subject);
+    const group = subject.kind === 'workload' ? undefined : groupOfElement(cluster, id);
+    lost.add(id);
+    if (group && soleMachineOf(group)) lost.add(frameOrCardId(group));
+    if (group && to_ms !== null) interrupted.add(group.key);
+    else if (group) interrupted.delete(group.key);
+  }
+  const isOnline = ({ name }: Resource, state = endState(run)): boolean =>
+    observedState(cluster, state, { kind: 'resource', name }) === 'online';
+  for (const { key, name, resources } of allGroups(cluster)) {
+    // A role that ends in another subnet has changed its address, not lost it.
+    const hasAddress = resources.some(
+      (one) => one.kind === 'ip_address' && isOnline(one) && !isOnline(one, run.initial),
+    );
+    for (const resource of resources) {
+      const hasChanged = source.run?.changing.has(resource.key) === true;
+      if (!(hasChanged || lost.has(ids.group(name))) || !isOnline(resource, run.initial)) continue;
+      const staysDown = !isOnline(resource) && !(hasAddress && resource.kind === 'ip_address');
+      if (staysDown || (hasChanged && interrupted.has(key))) lost.add(resourceId(resource));
+    }
+  }
+  for (const { key, name } of cluster.disks.all) if (failedDisks.has(key)) lost.add(ids.disk(name));
+  for (const { key, name } of cluster.storages.all) if (unreachableStorages.has(key)) lost.add(ids.storage(name));
+  for (const { kind, subject } of run.events) if (kind === 'action') lost.add(idOf(cluster, subject));
+  return lost;
+}
+
+const listedKinds: readonly ShapeKind[] = [
+  'application',
+  'virtual_machine',
+  'workload',
+  'guest_cluster',
+  'nlb_cluster',
+];
+
+/** Lists what stays down, what is not tested, and what comes back. */
+function consequencesIn(cluster: Cluster, run: Run): readonly Dependent[] {
+  const { applications, affected, outcome } = runResult(cluster, run);
+  const row = (subject: Subject, detail: string): Dependent => ({
+    element: idOf(cluster, subject),
+    kind: listedKinds.find((kind) => kind === subject.kind) ?? 'group',
+    name: subject.name,
+    detail,
+  });
+  const rowsOf = (staysDown: boolean): readonly Dependent[] =>
+    [...applications, ...affected]
+      .filter(({ outage_ms }) => (outage_ms === Infinity) === staysDown)
+      .map(({ subject, outages, outage_ms, mayLoseData }) => {
+        if (outages.every(({ began }) => began === null)) return row(subject, 'down before the failure');
+        const length = staysDown ? 'stays down' : `back after ${formatRounded(outage_ms)}`;
+        return row(subject, mayLoseData ? `${length}, data may be lost` : length);
+      });
+  const untested = [
+    ...outcome.applications
+      .filter(({ isTested }) => !isTested)
+      .map(({ name }): Subject => ({ kind: 'application', name })),
+    ...outcome.notTested,
+  ];
+  const seen = new Set<string>();
+  return [...rowsOf(true), ...untested.map((subject) => row(subject, 'not tested')), ...rowsOf(false)].filter(
+    ({ element }) => !seen.has(element) && seen.add(element),
+  );
+}
+
+/** Simulates an action in slices. Returns null if its element is not declared, or does not run. */
+export function* failureOutcome(
+  cluster: Cluster,
+  action: string,
+): Generator<unknown, SelectedFailure | null, undefined> {
+  const input = inputOfFaults([action]);
+  if (problemsOfInput(cluster, input).length > 0) return null;
+  const run = yield* simulateInSlices(cluster, input);
+  yield* historyInSlices(run);
+  const event = run.events.find(({ kind }) => kind === 'action');
+  if (!event || runResult(cluster, run).refused.length > 0) return null;
+  yield;
+  const { mark, headline, sentence } = describeResult(cluster, run, yield* findRecoveryInSlices(cluster, run));
+  const consequences = consequencesIn(cluster, run);
+  yield;
+  return {
+    sentence: { lead: `If ${describeAction(event)}: ${headline}`, rest: '.' },
+    lost: lostIn(cluster, run),
+    dependents: {
+      name: subjectName(event.subject),
+      reason: mark === 'green' ? undefined : sentence,
+      count: consequences.length,
+      listed: consequences.slice(0, maxListed),
+    },
+  };
+}

@@ -1,0 +1,144 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, it, vi } from 'vitest';
+import { anchorsOf } from '../../../../src/diagram/anchors';
+import { diagramRequest, shapeDetailsRequest } from '../../../../src/protocol/diagram';
+import { recoveryRequest } from '../../../../src/protocol/result';
+import { elementActionRequest } from '../../../../src/protocol/side-bar';
+import { runRequest } from '../../../../src/protocol/timeline';
+import { failureOfSelection, failureOutcome } from '../../../../src/server/features/diagram/failure-outcome';
+import { SelectedFailures } from '../../../../src/server/features/diagram/selected-failures';
+import { runToEnd } from '../../../../src/util/slices';
+import { clusterOf } from '../../../support/design';
+import { startClient, type TestClient } from '../../client';
+
+const uri = 'file:///designs/office.hacluster';
+const view = 'dependencies';
+const office = `cluster Office { version = "2022"  quorum { witness = "\\\\DC\\W" } }
+network East { subnet = "10.1.0.0/24" }
+network West { subnet = "10.2.0.0/24" }
+network Private { subnet = "10.9.0.0/24"  role = cluster }
+node A { memory = 32GB  networks = [East, Private] }
+node B { memory = 32GB  networks = [West, Private] }
+storage SAN
+disk Log { storage = SAN  volume "L:" }
+disk CSV { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\V" }
+group SQL {
+  owner = A
+  physical_disk Log
+  ip_address IP1 { address = "10.1.0.5" }
+  ip_address IP2 { address = "10.2.0.5" }
+  network_name Name { depends_on = IP1 or IP2 }
+  resource Engine { type = "SQL Server"  depends_on = Name and Log }
+}
+group VM { owner = A  virtual_machine VM { memory = 4GB  vhd "C:\\ClusterStorage\\V\\a.vhdx" } }
+application Shop { needs = VM }
+`;
+
+function outcomeOf(cluster: ReturnType<typeof clusterOf>, element: string) {
+  const action = failureOfSelection(cluster, element);
+  return action === undefined ? null : runToEnd(failureOutcome(cluster, action));
+}
+
+/** Starts the run of a menu item, goes to its end, and returns its id. */
+async function start(client: TestClient, element: string, item: 'fail' | 'failOnce' = 'fail'): Promise<string> {
+  const answer = await client.request(elementActionRequest, { uri, element, action: item });
+  const requests = [
+    ['initialize', { adapterID: 'hacluster', pathFormat: 'path' }],
+    ['launch', { program: uri, faults: Object.values(answer), startAt: 100_000 }],
+    ['configurationDone', {}],
+  ] as const;
+  requests.forEach(([command, given], seq) =>
+    client.debug(element, { seq, type: 'request', command, arguments: given }),
+  );
+  await expect.poll(() => client.stepNotifications.at(-1)?.session, { interval: 2, timeout: 30_000 }).toBe(element);
+  return element;
+}
+
+describe('the failure of the selected element', () => {
+  it.each([
+    ['resource:Log', 'SQL stays down', 'disk:Log group:SQL resource:Engine resource:Log'],
+    ['disk:Log', 'SQL stays down', 'disk:Log group:SQL resource:Engine resource:Log'],
+    ['resource:IP2', '', 'resource:IP2'],
+    ['resource:IP1', 'SQL back after 6.5 s', 'group:SQL resource:Engine resource:IP1 resource:Log resource:Name'],
+    ['disk:CSV', 'Shop stays down, VM stays down', 'application:Shop disk:CSV resource:VM'],
+    [
+      'network:East',
+      'SQL stays down, Shop not tested, VM not tested',
+      'group:SQL network:East resource:Engine resource:IP1 resource:Name',
+    ],
+  ])('%s: %s', (element, listed, lost) => {
+    const outcome = outcomeOf(clusterOf(office), element);
+    expect(outcome?.dependents?.listed.map(({ name, detail }) => `${name} ${detail}`).join(', ')).toBe(listed);
+    expect([...(outcome?.lost ?? [])].sort().join(' ')).toBe(lost);
+  });
+
+  it.each(['application:Shop', 'node:A', 'disk:Gone', 'resource:Gone', 'absent:X'])('is unknown for %s', (element) => {
+    expect(outcomeOf(clusterOf(office), element)).toBeNull();
+  });
+
+  it.each([
+    ['a design', office, false, true],
+    ['a design that cannot be simulated', office.replace('4GB', 'much'), false, false],
+    ['a run', office, true, false],
+  ])('in the diagram of %s', async (_, text, isRunning, isShown) => {
+    const client = await startClient();
+    client.open(uri, text);
+    if (isRunning) await start(client, 'node:B');
+    const drawn = await client.request(diagramRequest, { uri, view, width: 540, selected: 'resource:Log' });
+    expect(drawn.kind === 'diagram' && drawn.diagram.sentence.lead === 'If Log fails: SQL stays down').toBe(isShown);
+  });
+
+  it('is simulated later in a large design, and only for the last selection', async () => {
+    const roles = Array.from({ length: 200 }, (_, n) => `group G${n} { owner = A  generic_service S${n} }\n`);
+    const cluster = clusterOf(office + roles.join(''));
+    const onSimulated = vi.fn();
+    const failures = new SelectedFailures(onSimulated, vi.fn());
+    for (const id of ['disk:CSV', 'disk:Log', 'disk:Log']) expect(failures.outcomeOf(uri, cluster, id)).toBeUndefined();
+    await expect.poll(() => onSimulated.mock.calls, { timeout: 30_000 }).toEqual([[uri]]);
+    expect(failures.outcomeOf(uri, cluster, 'disk:Log')).toEqual(outcomeOf(cluster, 'disk:Log'));
+    expect(failures.outcomeOf(uri, cluster, 'disk:CSV')).toBeUndefined();
+    failures.dispose();
+  });
+
+  it.each(readdirSync('examples').filter((file) => file.endsWith('.hacluster')))(
+    'is the result of Fail for every element of %s',
+    { timeout: 120_000 },
+    async (file) => {
+      const text = readFileSync(`examples/${file}`, 'utf8');
+      const [client, cluster] = [await startClient(), clusterOf(text)];
+      client.open(uri, text);
+      expect.hasAssertions();
+      for (const element of new Set(anchorsOf(cluster, view).map(({ id }) => id))) {
+        const outcome = outcomeOf(cluster, element);
+        if (!outcome) continue;
+        const run = await start(client, element);
+        const shown = await client.request(runRequest, { uri, run });
+        const plan = (await client.request(recoveryRequest, { uri, run }))?.recovery?.plan;
+        expect(outcome.sentence.lead).toBe(`If ${shown?.title}: ${(plan ?? shown?.phases.at(-1))?.headline}`);
+      }
+    },
+  );
+});
+
+describe('a run that the menu starts', () => {
+  it.each([
+    ['fail', 'Log fails'],
+    ['failOnce', 'Log fails its health check once'],
+  ] as const)('with %s has the title “%s”', async (item, title) => {
+    const client = await startClient();
+    client.open(uri, office);
+    const run = await start(client, 'resource:Log', item);
+    expect((await client.request(runRequest, { uri, run }))?.title).toBe(title);
+  });
+
+  it.each([
+    ['group:SQL', ['online', 'B'], ['5 resources']],
+    ['node:B', ['up'], ['32 GB memory']],
+  ])('has the details of %s at its step', async (id, facts, notes) => {
+    const client = await startClient();
+    client.open(uri, office);
+    await start(client, 'resource:IP1');
+    const details = await client.request(shapeDetailsRequest, { uri, view: 'overview', id });
+    expect([details?.facts.map(({ value }) => value), details?.notes]).toEqual([facts, notes]);
+  });
+});
