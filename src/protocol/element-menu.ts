@@ -44,6 +44,7 @@ export type MenuItem =
   | 'changeOwner'
   | 'changeMemory'
   | 'moveToVolume'
+  | 'dependsOn'
   | 'showInDependencies'
   | 'showInStorage'
   | 'rename'
@@ -79,7 +80,7 @@ const bothViews = ['showInDependencies', 'showInStorage'] as const;
 const resource: KindMenu = {
   actions: ['fail', 'failOnce'],
   forced: 'forceFailover',
-  edits: ['rename', 'delete'],
+  edits: ['dependsOn', 'rename', 'delete'],
   views: ['showInDependencies'],
 };
 
@@ -126,7 +127,7 @@ const menus: Readonly<Record<FailingKind, KindMenu> & Record<string, KindMenu>> 
 
 const clusteredMachine: KindMenu = {
   actions: ['fail', 'shutDown', 'moveTo'],
-  edits: ['changeOwner', 'changeMemory', 'moveToVolume', ...ofRoles],
+  edits: ['changeOwner', 'changeMemory', 'moveToVolume', 'dependsOn', ...ofRoles],
   views: bothViews,
 };
 

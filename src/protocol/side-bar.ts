@@ -67,12 +67,24 @@ export const nodeChoicesRequest = new RequestType<ElementTarget, readonly NodeCh
   'hacluster/sideBar/nodes',
 );
 
+/** A resource that another one can depend on. `picked`: it does so now. */
+export interface ProviderChoice {
+  readonly name: string;
+  readonly description: string;
+  readonly picked: boolean;
+}
+
+export const providerChoicesRequest = new RequestType<ElementTarget, readonly ProviderChoice[] | ChangeRefusal, void>(
+  'hacluster/sideBar/providers',
+);
+
 /** A change of the design. For a new node, the element of the request is its site or rack, if any. */
 export type DesignChange =
   | { readonly kind: 'addNode' | 'addSwitches' }
   /** `others`: further elements that are selected. */
   | { readonly kind: 'delete' | 'duplicate'; readonly others?: readonly string[] }
   | { readonly kind: 'moveToVolume'; readonly volume: string; readonly others: readonly string[] }
+  | { readonly kind: 'dependsOn'; readonly providers: readonly string[] }
   | { readonly kind: 'changeOwner'; readonly node: string }
   /** `withFolder` is undefined until the user has been asked about the folder of a virtual machine. */
   | { readonly kind: 'rename'; readonly name: string; readonly withFolder?: boolean };

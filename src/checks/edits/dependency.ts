@@ -128,12 +128,12 @@ export function removeNeeds(
   };
   const [text] = needs ? write(needs) : [];
   if (!needs || text === undefined) return undefined;
-  // The span of `(A) and B` begins inside the parentheses, and that of `A and (B)` ends there.
-  const before = /[(\s]*$/.exec(declaration.text.slice(0, needs.span.start))?.[0].trimStart() ?? '';
-  const after = /^(?:\s*\))*/.exec(declaration.text.slice(needs.span.end))?.[0] ?? '';
-  return replaceKeepingComments(
-    declaration,
-    { start: needs.span.start - before.length, end: needs.span.end + after.length },
-    text,
-  );
+  return replaceKeepingComments(declaration, withParentheses(declaration, needs.span), text);
+}
+
+/** Returns the span of a whole expression. That of `(A) and B` begins inside the parentheses, and that of `A and (B)` ends there. */
+export function withParentheses({ text }: Declaration, { start, end }: Place['span']): Place['span'] {
+  const before = /[(\s]*$/.exec(text.slice(0, start))?.[0].trimStart() ?? '';
+  const after = /^(?:\s*\))*/.exec(text.slice(end))?.[0] ?? '';
+  return { start: start - before.length, end: end + after.length };
 }

@@ -10,6 +10,7 @@ import {
   designChangeRequest,
   elementActionRequest,
   nodeChoicesRequest,
+  providerChoicesRequest,
   type ChangeRefusal,
   type DesignChange,
   type NodeChoice,
@@ -170,6 +171,20 @@ class ElementCommands {
     if (volume) await this.moveToVolume(volume.label);
   }
 
+  async dependsOn(): Promise<void> {
+    await vscode.workspace.openTextDocument(this.#uri);
+    const choices = accepted(await this.services.server.request(providerChoicesRequest, this.target));
+    const items = choices.map((one) => ({ ...one, label: one.name.replaceAll('$(', '\\$(') }));
+    const ticked = await vscode.window.showQuickPick(items, {
+      title: `${this.#name} Depends On`,
+      placeHolder: 'Tick what it needs. New ticks are added with “and”.',
+      canPickMany: true,
+      ignoreFocusOut: true,
+    });
+    if (ticked && items.some((one) => one.picked !== ticked.includes(one)))
+      await this.change({ kind: 'dependsOn', providers: ticked.map(({ name }) => name) });
+  }
+
   changeMemory(): void {
     const { selection, properties } = this.services;
     selection.select(this.#uri, [this.target.element, ...this.menu.others], this.menu.isInTree ? 'tree' : 'command');
@@ -250,6 +265,7 @@ const handlers: Readonly<Record<MenuItem, Handler>> = {
   changeOwner: ['change the owner', (element, node) => element.changeOwner(node)],
   changeMemory: ['change the memory', (element) => element.changeMemory()],
   moveToVolume: ['move the files', (element, volume) => element.moveToVolume(volume)],
+  dependsOn: ['change the dependencies', (element) => element.dependsOn()],
   rename: ['rename the element', (element) => element.rename()],
   duplicate: ['duplicate the element', (element) => element.changeAll('duplicate')],
   delete: ['delete the element', (element) => element.changeAll('delete')],

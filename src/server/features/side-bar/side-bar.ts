@@ -8,6 +8,7 @@ import {
   designChangeRequest,
   elementActionRequest,
   nodeChoicesRequest,
+  providerChoicesRequest,
   sideBarChangedNotification,
   sideBarPathRequest,
   sideBarRowsRequest,
@@ -22,7 +23,7 @@ import type { SingleFaultsOf } from '../overview';
 import { forcedAction, interventionsIn } from '../simulation/interventions';
 import type { Simulations } from '../simulation/sessions';
 import { actionText } from './actions';
-import { nodesFor, planChange, syntaxRefusal } from './changes';
+import { nodesFor, planChange, providersFor, syntaxRefusal } from './changes';
 import { DesignVerdicts } from './verdicts';
 
 const notOpen = { refused: 'The design is not open.' } as const;
@@ -119,6 +120,10 @@ export function serveSideBar(
   requests.handle(nodeChoicesRequest, 'The nodes for a role', async ({ uri, element }) => {
     const analysis = await analysisOf(uri);
     return analysis ? nodesFor(sourceOf(uri, analysis), element) : notOpen;
+  });
+  requests.handle(providerChoicesRequest, 'The possible dependencies', async ({ uri, element }) => {
+    const analysis = await analysisOf(uri);
+    return analysis ? providersFor(analysis.design.cluster, element) : notOpen;
   });
   requests.handle(designChangeRequest, 'The change of the design', async ({ uri, element, change }) => {
     // An edit does not wait for the findings.
