@@ -123,9 +123,14 @@ export function Simulation({ run, layout, send, column }: SimulationProps): VNod
       onlyAffected={isCompact && !isWide && !isResult}
     />
   );
+  const hasDetailsBeside = isWide && column.hasDrawer;
   return (
     <div class="simulation">
-      <DiagramColumn {...column} stepper={position && !isWide && <Stepper {...position} width={diagramWidth} />}>
+      <DiagramColumn
+        {...column}
+        details={!hasDetailsBeside && column.details}
+        stepper={position && !isWide && <Stepper {...position} width={diagramWidth} />}
+      >
         {position && !isWide && (
           <>
             {explanation}
@@ -145,6 +150,7 @@ export function Simulation({ run, layout, send, column }: SimulationProps): VNod
             {recovery}
             {footer}
           </div>
+          {hasDetailsBeside && column.details}
         </aside>
       )}
     </div>
