@@ -97,7 +97,8 @@ export function anchorsOf(
     );
     add(machineClustersOf(cluster), machineClusterId);
   }
-  if (view === 'dependencies') add(cluster.applications.all, ({ name }) => ids.application(name));
+  if (view === 'dependencies')
+    add([...cluster.applications.all, ...cluster.servers.all], ({ kind, name }) => ids[kind](name));
   if (view !== 'storage') add(cluster.networks.all, ({ name }) => ids.network(name));
   if (view === 'overview') add(allLocations(cluster), ({ kind, name }) => ids[kind](name));
   if (view !== 'dependencies') add(cluster.nodes.all, ({ name }) => ids.node(name));

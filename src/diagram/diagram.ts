@@ -57,7 +57,7 @@ export interface FindingCount {
 /** The choices of the reader. The same design, state and options always give the same diagram. */
 export interface DiagramOptions {
   readonly view: ViewName;
-  /** In px. The diagram is exactly this wide, including a margin of 16 px on both sides. */
+  /** In px. It includes a margin of 16 px on both sides. Only a graph that cannot fit makes the diagram wider. */
   readonly width: number;
   /** In px. During a simulation, the Overview leaves out details until it fits, as far as it can. */
   readonly height?: number | undefined;
@@ -66,11 +66,10 @@ export interface DiagramOptions {
   /** Elements whose names contain this text leave their merged cards and are marked; the rest is dimmed. */
   readonly search?: string | undefined;
   /**
-   * Id of an element. It leaves its merged card. In the Dependencies view, what it needs and what needs it are
-   * marked, and the rest is dimmed.
+   * Id of an element. It leaves its merged card. In the Dependencies view, what it needs is marked.
    */
   readonly selected?: string | undefined;
-  /** Dependencies view: the id of an application or role to draw alone, with what it needs and what needs it. */
+  /** Dependencies view: the id of an application or role to draw alone, with what it needs. */
   readonly show?: string | undefined;
   /** Every element gets a card of its own. */
   readonly unmerged?: boolean | undefined;

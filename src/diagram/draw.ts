@@ -31,12 +31,12 @@ export async function drawDiagram(
   const options = { ...wanted, width: Math.max(minWidth, Math.floor(wanted.width)) };
   const input = viewInputOf(source, options);
   const [name, build] = views[options.view];
-  const { block, sentence, dependents, ...details } = await build(input, engine);
+  const { block, sentence, ...details } = await build(input, engine);
   const canvas: Canvas = { cards: [], lines: [], marks: [] };
   block.place(canvas, margins.side, margins.top);
   const whole = {
     title: `${name} of ${source.cluster.name || 'the design'}`,
-    width: options.width,
+    width: Math.max(options.width, block.width + 2 * margins.side),
     height: margins.top + block.height + margins.bottom,
   };
   return {
@@ -44,7 +44,7 @@ export async function drawDiagram(
     ...whole,
     ...details,
     sentence: source.failure?.sentence ?? sentence,
-    dependents: source.failure?.dependents ?? dependents,
+    dependents: source.failure?.dependents,
     selected: input.selected,
     matches: input.matches.size,
     ...paint(canvas, input, whole),

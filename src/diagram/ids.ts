@@ -1,5 +1,6 @@
 /** The ids by which diagrams, the panel and the editor refer to elements: kind and name, as declared. */
 
+import type { Member } from '../model/applications';
 import type { Cluster } from '../model/cluster';
 import {
   isConfiguration,
@@ -115,4 +116,9 @@ export function machineClustersOf({ guestClusters, nlbClusters }: Cluster): read
 /** Returns the id of a guest cluster or NLB cluster. */
 export function machineClusterId({ kind, name }: MachineCluster): string {
   return kind === 'guest_cluster' ? ids.guestCluster(name) : ids.farm(name);
+}
+
+/** Returns the id of something that an application can need. */
+export function memberId(member: Member): string {
+  return member.kind === 'virtual_machine' ? machineId(member) : `${member.kind}:${member.name}`;
 }

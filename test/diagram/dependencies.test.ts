@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { contentOf, diagramOf, shapeOf } from './draw';
+import type { Diagram } from '../../src/diagram/diagram';
+import { clusterWith } from './designs';
+import { contentOf, diagramAfter, diagramOf, draw, shapeOf, sourceOf } from './draw';
+import { arrowsIn, formatNeed, needsReader } from './drawn-needs';
+import { fitProblems } from './fit';
 import { exampleText } from './examples';
 import { twoNodes } from './two-nodes-2008';
 
@@ -24,38 +28,62 @@ group SQL {
 }
 group APP { starts_after = [SQL]  virtual_machine APP { memory = 2GB } }`;
 
+const withName = (expression: string): string => twoSubnets.replace('IP1 or IP2', expression);
+const onShare = `node A\nserver NAS\ngroup V { virtual_machine V { vhd "\\\\NAS\\VMs\\v.vhdx" } }`;
+const luns = (machines: number): string => clusterWith({ nodes: 2, machines, volumes: 0 });
+
+function framesOf({ shapes }: Diagram): readonly string[] {
+  return shapes.flatMap(({ id, name, isReference }) => (id.startsWith('group:') && isReference !== true ? name : []));
+}
+
 describe('the Dependencies view', () => {
   it.each([
-    [
-      sql,
-      [
-        'resource:SQL Server Agent',
-        'resource:SQL Server',
-        'resource:SQL Network Name (SQL01)',
-        'resource:SQL IP Address 1 (SQL01)',
-        'network:LAN',
-      ],
-    ],
-    [lab, ['workload:Orders', 'resource:SQL-01', 'disk:CSV1', 'storage:Array']],
-    [twoSubnets, ['resource:APP', 'group:SQL', 'storage:SAN']],
-    [guests, ['group:Orders database', 'guest_cluster:SQL-FC', 'resource:SQL-1', 'disk:CSV1']],
-  ])('runs downwards, case %#', async (text, chain) => {
-    const diagram = await diagramOf(text, { view, unmerged: true });
-    const shapes = chain.map((id) => shapeOf(diagram, id));
-    expect(
-      shapes.slice(1).filter(({ y }, index) => y <= (shapes[index]?.y ?? 0) + (shapes[index]?.height ?? 0)),
-    ).toEqual([]);
+    [lab, {}, 'application:Shop', '(WEB-01 or WEB-02) and SQL-01', ''],
+    [lab, {}, 'resource:SQL-01', 'CSV1 and CSV2', ''],
+    [lab, { width: 400 }, 'resource:SQL-01', '', 'CSV1 and CSV2'],
+    [lab, { show: 'group:SQL-01' }, 'resource:SQL-01', 'CSV1 and CSV2 and SQL-01 Configuration', ''],
+    [lab, { show: 'group:SQL-01' }, 'workload:Orders', 'SQL-01', ''],
+    [lab, { unfolded: ['quorum'] }, 'cluster:LAB-CLUSTER', '(Cluster or Management) and Votes', ''],
+    [sql, {}, 'resource:SQL Server', '(SQL Data and SQL Logs) and SQL Network Name (SQL01)', ''],
+    [twoSubnets, {}, 'resource:Name', 'IP1 or IP2', ''],
+    [twoSubnets, {}, 'resource:IP2', '', 'West'],
+    [withName('(Data and IP1) or IP2'), {}, 'resource:Name', '(Data and IP1) or IP2', ''],
+    [withName('Engine'), {}, 'resource:Name', 'Engine', ''],
+    [withName('IP1 or Nope'), {}, 'resource:Name', 'IP1 or Nope', ''],
+    [twoSubnets.replace('= 2GB', '= 2GB  depends_on = Nope'), {}, 'absent:Nope/app', '', ''],
+    [`${twoSubnets}\napplication Shop { needs = SQL }`, {}, 'group:SQL', '', '(East or West) and Data'],
+    [guests, {}, 'nlb_cluster:Web farm', '2 of WEB-1, WEB-2, WEB-3', ''],
+    [exampleText('storage-replica'), {}, 'disk:CSV1', '', 'NorthSAN or SouthSAN'],
+    [exampleText('storage-replica'), {}, 'disk:CSV2', '', 'NorthSAN'],
+    [exampleText('two-switches'), {}, 'storage:Array', '', 'iSCSI-A or iSCSI-B'],
+    [exampleText('gpu-and-tpm'), {}, 'resource:CAD', 'CSV1', 'GPU'],
+    [onShare, {}, 'root:\\\\NAS\\VMs', '', 'NAS'],
+    [luns(25), {}, 'group:VM2', '', 'LUN2'],
+  ])('draws needs as lines and tags, case %#', async (text, options, id, lines, tags) => {
+    const diagram = await diagramOf(text, { view, ...options });
+    const needs = needsReader(diagram)(shapeOf(diagram, id));
+    expect([formatNeed(needs.lines), formatNeed(needs.tags), ...fitProblems(diagram)]).toEqual([lines, tags]);
+  });
+
+  it.each([
+    [lab, ['Array', 'Management', 'Quorum']],
+    [exampleText('sql-two-sites'), ['Quorum']],
+    [exampleText('storage-replica'), ['LAN', 'Quorum']],
+  ])('has in its base what no role has an alternative to, case %#', async (text, names) => {
+    expect(contentOf(await diagramOf(text, { view }), 'base').map((one) => one.split(':')[0])).toEqual(names);
   });
 
   it.each([
     [lab, 'resource:SQL-01', 'needs CSV1, CSV2 and Management'],
-    [lab, 'cluster:LAB-CLUSTER', 'needs quorum, and Management or Cluster'],
-    [twoSubnets, 'resource:Name', 'needs IP1 or IP2'],
     [twoSubnets, 'resource:APP', 'starts after SQL'],
-    [twoSubnets.replace('IP1 or IP2', 'Data and (IP1 or IP2)'), 'resource:Name', 'needs Data and (IP1 or IP2)'],
-    [twoSubnets.replace('IP1 or IP2', 'Nope'), 'absent:Nope/sql', 'not declared'],
-    [guests, 'nlb_cluster:Web farm', 'needs 2 of 3'],
-  ])('says what an element needs, case %#', async (text, id, words) => {
+    [twoSubnets, 'tag:resource:APP>group:SQL', 'after SQL, online'],
+    [withName('Data and (IP1 or IP2)'), 'resource:Name', 'needs Data and (IP1 or IP2)'],
+    [withName('Nope'), 'absent:Nope/sql', 'not declared'],
+    [guests, 'nlb_cluster:Web farm', 'needs 2 of WEB-1, WEB-2 and WEB-3'],
+    [guests, 'group:Orders database', 'needs SQL-FC'],
+    [exampleText('luns-and-mount-points'), 'resource:LUN3', 'Mount point I:\\Mounts\\Archive'],
+    [exampleText('sql-two-sites'), 'resource:IP-Leeds', 'standby'],
+  ])('describes an element, case %#', async (text, id, words) => {
     expect(shapeOf(await diagramOf(text, { view }), id).accessibleName).toContain(words);
   });
 
@@ -63,12 +91,31 @@ describe('the Dependencies view', () => {
     const diagram = await diagramOf(twoNodes.replace('"VM1 Configuration" and LUN1', '"VM1 Configuration"'), { view });
     expect(shapeOf(diagram, 'resource:VM1')).toMatchObject({ findings: { severity: 'error' } });
     expect(JSON.stringify(diagram.drawing)).toContain('"missing"');
-    expect(contentOf(diagram, 'group:VM1').map((one) => one.split(':')[0])).toEqual([
-      'VM1',
-      'AND',
-      'VM1 Configuration',
-      'LUN1',
-    ]);
+    expect(arrowsIn(diagram).map((ends) => ends.map(({ name }) => name))).toContainEqual(['VM1', 'LUN1']);
+  });
+
+  it.each([
+    [24, {}, 24],
+    [25, {}, 0],
+    [25, { selected: 'disk:LUN20' }, 1],
+    [100, { isPicture: true }, 100],
+    [101, { isPicture: true }, 0],
+  ])('of %i roles with a disk each and %j has %i frames', async (roles, options, frames) => {
+    expect(framesOf(await diagramOf(luns(roles), { view, ...options }))).toHaveLength(frames);
+  });
+
+  it.each([
+    [6, undefined, ['VM1', 'VM3', 'VM5']],
+    [8, undefined, ['VM1']],
+    [8, 'group:VM5', ['VM5']],
+  ])('opens the roles that fail over, of %i with %s selected', async (roles, selected, frames) => {
+    expect(framesOf(await diagramAfter(luns(roles), ['0s fail node HV1'], { view, selected }))).toEqual(frames);
+  });
+
+  it('gives a role with hundreds of dependencies tags instead of lines', async () => {
+    const chain = Array.from({ length: 200 }, (_, at) => `generic_service R${at + 1} { depends_on = R${at} }`);
+    const diagram = await diagramOf(`node A\ngroup G { generic_service R0\n${chain.join('\n')} }`, { view });
+    expect([arrowsIn(diagram), contentOf(diagram, 'resource:R200')]).toEqual([[], ['R199: online']]);
   });
 
   it.each([
@@ -82,49 +129,17 @@ describe('the Dependencies view', () => {
   });
 });
 
-describe('the dependents of the selected element', () => {
-  it.each([
-    ['a shared volume', lab, 'disk:CSV2', ['Shop', 'WEB-02', 'SQL-01', 'BUILD-01']],
-    ['a VM', lab, 'resource:SQL-01', ['Orders', 'Shop']],
-    ['a disk in a role', sql, 'disk:SQL Logs', ['SQL Server', 'SQL Server Agent']],
-    ['a network', sql, 'network:LAN', ['SQL Server (MSSQLSERVER)', 'Files']],
-    ['one of two addresses', twoSubnets, 'resource:IP1', []],
-    ['one of two subnets', twoSubnets, 'network:East', []],
-    ['a role that another starts after', twoSubnets, 'resource:Data', ['Engine']],
-    ['one of two members', guests, 'resource:SQL-1', []],
-    ['two of three members', guests, 'disk:CSV1', ['SQL-1', 'WEB-1', 'WEB-3', 'Web farm']],
-  ])('%s', async (_, text, selected, names) => {
-    const { dependents } = await diagramOf(text, { view, selected });
-    expect([dependents?.count, dependents?.listed.map(({ name }) => name)]).toEqual([names.length, names]);
-  });
+describe('a selection', () => {
+  const failure = { sentence: { lead: '', rest: '' }, lost: new Set(['resource:WEB-02']), dependents: undefined };
 
-  it('stay bright with what it needs, and the rest is dimmed', async () => {
-    const { drawing, sentence } = await diagramOf(lab, { view, selected: 'disk:CSV2' });
-    const dimmed = drawing.children.flatMap((child) =>
-      typeof child !== 'string' && child.attributes['opacity'] ? [child.key] : [],
+  it.each([
+    ['without a simulated failure', undefined, []],
+    ['with one', failure, ['BUILD-01', 'CSV1', 'Management', 'SQL-01', 'Shop', 'WEB-01']],
+  ])('dims only what it does not need and the simulation spares: %s', async (_, simulated, names) => {
+    const diagram = await draw({ ...sourceOf(lab), failure: simulated }, { view, selected: 'disk:CSV2' });
+    const dimmed = diagram.drawing.children.flatMap((child) =>
+      typeof child !== 'string' && child.attributes['opacity'] ? shapeOf(diagram, child.key ?? '').name : [],
     );
-    expect(dimmed.toSorted()).toEqual([
-      'disk:CSV1',
-      'gate:application:Shop/0',
-      'gate:resource:WEB-01',
-      'network:Management',
-      'resource:WEB-01',
-    ]);
-    expect(sentence).toEqual({ lead: 'Shop needs CSV2', rest: ', as do 3 roles.' });
-  });
-
-  it('are empty for an element of another view', async () => {
-    expect((await diagramOf(lab, { view, selected: 'node:LAB-01' })).dependents).toBeUndefined();
-  });
-});
-
-describe('the roles of a guest cluster', () => {
-  it.each([
-    ['storage:Array', '6 of 6 roles and 1 guest role need Array', 'all 6 roles need it'],
-    ['storage:Guest iSCSI', '1 guest role needs Guest iSCSI', '1 guest role needs it'],
-  ])('are counted apart for %s', async (selected, lead, detail) => {
-    const diagram = await diagramOf(exampleText('guests'), { view, selected });
-    expect(diagram.sentence.lead).toBe(lead);
-    expect(shapeOf(diagram, selected).accessibleName).toContain(detail);
+    expect([dimmed.toSorted(), diagram.needs]).toEqual([names, 'Array']);
   });
 });

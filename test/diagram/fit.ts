@@ -99,6 +99,9 @@ export function fitProblems({ view, drawing, shapes, width, height }: Diagram): 
   const frames = new Set(
     pairs.flatMap(([one, other]) => (contains(one, other) ? [one] : contains(other, one) ? [other] : [])),
   );
+  // A card with tags and a box of rows contain other shapes too, but no line may cross them.
+  for (const shape of frames)
+    if (view === 'dependencies' && (!shape.id.startsWith('group:') || shape.isReference)) frames.delete(shape);
   // The rows of the Storage view hold cells, which are not shapes.
   for (const shape of shapes) if (view === 'storage' && shape.width >= width - 40) frames.add(shape);
   return [

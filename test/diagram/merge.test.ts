@@ -70,10 +70,13 @@ describe.each(largest)('64 nodes and 8,000 VMs with %s', (_, source) => {
   it.each(views)('reach a single VM in %s by clicks alone', async (view) => {
     const unfolded: string[] = [];
     let diagram = await draw(source, { view });
+    // A click on such a card opens its piece.
+    const selected =
+      view === 'dependencies' ? diagram.shapes.find(({ isReference }) => isReference)?.element : undefined;
     while (!elementsOf(diagram).includes('resource:VM1') && unfolded.length < 6) {
       const next = diagram.shapes.find(({ toggle, kind }) => toggle?.unfolded === false && kind !== 'network');
       unfolded.push(next?.toggle?.id ?? '');
-      diagram = await draw(source, { view, unfolded });
+      diagram = await draw(source, { view, unfolded, selected });
     }
     expect(elementsOf(diagram)).toContain('resource:VM1');
     expect(diagram.shapes.length).toBeLessThan(1000);

@@ -58,7 +58,7 @@ describe('a diagram in the panel', () => {
   it.each([
     ['overview', 'node:HostA', 'Node HostA, up, 4 of 30 GB in use'],
     ['overview', 'resource:VM1', 'Virtual machine VM1, online, 4 GB, on HostB'],
-    ['dependencies', 'storage:SAN1', 'Storage SAN1, online, both roles need it, Fibre Channel'],
+    ['dependencies', 'storage:SAN1', 'Storage SAN1, online, Fibre Channel'],
     ['dependencies', 'resource:VM1', 'Virtual machine VM1, online, VM · 4 GB, needs VM1 Configuration and LUN1'],
     ['storage', 'owner:disk:LUN2', 'owns LUN2, owner HostA'],
   ] as const)('%s names %s for screen readers', async (view, id, name) => {

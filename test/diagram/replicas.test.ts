@@ -77,11 +77,4 @@ describe('a replicated disk', () => {
     expect(sentence.rest).toBe('; every node has a path to each disk or its replica.');
     expect(shapes.filter(({ accessibleName }) => accessibleName.includes('no path'))).toEqual([]);
   });
-
-  it('needs its own storage only if its replica does not take over by itself', async () => {
-    const { dependents } = await diagramOf(stretched, { view: 'dependencies', selected: 'storage:NorthPool' });
-    expect(dependents?.listed.filter(({ kind }) => kind === 'virtual_machine').map(({ name }) => name)).toEqual([
-      'Archive',
-    ]);
-  });
 });

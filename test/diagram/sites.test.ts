@@ -113,8 +113,7 @@ describe('a node without quorum', () => {
       expect(shapeOf(await draw(step, { view: 'overview' }), 'node:DR').state).not.toBe('down');
   });
 
-  it('is named in the Dependencies view and the side bar', async () => {
-    expect(textsOf(await after(sql, [london], 'dependencies'))).toContain('DR up, but no quorum');
+  it('is named in the side bar', () => {
     const sections = stepsOf(sql, [london])
       .slice(-1)
       .flatMap((source) => sideBarSections(source, new Map()));

@@ -31,7 +31,8 @@ function wronglyGreen({ shapes }: Diagram): readonly string[] {
     (one) => isRed(one) && ['node', 'storage', 'site', 'rack', 'network'].includes(one.kind),
   );
   const isOn = (shape: Shape, hardware: Shape): boolean =>
-    contains(hardware, shape) || shape.accessibleName.endsWith(`needs ${hardware.name}`);
+    (contains(hardware, shape) && shape.isReference !== true) ||
+    shape.accessibleName.endsWith(`needs ${hardware.name}`);
   return shapes.filter((one) => isGreen(one) && failed.some((hardware) => isOn(one, hardware))).map(({ id }) => id);
 }
 

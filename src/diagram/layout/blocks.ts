@@ -23,7 +23,6 @@ export interface PlacedCard extends Card, Box {
 /**
  * - `link` is a working connection, `partial` one that only some nodes have, and `broken` one that does not work.
  * - `enforced`, `implied` and `missing` are dependencies; `unmet` is one that keeps an application down.
- * - `order` leads to a role that starts earlier.
  * - `failed` is a cable to something that has failed, `warned` one with a finding, and `proposed` its fix.
  * - `move` leads from where something was to where it is.
  */
@@ -35,7 +34,6 @@ export type LineStyle =
   | 'implied'
   | 'missing'
   | 'unmet'
-  | 'order'
   | 'failed'
   | 'warned'
   | 'proposed'

@@ -11,6 +11,7 @@ import type { ColorRole } from '../paint/theme';
  * - `ghost` is the place that something has left; `moved` is its new place.
  * - `adapter` is a small card at the edge of a node; `adapter-name` is the same without an icon.
  * - `pill` marks the owner of a disk; `gate` is AND or OR; `plain` and the gray `note` have no box; `link` is text that can be clicked.
+ * - `tag` is a small name on another card.
  * - `line` is small text without icon and glyph: "name: detail".
  */
 export type CardStyle =
@@ -24,6 +25,7 @@ export type CardStyle =
   | 'moved'
   | 'pill'
   | 'gate'
+  | 'tag'
   | 'plain'
   | 'note'
   | 'link'
@@ -90,7 +92,7 @@ export const detailStyle: TextStyle = { size: 11 };
 /** Space between a name and the detail behind it. All sizes are in px. */
 export const detailGap = 7;
 
-const lineHeight = 14;
+export const lineHeight = 14;
 
 /** Space left and right of the text, which holds icon and state, and the height of a card with one line. */
 const metrics: Readonly<Record<CardStyle, readonly [left: number, right: number, height: number]>> = {
@@ -104,6 +106,7 @@ const metrics: Readonly<Record<CardStyle, readonly [left: number, right: number,
   bar: [31, 25, 26],
   pill: [28, 6, 22],
   gate: [8, 8, 18],
+  tag: [3, 3, 15],
   plain: [29, 4, 22],
   note: [27, 2, 22],
   link: [2, 18, 22],
@@ -113,7 +116,7 @@ const metrics: Readonly<Record<CardStyle, readonly [left: number, right: number,
 };
 
 function nameStyle({ style = 'card', bold = false }: Card): TextStyle {
-  if (style === 'adapter' || style === 'adapter-name' || style === 'line') return { size: 11 };
+  if (style === 'adapter' || style === 'adapter-name' || style === 'line' || style === 'tag') return { size: 11 };
   if (style === 'pill' || style === 'gate' || style === 'link') return { size: 11, bold: style !== 'link' };
   return { size: 12, bold: bold || style === 'frame' || style === 'outline' || style === 'bar' };
 }

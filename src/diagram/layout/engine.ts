@@ -1,29 +1,34 @@
-/** The only use of elkjs: it chooses the layer of each box of the Dependencies view, and its place in that layer. */
+/** The only use of elkjs: it places the boxes of a graph, and routes its arrows. All sizes are in px. */
 
-import type { ELK, ElkNode } from 'elkjs/lib/elk.bundled.js';
+import type { ELK, ElkNode, ElkPort } from 'elkjs/lib/elk.bundled.js';
+import type { Point } from './blocks';
 
-/** `count` boxes, and arrows between them by index. */
+/** Boxes, and arrows between them by index. */
 export interface LayoutGraph {
-  readonly count: number;
+  readonly direction: 'DOWN' | 'RIGHT';
+  readonly boxes: readonly (readonly [width: number, height: number])[];
   readonly arrows: readonly (readonly [from: number, to: number])[];
 }
 
-/** Layers count downwards. Neighbors in a layer are at least one `column` apart. */
-export interface LayerPosition {
-  readonly layer: number;
-  readonly column: number;
+export interface GraphLayout {
+  readonly width: number;
+  readonly height: number;
+  /** The top left corner of each box. */
+  readonly corners: readonly Point[];
+  /** The points of each arrow. */
+  readonly routes: readonly (readonly Point[])[];
 }
 
 /** The same graph always has the same result. */
 export interface LayoutEngine {
-  layout(graph: LayoutGraph): Promise<readonly LayerPosition[]>;
+  layout(graph: LayoutGraph): Promise<GraphLayout>;
 }
 
 const maxCached = 500;
 
-/** Caches the results of an engine. A graph has no names or sizes, so typing rarely needs a new layout. */
+/** Caches the results of an engine. A graph has no names, and its sizes are rounded, so typing rarely needs a new layout. */
 export function cachedLayout(engine: LayoutEngine): LayoutEngine {
-  const results = new Map<string, Promise<readonly LayerPosition[]>>();
+  const results = new Map<string, Promise<GraphLayout>>();
   return {
     layout: (graph) => {
       const key = JSON.stringify(graph);
@@ -39,39 +44,67 @@ export function cachedLayout(engine: LayoutEngine): LayoutEngine {
   };
 }
 
-/** All boxes have the same size, and arrows use their middle. */
-const box = { width: 100, height: 20, gap: 10 } as const;
+export const layerGap = 22;
 
 /** Each layer keeps the order of the file where that adds no crossings, so that a new box moves few others. */
 const layoutOptions = {
   'elk.algorithm': 'layered',
-  'elk.direction': 'DOWN',
+  'elk.edgeRouting': 'ORTHOGONAL',
+  'elk.padding': '[top=0,left=0,bottom=0,right=0]',
   'elk.separateConnectedComponents': 'false',
-  'elk.layered.mergeEdges': 'true',
   'elk.layered.considerModelOrder.strategy': 'NODES_AND_EDGES',
   'elk.layered.nodePlacement.bk.fixedAlignment': 'BALANCED',
-  'elk.spacing.nodeNode': String(box.gap),
+  'elk.spacing.nodeNode': '8',
+  'elk.spacing.edgeNode': '10',
+  'elk.spacing.nodeSelfLoop': '14',
+  'elk.layered.spacing.nodeNodeBetweenLayers': String(layerGap),
+  'elk.layered.spacing.edgeNodeBetweenLayers': '13',
+  'elk.layered.spacing.edgeEdgeBetweenLayers': '10',
 };
 
-function toElk({ count, arrows }: LayoutGraph): ElkNode {
-  return {
-    id: 'graph',
-    layoutOptions,
-    children: Array.from({ length: count }, (_, index) => ({
-      id: `box${index}`,
-      width: box.width,
-      height: box.height,
-    })),
-    edges: arrows.map(([from, to], index) => ({ id: `arrow${index}`, sources: [`box${from}`], targets: [`box${to}`] })),
+const sides = { DOWN: ['SOUTH', 'NORTH'], RIGHT: ['EAST', 'WEST'] } as const;
+
+/**
+ * The arrows of a box leave it together. Arrows only arrive together if their boxes have the same targets: any other
+ * shared line would suggest an arrow that does not exist.
+ */
+function toElk({ direction, boxes, arrows }: LayoutGraph): ElkNode {
+  const [exit, entry] = sides[direction];
+  const ports = boxes.map(() => new Map<string, ElkPort>());
+  const portOf = (box: number, side: string, name = ''): string => {
+    const id = `${box} ${side} ${name}`;
+    ports[box]?.set(id, { id, layoutOptions: { 'elk.port.side': side } });
+    return id;
   };
+  const targets = boxes.map((_, box) => arrows.flatMap(([from, to]) => (from === box ? to : [])).sort());
+  const edges = arrows.map(([from, to], index) => ({
+    id: `arrow${index}`,
+    sources: [portOf(from, exit)],
+    targets: [portOf(to, entry, targets[from]?.join())],
+  }));
+  const children = boxes.map(([width, height], index) => ({
+    id: `box${index}`,
+    width,
+    height,
+    ports: [...(ports[index]?.values() ?? [])],
+    layoutOptions: { 'elk.portConstraints': 'FIXED_SIDE', 'elk.alignment': direction === 'DOWN' ? 'TOP' : 'LEFT' },
+  }));
+  return { id: 'graph', layoutOptions: { ...layoutOptions, 'elk.direction': direction }, children, edges };
 }
 
-function fromElk({ children = [] }: ElkNode): readonly LayerPosition[] {
-  const tops = [...new Set(children.map(({ y = 0 }) => Math.round(y)))].sort((one, other) => one - other);
-  return children.map(({ x = 0, y = 0 }) => ({
-    layer: tops.indexOf(Math.round(y)),
-    column: x / (box.width + box.gap),
-  }));
+function fromElk({ width = 0, height = 0, children = [], edges = [] }: ElkNode): GraphLayout {
+  // Without the small shift, two results of x.5 can differ in their last digit and be rounded apart.
+  const rounded = ({ x = 0, y = 0 }): Point => ({ x: Math.round(x - 0.01), y: Math.round(y - 0.01) });
+  return {
+    width: Math.ceil(width),
+    height: Math.ceil(height),
+    corners: children.map(rounded),
+    routes: edges.map(({ sections = [] }) =>
+      sections.flatMap(({ startPoint, bendPoints = [], endPoint }) =>
+        [startPoint, ...bendPoints, endPoint].map(rounded),
+      ),
+    ),
+  };
 }
 
 /** The library has 1.5 MB, so it is loaded for the first graph. */

@@ -26,6 +26,7 @@ const boxes: Readonly<Record<CardStyle, BoxLook>> = {
   bar: { fill: 'card', line: 'card-line', radius: 13 },
   pill: { fill: 'muted', line: undefined, radius: 11 },
   gate: { fill: 'card', line: 'edge', radius: 9 },
+  tag: { fill: 'block', line: 'line', radius: 3 },
   plain: { fill: undefined, line: undefined, radius: 4 },
   note: { fill: undefined, line: undefined, radius: 4 },
   link: { fill: undefined, line: undefined, radius: 4 },
@@ -39,15 +40,16 @@ export function isFormer({ style }: PlacedCard): boolean {
   return style === 'ghost' || style === 'note';
 }
 
-/** Whether the card is dark with light text: the owner of a disk, and every gate but AND. */
-function isInverted({ style, name }: PlacedCard): boolean {
+/** Whether the card is dark with light text: the owner of a disk, every gate but AND, and the tag of what has failed. */
+function isInverted({ style, name, state }: PlacedCard): boolean {
+  if (style === 'tag') return stateLook(state)?.glyph === 'failed';
   return style === 'pill' || (style === 'gate' && name !== 'AND');
 }
 
 function boxOf(card: PlacedCard): BoxLook {
   const box = boxes[card.style ?? 'card'];
   const state = stateLook(card.state);
-  if (isInverted(card)) return { ...box, fill: 'muted', line: undefined };
+  if (isInverted(card)) return { ...box, fill: card.style === 'tag' ? 'failed' : 'muted', line: undefined };
   const isBox = (box.line ?? box.fill) !== undefined;
   if (state?.tint && isBox && (card.style !== 'outline' || state.glyph === 'failed'))
     return { ...box, fill: box.fill && state.tint, line: state.role };
@@ -85,7 +87,7 @@ function paintLine(card: PlacedCard, x: number, { text, y, size, bold, isDetail,
     fill: ink(detailColor),
   };
   const place =
-    card.style === 'gate'
+    card.style === 'gate' || card.style === 'tag'
       ? { x: card.width / 2, 'text-anchor': 'middle' }
       : card.style === 'link'
         ? { x: card.width - 18, 'text-anchor': 'end' }
@@ -104,7 +106,7 @@ function chevron(x: number, y: number, isUp: boolean): Tree {
 /** Returns the icon, or the chevron of something that folds. */
 function paintIcon(card: PlacedCard, { x, height }: CardText): readonly Tree[] {
   const { style, toggle, kind, width } = card;
-  if (style === 'gate' || style === 'adapter-name' || style === 'line') return [];
+  if (style === 'gate' || style === 'tag' || style === 'adapter-name' || style === 'line') return [];
   if (style === 'link') return toggle ? [chevron(width - 9, height / 2, toggle.unfolded)] : [];
   if (toggle && (toggle.unfolded || style === 'plain')) return [chevron(x - 14, height / 2, toggle.unfolded)];
   return [icon(kind, x - 22, height / 2 - 8, isInverted(card) ? 'canvas' : isFormer(card) ? 'muted' : 'text', ink)];
@@ -113,7 +115,7 @@ function paintIcon(card: PlacedCard, { x, height }: CardText): readonly Tree[] {
 /** An adapter only has a state if it does not work, and only space for a cross. */
 function paintState({ kind, state, style, width }: PlacedCard, { x, height }: CardText): readonly Tree[] {
   const look = stateLook(state);
-  if (!look || style === 'line') return [];
+  if (!look || style === 'line' || style === 'tag') return [];
   return [
     kind === 'adapter' ? noPathCross(width - 9, height / 2) : stateGlyph(look, width - x + 8, height / 2 - 7, ink),
   ];
@@ -164,6 +166,6 @@ export function paintCard(card: PlacedCard, { findings, isSelected, isMatch }: C
     );
   }
   // The corner of an adapter can be that of its node, which may have a badge too.
-  if (findings) parts.push(paintBadge(findings, width - (card.kind === 'adapter' ? 11 : 3)));
+  if (findings && card.style !== 'tag') parts.push(paintBadge(findings, width - (card.kind === 'adapter' ? 11 : 3)));
   return parts;
 }

@@ -12,7 +12,6 @@ const looks: Readonly<Record<LineStyle, readonly [color: ColorRole, width: numbe
   implied: ['edge', 1.25, '4 3'],
   missing: ['failed', 1.5, '2 3'],
   unmet: ['failed', 2],
-  order: ['edge', 1.25, '1.5 3'],
   failed: ['failed', 1.25, '2 3'],
   warned: ['warning', 2],
   proposed: ['edge', 1.25, '1.5 3'],

@@ -28,6 +28,12 @@ export function filledBox(x: number, y: number, width: number, height: number, c
   return element('rect', { x, y, width, height, rx: Math.min(width, height) / 2, fill: ink(color) });
 }
 
+/** Returns the sign for a color of cards in a legend. */
+export function swatch(fill: ColorRole, line: ColorRole): (x: number, y: number) => Tree {
+  return (x, y) =>
+    element('rect', { x: x - 7.5, y: y - 5.5, width: 18, height: 11, rx: 3, fill: ink(fill), stroke: ink(line) });
+}
+
 /** Draws a bar of which `used` is filled, and `arrived` of that in the accent color. Both are shares of 1. */
 export function memoryBar(x: number, y: number, width: number, used: number, arrived: number): readonly Tree[] {
   const part = (share: number, color: ColorRole): readonly Tree[] =>

@@ -17,7 +17,7 @@ import { element, type Tree } from './tree';
 function elementsOf(card: PlacedCard): readonly { readonly id: string }[] {
   const { element: own, members, toggle, style } = card;
   if (isFormer(card) || style === 'pill' || toggle?.unfolded === true) return [];
-  return own === undefined ? (members ?? []) : [{ id: own }];
+  return own === undefined ? (members ?? []) : [{ id: own }, ...(members ?? [])];
 }
 
 function accessibleName(card: PlacedCard, findings: FindingCount | undefined): string {

@@ -1,348 +1,274 @@
-/**
- * The Dependencies view: applications and roles on top, below them the volumes, storage and networks that they need, and
- * last what the cluster itself needs. A selection marks what the element needs, and what needs it.
- */
+/** The Dependencies view: small graphs that fill the width, and below them the base, which every role needs. */
 
-import { capitalised, formatCount, formatNumber, formatList, formatSome, shortListOf } from '../../util/text';
-import { lostUnits, lostVertices } from '../filter/dependents';
-import type { MergedEntry } from '../filter/merge';
-import { cardBlock, stack, type LayoutBlock } from '../layout/blocks';
-import { withListLines } from '../layout/card';
+import type { Group } from '../../model/elements';
+import { concatenated, present, sumBy } from '../../util/arrays';
+import { formatCount, formatNumber, formatSome } from '../../util/text';
+import type { Diagram } from '../diagram';
+import { soleMachineOf } from '../ids';
+import {
+  cardBlock,
+  centered,
+  columnsFor,
+  flow,
+  frame,
+  grid,
+  markBlock,
+  row,
+  space,
+  stack,
+  wrapRows,
+  type LayoutBlock,
+  type LineStyle,
+} from '../layout/blocks';
+import { detailStyle, layOutText, lineHeight, nameWidth } from '../layout/card';
 import type { LayoutEngine } from '../layout/engine';
-import type { GraphNode } from '../layout/layers';
+import { graphBlock, simpleGraphBlock } from '../layout/graph';
 import { legend, type LegendItem } from '../layout/legend';
-import { formatNameRange, joinDetails } from '../labels';
-import { applicationList } from './applications';
-import { clusterSection } from './cluster-needs';
+import { tagBlocks, taggedCardBlock, widthOfBox, type TaggedCard } from '../layout/tagged-card';
+import { label, stroke, swatch } from '../paint/marks';
+import { textWidth, wrapText } from '../paint/text';
+import { quorumOf } from './cluster-needs';
+import { dependencyInputOf, findElement, type DependencyInput } from './dependency-focus';
+import { elementOfRole } from './dependency-graph';
+import { describeNeeds, type DependencyElement } from './dependency-needs';
 import {
-  dependencyGraphOf,
-  isApplication,
-  startsAfter,
-  unitId,
-  type DependencyGraph,
-  type DependencyUnit,
-} from './dependency-graph';
-import { isUniform, unitsAtStep, mergedCard, mergeUnits, type UnitAtStep } from './dependency-merging';
-import {
-  cardNode,
-  frameNode,
-  dependencyOperatorOf,
-  graphBlock,
-  type DrawnVertex,
-  type Emphasis,
-} from './dependency-nodes';
-import {
-  affectedAmong,
-  isStepping,
-  scopeOfRun,
-  scopeOfUnit,
-  showChoices,
-  unitOfElement,
-  wholeScope,
-  type DependencyScope,
-} from './dependency-scope';
-import {
-  describeNeeds,
-  describeSelection,
-  isGuestRole,
-  isRole,
-  listDependents,
-  selectionOf,
-  type DependencySelection,
-} from './dependency-selection';
-import { impliedNeed, placedRoleCard, verticesOf, type VertexNeed } from './dependency-vertices';
+  aloneSections,
+  designSections,
+  runSections,
+  smallDesignSections,
+  type Piece,
+  type PieceSection,
+} from './dependency-pieces';
+import { DependencyRows, directNeedsOf, maxDescribed, maxRows } from './dependency-rows';
 import type { View, ViewInput } from './input';
-import { roleNoun, type Role } from './roles';
 
-/** If there are more cards, workloads are only shown for the selected or found virtual machines. */
-const maxCardsWithWorkloads = 32;
-/** Of more members, a longer list would still name only a small part. */
-const maxForLongList = 50;
-/** If the graph is higher than this, in px, the needs of the cluster itself are folded. */
-const maxHeightWithCluster = 400;
-/** In a run, roles are frames unless that exceeds the requested height by this many px. */
-const maxExcess = 120;
+/** All sizes are in px. */
+const gap = 8;
+const pieceGap = 14;
+const maxCardWidth = 232;
+/** A piece with more boxes and arrows would take seconds to lay out, and could not be followed. Its needs become tags. */
+const maxPieceSize = 250;
+/** Of more roles, *Show* only offers the selected one. */
+const maxChoices = 200;
+
+/** In characters. A longer sentence counts alternatives instead of naming them. */
+const maxSentenceLength = 100;
 
 const othersId = 'everything else';
 
-/** A card or frame with everything that is drawn for it. */
-interface Drawn {
-  readonly entry: MergedEntry<UnitAtStep>;
-  readonly vertices: readonly DrawnVertex[];
-  /** For a single disk, storage or network: the number of roles of the host cluster that need it. */
-  readonly users?: number;
+/** A piece of at least `width`, which can take more. */
+interface PieceBlock {
+  readonly width: number;
+  readonly widened: (width: number) => LayoutBlock;
 }
 
-/** Returns "3 roles", "both roles" or "all 300 VMs". */
-function describeShare(count: number, roles: readonly Role[]): string {
-  const noun = roles.length > 20 ? roleNoun(roles) : 'role';
-  if (count < roles.length || count === 1) return formatCount(count, noun);
-  return count === 2 ? `both ${noun}s` : `all ${formatCount(count, noun)}`;
+/** Lays out cards in one row or, if they do not fit, in equal columns. */
+function cardGrid(cards: readonly TaggedCard[], width: number): LayoutBlock {
+  const blocks = cards.map((card) => taggedCardBlock(card, widthOfBox({ rows: [card] }, maxCardWidth)));
+  if (wrapRows(blocks, width, gap).length === 1) return centered(row(blocks, gap), width);
+  const widest = blocks.reduce((max, block) => Math.max(max, block.width), 0);
+  return grid(cards, { width, columns: columnsFor(cards.length, width, widest, gap), gap }, taggedCardBlock);
 }
 
-function verbFor(count: number): string {
-  return count === 1 ? 'needs' : 'need';
+function heading(text: string, width: number): LayoutBlock {
+  const lines = wrapText(text, width, detailStyle);
+  const end = Math.min(width, Math.ceil(textWidth(text, detailStyle)));
+  return markBlock(width, lines.length * lineHeight, (x, y) => [
+    ...lines.map((line, index) => label(line, x, y + 11 + index * lineHeight)),
+    stroke(`M${x + end} ${y + 7.5}H${x + width}`, 'line'),
+  ]);
 }
 
-/** Returns "all 6 roles need", "1 guest role needs", or both kinds. */
-function describeUsers(users: number, guests: number, roles: readonly Role[]): string {
-  if (users === 0) return `${formatCount(guests, 'guest role')} ${verbFor(guests)}`;
-  if (guests > 0 && (users < roles.length || users === 1))
-    return `${formatCount(users, 'role')} and ${formatCount(guests, 'guest role')} need`;
-  return `${describeShare(users, roles)} ${verbFor(users)}`;
-}
+/** Lays out the parts of the view, and notes their kinds of line for the legend. */
+class DependencyLayout {
+  readonly #rows: DependencyRows;
+  readonly #styles = new Set<LineStyle>();
 
-function countUsers(graph: DependencyGraph, { id }: DependencyUnit, input: ViewInput) {
-  const count = { users: 0, guests: 0 };
-  for (const one of lostUnits(graph, id, (unit) => verticesOf(unit, input))) {
-    const unit = graph.units.get(one);
-    if (unit && isRole(unit)) count[isGuestRole(unit) ? 'guests' : 'users'] += 1;
+  constructor(
+    private readonly input: DependencyInput,
+    private readonly engine: LayoutEngine,
+  ) {
+    this.#rows = new DependencyRows(input);
   }
-  return count;
-}
 
-/** Adds to each card what its arrows show, for screen readers. */
-function withAccessibleNames(drawn: readonly Drawn[]): readonly Drawn[] {
-  const byId = new Map(drawn.flatMap(({ vertices }) => vertices).map((vertex) => [vertex.id, vertex]));
-  const describe = ({ needs, gate }: DrawnVertex): string => {
-    const names = needs.flatMap(({ to, style }) => {
-      const target = style === 'part' ? undefined : byId.get(to);
-      return target ? [target.card?.name ?? `(${describe(target)})`] : [];
-    });
-    return gate === undefined || gate === 'AND'
-      ? formatList(names)
-      : gate === 'OR'
-        ? formatList(names, 'or')
-        : `${gate.toLowerCase()}: ${formatList(names)}`;
-  };
-  const described = (vertex: DrawnVertex): DrawnVertex => {
-    const { card } = vertex;
-    const needs = card ? describe(vertex) : '';
-    return card && needs !== ''
-      ? { ...vertex, card: { ...card, description: joinDetails(card.description, `needs ${needs}`) } }
-      : vertex;
-  };
-  return drawn.map((one) => ({ ...one, vertices: one.vertices.map(described) }));
-}
-
-/** A card says which roles it starts after, unless arrows to their own cards do. A run has no space for either. */
-function withStartOrder(drawn: readonly Drawn[], input: ViewInput): readonly Drawn[] {
-  if (isStepping(input)) return drawn;
-  const cards = new Set(drawn.map(({ entry }) => entry.id));
-  return drawn.map((item) => {
-    const [head, ...inner] = item.vertices;
-    const earlier = item.entry.toggle ? [] : startsAfter(input.cluster, item.entry.members[0].unit);
-    if (!head?.card || earlier.length === 0) return item;
-    const after = earlier.map(unitId).filter((id) => cards.has(id));
-    const place = after.length === earlier.length && head.card.style !== 'frame' ? 'description' : 'detail';
-    const card = { ...head.card, [place]: joinDetails(head.card[place], `starts after ${formatNameRange(earlier)}`) };
-    return { ...item, vertices: [{ ...head, card, after }, ...inner] };
-  });
-}
-
-function drawnOf(
-  entries: readonly MergedEntry<UnitAtStep>[],
-  graph: DependencyGraph,
-  scope: DependencyScope,
-  roles: readonly Role[],
-  input: ViewInput,
-): readonly Drawn[] {
-  const hasWorkloads = ({ id, isFrame }: DependencyUnit): boolean =>
-    isFrame || entries.length <= maxCardsWithWorkloads || input.pinned.has(id) || input.options.unmerged === true;
-  const cardOf = new Map<string, string>();
-  for (const { id, members } of entries)
-    for (const member of members) if (members.length === 1 || graph.users.has(member.id)) cardOf.set(member.id, id);
-  /** Arrows end at frames and merged cards, not at what is in them. */
-  const targetOf = ({ to, member = to }: VertexNeed): string | undefined => {
-    const [unit, card] = [graph.units.get(to), cardOf.get(to)];
-    if (!unit) return to;
-    return card === to && !unit.isFrame && hasWorkloads(unit) ? member : card;
-  };
-  /** Redirects needs to the cards that show their targets, without duplicates. */
-  const redirect = (needs: readonly VertexNeed[], from: string): readonly VertexNeed[] => {
-    const found = new Map<string, VertexNeed>();
-    for (const need of needs) {
-      const to = need.to === from ? from : targetOf(need);
-      if (to !== undefined && (to !== from || need.to === from) && found.get(to)?.style !== 'unmet')
-        found.set(to, { ...need, to });
+  /** Whether the pieces of some sections fit the width from top to bottom, and can be followed easily. */
+  async areSimple(sections: readonly PieceSection[]): Promise<boolean> {
+    for (const piece of sections.flatMap(({ pieces }) => pieces)) {
+      const graph = this.#rows.graph(piece, maxPieceSize);
+      if (!graph || !(await simpleGraphBlock(graph, this.input.width, this.engine))) return false;
     }
-    return [...found.values()];
-  };
-  // Three lists fit side by side, with space for lines between them.
-  const listWidth = Math.min(300, Math.max(130, Math.floor((input.width - 36) / 3)));
-  /** One card for several units, or for all resources of a role. */
-  const merged = (entry: MergedEntry<UnitAtStep>): DrawnVertex => {
-    const { id, members } = entry;
-    const targets = new Set<string>();
-    for (const { unit } of members) for (const need of unit.needs) targets.add(need);
-    const needsSome = members.some(({ unit }) => unit.enough !== undefined);
-    const needs = [...targets].flatMap((target) => graph.units.get(target)?.element ?? []).map(impliedNeed);
-    const role = entry.toggle ? undefined : members[0].role;
-    const card = role
-      ? { ...placedRoleCard(role, input), id, element: id }
-      : withListLines(mergedCard(entry, input), isStepping(input) || members.length > maxForLongList ? 2 : 6);
-    const vertex = { id, card, listWidth, needs: redirect(needs, id) };
-    // A gate would be wrong for members that need different elements, or only some.
-    const isAnd = !needsSome && isUniform(entry) && members.every(({ unit }) => !unit.hasAlternatives);
-    return { ...vertex, gate: isAnd ? dependencyOperatorOf(vertex) : undefined };
-  };
-  const drawn = entries.map((entry): Drawn => {
-    const [{ unit }] = entry.members;
-    const isLeaf = scope.leaves?.has(unit.id) === true;
-    const isOpen = input.pinned.has(unit.id) || unit.id === scope.shown || input.options.unmerged === true;
-    if (entry.toggle || (unit.isFrame && scope.foldsFrames === true && !isOpen))
-      return { entry, vertices: [merged(entry)] };
-    const { users, guests } = ['disk', 'storage', 'network'].includes(unit.element.kind)
-      ? countUsers(graph, unit, input)
-      : { users: 0, guests: 0 };
-    const own = verticesOf(unit, input).filter(({ card }) => hasWorkloads(unit) || card?.kind !== 'workload');
-    const shown =
-      isLeaf && !unit.isFrame
-        ? own.flatMap((vertex) => (!vertex.card ? [] : vertex.id === unit.id ? { ...vertex, needs: [] } : vertex))
-        : own;
-    const vertices = shown.map(({ card, ...vertex }): DrawnVertex => {
-      const needs = redirect(vertex.needs, vertex.id);
-      const gate = dependencyOperatorOf({ ...vertex, card, needs: vertex.enough === undefined ? needs : vertex.needs });
-      if (!card || users + guests === 0) return { ...vertex, card, needs, gate };
-      const detail = `${describeUsers(users, guests, roles)} it`;
-      return { ...vertex, card: { ...card, detail, description: card.detail }, needs, gate };
-    });
-    return { entry, vertices, users };
-  });
-  return withStartOrder(withAccessibleNames(drawn), input);
-}
-
-function emphasisFor(selection: DependencySelection | undefined, drawn: readonly Drawn[], input: ViewInput): Emphasis {
-  if (!selection) return () => undefined;
-  const isLost = (id: string): boolean => id === selection.id || selection.lost.has(id);
-  const marked = new Set(selection.needed);
-  for (const { entry, vertices } of drawn) {
-    const [{ id, unit }] = entry.members;
-    if (isLost(id)) marked.add(entry.id);
-    if (!entry.toggle) for (const lost of lostVertices(verticesOf(unit, input), isLost)) marked.add(lost);
-    // What is needed, or selected, is so with everything in it.
-    if (selection.needed.has(id) && entry.toggle?.unfolded !== true)
-      for (const vertex of vertices) marked.add(vertex.id);
+    return true;
   }
-  return (id) => (marked.has(id) ? 'marked' : 'dimmed');
-}
 
-function legendOf(vertices: readonly DrawnVertex[]): readonly LegendItem[] {
-  const styles = new Set(vertices.flatMap(({ needs }) => needs.map(({ style }) => style)));
-  const gates = new Set(vertices.map(({ gate }) => gate));
-  const items: readonly (LegendItem | false)[] = [
-    styles.has('enforced') && { text: 'stated need', sign: 'enforced' },
-    styles.has('implied') && { text: 'implied need', sign: 'implied' },
-    styles.has('missing') && { text: 'missing', sign: 'missing' },
-    gates.has('AND') && { text: 'AND: all of them' },
-    gates.has('OR') && { text: 'OR: one of them' },
-  ];
-  return items.filter((item) => item !== false);
-}
-
-function isAtBottom({ entry: { members } }: Drawn): boolean {
-  return ['storage', 'network'].includes(members[0].unit.element.kind);
-}
-
-/** Names the storage or network that the most roles need. */
-function summarize(drawn: readonly Drawn[], roles: readonly Role[]): View['sentence'] {
-  if (roles.length === 0) return { lead: 'The design has no roles', rest: '.' };
-  const bottom = drawn.filter(isAtBottom);
-  const maxUsers = Math.max(0, ...bottom.map(({ users = 0 }) => users));
-  const names = bottom.filter(({ users }) => users === maxUsers).map(({ entry }) => entry.members[0].unit.element.name);
-  const hasFrames = drawn.some(({ vertices }) => vertices[0]?.card?.style === 'frame');
-  const rest = hasFrames ? '; a role starts from the bottom up.' : '.';
-  if (maxUsers === 0) return { lead: `The design has ${formatCount(roles.length, 'role')}`, rest };
-  if (maxUsers === roles.length)
-    return { lead: `${capitalised(describeShare(maxUsers, roles))} ${verbFor(maxUsers)} ${formatSome(names)}`, rest };
-  const lead = `${formatNumber(maxUsers)} of ${formatCount(roles.length, 'role')} ${verbFor(maxUsers)} ${names[0] ?? ''}`;
-  return { lead, rest: '.' };
-}
-
-/** The line that unfolds the whole graph in a run. It names the affected roles that are left out. */
-function othersLine(items: readonly UnitAtStep[], { units }: DependencyScope, input: ViewInput): LayoutBlock {
-  const names = affectedAmong(items, input)
-    .filter(({ id }) => units?.has(id) === false)
-    .map(({ unit, role }) => (role?.info ?? unit.element).name);
-  const detail = names.length === 0 ? undefined : `also affected: ${shortListOf(names, 2)}`;
-  const toggle = { id: othersId, unfolded: input.unfolded.has(othersId) };
-  return cardBlock(
-    { id: othersId, kind: 'lane', name: 'Everything else', detail, style: 'plain', bold: true, toggle },
-    input.width,
-  );
-}
-
-/** Returns the units of a scope, each with the needs that are drawn. */
-function unitsIn({ units, listed, leaves }: DependencyScope, items: readonly UnitAtStep[]): readonly UnitAtStep[] {
-  if (!units)
-    return listed.length === 0 ? items : items.filter(({ unit }) => !isApplication(unit) || !listed.includes(unit));
-  return items
-    .filter(({ id }) => units.has(id))
-    .map((item) => {
-      const needs = leaves?.has(item.id) === true ? [] : item.unit.needs.filter((id) => units.has(id));
-      return { ...item, unit: { ...item.unit, needs } };
+  async sections(all: readonly PieceSection[]): Promise<LayoutBlock> {
+    const { width, options, source } = this.input;
+    const sections = all.filter(({ cards, pieces }) => cards.length + pieces.length > 0);
+    const limit = Math.max(maxRows, 3 * Math.floor(width / 160) - 1);
+    const blocks = sections.map(async ({ title, cards, isFolded, pieces }) => {
+      const prompt = isFolded && options.isPicture !== true ? ': select one to draw it' : '';
+      const hasHeading = title !== '' && (sections.length > 1 || isFolded);
+      // Beside the first piece of a run, the cards of the others matter less.
+      const parts = [
+        cardGrid(this.#rows.cards(title, cards, isFolded ? limit : 3 * limit, isFolded), width),
+        await this.#pieces(pieces, width),
+      ];
+      return stack(
+        [
+          hasHeading ? heading(title + prompt, width) : undefined,
+          stack(source.run ? parts.toReversed() : parts, pieceGap),
+        ],
+        gap,
+      );
     });
+    return stack(await Promise.all(blocks), pieceGap);
+  }
+
+  async base(): Promise<LayoutBlock | undefined> {
+    const { cluster, graph, width } = this.input;
+    const quorum = cluster.nodes.all.length > 0 ? quorumOf(this.input) : undefined;
+    const cards = [...this.#rows.cards('base', [...graph.base], Infinity), ...present(quorum?.card)];
+    if (cards.length === 0) return undefined;
+    const title = { id: 'base', kind: 'cluster', name: 'Every role needs', style: 'frame' } as const;
+    const own = frame(title, width, cardGrid(cards, width - 2 * gap), { inset: gap });
+    return stack([own, await this.#pieces(present(quorum?.piece), width)], pieceGap);
+  }
+
+  legend(): LayoutBlock {
+    const { selectedElement, source, width } = this.input;
+    const has = (style: LineStyle): boolean => this.#styles.has(style);
+    const items: readonly (LegendItem | false)[] = [
+      has('enforced') && { text: 'stated need', sign: 'enforced' },
+      has('implied') && { text: 'implied need', sign: 'implied' },
+      has('missing') && { text: 'missing', sign: 'missing' },
+      this.#rows.hasTags && { text: 'further need', sign: swatch('block', 'card-line') },
+      selectedElement !== undefined && { text: 'the selection needs it', sign: swatch('moved-tint', 'accent') },
+      source.failure !== undefined && {
+        text: 'goes down if the selection fails',
+        sign: swatch('pending-tint', 'warning'),
+      },
+    ];
+    return legend(
+      items.filter((item) => item !== false),
+      width,
+    );
+  }
+
+  /** Fills rows with pieces, which share the space that is left. */
+  async #pieces(pieces: readonly Piece[], width: number): Promise<LayoutBlock> {
+    const blocks = await Promise.all(pieces.map((piece) => this.#piece(piece, width)));
+    const rows = wrapRows(blocks, width, gap).map((some) => {
+      const extra = Math.max(0, Math.floor((width + gap - sumBy(some, (block) => block.width + gap)) / some.length));
+      return row(
+        some.map((block) => block.widened(block.width + extra)),
+        gap,
+      );
+    });
+    if (pieces.every(({ subject }) => subject?.kind === 'group')) return stack(rows, gap);
+    // Without a line between them, pieces below each other would look like one.
+    const rule = markBlock(width, 1, (x, y) => [stroke(`M${x} ${y + 0.5}h${width}`, 'rule')]);
+    return stack(rows.flatMap((one) => [rule, one]).slice(1), pieceGap);
+  }
+
+  async #piece(piece: Piece, width: number): Promise<PieceBlock> {
+    const { subject } = piece;
+    const available = subject?.kind === 'group' ? width - 2 * gap : width;
+    const graph = this.#rows.graph(piece, maxPieceSize);
+    for (const { style } of graph?.arrows ?? []) this.#styles.add(style === 'unmet' ? 'enforced' : style);
+    const content = graph
+      ? await graphBlock(graph, available, this.engine)
+      : cardGrid(this.#rows.withoutLines(piece, maxPieceSize), available);
+    return subject?.kind === 'group'
+      ? this.#frame(subject, content, width)
+      : { width: content.width, widened: (wider) => centered(content, wider) };
+  }
+
+  #frame(group: Group, content: LayoutBlock, available: number): PieceBlock {
+    const card = this.#rows.frame(group);
+    const largest = { ...card, detail: card.reservedDetail ?? card.detail };
+    const widened = (width: number): LayoutBlock => {
+      const inner = width - 2 * gap;
+      const reserved = space(inner, layOutText(largest, width).height - layOutText(card, width).height);
+      const body = stack([flow(tagBlocks(card, inner), inner, 4, 2), centered(content, inner)], gap);
+      return frame(card, width, stack([reserved, body], 0), { inset: gap });
+    };
+    return { width: Math.max(content.width + 2 * gap, Math.min(available, nameWidth(card))), widened };
+  }
+}
+
+/** Names the storages and networks that the most roles need. */
+function summarize({ graph: { roles, base, roleCounts } }: DependencyInput): string {
+  const areMachines = roles.length > 20 && roles.every((role) => role.kind !== 'group' || soleMachineOf(role));
+  const all = formatCount(roles.length, areMachines ? 'VM' : 'role');
+  const [most] = [...roleCounts].sort(([, one], [, other]) => other - one);
+  if (!most) return `The design has ${roles.length === 0 ? 'no roles' : all}`;
+  const [{ name }, count] = most;
+  const verb = count === 1 ? 'needs' : 'need';
+  if (base.size === 0) return `${formatNumber(count)} of ${all} ${verb} ${name}`;
+  return `${count === 1 ? all : count === 2 ? 'Both roles' : `All ${all}`} ${verb} ${formatSome([...base].map((one) => one.name))}`;
+}
+
+function sentenceOf(element: DependencyElement | undefined, input: DependencyInput): View['sentence'] {
+  const needs = element ? directNeedsOf(element, input) : [];
+  if (!element || needs.length === 0) return { lead: summarize(input), rest: '.' };
+  const whole = describeNeeds(needs, 3);
+  const brief = needs.map((need) =>
+    need.kind === 'some' ? `${need.enough} of ${need.of.length} alternatives` : need.name,
+  );
+  return { lead: element.name, rest: ` needs ${whole.length > maxSentenceLength ? formatSome(brief) : whole}.` };
+}
+
+/** Returns the application or role that is or contains an element. */
+function showable(element: DependencyElement | undefined, { graph }: DependencyInput): DependencyElement | undefined {
+  const group = element && graph.groupOf(element);
+  if (group) return elementOfRole(group);
+  return element?.kind === 'application' || element?.kind === 'virtual_machine' ? element : undefined;
+}
+
+/** Returns what *Show* offers. */
+function showChoices(shown: DependencyElement | undefined, input: DependencyInput): Diagram['show'] {
+  const { cluster, graph } = input;
+  const choiceOf = (element: DependencyElement) => ({ id: graph.idOf(element), name: element.name });
+  const [roles, selected] = [concatenated(graph.roles, graph.guestRoles), showable(input.selectedElement, input)];
+  return {
+    shown: shown && graph.idOf(shown),
+    applications: cluster.applications.all.map(choiceOf),
+    roles: roles.filter((role) => roles.length <= maxChoices || role === shown || role === selected).map(choiceOf),
+  };
+}
+
+/** In a run, what is affected comes first, and the rest is folded. */
+async function wholeDesign(input: DependencyInput, layout: DependencyLayout): Promise<LayoutBlock> {
+  const { source, options, width } = input;
+  const small = smallDesignSections(input);
+  if (small && (await layout.areSimple(small))) return layout.sections(small);
+  if (!source.run || input.isComplete || options.isPicture === true) return layout.sections(designSections(input));
+  const affected = runSections(input);
+  const first = await layout.sections(affected);
+  if (first.height === 0) return layout.sections(designSections(input));
+  const toggle = { id: othersId, unfolded: input.unfolded.has(othersId) };
+  const line = cardBlock(
+    { id: othersId, kind: 'lane', name: 'Everything else', style: 'plain', bold: true, toggle },
+    width,
+  );
+  return stack(
+    [first, line, toggle.unfolded ? await layout.sections(designSections(input, affected)) : undefined],
+    gap,
+  );
 }
 
 /** Builds the Dependencies view. */
-export async function dependenciesView(input: ViewInput, engine: LayoutEngine): Promise<View> {
-  const graph = dependencyGraphOf(input.cluster, input.stateView);
-  const items = unitsAtStep(graph, input);
-  const roles = items.flatMap(({ unit, role }) => (role && !isGuestRole(unit) ? role : []));
+export async function dependenciesView(common: ViewInput, engine: LayoutEngine): Promise<View> {
+  const input = dependencyInputOf(common);
+  const { selectedElement, matches, options } = input;
   // A search looks everywhere.
-  const shown = input.matches.size > 0 ? undefined : unitOfElement(graph, input.options.show, input);
-  const ofRun = !shown && isStepping(input) ? scopeOfRun(graph, items, input) : undefined;
-  const scope = shown
-    ? scopeOfUnit(graph, shown, input)
-    : ofRun && !input.unfolded.has(othersId)
-      ? ofRun
-      : wholeScope(graph, roles.length, input);
-  const selected = selectionOf(graph, input);
-  const isVisible = selected && (scope.units?.has(selected.unit.id) !== false || scope.listed.includes(selected.unit));
-  const selection = isVisible === true && selected.id !== shown?.id ? selected : undefined;
-  const marked = selection && new Set([...selection.lost, ...selection.needed]);
-  const entries = mergeUnits(unitsIn(scope, items), graph, marked, input);
-  const applications = applicationList(
-    scope.listed.flatMap(({ element }) => (element.kind === 'application' ? element : [])),
-    marked,
-    input,
-  );
-
-  const layOut = async (foldsFrames: boolean) => {
-    const drawn = drawnOf(entries, graph, { ...scope, foldsFrames }, roles, input);
-    const emphasisOf = emphasisFor(selection, drawn, input);
-    const nodesOf = async ({ vertices }: Drawn): Promise<readonly GraphNode[]> => {
-      const [head, ...inner] = vertices;
-      if (head?.card?.style === 'frame') return [await frameNode(head, inner, emphasisOf, engine)];
-      return vertices.map((vertex) => cardNode(vertex, emphasisOf));
-    };
-    const upper = await Promise.all(drawn.filter((item) => !isAtBottom(item)).map(nodesOf));
-    const bottom = await Promise.all(drawn.filter(isAtBottom).map(nodesOf));
-    return {
-      drawn,
-      block: stack([applications, await graphBlock(upper.flat(), bottom.flat(), input.width, engine)], 12),
-    };
-  };
-  const first = await layOut(scope.foldsFrames === true);
-  const isTooHigh = scope === ofRun && first.block.height > (input.options.height ?? 0) + maxExcess;
-  const { drawn, block } = isTooHigh ? await layOut(true) : first;
-
-  const others = ofRun && othersLine(items, ofRun, input);
-  const signs = isStepping(input)
-    ? undefined
-    : legend(legendOf(drawn.flatMap(({ vertices }) => vertices)), input.width);
-  const canFold = selection !== undefined || applications !== undefined || block.height > maxHeightWithCluster;
+  const shown = matches.size > 0 ? undefined : showable(findElement(input, options.show), input);
+  const layout = new DependencyLayout(input, engine);
+  const pieces = await (shown ? layout.sections(aloneSections(shown, input)) : wholeDesign(input, layout));
+  const needs = selectedElement ? directNeedsOf(selectedElement, input) : [];
   return {
-    block: stack(
-      scope.units ? [block, others, signs] : [others, block, signs, clusterSection(canFold, input)],
-      ofRun ? 8 : 14,
-    ),
-    sentence: selection
-      ? describeSelection(selection, graph, roles.length, input)
-      : shown
-        ? describeNeeds(shown, graph, input)
-        : summarize(drawn, roles),
-    dependents: selection && listDependents(selection, input),
-    show: showChoices(graph, items, shown, input),
+    block: stack([pieces, await layout.base(), input.source.run ? undefined : layout.legend()], pieceGap),
+    sentence: sentenceOf(selectedElement ?? shown, input),
+    needs: needs.length > 0 ? describeNeeds(needs, maxDescribed) : undefined,
+    show: showChoices(shown, input),
   };
 }

@@ -1,274 +1,320 @@
 /**
- * The dependencies of a design, without states. A unit is an application, a role, a cluster of virtual machines, a server,
- * a disk, a storage or a network.
- * The resources inside a role are left to `dependency-vertices.ts`, so that thousands of roles stay cheap.
+ * What each element of a design needs, without states. Nodes, sites and cabling are left to the other views.
+ * The resources of a role are only looked at when they are drawn, so that thousands of roles stay cheap.
  */
 
-import { machineOfWorkload, needOfApplication, type Member } from '../../model/applications';
+import { machineOfWorkload } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import {
-  isConfiguration,
   isDiskResource,
   isVirtualMachine,
   type Application,
   type Disk,
   type Group,
-  type Network,
+  type GuestCluster,
   type Resource,
-  type Server,
-  type Storage,
   type VirtualMachine,
 } from '../../model/elements';
-import { findGroup, membersOf } from '../../model/guest-clusters';
-import { elementsIn, needsOf, type NeededElement } from '../../model/needs/needs';
-import { providersOfPath } from '../../model/needs/storage';
-import { storagesOf } from '../../model/replicas';
+import { findGroup, guestOf, membersOf } from '../../model/guest-clusters';
+import { elementsIn, needsOf, type Need } from '../../model/needs/needs';
+import { enforcedDependencyOf } from '../../model/needs/shared-volumes';
+import { providersOf, providersOfPath, wholeStoragesOf } from '../../model/needs/storage';
 import { majorityOf } from '../../model/quorum';
-import type { Dependency } from '../../model/values';
-import { ofEach, present } from '../../util/arrays';
-import { frameOrCardId, isOneCard } from '../anchors';
-import { locationsOfMachine, type PathRoot } from '../files';
-import { ids, machineId, machineClusterId, machineClustersOf, type MachineCluster } from '../ids';
+import { storagesOf } from '../../model/replicas';
+import { dependencyKeys, type Dependency, type Ref } from '../../model/values';
+import { networksBySwitch, ofClients } from '../../model/virtual-switches';
+import { append, concatenated, distinct, ofEach, present, unique } from '../../util/arrays';
+import { memoize } from '../../util/memoize';
+import { isOneCard } from '../anchors';
+import { locationsOfMachine } from '../files';
+import { ids, resourceId, soleMachineOf } from '../ids';
+import type { Card } from '../layout/card';
 import type { StateView } from '../state-view';
-import { deviceNeedsOf, type DeviceNeed } from './dependency-ties';
+import {
+  describeNeeds,
+  isResource,
+  isUnmet,
+  leavesOf,
+  needForSome,
+  type DependencyElement,
+  type DependencyNeed,
+  type Undeclared,
+} from './dependency-needs';
+import { deviceNeedsOf } from './dependency-ties';
 import { roleElementsOf } from './roles';
 
-/** An element that roles share. A root is a drive, share or volume that is on no declared disk. */
-type Shared = Disk | Storage | Network | DeviceNeed | (PathRoot & { readonly kind: 'root' });
-
-export type UnitElement = Application | Server | Group | VirtualMachine | MachineCluster | Shared;
-
-export interface DependencyUnit {
-  readonly id: string;
-  readonly element: UnitElement;
-  /** Whether it is drawn as a frame around its resources. */
-  readonly isFrame: boolean;
-  /** Ids of the other units that it refers to. */
-  readonly needs: readonly string[];
-  /** How many of them are enough; undefined: all. */
-  readonly enough: number | undefined;
-  /** Whether an OR inside it may let it do without some of them. */
-  readonly hasAlternatives: boolean;
-}
-
-export interface DependencyGraph {
-  /** By id: the roles in the order of the file, then everything else. */
-  readonly units: ReadonlyMap<string, DependencyUnit>;
-  readonly applications: readonly DependencyUnit[];
-  /** The units that refer to each unit, by its id. */
-  readonly users: ReadonlyMap<string, readonly DependencyUnit[]>;
-}
-
-/** Returns the id of the card or frame of an element. */
-export function unitId(element: UnitElement): string {
-  switch (element.kind) {
-    case 'group':
-      return frameOrCardId(element);
-    case 'virtual_machine':
-      return machineId(element);
-    case 'guest_cluster':
-    case 'nlb_cluster':
-      return machineClusterId(element);
-    case 'root':
-      return `root:${element.name}`;
-    case 'device':
-      return `device:${element.name} ${element.where}`;
-    default:
-      return ids[element.kind](element.name);
-  }
-}
-
-export function isApplication({ element }: DependencyUnit): boolean {
-  return element.kind === 'application';
-}
-
-/** Returns the id of the card of a member, which can be inside a frame. */
-export function memberId(member: Member): string {
-  return member.kind === 'workload' ? ids.workload(member.name) : unitId(member);
-}
-
-/** Returns the element whose unit shows a member of an application. */
-export function holderOfMember(cluster: Cluster, member: Member): UnitElement | undefined {
-  const own = member.kind === 'workload' ? machineOfWorkload(cluster, member) : member;
-  return own?.kind === 'virtual_machine' ? (cluster.groups.get(own.group) ?? own) : own;
-}
+type Needs = readonly DependencyNeed[];
 
 /** Says which storage the nodes use for a disk: after a failover, that of its replica. */
 type Sources = Pick<StateView, 'sourceStorageOf'>;
 
-function storageOf(disk: Disk | undefined, sources: Sources): readonly Storage[] {
-  return present(disk && sources.sourceStorageOf(disk));
-}
+/** A role that is only a virtual machine is drawn as that machine. */
+export const elementOfRole = memoize((role: Group | VirtualMachine): Group | VirtualMachine =>
+  role.kind === 'group' && isOneCard(role) ? (soleMachineOf(role) ?? role) : role,
+);
 
-/** Returns the unit that shows an element; none for one that has no card, such as a server or node. */
-function unitsOf(cluster: Cluster, element: NeededElement): readonly UnitElement[] {
-  const { kind } = element;
-  if (kind === 'virtual_machine') return [cluster.groups.get(element.group) ?? element];
-  return kind === 'disk' || kind === 'storage' || kind === 'network' || kind === 'group' ? [element] : [];
-}
-
-/**
- * Returns the disks of a virtual machine if they are all its providers: none is a share or mounted in a folder. Its locations
- * are kept between edits, which saves resolving thousands of paths after each keystroke.
- */
-function plainDisksOf(cluster: Cluster, machine: VirtualMachine): readonly Disk[] | undefined {
-  const disks: Disk[] = [];
-  for (const location of locationsOfMachine(cluster, machine)) {
-    const disk = typeof location === 'string' ? cluster.disks.get(location) : undefined;
-    if (!disk || !(disk.values.shared_volume || disk.volumes.every(({ path }) => path?.text.length === 2)))
-      return undefined;
-    disks.push(disk);
-  }
-  return disks;
-}
-
-/** Returns the drives, shares and volumes of a virtual machine that lead to nothing with a card. */
-function rootsOf(cluster: Cluster, machine: VirtualMachine): readonly Shared[] {
-  return locationsOfMachine(cluster, machine).flatMap((location) =>
-    typeof location === 'string' ||
-    providersOfPath(cluster, location.name, machine.group).some((one) => unitsOf(cluster, one).length > 0)
-      ? []
-      : { ...location, kind: 'root' as const },
-  );
-}
-
-/** Dependencies are drawn as they are written, and the nodes on which a role can run are not drawn. */
-const notImplied = ['depends_on', 'possible_owners'];
-
-/** Returns the units that show the needs of a resource; of alternatives, the first. */
-function neededUnits(cluster: Cluster, resource: Resource): readonly UnitElement[] {
-  return ofEach(needsOf(cluster, resource, notImplied), (need) => {
-    const [first] = need.kind === 'some' ? elementsIn(need.of.slice(0, 1)) : [need];
-    return first ? unitsOf(cluster, first) : [];
+/** Returns the elements that stand for the needs of the model in this view. */
+export function drawnNeeds(needs: readonly Need[]): Needs {
+  return ofEach(needs, (need): Needs => {
+    switch (need.kind) {
+      case 'some':
+        return needForSome(
+          need.of.map((part) => drawnNeeds([part])),
+          need.enough,
+        );
+      case 'node':
+      case 'site':
+      case 'rack':
+      case 'switch':
+      case 'adapter':
+      case 'quorum':
+        return [];
+      default:
+        return [need.kind === 'group' ? elementOfRole(need) : need];
+    }
   });
 }
 
-/**
- * Returns what a resource needs although it declares no dependency on it. A disk in the same group is left out: it is a
- * resource, and dependencies on it are declared.
- */
-export function impliedNeedsOf(cluster: Cluster, resource: Resource, sources: Sources): readonly UnitElement[] {
-  if (isDiskResource(resource)) return storageOf(cluster.disks.get(resource.disk.key), sources);
-  // The virtual machine shows where its configuration is.
-  if (isConfiguration(resource)) return [];
-  const isOwn = (one: UnitElement): boolean =>
-    one === resource ||
-    (one.kind === 'group' && one.key === resource.group) ||
-    (one.kind === 'disk' && cluster.diskResources.get(one.key)?.group === resource.group);
-  if (!isVirtualMachine(resource)) return neededUnits(cluster, resource).filter((one) => !isOwn(one));
-  const disks = plainDisksOf(cluster, resource);
-  const needed = disks && !resource.values.virtual_switches ? [] : neededUnits(cluster, resource);
-  return [
-    ...(disks ?? needed).filter((one) => one.kind !== 'network' && !isOwn(one)),
-    ...rootsOf(cluster, resource),
-    ...deviceNeedsOf(cluster, resource),
-    ...new Set(needed.filter(({ kind }) => kind === 'network')),
-  ];
+function needsOfExpression(expression: Dependency | undefined, find: (ref: Ref) => Needs): Needs {
+  if (!expression) return [];
+  if (expression.kind === 'resource') return find(expression.ref);
+  const operands = expression.operands.map((operand) => needsOfExpression(operand, find));
+  return needForSome(operands, expression.kind === 'or' ? 1 : operands.length);
 }
 
-/** Returns the guest cluster of a group. */
-export function neededByGroup(cluster: Cluster, { guestCluster }: Group): readonly UnitElement[] {
-  return guestCluster === undefined ? [] : present(cluster.guestClusters.get(guestCluster));
+/** Whether a path on a disk needs no other disk or server: it is neither a share nor mounted in a folder. */
+function isPlain(disk: Disk | undefined): disk is Disk {
+  return disk !== undefined && (disk.values.shared_volume || disk.volumes.every(({ path }) => path?.text.length === 2));
 }
 
-/** Returns the roles that a unit starts after. It does not need them: it keeps running if they fail. */
-export function startsAfter(cluster: Cluster, { element }: DependencyUnit): readonly Group[] {
-  const names = element.kind === 'group' ? element.values.starts_after : undefined;
-  return names?.flatMap(({ key }) => findGroup(cluster, key) ?? []) ?? [];
-}
+/** The card of a role leaves out alternatives that lie behind more others than this. Its frame has them all. */
+const maxNestedGates = 3;
+/** Longer chains of shares are not followed, because they can be too long for recursion. */
+const maxChain = 50;
 
-/** Returns the role that serves the file share witness of a guest cluster, unless that is a member or a guest role. */
-function witnessRoleOf(cluster: Cluster, service: MachineCluster): UnitElement | undefined {
-  if (service.kind !== 'guest_cluster' || !service.quorum) return undefined;
-  const host = elementsIn(needsOf(cluster, service.quorum)).find(
-    ({ kind }) => kind === 'virtual_machine' || kind === 'group',
-  );
-  const isOwn =
-    host?.kind === 'group' ? host.guestCluster !== undefined : membersOf(cluster, service).some((one) => one === host);
-  return host && !isOwn ? unitsOf(cluster, host)[0] : undefined;
-}
+export class DependencyGraph {
+  /** The roles of the host cluster. */
+  readonly roles: readonly (Group | VirtualMachine)[];
+  readonly guestRoles: readonly (Group | VirtualMachine)[];
+  /** The roles that use each shared volume or share. */
+  readonly volumes = new Map<DependencyElement, DependencyElement[]>();
+  /** For each storage and network, the number of `roles` that have no alternative to it. */
+  readonly roleCounts = new Map<DependencyElement, number>();
+  /** The storages and networks that every role needs. */
+  readonly base: ReadonlySet<DependencyElement>;
+  readonly #needs = new Map<DependencyElement, Needs>();
+  readonly #essentials = new Map<DependencyElement, readonly DependencyElement[]>();
+  readonly #undeclared = new Map<string, Undeclared>();
+  readonly #networks = new Map<string, Needs>();
 
-function neededBy(cluster: Cluster, element: UnitElement, sources: Sources): readonly UnitElement[] {
-  switch (element.kind) {
-    case 'application':
-      return elementsIn([needOfApplication(cluster, element)]).flatMap(
-        (member) => holderOfMember(cluster, member) ?? [],
-      );
-    case 'group':
-      return [
-        ...neededByGroup(cluster, element),
-        ...ofEach(element.resources, (one) => impliedNeedsOf(cluster, one, sources)),
-      ];
-    case 'virtual_machine':
-      return impliedNeedsOf(cluster, element, sources);
-    case 'guest_cluster':
-    case 'nlb_cluster':
-      return [
-        ...elementsIn(needsOf(cluster, element)).flatMap((one) =>
-          one.kind === 'virtual_machine' ? unitsOf(cluster, one) : [],
-        ),
-        ...present(witnessRoleOf(cluster, element)),
-      ];
-    case 'disk':
-      return element.replica?.isAutomatic === true ? storagesOf(cluster, element) : storageOf(element, sources);
-    default:
-      return [];
+  constructor(
+    private readonly cluster: Cluster,
+    private readonly sources: Sources,
+  ) {
+    this.roles = roleElementsOf(cluster).map(elementOfRole);
+    this.guestRoles = cluster.guestClusters.all.flatMap(({ groups }) => groups).map(elementOfRole);
+    for (const disk of cluster.disks.all) if (disk.values.shared_volume) this.volumes.set(disk, []);
+    for (const role of concatenated(this.roles, this.guestRoles))
+      for (const need of this.needsOf(role))
+        if (need.kind === 'root' || (need.kind === 'disk' && (this.volumes.has(need) || !this.groupOf(need))))
+          append(this.volumes, need, role);
+    for (const role of this.roles)
+      for (const needed of this.#essentialsOf(role, 0))
+        this.roleCounts.set(needed, (this.roleCounts.get(needed) ?? 0) + 1);
+    const shared = [...cluster.storages.all, ...cluster.networks.all];
+    this.base = new Set(shared.filter((element) => this.roleCounts.get(element) === this.roles.length));
   }
-}
 
-/**
- * Returns how many of its `members` keep a cluster of virtual machines available; a witness that is not among them
- * counts as present. A disk with an automatic replica needs one of its two storages.
- */
-function enoughOf(cluster: Cluster, element: UnitElement, members: number): number | undefined {
-  if (element.kind === 'disk') return members > 1 ? 1 : undefined;
-  if (element.kind === 'nlb_cluster') return Math.min(members, element.values.minimum);
-  if (element.kind !== 'guest_cluster') return undefined;
-  const witness = element.quorum?.values.witness && !witnessRoleOf(cluster, element) ? 1 : 0;
-  return Math.min(members, majorityOf(members + witness) - witness);
-}
+  idOf(element: DependencyElement): string {
+    if ('card' in element) return element.card.id;
+    if (isResource(element)) return resourceId(element);
+    const resource = element.kind === 'disk' ? this.cluster.diskResources.get(element.key) : undefined;
+    return resource ? resourceId(resource) : `${element.kind}:${element.name}`;
+  }
 
-function hasOr(dependency: Dependency | undefined): boolean {
-  if (dependency === undefined || dependency.kind === 'resource') return false;
-  return dependency.kind === 'or' || dependency.operands.some(hasOr);
-}
+  /** Returns the group that is or contains an element. */
+  groupOf(element: DependencyElement): Group | undefined {
+    const { cluster } = this;
+    if (element.kind === 'group') return element;
+    if (element.kind === 'disk') return findGroup(cluster, cluster.diskResources.get(element.key)?.group);
+    if (element.kind === 'workload') return findGroup(cluster, machineOfWorkload(cluster, element)?.group);
+    return isResource(element) ? findGroup(cluster, element.group) : undefined;
+  }
 
-function buildGraph(cluster: Cluster, sources: Sources): DependencyGraph {
-  const units = new Map<string, DependencyUnit>();
-  const users = new Map<string, DependencyUnit[]>();
-  const elements = new Map<UnitElement, string>();
-  const add = (element: UnitElement): string => {
-    const id = elements.get(element) ?? unitId(element);
-    elements.set(element, id);
-    return id;
-  };
-  const guestRoles = cluster.guestClusters.all.flatMap(({ groups }) => groups);
-  const sharedVolumes = cluster.disks.all.filter(({ values }) => values.shared_volume);
-  for (const some of [
-    roleElementsOf(cluster),
-    guestRoles,
-    machineClustersOf(cluster),
-    sharedVolumes,
-    cluster.applications.all,
-  ])
-    some.forEach(add);
-  // The loop also visits the elements that it adds to the map.
-  for (const [element, id] of elements) {
-    if (units.has(id)) continue;
-    const all = neededBy(cluster, element, sources).map(add);
-    const needs = all.length > 1 ? [...new Set(all)] : all;
-    const isFrame = element.kind === 'group' && !isOneCard(element);
-    const hasAlternatives = isFrame && element.resources.some(({ values }) => hasOr(values.depends_on));
-    const unit = { id, element, isFrame, needs, enough: enoughOf(cluster, element, needs.length), hasAlternatives };
-    units.set(id, unit);
-    for (const need of needs) {
-      const known = users.get(need);
-      if (known) known.push(unit);
-      else users.set(need, [unit]);
+  /** Returns what the card of an element needs outside a frame: for a role, the disks and networks behind its resources. */
+  needsOf(element: DependencyElement): Needs {
+    const needs = this.#needs.get(element) ?? this.#findNeeds(element);
+    this.#needs.set(element, needs);
+    return needs;
+  }
+
+  /** Returns the dependencies of a resource as they are written. */
+  statedNeedsOf(resource: Resource): Needs {
+    const { cluster } = this;
+    return needsOfExpression(enforcedDependencyOf(cluster, resource), (ref) => {
+      const provider = cluster.resources.get(ref.key);
+      if (provider?.group === resource.group) return [provider];
+      const isDeclared = (provider ?? cluster.disks.get(ref.key)) !== undefined;
+      return [this.#absent(ref, resource.group, isDeclared ? 'not in this role' : 'not declared')];
+    });
+  }
+
+  /** Returns what a resource needs in its frame. A disk of the role is left out if the dependencies already lead to it. */
+  needsInFrame(resource: Resource): Needs {
+    const implied = this.#impliedNeedsOf(resource).flatMap((need): Needs => {
+      const own = need.kind === 'disk' ? this.cluster.diskResources.get(need.key) : undefined;
+      if (need.kind !== 'disk' || own?.group !== resource.group) return [need];
+      return own === resource ? this.needsOf(need) : this.#withDependencies([resource]).has(own) ? [] : [own];
+    });
+    return distinct([...this.statedNeedsOf(resource), ...implied]);
+  }
+
+  #findNeeds(element: DependencyElement): Needs {
+    const { cluster } = this;
+    if ('card' in element) return element.needs;
+    switch (element.kind) {
+      case 'application':
+        return this.#membersOf(element);
+      case 'guest_cluster':
+        return [...this.#votesOf(element), ...wholeStoragesOf(cluster, element)];
+      case 'disk':
+        return element.replica?.isAutomatic === true
+          ? needForSome(storagesOf(cluster, element).map((storage) => [storage]))
+          : present(this.sources.sourceStorageOf(element));
+      case 'network':
+      case 'server':
+        return [];
+      case 'nlb_cluster':
+      case 'storage':
+      case 'workload':
+        return drawnNeeds(needsOf(cluster, element));
+      case 'group': {
+        const providers = new Set(element.resources.flatMap(({ values }) => dependencyKeys(values.depends_on)));
+        const top = element.resources.filter(({ key }) => !providers.has(key));
+        return [
+          ...present(guestOf(cluster, element)),
+          ...this.#needsBehind(top.length > 0 ? top : element.resources, 0),
+        ];
+      }
+      default: {
+        const group = this.groupOf(element);
+        const own =
+          group && elementOfRole(group) === group ? this.#needsBehind([element], 0) : this.#impliedNeedsOf(element);
+        return concatenated(present(guestOf(cluster, group)), own);
+      }
     }
   }
-  const applications = new Set(cluster.applications.all.flatMap((element) => units.get(unitId(element)) ?? []));
-  return { units, users, applications: [...applications] };
+
+  /** Adds to some needs the dependencies of their resources, down to the first gates. */
+  #withDependencies(needs: Needs): ReadonlySet<DependencyNeed> {
+    const all = new Set(needs);
+    // The loop also visits what it adds.
+    for (const need of all) if (isResource(need)) for (const next of this.statedNeedsOf(need)) all.add(next);
+    return all;
+  }
+
+  /** Replaces resources by what they and their dependencies need besides each other. */
+  #needsBehind(needs: Needs, depth: number): Needs {
+    const all = [...this.#withDependencies(needs)].flatMap((need): Needs => {
+      if (need.kind !== 'some') return isResource(need) ? this.#impliedNeedsOf(need) : [need];
+      if (depth === maxNestedGates) return [];
+      return needForSome(
+        need.of.map((part) => this.#needsBehind([part], depth + 1)),
+        need.enough,
+      );
+    });
+    const gates = unique(
+      all.filter(({ kind }) => kind === 'some'),
+      (gate) => describeNeeds([gate], Infinity),
+    );
+    return [...distinct(all.filter(({ kind }) => kind !== 'some')), ...gates];
+  }
+
+  /** Returns what a resource needs for its files, addresses and devices. */
+  #impliedNeedsOf(resource: Resource): Needs {
+    const { cluster } = this;
+    if (isDiskResource(resource)) return present(cluster.disks.get(resource.disk.key));
+    if (!isVirtualMachine(resource)) return drawnNeeds(needsOf(cluster, resource, ['depends_on', 'possible_owners']));
+    const switches = resource.values.virtual_switches?.join('\n') ?? '';
+    const networks =
+      this.#networks.get(switches) ??
+      distinct(ofClients(networksBySwitch(cluster, resource)).flatMap((some) => needForSome(some.map((one) => [one]))));
+    this.#networks.set(switches, networks);
+    const devices = deviceNeedsOf(cluster, resource).map(({ name, where }) =>
+      this.#intern('device', { id: `device:${name} ${where}`, kind: 'device', name, detail: where }),
+    );
+    return concatenated(this.#volumesOf(resource), devices, networks);
+  }
+
+  /** The locations of a machine are kept between edits, which saves resolving thousands of paths after each keystroke. */
+  #volumesOf(machine: VirtualMachine): Needs {
+    const { cluster } = this;
+    const locations = locationsOfMachine(cluster, machine);
+    const disks = locations.map((location) => (typeof location === 'string' ? cluster.disks.get(location) : undefined));
+    if (disks.length > 0 && disks.every(isPlain)) return disks;
+    const roots = locations
+      .filter((location) => typeof location !== 'string')
+      .map((root) => {
+        const hosts = drawnNeeds(providersOfPath(cluster, root.name, machine.group));
+        return this.#intern('root', { ...root, id: `root:${root.name}`, kind: 'volume' }, hosts);
+      });
+    const isBehindRoot = (need: DependencyNeed): boolean =>
+      !disks.some((disk) => disk === need) && roots.some(({ needs }) => needs.includes(need));
+    return [...drawnNeeds(providersOf(cluster, machine)).filter((need) => !isBehindRoot(need)), ...roots];
+  }
+
+  #membersOf(application: Application): Needs {
+    const members = new Map(elementsIn(needsOf(this.cluster, application)).map((member) => [member.key, member]));
+    return needsOfExpression(application.values.needs, (ref) => {
+      const member = members.get(ref.key);
+      return member ? drawnNeeds([member]) : [this.#absent(ref, application.key, 'not declared')];
+    });
+  }
+
+  /** A guest cluster needs a majority. Its witness counts as present, unless another role of the host cluster serves it. */
+  #votesOf(guest: GuestCluster): Needs {
+    const members = membersOf(this.cluster, guest);
+    const hosts = elementsIn(guest.quorum ? needsOf(this.cluster, guest.quorum) : []).filter((host) =>
+      host.kind === 'group'
+        ? host.guestCluster === undefined
+        : host.kind === 'virtual_machine' && !members.includes(host),
+    );
+    const voters = drawnNeeds([...members, ...hosts.slice(0, 1)]);
+    const witness = guest.quorum?.values.witness && hosts.length === 0 ? 1 : 0;
+    return needForSome(
+      voters.map((voter) => [voter]),
+      majorityOf(voters.length + witness) - witness,
+    );
+  }
+
+  /** Returns the storages and networks that an element cannot do without, itself included. */
+  #essentialsOf(element: DependencyElement, depth: number): readonly DependencyElement[] {
+    const known = this.#essentials.get(element);
+    if (known || depth > maxChain) return known ?? [];
+    // This ends a cycle.
+    this.#essentials.set(element, []);
+    const below = (next: DependencyElement) => this.#essentialsOf(next, depth + 1);
+    const needed = ofEach(this.needsOf(element), (need) =>
+      need.kind === 'some'
+        ? ofEach(leavesOf(need.of), below).filter((one) => isUnmet(need, (leaf) => below(leaf).includes(one)))
+        : below(need),
+    );
+    const all = distinct(element.kind === 'storage' || element.kind === 'network' ? [element, ...needed] : needed);
+    this.#essentials.set(element, all);
+    return all;
+  }
+
+  #absent({ name }: Ref, scope: string, detail: string): Undeclared {
+    const id = `${ids.absent(name)}/${scope}`;
+    return this.#intern('absent', { id, kind: 'resource', name, detail, detailColor: 'failed', style: 'ghost' });
+  }
+
+  #intern(kind: Undeclared['kind'], card: Card, needs: Needs = []): Undeclared {
+    const key = card.id.toLowerCase();
+    const element = this.#undeclared.get(key) ?? { kind, name: card.name, card, needs };
+    this.#undeclared.set(key, element);
+    return element;
+  }
 }
 
 const graphs = new WeakMap<Cluster, { readonly key: string; readonly graph: DependencyGraph }>();
@@ -278,7 +324,7 @@ export function dependencyGraphOf(cluster: Cluster, sources: Sources): Dependenc
   const replicated = cluster.disks.all.filter(({ replica }) => replica);
   const key = replicated.map((disk) => sources.sourceStorageOf(disk)?.key).join('\n');
   const known = graphs.get(cluster);
-  const graph = known?.key === key ? known.graph : buildGraph(cluster, sources);
+  const graph = known?.key === key ? known.graph : new DependencyGraph(cluster, sources);
   graphs.set(cluster, { key, graph });
   return graph;
 }

@@ -7,8 +7,7 @@ import { distinct } from '../../util/arrays';
 import { formatSome } from '../../util/text';
 
 /** The certificates of a TPM, or a kind of device, with the nodes on which a virtual machine can use them. */
-export interface DeviceNeed {
-  readonly kind: 'device';
+interface DeviceNeed {
   readonly name: string;
   readonly where: string;
 }
@@ -27,11 +26,7 @@ export function deviceNeedsOf(cluster: Cluster, machine: VirtualMachine): readon
     if (names.length === 0) return `not on ${stays && home ? home.name : 'any node'}`;
     return stays ? onlyAtHome : `${names.length === 1 ? 'only on' : 'on'} ${formatSome(names)}`;
   };
-  const devices = distinct(devicesOf([machine])).map((name): DeviceNeed => ({
-    kind: 'device',
-    name,
-    where: whereIs(name),
-  }));
+  const devices = distinct(devicesOf([machine])).map((name): DeviceNeed => ({ name, where: whereIs(name) }));
   if (machine.values.virtual_tpm !== 'local') return devices;
-  return [{ kind: 'device', name: 'TPM certificates', where: onlyAtHome }, ...devices];
+  return [{ name: 'TPM certificates', where: onlyAtHome }, ...devices];
 }

@@ -11,7 +11,7 @@ import { observedState } from '../../run/observed';
 import { shownNodeState, type NodeStop } from '../../run/node-stops';
 import type { ClusterState } from '../../run/state';
 import type { Subject, SubjectKind } from '../../run/trace';
-import { anchorsOf, findingCounts, frameOrCardId, isOneCard } from '../anchors';
+import { anchorsOf, findingCounts, isOneCard } from '../anchors';
 import type { Diagram, DiagramOptions, FindingCount } from '../diagram';
 import { parseId, resourceId, roleId } from '../ids';
 import type { LayoutBlock } from '../layout/blocks';
@@ -99,8 +99,7 @@ export interface ViewInput {
 }
 
 /** A view that is ready to be placed. */
-export interface View
-  extends Pick<Diagram, 'sentence'>, Partial<Pick<Diagram, 'dependents' | 'show' | 'needs' | 'headerHeight'>> {
+export interface View extends Pick<Diagram, 'sentence'>, Partial<Pick<Diagram, 'show' | 'needs' | 'headerHeight'>> {
   readonly block: LayoutBlock;
 }
 
@@ -144,13 +143,14 @@ export function groupOfElement(cluster: Cluster, id: string): Group | undefined 
 }
 
 /** Returns the id under which a view shows an element that may have been selected in another view. */
-function shownId(cluster: Cluster, view: DiagramOptions['view'], id: string): string {
+function shownId(cluster: Cluster, { view, show }: DiagramOptions, id: string): string {
   const { kind, key } = parseId(id);
   const group = groupOfElement(cluster, id);
   if (view !== 'dependencies') return group ? roleId(group) : id;
   const diskResource = kind === 'disk' ? cluster.diskResources.get(key) : undefined;
   if (diskResource) return resourceId(diskResource);
-  return group && kind !== 'workload' && isOneCard(group) ? roleId(group) : id;
+  const hasOwnCard = kind === 'workload' || (kind === 'resource' && groupOfElement(cluster, show ?? '') === group);
+  return group && !hasOwnCard && isOneCard(group) ? roleId(group) : id;
 }
 
 function matchesOf(cluster: Cluster, { view, search = '' }: DiagramOptions): ReadonlySet<string> {
@@ -207,13 +207,9 @@ function failedDisksOf(
 export function viewInputOf(source: DiagramSource, options: DiagramOptions): ViewInput {
   const { cluster, state, deviations, run, findings = [] } = source;
   const { view } = options;
-  const selected = options.selected === undefined ? undefined : shownId(cluster, view, options.selected);
+  const selected = options.selected === undefined ? undefined : shownId(cluster, options, options.selected);
   const matches = matchesOf(cluster, options);
   const pinned = new Set([...(selected === undefined ? [] : [selected]), ...[...matches].slice(0, maxPinned)]);
-  for (const id of view === 'dependencies' ? [...pinned] : []) {
-    const group = groupOfElement(cluster, id);
-    if (group) pinned.add(frameOrCardId(group));
-  }
   const cut = disconnections(run?.actions ?? []);
   const stateView = stateViewOf(cluster, state, deviations);
   const paths: Pick<ViewInput, 'connectivity' | 'nodeState' | 'isDisconnected'> = {

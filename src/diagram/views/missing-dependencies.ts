@@ -5,10 +5,9 @@ import { spanTouches } from '../../language/span';
 import type { Cluster } from '../../model/cluster';
 import { isDiskResource, isVirtualMachine, type Group, type Resource } from '../../model/elements';
 import { resolvePath } from '../../model/paths';
-import type { Dependency } from '../../model/values';
+import { dependencyKeys } from '../../model/values';
 import { groupBy } from '../../util/arrays';
 import { machineFilesOf } from '../files';
-import { resourceId } from '../ids';
 
 /** Codes of the rules that report a missing dependency between resources. */
 const rules: ReadonlySet<string> = new Set([
@@ -16,11 +15,6 @@ const rules: ReadonlySet<string> = new Set([
   'vm/configuration-dependency-missing',
   'configuration/storage-dependency-missing',
 ]);
-
-function leaves(dependency: Dependency | undefined): readonly string[] {
-  if (!dependency) return [];
-  return dependency.kind === 'resource' ? [dependency.ref.key] : dependency.operands.flatMap(leaves);
-}
 
 /** Returns the keys of the disks with files of the resource. */
 function disksNeeded(resource: Resource, cluster: Cluster): ReadonlySet<string> {
@@ -42,7 +36,7 @@ function disksNeeded(resource: Resource, cluster: Cluster): ReadonlySet<string> 
 
 /** Returns the resources that should be in `depends_on` of the finding's resource, but are not. */
 function providersMissing(code: string, resource: Resource, group: Group, cluster: Cluster): readonly Resource[] {
-  const named = new Set(leaves(resource.values.depends_on));
+  const named = new Set(dependencyKeys(resource.values.depends_on));
   if (code === 'vm/configuration-dependency-missing') {
     const key = isVirtualMachine(resource) ? resource.values.configuration?.key : undefined;
     return group.resources.filter((other) => other.key === key && !named.has(other.key));
@@ -53,10 +47,10 @@ function providersMissing(code: string, resource: Resource, group: Group, cluste
   );
 }
 
-/** A dependency between two resources, by their ids. */
+/** A dependency between two resources. */
 interface MissingDependency {
-  readonly from: string;
-  readonly to: string;
+  readonly from: Resource;
+  readonly to: Resource;
 }
 
 /** Returns a function that lists the dependencies that the findings report as missing in a group. */
@@ -72,7 +66,6 @@ export function missingDependencies(
     (reported.get(group.declaration) ?? []).flatMap(({ code, place }) => {
       const resource = group.resources.find(({ block }) => spanTouches(block.span, place.span.start));
       if (!resource) return [];
-      const from = resourceId(resource);
-      return providersMissing(code, resource, group, cluster).map((provider) => ({ from, to: resourceId(provider) }));
+      return providersMissing(code, resource, group, cluster).map((to) => ({ from: resource, to }));
     });
 }

@@ -1,10 +1,10 @@
 /** Runs elkjs on its own thread, so that a large layout does not delay other requests. */
 
 import { Worker } from 'node:worker_threads';
-import { cachedLayout, type LayoutEngine, type LayoutGraph, type LayerPosition } from '../../diagram/layout/engine';
+import { cachedLayout, type LayoutEngine, type LayoutGraph, type GraphLayout } from '../../diagram/layout/engine';
 
 interface Waiting {
-  readonly resolve: (positions: readonly LayerPosition[]) => void;
+  readonly resolve: (layout: GraphLayout) => void;
   readonly reject: (error: Error) => void;
 }
 
@@ -22,7 +22,7 @@ export function threadLayout(script: string): LayoutEngine {
   const receive = (response: LayoutResponse): void => {
     const request = waiting.get(response.id);
     waiting.delete(response.id);
-    if ('positions' in response) request?.resolve(response.positions);
+    if ('layout' in response) request?.resolve(response.layout);
     else request?.reject(new Error(response.problem));
   };
   const start = (): Worker => {
@@ -57,5 +57,4 @@ export interface LayoutRequest {
   readonly graph: LayoutGraph;
 }
 export type LayoutResponse =
-  | { readonly id: number; readonly positions: readonly LayerPosition[] }
-  | { readonly id: number; readonly problem: string };
+  { readonly id: number; readonly layout: GraphLayout } | { readonly id: number; readonly problem: string };

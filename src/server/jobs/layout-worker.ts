@@ -8,7 +8,7 @@ const engine = elkEngine();
 
 async function answer({ id, graph }: LayoutRequest): Promise<LayoutResponse> {
   try {
-    return { id, positions: await engine.layout(graph) };
+    return { id, layout: await engine.layout(graph) };
   } catch (error) {
     return { id, problem: error instanceof Error ? error.message : String(error) };
   }

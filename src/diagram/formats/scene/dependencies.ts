@@ -6,8 +6,7 @@ import type { Group, Resource, VirtualMachine } from '../../../model/elements';
 import type { Need } from '../../../model/needs/needs';
 import { enforcedDependencyOf } from '../../../model/needs/shared-volumes';
 import type { Dependency } from '../../../model/values';
-import { ids, resourceId } from '../../ids';
-import { memberId } from '../../views/dependency-graph';
+import { ids, memberId, resourceId } from '../../ids';
 import { missingDependencies } from '../../views/missing-dependencies';
 import { joinDetails, kindNames, resourceKinds, formatDuration, formatBytes, resourceTypeName } from '../../labels';
 import { unownedContainers, type SceneGraph, type SceneEdge, type SceneInput, type SceneNode } from './scene';
@@ -124,7 +123,7 @@ function addApplications(cluster: Cluster, nodes: SceneNode[], edges: SceneEdge[
   const plain = { parent: undefined, state: undefined } as const;
   const add = (need: Need<Member>, gate: string): string => {
     if (need.kind !== 'some') {
-      const id = need.kind === 'group' ? ids.group(need.name) : memberId(need);
+      const id = memberId(need);
       nodes.push({ id, kind: need.kind, label: need.name, detail: kindNames[need.kind], ...plain });
       return id;
     }
@@ -167,7 +166,8 @@ export function dependenciesScene(input: SceneInput): SceneGraph {
     });
     for (const resource of group.resources) nodes.push(resourceNode(resource, id, input));
     for (const resource of group.resources) expressionOf(cluster, resource, id, nodes, edges);
-    for (const { from, to } of missing(group)) {
+    for (const dependency of missing(group)) {
+      const [from, to] = [resourceId(dependency.from), resourceId(dependency.to)];
       edges.push({ id: `missing:${from}>${to}`, from, to, kind: 'depends_on', missing: true });
     }
   }

@@ -1,0 +1,118 @@
+/** Lays out a graph of boxes for a width. A layer never wraps, because siblings would then look like a chain. */
+
+import { cardBlock, type LayoutBlock, type Line, type Point } from './blocks';
+import { naturalWidth, type Card } from './card';
+import { layerGap, type GraphLayout, type LayoutEngine, type LayoutGraph } from './engine';
+import { boxBlock, widthOfBox, type CardBox } from './tagged-card';
+
+/** An arrow between two nodes, by their indexes. */
+export interface GraphArrow extends Pick<Line, 'style' | 'emphasis'> {
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface BoxGraph {
+  /** A plain card is a gate. */
+  readonly nodes: readonly (CardBox | Card)[];
+  readonly arrows: readonly GraphArrow[];
+}
+
+/** Texts wrap in a box that would be wider than `maxBoxWidth` px. */
+interface Arrangement {
+  readonly direction: LayoutGraph['direction'];
+  readonly maxBoxWidth: number;
+}
+
+/** From the best to the worst. */
+const arrangements: readonly [Arrangement, ...Arrangement[]] = [
+  { direction: 'DOWN', maxBoxWidth: 248 },
+  { direction: 'RIGHT', maxBoxWidth: 248 },
+  { direction: 'DOWN', maxBoxWidth: 176 },
+  { direction: 'DOWN', maxBoxWidth: 136 },
+  { direction: 'RIGHT', maxBoxWidth: 136 },
+];
+
+/** One box, or one above another, needs no layout engine. */
+function trivialLayout({ boxes: [upper, lower, third], arrows }: LayoutGraph): GraphLayout | undefined {
+  const [width = 0, height = 0] = upper ?? [];
+  if (!lower) return arrows.length === 0 ? { width, height, corners: [{ x: 0, y: 0 }], routes: [] } : undefined;
+  if (third || arrows.join() !== '0,1') return undefined;
+  const [x, y] = [Math.max(width, lower[0]) / 2, height + layerGap];
+  const corners = [
+    { x: x - width / 2, y: 0 },
+    { x: x - lower[0] / 2, y },
+  ];
+  return {
+    width: 2 * x,
+    height: y + lower[1],
+    corners,
+    routes: [
+      [
+        { x, y: height },
+        { x, y },
+      ],
+    ],
+  };
+}
+
+async function arrange({ nodes, arrows }: BoxGraph, { direction, maxBoxWidth }: Arrangement, engine: LayoutEngine) {
+  const blocks = nodes.map((node, index) => {
+    if (!('rows' in node)) return cardBlock(node, Math.max(36, naturalWidth(node)));
+    // A line at the side of a box would seem to belong to one row.
+    const hasSideLine = direction === 'RIGHT' && arrows.some(({ from, to }) => from === index || to === index);
+    const box = hasSideLine && node.rows.length > 1 ? { ...node, heading: node.heading ?? 'All of these' } : node;
+    return boxBlock(box, widthOfBox(box, maxBoxWidth));
+  });
+  const graph: LayoutGraph = {
+    direction,
+    boxes: blocks.map(({ width, height }) => [width, height]),
+    arrows: arrows.map(({ from, to }) => [from, to]),
+  };
+  const layout = trivialLayout(graph) ?? (await engine.layout(graph));
+  const inReadingOrder = layout.corners
+    .map((corner, index) => ({ ...corner, block: blocks[index] }))
+    .sort((one, other) =>
+      direction === 'DOWN' ? one.y - other.y || one.x - other.x : one.x - other.x || one.y - other.y,
+    );
+  const place: LayoutBlock['place'] = (canvas, left, top) => {
+    for (const { x, y, block } of inReadingOrder) block?.place(canvas, left + x, top + y);
+    for (const [index, { style, emphasis }] of arrows.entries()) {
+      const points = layout.routes[index]?.map(({ x, y }) => ({ x: left + x, y: top + y })) ?? [];
+      canvas.lines.push({ points, style, emphasis, end: 'arrow' });
+    }
+  };
+  return { ...layout, place };
+}
+
+/** Returns the first arrangement that fits into `width` px, or else the narrowest. */
+export async function graphBlock(graph: BoxGraph, width: number, engine: LayoutEngine): Promise<LayoutBlock> {
+  const [first, ...others] = arrangements;
+  let best = await arrange(graph, first, engine);
+  for (const arrangement of others) {
+    if (best.width <= width) break;
+    const next = await arrange(graph, arrangement, engine);
+    if (next.width < best.width) best = next;
+  }
+  return best;
+}
+
+function countCrossings(routes: readonly (readonly Point[])[]): number {
+  const stretches = routes.flatMap((points) => points.slice(1).map((to, index) => ({ from: points[index] ?? to, to })));
+  const isBetween = (value: number, one: number, other: number): boolean => (value - one) * (value - other) < 0;
+  const crossings = new Set<string>();
+  for (const across of stretches)
+    for (const down of stretches)
+      if (isBetween(down.to.x, across.from.x, across.to.x) && isBetween(across.to.y, down.from.y, down.to.y))
+        crossings.add(`${down.to.x} ${across.to.y}`);
+  return crossings.size;
+}
+
+/** Returns the best arrangement; undefined if it is too wide, or has more than one crossing. */
+export async function simpleGraphBlock(
+  graph: BoxGraph,
+  width: number,
+  engine: LayoutEngine,
+): Promise<LayoutBlock | undefined> {
+  const block = await arrange(graph, arrangements[0], engine);
+  return block.width <= width && countCrossings(block.routes) <= 1 ? block : undefined;
+}

@@ -1,0 +1,77 @@
+/** The elements that the Dependencies view does not fold away: those that are selected, found, or affected by a run. */
+
+import { isVirtualMachine } from '../../model/elements';
+import { findGroup } from '../../model/guest-clusters';
+import { collectionOfKind } from '../../model/kinds';
+import { parseId } from '../ids';
+import { dependencyGraphOf, elementOfRole, type DependencyGraph } from './dependency-graph';
+import { isResource, type DependencyElement } from './dependency-needs';
+import type { DiagramRun, ViewInput } from './input';
+
+/** The input of the Dependencies view. */
+export interface DependencyInput extends ViewInput {
+  readonly graph: DependencyGraph;
+  readonly selectedElement: DependencyElement | undefined;
+  /** The selected element, and the first matches of the search. */
+  readonly pinnedElements: ReadonlySet<DependencyElement>;
+  /** Whether nothing is folded. */
+  readonly isComplete: boolean;
+  /** Whether a run changes an element at any time. It is the same at every step, so that cards keep their places. */
+  readonly isAffected: (element: DependencyElement) => boolean;
+}
+
+/** A picture of more roles gives counts. */
+const maxRolesInPicture = 100;
+
+/** Returns the element with an id; undefined if this view has no card for it. */
+export function findElement({ cluster }: ViewInput, id = ''): DependencyElement | undefined {
+  const { kind, key } = parseId(id);
+  switch (kind) {
+    case 'group': {
+      const group = findGroup(cluster, key);
+      return group && elementOfRole(group);
+    }
+    case 'application':
+    case 'disk':
+    case 'guest_cluster':
+    case 'network':
+    case 'nlb_cluster':
+    case 'resource':
+    case 'server':
+    case 'storage':
+    case 'virtual_machine':
+    case 'workload':
+      return collectionOfKind(cluster, kind).get(key);
+    default:
+      return undefined;
+  }
+}
+
+function changes(run: DiagramRun, element: DependencyElement): boolean {
+  if ('card' in element) return false;
+  if (run.changing.has(element.key)) return true;
+  if (element.kind === 'group') return run.hasOutage(element) || element.resources.some((one) => changes(run, one));
+  if (!isResource(element)) return run.hasOutage(element);
+  if (!isVirtualMachine(element)) return false;
+  return (
+    run.changing.has(element.group) || run.hasOutage(element) || element.workloads.some((one) => changes(run, one))
+  );
+}
+
+export function dependencyInputOf(input: ViewInput): DependencyInput {
+  const {
+    cluster,
+    stateView,
+    options,
+    source: { run },
+  } = input;
+  const graph = dependencyGraphOf(cluster, stateView);
+  return {
+    ...input,
+    graph,
+    selectedElement: findElement(input, input.selected),
+    pinnedElements: new Set([...input.pinned].flatMap((id) => findElement(input, id) ?? [])),
+    isComplete: options.unmerged === true || (options.isPicture === true && graph.roles.length <= maxRolesInPicture),
+    isAffected: (element) => run !== undefined && changes(run, element),
+  };
+}
