@@ -4,7 +4,6 @@ import type { Group } from '../../model/elements';
 import { concatenated, present, sumBy } from '../../util/arrays';
 import { formatCount, formatNumber, formatSome } from '../../util/text';
 import type { Diagram } from '../diagram';
-import { soleMachineOf } from '../ids';
 import {
   cardBlock,
   centered,
@@ -197,7 +196,7 @@ class DependencyLayout {
 
 /** Names the storages and networks that the most roles need. */
 function summarize({ graph: { roles, base, roleCounts } }: DependencyInput): string {
-  const areMachines = roles.length > 20 && roles.every((role) => role.kind !== 'group' || soleMachineOf(role));
+  const areMachines = roles.length > 20 && roles.every((role) => role.kind === 'virtual_machine');
   const all = formatCount(roles.length, areMachines ? 'VM' : 'role');
   const [most] = [...roleCounts].sort(([, one], [, other]) => other - one);
   if (!most) return `The design has ${roles.length === 0 ? 'no roles' : all}`;

@@ -3,6 +3,7 @@
 import { isVirtualMachine } from '../../model/elements';
 import { findGroup } from '../../model/guest-clusters';
 import { collectionOfKind } from '../../model/kinds';
+import { memoize } from '../../util/memoize';
 import { parseId } from '../ids';
 import { dependencyGraphOf, elementOfRole, type DependencyGraph } from './dependency-graph';
 import { isResource, type DependencyElement } from './dependency-needs';
@@ -58,6 +59,20 @@ function changes(run: DiagramRun, element: DependencyElement): boolean {
   );
 }
 
+/** By `DiagramRun.changing`, which all steps of a run share. */
+const answersOfRun = memoize<object, Map<DependencyElement, boolean>>(() => new Map());
+
+function affectedIn(run: DiagramRun): DependencyInput['isAffected'] {
+  const answers = answersOfRun(run.changing);
+  return (element) => {
+    const known = answers.get(element);
+    if (known !== undefined) return known;
+    const answer = changes(run, element);
+    answers.set(element, answer);
+    return answer;
+  };
+}
+
 export function dependencyInputOf(input: ViewInput): DependencyInput {
   const {
     cluster,
@@ -72,6 +87,6 @@ export function dependencyInputOf(input: ViewInput): DependencyInput {
     selectedElement: findElement(input, input.selected),
     pinnedElements: new Set([...input.pinned].flatMap((id) => findElement(input, id) ?? [])),
     isComplete: options.unmerged === true || (options.isPicture === true && graph.roles.length <= maxRolesInPicture),
-    isAffected: (element) => run !== undefined && changes(run, element),
+    isAffected: run ? affectedIn(run) : () => false,
   };
 }

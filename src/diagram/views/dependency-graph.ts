@@ -6,6 +6,7 @@
 import { machineOfWorkload } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import {
+  isConfiguration,
   isDiskResource,
   isVirtualMachine,
   type Application,
@@ -19,7 +20,7 @@ import { findGroup, guestOf, membersOf } from '../../model/guest-clusters';
 import { elementsIn, needsOf, type Need } from '../../model/needs/needs';
 import { enforcedDependencyOf } from '../../model/needs/shared-volumes';
 import { providersOf, providersOfPath, wholeStoragesOf } from '../../model/needs/storage';
-import { majorityOf } from '../../model/quorum';
+import { isSharePath, majorityOf } from '../../model/quorum';
 import { storagesOf } from '../../model/replicas';
 import { dependencyKeys, type Dependency, type Ref } from '../../model/values';
 import { networksBySwitch, ofClients } from '../../model/virtual-switches';
@@ -82,9 +83,9 @@ function needsOfExpression(expression: Dependency | undefined, find: (ref: Ref) 
   return needForSome(operands, expression.kind === 'or' ? 1 : operands.length);
 }
 
-/** Whether a path on a disk needs no other disk or server: it is neither a share nor mounted in a folder. */
+/** Whether a disk is no file share, which would need its server too. */
 function isPlain(disk: Disk | undefined): disk is Disk {
-  return disk !== undefined && (disk.values.shared_volume || disk.volumes.every(({ path }) => path?.text.length === 2));
+  return disk?.volumes.every(({ path }) => !isSharePath(path?.text ?? '')) === true;
 }
 
 /** The card of a role leaves out alternatives that lie behind more others than this. Its frame has them all. */
@@ -116,7 +117,10 @@ export class DependencyGraph {
     for (const disk of cluster.disks.all) if (disk.values.shared_volume) this.volumes.set(disk, []);
     for (const role of concatenated(this.roles, this.guestRoles))
       for (const need of this.needsOf(role))
-        if (need.kind === 'root' || (need.kind === 'disk' && (this.volumes.has(need) || !this.groupOf(need))))
+        if (
+          need.kind === 'root' ||
+          (need.kind === 'disk' && (need.values.shared_volume || !cluster.diskResources.get(need.key)))
+        )
           append(this.volumes, need, role);
     for (const role of this.roles)
       for (const needed of this.#essentialsOf(role, 0))
@@ -189,6 +193,9 @@ export class DependencyGraph {
       case 'workload':
         return drawnNeeds(needsOf(cluster, element));
       case 'group': {
+        // A virtual machine needs all its disks, so there are no alternatives to look for.
+        if (soleMachineOf(element) && element.guestCluster === undefined)
+          return distinct(ofEach(element.resources, (one) => (isConfiguration(one) ? [] : this.#impliedNeedsOf(one))));
         const providers = new Set(element.resources.flatMap(({ values }) => dependencyKeys(values.depends_on)));
         const top = element.resources.filter(({ key }) => !providers.has(key));
         return [

@@ -188,7 +188,7 @@ function infrastructureOf(elements: Elements, { graph }: DependencyInput): Eleme
   elements.forEach(addNeeds);
   // This also visits what it adds.
   found.forEach(addNeeds);
-  return [...found].filter((element) => !graph.groupOf(element));
+  return [...found].filter((element) => element.kind !== 'disk' || graph.volumes.has(element));
 }
 
 function withInfrastructure(
