@@ -8,6 +8,7 @@ import { imageOf } from './paint/paint';
 import { wrapText, type TextStyle } from './paint/text';
 import { lightTheme, type ColorRole } from './paint/theme';
 import { element, type Tree } from './paint/tree';
+import { spansOf, type VerticalSpan } from './spans';
 import { margins, type DiagramSource } from './views/input';
 
 /** What a picture says about the run that it shows. */
@@ -23,9 +24,6 @@ interface PictureOptions extends Pick<DiagramOptions, 'view' | 'show' | 'unfolde
   readonly width?: number | undefined;
   readonly caption?: RunCaption | undefined;
 }
-
-/** In px from the top. */
-export type VerticalSpan = readonly [top: number, bottom: number];
 
 export interface Picture {
   readonly title: string;
@@ -55,18 +53,6 @@ function paintHeading(paragraphs: readonly Paragraph[], width: number): { texts:
     }
   }
   return { texts, height: y + 2 * gap };
-}
-
-function spansOf({ shapes, drawing }: Diagram): readonly VerticalSpan[] {
-  const lines = drawing.children.flatMap((child) =>
-    typeof child !== 'string' && child.key === 'lines' ? child.children : [],
-  );
-  const ofLines = lines.flatMap((line): VerticalSpan[] => {
-    const path = typeof line === 'string' ? '' : String(line.attributes['d'] ?? '');
-    const heights = [...path.matchAll(/[\d.-]+ ([\d.-]+)/g)].map(([, y]) => Number(y));
-    return heights.length > 0 ? [[Math.min(...heights), Math.max(...heights)]] : [];
-  });
-  return [...shapes.map(({ y, height }): VerticalSpan => [y, y + height]), ...ofLines];
 }
 
 /** Draws a view below its title and its sentence, without selection, search or prompts. */

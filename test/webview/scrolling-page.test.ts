@@ -35,6 +35,7 @@ function largeDiagram(diagram: Diagram, { search = '', step = 0 }): Diagram {
     card('member', 'application:Shop', 16, 440 + shift, { isReference: true }),
     card('tag', 'disk:CSV1', 20, 460 + shift, { isReference: true, width: 30, height: 16 }),
     card('application', 'application:Shop', 16, 1500 + shift),
+    card('its member', 'resource:WEB-01', 16, 1540 + shift),
     card('volume', 'disk:CSV1', 1000, 2200 + shift, { accessibleName: `volume at step ${step}` }),
   ];
   const groups = shapes.map(({ id, x, y, width, height }) =>
@@ -101,8 +102,9 @@ describe.skipIf(!hasBrowser)('zoom and scrolling (needs scripts/workbench)', () 
   it.each([
     ['tag', 'tag'],
     ['member', 'application'],
+    ['member', 'its member'],
     ['volume', 'volume'],
-  ])('a click on the %s shows the %s above the details', async (clicked, shown) => {
+  ])('a click on "%s" shows "%s" above the details', async (clicked, shown) => {
     const page = await open(lab, large);
     await page.locator(shape(clicked)).click();
     await page.locator('.selection .quiet').first().waitFor();

@@ -2,6 +2,7 @@
 
 import type { Box, Diagram, Shape } from '../../src/diagram/diagram';
 import { stateLook } from '../../src/diagram/paint/states';
+import { rowAround, type VerticalSpan } from '../../src/diagram/spans';
 
 /** Returns the shape that shows an element itself or, if it has none, the first that refers to it. */
 export function ownShape(shapes: readonly Shape[], element: string | undefined): Shape | undefined {
@@ -10,10 +11,23 @@ export function ownShape(shapes: readonly Shape[], element: string | undefined):
   return own.find(({ id }) => id === element) ?? own[0] ?? all[0];
 }
 
+function hasMembers({ element = '' }: Shape): boolean {
+  return /^(application|guest_cluster|nlb_cluster):/.test(element);
+}
+
 /** Whether a click on a shape goes to the piece of its element. */
-export function leadsToPiece({ isReference, kind, element = '' }: Shape): boolean {
-  const hasPiece = kind === 'virtual_machine' || /^(application|group|guest_cluster|nlb_cluster):/.test(element);
-  return isReference === true && hasPiece;
+export function leadsToPiece(shape: Shape): boolean {
+  const isRole = shape.kind === 'virtual_machine' || shape.element?.startsWith('group:') === true;
+  return shape.isReference === true && (isRole || hasMembers(shape));
+}
+
+/** Returns what to show for a shape in a view of `space` px. A selected application or cluster comes with its members, as far as they fit. */
+export function spanToShow(diagram: Diagram, shape: Shape, space: number): VerticalSpan {
+  const { y, height, element } = shape;
+  if (diagram.view !== 'dependencies' || element !== diagram.selected || !hasMembers(shape)) return [y, y + height];
+  const [top, bottom] = rowAround(diagram, shape);
+  const start = bottom - top <= space ? top : Math.max(top, Math.floor(y + (height - space) / 2));
+  return [start, Math.min(bottom, start + space)];
 }
 
 /** Returns one shape for each element that matches the search, and the merged cards with further matches. */
@@ -32,16 +46,20 @@ function isInside({ x, y }: Box, frame: Box): boolean {
 
 /**
  * Returns what a step has changed or, without a diagram before it, what has failed or is pending. If the selected shape
- * contains changes, only those count.
+ * contains changes, only those count; otherwise, in the Dependencies view, those of the first pieces that have any.
  */
-export function changedShapes({ shapes, selected }: Diagram, before: Diagram | undefined): readonly Shape[] {
+export function changedShapes(diagram: Diagram, before: Diagram | undefined): readonly Shape[] {
+  const { view, shapes, selected } = diagram;
   const earlier = new Map(before?.shapes.map(({ id, accessibleName }) => [id, accessibleName]));
   const changed = shapes.filter(({ id, accessibleName, state }) =>
     before ? earlier.get(id) !== accessibleName : stateLook(state)?.tint !== undefined,
   );
   const frame = ownShape(shapes, selected);
   const inFrame = changed.filter((shape) => frame && isInside(shape, frame));
-  return inFrame.length > 0 ? inFrame : changed;
+  if (inFrame.length > 0) return inFrame;
+  if (view !== 'dependencies' || !changed[0]) return changed;
+  const [, bottom] = rowAround(diagram, changed[0]);
+  return changed.filter(({ y }) => y < bottom);
 }
 
 /** Along one axis, in px. */

@@ -1,7 +1,7 @@
 /** Keeps a shape in view while the diagram and the space for it change, until the user scrolls. */
 
 import type { Diagram, Shape } from '../../src/diagram/diagram';
-import { isInHeader, ownShape, scrollDistance } from './scroll-targets';
+import { isInHeader, ownShape, scrollDistance, spanToShow } from './scroll-targets';
 
 export function elementOfShape(id: string): SVGElement | null {
   return document.querySelector<SVGElement>(`.drawing [data-id="${CSS.escape(id)}"]`);
@@ -105,14 +105,17 @@ export class DiagramScrolling {
     if (keptAt !== undefined && scroller.scrollTop > 0) scroller.scrollTop += this.topOf(first) - keptAt;
     const [view, { left, top }] = [scroller.getBoundingClientRect(), drawing.getBoundingClientRect()];
     const stepper = scroller.querySelector('.stepper')?.clientHeight ?? 0;
+    const from = view.top + (diagram.headerHeight ?? 0) * scale + margin;
+    const to = view.top + scroller.clientHeight - stepper - margin;
+    const spans = shapes.map((shape) => spanToShow(diagram, shape, (to - from - 1) / scale));
     scroller.scrollBy(
       scrollDistance(
         shapes.map(({ x, width }) => [left + x * scale, left + (x + width) * scale]),
         [view.left + margin, view.right - 2 * margin * Math.min(1, scale)],
       ),
       scrollDistance(
-        shapes.map(({ y, height }) => [top + y * scale, top + (y + height) * scale]),
-        [view.top + (diagram.headerHeight ?? 0) * scale + margin, view.top + scroller.clientHeight - stepper - margin],
+        spans.map(([start, end]) => [top + start * scale, top + end * scale]),
+        [from, to],
       ),
     );
     if (keptAt !== undefined) this.keptAt = this.topOf(first);
