@@ -109,7 +109,7 @@ export function createDiagrams(
       running && stepOf(running, hasTextChanged(running.presentation.design.documents, analysis.design.documents));
     const source = sourceOf(uri, analysis, checking ? [] : analysis.findings);
     const showsFailure = params.view === 'dependencies' && !running && !checking && !simulationProblemOf(analysis);
-    const failure = failures.outcomeOf(uri, cluster, showsFailure ? params.selected : undefined);
+    const failure = failures.outcomeOf(uri, cluster, showsFailure ? params.selected : undefined, params.show);
     const diagram = await drawDiagram({ ...source, failure }, params, layout);
     return { kind: 'diagram', version, diagram, currentStep };
   };

@@ -19,7 +19,7 @@ import { historyInSlices } from '../../../run/history';
 import { problemsOfInput } from '../../../run/input';
 import { observedState } from '../../../run/observed';
 import { endState } from '../../../run/state';
-import type { Run, Subject } from '../../../run/trace';
+import { subjectOf, type Run, type Subject } from '../../../run/trace';
 import { simulateInSlices } from '../../../simulation/simulate';
 import { actionText } from '../side-bar/actions';
 
@@ -30,9 +30,9 @@ const notDrawn = ['node', 'site', 'rack', 'link', 'switch', 'adapter'];
 
 const view = { view: 'dependencies', width: 0 } as const;
 
-/** Returns the action of the button *Fail* of a selection; undefined if it has none. */
-export function failureOfSelection(cluster: Cluster, selected: string): string | undefined {
-  const element = viewInputOf({ cluster }, { ...view, selected }).selected ?? selected;
+/** Returns the action of the button *Fail* of a selection; undefined if it has none. `show`: what is drawn alone. */
+export function failureOfSelection(cluster: Cluster, selected: string, show?: string): string | undefined {
+  const element = viewInputOf({ cluster }, { ...view, selected, show }).selected ?? selected;
   const { kind } = parseId(element);
   const canFail = !notDrawn.includes(kind) && elementMenu({ element, kind }, false).split(' ').includes('fail');
   return canFail ? actionText(cluster, { element, action: 'fail' }, []) : undefined;
@@ -41,6 +41,13 @@ export function failureOfSelection(cluster: Cluster, selected: string): string |
 function idOf(cluster: Cluster, { kind, name }: Subject): string {
   const machine = kind === 'virtual_machine' ? cluster.virtualMachines.get(name.toLowerCase()) : undefined;
   return machine ? machineId(machine) : `${kind}:${name}`;
+}
+
+/** A role that is one virtual machine is affected with it. */
+function idsWithRole(cluster: Cluster, subject: Subject): readonly string[] {
+  const id = idOf(cluster, subject);
+  const group = subject.kind === 'virtual_machine' ? groupOfElement(cluster, id) : undefined;
+  return group && soleMachineOf(group) ? [id, frameOrCardId(group)] : [id];
 }
 
 /**
@@ -53,10 +60,8 @@ function lostIn(cluster: Cluster, run: Run): ReadonlySet<string> {
   const [lost, interrupted] = [new Set<string>(), new Set<string>()];
   for (const { subject, began, to_ms } of [...run.outages, ...run.unlistedOutages]) {
     if (began === null) continue;
-    const id = idOf(cluster, subject);
-    const group = subject.kind === 'workload' ? undefined : groupOfElement(cluster, id);
-    lost.add(id);
-    if (group && soleMachineOf(group)) lost.add(frameOrCardId(group));
+    for (const id of idsWithRole(cluster, subject)) lost.add(id);
+    const group = subject.kind === 'workload' ? undefined : groupOfElement(cluster, idOf(cluster, subject));
     if (group && to_ms !== null) interrupted.add(group.key);
     else if (group) interrupted.delete(group.key);
   }
@@ -80,6 +85,14 @@ function lostIn(cluster: Cluster, run: Run): ReadonlySet<string> {
   return lost;
 }
 
+function untestedIn(cluster: Cluster, run: Run): readonly Subject[] {
+  const { applications, notTested } = runResult(cluster, run).outcome;
+  return [
+    ...applications.filter(({ isTested }) => !isTested).map(({ name }) => subjectOf('application', name)),
+    ...notTested,
+  ];
+}
+
 const listedKinds: readonly ShapeKind[] = [
   'application',
   'virtual_machine',
@@ -90,7 +103,7 @@ const listedKinds: readonly ShapeKind[] = [
 
 /** Lists what stays down, what is not tested, and what comes back. */
 function consequencesIn(cluster: Cluster, run: Run): readonly Dependent[] {
-  const { applications, affected, outcome } = runResult(cluster, run);
+  const { applications, affected } = runResult(cluster, run);
   const row = (subject: Subject, detail: string): Dependent => ({
     element: idOf(cluster, subject),
     kind: listedKinds.find((kind) => kind === subject.kind) ?? 'group',
@@ -105,16 +118,12 @@ function consequencesIn(cluster: Cluster, run: Run): readonly Dependent[] {
         const length = staysDown ? 'stays down' : `back after ${formatRounded(outage_ms)}`;
         return row(subject, mayLoseData ? `${length}, data may be lost` : length);
       });
-  const untested = [
-    ...outcome.applications
-      .filter(({ isTested }) => !isTested)
-      .map(({ name }): Subject => ({ kind: 'application', name })),
-    ...outcome.notTested,
-  ];
   const seen = new Set<string>();
-  return [...rowsOf(true), ...untested.map((subject) => row(subject, 'not tested')), ...rowsOf(false)].filter(
-    ({ element }) => !seen.has(element) && seen.add(element),
-  );
+  return [
+    ...rowsOf(true),
+    ...untestedIn(cluster, run).map((subject) => row(subject, 'not tested')),
+    ...rowsOf(false),
+  ].filter(({ element }) => !seen.has(element) && seen.add(element));
 }
 
 /** Simulates an action in slices. Returns null if its element is not declared, or does not run. */
@@ -134,7 +143,8 @@ export function* failureOutcome(
   yield;
   return {
     sentence: { lead: `If ${describeAction(event)}: ${headline}`, rest: '.' },
-    lost: lostIn(cluster, run),
+    // The view dims the rest, which would make what is not tested look unaffected.
+    lost: new Set([...lostIn(cluster, run), ...untestedIn(cluster, run).flatMap((one) => idsWithRole(cluster, one))]),
     dependents: {
       name: subjectName(event.subject),
       reason: mark === 'green' ? undefined : sentence,

@@ -34,8 +34,8 @@ export class SelectedFailures {
   ) {}
 
   /** Returns what is known now. If more will be known, `onSimulated` is called then. */
-  outcomeOf(uri: string, cluster: Cluster, selected: string | undefined): SelectedFailure | undefined {
-    const action = selected === undefined ? undefined : failureOfSelection(cluster, selected);
+  outcomeOf(uri: string, cluster: Cluster, selected: string | undefined, show?: string): SelectedFailure | undefined {
+    const action = selected === undefined ? undefined : failureOfSelection(cluster, selected, show);
     const pending = this.#pending.get(uri);
     if (pending?.cluster === cluster && pending.action === action) return undefined;
     this.cancel(uri);

@@ -94,7 +94,8 @@ export function shapeDetailsOf(
   selected: string,
 ): ShapeDetailsResult {
   const input = viewInputOf(source, { view, width: 0, selected });
-  const id = input.selected ?? selected;
+  // The other views show a resource as its role.
+  const id = view === 'dependencies' ? selected : (input.selected ?? selected);
   const status = statusOf(id, input);
   const omitted: readonly ChangingFact[] = source.run
     ? ['state', 'owner', 'free_memory', 'replica']

@@ -64,7 +64,7 @@ describe('the failure of the selected element', () => {
     [
       'network:East',
       'SQL stays down, Shop not tested, VM not tested',
-      'group:SQL network:East resource:Engine resource:IP1 resource:Name',
+      'application:Shop group:SQL network:East resource:Engine resource:IP1 resource:Name resource:VM',
     ],
   ])('%s: %s', (element, listed, lost) => {
     const outcome = outcomeOf(clusterOf(office), element);
