@@ -269,14 +269,14 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
   };
 
   /**
-   * Goes to the target of the movement, or to a breakpoint before it. A debugger step at the end of the run ends the
+   * Goes to the target of the movement, or to a breakpoint before it. At the end of the run, only Continue ends the
    * session. `past`: the movement starts after this number of events, if that is later than the current step.
    */
   function moveFrom(movement: Movement, past = 0): void {
     const { playback, breakpoints } = requireLoaded();
     const { recording, settings, step, steps } = playback;
     const direction = isBackwards(movement) ? -1 : 1;
-    if (direction > 0 && step === steps && movement !== 'nextPhase') {
+    if (movement === 'continue' && step === steps) {
       end();
       return;
     }

@@ -2,6 +2,7 @@
 
 import type { Cluster } from '../model/cluster';
 import { findGroup } from '../model/guest-clusters';
+import { layerStop } from '../presentation/timeline/layers';
 import { phaseStop } from '../presentation/timeline/phases';
 import type { StopAt } from '../protocol/simulation';
 import type { RunPosition } from '../protocol/timeline';
@@ -19,12 +20,14 @@ export const movements = [
   'reverseContinue',
   'nextPhase',
   'previousPhase',
+  'nextLayer',
+  'previousLayer',
 ] as const;
 export type Movement = (typeof movements)[number];
 
 export type Accept = (event: TraceEvent) => boolean;
 
-const backwards: ReadonlySet<Movement> = new Set(['stepBack', 'reverseContinue', 'previousPhase']);
+const backwards: ReadonlySet<Movement> = new Set(['stepBack', 'reverseContinue', 'previousPhase', 'previousLayer']);
 
 /** Checks whether a movement goes back in time. */
 export function isBackwards(movement: Movement): boolean {
@@ -116,6 +119,9 @@ export function stepTarget(
     case 'nextPhase':
     case 'previousPhase':
       return phaseStop(run, position, direction);
+    case 'nextLayer':
+    case 'previousLayer':
+      return layerStop(recording.design.cluster, run, position, direction);
     case 'next':
     case 'stepBack':
       if (stopAt === 'phase') return phaseStop(run, position, direction);

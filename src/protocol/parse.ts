@@ -18,6 +18,8 @@ const panelCommands: readonly PanelCommand[] = [
 const sessionActions: readonly SessionAction[] = [
   'nextPhase',
   'previousPhase',
+  'nextLayer',
+  'previousLayer',
   'continue',
   'runAgain',
   'stop',

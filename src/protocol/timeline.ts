@@ -97,6 +97,9 @@ export interface PhaseView {
   readonly decisions: readonly DecisionView[];
 }
 
+/** A step within a phase at which a layer of resources has come online. */
+export type LayerView = Pick<PhaseView, 'stop' | 'headline' | 'sentence'>;
+
 /** A run as the panel shows it. */
 export interface RunView {
   /** Id of the run. It changes when the session is restarted or its actions change. */
@@ -113,6 +116,7 @@ export interface RunView {
   readonly times: readonly number[];
   /** The last phase is the result of the run. */
   readonly phases: readonly PhaseView[];
+  readonly layers: readonly LayerView[];
   readonly rows: readonly TimelineRow[];
   /** Pairs of times. Nothing happens between them for so long that the time line omits the interval. */
   readonly folds: readonly number[];
@@ -209,7 +213,15 @@ export type RunToPanel =
 
 /** Actions on the debug session. `continue` goes to the next breakpoint, or to the end. */
 export type SessionAction =
-  'nextPhase' | 'previousPhase' | 'continue' | 'runAgain' | 'stop' | 'injectFault' | 'branchHere';
+  | 'nextPhase'
+  | 'previousPhase'
+  | 'nextLayer'
+  | 'previousLayer'
+  | 'continue'
+  | 'runAgain'
+  | 'stop'
+  | 'injectFault'
+  | 'branchHere';
 
 /** Messages from a panel that shows a run. */
 export type RunFromPanel =

@@ -115,7 +115,8 @@ describe('stepping', () => {
       [machine.online]: 'virtual_machine "VM2" {',
     }).map(([event, line]) => [session.nameOf(event), at(line)]);
     const lines: (readonly [string | undefined, number | undefined])[] = [];
-    while (!ended()) {
+    for (let isLast = false; !isLast;) {
+      isLast = session.presented.at(-1)?.step === session.presented.at(-1)?.steps;
       const [frame] = session.frames();
       lines.push([frame?.name, frame?.line]);
       session.ask('next', { threadId: 1 });
@@ -158,6 +159,13 @@ describe('stepping', () => {
       return session.playback()?.step;
     });
     expect(steps).toEqual([6, 9, 14, 21, 21, 14]);
+  });
+
+  it.each(['next', 'stepIn', 'stepOut', 'nextLayer'])('stays at the end after %s', (command) => {
+    session.start({ ...failHostA, stopAt: 'end' });
+    const stops = session.events('stopped').length;
+    session.ask(command, { threadId: 1 });
+    expect([ended(), session.playback()?.step, session.events('stopped').length]).toEqual([false, 21, stops + 1]);
   });
 
   it('gives an injected fault a phase of its own', () => {

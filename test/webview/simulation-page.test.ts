@@ -51,6 +51,21 @@ const smallExamples = readdirSync('examples')
 describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)', () => {
   const open = usePanels();
 
+  it.each([
+    ['dependencies', 7],
+    ['storage', 4],
+  ] as const)('steps through the start of a role in %s with %d stops, and back', async (view, count) => {
+    const page = await open(exampleText('sql-and-file-server'), { view, faults: ['0s fail node SQL-NODE-01'] });
+    const steps = [await stepOf(page)];
+    while (await next(page)) {
+      steps.push(await stepOf(page));
+      expect(await page.locator('.headline.event').count()).toBe(0);
+    }
+    expect(steps).toHaveLength(count);
+    await button(page, 'Back').click();
+    await expect.poll(() => stepOf(page)).toBe(steps.at(-2));
+  });
+
   it('says how to recover from a lost site', async () => {
     const page = await open(salesDesign, { faults: ['0s fail site London'] });
     while (await next(page));

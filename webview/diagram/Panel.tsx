@@ -208,6 +208,7 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
         {run ? (
           <RunControls
             run={run}
+            byLayer={view === 'dependencies'}
             zoomItems={zoomItems(zoom, onZoom)}
             onFind={onFind}
             onTitle={toggleActions}

@@ -86,12 +86,12 @@ interface ExplanationProps {
 }
 
 /**
- * Explains a phase: its decisions with the nodes that were considered, and its events. At the stop of a phase, its first
+ * Explains a phase: its decisions with the nodes that were considered, and its events. At a stop, its first
  * decision is open. At any other step, its events are.
  */
 export function PhaseExplanation({ run, phase, send }: ExplanationProps): VNode {
-  const { decisions, first, last, stop } = phase;
-  const isAtStop = run.currentStep.step === stop;
+  const { decisions, first, last } = phase;
+  const isAtStop = [phase, ...(run.view?.layers ?? [])].some(({ stop }) => stop === run.currentStep.step);
   // The list stays open when the user reaches the stop event by event.
   const showsEvents = useRef(false);
   showsEvents.current ||= !isAtStop;

@@ -1,4 +1,4 @@
-/** The controls of a simulation. *Next*, *Back* and *Play* go by phase. */
+/** The controls of a simulation. *Next*, *Back* and *Play* go by phase, or by layer of resources. */
 
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
@@ -16,6 +16,8 @@ const phase_ms = 2500;
 interface RunControlsProps {
   readonly run: RunState;
   readonly zoomItems: readonly MenuItem[];
+  /** Whether the buttons also stop where a layer of resources has come online. */
+  readonly byLayer: boolean;
   readonly onFind: () => void;
   /** Opens or closes the list of actions. */
   readonly onTitle: () => void;
@@ -23,18 +25,20 @@ interface RunControlsProps {
 }
 
 /** The right part of the row of controls during a simulation. */
-export function RunControls({ run, zoomItems, onFind, onTitle, send }: RunControlsProps): VNode {
+export function RunControls({ run, byLayer, zoomItems, onFind, onTitle, send }: RunControlsProps): VNode {
   const { currentStep, view, earlierView, showsActions = false } = run;
   const { step, steps, isWaiting } = currentStep;
   const title = (view ?? earlierView)?.title ?? '';
   const [isPlaying, setPlaying] = useState(false);
   const isOver = step >= steps;
+  const next = byLayer ? 'nextLayer' : 'nextPhase';
+  const unit = byLayer ? 'phase or layer of resources' : 'phase';
   useEffect(() => {
     if (isOver) setPlaying(false);
     if (!isPlaying || isOver) return undefined;
-    const timer = setTimeout(() => send({ type: 'session', action: 'nextPhase' }), phase_ms);
+    const timer = setTimeout(() => send({ type: 'session', action: next }), phase_ms);
     return () => clearTimeout(timer);
-  }, [isPlaying, step, isWaiting, isOver]);
+  }, [isPlaying, step, isWaiting, isOver, next]);
   const act = (action: SessionAction) => (): void => {
     setPlaying(false);
     send({ type: 'session', action });
@@ -76,16 +80,16 @@ export function RunControls({ run, zoomItems, onFind, onTitle, send }: RunContro
         ]}
       />
       <Button
-        title="Previous phase"
+        title={`Previous ${unit}`}
         disabled={!isWaiting && step <= (view?.phases[0]?.stop ?? step)}
-        onClick={act('previousPhase')}
+        onClick={act(byLayer ? 'previousLayer' : 'previousPhase')}
       >
         <span class="with-icon">
           <Icon name="left" size={14} />
           <span class="label">Back</span>
         </span>
       </Button>
-      <Button primary title="Next phase" disabled={!view || isOver} onClick={act('nextPhase')}>
+      <Button primary title={`Next ${unit}`} disabled={!view || isOver} onClick={act(next)}>
         <span class="with-icon">
           Next
           <Icon name="right" size={14} />

@@ -44,11 +44,12 @@ function phaseOf({ view, currentStep }: RunState): PhaseView | undefined {
   return view?.phases.find(({ last }) => currentStep.step + (currentStep.isWaiting ? 1 : 0) <= last);
 }
 
-/** Between the stops of two phases, the headline is the current event, because that is what the diagram shows. */
+/** Between two stops, the headline is the current event, because that is what the diagram shows. */
 export function Headline({ run, send }: { readonly run: RunState; readonly send: SendFromPanel }): VNode {
   const { step, steps, time_ms, text, outdated } = run.currentStep;
   const phase = phaseOf(run);
-  const reached = phase?.stop === step ? phase : undefined;
+  const layer = run.view?.layers.find(({ stop }) => stop === step);
+  const reached = phase?.stop === step ? phase : layer && { ...layer, state: 'pending' };
   const words = (step === steps ? run.recovery?.plan : undefined) ?? reached;
   const position = `Event ${step} of ${steps}, at ${formatDuration(time_ms)}`;
   return (

@@ -6,6 +6,7 @@ import type { Run, TraceEvent } from '../../run/trace';
 import { runToEnd } from '../../util/slices';
 import { actionRows } from './actions';
 import { candidateRows } from './event-details';
+import { layersOf } from './layers';
 import { timelineRows } from './rows';
 import { describePhases, describeRun } from './story';
 
@@ -44,6 +45,7 @@ export function* timelineInSlices(
     end_ms,
     times,
     phases,
+    layers: layersOf(cluster, run),
     rows,
     folds: omittedIntervals(times, end_ms),
   };

@@ -183,6 +183,8 @@ export function createRunControl(): RunControl {
       switch (action) {
         case 'nextPhase':
         case 'previousPhase':
+        case 'nextLayer':
+        case 'previousLayer':
         case 'continue':
           await session.customRequest(action, { threadId: clusterThread });
           return;
