@@ -53,7 +53,7 @@ function withApplications(text: string): string {
   return `${text}\n${applications.join('')}`;
 }
 
-export async function measureDiagrams(nodes: number, machines: number): Promise<readonly Figure[]> {
+async function measureDesign(nodes: number, machines: number): Promise<readonly Figure[]> {
   const text = withApplications(generateDesign(nodes, machines));
   const [reader, checker, layout] = [createDesignReader(), createChecker(), inlineLayout()];
   const type = typist(text, /^ +memory +=.*/gm);
@@ -115,4 +115,10 @@ export async function measureDiagrams(nodes: number, machines: number): Promise<
   figures.push(...(await measure('keystroke with an error to diagram', 'overview', aims.withError, afterKeystroke)));
   starts.dispose();
   return figures;
+}
+
+/** Measures a design of the given size, and one of an ordinary size. */
+export async function measureDiagrams(nodes: number, machines: number): Promise<readonly Figure[]> {
+  const ordinary = (await measureDesign(8, 300)).map((figure) => ({ ...figure, name: `300 VMs: ${figure.name}` }));
+  return [...(await measureDesign(nodes, machines)), ...ordinary];
 }

@@ -23,6 +23,7 @@ const headlines: readonly (readonly [name: string, what: string])[] = [
   ['table of virtual machines, pasted column', 'pasting a whole column, until the server has sent the new rows'],
   ['keystroke to diagram, overview', 'keystroke, until the server has drawn the Overview'],
   ['keystroke to diagram, dependencies', 'keystroke, until the server has drawn Dependencies'],
+  ['300 VMs: keystroke to diagram, dependencies', 'the same with 8 nodes and 300 virtual machines'],
   ['keystroke to diagram, storage', 'keystroke, until the server has drawn Storage'],
   ['keystroke with an error to diagram', 'keystroke in a design that breaks a rule, until the Overview is drawn'],
   ['table of failures, first rows', '_Verify Failure Tolerance_ in two sites, until the first rows'],
