@@ -142,7 +142,7 @@ class DependencyLayout {
       this.#rows.hasTags && { text: 'further need', sign: swatch('block', 'card-line') },
       selectedElement !== undefined && { text: 'the selection needs it', sign: swatch('moved-tint', 'accent') },
       source.failure !== undefined && {
-        text: 'goes down if the selection fails',
+        text: 'affected if the selection fails',
         sign: swatch('pending-tint', 'warning'),
       },
     ];
@@ -263,7 +263,8 @@ export async function dependenciesView(common: ViewInput, engine: LayoutEngine):
   const shown = matches.size > 0 ? undefined : showable(findElement(input, options.show), input);
   const layout = new DependencyLayout(input, engine);
   const pieces = await (shown ? layout.sections(aloneSections(shown, input)) : wholeDesign(input, layout));
-  const needs = selectedElement ? directNeedsOf(selectedElement, input) : [];
+  // The details of an application have its needs as they are written.
+  const needs = selectedElement && selectedElement.kind !== 'application' ? directNeedsOf(selectedElement, input) : [];
   return {
     block: stack([pieces, await layout.base(), input.source.run ? undefined : layout.legend()], pieceGap),
     sentence: sentenceOf(selectedElement ?? shown, input),

@@ -33,7 +33,9 @@ export const maxRows = 8;
 const pageSize = 100;
 /** The number of needs that screen readers and the details of a selection name. */
 export const maxDescribed = 12;
-const listLines = 5;
+/** A list has all its names if they are no more than this, and else a few lines of them. */
+const maxListed = 20;
+const linesOfLongList = 5;
 
 const nouns: Readonly<Partial<Record<DependencyElement['kind'], string>>> = {
   virtual_machine: 'VM',
@@ -278,22 +280,23 @@ export class DependencyRows {
       this.#emphasisOf(input.graph.idOf(element)),
     );
     const lost = byEmphasis.get('warned')?.length ?? 0;
-    const names = hidden.slice(0, 4 * listLines).map(({ name }) => name);
+    const maxLines = hidden.length <= maxListed ? maxListed : linesOfLongList;
+    const names = hidden.slice(0, maxListed).map(({ name }) => name);
     return {
       id,
       kind: noun === 'VM' ? 'virtual_machine' : noun === 'role' ? 'group' : 'lane',
       name: formatCount(hidden.length, isRest ? `more ${noun}` : noun),
       state: commonState(hidden.map((element) => stateOfElement(element, input))),
       detail: lost > 0 && lost < hidden.length ? `${formatNumber(lost)} affected` : undefined,
-      emphasis: lost > 0 ? 'warned' : byEmphasis.size === 1 ? [...byEmphasis.keys()][0] : undefined,
+      detailColor: 'warning',
+      emphasis: byEmphasis.size === 1 ? [...byEmphasis.keys()][0] : undefined,
       bold: true,
       members: this.#membersOf([
         ...hidden,
         ...distinct(ofEach(hidden, (element) => input.graph.volumes.get(element) ?? [])),
       ]),
       toggle: { id, unfolded: false },
-      list:
-        isList && input.options.isPicture !== true ? { names, count: hidden.length, maxLines: listLines } : undefined,
+      list: isList && input.options.isPicture !== true ? { names, count: hidden.length, maxLines } : undefined,
     };
   }
 

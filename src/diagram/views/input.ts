@@ -3,7 +3,7 @@
 import type { Finding } from '../../language/declaration';
 import { Connectivity } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
-import type { ClusterNode, Disk, Group, Site, Storage } from '../../model/elements';
+import { isDiskResource, type ClusterNode, type Disk, type Group, type Site, type Storage } from '../../model/elements';
 import { findGroup } from '../../model/guest-clusters';
 import { siteOf } from '../../model/sites';
 import type { RunInput } from '../../run/input';
@@ -13,7 +13,7 @@ import type { ClusterState } from '../../run/state';
 import type { Subject, SubjectKind } from '../../run/trace';
 import { anchorsOf, findingCounts, isOneCard } from '../anchors';
 import type { Diagram, DiagramOptions, FindingCount } from '../diagram';
-import { parseId, resourceId, roleId } from '../ids';
+import { ids, parseId, resourceId, roleId } from '../ids';
 import type { LayoutBlock } from '../layout/blocks';
 import { stateFor, stateViewOf, type Deviations, type StateView } from '../state-view';
 import { missingDependencies } from './missing-dependencies';
@@ -44,7 +44,7 @@ export interface DiagramRun {
 /** What the simulation says about the failure of the selected element. */
 export interface SelectedFailure {
   readonly sentence: Diagram['sentence'];
-  /** Ids of the applications, roles, resources and other elements that go down with it. */
+  /** Ids of the elements that stay down, are interrupted, or are not tested. */
   readonly lost: ReadonlySet<string>;
   readonly dependents: Diagram['dependents'];
 }
@@ -146,6 +146,9 @@ export function groupOfElement(cluster: Cluster, id: string): Group | undefined 
 function shownId(cluster: Cluster, { view, show }: DiagramOptions, id: string): string {
   const { kind, key } = parseId(id);
   const group = groupOfElement(cluster, id);
+  const resource = view === 'storage' && kind === 'resource' ? cluster.resources.get(key) : undefined;
+  const disk = resource && isDiskResource(resource) ? cluster.disks.get(resource.disk.key) : undefined;
+  if (disk) return ids.disk(disk.name);
   if (view !== 'dependencies') return group ? roleId(group) : id;
   const diskResource = kind === 'disk' ? cluster.diskResources.get(key) : undefined;
   if (diskResource) return resourceId(diskResource);
