@@ -33,6 +33,7 @@ export class DiagramScrolling {
     this.parts = { drawing, scroller };
     scroller.scrollTo(0, 0);
     const onScroll = (): void => {
+      scroller.toggleAttribute('data-scrolled', scroller.scrollTop > 0);
       if (this.position !== `${scroller.scrollLeft} ${scroller.scrollTop}`) this.show([]);
     };
     // The details of a selection and the phases arrive later, and take space.

@@ -9,7 +9,7 @@ import { describePhases, describeRun } from './story';
 
 type Moment = Pick<Step, 'step' | 'time_ms'> & { readonly isWaiting?: boolean | undefined };
 
-/** Describes a moment of a run, by default its end, with the headline that the panel has there. */
+/** Describes a moment of a run, by default its end, with the headline of its phase or, within a phase, its event. */
 export function runCaption(cluster: Cluster, run: Run, at?: Moment): RunCaption {
   const steps = run.events.length;
   const step = at?.step ?? steps;
