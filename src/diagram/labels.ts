@@ -125,11 +125,15 @@ export const kindNames: Readonly<Record<ShapeKind, string>> = {
   nlb_cluster: 'NLB cluster',
 };
 
+/** Whether the numbers at the end of the first and the last name leave no gap. */
+export function isNameRange(items: readonly { readonly name: string }[]): boolean {
+  const numberAt = (index: number): number => Number(/\d{1,9}$/.exec(items.at(index)?.name ?? '')?.[0]);
+  return numberAt(-1) - numberAt(0) === items.length - 1;
+}
+
 /** Names a list briefly: `CSV1, CSV2`, `CSV1 to CSV8` if the numbers have no gaps, else `CSV1 and 7 more`. */
 export function formatNameRange(items: readonly { readonly name: string }[]): string {
   if (items.length <= 2) return items.map(({ name }) => name).join(', ');
   const [first = '', last = ''] = [items[0]?.name, items.at(-1)?.name];
-  const numberOf = (name: string): number => Number(/\d{1,9}$/.exec(name)?.[0]);
-  const isRange = numberOf(last) - numberOf(first) === items.length - 1;
-  return isRange ? `${first} to ${last}` : `${first} and ${formatNumber(items.length - 1)} more`;
+  return isNameRange(items) ? `${first} to ${last}` : `${first} and ${formatNumber(items.length - 1)} more`;
 }

@@ -105,7 +105,7 @@ describe('the Overview', () => {
   it('keeps the place that a role has left', async () => {
     const diagram = await diagramAfter(sql, ['0s fail node SQL-NODE-01'], { view });
     expect(contentOf(diagram, 'node:SQL-NODE-01')).toEqual(['SQL Server (MSSQLSERVER)']);
-    expect(contentOf(diagram, 'node:SQL-NODE-02')).toEqual(['Files: online', 'SQL Server (MSSQLSERVER): online']);
+    expect(contentOf(diagram, 'node:SQL-NODE-02')).toEqual(['SQL Server (MSSQLSERVER): online', 'Files: online']);
   });
 
   it('keeps the nodes in their places at every step', async () => {

@@ -74,7 +74,7 @@ describe('replicas, servers and switches in the Overview', () => {
 describe('a replicated disk', () => {
   it('is not shown with missing paths in the Storage view', async () => {
     const { sentence, shapes } = await diagramOf(stretched, { view: 'storage' });
-    expect(sentence.rest).toBe('; every node has a path to each disk or its replica.');
+    expect(sentence.lead).not.toContain('path');
     expect(shapes.filter(({ accessibleName }) => accessibleName.includes('no path'))).toEqual([]);
   });
 });

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Diagram } from '../../src/diagram/diagram';
 import { clusterWith } from './designs';
-import { contentOf, diagramAfter, diagramOf, shapeOf } from './draw';
+import { contentOf, diagramAfter, diagramOf, draw, shapeOf, stepsOf } from './draw';
 import { exampleText } from './examples';
+import { fitProblems } from './fit';
 import { guestDisks } from './guest-disks';
 import { threeNodes } from './three-nodes';
 
@@ -13,7 +14,8 @@ const seed = exampleText('luns-and-mount-points');
 
 /** Returns the node in whose column a shape is. */
 function columnOf(diagram: Diagram, id: string): string | undefined {
-  const { x } = shapeOf(diagram, id);
+  const shape = shapeOf(diagram, id);
+  const x = shape.x + shape.width / 2;
   return diagram.shapes.find((one) => one.kind === 'node' && one.x <= x && x < one.x + one.width)?.name;
 }
 
@@ -22,7 +24,7 @@ describe('the Storage view', () => {
     [lab, 'owner:disk:CSV2', 'LAB-02'],
     [lab, 'disk:CSV1>resource:SQL-01', 'LAB-03'],
     [lab, 'disk:CSV2>resource:SQL-01', 'LAB-03'],
-    [twoNodes, 'owner:disk:LUN2', 'HostA'],
+    [twoNodes, 'disk:LUN2', 'HostA'],
     [exampleText('sql-and-file-server'), 'disk:File Data>group:Files', 'SQL-NODE-02'],
   ])('puts owners and roles under their nodes, case %#', async (text, id, node) => {
     expect(columnOf(await diagramOf(text, { view }), id)).toBe(node);
@@ -38,15 +40,15 @@ describe('the Storage view', () => {
 
   it('puts a disk and its VM that have moved into one box', async () => {
     const diagram = await diagramAfter(twoNodes, ['0s move group VM2 to HostB'], { view });
-    expect(contentOf(diagram, 'left:disk:LUN2>node:HostA')).toEqual(['owned LUN2', 'VM2']);
-    expect(contentOf(diagram, 'arrived:disk:LUN2>node:HostB')).toEqual(['owns LUN2', 'VM2: online']);
-    expect(columnOf(diagram, 'owner:disk:LUN1')).toBe('HostA');
+    const [outline, box] = [shapeOf(diagram, 'left:disk:LUN2'), shapeOf(diagram, 'disk:LUN2>resource:VM2')];
+    expect([columnOf(diagram, outline.id), columnOf(diagram, box.id), outline.y]).toEqual(['HostA', 'HostB', box.y]);
+    expect(box.accessibleName).toContain('from HostA');
+    expect(contentOf(diagram, box.id)).toContain('LUN2: online');
   });
 
   it.each([
-    ['a differencing chain', twoNodes, 'LUN2', ['configuration', 'vhd', 'vhd', 'differencing']],
-    ['a mount point', seed, 'LUN2', ['mount_point', 'configuration', 'vhd']],
-    ['a pass-through disk', guestDisks, 'Raw', ['passthrough']],
+    ['a differencing chain', twoNodes, 'LUN2', ['disk', 'configuration', 'vhd', 'vhd', 'differencing']],
+    ['the files of a shared volume', lab, 'CSV1', ['configuration', 'vhd', 'configuration', 'vhd']],
   ])('unfolds %s under its disk', async (_, text, disk, kinds) => {
     const folded = await diagramOf(text, { view });
     const unfolded = await diagramOf(text, {
@@ -59,7 +61,7 @@ describe('the Storage view', () => {
 
   it('does not mention paths to a storage that has failed', async () => {
     const { sentence } = await diagramAfter(lab, ['0s fail storage Array'], { view });
-    expect(sentence.rest).not.toContain('path');
+    expect(sentence.lead).not.toContain('path');
   });
 
   it('shows a differencing disk below its parent', async () => {
@@ -70,6 +72,8 @@ describe('the Storage view', () => {
 
   it.each([
     [lab.replace('nodes = [LAB-01, LAB-02, LAB-03]', 'nodes = [LAB-01, LAB-02]'), 'disk:CSV1', 'no path from LAB-03'],
+    [guestDisks, 'disk:Raw', 'pass-through'],
+    [seed, 'disk:LUN3', 'mount point'],
     [twoNodes, 'disk:LUN2', 'owner HostA'],
     [guestDisks, 'disk:Data', 'owner SQL2 in SQL-FC'],
     [lab.replace('C:\\ClusterStorage\\Volume1\\WEB-01', 'C:\\VMs'), 'root:C:', 'local, not on a cluster disk'],
@@ -113,5 +117,75 @@ describe('a virtual machine in a volume', () => {
         vhd "C:\ClusterStorage\V1\log.vhdx" ${size}
         vhd "C:\ClusterStorage\V2\data.vhdx" { size = 1TB } } }`;
     expect(shapeOf(await diagramOf(text, { view: 'storage' }), 'disk:V1>resource:DB').accessibleName).toContain(name);
+  });
+});
+
+const owned = String.raw`cluster C { version = "2022" }  storage SAN  storage Other
+  node A { memory = 8GB }  node B { memory = 8GB }  node D { memory = 8GB }
+  disk Logs { storage = SAN  volume "E:\Logs" }  disk Root { storage = SAN  volume "E:" }
+  disk Dump { storage = Other  volume "F:" }  disk Home { storage = SAN  volume "H:" }  disk Mail { storage = SAN }
+  group SQL { owner = A  preferred_owners = [A, D]  physical_disk Root  physical_disk Logs  physical_disk Dump }
+  group Files { owner = B  physical_disk Home  physical_disk Mail }`;
+
+describe('disks for one node at a time', () => {
+  it.each([
+    ['disk:Logs>group:SQL', ['Root: online', 'Logs: online']],
+    ['disk:Dump>group:SQL', ['Dump: online']],
+    ['disk:Spare>box', ['Spare: online']],
+  ])('are rows of the box %s', async (id, rows) => {
+    expect(contentOf(await diagramOf(`${owned} disk Spare { storage = SAN }`, { view }), id)).toEqual(rows);
+  });
+
+  it('are indented under the disk on which they are mounted', async () => {
+    const diagram = await diagramOf(owned, { view });
+    expect(shapeOf(diagram, 'disk:Logs').x).toBeGreaterThan(shapeOf(diagram, 'disk:Root').x);
+  });
+
+  it('are below a header that holds only the nodes', async () => {
+    const { shapes, headerHeight = 0 } = await diagramOf(owned, { view });
+    expect(shapes.filter(({ y }) => y < headerHeight).map(({ name }) => name)).toEqual(['A', 'B', 'D']);
+  });
+
+  it('are listed under the name of their node if columns are too narrow', async () => {
+    const diagram = await diagramOf(owned, { view, width: 360 });
+    expect(contentOf(diagram, 'storage:SAN>node:B')).toEqual(['Files', 'Home: online', 'Mail: online']);
+  });
+
+  it.each([
+    [{}, false],
+    [{ unfolded: ['unaffected:storage:SAN/B'] }, true],
+    [{ selected: 'group:Files' }, true],
+    [{ search: 'mail' }, true],
+    [{ isPicture: true }, true],
+  ])('are open at every step if the run changes them; with %j the others: %s', async (options, isOpen) => {
+    for (const step of stepsOf(owned, ['0s fail node A'])) {
+      const diagram = await draw(step, { view, ...options });
+      const names = diagram.shapes.map(({ name }) => name);
+      expect([names.includes('Logs'), names.includes('Mail'), ...fitProblems(diagram)]).toEqual([true, isOpen]);
+    }
+  });
+
+  it.each([
+    ['', [], 'A owns 3 disks, and B owns 2'],
+    ['', ['0s fail node A'], '3 disks move from A to D'],
+    ['', ['0s fail storage Other'], 'Other has failed'],
+    ['', ['0s disconnect node D from storage SAN'], 'D has no path to 4 disks'],
+    ['{ nodes = [A, B] }', [], 'SQL cannot move to D, which has no path to Dump'],
+  ])('are summarized with "%s" after %j', async (settings, actions, lead) => {
+    const text = owned.replace('storage Other', `storage Other ${settings}`);
+    expect((await diagramAfter(text, actions, { view })).sentence.lead).toBe(lead);
+  });
+});
+
+describe('a shared volume in a run', () => {
+  it('comes first and names its former owner if that changes', async () => {
+    const text = clusterWith({ nodes: 5, machines: 30, volumes: 3 });
+    const { shapes } = await diagramAfter(text, ['0s fail node HV3'], { view });
+    const rows = shapes.filter(({ kind }) => kind === 'shared_volume');
+    expect(rows.map(({ name, accessibleName }) => [name, accessibleName.includes('from HV3')])).toEqual([
+      ['CSV3', true],
+      ['CSV1', false],
+      ['CSV2', false],
+    ]);
   });
 });

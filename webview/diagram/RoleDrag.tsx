@@ -38,7 +38,9 @@ function targetAt(diagram: Diagram, point: Point): Shape | undefined {
 function accepts(target: Shape, role: Shape): boolean {
   if (target.element === undefined) return false;
   if (target.kind === 'node') return role.moveTargets?.includes(target.element) === true;
-  return target.kind !== 'witness' && !contains(target, role);
+  return (
+    target.kind !== 'witness' && target.kind !== 'passthrough' && !contains(target, role) && !contains(role, target)
+  );
 }
 
 /** A simulation cannot move files. */

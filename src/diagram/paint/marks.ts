@@ -42,11 +42,6 @@ export function memoryBar(x: number, y: number, width: number, used: number, arr
   return [...part(1, 'mark'), ...part(arrived > 0 ? used : 0, 'accent'), ...part(used - arrived, 'edge')];
 }
 
-/** A ring around `x`, `y`: the node has a path to the disk. */
-export function pathRing(x: number, y: number): Tree {
-  return element('circle', { cx: x, cy: y, r: 2.5, fill: 'none', stroke: ink('edge') });
-}
-
 /** A cross at `x`, `y`: the node has no path to the disk. */
 export function noPathCross(x: number, y: number): Tree {
   return stroke(`M${x - 3.5} ${y - 3.5}l7 7m0-7l-7 7`, 'failed', 1.6);

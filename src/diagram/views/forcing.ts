@@ -1,7 +1,9 @@
 /** Finds the elements whose menu offers *Force Quorum* or *Force Failover*: those for which the cluster would accept it now. */
 
+import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Disk, Group } from '../../model/elements';
 import { availabilityGroupOf, storagesOf } from '../../model/replicas';
+import { memoize } from '../../util/memoize';
 import { ids } from '../ids';
 import { hasWorkingPath, votesOf } from './elements';
 import type { ViewInput } from './input';
@@ -40,13 +42,19 @@ function groupTargets(group: Group, input: ViewInput): readonly string[] {
   return targets.length === 0 ? [] : [...targets, ids.group(group.name), ids.resource(name)];
 }
 
+const replicatedIn = memoize(({ disks, groups }: Cluster) => ({
+  disks: disks.all.filter(({ replica }) => replica),
+  groups: groups.all.filter((group) => availabilityGroupOf(group)),
+}));
+
 /** Returns the ids of the nodes that can force quorum, or of the replicas, disks and roles that can be forced to fail over. */
 export function forcibleElements(input: ViewInput): ReadonlySet<string> {
-  const { nodes, disks, groups } = input.cluster;
+  const { nodes } = input.cluster;
   if (!votesOf(input).hasQuorum)
     return new Set(nodes.all.filter((node) => input.nodeState(node) === 'no_quorum').map(({ name }) => ids.node(name)));
+  const { disks, groups } = replicatedIn(input.cluster);
   return new Set([
-    ...disks.all.flatMap((disk) => (disk.replica ? diskTargets(disk, input) : [])),
-    ...groups.all.flatMap((group) => groupTargets(group, input)),
+    ...disks.flatMap((disk) => diskTargets(disk, input)),
+    ...groups.flatMap((group) => groupTargets(group, input)),
   ]);
 }

@@ -9,10 +9,11 @@ import { cardBlock, cardGap, columnsFor, grid, padding, stretchedCard, type Layo
 import type { Socket } from '../layout/cables';
 import { nameWidth, layOutText, type Card } from '../layout/card';
 import { networkNames } from '../links';
-import { formatNameRange, joinDetails } from '../labels';
+import { joinDetails } from '../labels';
 import { elementCard } from './elements';
 import type { ViewInput } from './input';
 import { roleEntries, secondariesOf, type NodeWithRoles } from './overview-nodes';
+import { countedInPicture, namesBehindCount } from './picture-names';
 import { isGhost, movableRoleCard, stateDetail } from './roles';
 
 /** What the Network view derives from the cables: the storage switches, and the fixes of wrong cables. */
@@ -76,14 +77,14 @@ export function mergeCabledAlike(
 }
 
 /** The card that stands for merged nodes. */
-export function mergedNodesCard({ id, members, toggle }: MergedEntry<NodeWithRoles>): Card {
+export function mergedNodesCard({ id, members, toggle }: MergedEntry<NodeWithRoles>, input: ViewInput): Card {
   return {
     id,
     members,
     toggle,
     kind: 'node',
     name: formatCount(members.length, 'node'),
-    detail: formatNameRange(members),
+    detail: namesBehindCount(members, input),
   };
 }
 
@@ -149,8 +150,14 @@ export function nodeBox(entry: MergedEntry<NodeWithRoles>, cabling: Cabling, inp
   const { cluster } = input;
   const { id, members, toggle } = entry;
   const [{ name, node, state }] = members;
-  const own = toggle ? mergedNodesCard(entry) : elementCard(id, 'node', name, state);
-  const title: Card = { ...own, ...stateDetail(state), state, style: 'frame', detailPlace: 'behind' };
+  const own = toggle ? mergedNodesCard(entry, input) : elementCard(id, 'node', name, state);
+  const title: Card = {
+    ...own,
+    ...stateDetail(state),
+    state,
+    style: 'frame',
+    detailPlace: toggle && input.options.isPicture === true ? 'auto' : 'behind',
+  };
   const isUpper = (adapter: Adapter): boolean => {
     const plugged = cluster.switches.get(adapter.values.switch?.key);
     return plugged ? !cabling.storageSwitches.has(plugged) : adapter.values.switch !== undefined;
@@ -161,9 +168,9 @@ export function nodeBox(entry: MergedEntry<NodeWithRoles>, cabling: Cabling, inp
   );
   const roles = members.flatMap((host) => host.roles).filter((role) => !isGhost(role));
   const roleCards = [
-    ...roleEntries(roles, input, id, 1, {}).map((one) => movableRoleCard(one, input)),
+    ...roleEntries(roles, input, id, 1, {}).map((one) => countedInPicture(movableRoleCard(one, input), input)),
     ...secondariesOf(entry, input),
-  ].map((card): Card => ({ ...card, detailPlace: 'behind' }));
+  ].map((card): Card => ({ ...card, detailPlace: card.style === 'moved' ? 'auto' : 'behind' }));
   const edgeWidth = (cards: readonly Card[]): number =>
     cards.length * (cardGap + Math.min(maxAdapterWidth, Math.max(0, ...cards.map(nameWidth)))) - cardGap;
   const names = Math.min(maxNameWidth, Math.max(...[title, ...roleCards].map(nameWidth)));

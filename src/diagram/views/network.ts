@@ -7,7 +7,7 @@ import { isConnectedToOutside, storagePaths } from '../../model/cabling';
 import { miscabledPathsOf } from '../../model/single-paths';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Server, Storage, Switch } from '../../model/elements';
-import { formatCount, formatSome } from '../../util/text';
+import { formatCount } from '../../util/text';
 import { groupBy } from '../../util/arrays';
 import { deviceId, ids } from '../ids';
 import {
@@ -36,12 +36,13 @@ import {
   type CableLink,
   type LinkEnd,
 } from '../links';
-import { formatNameRange, joinDetails } from '../labels';
+import { joinDetails } from '../labels';
 import { deviceCard, hasWorkingPath, storageCard } from './elements';
 import type { View, ViewInput } from './input';
 import { mergeCabledAlike, mergedNodesCard, minNodeWidth, nodeBox, type Cabling, type NodeBox } from './network-nodes';
 import { summarizeCabling } from './network-summary';
 import { nodesWithRoles } from './overview-nodes';
+import { namesBehindCount, someNames, withPictureNames } from './picture-names';
 import { rolesOf, stateDetail } from './roles';
 import { uncabledNetworksView } from './uncabled-networks';
 
@@ -158,14 +159,12 @@ function cabledStorageCard(storage: Storage, input: ViewInput): Card {
         (node) => isCut(node) || (attached.includes(node) && !hasWorkingPath(node, storage, input)),
       )
     : [];
-  const lost =
-    cut.length > 0
-      ? `no path from ${formatSome(
-          cut.map(({ name }) => name),
-          2,
-        )}`
-      : undefined;
-  const detail = joinDetails(card.detail, formatNameRange(disks), lost ?? (counts.length === 0 ? undefined : paths));
+  const lost = cut.length > 0 ? `no path from ${someNames(cut, 'node', input)}` : undefined;
+  const detail = joinDetails(
+    card.detail,
+    namesBehindCount(disks, input),
+    lost ?? (counts.length === 0 ? undefined : paths),
+  );
   return {
     ...card,
     detail,
@@ -252,7 +251,8 @@ const legendItems: readonly (LegendItem & { readonly sign: LineStyle })[] = [
 ];
 
 /** Builds the Network view. */
-export function networkView(input: ViewInput): View {
+export function networkView(given: ViewInput): View {
+  const input = withPictureNames(given);
   const { cluster, source, width } = input;
   if (!hasCabling(cluster)) return uncabledNetworksView(input);
   const cabling: Cabling = {
@@ -262,7 +262,8 @@ export function networkView(input: ViewInput): View {
   const hosts = nodesWithRoles(input, rolesOf(input));
   const [first] = mergeCabledAlike(hosts.slice(0, 1), 1, input);
   const fitting = Math.floor((width + gap) / ((first ? nodeBox(first, cabling, input).minWidth : minNodeWidth) + gap));
-  const entries = mergeCabledAlike(hosts, Math.max(maxUnmerged, fitting), input);
+  // A picture also merges nodes that are cabled alike, and lists their names.
+  const entries = mergeCabledAlike(hosts, Math.max(maxUnmerged, fitting), given);
   const unfolded = entries.filter(({ toggle }) => toggle?.unfolded === true);
   const nodes = entries.filter((entry) => !unfolded.includes(entry)).map((entry) => nodeBox(entry, cabling, input));
   const links = cablesOf(cluster);
@@ -281,7 +282,7 @@ export function networkView(input: ViewInput): View {
     width,
     maxChannel: maxChannel[source.run ? 'inRun' : 'atRest'],
   });
-  const folds = unfolded.map((entry) => cardBlock({ ...mergedNodesCard(entry), style: 'plain' }, width));
+  const folds = unfolded.map((entry) => cardBlock({ ...mergedNodesCard(entry, input), style: 'plain' }, width));
   const signs = cabling.proposed.size > 0 ? legend(legendItems, width) : undefined;
   return { block: stack([...folds, rows, signs], 10), sentence: summarizeCabling(cluster) };
 }

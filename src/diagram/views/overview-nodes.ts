@@ -1,14 +1,12 @@
 /** The middle of the Overview: nodes with their memory and roles, inside the frames of their sites and racks. */
 
-import { formatRounded } from '../../model/duration';
 import type { ClusterNode } from '../../model/elements';
 import { locationOfNode, nestedLocationKinds } from '../../model/locations';
-import { mbPerGb, nodeMb } from '../../model/memory';
 import { groupBy } from '../../util/arrays';
-import { formatCount, formatNumber } from '../../util/text';
+import { formatCount } from '../../util/text';
 import { mergeAlike, type MergedEntry } from '../filter/merge';
 import { ids } from '../ids';
-import { formatNameRange, formatBytes, joinDetails } from '../labels';
+import { formatBytes, joinDetails } from '../labels';
 import {
   cardBlock,
   columnsFor,
@@ -20,16 +18,27 @@ import {
   type LayoutBlock,
   type Canvas,
 } from '../layout/blocks';
-import { detailStyle, nameWidth, naturalWidth, withListLines, wordWidth, type Card } from '../layout/card';
+import { nameWidth, naturalWidth, withListLines, wordWidth, type Card } from '../layout/card';
 import { moveArrows, type MoveEnd } from '../layout/moves';
-import { label, memoryBar } from '../paint/marks';
+import { label } from '../paint/marks';
 import { worstState } from '../paint/states';
-import { textWidth } from '../paint/text';
-import { elementCard, stateOfNodes, votesOf } from './elements';
+import { elementCard, stateOfNodes } from './elements';
 import type { ViewInput } from './input';
 import { linkedSites, type ShownLink } from './overview-sites';
+import { quorumNotes, statusLine } from './overview-status';
 import { hasReplicaLines, isAvailabilityGroupRole, isOnEveryNode, secondaryCards } from './replicas';
-import { ghostCard, ghostOf, isGhost, memoryOf, movableRoleCard, roleKey, stateDetail, type Role } from './roles';
+import { namesBehindCount } from './picture-names';
+import {
+  changedFirst,
+  isRoleAffected,
+  ghostCard,
+  ghostOf,
+  isGhost,
+  movableRoleCard,
+  roleKey,
+  stateDetail,
+  type Role,
+} from './roles';
 
 /** A node with the roles that are on it, and those that have left it in this run. */
 export interface NodeWithRoles {
@@ -137,18 +146,6 @@ function mergeNodes(
   });
 }
 
-function formatMemory(usedMb: number, totalMb: number): string {
-  const [unitMb, unit] = totalMb >= 10_000 * mbPerGb ? [mbPerGb ** 2, 'TB'] : [mbPerGb, 'GB'];
-  return `${formatNumber(Math.round(usedMb / unitMb))} of ${formatNumber(Math.round(totalMb / unitMb))} ${unit}`;
-}
-
-/** Returns what the nodes of a card contribute to the quorum, if that is unusual. */
-function quorumNotes(hosts: readonly NodeWithRoles[], input: ViewInput): readonly string[] {
-  if (!hosts.every(({ state }) => state === 'up')) return [];
-  if (votesOf(input).isForced) return ['forced quorum'];
-  return hosts.every(({ node }) => node.values.node_weight === 0) ? ['no vote'] : [];
-}
-
 /** A line of text has space for its longest detail, so that a node keeps its width in a run. */
 function secondaryWidth(card: Card): number {
   return card.style === 'line' ? naturalWidth({ ...card, detail: 'asynchronous' }) : wordWidth(card);
@@ -157,42 +154,6 @@ function secondaryWidth(card: Card): number {
 /** Returns the primary replica of an availability group as a line of text. */
 function primaryLine(card: Card): Card {
   return { ...card, style: 'line', detail: 'primary', detailColor: undefined, ...stateDetail(card.state) };
-}
-
-/** Returns the line below the name of a node: its state if that is unusual, else its memory. */
-function statusLine(
-  hosts: readonly NodeWithRoles[],
-  roles: readonly Role[],
-  width: number,
-  { source }: ViewInput,
-): { block: LayoutBlock; text: string } {
-  const trouble = stateDetail(worstState(hosts.map(({ state }) => state)));
-  if (trouble) {
-    const color = trouble.detailColor;
-    const [stop, other] = new Set(
-      hosts.map(({ name, state }) => {
-        const since_ms = state === 'down' ? source.run?.stops.get(name)?.time_ms : undefined;
-        return since_ms === undefined ? undefined : `down since ${formatRounded(since_ms)}`;
-      }),
-    );
-    const detail =
-      stop !== undefined && other === undefined && textWidth(stop, detailStyle) <= width - 3 ? stop : trouble.detail;
-    return { text: detail, block: markBlock(width, 12, (x, y) => [label(detail, x + 3, y + 8, { color })]) };
-  }
-  const here = roles.filter((role) => !isGhost(role));
-  const used = here.reduce((sum, role) => sum + memoryOf(role), 0);
-  const arrived = here.reduce((sum, role) => sum + (role.from === undefined ? 0 : memoryOf(role)), 0);
-  const total = Math.max(
-    1,
-    hosts.reduce((sum, { node }) => sum + Math.max(0, nodeMb(node)), 0),
-  );
-  const text = formatMemory(used, total);
-  const bar = Math.floor(width - 10 - textWidth(formatMemory(Math.max(used, total), total), detailStyle));
-  const draw = (x: number, y: number) => [
-    ...(bar >= 12 ? memoryBar(x + 3, y + 2, bar, used / total, arrived / total) : []),
-    label(text, x + width - 3, y + 8, { anchor: 'end', color: used > total ? 'failed' : 'muted' }),
-  ];
-  return { text: `${text} in use`, block: markBlock(width, 12, draw) };
 }
 
 /** Returns the cards of roles that are in one place, merged if there are many. */
@@ -204,12 +165,12 @@ export function roleEntries(
   folding: Folding,
 ): readonly MergedEntry<Role>[] {
   const maxNamed = folding.affectedRoles === true ? 0 : maxRolesInColumn - (folding.unaffectedRoles === true ? 1 : 0);
-  const isNamed = roles.filter(({ isAffected }) => isAffected).length <= maxNamed;
-  return mergeAlike(roles, input, {
+  const isNamed = roles.filter(isRoleAffected).length <= maxNamed;
+  return mergeAlike(changedFirst(roles, isRoleAffected), input, {
     scope,
     over: folding.unaffectedRoles === true ? 1 : maxRolesInColumn * columns,
     keyOf: (role) => (isGhost(role) ? 'left' : roleKey(role)),
-    keep: ({ isAffected }) => isAffected && isNamed,
+    keep: (role) => isNamed && role.isAffected,
   });
 }
 
@@ -240,7 +201,8 @@ export function nodeArea(
   const listLines = folding.secondLines === true || hosts.length > maxNodes.inRun ? 2 : source.run ? 4 : 8;
   const cardsOf = (entries: readonly MergedEntry<Role>[], width: number): readonly Card[] =>
     entries.map((entry) => {
-      const lines = (entry.members[0].isAffected ? folding.affectedRoles : folding.storage) === true ? 0 : listLines;
+      const isFolded = (entry.members[0].isAffected ? folding.affectedRoles : folding.storage) === true;
+      const lines = isFolded || input.options.isPicture === true ? 0 : listLines;
       const card = isGhost(entry.members[0]) ? ghostCard(entry) : withListLines(movableRoleCard(entry, input), lines);
       const isMachine = card.kind === 'virtual_machine';
       if (card.kind === 'availability_group' && hasReplicaLines(input)) return primaryLine(card);
@@ -270,7 +232,7 @@ export function nodeArea(
           toggle,
           kind: 'node',
           name: formatCount(members.length, 'node'),
-          detail: formatNameRange(members),
+          detail: namesBehindCount(members, input),
           detailPlace: source.run ? 'behind' : 'auto',
           state,
           style: 'frame',

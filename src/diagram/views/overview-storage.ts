@@ -6,7 +6,7 @@ import { reaches } from '../../model/owners';
 import { siteOf } from '../../model/sites';
 import { quorumSetup, witnessKinds } from '../../model/quorum';
 import { groupBy } from '../../util/arrays';
-import { formatCount, formatSome } from '../../util/text';
+import { formatCount } from '../../util/text';
 import { mergeAlike, type MergedEntry } from '../filter/merge';
 import { ids, machineClusterId, machineClustersOf, type MachineCluster } from '../ids';
 import { formatNameRange, joinDetails } from '../labels';
@@ -43,7 +43,8 @@ import type { ViewInput } from './input';
 import { isOnlyDestination } from './overview-copies';
 import type { Folding } from './overview-nodes';
 import { diskReplicaCards } from './replicas';
-import { roleCard, roleOf, stateDetail } from './roles';
+import { countedInPicture, namesBehindCount, someNames } from './picture-names';
+import { changedFirst, roleCard, roleOf, stateDetail } from './roles';
 
 /** All sizes are in px. */
 const gap = 12;
@@ -60,7 +61,7 @@ function diskCard({ id, members, toggle }: MergedEntry<OwnedDisk>, input: ViewIn
   const owned =
     owners.size > 1 ? formatCount(owners.size, 'owner') : owner === undefined ? 'no owner' : `owner ${owner}`;
   if (toggle) {
-    const detail = joinDetails(formatNameRange(members), owned);
+    const detail = joinDetails(namesBehindCount(members, input), owned);
     return { id, members, toggle, kind, name: countDisks(members), state, detail, detailColor, ...stateDetail(state) };
   }
   const votes = kind === 'witness' ? votesOf(input) : undefined;
@@ -121,18 +122,14 @@ function storageBox(storage: Storage, disks: readonly OwnedDisk[], input: ViewIn
   // Nodes need no path to the storage of guests, so only one that was lost is named.
   const cut = isForGuests ? lost : withoutPath;
   const reached = expected.filter((node) => !cut.includes(node));
-  const names = (nodes: typeof cut): string =>
-    formatSome(
-      nodes.map(({ name }) => name),
-      2,
-    );
+  const names = (nodes: typeof cut): string => someNames(nodes, 'node', input);
   const paths =
     cut.length === 0
       ? undefined
       : !isForGuests && reached.length > 0 && reached.length < cut.length
         ? `only ${names(reached)}`
         : `no path from ${names(cut)}`;
-  const note = paths ?? (isForGuests ? `for ${formatNameRange(guests)}` : undefined);
+  const note = paths ?? (isForGuests ? `for ${someNames(guests, 'guest cluster', input, 1)}` : undefined);
   const card: Card = {
     ...base,
     style: 'frame',
@@ -148,7 +145,8 @@ function storageBox(storage: Storage, disks: readonly OwnedDisk[], input: ViewIn
     }
     const keyOf = ({ kind, state, from }: OwnedDisk): string => `${kind}/${state}/${String(from !== undefined)}`;
     const over = Math.max(maxCards, 2 * Math.floor(width / minCardWidth));
-    const cards = mergeAlike(disks, input, { scope: base.id, over, keyOf }).map((entry) => diskCard(entry, input));
+    const ordered = changedFirst(disks, ({ disk }) => input.source.run?.changing.has(disk.key) === true);
+    const cards = mergeAlike(ordered, input, { scope: base.id, over, keyOf }).map((entry) => diskCard(entry, input));
     return frame(card, width, cardGrid([...cards, ...diskReplicaCards(storage, input)], width - 2 * padding));
   };
   return { id: base.id, isConnected: !isForGuests, blockOf };
@@ -250,7 +248,7 @@ export function storageArea(input: ViewInput, folding: Folding): StorageArea {
         state,
         bold: true,
       };
-      return { id, isConnected: true, blockOf: (each) => cardBlock(card, each) };
+      return { id, isConnected: true, blockOf: (each) => cardBlock(countedInPicture(card, input), each) };
     },
   );
   const witness = quorumBox(input, folding);
@@ -287,10 +285,10 @@ function serviceBlock(service: MachineCluster, width: number, input: ViewInput, 
     {
       scope: card.id,
       over: maxCards,
-      keyOf: ({ state }) => state,
+      keyOf: ({ state, from }) => `${state}/${String(from !== undefined)}`,
     },
   ).map((entry): Card => {
-    const own = roleCard(entry, cluster);
+    const own = countedInPicture(roleCard(entry, cluster), input);
     const { node, from } = entry.members[0];
     const isPlaced = !entry.toggle && node !== undefined && (from !== undefined || own.detailColor === undefined);
     return isPlaced ? { ...own, detail: `on ${node}` } : own;
@@ -317,7 +315,10 @@ export function serviceArea(input: ViewInput, folding: Folding): LayoutBlock {
     const [{ service, state }] = members;
     if (!toggle) return serviceBlock(service, each, input, folding);
     const name = formatCount(members.length, service.kind === 'guest_cluster' ? 'guest cluster' : 'NLB cluster');
-    const detail = formatNameRange(members.map((one) => one.service));
+    const detail = namesBehindCount(
+      members.map((one) => one.service),
+      input,
+    );
     return frame(
       { id, members, toggle, kind: service.kind, name, detail, detailPlace: 'behind', state, style: 'frame' },
       each,

@@ -11,7 +11,7 @@ import { siteOf } from '../../model/sites';
 import { formatCount, formatNumber } from '../../util/text';
 import type { Box } from '../diagram';
 import { mergeAlike, type MergedEntry } from '../filter/merge';
-import { formatNameRange, joinDetails } from '../labels';
+import { joinDetails } from '../labels';
 import { deviceId, ids } from '../ids';
 import {
   cardBlock,
@@ -27,6 +27,7 @@ import type { Card } from '../layout/card';
 import { stateLook } from '../paint/states';
 import { deviceCard, elementCard, isOnNetwork, networkCard, networkRoles } from './elements';
 import { margins, viewInputOf, type View, type ViewInput } from './input';
+import { networkChanges } from './network-changes';
 import { destinationArea, isOnlyDestination } from './overview-copies';
 import {
   nodesWithRoles,
@@ -39,6 +40,7 @@ import {
 import { linkCards, shownLinks } from './overview-sites';
 import { serviceArea, storageArea } from './overview-storage';
 import { isOnEveryNode } from './replicas';
+import { countedInPicture, namesBehindCount, withPictureNames } from './picture-names';
 import { movableRoleCard, roleNoun, rolesOf, stateDetail, type Role } from './roles';
 
 /** From the most to the least detailed. */
@@ -186,7 +188,9 @@ function unplacedArea(roles: readonly Role[], input: ViewInput, folding: Folding
   const unplaced = roles.filter((role) => !names.has(role.node) && !isOnEveryNode(role));
   if (unplaced.length === 0) return undefined;
   const id = 'no node';
-  const cards = roleEntries(unplaced, input, id, 2, folding).map((entry) => movableRoleCard(entry, input));
+  const cards = roleEntries(unplaced, input, id, 2, folding).map((entry) =>
+    countedInPicture(movableRoleCard(entry, input), input),
+  );
   const title: Card = { id, kind: 'lane', name: 'Not on any node', style: 'outline' };
   return frame(title, input.width, cardGrid(cards, input.width - 2 * padding));
 }
@@ -223,7 +227,7 @@ function deviceCards(input: ViewInput): readonly Card[] {
       const { kind, state } = first;
       const name = kind === 'switch' ? `${members.length} switches` : formatCount(members.length, kind);
       return toggle
-        ? { id, members, toggle, kind, name, state, detail: formatNameRange(members), ...stateDetail(state) }
+        ? { id, members, toggle, kind, name, state, detail: namesBehindCount(members, input), ...stateDetail(state) }
         : first;
     },
   );
@@ -238,7 +242,12 @@ function layOut(
   const { cluster, width } = input;
   const networks = cluster.networks.all.map((network) => ({ ...networkCard(network, input), network }));
   const over = folding.networks === true ? 1 : maxNetworks;
-  const bars = mergeAlike(networks, input, { scope: 'networks', over, keyOf: ({ state }) => state ?? '' });
+  const bars = mergeAlike(networks, input, {
+    scope: 'networks',
+    over,
+    keyOf: ({ state }) => state ?? '',
+    keep: ({ network }) => networkChanges(network, input),
+  });
   const links = shownLinks(input);
   const nodes = hosts.length === 0 ? undefined : nodeArea(hosts, links, input, folding);
   const storage = storageArea(input, folding);
@@ -340,7 +349,8 @@ function fit(input: ViewInput, now: ReturnType<typeof prepare>): LayoutBlock {
 }
 
 /** Builds the Overview. */
-export function overviewView(input: ViewInput): View {
+export function overviewView(given: ViewInput): View {
+  const input = withPictureNames(given);
   const now = prepare(input);
   return { block: fit(input, now), sentence: { lead: summarize(now.roles, now.hosts, input), rest: '' } };
 }

@@ -54,9 +54,9 @@ export function diskReplicaCards(storage: Storage, input: ViewInput): readonly C
   const { cluster } = input;
   const isHere = (disk: Disk): boolean =>
     storagesOf(cluster, disk).includes(storage) && input.stateView.sourceStorageOf(disk) !== storage;
-  const cards = cluster.disks.all.flatMap((disk) =>
-    disk.replica && isHere(disk) ? [replicaCard(disk.name, storage, disk.replica, input)] : [],
-  );
+  const cards = cluster.disks.all
+    .filter(({ replica }) => replica)
+    .flatMap((disk) => (disk.replica && isHere(disk) ? [replicaCard(disk.name, storage, disk.replica, input)] : []));
   return mergeCards(cards, storage.name, input);
 }
 

@@ -51,7 +51,7 @@ export interface Role {
   readonly state: string;
   /** The node on which it was at the start of the run, if that is another one. */
   readonly from: string | undefined;
-  /** Whether its node or state differs from the start of the run, now or at the end. */
+  /** Whether the run changes its node or state at any time. */
   readonly isAffected: boolean;
   /** A problem that the state does not show, such as a failed workload. */
   readonly problem: string | undefined;
@@ -176,21 +176,26 @@ export function roleOf(element: Group | VirtualMachine, input: ViewInput): Role 
   const { run } = source;
   const info = roleInfoOf(element);
   const now = placementOf(cluster, stateFor(info.name, source.state, source.deviations), stateView, info);
+  const state = shownState(info, now.state, input);
   const role = {
     id: info.id,
     info,
     node: now.node,
     observed: now.state,
-    state: shownState(info, now.state, input),
+    state,
     from: undefined,
-    isAffected: false,
+    isAffected: state === 'no_storage',
     problem: isPaused(info, now, input) ? paused : problemOf(info, now.state, input),
   };
   if (!run || !initialView || !finalView || !mayChange(info, now.node, run.changing)) return role;
   const first = placementOf(cluster, run.initial, initialView, info);
-  const last = placementOf(cluster, run.final, finalView, info);
+  const differs = ({ node, state: other }: Placement): boolean => node !== first.node || other !== first.state;
   const isAffected =
-    role.problem !== undefined || [now, last].some((other) => other.node !== first.node || other.state !== first.state);
+    role.isAffected ||
+    role.problem !== undefined ||
+    run.changing.has(element.key) ||
+    differs(now) ||
+    differs(placementOf(cluster, run.final, finalView, info));
   return { ...role, from: now.node === undefined || first.node === now.node ? undefined : first.node, isAffected };
 }
 
@@ -210,6 +215,16 @@ export function rolesOf(input: ViewInput): readonly Role[] {
     (element) => roleOf(element, input),
     ({ info, node, state }, changing) => (state === 'online' || !info.isWanted) && !mayChange(info, node, changing),
   );
+}
+
+export function isRoleAffected({ isAffected }: Role): boolean {
+  return isAffected;
+}
+
+/** Puts the items that a run changes before the others. */
+export function changedFirst<T>(items: readonly T[], changes: (item: T) => boolean): readonly T[] {
+  const changed = items.filter(changes);
+  return changed.length === 0 ? items : changed.concat(items.filter((item) => !changes(item)));
 }
 
 /** Returns the state that is shown for a resource or workload: that of its role, if both are in the same state. */

@@ -1,10 +1,9 @@
 /**
- * The cells of a row in the Storage view: who owns the disk, who has a path to it, and which roles use it on each node.
+ * The cells of a row in the Storage view: who owns the disk, who lacks a path to it, and which roles use it on each node.
  * They hold names if the columns are wide enough, else counts. With very many nodes, a list takes their place.
  */
 
 import type { ClusterNode, Storage } from '../../model/elements';
-import { groupOfDisk, possibleOwners } from '../../model/owners';
 import { groupBy } from '../../util/arrays';
 import { formatCount } from '../../util/text';
 import { mergeAlike } from '../filter/merge';
@@ -12,15 +11,26 @@ import { ids } from '../ids';
 import { joinDetails } from '../labels';
 import { cardBlock, flow, markBlock, padding, stack, type LayoutBlock, type Canvas } from '../layout/blocks';
 import { detailStyle, naturalWidth, type Card } from '../layout/card';
-import { filledBox, label, noPathCross, pathRing, stroke } from '../paint/marks';
+import { filledBox, label, noPathCross, stroke } from '../paint/marks';
 import { stateLook, worstState } from '../paint/states';
-import { textWidth } from '../paint/text';
-import { panelInk as ink } from '../paint/theme';
+import { textWidth, wrapText } from '../paint/text';
+import { panelInk as ink, type ColorRole } from '../paint/theme';
 import { element } from '../paint/tree';
-import { countDisks, hasWorkingPath, hasPathToCopy, type OwnedDisk } from './elements';
-import type { ViewInput } from './input';
-import { ghostCard, ghostOf, isOff, roleCard, roleKey, roleNoun, type Role } from './roles';
+import { hasWorkingPath, type OwnedDisk } from './elements';
+import { countedInPicture, someNames } from './picture-names';
+import {
+  changedFirst,
+  isRoleAffected,
+  ghostCard,
+  ghostOf,
+  isOff,
+  roleCard,
+  roleKey,
+  roleNoun,
+  type Role,
+} from './roles';
 import { describeSpace } from './storage-contents';
+import { nameOrCount, type StorageInput } from './storage-ownership';
 
 /** One disk, several that are merged, or a place that is not a disk. */
 export interface StorageRow {
@@ -37,28 +47,19 @@ interface Cell {
   readonly id: string;
   readonly name: string;
   readonly node: ClusterNode;
-  /**
-   * `unneeded`: the node has no path, and cannot own the disk either. `replica`: it has one to the replica.
-   * `redirected`: it has none, and its roles reach the Cluster Shared Volume through the owner.
-   */
-  readonly path: 'path' | 'none' | 'redirected' | 'replica' | 'unneeded' | 'down' | undefined;
+  /** `redirected`: the node has no path, and its roles reach the Cluster Shared Volume through the owner. */
+  readonly path: 'none' | 'redirected' | undefined;
   readonly owned: readonly OwnedDisk[];
   readonly roles: readonly Role[];
   readonly lostDisks: readonly OwnedDisk[];
   readonly lostRoles: readonly Role[];
 }
 
-function cellsOf({ disks, users, storage }: StorageRow, input: ViewInput): readonly Cell[] {
+function cellsOf({ disks, users, storage }: StorageRow, input: StorageInput): readonly Cell[] {
   const { cluster, stateView } = input;
   const [owned, lostDisks] = [groupBy(disks, ({ owner }) => owner), groupBy(disks, ({ from }) => from)];
   const [roles, lostRoles] = [groupBy(users, ({ node }) => node), groupBy(users, ({ from }) => from)];
-  const [only] = disks;
-  const group = only && disks.length === 1 ? groupOfDisk(cluster, only.disk) : undefined;
-  const owners = group
-    ? possibleOwners(cluster, group)
-    : only?.disk.values.clustered === false
-      ? []
-      : cluster.nodes.all;
+  const cut = new Set(disks.flatMap((disk) => input.ownership.nodesWithoutPath(disk)));
   const isServed = ({ disk, owner }: OwnedDisk): boolean => {
     const node = cluster.nodes.get(owner?.toLowerCase());
     if (!node || !disk.values.shared_volume) return false;
@@ -69,18 +70,11 @@ function cellsOf({ disks, users, storage }: StorageRow, input: ViewInput): reado
     const areRunning = wanted.length > 0 && wanted.every(({ state }) => state === 'online');
     return input.source.run !== undefined && areRunning && disks.length > 0 && disks.every(isServed);
   };
-  const pathOf = (node: ClusterNode): Cell['path'] => {
-    if (!storage) return undefined;
-    if (hasWorkingPath(node, storage, input)) return input.nodeState(node) === 'down' ? 'down' : 'path';
-    if (disks.length > 0 && disks.every(({ disk }) => hasPathToCopy(node, disk, input))) return 'replica';
-    if (isRedirected(node)) return 'redirected';
-    return owners.includes(node) ? 'none' : 'unneeded';
-  };
   return cluster.nodes.all.map((node) => ({
     id: ids.node(node.name),
     name: node.name,
     node,
-    path: pathOf(node),
+    path: cut.has(node) ? (isRedirected(node) ? 'redirected' : 'none') : undefined,
     owned: owned.get(node.name) ?? [],
     roles: roles.get(node.name) ?? [],
     lostDisks: lostDisks.get(node.name) ?? [],
@@ -88,35 +82,22 @@ function cellsOf({ disks, users, storage }: StorageRow, input: ViewInput): reado
   }));
 }
 
-const pathWords = {
-  path: 'has a path',
-  none: 'no path',
-  redirected: 'redirected',
-  replica: 'has the replica',
-  unneeded: 'needs no path',
-  down: 'node is down',
-} as const;
+const pathWords = { none: 'no path', redirected: 'redirected' } as const;
 
-function pathSign(path: Cell['path'], x: number, y: number) {
-  if (path === 'path') return [pathRing(x, y)];
-  return path === 'none' ? [noPathCross(x, y)] : path === undefined ? [] : [stroke(`M${x - 3} ${y}h6`, 'faint')];
-}
-
-/** Returns for screen readers which nodes have no path. */
-export function describePaths(row: StorageRow, input: ViewInput): string | undefined {
-  const missing = cellsOf({ ...row, users: [] }, input).filter(({ path }) => path === 'none');
-  return missing.length === 0 ? undefined : `no path from ${missing.map(({ name }) => name).join(', ')}`;
-}
-
-function nameOf(disks: readonly OwnedDisk[]): string {
-  return disks.length === 1 ? (disks[0]?.name ?? '') : countDisks(disks);
+/** Says which nodes have no path, or a redirected one. */
+export function describePaths(row: StorageRow, input: StorageInput): string | undefined {
+  if (row.disks.every((disk) => input.ownership.nodesWithoutPath(disk).length === 0)) return undefined;
+  const byPath = groupBy(cellsOf(row, input), ({ path }) => path);
+  return joinDetails(
+    ...[...byPath].map(([path, cells]) => path && `${pathWords[path]} from ${someNames(cells, 'node', input)}`),
+  );
 }
 
 function pill(
   row: StorageRow,
   { id, owned, name }: Cell,
   width: number,
-  text = `owns ${nameOf(owned)}`,
+  text = row.disks.length === 1 ? 'owner' : `owns ${nameOrCount(owned)}`,
 ): LayoutBlock | undefined {
   const [first] = owned;
   if (!first) return undefined;
@@ -126,10 +107,10 @@ function pill(
     element: isOne ? first.id : undefined,
     kind: first.kind,
     name: text,
-    description: `owner ${name}`,
+    description: `${name} owns ${nameOrCount(owned)}`,
     style: 'pill',
   };
-  const fitting = naturalWidth(card) <= width ? card : { ...card, name: 'owner', description: `${text}, ${name}` };
+  const fitting = naturalWidth(card) <= width ? card : { ...card, name: 'owner' };
   return cardBlock(fitting, Math.min(width, naturalWidth(fitting)));
 }
 
@@ -142,15 +123,22 @@ function roleCards(
   cell: Cell,
   roles: readonly Role[],
   width: number,
-  input: ViewInput,
+  input: StorageInput,
 ): readonly LayoutBlock[] {
-  const entries = mergeAlike(roles, input, { scope: `${row.id}>${cell.id}`, over: maxRolesInCell, keyOf: roleKey });
+  const areNamed = roles.filter(isRoleAffected).length <= maxRolesInCell;
+  const entries = mergeAlike(changedFirst(roles, isRoleAffected), input, {
+    scope: `${row.id}>${cell.id}`,
+    over: maxRolesInCell,
+    keyOf: roleKey,
+    keep: (role) => areNamed && role.isAffected,
+  });
   return entries.map((entry) => {
-    const card = roleCard(entry, input.cluster);
+    const card = countedInPicture(roleCard(entry, input.cluster), input);
     const id = entry.toggle ? card.id : `${row.id}>${card.id}`;
     const detail =
       entry.toggle || card.detailColor ? card.detail : describeSpace(entry.members[0].info, row.keys, input.cluster);
-    return cardBlock({ ...card, id, detail, style: 'card', detailPlace: 'behind' }, width);
+    const fitsBelow = naturalWidth({ ...card, name: '', detail, detailPlace: 'below' }) <= width;
+    return cardBlock({ ...card, id, detail, style: 'card', detailPlace: fitsBelow ? 'auto' : 'behind' }, width);
   });
 }
 
@@ -174,7 +162,14 @@ function together(
   };
 }
 
-function namedCell(row: StorageRow, cell: Cell, width: number, input: ViewInput): LayoutBlock {
+function textBlock(text: string, color: ColorRole, width: number): LayoutBlock {
+  const lines = wrapText(text, width - 6, detailStyle);
+  return markBlock(width, lines.length * 15, (x, y) =>
+    lines.map((line, index) => label(line, x + 6, y + 12 + index * 15, { color })),
+  );
+}
+
+function namedCell(row: StorageRow, cell: Cell, width: number, input: StorageInput): LayoutBlock {
   const { owned, lostDisks, path } = cell;
   const inner = width - 2 * gap;
   const id = `${row.id}>${cell.id}`;
@@ -189,7 +184,12 @@ function namedCell(row: StorageRow, cell: Cell, width: number, input: ViewInput)
     detail: 'ran here',
   }));
   const [lost] = lostDisks;
-  if (lost) ghosts.unshift({ id: `owned:${id}`, kind: lost.kind, name: `owned ${nameOf(lostDisks)}` });
+  if (lost)
+    ghosts.unshift({
+      id: `owned:${id}`,
+      kind: lost.kind,
+      name: row.disks.length === 1 ? 'was owner' : `owned ${nameOrCount(lostDisks)}`,
+    });
   const left = stack(
     ghosts.map((card) => cardBlock({ ...card, style: 'note', detailPlace: 'behind' }, inner)),
     0,
@@ -202,15 +202,10 @@ function namedCell(row: StorageRow, cell: Cell, width: number, input: ViewInput)
     inner,
     input,
   );
-  const arrived = stack([isNewOwner ? pill(row, cell, inner) : undefined, ...arrivals], gap);
-  const isDirect = path !== 'none' && path !== 'redirected';
-  const needsNoSign = path === undefined || (isDirect && (owned.length > 0 || left.height + arrived.height > 0));
-  const sign = needsNoSign
-    ? undefined
-    : markBlock(width, 22, (x, y) => [
-        ...pathSign(path, x + 9, y + 11),
-        label(pathWords[path], x + 20, y + 15, { color: path === 'none' ? 'failed' : 'muted' }),
-      ]);
+  const origin = `from ${[...new Set(owned.map(({ from }) => from))].join(', ')}`;
+  const newOwner = isNewOwner ? [pill(row, cell, inner), textBlock(origin, 'accent-text', inner)] : [];
+  const arrived = stack([stack(newOwner, 1), ...arrivals], gap);
+  const sign = path && textBlock(pathWords[path], path === 'none' ? 'failed' : 'muted', width);
   return stack(
     [
       together(`left:${id}`, 'ghost', `Was on ${cell.name}`, width, left),
@@ -232,37 +227,46 @@ function namedCell(row: StorageRow, cell: Cell, width: number, input: ViewInput)
 /** The least width of a column in which a pill can say "owner". */
 export const minOwnerColumn = 46;
 
-/** Returns the text of a cell, and that below its pill if both do not fit side by side. */
-function cellTexts({ roles, owned }: Cell, width: number, hasWords: boolean): readonly [text: string, below?: string] {
-  const count = roles.length === 0 ? '' : hasWords ? formatCount(roles.length, roleNoun(roles)) : String(roles.length);
-  if (owned.length === 0) return [count];
-  if (width < minOwnerColumn) return [String(roles.length)];
-  return hasWords || count === '' ? [joinDetails('owner', count || undefined)] : ['owner', count];
+/** The pill of the owner, or the outline that it has left. It is blue if the owner has changed. */
+function countPill({ owned }: Cell, text: string, width: number): LayoutBlock {
+  const wide = Math.min(width - 2, Math.max(24, Math.ceil(textWidth(text, { ...detailStyle, bold: true })) + 14));
+  const fill = owned.some(({ from }) => from !== undefined) ? 'accent-text' : 'muted';
+  return markBlock(width, 20, (left, y) => {
+    const [x, middle] = [left + (width - wide) / 2, left + width / 2];
+    if (owned.length > 0)
+      return [
+        filledBox(x, y, wide, 20, fill),
+        label(text, middle, y + 14, { color: 'canvas', anchor: 'middle', bold: true }),
+      ];
+    const box = { x, y: y + 0.5, width: wide, height: 19, rx: 9.5, fill: 'none' };
+    return [
+      element('rect', { ...box, stroke: ink('edge'), 'stroke-dasharray': '3 3' }),
+      label(text, middle, y + 14, { anchor: 'middle' }),
+    ];
+  });
 }
 
-/** A cell with the number of roles, in a pill if the node owns the disk. Its color is that of the worst state. */
+/** A cell with the number of roles, in the color of their worst state. Without one, it is in the pill if it fits. */
 function countCell(cell: Cell, width: number, hasWords: boolean): LayoutBlock {
   const { owned, roles, path, lostDisks, lostRoles } = cell;
   const look = stateLook(worstState([...new Set(roles.filter((role) => !isOff(role)).map(({ state }) => state))]));
-  const hasArrived = [...owned, ...roles].some(({ from }) => from !== undefined);
   const trouble = path === 'none' ? 'failed' : look && look.glyph !== 'online' ? look.role : undefined;
-  const color = trouble ?? (hasArrived ? 'accent-text' : undefined);
-  const [count, below] = hasWords && path === 'redirected' ? [pathWords.redirected] : cellTexts(cell, width, hasWords);
-  const wide = Math.min(
-    width - 2,
-    Math.max(24, Math.ceil(textWidth(count, { ...detailStyle, bold: true })) + (width < minOwnerColumn ? 8 : 14)),
-  );
-  return markBlock(width, below === undefined ? 20 : 35, (left, y) => {
-    const x = left + width / 2;
-    const text = (fill: 'canvas' | 'text' | NonNullable<typeof color>) =>
-      count === '' ? [] : [label(count, x, y + 14, { color: fill, anchor: 'middle', bold: fill !== 'text' })];
-    const second = below === undefined ? [] : [label(below, x, y + 33, { color: color ?? 'text', anchor: 'middle' })];
-    if (owned.length > 0) return [filledBox(x - wide / 2, y, wide, 20, color ?? 'muted'), ...text('canvas'), ...second];
-    if (count !== '') return text(color ?? 'text');
-    if (lostDisks.length + lostRoles.length === 0) return pathSign(path, x, y + 10);
-    const box = { x: x - wide / 2, y: y + 0.5, width: wide, height: 19, rx: 9.5 };
-    return [element('rect', { ...box, fill: 'none', stroke: ink('faint'), 'stroke-dasharray': '3 3' })];
-  });
+  const color = trouble ?? (roles.some(({ from }) => from !== undefined) ? 'accent-text' : undefined);
+  const count = roles.length === 0 ? '' : hasWords ? formatCount(roles.length, roleNoun(roles)) : String(roles.length);
+  const word = width < minOwnerColumn ? '' : owned.length > 0 ? 'owner' : hasWords ? 'was owner' : '';
+  if (owned.length > 0 && !color && (hasWords || word === '')) return countPill(cell, joinDetails(word, count), width);
+  const text =
+    count ||
+    (lostRoles.length === 0 ? '' : hasWords ? `had ${formatCount(lostRoles.length, roleNoun(lostRoles))}` : '0');
+  const style = {
+    color: color ?? (count === '' ? 'muted' : 'text'),
+    anchor: 'middle',
+    bold: color !== undefined,
+  } as const;
+  const number = markBlock(width, text === '' && path !== 'none' ? 0 : 18, (x, y) => [
+    text === '' ? noPathCross(x + width / 2, y + 10) : label(text, x + width / 2, y + 14, style),
+  ]);
+  return stack([owned.length + lostDisks.length > 0 ? countPill(cell, word, width) : undefined, number], 0);
 }
 
 /** Returns the pairs of columns between which something has moved. */
@@ -278,6 +282,8 @@ function movesOf(cells: readonly Cell[]): readonly (readonly [from: number, to: 
 export interface StorageColumns {
   readonly edges: readonly number[];
   readonly hasNames: boolean;
+  /** Whether the boxes of roles fit. */
+  readonly hasBoxes: boolean;
   /** Whether cells without names are wide enough for "owner · 3 VMs". */
   readonly hasWords: boolean;
 }
@@ -288,7 +294,7 @@ const arrowInset = 10;
 export function matrixCells(
   row: StorageRow,
   { edges, hasNames, hasWords }: StorageColumns,
-  input: ViewInput,
+  input: StorageInput,
 ): LayoutBlock {
   const cells = cellsOf(row, input);
   const moves = movesOf(cells);
@@ -337,7 +343,7 @@ export function matrixCells(
 const maxListed = 4;
 
 /** Lists only the nodes that own, use or miss the disk. */
-export function listedCells(row: StorageRow, width: number, input: ViewInput): LayoutBlock {
+export function listedCells(row: StorageRow, width: number, input: StorageInput): LayoutBlock {
   const cells = cellsOf(row, input);
   const inner = width - 2 * padding;
   const owners = cells.filter(({ owned }) => owned.length > 0);

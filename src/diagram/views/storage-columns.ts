@@ -14,10 +14,11 @@ import { stateGlyph, stateLook } from '../paint/states';
 import { textWidth } from '../paint/text';
 import { panelInk as ink } from '../paint/theme';
 import { element } from '../paint/tree';
-import { elementCard, hasWorkingPath, type OwnedDisk } from './elements';
+import { elementCard, hasWorkingPath } from './elements';
 import type { ViewInput } from './input';
-import { stateDetail, type Role } from './roles';
+import { stateDetail } from './roles';
 import type { StorageColumns } from './storage-cells';
+import type { DiskGroup, StorageInput } from './storage-ownership';
 
 /** Space between the frame of a storage and its columns. All sizes are in px. */
 export const matrixInset = 4;
@@ -28,22 +29,45 @@ const maxNamedColumn = 200;
 const maxSampled = 64;
 const minWordsColumn = 104;
 const minColumn = 25;
-const minWideHead = 130;
+const minWideHead = 124;
 /** With more nodes there are no columns, unless each is wide enough for names. */
 const maxColumns = 16;
 
-/** Returns a column for each node; undefined if they do not fit. */
-export function storageColumnsOf(
-  { cluster, width, source }: ViewInput,
-  roles: readonly Role[],
-): StorageColumns | undefined {
+/** Between the boxes of two nodes, where an arrow has to fit. */
+export const boxGap = 14;
+/** Between the nodes and the first storage. */
+export const headGap = 14;
+
+/** Returns the width that boxes need so that no word of a name wraps. */
+export function boxWidthOf(groups: readonly DiskGroup[]): number {
+  const named = groups
+    .slice(0, maxSampled)
+    .flatMap(({ role, disks }) => [...(role ? [role.info] : []), ...disks.slice(0, maxSampled)]);
+  const widths = named.map(({ id, kind, name }) => wordWidth({ id, kind, name, bold: true }));
+  return Math.min(maxNamedColumn, Math.max(minNamedColumn, ...widths));
+}
+
+/** Returns a column for each node; undefined if they do not fit, or nothing fits into them. */
+export function storageColumnsOf({
+  cluster,
+  width,
+  source,
+  ownership: { roles, groups, shared, roots },
+}: StorageInput): StorageColumns | undefined {
   const count = cluster.nodes.all.length;
   const each = (width - 2 * matrixInset) / count;
   if (count === 0 || (count > maxColumns && each < minNamedColumn) || each < minColumn) return undefined;
+  const hasBoxes = each - boxGap >= boxWidthOf(groups);
+  if (!hasBoxes && groups.length > 0 && shared.length + roots.length === 0) return undefined;
   const edges = Array.from({ length: count + 1 }, (_, index) => Math.round(index * each));
   const sample = roles.length > maxSampled ? [] : roles;
   const needed = Math.max(minNamedColumn, ...sample.map(({ info }) => wordWidth(info) + (source.run ? 20 : 12)));
-  return { edges, hasNames: each >= Math.min(needed, maxNamedColumn), hasWords: each >= minWordsColumn };
+  return {
+    edges,
+    hasNames: each >= Math.min(needed, maxNamedColumn),
+    hasBoxes,
+    hasWords: each >= minWordsColumn,
+  };
 }
 
 /** A node above a narrow column: its name is below its state, and is upright if it is too long. */
@@ -89,15 +113,15 @@ function siteLabels(edges: readonly number[], { cluster, width }: ViewInput): La
   );
 }
 
-/** The nodes above their columns, with lines to the storage below. */
+/** The nodes above their columns. `hasLines`: with their paths to the storage below. */
 export function columnHeads(
-  { edges, hasNames }: StorageColumns,
-  disks: readonly OwnedDisk[],
-  input: ViewInput,
+  { edges, hasNames, hasBoxes }: StorageColumns,
+  hasLines: boolean,
+  input: StorageInput,
 ): LayoutBlock {
   const { cluster } = input;
-  const owned = groupBy(disks, ({ owner }) => owner);
-  const gap = hasNames ? 8 : 2;
+  const owned = groupBy(input.ownership.disks, ({ owner }) => owner);
+  const gap = hasBoxes ? boxGap : hasNames ? 8 : 2;
   const cardOf = (node: ClusterNode): Card => {
     const state = input.nodeState(node);
     const own = owned.get(node.name) ?? [];
@@ -116,7 +140,7 @@ export function columnHeads(
   const cards = cluster.nodes.all.map(cardOf);
   const narrowest = (edges[1] ?? 0) - gap - 1;
   const longest = Math.ceil(Math.max(...cards.map(({ name }) => textWidth(name, { ...detailStyle, bold: true }))));
-  const isWide = hasNames && (narrowest >= minWideHead || longest > narrowest - 4);
+  const isWide = (hasNames || hasBoxes) && (narrowest >= minWideHead || longest > narrowest - 4);
   const heads = cards.map((card, index) => {
     const width = (edges[index + 1] ?? 0) - (edges[index] ?? 0) - gap;
     return isWide ? frame(card, width, space(0, 0)) : narrowHead(card, width, longest > narrowest - 2 ? longest : 0);
@@ -126,17 +150,17 @@ export function columnHeads(
   const [storage, second] = cluster.storages.all;
   const nodes: LayoutBlock = {
     width: input.width,
-    height: all.height + 14,
+    height: all.height + headGap,
     place: (canvas, left, y) => {
       all.place(canvas, left + matrixInset + gap / 2, y);
-      if (!storage || second) return;
+      if (!hasLines || !storage || second) return;
       for (const [index, node] of cluster.nodes.all.entries()) {
         const x = left + matrixInset + Math.round(((edges[index] ?? 0) + (edges[index + 1] ?? 0)) / 2);
         const style = hasWorkingPath(node, storage, input) && input.nodeState(node) !== 'down' ? 'link' : 'broken';
         canvas.lines.push({
           points: [
             { x, y: y + all.height - 1 },
-            { x, y: y + all.height + 14 },
+            { x, y: y + all.height + headGap },
           ],
           style,
         });

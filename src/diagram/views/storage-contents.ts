@@ -17,7 +17,7 @@ import {
 } from '../files';
 import { mergeAlike } from '../filter/merge';
 import { uniqueById, ids, volumeId } from '../ids';
-import { joinDetails, formatBytes } from '../labels';
+import { joinDetails, formatBytes, formatUsage } from '../labels';
 import { cardBlock, row, space, stack, type LayoutBlock } from '../layout/blocks';
 import type { Card } from '../layout/card';
 import { stroke } from '../paint/marks';
@@ -50,7 +50,7 @@ export function describeSpace({ machines }: RoleInfo, keys: readonly string[], c
 }
 
 /** A line of the list that unfolds under a disk. `depth` counts the parents of a differencing disk. */
-interface DiskContent extends Card {
+export interface DiskContent extends Card {
   readonly depth: number;
   readonly isFile: boolean;
   /** Declared size in bytes. */
@@ -138,8 +138,31 @@ export function diskContentsOf(
   return uniqueById([...passthrough, ...mounted, ...folders, ...fileContents(machines, key, cluster)]);
 }
 
-export function countContents(contents: readonly DiskContent[]): string {
+function countContents(contents: readonly DiskContent[]): string {
+  if (contents.every(({ kind }) => kind === 'file_share')) return formatCount(contents.length, 'share');
   return formatCount(contents.length, contents.every(({ isFile }) => isFile) ? 'file' : 'item');
+}
+
+/** Returns the size of a disk, and how much of it the files take. */
+export function describeSize({ values: { size } }: Disk, contents: readonly DiskContent[]): string | undefined {
+  const used = contents.reduce((sum, { bytes }) => sum + bytes, 0);
+  return size === undefined ? undefined : used > 0 ? formatUsage(used, size) : formatBytes(size);
+}
+
+/** Returns the link that unfolds the contents of a disk. A picture has none. */
+export function contentsLink(
+  disk: Card,
+  contents: readonly DiskContent[],
+  input: ViewInput & { readonly unfoldsAllFiles: boolean },
+): { readonly link?: Card; readonly isUnfolded: boolean } {
+  const id = `contents:${disk.id}`;
+  const isUnfolded = contents.length > 0 && (input.unfoldsAllFiles || input.unfolded.has(id));
+  if (contents.length === 0 || input.options.isPicture === true) return { isUnfolded };
+  const [name, description] = [countContents(contents), `on ${disk.name}`];
+  return {
+    link: { id, kind: 'lane', name, style: 'link', description, toggle: { id, unfolded: isUnfolded } },
+    isUnfolded,
+  };
 }
 
 /** More lines are merged. */

@@ -45,13 +45,18 @@ function arrowBlock(
   };
 }
 
-/** Returns the arrows by the storage below which they are drawn: the upper one of each pair. */
-export function replicationArrows(disks: readonly OwnedDisk[], input: ViewInput): ReadonlyMap<Storage, LayoutBlock> {
-  const { all } = input.cluster.storages;
-  const replications = disks.flatMap((disk) => {
-    const replication = diskReplication(disk.disk, input);
-    return replication ? [{ ...replication, disk }] : [];
-  });
+/** Returns the arrows by the storage below which they are drawn: the upper one of each pair in `all`. */
+export function replicationArrows(
+  disks: readonly OwnedDisk[],
+  all: readonly (Storage | undefined)[],
+  input: ViewInput,
+): ReadonlyMap<Storage, LayoutBlock> {
+  const replications = disks
+    .filter(({ disk }) => disk.replica)
+    .flatMap((disk) => {
+      const replication = diskReplication(disk.disk, input);
+      return replication ? [{ ...replication, disk }] : [];
+    });
   const pointsUp = ({ from, to }: DiskReplication): boolean => all.indexOf(to) < all.indexOf(from);
   const byUpper = groupBy(replications, (one) => (pointsUp(one) ? one.to : one.from));
   return new Map(

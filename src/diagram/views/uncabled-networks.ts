@@ -5,17 +5,19 @@ import { carriesClients, carriesHeartbeats, isConnected, networkOfAddress, pathN
 import { isPool } from '../../model/pools';
 import { isStated } from '../../model/stated';
 import { networksOfMachine } from '../../model/virtual-switches';
-import { formatCount, formatList, formatNumber, formatSome } from '../../util/text';
+import { formatCount, formatList, formatNumber } from '../../util/text';
 import { mergeAlike } from '../filter/merge';
 import { ids } from '../ids';
-import { formatNameRange, joinDetails } from '../labels';
+import { joinDetails } from '../labels';
 import { cardGap, cardGrid, frame, markBlock, padding, stack, type LayoutBlock } from '../layout/blocks';
 import type { Card } from '../layout/card';
 import { legend } from '../layout/legend';
 import { label } from '../paint/marks';
 import { elementCard, isOnNetwork, networkCard, networkRoles, storageCard } from './elements';
 import type { View, ViewInput } from './input';
-import { roleCard, roleKey, rolesOf, stateDetail, type Role } from './roles';
+import { networkChanges } from './network-changes';
+import { countedInPicture, namesBehindCount, someNames } from './picture-names';
+import { changedFirst, isRoleAffected, roleCard, roleKey, rolesOf, stateDetail, type Role } from './roles';
 
 /** More nodes, and more roles, of one network are merged. */
 const maxCards = 6;
@@ -49,7 +51,7 @@ function nodeCards(network: Network, isDown: boolean, input: ViewInput): readonl
     const { state } = first;
     const name = formatCount(members.length, 'node');
     const card: Card = toggle
-      ? { id, members, toggle, kind: 'node', name, state, detail: formatNameRange(members) }
+      ? { id, members, toggle, kind: 'node', name, state, detail: namesBehindCount(members, input) }
       : first;
     return { ...card, ...stateDetail(state) };
   });
@@ -69,16 +71,15 @@ function storageCards(network: Network, isDown: boolean, input: ViewInput): read
 }
 
 /** A role that keeps running through another network has no tick in one that is down. */
-function roleCards(
-  network: Network,
-  isDown: boolean,
-  users: readonly NetworkUser[],
-  input: ViewInput,
-): readonly Card[] {
-  const roles = users.filter(({ networks }) => networks.includes(network)).map(({ role }) => role);
-  return mergeAlike(roles, input, { scope: `roles:${network.name}`, over: maxCards, keyOf: roleKey }).map((entry) => {
-    const own = roleCard(entry, input.cluster);
+function roleCards(scope: string, isDown: boolean, users: readonly NetworkUser[], input: ViewInput): readonly Card[] {
+  const roles = users.map(({ role }) => role);
+  const areNamed = roles.filter(isRoleAffected).length <= maxCards;
+  const keep = (role: Role): boolean => areNamed && role.isAffected;
+  const rule = { scope: `roles:${scope}`, over: maxCards, keyOf: roleKey, keep };
+  return mergeAlike(changedFirst(roles, isRoleAffected), input, rule).map((entry) => {
+    const own = countedInPicture(roleCard(entry, input.cluster), input);
     const card = isDown && own.state === 'online' ? { ...own, state: undefined } : own;
+    if (card.detailColor === 'accent-text') return { ...card, detail: joinDetails(card.description, card.detail) };
     return card.detailColor ? card : { ...card, detail: card.description ?? card.detail };
   });
 }
@@ -101,12 +102,15 @@ function networkFrame(network: Network, users: readonly NetworkUser[], input: Vi
     const own = cards.map((card) => (card.toggle ? card : { ...card, id: `${base.id}>${card.id}` }));
     return stack([markBlock(inner, 12, (x, y) => [label(title, x + 3, y + 9)]), cardGrid(own, inner)], 3);
   };
-  const missing = cluster.nodes.all.filter((node) => !isConnected(node, network)).map(({ name }) => name);
+  const missing = cluster.nodes.all.filter((node) => !isConnected(node, network));
+  const onNetwork = users.filter(({ networks }) => networks.includes(network));
   const content = [
     section('Nodes', nodeCards(network, isLost, input)),
-    missing.length > 0 ? legend([{ text: `Not connected: ${formatSome(missing)}` }], inner) : undefined,
+    missing.length > 0
+      ? legend([{ text: `Not connected: ${someNames(missing, 'node', input, 3)}` }], inner)
+      : undefined,
     section('Storage', storageCards(network, isDown, input)),
-    section('Roles', roleCards(network, isLost, users, input)),
+    section('Roles', roleCards(network.name, isLost, onNetwork, input)),
   ];
   const detail = joinDetails(
     trouble?.detail,
@@ -118,14 +122,15 @@ function networkFrame(network: Network, users: readonly NetworkUser[], input: Vi
 }
 
 /** Says which virtual machines and storages need a network without naming it. */
-function describeUnknown(users: readonly NetworkUser[], { cluster }: ViewInput): string | undefined {
+function describeUnknown(users: readonly NetworkUser[], input: ViewInput): string | undefined {
+  const { cluster } = input;
   const machines = users.filter(({ role, networks }) => networks.length === 0 && role.info.machines.length > 0);
   const storages = cluster.storages.all.filter(
     (storage) => ['iscsi', 'smb'].includes(storage.values.kind) && pathNetworksOf(storage).length === 0,
   );
-  const names = [...storages, ...machines.map(({ role }) => role.info)].map(({ name }) => name);
+  const names = [...storages, ...machines.map(({ role }) => role.info)];
   if (names.length === 0) return undefined;
-  return `The design does not say which network ${formatSome(names)} ${names.length === 1 ? 'uses' : 'use'}.`;
+  return `The design does not say which network ${someNames(names, storages.length > 0 ? 'element' : 'role', input, 3)} ${names.length === 1 ? 'uses' : 'use'}.`;
 }
 
 function summarize({ cluster: { networks } }: ViewInput): View['sentence'] {
@@ -148,7 +153,19 @@ export function uncabledNetworksView(input: ViewInput): View {
   }
   const users = rolesOf(input).map((role) => userOf(role, input));
   const unknown = describeUnknown(users, input);
-  const frames = cluster.networks.all.map((network) => networkFrame(network, users, input));
+  const used = new Set(users.filter(({ role }) => role.isAffected).flatMap(({ networks }) => networks));
+  const usedFirst = changedFirst(cluster.networks.all, (network) => used.has(network));
+  const frames = changedFirst(usedFirst, (network) => networkChanges(network, input)).map((network) =>
+    networkFrame(network, users, input),
+  );
+  const others = users.filter(({ role, networks }) => networks.length === 0 && role.isAffected);
+  const cards = roleCards('', false, others, input);
+  const title: Card = { id: 'no network', kind: 'lane', name: 'Affected roles that name no network', style: 'outline' };
+  const affected = cards.length > 0 ? frame(title, width, cardGrid(cards, width - 2 * padding)) : undefined;
+  const changed = cluster.networks.all.filter((network) => used.has(network) || networkChanges(network, input));
   const note = unknown === undefined ? undefined : legend([{ text: unknown }], width);
-  return { block: stack([...frames, note], 10), sentence: summarize(input) };
+  return {
+    block: stack([...frames.slice(0, changed.length), affected, ...frames.slice(changed.length), note], 10),
+    sentence: summarize(input),
+  };
 }

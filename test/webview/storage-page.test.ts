@@ -1,0 +1,28 @@
+import { describe, expect, it } from 'vitest';
+import { accessibilityProblems, allThemes } from './accessibility';
+import { hasBrowser } from './harness/browser.mjs';
+import { exampleText, lastOf, unreadable, usePanels } from './panel-page';
+
+describe.skipIf(!hasBrowser)('the Storage view in the panel (needs scripts/workbench)', () => {
+  const open = usePanels();
+
+  it.each(allThemes)('unfolds the files of a disk accessibly in the %s theme', async (theme) => {
+    const page = await open(exampleText('luns-and-mount-points'), { view: 'storage', theme });
+    await page.locator('[data-id="contents:disk:LUN2"]').click();
+    await page.locator('[data-id="files:disk:LUN2"]').waitFor();
+    expect([...(await accessibilityProblems(page)), ...(await unreadable(page))]).toEqual([]);
+  });
+
+  it.each([
+    ['three-node-lab', 'resource:WEB-01', 'CSV1', 'CSV2'],
+    ['two-nodes-2008', 'resource:VM1', 'LUN1', 'LUN2'],
+  ])('lets the reader of %s drag %s from %s to %s', async (example, id, from, disk) => {
+    const page = await open(exampleText(example), { view: 'storage' });
+    const title = { position: { x: 40, y: 12 } };
+    await page.locator(`[data-id="disk:${from}>${id}"]`).hover(title);
+    await page.mouse.down();
+    await page.locator(`[data-id="disk:${disk}"]`).hover({ ...title, force: true });
+    await page.mouse.up();
+    expect(await lastOf(page, 'dropOnDisk')).toEqual({ type: 'dropOnDisk', id, disk });
+  });
+});
