@@ -5,6 +5,7 @@ import { formatDuration } from '../model/duration';
 import type { Group, GuestCluster } from '../model/elements';
 import { findGroup } from '../model/guest-clusters';
 import { labelOfKind } from '../model/kinds';
+import { rankTexts } from '../presentation/timeline/ranks';
 import { placementDetailsOf } from '../run/placements';
 import { declaredSubjects } from '../run/subjects';
 import {
@@ -165,8 +166,9 @@ function changeVariable(observed: ObservedStep, { subject, property, before, aft
 }
 
 /** Describes why a node was or was not chosen. */
-export function describeCandidate({ chosen, rejected_by, needed_mb, free_mb }: Candidate): string {
+export function describeCandidate({ chosen, rejected_by, ranked_by, needed_mb, free_mb }: Candidate): string {
   if (chosen) return 'chosen';
+  if (ranked_by) return `not chosen: ${rankTexts[ranked_by]}`;
   const figures =
     rejected_by === 'memory' && needed_mb !== undefined && free_mb !== undefined
       ? ` (needs ${needed_mb} MB, has ${free_mb} MB)`

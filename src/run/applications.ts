@@ -81,11 +81,19 @@ const unlistedPartsOf = memoize((cluster: Cluster): ReadonlyMap<string, Member> 
   return new Map(parts.map((part) => [subjectKey(part), part]));
 });
 
+/** Returns the step at which a need is lost or met, given that step for each member. */
+function stepOfChange(need: Need<Member>, change: 'lost' | 'met', stepOf: (member: Member) => number): number {
+  if (need.kind !== 'some') return stepOf(need);
+  if (need.enough === 0) return change === 'met' ? 0 : Infinity;
+  const steps = Float64Array.from(need.of, (part) => stepOfChange(part, change, stepOf)).sort();
+  return change === 'met' ? (steps[need.enough - 1] ?? Infinity) : (steps.at(-need.enough) ?? 0);
+}
+
 /** Returns the periods in which a need is not met, each with the members that it waits for. */
 function outagesOfNeed(subject: Subject, need: Need<Member>, outagesOfMember: OutagesOfMember): readonly Outage[] {
   const all = ofEach(elementsIn([need]), outagesOfMember);
   const times = distinct([0, ...all.flatMap(({ from_ms, to_ms }) => [from_ms, to_ms ?? 0])]);
-  const found: (Omit<Outage, 'to_ms' | 'ended'> & { to_ms: number | null; ended: number | null; waits: Wait[] })[] = [];
+  const found: { readonly from_ms: number; to_ms: number | null; readonly waits: Wait[] }[] = [];
   let before: readonly Member[] = [];
   for (const time_ms of times.toSorted((left, right) => left - right)) {
     const works = (member: Member): boolean =>
@@ -94,17 +102,30 @@ function outagesOfNeed(subject: Subject, need: Need<Member>, outagesOfMember: Ou
     const lacking = distinct(elementsLacking(need, works));
     const wait: Wait = { why: 'members', members: lacking.map(({ name }) => name), from_ms: time_ms };
     if (isNeedMet(need, works)) {
-      const last = ofEach(before, outagesOfMember).findLast(({ to_ms }) => to_ms === time_ms);
-      if (open) [open.to_ms, open.ended] = [time_ms, last?.ended ?? null];
-    } else if (!open) {
-      const first = ofEach(lacking, outagesOfMember).find(
-        ({ from_ms, began }) => from_ms === time_ms && began !== null,
-      );
-      found.push({ subject, from_ms: time_ms, to_ms: null, began: first?.began ?? null, ended: null, waits: [wait] });
-    } else if (!isSameList(before, lacking)) open.waits.push(wait);
+      if (open) open.to_ms = time_ms;
+    } else if (!open) found.push({ from_ms: time_ms, to_ms: null, waits: [wait] });
+    else if (!isSameList(before, lacking)) open.waits.push(wait);
     before = lacking;
   }
-  return found;
+  return found.map(({ from_ms, to_ms, waits }) => {
+    const isDuring = (one: Outage): boolean => one.from_ms < (to_ms ?? Infinity) && from_ms < (one.to_ms ?? Infinity);
+    const began = stepOfChange(need, 'lost', (member) => {
+      const first = outagesOfMember(member).find(isDuring);
+      return first ? (first.began ?? 0) : Infinity;
+    });
+    const ended = stepOfChange(need, 'met', (member) => {
+      const last = outagesOfMember(member).findLast(isDuring);
+      return last ? (last.ended ?? Infinity) : 0;
+    });
+    return {
+      subject,
+      from_ms,
+      to_ms,
+      began: began === 0 ? null : began,
+      ended: to_ms === null || ended === Infinity ? null : ended,
+      waits,
+    };
+  });
 }
 
 export type OutagesOfMember = (member: Member) => readonly Outage[];

@@ -308,6 +308,19 @@ export class EventLog {
     }
   }
 
+  /** Returns a function that gives the state after a number of events. The numbers must never decrease. */
+  replay(initial: ClusterState): (step: number) => ClusterState {
+    const words = new Map<number, number>();
+    const state = this.#stateWith(words, initial);
+    let applied = 0;
+    return (step) => {
+      const end = this.#firstChangeOf(step + 1);
+      this.#apply(words, applied, end);
+      applied = end;
+      return state;
+    };
+  }
+
   /** Writes the new values of the changes from `first` to before `end` into `words`, by subject and property. */
   #apply(words: Map<number, number>, first: number, end: number): void {
     const changes = this.#changes;

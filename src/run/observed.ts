@@ -6,7 +6,7 @@
 
 import type { Cluster } from '../model/cluster';
 import { isVirtualMachine, type Group, type GuestCluster, type VirtualMachine } from '../model/elements';
-import { findGroup, guestOf } from '../model/guest-clusters';
+import { findGroup, guestOf, membersOf } from '../model/guest-clusters';
 import { shouldRun } from '../model/owners';
 import { servingIn } from './applications';
 import type { ClusterState } from './state';
@@ -109,14 +109,19 @@ function replicaState(cluster: Cluster, state: ClusterState, name: string): stri
   return held === 'down' || held === 'failed' ? 'down' : read(state, 'replica', name, 'state');
 }
 
-/** A guest cluster is online if all of its roles serve, partially online if some do, and otherwise down. */
-function guestClusterState(cluster: Cluster, state: ClusterState, { name, groups }: GuestCluster): string {
+/** A guest cluster is online if all of its roles serve, and partially online if some do. It can run while none does. */
+function guestClusterState(cluster: Cluster, state: ClusterState, guest: GuestCluster): string {
+  const { name, groups } = guest;
   const recorded = read(state, 'guest_cluster', name, 'state') ?? 'stopped';
   if (recorded === 'stopped') return 'down';
   const wanted = groups.filter((group) => shouldRun(group) && group.resources.length > 0);
   const serving = wanted.filter((group) => groupState(cluster, state, group) === 'online');
   if (recorded === 'serving' && serving.length === wanted.length) return 'online';
-  return serving.length > 0 ? 'partial_online' : 'down';
+  if (serving.length > 0) return 'partial_online';
+  // It is still recorded as running until it misses its members.
+  const members = membersOf(cluster, guest);
+  const left = members.filter((member) => running.has(machineState(cluster, state, member)));
+  return wanted.length > 0 && 2 * left.length >= members.length ? 'roles_down' : 'down';
 }
 
 /** Returns the observed state of an element; undefined if the run has no state for it. */

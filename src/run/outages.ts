@@ -195,20 +195,33 @@ export function gapsOf<S extends Subject>(
   const gaps: { -readonly [K in keyof Outage]: Outage[K] }[] = [];
   const latest = new Map<S, (typeof gaps)[number]>();
   const backdate = createBackdater(run.stalls);
-  for (const { from_ms: time_ms, state, lastEvent } of run.log.periods(run.initial))
-    for (const element of subjects) {
-      const last = latest.get(element);
-      if (serves(state, element)) {
-        if (last?.to_ms === null) [last.to_ms, last.ended] = [time_ms, lastEvent];
-      } else if (last?.to_ms !== null) {
-        const subject = subjectOf(element.kind, element.name);
-        const from_ms = Math.max(backdate(subject, time_ms), last?.to_ms ?? 0);
-        const began = time_ms > 0 || serves(run.initial, element) ? lastEvent : null;
-        const gap = { subject, from_ms, to_ms: null, began, ended: null, waits: [] };
-        gaps.push(gap);
-        latest.set(element, gap);
-      }
+  const stateAt = run.log.replay(run.initial);
+  const hasChanged = (state: ClusterState, element: S): boolean =>
+    serves(state, element) === (latest.get(element)?.to_ms === null);
+  const recordChange = (element: S, time_ms: number, step: number): void => {
+    const last = latest.get(element);
+    if (last?.to_ms === null) {
+      [last.to_ms, last.ended] = [time_ms, step];
+      return;
     }
+    const subject = subjectOf(element.kind, element.name);
+    const from_ms = Math.max(backdate(subject, time_ms), last?.to_ms ?? 0);
+    const gap = { subject, from_ms, to_ms: null, began: step === 0 ? null : step, ended: null, waits: [] };
+    gaps.push(gap);
+    latest.set(element, gap);
+  };
+  let firstStep = 0;
+  for (const { from_ms, state, lastEvent } of run.log.periods(run.initial)) {
+    // Only a change that outlasts its instant counts, from the event that makes it.
+    const changed = new Set(subjects.filter((element) => hasChanged(state, element)));
+    for (let step = firstStep; step <= lastEvent && changed.size > 0; step += 1)
+      for (const element of changed) {
+        if (!hasChanged(stateAt(step), element)) continue;
+        recordChange(element, from_ms, step);
+        changed.delete(element);
+      }
+    firstStep = lastEvent + 1;
+  }
   return gaps;
 }
 

@@ -172,7 +172,7 @@ function claimInService(run: RunRecord, subject: Subject, claim: Claim): Claim {
       observedState(cluster, state, subject),
       ...machines.map(({ kind, name }) => state.get(kind, name, 'state')),
     ];
-    if (states.includes('down') || states.includes('stopped')) return 'down';
+    if (['down', 'roles_down', 'stopped'].some((one) => states.includes(one))) return 'down';
     if (states.includes('cut_off') || isOutOfReach(cluster, state, subject)) return outageReasons.cut_off;
     return own.some(({ from_ms, to_ms }) => from_ms <= time_ms && time_ms < to_ms) ? outageReasons.disk : undefined;
   };

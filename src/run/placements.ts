@@ -1,7 +1,7 @@
 /** Which nodes were considered in a placement decision, and why each was not selected. */
 
 import { NumberTable, ObjectList, countWhile } from './columns';
-import type { TraceDetails, Candidate, DetailValue, Rejection, Subject, TraceEvent } from './trace';
+import type { TraceDetails, Candidate, DetailValue, RankReason, Rejection, Subject, TraceEvent } from './trace';
 
 /** The state of a node at a decision. */
 interface NodeAtDecision {
@@ -82,6 +82,8 @@ export interface Decision {
   readonly neededMb: number | undefined;
   /** Why nodes that could have taken the group were rejected. */
   readonly others: 'ranked_lower' | 'threshold';
+  /** Why they rank lower: for all of them, or by position. */
+  readonly rankedBy: RankReason | readonly RankReason[];
 }
 
 /** A decision in an event, and where to find the state of the nodes at that time. */
@@ -130,7 +132,9 @@ function candidateOf(
   const chosen = node === record.chosen;
   const rejected_by = rejection ?? record.others;
   const figures = record.others === 'threshold' ? {} : memory;
-  return { node: name, chosen, ...(chosen ? {} : { rejected_by }), ...figures };
+  const ranked_by = typeof record.rankedBy === 'string' ? record.rankedBy : record.rankedBy[node];
+  const rank = rejected_by === 'ranked_lower' && ranked_by ? { ranked_by } : {};
+  return { node: name, chosen, ...(chosen ? {} : { rejected_by, ...rank }), ...figures };
 }
 
 /** Returns the candidates that a decision of a saved run was written with. */

@@ -90,10 +90,28 @@ export type Rejection =
   | 'threshold'
   | 'ranked_lower';
 
+/** What has decided against a node that could take a group. With `node_number`, it was as good as the chosen one. */
+export const rankReasonWords = {
+  target: true,
+  no_failover: true,
+  migration: true,
+  affinity_rules: true,
+  site: true,
+  preferred_site: true,
+  preferred_owners: true,
+  node_list: true,
+  memory: true,
+  roles: true,
+  node_number: true,
+} as const;
+export type RankReason = keyof typeof rankReasonWords;
+
 export interface Candidate {
   readonly node: string;
   readonly chosen: boolean;
   readonly rejected_by?: Rejection;
+  /** Only with `ranked_lower`. */
+  readonly ranked_by?: RankReason;
   readonly needed_mb?: number;
   readonly free_mb?: number;
 }

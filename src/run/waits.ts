@@ -54,6 +54,8 @@ export const waitReasons = [
   'disk',
   'no_domain',
   'cut_off',
+  /** A node has the network of its address, but all other nodes have lost theirs and cannot confirm that. */
+  'no_partner',
   /** A resource that it needs is offline by design, cannot run on its node, or does not find its files there. */
   'dependency',
   /** An action has stopped it. */
@@ -85,7 +87,7 @@ export interface Reason {
   readonly members?: readonly string[] | undefined;
   /** The event that has stopped it or made it fail, or in which its guest cluster has lost quorum. */
   readonly event?: number | undefined;
-  /** Why a replica does not take over, as the end of a sentence. */
+  /** The obstacle in detail, such as why a replica does not take over, as the end of a sentence. */
   readonly detail?: string | undefined;
 }
 

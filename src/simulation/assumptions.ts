@@ -277,7 +277,7 @@ export const assumptionRules = {
   },
   'replica-takeover': {
     section: 'Replicas',
-    text: 'The replica of a disk needs 30 s to take over, and does not wait for a domain controller. An asynchronous one is always behind, so by default it waits for an administrator. A disk that is not a Cluster Shared Volume only comes online at its replica after a reversal, which an asynchronous or outdated one does not allow.',
+    text: 'The replica of a disk needs 30 s to take over, and does not wait for a domain controller. During a forced failover that may lose data, the disk is unavailable even if its source works. An asynchronous one is always behind, so by default it waits for an administrator. A disk that is not a Cluster Shared Volume only comes online at its replica after a reversal, which an asynchronous or outdated one does not allow.',
     source: sources.storageReplica,
   },
   'follows-volume': {

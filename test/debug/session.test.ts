@@ -163,9 +163,8 @@ describe('stepping', () => {
 
   it.each(['next', 'stepIn', 'stepOut', 'nextLayer'])('stays at the end after %s', (command) => {
     session.start({ ...failHostA, stopAt: 'end' });
-    const stops = session.events('stopped').length;
     session.ask(command, { threadId: 1 });
-    expect([ended(), session.playback()?.step, session.events('stopped').length]).toEqual([false, 21, stops + 1]);
+    expect([ended(), session.playback()?.step, session.events('stopped').length]).toEqual([false, 21, 2]);
   });
 
   it('gives an injected fault a phase of its own', () => {

@@ -1,4 +1,6 @@
 import { timelineRows } from '../../src/presentation/timeline/rows';
+import { historyOf } from '../../src/run/history';
+import { observedState } from '../../src/run/observed';
 import { runToEnd } from '../../src/util/slices';
 import { expect, it } from 'vitest';
 import { runOf } from '../support/result';
@@ -121,4 +123,22 @@ it.each<readonly [keyof typeof designs, string, string, boolean]>([
 it('the time line marks who may lose data', () => {
   const rows = runToEnd(timelineRows(...runOf(harbor, forced)));
   expect(rows.filter(({ mayLoseData }) => mayLoseData).map(({ name }) => name)).toEqual(['Records', 'LOGS']);
+});
+
+it.each([
+  ['Lab', 'at 0s fail server Lab; at 0s fail node A; at 1h repair server Lab; at 1h repair node A'],
+  ['Queue', 'at 0s fail node A'],
+  ['FE2 and FE1', 'at 0s fail storage Array; at 1m repair storage Array'],
+  ['FE1 or FE2', 'at 0s fail storage Array; at 1m repair storage Array'],
+])('an application that needs %s changes at the same event as its members, %s', (needs, actions) => {
+  const [cluster, run] = runOf(`${design}application App { needs = ${needs} }`, actions);
+  const own = run.outages.filter(({ subject }) => subject.name === 'App');
+  const steps = run.events.map(({ id }) => id);
+  const down = steps.filter(
+    (step) => observedState(cluster, historyOf(run).at(step), { kind: 'application', name: 'App' }) === 'down',
+  );
+  expect(down).not.toEqual([]);
+  expect(
+    steps.filter((step) => own.some(({ began, ended }) => (began ?? 0) <= step && step < (ended ?? Infinity))),
+  ).toEqual(down);
 });

@@ -21,8 +21,8 @@ const table = `
   two-nodes-2008 | fail node HostA      | lost_power                         | disk LUN1              | down
   two-nodes-2008 | fail resource VM1    | group VM1, to failed               | group VM1              | failed
   guests         | fail node APP-HV1    | lost_power                         | group Orders database  | down
-  guests         | fail node APP-HV1    | lost_power                         | guest_cluster SQL-FC   | down
-  guests         | fail node APP-HV1    | guest_cluster SQL-FC, to running   | guest_cluster SQL-FC   | down
+  guests         | fail node APP-HV1    | lost_power                         | guest_cluster SQL-FC   | roles_down
+  guests         | fail node APP-HV1    | guest_cluster SQL-FC, to running   | guest_cluster SQL-FC   | roles_down
   guests         | fail node APP-HV1    | guest_cluster SQL-FC, to serving   | guest_cluster SQL-FC   | online`;
 
 const rows = table

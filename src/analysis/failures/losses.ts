@@ -70,6 +70,7 @@ const pluralTexts: Readonly<Partial<Record<DownReason, string>>> = {
 /** The texts for reasons that the JSON output has no word for. They fit one service and several. */
 const exactTexts: Readonly<Partial<Record<WaitReason, string>>> = {
   other_processors: 'a saved state cannot be restored on other processors',
+  no_partner: 'no other node can confirm that the remaining client network works',
   failed: 'a resource has failed and does not start again',
   timeout: 'a resource needs longer to start than its pending timeout',
 };

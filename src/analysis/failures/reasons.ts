@@ -25,6 +25,7 @@ export type DownReason =
 /** The words of the JSON output for reasons that the engine tells apart further. */
 const outputWords = {
   preempted: 'memory',
+  no_partner: 'no_network',
   other_processors: 'already_tried',
   stopped: 'dependency',
   failed: 'dependency',
@@ -48,7 +49,7 @@ export const downReasonTexts: Readonly<Record<DownReason, string>> = {
   memory: 'no node has enough free memory',
   affinity: 'every node that could run it has a role of the same anti-affinity class',
   no_path: 'no possible owner has a path to the disk',
-  no_network: 'no remaining node has the network',
+  no_network: 'no remaining possible owner has the network',
   too_few_processors: 'no remaining node has enough logical processors',
   local_tpm: 'the certificates of its virtual TPM are only on its first owner',
   tied_by_device: 'an assigned device ties it to its node before Windows Server 2025',

@@ -7,7 +7,7 @@ import type { RuleId } from '../../simulation/rules';
 import { lossIn, type Loss } from '../failures/losses';
 import type { Service } from '../failures/services';
 
-/** Why something stays down, or how its last outage ended. */
+/** Why something stays down, or how its longest outage ended. */
 export type OutageReason =
   /** `loss` is undefined for a workload. */
   | { readonly kind: 'down'; readonly loss: Loss | undefined; readonly wait: Wait }

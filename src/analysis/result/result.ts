@@ -267,10 +267,10 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
     down,
     downAtStart,
     reasonOf: ({ subject, service, outages: own }) => {
-      const last = own.reduce((_, later) => later);
+      const longest = own.reduce((one, later) => (totalDuration([later]) < totalDuration([one]) ? one : later));
       return subject.kind === 'application'
-        ? { kind: 'members', members: awaitedMembers(cluster, run, last) }
-        : outageReason(run, service, last, isCutShort);
+        ? { kind: 'members', members: awaitedMembers(cluster, run, longest) }
+        : outageReason(run, service, longest, isCutShort);
     },
     isClusterRunning,
     dataLoss,

@@ -41,6 +41,7 @@ const states: Readonly<Record<string, readonly [glyph: GlyphName, word: string]>
   stopped: ['offline', 'stopped'],
   failed: ['failed', 'failed'],
   down: ['failed', 'down'],
+  roles_down: ['failed', 'roles down'],
   stays_down: ['failed', 'stays down'],
   pending: ['pending', 'pending'],
   online_pending: ['pending', 'online pending'],

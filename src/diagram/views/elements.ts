@@ -243,6 +243,9 @@ export function serviceCard(service: MachineCluster, input: ViewInput): Card {
         : members.map(({ name }) => name).join(', ');
   return {
     ...elementCard(machineClusterId(service), service.kind, service.name, state),
-    detail: joinDetails(lacksQuorum(service, input) ? 'no quorum' : kind, count),
+    detail: joinDetails(
+      lacksQuorum(service, input) ? 'no quorum' : state === 'roles_down' ? stateDetail(state)?.detail : kind,
+      count,
+    ),
   };
 }

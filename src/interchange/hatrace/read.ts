@@ -2,17 +2,18 @@
 
 import type { Position } from '../../language/span';
 import { eventCodes } from '../../run/event-codes';
-import type {
-  Candidate,
-  Change,
-  Choice,
-  DetailValue,
-  EventKind,
-  Rejection,
-  StateProperty,
-  StateValue,
-  Subject,
-  SubjectKind,
+import {
+  rankReasonWords,
+  type Candidate,
+  type Change,
+  type Choice,
+  type DetailValue,
+  type EventKind,
+  type Rejection,
+  type StateProperty,
+  type StateValue,
+  type Subject,
+  type SubjectKind,
 } from '../../run/trace';
 import { waitReasons, type Wait } from '../../run/waits';
 import {
@@ -216,6 +217,7 @@ const candidate = object<Candidate>({
   node: text,
   chosen: flag,
   rejected_by: optional(rejection),
+  ranked_by: optional(word(rankReasonWords)),
   needed_mb: optional(signedNumber),
   free_mb: optional(signedNumber),
 });

@@ -5,6 +5,7 @@ import { downReasonTexts } from '../../analysis/failures/reasons';
 import type { ServiceKind } from '../../analysis/failures/services';
 import { namesLosingData, describeState, formatServiceCount, serviceNouns } from '../../analysis/failures/wording';
 import type { Recovery } from '../../analysis/recovery/recovery';
+import { movedRoles, type MovedRole } from '../../analysis/result/moved';
 import { runResult, type Affected, type Mark, type RunResult } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
@@ -16,11 +17,12 @@ import { locationOfSubject } from '../../run/subjects';
 import { formOf, type Outage, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import type { RuleId } from '../../simulation/rules';
 import { distinct } from '../../util/arrays';
-import { capitalised, countOf, formatCount, formatList, formatSome } from '../../util/text';
+import { capitalised, countOf, formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { isClusterStop } from '../timeline/phases';
 import { describeWhyUntested } from '../assumptions';
 import { fittingHeadline } from '../headline-length';
 import { leadWithApplications, type ResultTexts } from './applications';
+import { describeMoved, isOnlyMove } from './moved';
 import { describeBack, describeOutageReason, reasonsOfDown } from './reasons';
 import {
   describeAsynchronousPrimaries,
@@ -210,14 +212,21 @@ function describeResiliencyWait(run: Run, outage: Outage): string | undefined {
   return `For ${formatRounded(waited_ms)} of that, the cluster waited in case ${formatSome(nodes) || 'a node'} came back.`;
 }
 
-/** Explains outages that have all ended by the longest one. */
-function whyInterrupted(run: Run, { affected, reasonOf }: RunResult): string {
+/** Explains outages that have all ended by the longest one, and says which roles have moved. */
+function whyInterrupted(run: Run, { affected, reasonOf }: RunResult, moved: readonly MovedRole[]): string {
   const [longest, next] = affected;
-  if (!longest) return 'Every role kept running.';
+  const moves = describeMoved(moved);
+  if (!longest) return paragraph('Every role kept running.', moves);
   const [only, second] = longest.outages;
-  const name = `${longest.subject.name}${next?.outage_ms === longest.outage_ms ? '' : ', which took longest,'}`;
   const wait = only && !second ? describeResiliencyWait(run, only) : undefined;
-  return wait ?? `${next ? name : 'It'} ${describeOutageReason(run, longest, reasonOf(longest))}.`;
+  if (wait) return paragraph(wait, moves);
+  const [reason, { name }] = [reasonOf(longest), longest.subject];
+  const isLongest = next !== undefined && next.outage_ms !== longest.outage_ms;
+  if (moves && isOnlyMove(reason) && (next ?? second ?? moved[1]))
+    return paragraph(moves, isLongest && `${name} took longest.`);
+  const who = isLongest ? `${name}, which took longest,` : next ? name : 'It';
+  const isSaid = moved.length === 1 && reason.kind === 'interrupted' && reason.movedTo === moved[0]?.owner;
+  return paragraph(`${who} ${describeOutageReason(run, longest, reason)}.`, !isSaid && moves);
 }
 
 /** Names the guest clusters that had lost quorum, unless the sentence before is about one of them. Begins with a space. */
@@ -300,6 +309,8 @@ function describeServicesOfRun(cluster: Cluster, run: Run, recovery: Recovery | 
   const result = runResult(cluster, run);
   const { mark, affected, outcome } = result;
   const cautions = cautionsOfRun(run, result);
+  const down = new Set(result.down.map(({ service }) => service?.group ?? service?.name.toLowerCase()));
+  const moved = movedRoles(cluster, run).filter(({ role }) => !down.has(role) && !down.has(role.guestCluster ?? ''));
   const notesOf = (some: readonly Pick<Caution, 'text'>[]) =>
     some.map(({ text }): ResultNote => ({ mark: 'amber', text }));
   if (result.down.length > 0 || !result.isClusterRunning) {
@@ -315,6 +326,7 @@ function describeServicesOfRun(cluster: Cluster, run: Run, recovery: Recovery | 
       ...words,
       mark,
       headline: fittingHeadline(full, headline + failed + end, brief + failed + end, brief + end),
+      sentence: paragraph(words.sentence, result.isClusterRunning && describeMoved(moved)),
       notes,
     };
   }
@@ -325,11 +337,11 @@ function describeServicesOfRun(cluster: Cluster, run: Run, recovery: Recovery | 
   );
   const label = affected.length > 0 ? 'Available' : 'No outage';
   if (!first) {
-    const sentence = whyInterrupted(run, result) + describeLostGuestQuorum(result);
+    const sentence = whyInterrupted(run, result, moved) + describeLostGuestQuorum(result);
     const outdated = describeOutdatedReplicas(cluster, run).slice(0, maxNotes);
     return { mark, label, headline: back, sentence, notes: notesOf(outdated.map((text) => ({ text }))) };
   }
-  const words = { mark, sentence: first.text, notes: notesOf(others) };
+  const words = { mark, sentence: paragraph(first.text, describeMoved(moved)), notes: notesOf(others) };
   if (first.isAboutUntested)
     return { ...words, label: 'Not tested', headline: 'The design does not say what this failure does' };
   const headline = fittingHeadline(`${back}, but ${first.brief}`, `All roles are back, but ${first.brief}`);
@@ -347,7 +359,10 @@ function describeServicesOfRun(cluster: Cluster, run: Run, recovery: Recovery | 
     mark,
     label,
     headline: dataLoss.length > 0 ? `${describeWhereBack(cluster, run, affected)}. Data may be lost` : headline,
-    sentence: `${steps} Down for ${length}${describeWaits(run, recoverySteps)}.`,
+    sentence: paragraph(
+      `${steps} Down for ${length}${describeWaits(run, recoverySteps)}.`,
+      moved.length > 1 && describeMoved(moved),
+    ),
     notes: notesOf([...cautions.filter(({ text }) => text !== steps), ...copies.map((text) => ({ text }))]),
   };
 }

@@ -77,6 +77,7 @@ function howItEnded(reason: Reason<'interrupted'>): string {
 
 /** Returns a clause for what stays down, such as `no node has enough free memory`; otherwise what follows its name, such as `moved to HV-02`. */
 export function describeOutageReason(run: Run, { service, outages }: Affected, reason: OutageReason): string {
+  const count = outages.length > 1 ? ` (the longest of ${outages.length} outages)` : '';
   switch (reason.kind) {
     case 'down':
       return whyDown(run, [reason]);
@@ -85,13 +86,14 @@ export function describeOutageReason(run: Run, { service, outages }: Affected, r
         return `every start fails after “${reason.action.text}”`;
       return `nothing is started again after “${reason.action.text}”`;
     case 'members':
-      return `${outages.at(-1)?.to_ms === null ? 'lacks' : 'waited for'} ${formatSome(reason.members)}`;
+      return outages.at(-1)?.to_ms === null
+        ? `lacks ${formatSome(reason.members)}`
+        : `waited for ${formatSome(reason.members)}${count}`;
     case 'open':
       return 'the run ends before the outage does';
     case 'not_recorded':
       return outages.at(-1)?.to_ms === null ? 'the saved simulation does not say why' : 'was down for a time';
     case 'interrupted': {
-      const count = outages.length > 1 ? ` (the last of ${outages.length} outages)` : '';
       if (reason.waitFor('machine')) return 'started after its virtual machine';
       if (reason.retry) return describeRetry(reason.retry) + count;
       if (service?.kind === 'nlb_cluster' && !reason.awaitedAction) return 'had too few members for a time';

@@ -10,6 +10,7 @@ import { formatMemory } from '../../model/memory';
 import { availabilityGroupOf } from '../../model/replicas';
 import type { CandidateRow, ExpectationRow } from '../../protocol/common';
 import type { EventDetails, EventLink } from '../../protocol/timeline';
+import { historyOf } from '../../run/history';
 import type { TimedExpectation } from '../../run/input';
 import { lastStops } from '../../run/node-stops';
 import { isOfApplication } from '../../run/outages';
@@ -30,6 +31,7 @@ import { assumptionsIn, timings } from '../../simulation/rules';
 import { runToEnd } from '../../util/slices';
 import { countOf, formatList, formatSome, formatState } from '../../util/text';
 import { linksInSlices, settledTime } from './events';
+import { rankTexts } from './ranks';
 
 /** Maximum number of consequences to list. The rest is only counted. */
 const maxConsequences = 5;
@@ -127,7 +129,8 @@ function preference(cluster: Cluster, { subject }: TraceEvent, node: string): nu
 }
 
 /** Returns why a node was rejected. For memory, includes how much is missing. */
-function whyNot({ rejected_by, free_mb, needed_mb }: Candidate): string {
+function whyNot({ rejected_by, ranked_by, free_mb, needed_mb }: Candidate): string {
+  if (ranked_by) return rankTexts[ranked_by];
   if (rejected_by === undefined) return '';
   const short = rejected_by === 'memory' ? (needed_mb ?? 0) - (free_mb ?? 0) : 0;
   return short > 0 ? `rejected: memory, ${formatMemory(short)} short` : rejections[rejected_by];
@@ -180,11 +183,19 @@ export function candidateRows(cluster: Cluster, run: Run, event: TraceEvent): re
   const stops = lastStops(run, event.id);
   const lacksQuorum = ({ node, rejected_by }: Candidate): boolean =>
     rejected_by === 'down' && stops.get(node)?.lacksQuorum === true;
+  // A planned move counts the owner as tried, although nothing has failed there.
+  const isPlanned = (event.placement?.trigger ?? event.details?.trigger) === 'best possible';
+  const left =
+    isPlanned &&
+    historyOf(run)
+      .at(event.id - 1)
+      .get('group', event.subject.name, 'owner');
   return candidatesOf(event)
     .toSorted((one, other) => rankOf(one) - rankOf(other))
     .map((one) => ({
       ...rowOf(cluster, run, event, one),
       ...(lacksQuorum(one) && { rule: 'rejected: up, but no quorum' }),
+      ...(one.rejected_by === 'already_tried' && one.node === left && { rule: 'rejected: its current owner' }),
     }));
 }
 

@@ -38,7 +38,11 @@ function isDownAt(run: Run, step: number, { kind, name }: Subject): boolean {
 export function outagesBeginningIn(run: Run, { stop, episode }: Phase): readonly Outage[] {
   const event = run.events[stop - 1];
   const time_ms = event?.time_ms ?? 0;
-  const outages = run.outages.filter((outage) => outage.from_ms === time_ms && !isOfApplication(outage));
+  const isInLaterPhase = ({ began }: Outage): boolean =>
+    began !== null && began > stop && run.events[began - 1]?.time_ms === time_ms;
+  const outages = run.outages.filter(
+    (outage) => outage.from_ms === time_ms && !isOfApplication(outage) && !isInLaterPhase(outage),
+  );
   const [before, next] = [run.events[episode.first - 2], run.events[episode.last]];
   if (before?.time_ms !== time_ms && next?.time_ms !== time_ms) return outages;
   // A service whose I/O waits is still online, although its outage has begun.

@@ -135,7 +135,7 @@ function preemptOnOwner(engine: Engine, { group, part }: ResourceRun, cause: num
   const mayFailOver =
     part.resource.values.restart_action === 'restart_and_fail_over' && !hasReachedFailoverThreshold(engine, group);
   if (placement.target && mayFailOver) return false;
-  const decision = { ...placement.decision, chosen: owner.position };
+  const decision = { ...placement.decision, chosen: owner.position, rankedBy: 'no_failover' as const };
   const text = `Role ${group.subject.name} stays on ${owner.subject.name}${describePreemption(preempted)}`;
   const staying = { ...placement, decision, target: owner, rule: 'preempt-lowest-first' } as const;
   preemptGroups(engine, preempted, group, recordPlacement(engine, group, staying, { cause, text }));

@@ -3,8 +3,6 @@
  * picks one. It only reads the state, so it can be called at any time; `recordPlacement` turns its result into an
  * event. A rival is a group of the same anti-affinity class.
  */
-import type { PlacementPolicy } from '../../model/profile';
-import { siteOf } from '../../model/sites';
 import { noWord } from '../../run/current-state';
 import type { Wording } from '../../run/event-log';
 import {
@@ -16,10 +14,10 @@ import {
 } from '../../run/placements';
 import type { PropertyUpdate } from '../../run/recorder';
 import { propertyIndex } from '../../run/state';
-import type { Rejection } from '../../run/trace';
+import type { RankReason, Rejection } from '../../run/trace';
 import { isAntiAffinityEnforced, neededMb, recentFailovers } from '../questions/groups';
 import { avoidedNodes } from '../questions/networks';
-import { availableMb, exclusionOf, nodesAfter, reservedMb, takesGroups, uncommittedMb } from '../questions/nodes';
+import { availableMb, exclusionOf, reservedMb, takesGroups, uncommittedMb } from '../questions/nodes';
 import { candidatesFor, canOwnAndAccess, reachingShares, restoresOn } from '../questions/obstacles';
 import type { FailoverMode } from '../questions/replicas';
 import { tieTexts, type TieRejection } from '../questions/ties';
@@ -27,6 +25,7 @@ import { ruleDetails, type RuleId } from '../rules';
 import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun } from '../state/records';
 import { nodesByAffinityRules, nodesOfRivals } from './affinity';
+import { chooseByPolicy, rankReasons } from './policies';
 
 export interface PlacementRequest {
   readonly trigger: PlacementTrigger;
@@ -55,6 +54,7 @@ export interface Placement {
 /** The selected node, and nodes that could take the group but were avoided. */
 interface Selection extends Pick<Placement, 'target' | 'rule'> {
   readonly avoided: readonly ForNode<Rejection>[];
+  readonly rankedBy: Decision['rankedBy'];
 }
 
 const none: readonly never[] = [];
@@ -91,7 +91,15 @@ function selectBest(engine: Engine, group: GroupRun, request: PlacementRequest, 
     drawbacks.size === 0
       ? none
       : [...drawbacks].map(([node, { rejection }]) => ({ node: node.position, value: rejection }));
-  return { target: choice.target, rule, avoided };
+  const rankedBy: RankReason[] = [];
+  if (choice.target && engine.recorder.log.isFull) {
+    const reasonOf = rankReasons(engine, group, request.trigger, choice.target);
+    // Each node keeps the reason of the last step that it has reached.
+    for (const { position } of nodes) rankedBy[position] = 'migration';
+    for (const { position } of healthy) rankedBy[position] = 'affinity_rules';
+    for (const node of best) rankedBy[node.position] = reasonOf(node);
+  }
+  return { target: choice.target, rule, avoided, rankedBy };
 }
 
 /** Selects the named node, if it is one of those that can take the group. */
@@ -99,7 +107,7 @@ function selectNamed(engine: Engine, group: GroupRun, named: NodeRun, nodes: rea
   const isRanked = engine.cluster.profile.placement === 'ranked';
   const drawbacks = avoidedNodes(engine, group, isRanked ? preferring(nodes, restoresOn(group)) : nodes);
   const target = nodes.includes(named) ? named : undefined;
-  return { target, rule: drawbacks.values().next().value?.rule, avoided: none };
+  return { target, rule: drawbacks.values().next().value?.rule, avoided: none, rankedBy: 'target' };
 }
 
 /**
@@ -121,7 +129,7 @@ export function placeGroup(engine: Engine, group: GroupRun, request: PlacementRe
   const { able, lackingMemory, withRival, rejected } = named ? candidates : reachingShares(engine, group, candidates);
   const acceptsRivals = !isEnforced && able.length === 0;
   const nodes = acceptsRivals ? withRival : able;
-  const { target, rule, avoided } = named
+  const { target, rule, avoided, rankedBy } = named
     ? selectNamed(engine, group, named, nodes)
     : selectBest(engine, group, request, nodes);
   // The decision lets the event explain each node later: it is not among `owners`, is `rejected`, is excluded for a
@@ -134,6 +142,7 @@ export function placeGroup(engine: Engine, group: GroupRun, request: PlacementRe
     withRival: acceptsRivals || withRival.length === 0 ? none : withRival.map(({ position }) => position),
     neededMb: engine.cluster.profile.placement === 'ranked' ? neededMb(group) : undefined,
     others: 'ranked_lower',
+    rankedBy,
   };
   const affinityConflict = isEnforced && withRival.length > 0;
   return { decision, target, rule: ruleOfOwners(group, rejected) ?? rule, lackingMemory, affinityConflict };
@@ -180,146 +189,6 @@ export function beyondThreshold(engine: Engine, group: GroupRun, trigger: Placem
   return { decision, target: undefined, rule: undefined, lackingMemory: none, affinityConflict: false };
 }
 
-interface Choice {
-  readonly target: NodeRun | undefined;
-  /** The assumption that decided, if one did. */
-  readonly rule: RuleId | undefined;
-}
-
-function hasPreferred({ part }: GroupRun): boolean {
-  return (part.group.values.preferred_owners ?? []).length > 0;
-}
-
-/**
- * Returns the node list of a group: preferred owners first, then all other nodes by number (*Failover behavior on
- * clusters of three or more nodes*).
- */
-export function nodeListOf({ nodeList }: Engine, { part }: GroupRun): readonly NodeRun[] {
-  if (part.preferred.length === 0) return nodeList;
-  const preferred = part.preferred.map((position) => nodeList[position]).filter((node) => node !== undefined);
-  return [...new Set([...preferred, ...nodeList])];
-}
-
-/** Returns the nodes that follow the owner in the node list, then those before it. */
-function afterOwner(engine: Engine, group: GroupRun): readonly NodeRun[] {
-  return nodesAfter(nodeListOf(engine, group), group.owner);
-}
-
-function firstIn(list: readonly NodeRun[], nodes: readonly NodeRun[]): NodeRun | undefined {
-  return list.find((node) => nodes.includes(node));
-}
-
-type Policy = (engine: Engine, group: GroupRun, trigger: PlacementTrigger, nodes: readonly NodeRun[]) => Choice;
-
-/** The policy of 2008: the next node in the node list. */
-const nextInList: Policy = (engine, group, trigger, nodes) => {
-  const failure = trigger === 'resource failure' || trigger === 'node failure';
-  const target = firstIn(failure ? afterOwner(engine, group) : nodeListOf(engine, group), nodes);
-  const byChance = !hasPreferred(group) && trigger !== 'resource failure' && nodes.length > 1;
-  return { target, rule: byChance ? 'next-by-number' : undefined };
-};
-
-/** Returns how many groups a node owns or will own, without the group that is being placed. */
-function groupCount(node: NodeRun, { owner }: GroupRun): number {
-  return node.groups.size + node.incoming.size - (owner === node ? 1 : 0);
-}
-
-/** The policy of 2008 R2: without preferred owners, the node with the fewest groups. */
-const fewestGroups: Policy = (engine, group, trigger, nodes) => {
-  if (hasPreferred(group) || trigger === 'resource failure') return nextInList(engine, group, trigger, nodes);
-  const least = Math.min(...nodes.map((node) => groupCount(node, group)));
-  const equals = nodes.filter((node) => groupCount(node, group) === least);
-  const rule = equals.length > 1 ? 'fewest-groups-tie' : undefined;
-  return { target: firstIn(afterOwner(engine, group), equals), rule };
-};
-
-/** Rates a node for a group; lower is better. */
-type Criterion = (group: GroupRun, node: NodeRun) => number;
-
-const preferredFirst: Criterion = ({ part: { preferred } }, { position }) => {
-  const index = preferred.indexOf(position);
-  return index < 0 ? preferred.length : index;
-};
-
-/** The criteria from 2012 on, most important first. */
-const ranking: readonly Criterion[] = [
-  preferredFirst,
-  (group, node) => -availableMb(group, node),
-  (group, node) => groupCount(node, group),
-  (_, { node }) => node.id,
-];
-
-/** The criteria if no preferred owner is among the nodes. */
-const unpreferred = ranking.slice(1);
-
-function firstPreferred({ nodeList }: Engine, { part }: GroupRun, nodes: readonly NodeRun[]): NodeRun | undefined {
-  for (const preferred of part.preferred) {
-    const node = nodeList[preferred];
-    if (node && nodes.includes(node)) return node;
-  }
-  return undefined;
-}
-
-/** Checks whether a node is better than another by the first criterion in which they differ. */
-function isBetter(group: GroupRun, node: NodeRun, other: NodeRun, criteria: readonly Criterion[]): boolean {
-  for (const criterion of criteria) {
-    const difference = criterion(group, node) - criterion(group, other);
-    if (difference !== 0) return difference < 0;
-  }
-  return false;
-}
-
-/** Returns the best node; the first of them if several are equal. */
-function best(group: GroupRun, nodes: readonly NodeRun[], criteria: readonly Criterion[]): NodeRun | undefined {
-  let found: NodeRun | undefined;
-  for (const node of nodes) if (!found || isBetter(group, node, found, criteria)) found = node;
-  return found;
-}
-
-/**
- * Returns the criteria for sites, which come first: the site of the owner, then the preferred site of the group. A
- * waiting group still has its failed owner.
- */
-function siteCriteria(engine: Engine, group: GroupRun): readonly Criterion[] {
-  if (!engine.cluster.profile.sites || engine.cluster.sites.all.length === 0) return [];
-  const home = group.owner && siteOf(engine.cluster, group.owner.node);
-  const { cluster } = engine;
-  const preferred = (group.part.group.values.preferred_site ?? cluster.settings?.values.preferred_site)?.key;
-  return [home, preferred]
-    .filter((site) => site !== undefined)
-    .map(
-      (site): Criterion =>
-        (_, { node }) =>
-          siteOf(engine.cluster, node) === site ? 0 : 1,
-    );
-}
-
-/** The policy from 2012 on: by site, then by `ranking`. */
-const ranked: Policy = (engine, group, _trigger, nodes) => {
-  const usual = firstPreferred(engine, group, nodes) ?? best(group, nodes, unpreferred);
-  const sites = siteCriteria(engine, group);
-  const target = sites.length === 0 ? usual : best(group, nodes, [...sites, ...ranking]);
-  if (target !== usual) return { target, rule: 'same-site-first' };
-  return { target, rule: nodes.length > 1 ? 'ranked-2012' : undefined };
-};
-
-const policies: Readonly<Record<PlacementPolicy, Policy>> = {
-  next_in_list: nextInList,
-  fewest_groups: fewestGroups,
-  ranked,
-};
-
-/** Returns the node that the policy of the version selects; undefined if no node can take the group. */
-function chooseByPolicy(engine: Engine, group: GroupRun, trigger: PlacementTrigger, nodes: readonly NodeRun[]): Choice {
-  if (nodes.length === 0) return { target: undefined, rule: undefined };
-  return policies[engine.cluster.profile.placement](engine, group, trigger, nodes);
-}
-
-/** Returns the best of some nodes by the ranking of 2012 and later. */
-export function bestNodeOf(engine: Engine, group: GroupRun, nodes: readonly NodeRun[]): NodeRun | undefined {
-  return best(group, nodes, [...siteCriteria(engine, group), ...ranking]);
-}
-
 /** Adds the nodes that have changed since the last decision to the history. Returns the number of this decision. */
 function addToHistory({ placementHistory, nodeList }: Engine): number {
   const number = placementHistory.begin();
@@ -356,6 +225,7 @@ function recordOf(engine: Engine, group: GroupRun, decision: Decision): Placemen
     withRival: decision.withRival,
     neededMb: decision.neededMb,
     others: decision.others,
+    rankedBy: decision.rankedBy,
   };
 }
 

@@ -9,7 +9,8 @@ import { lacksStorage } from '../questions/storage';
 import { preemptionBounds } from '../rules';
 import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
-import { bestNodeOf, placeGroup, type Placement, type PlacementRequest } from './placement';
+import { placeGroup, type Placement, type PlacementRequest } from './placement';
+import { bestNodeOf } from './policies';
 
 const noGroups: readonly GroupRun[] = [];
 

@@ -18,7 +18,7 @@ import {
   startsByItself,
   staysOffline,
 } from './groups';
-import { inContact } from './networks';
+import { clientLoss, inContact } from './networks';
 import { areAllMembersFrozen, isBooting, isFailedMember, isUp, waitsToJoin } from './nodes';
 import { obstacleOf, type Obstacle } from './obstacles';
 import { canAccessWitness, divideIntoSides, tallyOf } from './quorum';
@@ -114,6 +114,18 @@ function missingOn(engine: Engine, resource: ResourceRun, node: NodeRun): readon
 /** Reasons why a role does not fail over that say more than the failure on its own node. */
 const decisive: ReadonlySet<WaitReason> = new Set<WaitReason>(['threshold', 'memory', 'affinity', 'no_replica']);
 
+/** Returns a reason if a possible owner has the network of an address, and only lacks a node to confirm that. */
+function whyUnconfirmed(engine: Engine, { part, resources }: GroupRun): Reason | undefined {
+  const networks = resources.flatMap((resource) => resource.part.network ?? []);
+  for (const node of engine.nodeList) {
+    if (!isUp(node) || part.mayOwn[node.position] !== 1) continue;
+    const network = networks.find((one) => clientLoss(engine, node, one) === 'no-partner');
+    if (network)
+      return { why: 'no_partner', detail: `the cluster also counts ${network.name} on ${node.subject.name} as failed` };
+  }
+  return undefined;
+}
+
 function whyFailed(engine: Engine, resource: ResourceRun, owner: NodeRun): Reason {
   const { subject, part, group, halted, retry, lastEvent } = resource;
   const names = [subject.name];
@@ -126,6 +138,16 @@ function whyFailed(engine: Engine, resource: ResourceRun, owner: NodeRun): Reaso
       : { why: 'failed', names, event: lastEvent ?? undefined };
   }
   const why = reasonOfObstacle[obstacle.reason];
+  const unconfirmed = why === 'no_network' && whyUnconfirmed(engine, group);
+  if (unconfirmed) return unconfirmed;
+  const isLocal = why === 'no_network' || why === 'no_path';
+  const stays = isLocal && halted === 'given_up' && part.resource.values.restart_action !== 'restart_and_fail_over';
+  if (stays && engine.nodeList.some((node) => isUp(node) && !obstacleOf(engine, resource, node)))
+    return {
+      why: 'failed',
+      names,
+      detail: `${obstacle.text}, and the restart_action of ${subject.name} allows no failover`,
+    };
   const elsewhere = halted === 'given_up' && why !== 'no_domain' ? group.unplaced : undefined;
   if (elsewhere && decisive.has(elsewhere.why)) return elsewhere;
   if (why !== 'disk') return { why, names };

@@ -6,7 +6,8 @@
 import { startingMachines } from '../../model/owners';
 import { missingDevice } from '../../model/ties';
 import type { ResourceState } from '../../run/trace';
-import { nodeListOf, placeGroup, rejectionOf } from '../placement/placement';
+import { placeGroup, rejectionOf } from '../placement/placement';
+import { nodeListOf } from '../placement/policies';
 import { updateReservation } from '../placement/reservations';
 import { hasProvidersOnline, staysOffline } from '../questions/groups';
 import { isUp, uncommittedMb } from '../questions/nodes';

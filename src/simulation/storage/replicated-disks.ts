@@ -21,7 +21,9 @@ export function updateSources(engine: Engine): boolean {
   let hasChanged = false;
   for (const [key, set] of engine.infrastructure.replicatedDisks) {
     const { source } = set;
-    const works = engine.running ? nodesOfCopy(engine, set, source).length > 0 : isCopyWorking(engine, set, source);
+    const hasCopy = engine.running ? nodesOfCopy(engine, set, source).length > 0 : isCopyWorking(engine, set, source);
+    // Open files cannot continue on a copy that lacks data, so a forced failover to it dismounts the source.
+    const works = hasCopy && !(set.takeover?.isForced && mayLackData(source, set.destination));
     hasChanged ||= works === withoutSource.has(key);
     if (works) withoutSource.delete(key);
     else withoutSource.add(key);
@@ -84,7 +86,8 @@ function reviewTakeover(engine: Engine, set: ReplicatedDiskRun, cause: number): 
     cancel(takeover.task);
     set.takeover = undefined;
     const why = obstacle ?? `${source.name} stays its source`;
-    recordDisk(engine, set, cause, `The takeover of disk ${subject.name} is canceled: ${why}`);
+    const event = recordDisk(engine, set, cause, `The takeover of disk ${subject.name} is canceled: ${why}`);
+    if (updateSources(engine)) engine.consequences.storageChanged(engine, event, false);
     return;
   }
   if (obstacle !== undefined || hasPendingMembershipChange(engine) || engine.witnessArbitration) return;
@@ -149,4 +152,5 @@ export function forceDiskFailover(engine: Engine, set: ReplicatedDiskRun, storag
     details: { may_lose_data: mayLoseData, ...ruleDetails['replica-takeover'] },
   });
   beginTakeover(engine, set, event, true);
+  if (updateSources(engine)) engine.consequences.storageChanged(engine, event, true);
 }

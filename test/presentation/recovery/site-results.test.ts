@@ -165,8 +165,16 @@ describe('the words for an outage with replicas', () => {
   const synchronous = replicaDesign({ replica: '' });
 
   it.each([
-    [synchronous, 'at 0s fail storage NorthSAN', 'It waited for the replica of its disk to take over.'],
-    [synchronous, 'at 0s fail site North', 'For 4 min of that, the cluster waited in case N1 came back.'],
+    [
+      synchronous,
+      'at 0s fail storage NorthSAN',
+      'It waited for the replica of its disk to take over. ERP moved to S1.',
+    ],
+    [
+      synchronous,
+      'at 0s fail site North',
+      'For 4 min of that, the cluster waited in case N1 came back. ERP moved to S1.',
+    ],
     [
       replicaDesign(),
       'at 0s fail site North; at 2h repair site North',

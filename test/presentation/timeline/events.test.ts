@@ -63,7 +63,7 @@ describe('the details of an event', () => {
   it('lists candidates with memory where the release looks at it, the chosen one first', () => {
     expect(detailsAt(guests, 29).candidates).toEqual([
       { node: 'APP-HV4', chosen: true, rule: 'chosen', free: '83.9 GB', needs: '32.1 GB' },
-      { node: 'APP-HV3', chosen: false, rule: 'possible, ranked lower', free: '59.9 GB', needs: '32.1 GB' },
+      { node: 'APP-HV3', chosen: false, rule: 'possible, but has less free memory', free: '59.9 GB', needs: '32.1 GB' },
       {
         node: 'APP-HV1',
         chosen: false,

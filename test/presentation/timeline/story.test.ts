@@ -36,7 +36,7 @@ describe('the phases of a run', () => {
       'Detected | … | The heartbeats of LAB-02 are missed | Quorum holds with 2 of 3 votes. LAB-03 takes CSV2.',
       'Waits | for … | The cluster waits for … | LAB-02 may only have lost its network.',
       'Fails over | … | WEB-02 fails over to LAB-03, BUILD-01 to LAB-01 | LAB-02 did not come back within ….',
-      'Available | … | All roles are back after … | For … of that, the cluster waited in case LAB-02 came back.',
+      'Available | … | All roles are back after … | For … of that, the cluster waited in case LAB-02 came back. WEB-02 and BUILD-01 moved to LAB-03 and LAB-01.',
     ]);
   });
 

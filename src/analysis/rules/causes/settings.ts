@@ -193,6 +193,7 @@ const sourcesByReason: Readonly<Partial<Record<WaitReason, readonly CauseSource[
   down: [ownerLists],
   not_possible_owner: [ownerLists],
   no_network: [nodeNetworks],
+  no_partner: [nodeNetworks],
   threshold: [thresholds],
   no_auto_start: [priorities],
   no_device: [devices],
