@@ -7,7 +7,7 @@ import { mergeAlike, type MergedEntry } from '../filter/merge';
 import { ids, volumeId } from '../ids';
 import { joinDetails } from '../labels';
 import { cardBlock, frame, padding, row, space, stack, type LayoutBlock } from '../layout/blocks';
-import { detailStyle, layOutText, nameListOf, naturalWidth, type Card } from '../layout/card';
+import { detailStyle, layOutText, nameListOf, nameWidth, naturalWidth, type Card } from '../layout/card';
 import { label, stroke } from '../paint/marks';
 import { stateLook, worstState } from '../paint/states';
 import { textWidth, wrapText } from '../paint/text';
@@ -24,6 +24,8 @@ const mountIndent = 8;
 const maxDepth = 3;
 /** In a narrower box, a mount point only has its path. */
 const minWideBox = 200;
+/** Names wrap in a narrower box, so in a run its rows have no second lines. */
+const minDetailedBox = 140;
 const lineHeight = 14;
 /** More disks of a box are merged. */
 const maxRows = 16;
@@ -63,7 +65,6 @@ function diskCard(owned: OwnedDisk, contents: readonly DiskContent[], isMounted:
     ...elementCard(id, isPassthrough ? 'passthrough' : kind, name, state),
     detail: joinDetails(isPassthrough ? 'pass-through' : paths, describeSize(disk, contents)),
     ...(stateLook(state)?.glyph === 'failed' && state !== 'down' && stateDetail(state)),
-    detailPlace: 'below',
     description: joinDetails(isMounted ? 'mount point' : undefined, owner && `owner ${owner}`),
     style: 'row',
     bold: true,
@@ -98,7 +99,7 @@ function diskRow(card: Card, link: Card | undefined, notes: readonly Note[], wid
   const last = text.lines.at(-1);
   const linkWidth = link ? naturalWidth(link) : 0;
   const end = Math.ceil(text.x + textWidth(last?.text ?? '', detailStyle));
-  const isBehind = last?.isDetail === true && end + linkWidth <= width - 18;
+  const isBehind = Math.max(end, last?.isDetail === true ? 0 : nameWidth(card)) + linkWidth <= width - 24;
   const linkLines = link && !isBehind ? 1 : 0;
   const baseline = (last?.y ?? 0) + linkLines * lineHeight;
   const marks = notes
@@ -111,7 +112,7 @@ function diskRow(card: Card, link: Card | undefined, notes: readonly Note[], wid
   const place: LayoutBlock['place'] = (canvas, x, y) => {
     canvas.cards.push({ ...card, description, style, x, y, width, height, text, marks });
     if (link)
-      cardBlock(link, linkWidth).place(canvas, x + (isBehind ? width - 18 - linkWidth : text.x - 6), y + baseline - 15);
+      cardBlock(link, linkWidth).place(canvas, x + (isBehind ? width - 24 - linkWidth : text.x - 6), y + baseline - 15);
   };
   return { width, height, place };
 }
@@ -139,7 +140,8 @@ function diskRows(group: DiskGroup, width: number, fullWidth: number, input: Sto
     }
     const contents = ownership.contentsOf(disk.key);
     const hidden = contents.filter((one) => one.kind !== 'passthrough' && !ownVolumes.has(one.id));
-    const whole = diskCard(first, contents, depth > 0);
+    const isBrief = input.foldsUnaffected && width < minDetailedBox;
+    const whole: Card = { ...diskCard(first, contents, depth > 0), detailPlace: isBrief ? 'behind' : 'below' };
     const indent = Math.min(depth, maxDepth) * mountIndent;
     const isPathOnly = depth > 0 && !whole.detailColor && width < minWideBox;
     const titled = isPathOnly

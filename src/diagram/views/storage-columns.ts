@@ -29,7 +29,7 @@ const maxNamedColumn = 200;
 const maxSampled = 64;
 const minWordsColumn = 104;
 const minColumn = 25;
-const minWideHead = 124;
+const minWideHead = 138;
 /** With more nodes there are no columns, unless each is wide enough for names. */
 const maxColumns = 16;
 
