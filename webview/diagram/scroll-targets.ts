@@ -57,6 +57,9 @@ export function changedShapes(diagram: Diagram, before: Diagram | undefined): re
   const frame = ownShape(shapes, selected);
   const inFrame = changed.filter((shape) => frame && isInside(shape, frame));
   if (inFrame.length > 0) return inFrame;
+  // The Storage view puts the most important change first.
+  const first = changed.find(({ kind }) => kind !== 'node' && kind !== 'storage');
+  if (view === 'storage' && first) return [first];
   if (view !== 'dependencies' || !changed[0]) return changed;
   const [, bottom] = rowAround(diagram, changed[0]);
   return changed.filter(({ y }) => y < bottom);
