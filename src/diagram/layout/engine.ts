@@ -6,6 +6,8 @@ import type { Point } from './blocks';
 /** Boxes, and arrows between them by index. */
 export interface LayoutGraph {
   readonly direction: 'DOWN' | 'RIGHT';
+  /** Boxes stand close together, at the price of more bends in the arrows. */
+  readonly isCompact: boolean;
   readonly boxes: readonly (readonly [width: number, height: number])[];
   readonly arrows: readonly (readonly [from: number, to: number])[];
 }
@@ -68,7 +70,7 @@ const sides = { DOWN: ['SOUTH', 'NORTH'], RIGHT: ['EAST', 'WEST'] } as const;
  * The arrows of a box leave it together. Arrows only arrive together if their boxes have the same targets: any other
  * shared line would suggest an arrow that does not exist.
  */
-function toElk({ direction, boxes, arrows }: LayoutGraph): ElkNode {
+function toElk({ direction, isCompact, boxes, arrows }: LayoutGraph): ElkNode {
   const [exit, entry] = sides[direction];
   const ports = boxes.map(() => new Map<string, ElkPort>());
   const portOf = (box: number, side: string, name = ''): string => {
@@ -89,7 +91,11 @@ function toElk({ direction, boxes, arrows }: LayoutGraph): ElkNode {
     ports: [...(ports[index]?.values() ?? [])],
     layoutOptions: { 'elk.portConstraints': 'FIXED_SIDE', 'elk.alignment': direction === 'DOWN' ? 'TOP' : 'LEFT' },
   }));
-  return { id: 'graph', layoutOptions: { ...layoutOptions, 'elk.direction': direction }, children, edges };
+  const own = {
+    'elk.direction': direction,
+    'elk.layered.nodePlacement.strategy': isCompact ? 'SIMPLE' : 'BRANDES_KOEPF',
+  };
+  return { id: 'graph', layoutOptions: { ...layoutOptions, ...own }, children, edges };
 }
 
 function fromElk({ width = 0, height = 0, children = [], edges = [] }: ElkNode): GraphLayout {

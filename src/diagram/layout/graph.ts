@@ -21,14 +21,15 @@ export interface BoxGraph {
 interface Arrangement {
   readonly direction: LayoutGraph['direction'];
   readonly maxBoxWidth: number;
+  readonly isCompact?: boolean;
 }
 
 /** From the best to the worst. */
 const arrangements: readonly [Arrangement, ...Arrangement[]] = [
   { direction: 'DOWN', maxBoxWidth: 248 },
   { direction: 'RIGHT', maxBoxWidth: 248 },
-  { direction: 'DOWN', maxBoxWidth: 176 },
-  { direction: 'DOWN', maxBoxWidth: 136 },
+  { direction: 'DOWN', maxBoxWidth: 176, isCompact: true },
+  { direction: 'DOWN', maxBoxWidth: 136, isCompact: true },
   { direction: 'RIGHT', maxBoxWidth: 136 },
 ];
 
@@ -55,7 +56,11 @@ function trivialLayout({ boxes: [upper, lower, third], arrows }: LayoutGraph): G
   };
 }
 
-async function arrange({ nodes, arrows }: BoxGraph, { direction, maxBoxWidth }: Arrangement, engine: LayoutEngine) {
+async function arrange(
+  { nodes, arrows }: BoxGraph,
+  { direction, maxBoxWidth, isCompact = false }: Arrangement,
+  engine: LayoutEngine,
+) {
   const blocks = nodes.map((node, index) => {
     if (!('rows' in node)) return cardBlock(node, Math.max(36, naturalWidth(node)));
     // A line at the side of a box would seem to belong to one row.
@@ -65,6 +70,7 @@ async function arrange({ nodes, arrows }: BoxGraph, { direction, maxBoxWidth }: 
   });
   const graph: LayoutGraph = {
     direction,
+    isCompact,
     boxes: blocks.map(({ width, height }) => [width, height]),
     arrows: arrows.map(({ from, to }) => [from, to]),
   };
