@@ -4,6 +4,7 @@ import { candidateRows } from '../../src/presentation/timeline/event-details';
 import { describePhases } from '../../src/presentation/timeline/story';
 import { atOnce, headOf, machineGroup, runOf } from '../simulation/support';
 import { clusterOf } from '../support/design';
+import { example } from './timeline/support';
 
 const role = (name: string, more = '', owner = 'HV-01'): string =>
   `group ${name} { owner = ${owner} ${more} generic_service ${name}-Service }\n`;
@@ -39,6 +40,12 @@ it('a phase does not name a role as stopped before its application is down', () 
   const cluster = clusterOf(failback);
   const phases = describePhases(cluster, runOf(cluster, [fail, '1h repair node HV-01']));
   expect(phases.find(({ label }) => label === 'HV-01 is repaired')?.sentence).toBe('HV-01 rejoins the cluster.');
+});
+
+it('a phase names the role that stops in a guest cluster that keeps running', () => {
+  const cluster = example('guests');
+  const [first] = describePhases(cluster, runOf(cluster, ['0s fail node APP-HV1']));
+  expect(first?.sentence).toBe('APP-HV1 loses power. SQL-1 and Orders database stop.');
 });
 
 describe('a node that could have taken a role', () => {

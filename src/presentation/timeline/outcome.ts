@@ -3,9 +3,12 @@
 import { formatApplications } from '../../analysis/failures/wording';
 import { runResult, type Mark } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
+import { shouldRun } from '../../model/owners';
 import type { PhaseView } from '../../protocol/timeline';
 import { historyOf } from '../../run/history';
+import { observedState } from '../../run/observed';
 import { isOfApplication, isAvailable } from '../../run/outages';
+import type { ClusterState } from '../../run/state';
 import { roleState } from '../../run/subjects';
 import { subjectKey, type Outage, type Run, type Subject } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
@@ -27,6 +30,14 @@ export function subjectsIn(cluster: Cluster, outages: readonly Outage[]): readon
   return [...all.values()].filter(
     ({ kind, name }) => kind !== 'workload' || !all.has(subjectKey({ kind: 'virtual_machine', name: machineOf(name) })),
   );
+}
+
+/** Returns the roles that are down in a guest cluster that still runs. Any other subject stops as a whole. */
+export function stoppedPartsOf(cluster: Cluster, state: ClusterState, subject: Subject): readonly Subject[] {
+  if (subject.kind !== 'guest_cluster' || observedState(cluster, state, subject) === 'down') return [subject];
+  const roles = cluster.guestClusters.get(subject.name.toLowerCase())?.groups ?? [];
+  const down = roles.filter((role) => shouldRun(role) && observedState(cluster, state, role) !== 'online');
+  return down.length > 0 ? down : [subject];
 }
 
 function isDownAt(run: Run, step: number, { kind, name }: Subject): boolean {

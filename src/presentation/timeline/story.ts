@@ -13,7 +13,14 @@ import { describeApplicationsAt } from '../result/applications';
 import { withVerb } from '../result/headline';
 import { actionVerbs, describeAction, describeRefused, subjectName, verbOf } from './actions';
 import { describeGuestStops, describePauses, pausesAt } from './interruptions';
-import { describeEnd, describeOutcome, outagesBeginningIn, subjectsIn, type PhaseWords } from './outcome';
+import {
+  describeEnd,
+  describeOutcome,
+  outagesBeginningIn,
+  stoppedPartsOf,
+  subjectsIn,
+  type PhaseWords,
+} from './outcome';
 import {
   isClusterStop,
   isNewPrimary,
@@ -83,7 +90,8 @@ function waitBefore(run: Run, phase: Phase): string {
 /** Says which services lose their clients at the time of the phase; undefined if none does. */
 function describeLosses({ cluster, run, phase }: Context): string | undefined {
   const newOutages = outagesBeginningIn(run, phase);
-  const stopped = subjectsIn(cluster, newOutages);
+  const state = historyOf(run).at(phase.stop);
+  const stopped = subjectsIn(cluster, newOutages).flatMap((subject) => stoppedPartsOf(cluster, state, subject));
   const pauses = pausesAt(run, phase.stop).filter(({ id }) => id >= phase.episode.first);
   if (pauses.length > 0) {
     const paused = new Set(pauses.map(({ subject }) => subjectKey(subject)));
@@ -91,7 +99,6 @@ function describeLosses({ cluster, run, phase }: Context): string | undefined {
     return describePauses(run, pauses) + (others.length > 0 ? ` ${withVerb(others, 'stops', 'stop')}.` : '');
   }
   if (stopped.length === 0) return undefined;
-  const state = historyOf(run).at(phase.stop);
   const states = newOutages.map(({ subject: { kind, name } }) => state.get(kind, name, 'state'));
   // An outage counts from the time at which I/O began to wait.
   if (states.every(isAvailable) && run.events[phase.stop - 1]?.details?.rule === 'held-io')
