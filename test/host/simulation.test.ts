@@ -8,10 +8,14 @@ import { until } from './support/until';
 
 const failHostA = { faults: ['0s fail node HostA'] };
 
-/** Steps until a condition is true. Throws if the run ends first, because there is no further stop. */
+/** Steps until a condition is true. Throws if the run ends first. */
 async function stepUntil(run: Simulation, holds: (place: Place) => boolean): Promise<Place> {
   let here = await run.place();
-  while (!holds(here)) here = await run.move('next');
+  while (!holds(here)) {
+    const before = JSON.stringify(here);
+    here = await run.move('next');
+    if (JSON.stringify(here) === before) throw new Error('The run has ended.');
+  }
   return here;
 }
 
