@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Diagram } from '../../src/diagram/diagram';
 import { clusterWith } from './designs';
-import { contentOf, diagramAfter, diagramOf, draw, shapeOf, sourceOf } from './draw';
+import { contentOf, diagramAfter, diagramOf, draw, shapeOf, sourceOf, stepsOf } from './draw';
 import { arrowsIn, formatNeed, needsReader } from './drawn-needs';
 import { fitProblems } from './fit';
 import { exampleText } from './examples';
@@ -110,6 +110,14 @@ describe('the Dependencies view', () => {
     [8, 'group:VM5', ['VM5']],
   ])('opens the roles that fail over, of %i with %s selected', async (roles, selected, frames) => {
     expect(framesOf(await diagramAfter(luns(roles), ['0s fail node HV1'], { view, selected }))).toEqual(frames);
+  });
+
+  it('starts the resources of a role from the disk upwards', async () => {
+    const diagrams = await Promise.all(stepsOf(exampleText('two-nodes-2008'), ['0s fail node HostA']).map((step) => draw(step, { view })));
+    const starting = diagrams.flatMap((diagram) =>
+      contentOf(diagram, 'group:VM1').filter((one) => one.endsWith('pending')),
+    );
+    expect([...new Set(starting.map((one) => one.split(':')[0]))]).toEqual(['LUN1', 'VM1 Configuration', 'VM1']);
   });
 
   it('gives a role with hundreds of dependencies tags instead of lines', async () => {

@@ -57,7 +57,7 @@ const layoutOptions = {
   'elk.layered.considerModelOrder.strategy': 'NODES_AND_EDGES',
   'elk.layered.nodePlacement.bk.fixedAlignment': 'BALANCED',
   'elk.spacing.nodeNode': '8',
-  'elk.spacing.edgeNode': '10',
+  'elk.spacing.edgeNode': '9',
   'elk.spacing.nodeSelfLoop': '14',
   'elk.layered.spacing.nodeNodeBetweenLayers': String(layerGap),
   'elk.layered.spacing.edgeNodeBetweenLayers': '13',

@@ -40,7 +40,7 @@ function clusterPiece(witnessId: string, input: ViewInput): Piece {
 
 /** Returns the card of the quorum, and its piece if that is unfolded. */
 export function quorumOf(input: ViewInput): { readonly card: TaggedCard; readonly piece: Piece | undefined } {
-  const { cluster, options, pinned, source } = input;
+  const { cluster, options, pinned } = input;
   const witnessId = ids.witness(quorumSetup(cluster).witness ?? '');
   const members = [{ id: ids.cluster(cluster.name) }, { id: witnessId }];
   const unfolded =
@@ -50,8 +50,7 @@ export function quorumOf(input: ViewInput): { readonly card: TaggedCard; readonl
     kind: 'witness',
     name: 'Quorum',
     state: quorumState(input),
-    detail: votesOf(input).text,
-    reservedDetail: source.run && 'now 65 of 65 votes',
+    detail: options.isPicture === true ? undefined : 'select for details',
     members,
     toggle: options.isPicture === true ? undefined : { id: quorumId, unfolded },
   };

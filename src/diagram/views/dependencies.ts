@@ -61,6 +61,10 @@ interface PieceBlock {
   readonly widened: (width: number) => LayoutBlock;
 }
 
+function isEmpty({ cards, pieces }: PieceSection): boolean {
+  return cards.length + pieces.length === 0;
+}
+
 /** Lays out cards in one row or, if they do not fit, in equal columns. */
 function cardGrid(cards: readonly TaggedCard[], width: number): LayoutBlock {
   const blocks = cards.map((card) => taggedCardBlock(card, widthOfBox({ rows: [card] }, maxCardWidth)));
@@ -101,7 +105,7 @@ class DependencyLayout {
 
   async sections(all: readonly PieceSection[]): Promise<LayoutBlock> {
     const { width, options, source } = this.input;
-    const sections = all.filter(({ cards, pieces }) => cards.length + pieces.length > 0);
+    const sections = all.filter((section) => !isEmpty(section));
     const limit = Math.max(maxRows, 3 * Math.floor(width / 160) - 1);
     const blocks = sections.map(async ({ title, cards, isFolded, pieces }) => {
       const prompt = isFolded && options.isPicture !== true ? ': select one to draw it' : '';
@@ -244,6 +248,7 @@ async function wholeDesign(input: DependencyInput, layout: DependencyLayout): Pr
   const affected = runSections(input);
   const first = await layout.sections(affected);
   if (first.height === 0) return layout.sections(designSections(input));
+  if (input.graph.roles.every(input.isAffected) && designSections(input, affected).every(isEmpty)) return first;
   const toggle = { id: othersId, unfolded: input.unfolded.has(othersId) };
   const line = cardBlock(
     { id: othersId, kind: 'lane', name: 'Everything else', style: 'plain', bold: true, toggle },

@@ -38,6 +38,12 @@ function widestOf(texts: readonly string[]): string {
   return texts.reduce((one, other) => (textWidth(other, detailStyle) > textWidth(one, detailStyle) ? other : one));
 }
 
+/** Returns the widest name of a node that a role can move to. */
+function widestOwner(group: Group | undefined, cluster: Cluster): string {
+  const guest = guestOf(cluster, group);
+  return widestOf(['no node', ...(guest ? membersOf(cluster, guest) : cluster.nodes.all).map(({ name }) => name)]);
+}
+
 /** In a run, a card keeps space for this state. Longer ones may only have their glyph. */
 const reservedState = 'unmonitored';
 
@@ -68,7 +74,10 @@ function resourceDetail(resource: Resource, group: Group, cluster: Cluster): str
 /** The card of a resource in the frame of its role. */
 export function resourceCard(resource: Resource, group: Group, input: DependencyInput): TaggedCard {
   const role = roleOf(group, input);
-  const state = resourceState(resource, role, input);
+  const observed = resourceState(resource, role, input);
+  // A virtual machine counts as pending with its role, but its resource only starts after those that it depends on.
+  const isWaiting = observed === 'pending' && input.stateView.resourceState(resource) === 'offline';
+  const state = isWaiting ? 'offline' : observed;
   const kind = resource.kind === 'resource' ? 'service' : resourceKinds[resource.kind];
   const detail = resourceDetail(resource, group, input.cluster);
   const card = { ...elementCard(input.graph.idOf(resource), kind, resource.name, state), detail };
@@ -91,25 +100,24 @@ function placedCard(element: Group | VirtualMachine, input: DependencyInput): Ta
   const whole = roleCard({ id, members: [{ ...role, state }], toggle: undefined }, cluster);
   const isTroubled = whole.detailColor !== undefined && whole.detailColor !== 'accent-text';
   const place = `on ${role.node ?? 'no node'}`;
-  const guest = guestOf(cluster, group);
-  const owners = (): readonly string[] =>
-    (guest ? membersOf(cluster, guest) : cluster.nodes.all).map(({ name }) => `on ${name}`);
   return {
     ...whole,
     ...elementCard(id, isOneOfSeveral ? 'virtual_machine' : whole.kind, element.name, state),
     ...(!isTroubled && { detail: place, description: role.from && `from ${role.from}` }),
-    reservedDetail: input.isAffected(element) ? widestOf([reservedState, ...owners()]) : input.source.run && place,
+    reservedDetail: input.isAffected(element)
+      ? widestOf([reservedState, `on ${widestOwner(group, cluster)}`])
+      : input.source.run && place,
   };
 }
 
 /** The title of the frame of a role. */
 export function frameCard(group: Group, input: DependencyInput): TaggedCard {
   const { node = 'no node', from, state } = roleOf(group, input);
-  const { id, reservedDetail: place } = placedCard(group, input);
+  const widest = input.isAffected(group) ? widestOwner(group, input.cluster) : undefined;
   return {
-    ...elementCard(id, 'group', group.name, state),
+    ...elementCard(input.graph.idOf(group), 'group', group.name, state),
     detail: joinDetails(`on ${node}`, from && `from ${from}`),
-    reservedDetail: input.isAffected(group) ? joinDetails(place, `from ${place ?? ''}`) : undefined,
+    reservedDetail: widest && joinDetails(`on ${widest}`, `from ${widest}`),
     detailColor: from === undefined ? undefined : 'accent-text',
     style: 'frame',
   };
