@@ -131,9 +131,13 @@ export function removeNeeds(
   return replaceKeepingComments(declaration, withParentheses(declaration, needs.span), text);
 }
 
+const spaceOrComments = /(?:\s|(?:#|\/\/)[^\n]*\n|\/\*(?:(?!\*\/)[^])*\*\/)*/.source;
+const openingParentheses = new RegExp(`=${spaceOrComments}((?:\\(${spaceOrComments})+)$`);
+const closingParentheses = new RegExp(`^(?:${spaceOrComments}\\))*`);
+
 /** Returns the span of a whole expression. That of `(A) and B` begins inside the parentheses, and that of `A and (B)` ends there. */
 export function withParentheses({ text }: Declaration, { start, end }: Place['span']): Place['span'] {
-  const before = /[(\s]*$/.exec(text.slice(0, start))?.[0].trimStart() ?? '';
-  const after = /^(?:\s*\))*/.exec(text.slice(end))?.[0] ?? '';
+  const before = openingParentheses.exec(text.slice(0, start))?.[1] ?? '';
+  const after = closingParentheses.exec(text.slice(end))?.[0] ?? '';
   return { start: start - before.length, end: end + after.length };
 }

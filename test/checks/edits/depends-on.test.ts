@@ -39,6 +39,8 @@ describe('Depends On', () => {
     ['A and\n    B and\n    C', 'A,C', 'A and\n    C'],
     ['A and # why\n    B', 'A,B,C', 'A and # why\n    B and C'],
     ['A and # why\n    B', 'B', 'B # why\n  '],
+    ['A and (B # why\n)', 'A', 'A # why\n  '],
+    ['( # why\n A) and B', 'B', 'B # why\n  '],
     ['Gone and A', 'Gone,B', 'Gone and B'],
   ])('turns “%s” with the ticks “%s” into “%s”', (before, ticks, after) => {
     const text = (value: string): string => role(value === '' ? '{ }' : `{ depends_on = ${value} }`);
