@@ -168,7 +168,8 @@ function actionsIn(state: string | undefined, actions: readonly ElementAction[])
 export function elementMenu({ element, kind, state, findings, canForce }: MenuSubject, isSimulating: boolean): string {
   const prefix = element.slice(0, element.indexOf(':'));
   const menu = prefix === 'resource' ? (resourceMenus[kind] ?? resource) : menus[prefix];
-  if (!menu) return 'goToText';
+  // The drive or share of a path, and a device, have no declaration.
+  if (!menu) return prefix === 'root' || prefix === 'device' ? '' : 'goToText';
   const needsFix = !isSimulating && findings?.severity === 'error';
   const edits = needsFix ? ['fix', ...menu.edits] : menu.edits;
   // A simulated repair does not help an element that is down because of an error in the design.

@@ -58,6 +58,7 @@ describe('the Dependencies view', () => {
     [exampleText('two-switches'), {}, 'storage:Array', '', 'iSCSI-A or iSCSI-B'],
     [exampleText('gpu-and-tpm'), {}, 'resource:CAD', 'CSV1', 'GPU'],
     [onShare, {}, 'root:\\\\NAS\\VMs', '', 'NAS'],
+    [`${withName('Engine')}\napplication Shop { needs = SQL }`, {}, 'group:SQL', '', 'Data and East and West'],
     [luns(25), {}, 'group:VM2', '', 'LUN2'],
   ])('draws needs as lines and tags, case %#', async (text, options, id, lines, tags) => {
     const diagram = await diagramOf(text, { view, ...options });
@@ -76,7 +77,7 @@ describe('the Dependencies view', () => {
   it.each([
     [lab, 'resource:SQL-01', 'needs CSV1, CSV2 and Management'],
     [twoSubnets, 'resource:APP', 'starts after SQL'],
-    [twoSubnets, 'tag:resource:APP>group:SQL', 'after SQL, online'],
+    [twoSubnets, 'tag:resource:APP>group:SQL', 'SQL, online, tag “after SQL”'],
     [withName('Data and (IP1 or IP2)'), 'resource:Name', 'needs Data and (IP1 or IP2)'],
     [withName('Nope'), 'absent:Nope/sql', 'not declared'],
     [guests, 'nlb_cluster:Web farm', 'needs 2 of WEB-1, WEB-2 and WEB-3'],
@@ -112,8 +113,27 @@ describe('the Dependencies view', () => {
     expect(framesOf(await diagramAfter(luns(roles), ['0s fail node HV1'], { view, selected }))).toEqual(frames);
   });
 
+  it.each([
+    [twoSubnets, [], { show: 'group:SQL', selected: 'resource:APP' }],
+    [onShare, [], { selected: 'root:\\\\NAS\\VMs' }],
+    [exampleText('two-nodes-2008'), ['0s fail node HostA'], { selected: 'disk:Witness' }],
+  ])('has a card for the selection, case %#', async (text, actions, options) => {
+    const diagram = await draw(actions.length > 0 ? (stepsOf(text, actions)[1] ?? sourceOf('')) : sourceOf(text), {
+      view,
+      ...options,
+    });
+    expect(shapeOf(diagram, options.selected).element).toBe(diagram.selected);
+  });
+
+  it('shows the findings of its resources on a folded role', async () => {
+    const diagram = await diagramOf(`group G { ip_address A { depends_on = Nope } }\n${luns(25)}`, { view });
+    expect(shapeOf(diagram, 'group:G').findings?.severity).toBe('error');
+  });
+
   it('starts the resources of a role from the disk upwards', async () => {
-    const diagrams = await Promise.all(stepsOf(exampleText('two-nodes-2008'), ['0s fail node HostA']).map((step) => draw(step, { view })));
+    const diagrams = await Promise.all(
+      stepsOf(exampleText('two-nodes-2008'), ['0s fail node HostA']).map((step) => draw(step, { view })),
+    );
     const starting = diagrams.flatMap((diagram) =>
       contentOf(diagram, 'group:VM1').filter((one) => one.endsWith('pending')),
     );
@@ -123,7 +143,7 @@ describe('the Dependencies view', () => {
   it('gives a role with hundreds of dependencies tags instead of lines', async () => {
     const chain = Array.from({ length: 200 }, (_, at) => `generic_service R${at + 1} { depends_on = R${at} }`);
     const diagram = await diagramOf(`node A\ngroup G { generic_service R0\n${chain.join('\n')} }`, { view });
-    expect([arrowsIn(diagram), contentOf(diagram, 'resource:R200')]).toEqual([[], ['R199: online']]);
+    expect([arrowsIn(diagram), contentOf(diagram, 'resource:R50')]).toEqual([[], ['R49: online']]);
   });
 
   it.each([

@@ -53,7 +53,7 @@ export function needsReader(diagram: Diagram): (card: Shape) => { lines: NamedNe
     return { of, enough: shape.name.startsWith('OR') ? 1 : parseInt(shape.name) || of.length };
   };
   return (card) => {
-    const texts = inside(card).flatMap(({ name }) => (name.startsWith('after ') ? [] : name));
+    const texts = inside(card).flatMap(({ accessibleName }) => /“(?!after )(.*)”/.exec(accessibleName)?.[1] ?? []);
     const tags = texts
       .join('\n')
       .split(/\n(?!or )/)

@@ -9,6 +9,7 @@ import { Icon } from '../shared/icons';
 import { canShowAlone } from './Drawing';
 import type { SendFromPanel } from './host';
 import { FindingItem } from './Lists';
+import { ownShape } from './scroll-targets';
 import type { PanelAction, PanelState } from './state';
 
 type Act = (action: PanelAction) => void;
@@ -55,8 +56,7 @@ interface SelectionProps {
 export function SelectionDetails({ state, act, send }: SelectionProps): VNode | null {
   const { selection, diagram, run } = state;
   const element = diagram?.selected;
-  const shapes = diagram?.shapes.filter((one) => one.element === element) ?? [];
-  const shape = shapes.find(({ isReference }) => isReference !== true) ?? shapes[0];
+  const shape = ownShape(diagram?.shapes ?? [], element);
   if (!selection || !diagram || !shape || element === undefined) return null;
   const { id, isPicked } = selection;
   const { dependents, needs } = diagram;
@@ -64,6 +64,7 @@ export function SelectionDetails({ state, act, send }: SelectionProps): VNode | 
   const details = state.details?.id === id ? state.details.details : undefined;
   const facts = [...(details?.facts ?? []).map(({ label, value }) => `${label}: ${value}`), ...(details?.notes ?? [])];
   const menu = elementMenu({ ...shape, element }, run !== undefined).split(' ');
+  const isDeclared = menu.includes('goToText');
   const isApplication = id.startsWith('application:');
   const otherView = diagram.view === 'dependencies' ? 'storage' : 'dependencies';
   return (
@@ -102,7 +103,7 @@ export function SelectionDetails({ state, act, send }: SelectionProps): VNode | 
             </span>
           </Button>
         )}
-        {run && shape.kind !== 'link' && !isApplication && (
+        {run && isDeclared && shape.kind !== 'link' && !isApplication && (
           <LinkButton onClick={() => send({ type: 'why', id })}>Explain State</LinkButton>
         )}
         {diagram.show && diagram.show.shown !== shape.element && canShowAlone(shape) && (
@@ -113,7 +114,7 @@ export function SelectionDetails({ state, act, send }: SelectionProps): VNode | 
             {otherView === 'storage' ? 'Show in Storage' : 'Show Dependencies'}
           </LinkButton>
         )}
-        <LinkButton onClick={() => send({ type: 'reveal', id })}>Go to Text</LinkButton>
+        {isDeclared && <LinkButton onClick={() => send({ type: 'reveal', id })}>Go to Text</LinkButton>}
       </div>
     </section>
   );

@@ -3,7 +3,7 @@
 import { cardBlock, type LayoutBlock, type Line, type Point } from './blocks';
 import { naturalWidth, type Card } from './card';
 import { layerGap, type GraphLayout, type LayoutEngine, type LayoutGraph } from './engine';
-import { boxBlock, widthOfBox, type CardBox } from './tagged-card';
+import { allOfThese, boxBlock, widthOfBox, type CardBox } from './tagged-card';
 
 /** An arrow between two nodes, by their indexes. */
 export interface GraphArrow extends Pick<Line, 'style' | 'emphasis'> {
@@ -65,7 +65,7 @@ async function arrange(
     if (!('rows' in node)) return cardBlock(node, Math.max(36, naturalWidth(node)));
     // A line at the side of a box would seem to belong to one row.
     const hasSideLine = direction === 'RIGHT' && arrows.some(({ from, to }) => from === index || to === index);
-    const box = hasSideLine && node.rows.length > 1 ? { ...node, heading: node.heading ?? 'All of these' } : node;
+    const box = hasSideLine && node.rows.length > 1 ? { ...node, heading: node.heading ?? allOfThese } : node;
     return boxBlock(box, widthOfBox(box, maxBoxWidth));
   });
   const graph: LayoutGraph = {
@@ -113,7 +113,7 @@ function countCrossings(routes: readonly (readonly Point[])[]): number {
   return crossings.size;
 }
 
-/** Returns the best arrangement; undefined if it is too wide, or has more than one crossing. */
+/** Lays out a graph from top to bottom; undefined if that is too wide, or has more than one crossing. */
 export async function simpleGraphBlock(
   graph: BoxGraph,
   width: number,

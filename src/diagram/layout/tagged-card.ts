@@ -10,9 +10,14 @@ import { element } from '../paint/tree';
 import { cardBlock, flow, space, stack, wrapRows, type LayoutBlock } from './blocks';
 import { detailStyle, layOutText, lineHeight, listInset, nameWidth, naturalWidth, type Card } from './card';
 
+/** `caption` is what is written for the element, such as "after DB". */
+export interface TagPart extends Card {
+  readonly caption: string;
+}
+
 export interface TaggedCard extends Card {
   /** Each tag has one part, or one for each of its alternatives. */
-  readonly tags?: readonly (readonly Card[])[];
+  readonly tags?: readonly (readonly TagPart[])[];
   /** For a detail that changes in a run: the text for which space is kept, so that the card keeps its size. */
   readonly reservedDetail?: string | undefined;
 }
@@ -23,6 +28,8 @@ export interface CardBox {
   /** Whether only some of the rows are needed. */
   readonly hasAlternatives?: boolean;
 }
+
+export const allOfThese = 'All of these';
 
 /** Space left and right of the detail and the tags. */
 const indent = { left: 29, right: 5 } as const;
@@ -45,7 +52,10 @@ function detailWidth(text: string): number {
 function widthOfCard(card: TaggedCard): number {
   const { detail = '', reservedDetail = detail, tags = [], list } = card;
   const margin = indent.left + indent.right;
-  const parts = [detailWidth(reservedDetail), ...tags.flat().map(naturalWidth)];
+  const parts = [
+    detailWidth(reservedDetail),
+    ...tags.flat().map((part) => naturalWidth({ ...part, name: part.caption })),
+  ];
   const inOneLine = margin - tagGap + sumBy(parts, (part) => part + tagGap);
   const names = list ? [listWidth, ...list.names.map((name) => detailWidth(name) + 2 * listInset)] : [];
   return Math.max(
@@ -59,7 +69,13 @@ function widthOfCard(card: TaggedCard): number {
 
 /** Returns a block for each tag, of at most `width`. */
 export function tagBlocks({ tags = [] }: TaggedCard, width: number): readonly LayoutBlock[] {
-  const blockOf = (part: Card): LayoutBlock => cardBlock(part, Math.min(width, naturalWidth(part)));
+  const blockOf = (part: TagPart): LayoutBlock => {
+    const written = { ...part, name: part.caption };
+    const own = Math.min(width, naturalWidth(written));
+    const text = layOutText(written, own);
+    const size = { width: own, height: text.height };
+    return { ...size, place: (canvas, x, y) => canvas.cards.push({ ...part, ...size, x, y, text, marks: [] }) };
+  };
   return tags.map((parts) => flow(parts.map(blockOf), width, 0, 0));
 }
 
@@ -128,7 +144,7 @@ export function boxBlock(box: CardBox, width: number): LayoutBlock {
   const card: Card = {
     id: `box:${rows[0]?.id ?? ''}`,
     kind: hasAlternatives ? 'gate' : 'lane',
-    name: heading ?? 'Box',
+    name: heading ?? allOfThese,
     description: formatSome(rows.map(({ name }) => name)),
     emphasis: rows.every(({ emphasis }) => emphasis === 'dimmed') ? 'dimmed' : undefined,
   };

@@ -45,8 +45,8 @@ import type { View, ViewInput } from './input';
 const gap = 8;
 const pieceGap = 14;
 const maxCardWidth = 232;
-/** A piece with more boxes and arrows would take seconds to lay out, and could not be followed. Its needs become tags. */
-const maxPieceSize = 250;
+/** A piece with more boxes or arrows would take seconds to lay out, and could not be followed. Its needs become tags. */
+const maxPieceSize = 60;
 /** Of more roles, *Show* only offers the selected one. */
 const maxChoices = 200;
 
@@ -134,6 +134,18 @@ class DependencyLayout {
     const title = { id: 'base', kind: 'cluster', name: 'Every role needs', style: 'frame' } as const;
     const own = frame(title, width, cardGrid(cards, width - 2 * gap), { inset: gap });
     return stack([own, await this.#pieces(present(quorum?.piece), width)], pieceGap);
+  }
+
+  /** The line that unfolds what a run does not affect. */
+  othersLine(unfolded: boolean): LayoutBlock {
+    const { matches, width } = this.input;
+    // Further matches than the pinned ones stay behind this line.
+    const members = Array.from(matches, (id) => ({ id })).filter(({ id }) => !this.input.pinned.has(id));
+    const toggle = { id: othersId, unfolded };
+    return cardBlock(
+      { id: othersId, kind: 'lane', name: 'Everything else', style: 'plain', bold: true, toggle, members },
+      width,
+    );
   }
 
   legend(): LayoutBlock {
@@ -241,7 +253,7 @@ function showChoices(shown: DependencyElement | undefined, input: DependencyInpu
 
 /** In a run, what is affected comes first, and the rest is folded. */
 async function wholeDesign(input: DependencyInput, layout: DependencyLayout): Promise<LayoutBlock> {
-  const { source, options, width } = input;
+  const { source, options } = input;
   const small = smallDesignSections(input);
   if (small && (await layout.areSimple(small))) return layout.sections(small);
   if (!source.run || input.isComplete || options.isPicture === true) return layout.sections(designSections(input));
@@ -249,15 +261,9 @@ async function wholeDesign(input: DependencyInput, layout: DependencyLayout): Pr
   const first = await layout.sections(affected);
   if (first.height === 0) return layout.sections(designSections(input));
   if (input.graph.roles.every(input.isAffected) && designSections(input, affected).every(isEmpty)) return first;
-  const toggle = { id: othersId, unfolded: input.unfolded.has(othersId) };
-  const line = cardBlock(
-    { id: othersId, kind: 'lane', name: 'Everything else', style: 'plain', bold: true, toggle },
-    width,
-  );
-  return stack(
-    [first, line, toggle.unfolded ? await layout.sections(designSections(input, affected)) : undefined],
-    gap,
-  );
+  const isUnfolded = input.unfolded.has(othersId);
+  const others = isUnfolded ? await layout.sections(designSections(input, affected)) : undefined;
+  return stack([first, layout.othersLine(isUnfolded), others], gap);
 }
 
 /** Builds the Dependencies view. */

@@ -25,7 +25,10 @@ export interface DependencyInput extends ViewInput {
 const maxRolesInPicture = 100;
 
 /** Returns the element with an id; undefined if this view has no card for it. */
-export function findElement({ cluster }: ViewInput, id = ''): DependencyElement | undefined {
+export function findElement(
+  { cluster, graph }: Pick<DependencyInput, 'cluster' | 'graph'>,
+  id = '',
+): DependencyElement | undefined {
   const { kind, key } = parseId(id);
   switch (kind) {
     case 'group': {
@@ -44,7 +47,7 @@ export function findElement({ cluster }: ViewInput, id = ''): DependencyElement 
     case 'workload':
       return collectionOfKind(cluster, kind).get(key);
     default:
-      return undefined;
+      return graph.findUndeclared(id);
   }
 }
 
@@ -84,8 +87,8 @@ export function dependencyInputOf(input: ViewInput): DependencyInput {
   return {
     ...input,
     graph,
-    selectedElement: findElement(input, input.selected),
-    pinnedElements: new Set([...input.pinned].flatMap((id) => findElement(input, id) ?? [])),
+    selectedElement: findElement({ cluster, graph }, input.selected),
+    pinnedElements: new Set([...input.pinned].flatMap((id) => findElement({ cluster, graph }, id) ?? [])),
     isComplete: options.unmerged === true || (options.isPicture === true && graph.roles.length <= maxRolesInPicture),
     isAffected: run ? affectedIn(run) : () => false,
   };

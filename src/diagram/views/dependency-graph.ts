@@ -136,6 +136,11 @@ export class DependencyGraph {
     return resource ? resourceId(resource) : `${element.kind}:${element.name}`;
   }
 
+  /** Returns the share, drive or device with an id. */
+  findUndeclared(id: string): Undeclared | undefined {
+    return this.#undeclared.get(id.toLowerCase());
+  }
+
   /** Returns the group that is or contains an element. */
   groupOf(element: DependencyElement): Group | undefined {
     const { cluster } = this;
@@ -153,7 +158,7 @@ export class DependencyGraph {
   }
 
   /** Returns the dependencies of a resource as they are written. */
-  statedNeedsOf(resource: Resource): Needs {
+  readonly statedNeedsOf = memoize((resource: Resource): Needs => {
     const { cluster } = this;
     return needsOfExpression(enforcedDependencyOf(cluster, resource), (ref) => {
       const provider = cluster.resources.get(ref.key);
@@ -161,7 +166,7 @@ export class DependencyGraph {
       const isDeclared = (provider ?? cluster.disks.get(ref.key)) !== undefined;
       return [this.#absent(ref, resource.group, isDeclared ? 'not in this role' : 'not declared')];
     });
-  }
+  });
 
   /** Returns what a resource needs in its frame. A disk of the role is left out if the dependencies already lead to it. */
   needsInFrame(resource: Resource): Needs {
@@ -198,10 +203,12 @@ export class DependencyGraph {
           return distinct(ofEach(element.resources, (one) => (isConfiguration(one) ? [] : this.#impliedNeedsOf(one))));
         const providers = new Set(element.resources.flatMap(({ values }) => dependencyKeys(values.depends_on)));
         const top = element.resources.filter(({ key }) => !providers.has(key));
-        return [
-          ...present(guestOf(cluster, element)),
-          ...this.#needsBehind(top.length > 0 ? top : element.resources, 0),
-        ];
+        const reached = new Set<DependencyElement>(top);
+        // The loop also visits what it adds. A cycle has no resource on top.
+        for (const one of reached)
+          if (isResource(one)) for (const next of leavesOf(this.statedNeedsOf(one))) reached.add(next);
+        const first = [...top, ...element.resources.filter((one) => !reached.has(one))];
+        return [...present(guestOf(cluster, element)), ...this.#needsBehind(first, 0)];
       }
       default: {
         const group = this.groupOf(element);
@@ -318,7 +325,8 @@ export class DependencyGraph {
 
   #intern(kind: Undeclared['kind'], card: Card, needs: Needs = []): Undeclared {
     const key = card.id.toLowerCase();
-    const element = this.#undeclared.get(key) ?? { kind, name: card.name, card, needs };
+    const selectable = kind === 'absent' ? card : { ...card, element: card.id };
+    const element = this.#undeclared.get(key) ?? { kind, name: card.name, card: selectable, needs };
     this.#undeclared.set(key, element);
     return element;
   }

@@ -1,11 +1,11 @@
 /** Splits the Dependencies view into small graphs. No line leaves its piece: a need outside it is a tag. */
 
 import { machineOfWorkload } from '../../model/applications';
-import { isVirtualMachine, type Group } from '../../model/elements';
+import { isVirtualMachine, type Disk, type Group } from '../../model/elements';
 import { dependencyKeys } from '../../model/values';
 import { concatenated, distinct, groupBy, ofEach, present } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
-import { machineClustersOf } from '../ids';
+import { ids, machineClustersOf } from '../ids';
 import type { DependencyInput } from './dependency-focus';
 import { elementOfRole } from './dependency-graph';
 import { leavesOf, type DependencyElement, type DependencyNeed } from './dependency-needs';
@@ -191,12 +191,25 @@ function infrastructureOf(elements: Elements, { graph }: DependencyInput): Eleme
   return [...found].filter((element) => element.kind !== 'disk' || graph.volumes.has(element));
 }
 
+/** Adds cards for some elements, and for those outside any role that are selected, have an error or fail. */
 function withInfrastructure(
   sections: readonly PieceSection[],
   elements: Elements,
   input: DependencyInput,
 ): readonly PieceSection[] {
-  return [...sections, cardSection('Infrastructure', notIn(sections, elements, input))];
+  const {
+    cluster,
+    graph,
+    findings,
+    pinnedElements,
+    source: { run },
+  } = input;
+  const hasFailed = (disk: Disk): boolean =>
+    input.isAffected(disk) && run?.final.get('disk', disk.name, 'state') === 'failed';
+  const hasError = (disk: Disk): boolean => findings.get(ids.disk(disk.name))?.severity === 'error';
+  const unused = cluster.disks.all.filter(run ? hasFailed : hasError).filter((disk) => !graph.groupOf(disk));
+  const pinned = [...pinnedElements].filter((element) => !graph.groupOf(element));
+  return [...sections, cardSection('Infrastructure', notIn(sections, [...elements, ...unused, ...pinned], input))];
 }
 
 /** Returns the roles that are drawn as frames, and those that are one card. */
@@ -218,7 +231,7 @@ export function smallDesignSections(input: DependencyInput): readonly PieceSecti
   const all = distinct([...services, ...notableWorkloads(roles, input), ...members, ...roles, ...graph.volumes.keys()]);
   if (all.length > maxCardsInOnePiece || all.length === 0) return undefined;
   const pieces = [pieceWith(undefined, all, (element) => graph.needsOf(element))];
-  const others = [...infrastructureOf(all, input), ...input.pinnedElements];
+  const others = infrastructureOf(all, input);
   return withInfrastructure([{ title: '', cards: [], isFolded: false, pieces }], others, input);
 }
 
@@ -257,10 +270,7 @@ export function designSections(input: DependencyInput, earlier: readonly PieceSe
   );
   const others = [...notableWorkloads(withoutVolume, input), ...withoutVolume, ...pinned.filter(isMachineOrWorkload)];
   sections.push(cardSection(titles.machines, notIn([...earlier, ...sections], others, input)));
-  const infrastructure = [
-    ...infrastructureOf([...roles, ...clusters, ...volumes], input),
-    ...pinned.filter((one) => !graph.groupOf(one)),
-  ];
+  const infrastructure = infrastructureOf([...roles, ...clusters, ...volumes], input);
   return withInfrastructure([...earlier, ...sections], infrastructure, input).slice(earlier.length);
 }
 
@@ -339,5 +349,11 @@ export function aloneSections(shown: DependencyElement, input: DependencyInput):
     input,
   ).filter((element) => leavesOf(graph.needsOf(element)).some((need) => !graph.base.has(need)));
   const own = { title: '', cards: [], isFolded: false, pieces: [first] };
-  return [...withInfrastructure([own, below], infrastructure, input), cardSection('Member of', users)];
+  const sections = [
+    own,
+    below,
+    cardSection('Infrastructure', notIn([own, below], infrastructure, input)),
+    cardSection('Member of', users),
+  ];
+  return [...sections, cardSection('Selected', notIn(sections, present(input.selectedElement), input))];
 }

@@ -8,7 +8,7 @@ import { joinDetails } from '../labels';
 import type { LineStyle } from '../layout/blocks';
 import type { Card } from '../layout/card';
 import type { BoxGraph, GraphArrow } from '../layout/graph';
-import type { CardBox, TaggedCard } from '../layout/tagged-card';
+import type { CardBox, TaggedCard, TagPart } from '../layout/tagged-card';
 import { stateLook, worstState } from '../paint/states';
 import { lackingMembers } from './applications';
 import { boxesOf, isInPiece, type PieceArrow, type PieceNeed, type SiblingBox } from './dependency-boxes';
@@ -42,6 +42,7 @@ const nouns: Readonly<Partial<Record<DependencyElement['kind'], string>>> = {
   group: 'role',
   application: 'application',
   disk: 'volume',
+  root: 'volume',
   physical_disk: 'disk',
   file_share: 'share',
   network: 'network',
@@ -122,10 +123,10 @@ export class DependencyRows {
     );
   }
 
-  /** Returns undefined if the piece has more than `maxSize` boxes and arrows. */
+  /** Returns undefined if the piece has more than `maxSize` boxes or arrows. */
   graph(piece: Piece, maxSize: number): BoxGraph | undefined {
     const { nodes, arrows } = boxesOf(piece, (need) => this.#styleOf(need));
-    if (nodes.length + arrows.length > maxSize) return undefined;
+    if (Math.max(nodes.length, arrows.length) > maxSize) return undefined;
     const scope = piece.subject ? this.input.graph.idOf(piece.subject) : '';
     return {
       nodes: nodes.map((node, index) =>
@@ -185,7 +186,7 @@ export class DependencyRows {
     };
   }
 
-  /** `role`: the element whose start order the card shows, if it is a role. */
+  /** `role`: the element whose start order and parts the card stands for. */
   #withTags(
     card: TaggedCard,
     role: DependencyElement | undefined,
@@ -204,7 +205,7 @@ export class DependencyRows {
       ...tagged.map((need) => tagParts(need, card.style === 'frame' ? 'needs ' : '')),
       ...earlier.map((one) => tagParts(one, 'after ')),
     ].map((parts) =>
-      parts.map(([target, name]): Card => {
+      parts.map(([target, caption]): TagPart => {
         const { id, element, kind, state } = dependencyCard(target, this.input);
         const own = this.#emphasisOf(id);
         // The tag of a bright card stays readable.
@@ -212,7 +213,9 @@ export class DependencyRows {
           id: `tag:${card.id}>${id}`,
           element,
           kind,
-          name,
+          name: target.name,
+          caption,
+          description: `tag “${caption}”`,
           state,
           style: 'tag',
           isReference: true,
@@ -225,7 +228,8 @@ export class DependencyRows {
       needs.length > 0 ? `needs ${describeNeeds(needs, maxDescribed)}` : undefined,
       earlier.length > 0 ? `starts after ${describeNeeds(earlier, maxDescribed)}` : undefined,
     );
-    return { ...card, tags, description, emphasis };
+    const members = role && card.style !== 'frame' ? this.#membersOf([role]).slice(1) : undefined;
+    return { ...card, tags, description, emphasis, members };
   }
 
   /** Lists elements with their parts, for the findings and matches of the card that stands for them. */
