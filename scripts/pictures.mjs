@@ -114,8 +114,8 @@ const windows = {
 
 /** Pictures of the panel alone. @type {typeof windows} */
 const panels = {
-  'docs/images/dependencies': (page) => diagram(page, 'three-node-lab', 'dependencies'),
-  'docs/images/storage': (page) => diagram(page, 'three-node-lab', 'storage'),
+  'docs/images/dependencies': (page) => diagram(page, 'sql-and-file-server', 'dependencies'),
+  'docs/images/storage': (page) => diagram(page, 'luns-and-mount-points', 'storage'),
   'docs/images/network': (page) => diagram(page, 'two-switches', 'network'),
   'docs/images/result': async (page) => {
     await diagram(page, 'three-node-lab', 'overview');

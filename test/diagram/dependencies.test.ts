@@ -83,7 +83,7 @@ describe('the Dependencies view', () => {
     [guests, 'nlb_cluster:Web farm', 'needs 2 of WEB-1, WEB-2 and WEB-3'],
     [guests, 'group:Orders database', 'needs SQL-FC'],
     [exampleText('luns-and-mount-points'), 'resource:LUN3', 'Mount point I:\\Mounts\\Archive'],
-    [exampleText('sql-two-sites'), 'resource:IP-Leeds', 'standby'],
+    [exampleText('sql-two-sites'), 'resource:IP-Leeds', 'not in use'],
   ])('describes an element, case %#', async (text, id, words) => {
     expect(shapeOf(await diagramOf(text, { view }), id).accessibleName).toContain(words);
   });

@@ -8,6 +8,8 @@ export interface LayoutGraph {
   readonly direction: 'DOWN' | 'RIGHT';
   /** Boxes stand close together, at the price of more bends in the arrows. */
   readonly isCompact: boolean;
+  /** Boxes to which no arrow leads are in the first layer. */
+  readonly hasSourcesFirst: boolean;
   readonly boxes: readonly (readonly [width: number, height: number])[];
   readonly arrows: readonly (readonly [from: number, to: number])[];
 }
@@ -70,7 +72,7 @@ const sides = { DOWN: ['SOUTH', 'NORTH'], RIGHT: ['EAST', 'WEST'] } as const;
  * The arrows of a box leave it together. Arrows only arrive together if their boxes have the same targets: any other
  * shared line would suggest an arrow that does not exist.
  */
-function toElk({ direction, isCompact, boxes, arrows }: LayoutGraph): ElkNode {
+function toElk({ direction, isCompact, hasSourcesFirst, boxes, arrows }: LayoutGraph): ElkNode {
   const [exit, entry] = sides[direction];
   const ports = boxes.map(() => new Map<string, ElkPort>());
   const portOf = (box: number, side: string, name = ''): string => {
@@ -89,7 +91,12 @@ function toElk({ direction, isCompact, boxes, arrows }: LayoutGraph): ElkNode {
     width,
     height,
     ports: [...(ports[index]?.values() ?? [])],
-    layoutOptions: { 'elk.portConstraints': 'FIXED_SIDE', 'elk.alignment': direction === 'DOWN' ? 'TOP' : 'LEFT' },
+    layoutOptions: {
+      'elk.portConstraints': 'FIXED_SIDE',
+      'elk.alignment': direction === 'DOWN' ? 'TOP' : 'LEFT',
+      'elk.layered.layering.layerConstraint':
+        hasSourcesFirst && arrows.every(([, to]) => to !== index) ? 'FIRST' : 'NONE',
+    },
   }));
   const own = {
     'elk.direction': direction,

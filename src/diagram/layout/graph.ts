@@ -11,7 +11,7 @@ export interface GraphArrow extends Pick<Line, 'style' | 'emphasis'> {
   readonly to: number;
 }
 
-export interface BoxGraph {
+export interface BoxGraph extends Pick<LayoutGraph, 'hasSourcesFirst'> {
   /** A plain card is a gate. */
   readonly nodes: readonly (CardBox | Card)[];
   readonly arrows: readonly GraphArrow[];
@@ -57,7 +57,7 @@ function trivialLayout({ boxes: [upper, lower, third], arrows }: LayoutGraph): G
 }
 
 async function arrange(
-  { nodes, arrows }: BoxGraph,
+  { nodes, arrows, hasSourcesFirst }: BoxGraph,
   { direction, maxBoxWidth, isCompact = false }: Arrangement,
   engine: LayoutEngine,
 ) {
@@ -71,6 +71,7 @@ async function arrange(
   const graph: LayoutGraph = {
     direction,
     isCompact,
+    hasSourcesFirst,
     boxes: blocks.map(({ width, height }) => [width, height]),
     arrows: arrows.map(({ from, to }) => [from, to]),
   };

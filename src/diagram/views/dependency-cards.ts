@@ -82,11 +82,11 @@ export function resourceCard(resource: Resource, group: Group, input: Dependency
   const detail = resourceDetail(resource, group, input.cluster);
   const card = { ...elementCard(input.graph.idOf(resource), kind, resource.name, state), detail };
   if (kind !== 'ip_address') return card;
-  const isStandby = state === 'offline' && role.state === 'online';
+  const isUnused = state === 'offline' && role.state === 'online';
   return {
     ...card,
-    reservedDetail: widestOf([detail, 'standby']),
-    ...(isStandby && { detail: 'standby', description: detail }),
+    reservedDetail: widestOf([detail, 'not in use']),
+    ...(isUnused && { detail: 'not in use', description: detail }),
   };
 }
 

@@ -151,8 +151,11 @@ function sectionOf(
 ): PieceSection {
   const piecesOf = (open: Elements) => open.map((subject) => pieceOf(subject, input));
   if (isOpen || input.isComplete) return { title, cards: [], isFolded: false, pieces: piecesOf(subjects) };
-  const selected = subjects.filter((subject) => subject === input.selectedElement);
-  const pinned = selected.length > 0 ? selected : subjects.filter((subject) => hasPinned(subject, input));
+  const selected = new Set(subjects.filter((subject) => subject === input.selectedElement));
+  // An application opens with those that it needs. The loop also visits what it adds.
+  for (const subject of selected)
+    for (const need of leavesOf(input.graph.needsOf(subject))) if (need.kind === 'application') selected.add(need);
+  const pinned = selected.size > 0 ? [...selected] : subjects.filter((subject) => hasPinned(subject, input));
   return {
     title,
     cards: subjects,

@@ -129,6 +129,8 @@ export class DependencyRows {
     if (Math.max(nodes.length, arrows.length) > maxSize) return undefined;
     const scope = piece.subject ? this.input.graph.idOf(piece.subject) : '';
     return {
+      // Among the resources that a service needs, one that it does not need would look like them.
+      hasSourcesFirst: piece.subject?.kind === 'group',
       nodes: nodes.map((node, index) =>
         node.kind === 'box' ? this.#box(node, piece, scope) : gateCard(`gate:${scope}/${index}`, node),
       ),
@@ -153,9 +155,14 @@ export class DependencyRows {
   #box({ elements, enough }: SiblingBox, piece: Piece, scope: string): CardBox {
     const { graph } = this.input;
     const isList = piece.subject !== undefined && graph.volumes.has(piece.subject);
-    // The user of two volumes is in both pieces, and needs no tag for the other.
+    // The user of two volumes is in both pieces, and only has a tag for the other while it is selected.
     const isShown = (need: DependencyNeed, user: DependencyElement): boolean =>
-      isInPiece(need, piece) || (isList && user !== piece.subject && need.kind !== 'some' && graph.volumes.has(need));
+      isInPiece(need, piece) ||
+      (isList &&
+        user !== piece.subject &&
+        !this.input.pinnedElements.has(user) &&
+        need.kind !== 'some' &&
+        graph.volumes.has(need));
     const rows = this.#fold(`${scope}/${graph.idOf(elements[0])}`, elements, maxRows, isList, (element) =>
       this.#cardIn(piece, element, (need) => isShown(need, element)),
     );
