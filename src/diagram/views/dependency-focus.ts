@@ -8,6 +8,7 @@ import { parseId } from '../ids';
 import { dependencyGraphOf, elementOfRole, type DependencyGraph } from './dependency-graph';
 import { isResource, type DependencyElement } from './dependency-needs';
 import type { DiagramRun, ViewInput } from './input';
+import { withPictureNames } from './picture-names';
 
 /** The input of the Dependencies view. */
 export interface DependencyInput extends ViewInput {
@@ -20,9 +21,6 @@ export interface DependencyInput extends ViewInput {
   /** Whether a run changes an element at any time. It is the same at every step, so that cards keep their places. */
   readonly isAffected: (element: DependencyElement) => boolean;
 }
-
-/** A picture of more roles gives counts. */
-const maxRolesInPicture = 100;
 
 /** Returns the element with an id; undefined if this view has no card for it. */
 export function findElement(
@@ -80,7 +78,6 @@ export function dependencyInputOf(input: ViewInput): DependencyInput {
   const {
     cluster,
     stateView,
-    options,
     source: { run },
   } = input;
   const graph = dependencyGraphOf(cluster, stateView);
@@ -89,7 +86,7 @@ export function dependencyInputOf(input: ViewInput): DependencyInput {
     graph,
     selectedElement: findElement({ cluster, graph }, input.selected),
     pinnedElements: new Set([...input.pinned].flatMap((id) => findElement({ cluster, graph }, id) ?? [])),
-    isComplete: options.unmerged === true || (options.isPicture === true && graph.roles.length <= maxRolesInPicture),
+    isComplete: withPictureNames(input).options.unmerged === true,
     isAffected: run ? affectedIn(run) : () => false,
   };
 }

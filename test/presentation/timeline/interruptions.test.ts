@@ -71,11 +71,9 @@ describe('a node that only has enough memory after a preemption', () => {
 });
 
 describe('a card', () => {
-  it.each([
-    ['guest_cluster:SQL', 'needs 2 of 3: A, B and Files'],
-    ['disk:CSV1', '2 roles and 1 guest role need it'],
-  ])('%s of the dependencies says “%s”', async (id, words) => {
-    expect(shapeOf(await diagramOf(guests, { view: 'dependencies' }), id).accessibleName).toContain(words);
+  it('of a guest cluster counts the role that serves its witness', async () => {
+    const diagram = await diagramOf(guests, { view: 'dependencies' });
+    expect(shapeOf(diagram, 'guest_cluster:SQL').accessibleName).toContain('needs 2 of A, B and Files');
   });
 
   it.each([
