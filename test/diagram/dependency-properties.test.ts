@@ -118,10 +118,8 @@ describe('the Dependencies view of a random design', () => {
             const cards = ownCards.filter((shape) => shape.name === name).map(read);
             if (cards.length === 0 && diagram.show?.shown !== undefined) continue;
             expect(cards, name).not.toEqual([]);
-            // A virtual machine on two volumes has one line in the piece of each.
-            const allLines = all(cards.map(({ lines }) => lines));
             for (const { lines, tags } of cards) {
-              const drawn = all([namesIn(lines).length > 0 ? allLines : lines, tags]);
+              const drawn = all([lines, tags]);
               expect(areEquivalent(drawn, written, base), `${name} needs ${formatNeed(drawn)}`).toBe(true);
             }
           }

@@ -155,16 +155,8 @@ export class DependencyRows {
   #box({ elements, enough }: SiblingBox, piece: Piece, scope: string): CardBox {
     const { graph } = this.input;
     const isList = piece.subject !== undefined && graph.volumes.has(piece.subject);
-    // The user of two volumes is in both pieces, and only has a tag for the other while it is selected.
-    const isShown = (need: DependencyNeed, user: DependencyElement): boolean =>
-      isInPiece(need, piece) ||
-      (isList &&
-        user !== piece.subject &&
-        !this.input.pinnedElements.has(user) &&
-        need.kind !== 'some' &&
-        graph.volumes.has(need));
     const rows = this.#fold(`${scope}/${graph.idOf(elements[0])}`, elements, maxRows, isList, (element) =>
-      this.#cardIn(piece, element, (need) => isShown(need, element)),
+      this.#cardIn(piece, element, (need) => isInPiece(need, piece)),
     );
     const heading = enough === 1 ? 'OR: one is enough' : `${enough ?? ''} of ${elements.length} are enough`;
     return { rows, heading: enough === undefined ? undefined : heading, hasAlternatives: enough !== undefined };
