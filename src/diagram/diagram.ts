@@ -111,6 +111,10 @@ export interface Shape extends Box {
   readonly isMatch: boolean;
   /** For a role that can be dragged: the ids of the nodes that can take it. */
   readonly moveTargets: readonly string[] | undefined;
+  /** For a role in Storage: the keys of the locations whose files this card stands for. */
+  readonly locations?: readonly string[] | undefined;
+  /** For a disk in Storage: the id of the role that it belongs to. */
+  readonly roleId?: string | undefined;
 }
 
 /** An element that needs the selected one. */

@@ -97,8 +97,9 @@ export function parseFromPanel(value: unknown): FromPanel | undefined {
     case 'select':
       return id === null || typeof id === 'string' ? { type, id } : undefined;
     case 'dropOnDisk': {
-      const { disk } = value;
-      return typeof id === 'string' && typeof disk === 'string' ? { type, id, disk } : undefined;
+      const { disk, from } = value;
+      if (!isStringList(from)) return undefined;
+      return typeof id === 'string' && typeof disk === 'string' ? { type, id, disk, from } : undefined;
     }
     case 'drop': {
       const { node } = value;

@@ -83,7 +83,13 @@ export type DesignChange =
   | { readonly kind: 'addNode' | 'addSwitches' }
   /** `others`: further elements that are selected. */
   | { readonly kind: 'delete' | 'duplicate'; readonly others?: readonly string[] }
-  | { readonly kind: 'moveToVolume'; readonly volume: string; readonly others: readonly string[] }
+  | {
+      readonly kind: 'moveToVolume';
+      readonly volume: string;
+      readonly others: readonly string[];
+      /** The keys of the locations whose files move. Left out: all files. */
+      readonly from?: readonly string[] | undefined;
+    }
   | { readonly kind: 'dependsOn'; readonly providers: readonly string[] }
   | { readonly kind: 'changeOwner'; readonly node: string }
   /** `withFolder` is undefined until the user has been asked about the folder of a virtual machine. */

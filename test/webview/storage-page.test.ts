@@ -14,15 +14,17 @@ describe.skipIf(!hasBrowser)('the Storage view in the panel (needs scripts/workb
   });
 
   it.each([
-    ['three-node-lab', 'resource:WEB-01', 'CSV1', 'CSV2'],
-    ['two-nodes-2008', 'resource:VM1', 'LUN1', 'LUN2'],
-  ])('lets the reader of %s drag %s from %s to %s', async (example, id, from, disk) => {
+    ['three-node-lab', 'resource:WEB-01', 'CSV1', 'CSV2', true],
+    ['two-nodes-2008', 'resource:VM1', 'LUN1', 'LUN2', false],
+  ])('lets the reader of %s drag %s from %s to %s: %s', async (example, id, from, disk, isAccepted) => {
     const page = await open(exampleText(example), { view: 'storage' });
     const title = { position: { x: 40, y: 12 } };
     await page.locator(`[data-id="disk:${from}>${id}"]`).hover(title);
     await page.mouse.down();
     await page.locator(`[data-id="disk:${disk}"]`).hover({ ...title, force: true });
     await page.mouse.up();
-    expect(await lastOf(page, 'dropOnDisk')).toEqual({ type: 'dropOnDisk', id, disk });
+    expect(await lastOf(page, 'dropOnDisk')).toEqual(
+      isAccepted ? { type: 'dropOnDisk', id, disk, from: [from.toLowerCase()] } : undefined,
+    );
   });
 });

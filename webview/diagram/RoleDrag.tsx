@@ -38,15 +38,16 @@ function targetAt(diagram: Diagram, point: Point): Shape | undefined {
 function accepts(target: Shape, role: Shape): boolean {
   if (target.element === undefined) return false;
   if (target.kind === 'node') return role.moveTargets?.includes(target.element) === true;
+  if (target.roleId !== undefined && target.roleId !== role.element) return false;
   return (
     target.kind !== 'witness' && target.kind !== 'passthrough' && !contains(target, role) && !contains(role, target)
   );
 }
 
 /** A simulation cannot move files. */
-function canDrag({ view }: Diagram, { kind, element, moveTargets }: Shape, isSimulating: boolean): boolean {
+function canDrag({ view }: Diagram, { kind, locations, element, moveTargets }: Shape, isSimulating: boolean): boolean {
   return view === 'storage'
-    ? kind === 'virtual_machine' && element !== undefined && !isSimulating
+    ? kind === 'virtual_machine' && element !== undefined && locations !== undefined && !isSimulating
     : moveTargets !== undefined;
 }
 
@@ -92,7 +93,11 @@ export function useRoleDrag(
       const target = isDragging ? targetAt(latest.current.diagram, pointOf(event)) : undefined;
       if (!target || !accepts(target, role) || role.element === undefined) return;
       const [id, { kind, name }] = [role.element, target];
-      latest.current.send(kind === 'node' ? { type: 'drop', id, node: name } : { type: 'dropOnDisk', id, disk: name });
+      latest.current.send(
+        kind === 'node'
+          ? { type: 'drop', id, node: name }
+          : { type: 'dropOnDisk', id, disk: name, from: role.locations ?? [] },
+      );
     };
     window.addEventListener('pointermove', onMove, { signal });
     window.addEventListener('pointerup', onUp, { signal });
@@ -121,7 +126,8 @@ interface DragFeedbackProps {
 export function DragFeedback({ diagram, drag, isSimulating }: DragFeedbackProps): VNode {
   const { role, pointer } = drag;
   const hovered = targetAt(diagram, pointer);
-  const onDisk = hovered && accepts(hovered, role) ? `Move its files to ${hovered.name}` : 'Drop it on another disk';
+  const onDisk =
+    hovered && accepts(hovered, role) ? `Move its files to ${hovered.name}` : 'Drop it on a shared or free disk';
   const hint = diagram.view === 'storage' ? onDisk : describeDrop(drag, hovered, isSimulating);
   const width = 20 + Math.max(textWidth(role.name, { size: 12, bold: true }), textWidth(hint, { size: 11 }));
   const height = 40;

@@ -99,6 +99,7 @@ function volumeFinder(cluster: Cluster): (text: string) => FileRoot | { readonly
 export function moveFiles(
   cluster: Cluster,
   volumes: ReadonlyMap<VirtualMachine, string>,
+  isChosen: (path: MachinePath) => boolean = () => true,
 ): { readonly edits: readonly Edit[] } | { readonly refused: string; readonly machine: VirtualMachine } {
   const find = volumeFinder(cluster);
   const isFile = ({ attribute }: MachinePath): boolean => attribute === undefined || attribute === 'parent';
@@ -118,7 +119,8 @@ export function moveFiles(
     );
     if (paths.length === 0)
       return { refused: `${machine.name} has no files of its own. Add a virtual hard disk first.`, machine };
-    for (const use of paths) {
+    if (!paths.some(isChosen)) return { refused: `${machine.name} has no files of its own on this volume.`, machine };
+    for (const use of paths.filter(isChosen)) {
       const { path, at, attribute } = use;
       const root = fileRootOf(cluster, use);
       if (root.name === target.name) continue;
@@ -139,10 +141,17 @@ export function moveFiles(
   return { edits: [...edits.values()] };
 }
 
-/** Moves some virtual machines to one volume. */
-export function moveToVolume(cluster: Cluster, machines: readonly VirtualMachine[], volume: string): DesignEdit {
+/** Moves some virtual machines, or the chosen ones of their files, to one volume. */
+export function moveToVolume(
+  cluster: Cluster,
+  machines: readonly VirtualMachine[],
+  volume: string,
+  isChosen: (path: MachinePath) => boolean = () => true,
+): DesignEdit {
   if (machines.length === 0) return { refused: 'Only virtual machines can be moved to another volume.' };
-  const moved = moveFiles(cluster, new Map(machines.map((machine) => [machine, volume])));
+  const moved = moveFiles(cluster, new Map(machines.map((machine) => [machine, volume])), isChosen);
   if ('refused' in moved) return { refused: moved.refused };
-  return { ...moved, summary: `Moved ${formatSome(machines.map(({ name }) => name))} to ${volume}.` };
+  const names = formatSome(machines.map(({ name }) => name));
+  const isWhole = machines.every((machine) => pathsOfMachine(cluster, machine).every(isChosen));
+  return { ...moved, summary: `Moved ${isWhole ? names : `some files of ${names}`} to ${volume}.` };
 }

@@ -65,6 +65,8 @@ export interface Card {
   readonly bold?: boolean | undefined;
   readonly toggle?: Shape['toggle'];
   readonly moveTargets?: Shape['moveTargets'];
+  readonly locations?: Shape['locations'];
+  readonly roleId?: Shape['roleId'];
   readonly emphasis?: 'marked' | 'dimmed' | 'warned' | undefined;
 }
 

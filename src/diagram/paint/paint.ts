@@ -72,6 +72,8 @@ export function paint(
       canForce: forcible.has(card.element ?? ''),
       isMatch,
       moveTargets: card.moveTargets,
+      locations: card.locations,
+      roleId: card.roleId,
       ...box,
     });
     const isSelected = selected !== undefined && card.element === selected && elementsOf(card).length > 0;

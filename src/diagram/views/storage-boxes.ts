@@ -141,7 +141,11 @@ function diskRows(group: DiskGroup, width: number, fullWidth: number, input: Sto
     const contents = ownership.contentsOf(disk.key);
     const hidden = contents.filter((one) => one.kind !== 'passthrough' && !ownVolumes.has(one.id));
     const isBrief = input.foldsUnaffected && width < minDetailedBox;
-    const whole: Card = { ...diskCard(first, contents, depth > 0), detailPlace: isBrief ? 'behind' : 'below' };
+    const whole: Card = {
+      ...diskCard(first, contents, depth > 0),
+      roleId: group.role?.id,
+      detailPlace: isBrief ? 'behind' : 'below',
+    };
     const indent = Math.min(depth, maxDepth) * mountIndent;
     const isPathOnly = depth > 0 && !whole.detailColor && width < minWideBox;
     const titled = isPathOnly
@@ -188,7 +192,8 @@ function headingOf(group: DiskGroup, { cluster, source }: StorageInput): Card {
   }
   const card = roleCard({ id: `${id}>${role.id}`, members: [role], toggle: undefined }, cluster);
   const state = !source.run && card.state === 'online' ? undefined : card.state;
-  return { ...card, ...common, state, detail: card.detailColor && card.detail };
+  const locations = group.disks.map(({ disk }) => disk.key);
+  return { ...card, ...common, state, locations, detail: card.detailColor && card.detail };
 }
 
 function countRoles(groups: readonly DiskGroup[]): Pick<Card, 'kind' | 'name'> {

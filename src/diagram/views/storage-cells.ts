@@ -138,7 +138,8 @@ function roleCards(
     const detail =
       entry.toggle || card.detailColor ? card.detail : describeSpace(entry.members[0].info, row.keys, input.cluster);
     const fitsBelow = naturalWidth({ ...card, name: '', detail, detailPlace: 'below' }) <= width;
-    return cardBlock({ ...card, id, detail, style: 'card', detailPlace: fitsBelow ? 'auto' : 'behind' }, width);
+    const detailPlace = fitsBelow ? 'auto' : 'behind';
+    return cardBlock({ ...card, id, detail, style: 'card', detailPlace, locations: row.keys }, width);
   });
 }
 

@@ -67,6 +67,7 @@ function roleList(
       : {
           ...card,
           id: `${row.id}>${card.id}`,
+          locations: row.keys,
           detail: joinDetails(describeSpace(entry.members[0].info, row.keys, input.cluster), card.description),
           description: undefined,
           detailColor: card.style === 'moved' ? 'accent-text' : undefined,

@@ -11,12 +11,13 @@ disk Two { volume "F:" }
 `;
 
 /** Moves the virtual machines whose names begin with A, and returns all paths or the refusal. Slashes stand for backslashes. */
-function moved(blocks: string, volume = 'Two'): string | undefined {
+function moved(blocks: string, volume = 'Two', from = ''): string | undefined {
   const design = designOf(`${hardware}group G { ${blocks.replaceAll('/', '\\').replaceAll('vm', 'virtual_machine')} }`);
   const edit = moveToVolume(
     design.cluster,
     design.cluster.virtualMachines.all.filter(({ name }) => name.startsWith('A')),
     volume,
+    ({ path }) => path.text.startsWith(from),
   );
   if ('refused' in edit) return edit.refused;
   return editedDesign(design, edit.edits)
@@ -29,6 +30,14 @@ function moved(blocks: string, volume = 'Two'): string | undefined {
 }
 
 describe('Move to Volume', () => {
+  it.each([
+    ['E:', 'F:/a X:/b'],
+    ['X:', 'E:/a F:/b'],
+    ['Y:', 'A has no files of its own on this volume.'],
+  ])('moves only the files on %s', (from, expected) => {
+    expect(moved('vm A { vhd "E:/a"  vhd "X:/b" }', 'Two', from)).toBe(expected);
+  });
+
   it.each([
     ['vm A { vhd "e:/A/a"  vhd "C:/VMs/b"  vhd "//NAS/S/c"  vhd "X:/d" }', 'F:/A/a F:/VMs/b F:/c F:/d'],
     [`vm A { vhd "//?/Volume{${guid}}/a"  vhd "C:/ClusterStorage/Gone/b" }`, 'F:/a F:/b'],

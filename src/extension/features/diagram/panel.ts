@@ -123,7 +123,7 @@ export function createDiagramPanel(
         await vscode.commands.executeCommand(
           commands.moveToVolume,
           { uri: uri.toString(), element: message.id },
-          message.disk,
+          message,
         );
         return;
       case 'drop': {

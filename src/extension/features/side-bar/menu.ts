@@ -5,7 +5,7 @@ import { locateRequest } from '../../../protocol/diagram';
 import type { ElementAction, ElementTarget, MenuItem } from '../../../protocol/element-menu';
 import { outdatedText } from '../../../protocol/files';
 import { volumeChoicesRequest } from '../../../protocol/machine-table';
-import { isElementTarget, isStringList } from '../../../protocol/parse';
+import { isElementTarget, isStringList, parseFromPanel } from '../../../protocol/parse';
 import {
   designChangeRequest,
   elementActionRequest,
@@ -161,6 +161,9 @@ class ElementCommands {
   async moveToVolume(dropped: unknown): Promise<void> {
     const { uri, others } = this.menu;
     if (typeof dropped === 'string') return this.change({ kind: 'moveToVolume', volume: dropped, others });
+    const drop = parseFromPanel(dropped);
+    if (drop?.type === 'dropOnDisk')
+      return this.change({ kind: 'moveToVolume', volume: drop.disk, others, from: drop.from });
     await vscode.workspace.openTextDocument(this.#uri);
     const volumes = await this.services.server.request(volumeChoicesRequest, { uri });
     if (volumes.length === 0) throw new UserError('The design has no clustered volume. Add a disk first.');

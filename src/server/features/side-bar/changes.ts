@@ -7,6 +7,7 @@ import { deleteElements } from '../../../checks/edits/delete-element';
 import { possibleProviders, setDependencies } from '../../../checks/edits/depends-on';
 import { duplicateElements } from '../../../checks/edits/duplicate-element';
 import { moveToVolume } from '../../../checks/edits/move-to-volume';
+import { fileLocationOf, locationKey } from '../../../diagram/files';
 import type { BlockAt } from '../../../checks/edits/text';
 import { neededBy } from '../../../checks/queries/dependencies';
 import { hasSyntaxErrors, scenarioAt } from '../../../checks/queries/syntax';
@@ -108,7 +109,14 @@ function editFor(
       const machines = cluster.virtualMachines.all.filter(
         (machine) => chosen.has(machineId(machine).toLowerCase()) || chosen.has(`group:${machine.group}`),
       );
-      return { ...moveToVolume(cluster, machines, change.volume), added };
+      const moved = moveToVolume(
+        cluster,
+        machines,
+        change.volume,
+        ({ path, machine }) =>
+          change.from?.includes(locationKey(fileLocationOf(cluster, path.text, machine.group))) ?? true,
+      );
+      return { ...moved, added };
     }
     case 'delete': {
       const elements = findAll([id, ...(change.others ?? [])], (one) => findDeletable(cluster, one));
