@@ -13,6 +13,7 @@ import { isDiskResource, isVirtualMachine, type Resource } from '../model/elemen
 import { historyOf } from '../run/history';
 import { lastStops, shownNodeState } from '../run/node-stops';
 import { observedState } from '../run/observed';
+import { lostResourcesOfPartialRole } from '../run/partial-roles';
 import { endState, type ClusterState } from '../run/state';
 import { eventOf, type Outage, type Run, type Subject, type TraceEvent } from '../run/trace';
 import { groupBy } from '../util/arrays';
@@ -172,6 +173,7 @@ export function sourceInRun(
   const isDown = (subject: Subject): boolean =>
     outagesOf(subject).some(({ began, ended }) => (began ?? 0) <= step && step < (ended ?? Infinity));
   const hasOutage = (subject: Subject): boolean => outagesOf(subject).length > 0;
+  const endsPartial = (subject: Subject): boolean => lostResourcesOfPartialRole(cluster, run, subject).length > 0;
   const hasEnded = step === run.events.length;
   // Moves of the load balancer before the first action are not drawn as its consequences.
   const initial = actions.length > 0 ? facts.beforeActions : facts.initial;
@@ -179,6 +181,17 @@ export function sourceInRun(
     cluster,
     findings,
     state: at?.state ?? facts.final,
-    run: { ...facts, initial, actions, stops, hasEnded, staysDown, isDown, hasOutage, awaitsForcedFailover },
+    run: {
+      ...facts,
+      initial,
+      actions,
+      stops,
+      hasEnded,
+      staysDown,
+      endsPartial,
+      isDown,
+      hasOutage,
+      awaitsForcedFailover,
+    },
   };
 }

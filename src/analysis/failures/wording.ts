@@ -82,6 +82,7 @@ const predicates = {
   untested: ['is not tested', 'are not tested'],
   interrupted: ['is back', 'are back'],
   down: ['stays down', 'stay down'],
+  partial: ['is only partially online', 'are only partially online'],
   unprotected: ['is not protected', 'are not protected'],
   administrator: ['needs an administrator', 'need an administrator'],
   repair: ['needs a repair', 'need a repair'],

@@ -9,6 +9,7 @@ import { applicationsOffByDesign, memberOutagesIn } from '../../run/applications
 import { dataLossIn } from '../../run/data-loss';
 import { historyOf } from '../../run/history';
 import { totalDuration } from '../../run/outages';
+import { lostResourcesOfPartialRole } from '../../run/partial-roles';
 import { candidatesOf } from '../../run/placements';
 import { endState, type ClusterState } from '../../run/state';
 import {
@@ -49,6 +50,8 @@ export interface Affected {
   /** It stays down with its own node, because the design does not protect it. */
   readonly isUnprotected: boolean;
   readonly mayLoseData: boolean;
+  /** It counts as down, but is a role that still runs in part. */
+  readonly isPartial?: boolean;
 }
 
 /** An action that the cluster did not carry out, and the event that says why. */
@@ -212,6 +215,7 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
       outage_ms,
       isUnprotected,
       mayLoseData: losing.has(service),
+      isPartial: outage_ms === Infinity && lostResourcesOfPartialRole(cluster, run, subject).length > 0,
     };
   };
   const workloads = cluster.workloads.all.flatMap(({ name, machine }): readonly Affected[] => {

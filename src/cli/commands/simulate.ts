@@ -101,11 +101,11 @@ function formatInstant(time_ms: number): string {
   return time_ms < 60_000 ? formatRounded(time_ms) : formatDuration(Math.round(time_ms / 1000) * 1000);
 }
 
-function describeOutages({ outages, outage_ms }: Affected, reason: string): string {
+function describeOutages({ outages, outage_ms, isPartial }: Affected, reason: string): string {
   const periods = outages.map(
     ({ from_ms, to_ms }) => `from ${formatInstant(from_ms)}${to_ms === null ? '' : ` to ${formatInstant(to_ms)}`}`,
   );
-  return `${formatOutageTotal(outage_ms)}, ${formatSome(periods)}; ${reason}`;
+  return `${formatOutageTotal(outage_ms, isPartial)}, ${formatSome(periods)}; ${reason}`;
 }
 
 function section(title: string, lines: readonly string[]): readonly string[] {

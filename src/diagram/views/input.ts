@@ -33,6 +33,8 @@ export interface DiagramRun {
   readonly hasEnded: boolean;
   /** Whether a virtual machine or another role is in an outage that never ends. */
   staysDown(subject: Subject): boolean;
+  /** Whether such a role still runs in part at the end. */
+  endsPartial(subject: Subject): boolean;
   /** Whether a service or application is in an outage at this step. */
   isDown(subject: Subject): boolean;
   /** Whether it has an outage at any time in the run. */

@@ -167,7 +167,8 @@ function shownState({ name, group, machines }: RoleInfo, observed: string, input
   }
   if (!run.hasEnded && !queued.has(observed)) return observed;
   const subjects = machines.length > 0 ? machines : [{ kind: 'group', name } as const];
-  return subjects.some((subject) => run.staysDown(subject)) ? 'stays_down' : observed;
+  if (!subjects.some((subject) => run.staysDown(subject))) return observed;
+  return run.hasEnded && subjects.every((subject) => run.endsPartial(subject)) ? 'partial_online' : 'stays_down';
 }
 
 /** Returns one role, also of a guest cluster: its nodes are virtual machines. */

@@ -12,18 +12,19 @@ import { formatRounded } from '../../model/duration';
 import type { ResultNote } from '../../protocol/result';
 import { historyOf } from '../../run/history';
 import { totalDuration } from '../../run/outages';
+import { downSubjectsOf, lostResourcesOfPartialRole } from '../../run/partial-roles';
 import { endState } from '../../run/state';
 import { locationOfSubject } from '../../run/subjects';
 import { formOf, type Outage, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import type { RuleId } from '../../simulation/rules';
-import { distinct } from '../../util/arrays';
+import { distinct, groupBy } from '../../util/arrays';
 import { capitalised, countOf, formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { isClusterStop } from '../timeline/phases';
 import { describeWhyUntested } from '../assumptions';
 import { fittingHeadline } from '../headline-length';
 import { leadWithApplications, type ResultTexts } from './applications';
 import { describeMoved, isOnlyMove } from './moved';
-import { describeBack, describeOutageReason, reasonsOfDown } from './reasons';
+import { describeBack, describeLostResources, describeOutageReason, reasonsOfDown } from './reasons';
 import {
   describeAsynchronousPrimaries,
   describeOnlyCopies,
@@ -263,13 +264,21 @@ function describeRed(
   const { down, isClusterRunning } = result;
   const stop = isClusterRunning ? undefined : run.events.findLast(isClusterStop);
   const isOpen = down.some((one) => result.reasonOf(one).kind === 'open');
-  const subjects = down.map(({ subject }) => subject);
-  const describeDown = (who: string): string =>
+  const subjects = down.flatMap(({ subject }) => downSubjectsOf(cluster, run, subject));
+  const lostOf = (subject: Subject): readonly string[] => lostResourcesOfPartialRole(cluster, run, subject);
+  const byState = groupBy(subjects, (subject) => (lostOf(subject).length > 0 ? 'partial' : 'down'));
+  const describeDown = (maxNames: number): string =>
     isOpen
-      ? `${who} ${subjects.length === 1 ? 'is' : 'are'} still down at ${formatRounded(run.end_ms)}`
-      : describeState('down', who, subjects.length);
-  const headline = describeDown(formatSubjects(subjects)) + (isOpen ? '' : describeHelp(recovery));
-  const brief = describeDown(formatSubjects(subjects, 1));
+      ? `${formatSubjects(subjects, maxNames)} ${subjects.length === 1 ? 'is' : 'are'} still down at ${formatRounded(run.end_ms)}`
+      : (['down', 'partial'] as const)
+          .flatMap((state) => {
+            const some = byState.get(state);
+            return some ? describeState(state, formatSubjects(some, maxNames), some.length) : [];
+          })
+          .join(', and ');
+  const lost = describeLostResources(subjects.flatMap(lostOf));
+  const headline = describeDown(2) + (isOpen ? '' : lost + describeHelp(recovery));
+  const brief = describeDown(1);
   if (stop) {
     const words = describeStop(cluster, run, stop, down.length > 0 && !recovery ? headline : '');
     return recovery
@@ -288,7 +297,13 @@ function describeRed(
     ...others.slice(0, maxNotes),
     ...(unprotected.length > 0 ? [`Not protected: ${namesOf(unprotected)}.`] : []),
   ];
-  return { label: isOpen ? 'Down' : 'Stays down', headline, brief, sentence, more };
+  return {
+    label: isOpen ? 'Down' : byState.has('down') ? 'Stays down' : 'Partly back',
+    headline,
+    brief,
+    sentence,
+    more,
+  };
 }
 
 /** Ends a headline about what stays down. The data that may be lost is named, because it can be that of another role. */

@@ -125,10 +125,15 @@ export function reasonsOfDown(
   });
 }
 
-/** Returns the total length of some outages, `none` or `stays down`. */
-export function formatOutageTotal(outage_ms: number): string {
-  if (outage_ms === Infinity) return 'stays down';
+/** Returns the total length of some outages, `none`, `stays down` or `partially online`. */
+export function formatOutageTotal(outage_ms: number, isPartial = false): string {
+  if (outage_ms === Infinity) return isPartial ? 'partially online' : 'stays down';
   return outage_ms === 0 ? 'none' : formatRounded(outage_ms);
+}
+
+/** Returns `: Backup stays down`, to follow the words for a role that is partially online; empty without resources. */
+export function describeLostResources(names: readonly string[]): string {
+  return names.length > 0 ? `: ${describeState('down', formatSome(names), names.length)}` : '';
 }
 
 /** Returns the headline for outages that have all ended. `bySubject`: the outages of each service. */

@@ -69,7 +69,7 @@ function figuresOf(run: Run, result: RunResult): readonly ReportFigure[] {
       why: withOutage.length > 0 ? `${formatServiceNames(withOutage)}.` : `No running ${noun} was interrupted.`,
     },
     {
-      value: formatOutageTotal(longest?.outage_ms ?? 0),
+      value: formatOutageTotal(longest?.outage_ms ?? 0, longest?.isPartial),
       label: longest ? `longest outage, ${longest.subject.name}` : 'longest outage',
       why: longest
         ? `${longest.subject.name}: ${describeOutageReason(run, longest, reasonOf(longest))}.`
@@ -175,7 +175,7 @@ function sectionsOf(cluster: Cluster, run: Run, remedies: readonly RemedyRow[]):
     return [
       applications.includes(one) ? `${one.subject.name} (application)` : one.subject.name,
       machine ? formatMemory(runningMb([machine])) : '',
-      formatOutageTotal(one.outage_ms),
+      formatOutageTotal(one.outage_ms, one.isPartial),
       describeOutageRow(run, one, reasonOf(one)),
     ];
   });

@@ -15,6 +15,7 @@ import { historyOf, type History } from '../../run/history';
 import { lastStops, nodeStops, shownNodeState } from '../../run/node-stops';
 import { observedState } from '../../run/observed';
 import { totalDuration } from '../../run/outages';
+import { lostResourcesOfPartialRole } from '../../run/partial-roles';
 import type { ClusterState } from '../../run/state';
 import { declaredSubjects, holderOfReplica } from '../../run/subjects';
 import { subjectKey, subjectOf, type Run, type Subject } from '../../run/trace';
@@ -37,6 +38,7 @@ type Reading = Omit<TimelineBar, 'step'>;
 interface Row extends Omit<TimelineRow, 'outage' | 'members'> {
   readonly members?: readonly Row[];
   readonly outage_ms: number | undefined;
+  readonly isPartial?: boolean;
 }
 
 /** Reads the state at the start and after each of the steps, and keeps the readings that differ. */
@@ -160,6 +162,7 @@ function mergedRow(rows: readonly Row[]): Row {
     bars: mergedBars(rows, slowest),
     name: rows.length === 2 ? rows.map(({ name }) => name).join(', ') : shortListOf([slowest.name], 1, rows.length),
     outage_ms: slowest.outage_ms === undefined ? undefined : longest,
+    isPartial: rows.every(({ isPartial }) => isPartial),
   };
 }
 
@@ -180,14 +183,14 @@ function merged(rows: readonly Row[], max: number, kept: readonly string[] = [])
   return [...rows.filter(({ name }) => kept.includes(name)), ...Array.from(alike.values(), foldedRow)];
 }
 
-function withOutage({ outage_ms, members, ...own }: Row): TimelineRow {
+function withOutage({ outage_ms, isPartial, members, ...own }: Row): TimelineRow {
   const row = { ...own, ...(members && { members: members.map(withOutage) }) };
   if (outage_ms === undefined) return { ...row, outage: '' };
   // A role that never gets a node does not wait: it is down.
   const isLost = (bar: TimelineBar): boolean =>
     outage_ms === Infinity && bar === row.bars.at(-1) && stateLook(bar.state)?.glyph === 'queued';
   const bars = row.bars.map((bar) => (isLost(bar) ? { ...bar, state: 'stays_down', text: 'stays down' } : bar));
-  return { ...row, bars, outage: formatOutageTotal(outage_ms) };
+  return { ...row, bars, outage: formatOutageTotal(outage_ms, isPartial) };
 }
 
 function asNotTested(row: TimelineRow): TimelineRow {
@@ -269,7 +272,8 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
     const bars = barsOf(history, stepsOf(cluster, history, subject), (at) =>
       readingOf(observedState(cluster, at, subject) ?? 'offline'),
     );
-    return { kind, name: subject.name, bars, outage_ms, ...lossOf(subject) };
+    const isPartial = lostResourcesOfPartialRole(cluster, run, subject).length > 0;
+    return { kind, name: subject.name, bars, outage_ms, isPartial, ...lossOf(subject) };
   };
   const serviceRow = (kind: Row['kind'] & Subject['kind'], name: string): Row =>
     rowOf(kind, { kind, name }, totalOf({ kind, name }));

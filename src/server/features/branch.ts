@@ -174,7 +174,9 @@ function figuresOf({ design: { cluster }, run }: PausedStep): Readonly<Record<st
   return {
     Result: describeResult(cluster, run).headline,
     'With an outage': affected.length > 0 ? formatAffected(affected) : 'none',
-    'Longest outage': longest ? `${formatOutageTotal(longest.outage_ms)}, ${longest.subject.name}` : 'none',
+    'Longest outage': longest
+      ? `${formatOutageTotal(longest.outage_ms, longest.isPartial)}, ${longest.subject.name}`
+      : 'none',
     'Stays down': down.length > 0 ? formatAffected(down) : 'none',
     Expectations: expectationsIn(run),
     Actions: formatSome(actions.map(({ time_ms, text }) => `${text} at ${formatRounded(time_ms)}`)) || 'none',

@@ -13,11 +13,13 @@ import type { Resource } from '../../../model/elements';
 import { allGroups } from '../../../model/guest-clusters';
 import { sourceInRun } from '../../../presentation/diagram-source';
 import { describeResult } from '../../../presentation/result/headline';
+import { describeLostResources, formatOutageTotal } from '../../../presentation/result/reasons';
 import { describeAction, subjectName } from '../../../presentation/timeline/actions';
 import { elementMenu } from '../../../protocol/element-menu';
 import { historyInSlices } from '../../../run/history';
 import { problemsOfInput } from '../../../run/input';
 import { observedState } from '../../../run/observed';
+import { downSubjectsOf, lostResourcesOfPartialRole } from '../../../run/partial-roles';
 import { endState } from '../../../run/state';
 import { subjectOf, type Run, type Subject } from '../../../run/trace';
 import { simulateInSlices } from '../../../simulation/simulate';
@@ -113,9 +115,13 @@ function consequencesIn(cluster: Cluster, run: Run): readonly Dependent[] {
   const rowsOf = (staysDown: boolean): readonly Dependent[] =>
     [...applications, ...affected]
       .filter(({ outage_ms }) => (outage_ms === Infinity) === staysDown)
+      .flatMap((one) => downSubjectsOf(cluster, run, one.subject).map((subject) => ({ ...one, subject })))
       .map(({ subject, outages, outage_ms, mayLoseData }) => {
         if (outages.every(({ began }) => began === null)) return row(subject, 'down before the failure');
-        const length = staysDown ? 'stays down' : `back after ${formatRounded(outage_ms)}`;
+        const lost = lostResourcesOfPartialRole(cluster, run, subject);
+        const length = staysDown
+          ? formatOutageTotal(outage_ms, lost.length > 0) + describeLostResources(lost)
+          : `back after ${formatRounded(outage_ms)}`;
         return row(subject, mayLoseData ? `${length}, data may be lost` : length);
       });
   const seen = new Set<string>();

@@ -1,0 +1,46 @@
+/** What is down of a role or guest cluster that still runs in part. Verdicts count it as down; only the words differ. */
+
+import type { Cluster } from '../model/cluster';
+import { isDiskResource, isOtherRole, type Resource } from '../model/elements';
+import { findGroup } from '../model/guest-clusters';
+import { disksUsedBy } from '../model/needs/storage';
+import { shouldRun } from '../model/owners';
+import { observedState } from './observed';
+import { endState } from './state';
+import { subjectOf, type Run, type Subject } from './trace';
+
+function isAccessPoint({ kind }: Resource): boolean {
+  return kind === 'ip_address' || kind === 'network_name';
+}
+
+/**
+ * Returns the names of the resources that a role has lost by the end of a run, if it still has its network names, an address
+ * and a service with its disks. Otherwise the list is empty.
+ */
+export function lostResourcesOfPartialRole(cluster: Cluster, run: Run, { kind, name }: Subject): readonly string[] {
+  const group = kind === 'group' ? findGroup(cluster, name.toLowerCase()) : undefined;
+  if (!group || !isOtherRole(group)) return [];
+  const isOnline = (resource: Resource, state = endState(run)): boolean =>
+    observedState(cluster, state, subjectOf('resource', resource.name)) === 'online';
+  const online = group.resources.filter((one) => isOnline(one));
+  const hasAddress = online.some((one) => one.kind === 'ip_address');
+  const lost = group.resources.filter(
+    (one) => !isOnline(one) && isOnline(one, run.initial) && !(hasAddress && one.kind === 'ip_address'),
+  );
+  const lostDisks = new Set(lost.filter(isDiskResource).map(({ disk }) => disk.key));
+  const isServing = (one: Resource): boolean =>
+    !isAccessPoint(one) && !isDiskResource(one) && !disksUsedBy(cluster, one).some(({ key }) => lostDisks.has(key));
+  return online.some(isServing) && !lost.some(isAccessPoint) ? lost.map((one) => one.name) : [];
+}
+
+/** Returns the roles that are down in a guest cluster that still runs at the end; for anything else, the subject itself. */
+export function downSubjectsOf(cluster: Cluster, run: Run, subject: Subject): readonly Subject[] {
+  const guest = subject.kind === 'guest_cluster' ? cluster.guestClusters.get(subject.name.toLowerCase()) : undefined;
+  const stateOf = (one: Subject): string | undefined => observedState(cluster, endState(run), one);
+  if (!guest || stateOf(subject) === 'down') return [subject];
+  const roles = guest.groups
+    .filter((group) => shouldRun(group) && group.resources.length > 0)
+    .map(({ name }) => subjectOf('group', name))
+    .filter((role) => stateOf(role) !== 'online');
+  return roles.length > 0 ? roles : [subject];
+}
