@@ -120,6 +120,8 @@ interface RunFacts extends Pick<DiagramRun, 'initial' | 'final' | 'changing'> {
   /** The starts of the cluster, and the forced failovers. */
   readonly startsAndFailovers: readonly TraceEvent[];
   readonly beforeActions: ClusterState;
+  /** The outages with the reason `no_partner`. */
+  readonly withoutPartner: readonly Outage[];
   /** By the name of their subject. */
   readonly outages: ReadonlyMap<string, readonly Outage[]>;
 }
@@ -141,7 +143,16 @@ function factsOf(run: Run): RunFacts {
       (subject.kind === 'cluster' && subject.cluster === undefined && to === 'running') ||
       details?.may_lose_data !== undefined,
   );
-  return { initial: run.initial, beforeActions, final: endState(run), changing, startsAndFailovers, outages };
+  const withoutPartner = run.outages.filter(({ waits }) => waits.some(({ why }) => why === 'no_partner'));
+  return {
+    initial: run.initial,
+    beforeActions,
+    final: endState(run),
+    changing,
+    startsAndFailovers,
+    outages,
+    withoutPartner,
+  };
 }
 
 /** A run after `step` events, which lead to `state`; by default its end. */
@@ -174,6 +185,11 @@ export function sourceInRun(
     outagesOf(subject).some(({ began, ended }) => (began ?? 0) <= step && step < (ended ?? Infinity));
   const hasOutage = (subject: Subject): boolean => outagesOf(subject).length > 0;
   const endsPartial = (subject: Subject): boolean => lostResourcesOfPartialRole(cluster, run, subject).length > 0;
+  const countsAsFailed = (network: string, node: string): boolean =>
+    facts.withoutPartner.some(({ waits, ended }) => {
+      const { why, names = [] } = waits.findLast(({ from_ms }) => from_ms <= now) ?? {};
+      return step < (ended ?? Infinity) && why === 'no_partner' && names[0] === network && names[1] === node;
+    });
   const hasEnded = step === run.events.length;
   // Moves of the load balancer before the first action are not drawn as its consequences.
   const initial = actions.length > 0 ? facts.beforeActions : facts.initial;
@@ -191,6 +207,7 @@ export function sourceInRun(
       endsPartial,
       isDown,
       hasOutage,
+      countsAsFailed,
       awaitsForcedFailover,
     },
   };

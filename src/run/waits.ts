@@ -81,7 +81,10 @@ export type WaitReason = (typeof waitReasons)[number];
 /** Why a service is down at one time. */
 export interface Reason {
   readonly why: WaitReason;
-  /** The storage or witness that it lacks, the role that has preempted it, or the resource that has failed. */
+  /**
+   * The storage or witness that it lacks, the role that has preempted it, or the resource that has failed. With
+   * `no_partner`: the network and the node.
+   */
   readonly names?: readonly string[] | undefined;
   /** The members of a guest cluster, NLB cluster or application that are down. */
   readonly members?: readonly string[] | undefined;

@@ -4,6 +4,7 @@ import { toDot, toMermaid } from '../../src/diagram/formats/text';
 import { cablesOf } from '../../src/diagram/links';
 import { toSvgText } from '../../src/diagram/paint/tree';
 import { clusterOf } from '../support/design';
+import { twoSubnets } from '../support/two-subnets';
 import { racks, rightCables, switchless, wrongCable } from './cabled-designs';
 import { contentOf, diagramAfter, diagramOf, sceneOf, shapeOf, stateAfter } from './draw';
 import { exampleText } from './examples';
@@ -52,6 +53,11 @@ describe('the Network view', () => {
       'no switches',
       exampleText('three-node-lab'),
       'Clients use Management alone; heartbeats use Management and Cluster.',
+    ],
+    [
+      'a network only for virtual machines',
+      'node A\nnetwork LAN\nnetwork DMZ { role = none  virtual_switches = ["D"] }\ngroup V { virtual_machine V { virtual_switches = ["D"] } }',
+      'Clients use LAN and DMZ; heartbeats use LAN alone.',
     ],
     ['no networks', 'node A', 'The design has no networks.'],
   ])('sums up a design with %s', async (_, text, expected) => {
@@ -139,5 +145,17 @@ describe('a switch that only a storage names', () => {
     expect(cables.filter((one) => /Spare|Second/.test(one))).toEqual(['Second to Spare']);
     const diagram = await diagramOf(text, { view });
     expect(shapeOf(diagram, 'switch:Spare').y).toBeGreaterThan(shapeOf(diagram, 'node:H1').y);
+  });
+});
+
+describe('a role with addresses in two subnets', () => {
+  it.each([
+    [[], 'online', 'standby', 'up'],
+    [['0s fail node E1'], 'standby', 'online', 'up'],
+    [['0s fail network East'], 'stays_down', 'stays_down', 'counts_as_failed'],
+  ])('is after %j %s in East and %s in West, whose node is %s', async (actions, ...expected) => {
+    const diagram = await diagramAfter(twoSubnets, actions, { view });
+    const shown = ['East>group:Sales', 'West>group:Sales', 'West>node:W1'];
+    expect(shown.map((id) => shapeOf(diagram, `network:${id}`).state)).toEqual(expected);
   });
 });

@@ -43,7 +43,10 @@ export function networkCard(network: Network, input: ViewInput): Card {
   const nodes = input.source.run ? input.cluster.nodes.all.filter((node) => isConnected(node, network)) : [];
   const isLinked = (node: ClusterNode): boolean =>
     input.nodeState(node) !== 'down' && isOnNetwork(node, network, input);
-  const isUnlinked = own === 'up' && nodes.length > 0 && !nodes.some(isLinked);
+  const linked = nodes.filter(isLinked);
+  if (linked.length > 0 && linked.every((node) => input.source.run?.countsAsFailed(name, node.name)))
+    return elementCard(ids.network(name), 'network', name, 'counts_as_failed');
+  const isUnlinked = own === 'up' && nodes.length > 0 && linked.length === 0;
   return elementCard(ids.network(name), 'network', name, isUnlinked ? 'no_link' : own);
 }
 

@@ -39,6 +39,8 @@ export interface DiagramRun {
   isDown(subject: Subject): boolean;
   /** Whether it has an outage at any time in the run. */
   hasOutage(subject: Subject): boolean;
+  /** Whether a role is down because no other node can confirm that this network works on this node. Takes names. */
+  countsAsFailed(network: string, node: string): boolean;
   /** Whether quorum was forced, and the availability group of a role has not been forced to fail over since. */
   awaitsForcedFailover(role: string): boolean;
 }

@@ -4,7 +4,7 @@ import type { ClusterNode, Network } from '../../model/elements';
 import { carriesClients, carriesHeartbeats, isConnected, networkOfAddress, pathNetworksOf } from '../../model/networks';
 import { isPool } from '../../model/pools';
 import { isStated } from '../../model/stated';
-import { networksOfMachine } from '../../model/virtual-switches';
+import { networksBySwitch, networksOfMachine, ofClients } from '../../model/virtual-switches';
 import { formatCount, formatList, formatNumber } from '../../util/text';
 import { mergeAlike } from '../filter/merge';
 import { ids } from '../ids';
@@ -37,8 +37,23 @@ function userOf(role: Role, { cluster }: ViewInput): NetworkUser {
   return { role, networks };
 }
 
+/** A role that runs with an address in another network is on standby in one where its addresses are not online. */
+function roleOnNetwork(role: Role, network: Network, input: ViewInput): Role {
+  const { cluster } = input;
+  const { group, machines } = role.info;
+  if (!group || machines.length > 0 || !['online', 'partial_online'].includes(role.state)) return role;
+  const owner = cluster.nodes.get(role.node?.toLowerCase());
+  const isActive = group.resources.some((resource) => {
+    if (networkOfAddress(cluster, resource) !== network) return false;
+    const state = input.observed('resource', resource.name);
+    return state === undefined ? !owner || isConnected(owner, network) : state === 'online';
+  });
+  return isActive ? role : { ...role, state: 'standby', from: undefined };
+}
+
 function nodeCards(network: Network, isDown: boolean, input: ViewInput): readonly Card[] {
   const stateOf = (node: ClusterNode): string => {
+    if (input.source.run?.countsAsFailed(network.name, node.name)) return 'counts_as_failed';
     const own = input.nodeState(node);
     return own !== 'down' && (isDown || !isOnNetwork(node, network, input)) ? 'no_link' : own;
   };
@@ -71,8 +86,7 @@ function storageCards(network: Network, isDown: boolean, input: ViewInput): read
 }
 
 /** A role that keeps running through another network has no tick in one that is down. */
-function roleCards(scope: string, isDown: boolean, users: readonly NetworkUser[], input: ViewInput): readonly Card[] {
-  const roles = users.map(({ role }) => role);
+function roleCards(scope: string, isDown: boolean, roles: readonly Role[], input: ViewInput): readonly Card[] {
   const areNamed = roles.filter(isRoleAffected).length <= maxCards;
   const keep = (role: Role): boolean => areNamed && role.isAffected;
   const rule = { scope: `roles:${scope}`, over: maxCards, keyOf: roleKey, keep };
@@ -103,7 +117,9 @@ function networkFrame(network: Network, users: readonly NetworkUser[], input: Vi
     return stack([markBlock(inner, 12, (x, y) => [label(title, x + 3, y + 9)]), cardGrid(own, inner)], 3);
   };
   const missing = cluster.nodes.all.filter((node) => !isConnected(node, network));
-  const onNetwork = users.filter(({ networks }) => networks.includes(network));
+  const onNetwork = users
+    .filter(({ networks }) => networks.includes(network))
+    .map((user) => (user.networks.length > 1 ? roleOnNetwork(user.role, network, input) : user.role));
   const content = [
     section('Nodes', nodeCards(network, isLost, input)),
     missing.length > 0
@@ -133,10 +149,15 @@ function describeUnknown(users: readonly NetworkUser[], input: ViewInput): strin
   return `The design does not say which network ${someNames(names, storages.length > 0 ? 'element' : 'role', input, 3)} ${names.length === 1 ? 'uses' : 'use'}.`;
 }
 
-function summarize({ cluster: { networks } }: ViewInput): View['sentence'] {
+function summarize({ cluster }: ViewInput): View['sentence'] {
+  const { networks, virtualMachines } = cluster;
+  const ofMachines = new Set(
+    virtualMachines.all.flatMap((machine) => ofClients(networksBySwitch(cluster, machine)).flat()),
+  );
   const namesOf = (some: readonly Network[]): string =>
     some.length > 3 ? formatCount(some.length, 'network') : formatList(some.map(({ name }) => name));
-  const [clients, heartbeats] = [networks.all.filter(carriesClients), networks.all.filter(carriesHeartbeats)];
+  const clients = networks.all.filter((network) => carriesClients(network) || ofMachines.has(network));
+  const heartbeats = networks.all.filter(carriesHeartbeats);
   const alone = (some: readonly Network[]): string => `${namesOf(some)}${some.length === 1 ? ' alone' : ''}`;
   return {
     lead: clients.length === 0 ? 'No network is for clients' : `Clients use ${alone(clients)}`,
@@ -159,7 +180,12 @@ export function uncabledNetworksView(input: ViewInput): View {
     networkFrame(network, users, input),
   );
   const others = users.filter(({ role, networks }) => networks.length === 0 && role.isAffected);
-  const cards = roleCards('', false, others, input);
+  const cards = roleCards(
+    '',
+    false,
+    others.map(({ role }) => role),
+    input,
+  );
   const title: Card = { id: 'no network', kind: 'lane', name: 'Affected roles that name no network', style: 'outline' };
   const affected = cards.length > 0 ? frame(title, width, cardGrid(cards, width - 2 * padding)) : undefined;
   const changed = cluster.networks.all.filter((network) => used.has(network) || networkChanges(network, input));

@@ -255,7 +255,10 @@ const facts: Readonly<Record<string, ElementFacts>> = {
   },
   network: (cluster, key) => {
     const network = cluster.networks.get(key);
-    return [network?.values.subnet, network && `carries ${labelOfKind(network.values.role)} traffic`];
+    return [
+      network?.values.subnet,
+      network && `carries ${network.values.role === 'none' ? 'no cluster' : labelOfKind(network.values.role)} traffic`,
+    ];
   },
   storage: (cluster, key) => {
     const count = cluster.disks.all.filter(({ values }) => values.storage?.key === key).length;

@@ -121,7 +121,11 @@ function whyUnconfirmed(engine: Engine, { part, resources }: GroupRun): Reason |
     if (!isUp(node) || part.mayOwn[node.position] !== 1) continue;
     const network = networks.find((one) => clientLoss(engine, node, one) === 'no-partner');
     if (network)
-      return { why: 'no_partner', detail: `the cluster also counts ${network.name} on ${node.subject.name} as failed` };
+      return {
+        why: 'no_partner',
+        names: [network.name, node.subject.name],
+        detail: `the cluster also counts ${network.name} on ${node.subject.name} as failed`,
+      };
   }
   return undefined;
 }
