@@ -165,10 +165,15 @@ function equalVerdict({ a, b, differsOnlyInPlacement, failures }: SafetyComparis
 export function describeLonger(
   { side, service, outage_ms, other_ms }: DifferentInterruption,
   names: SideNames,
+  services = [service],
 ): string {
   const there = other_ms > 0 ? `for at most ${formatRounded(other_ms)}` : 'not at all';
-  const here = outage_ms === Infinity ? 'stays down' : `is interrupted for ${formatRounded(outage_ms)}`;
-  return `${service.name} ${here} in ${names[side]}, ${there} in ${names[otherSide[side]]}`;
+  const who = formatServiceNames(services, 2);
+  const here =
+    outage_ms === Infinity
+      ? describeState('down', who, services.length)
+      : `${who} ${services.length === 1 ? 'is' : 'are'} interrupted for ${formatRounded(outage_ms)}`;
+  return `${here} in ${names[side]}, ${there} in ${names[otherSide[side]]}`;
 }
 
 /** The verdict if neither design is safer. A much longer interruption is still a difference, and never green. */

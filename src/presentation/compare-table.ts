@@ -179,9 +179,22 @@ function failureView({ side, own, other }: DifferentFailure, names: SideNames): 
   };
 }
 
-function interruptionView(interruption: DifferentInterruption, names: SideNames): DifferentFailureView {
+/** Services share a row if one failure has the same effect on them. */
+function interruptionKey({ side, actions, outage_ms, other_ms }: DifferentInterruption): string {
+  return [side, outage_ms, other_ms, ...actions.map(formatAction)].join();
+}
+
+function interruptionView(
+  alike: readonly [DifferentInterruption, ...DifferentInterruption[]],
+  names: SideNames,
+): DifferentFailureView {
+  const [interruption] = alike;
   const { fault, side, actions } = interruption;
-  const text = describeLonger(interruption, names);
+  const text = describeLonger(
+    interruption,
+    names,
+    alike.map(({ service }) => service),
+  );
   const state = interruption.outage_ms === Infinity ? 'failed' : 'pending';
   return { kind: fault.kind, name: fault.name, state, text, side, actions: actions.map(formatAction) };
 }
@@ -224,7 +237,9 @@ export function designsView(comparison: SafetyComparison, names: SideNames): Des
     ],
     failures: [
       ...comparison.failures.map((one) => failureView(one, names)),
-      ...comparison.interruptions.map((one) => interruptionView(one, names)),
+      ...Array.from(groupBy(comparison.interruptions, interruptionKey).values(), (alike) =>
+        interruptionView(alike, names),
+      ),
     ],
     assumptions: assumptionsOf(comparison, names),
   };

@@ -168,6 +168,7 @@ describe('disks for one node at a time', () => {
   it.each([
     ['', [], 'A owns 3 disks, and B owns 2'],
     ['', ['0s fail node A'], '3 disks move from A to D'],
+    ['', ['0s fail disk Dump'], 'Dump has failed'],
     ['', ['0s fail storage Other'], 'Other has failed'],
     ['', ['0s disconnect node D from storage SAN'], 'D has no path to 4 disks'],
     ['{ nodes = [A, B] }', [], 'SQL cannot move to D, which has no path to Dump'],

@@ -5,6 +5,7 @@ import { singleFaultRows } from '../../src/presentation/tolerance/single-faults'
 import { runToEnd } from '../../src/util/slices';
 import { machineOn } from '../simulation/infrastructure-designs';
 import { clusterOf } from '../support/design';
+import { twoSubnets } from '../support/two-subnets';
 
 describe('the row of nodes with equally long outages', () => {
   it.each(['A', 'D'])('names %s if it has the most virtual machines', (fullest) => {
@@ -16,5 +17,15 @@ ${nodes.map((node) => `node ${node} { memory = 256GB }`).join('\n')}
 ${[...nodes, fullest].map((node, index) => machineOn(`VM${index}`, node)).join('\n')}`);
     const rows = singleFaultRows(cluster, runToEnd(designFailures(new FailureSimulator(cluster))));
     expect(rows.find(({ label }) => label === 'Any of 5 nodes')?.text).toContain(`(worst: ${fullest})`);
+  });
+});
+
+describe('the row of disks of different roles', () => {
+  it('names the roles that the worst disk does not affect', () => {
+    const cluster = clusterOf(twoSubnets);
+    const rows = singleFaultRows(cluster, runToEnd(designFailures(new FailureSimulator(cluster))));
+    expect(rows.find(({ label }) => label === 'Any of 5 disks')?.text).toBe(
+      'Sales stays down (worst: Root); others affect Files',
+    );
   });
 });

@@ -18,7 +18,8 @@ function describeFailure({ input, disks }: Ownership): string | undefined {
     if (state === 'failed') return `${storage.name} has failed`;
     if (state === 'unreachable') return `No running node has a path to ${storage.name}`;
   }
-  return undefined;
+  const failed = disks.filter(({ disk }) => input.failedDisks.has(disk.key));
+  return failed.length > 0 ? `${nameOrCount(failed)} ${failed.length === 1 ? 'has' : 'have'} failed` : undefined;
 }
 
 function describeMoves({ disks }: Ownership): string | undefined {

@@ -10,7 +10,13 @@ import {
   type Outcome,
 } from '../../analysis/failures/outcome';
 import { exemptServices, servicesOf } from '../../analysis/failures/services';
-import { describeApplications, afterSettling, describeServices, outcomeRow } from '../../analysis/failures/wording';
+import {
+  describeApplications,
+  afterSettling,
+  describeServices,
+  formatServiceNames,
+  outcomeRow,
+} from '../../analysis/failures/wording';
 import {
   partsOfPoints,
   type DesignFailures,
@@ -114,6 +120,9 @@ function rowOf(cluster: Cluster, alike: readonly [SingleFault, ...SingleFault[]]
   const isAsWritten = worst.lostAsWritten.length > 0;
   const text = describeResult(worst, total);
   const isSame = alike.every((one) => describeResult(one, total) === text);
+  const own = new Set(allDown(worst));
+  const others = distinct(alike.flatMap((one) => allDown(one))).filter((service) => !own.has(service));
+  const rest = others.length > 0 ? `; others affect ${formatServiceNames(others, 2)}` : '';
   return {
     label:
       alike.length > 1
@@ -121,7 +130,7 @@ function rowOf(cluster: Cluster, alike: readonly [SingleFault, ...SingleFault[]]
         : faultLabel(cluster, fault),
     faults: alike.map(({ fault: { kind, name } }) => ({ kind, name })),
     outcome: alike.some(({ stillDown }) => stillDown.length > 0) ? 'staysDown' : levelOf(worst),
-    text: isSame ? text : `${text} (worst: ${fault.name})`,
+    text: isSame ? text : `${text} (worst: ${fault.name})${rest}`,
     needsAdministrator: worst.recovery !== undefined,
     ...(worst.dataAtRisk.length > 0 && levelOf(worst) !== 'staysDown' && { mayLoseData: true }),
     detail:

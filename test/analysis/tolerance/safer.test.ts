@@ -45,6 +45,13 @@ const together = (text: string): string => text.replace('owner = N2', 'owner = N
 
 describe('an application in two designs', () => {
   const shop = `${large}server Lic\napplication Shop { needs = V1 or V2 }`;
+
+  it('shares the row of a failure with the application that needs it', () => {
+    const both = `${shop}\napplication Portal { needs = Shop }`;
+    const { failures } = designsView(compare(both, both.replace('V1 or V2', 'Lic')), names);
+    expect(failures.map(({ text }) => text)).toContain('Shop and Portal stay down in B, not at all in A');
+  });
+
   it.each([
     [/^Both survive/, 'pending', shop],
     [/N1 fails, Shop is interrupted for 5 min .* in B, not at all in A/, 'pending', together(shop)],

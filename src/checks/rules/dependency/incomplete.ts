@@ -45,15 +45,16 @@ function missingProviders(cluster: Cluster, group: Group, resource: Resource): r
   const { depends_on } = resource.values;
   const named = new Set(dependencyTermsOf(depends_on).map(({ key }) => key));
   const isOptional = depends_on !== undefined && providers.every(({ key }) => named.has(key));
+  const isIndirect = providers.some(({ key }) => waitsFor(cluster, resource, key));
   const what = formatSome(missing.map(({ noun, choices }) => `${noun} ${formatList(namesOf(choices), 'or')}`));
   return [
     {
       message: isOptional
         ? `${resource.name} can start without its ${what}, because of “or” in depends_on.`
-        : `${resource.name} does not depend on its ${what}.`,
+        : `${resource.name} does not depend ${isIndirect ? 'directly ' : ''}on its ${what}.`,
       detail:
         isSqlServer(resource) && missing.some(({ noun }) => noun === 'disk')
-          ? 'SQL Server only uses the disks that it depends on.'
+          ? 'SQL Server only uses the disks that it depends on directly.'
           : 'The cluster can start and stop them in the wrong order.',
       severity: !isOptional && missing.every(({ isUncertain }) => isUncertain) ? 'info' : 'warning',
       place: blockHeaderOf(resource),
