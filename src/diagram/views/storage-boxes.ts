@@ -13,10 +13,17 @@ import { stateLook, worstState } from '../paint/states';
 import { textWidth, wrapText } from '../paint/text';
 import { panelInk as ink, type ColorRole } from '../paint/theme';
 import { element } from '../paint/tree';
-import { countDisks, elementCard, votesOf, type OwnedDisk } from './elements';
+import { countDisks, elementCard, type OwnedDisk } from './elements';
 import { countedInPicture, someNames } from './picture-names';
 import { isOff, roleCard, roleNoun, stateDetail } from './roles';
-import { contentList, contentsLink, describeSize, type DiskContent } from './storage-contents';
+import {
+  contentList,
+  contentsLink,
+  describeSize,
+  describeWitnessVote,
+  formatVolumePaths,
+  type DiskContent,
+} from './storage-contents';
 import { nameOrCount, type DiskGroup, type StorageInput } from './storage-ownership';
 
 /** Of a mount point, for each disk above it. */
@@ -60,7 +67,7 @@ export function membersOfGroups(groups: readonly DiskGroup[]) {
 function diskCard(owned: OwnedDisk, contents: readonly DiskContent[], isMounted: boolean): Card {
   const { id, disk, kind, name, state, owner } = owned;
   const isPassthrough = contents[0]?.kind === 'passthrough';
-  const paths = disk.volumes.flatMap(({ path }) => path?.text ?? []).join(', ');
+  const paths = formatVolumePaths(disk);
   return {
     ...elementCard(id, isPassthrough ? 'passthrough' : kind, name, state),
     detail: joinDetails(isPassthrough ? 'pass-through' : paths, describeSize(disk, contents)),
@@ -89,12 +96,12 @@ function notesOf(owned: OwnedDisk, { role }: DiskGroup, hasPaths: boolean, input
   const others = input.ownership.usersOf(owned.disk.key).flatMap((user) => (user === role ? [] : [user.info]));
   const notes: Note[] = paths === undefined ? [] : [[paths, 'failed']];
   if (others.length > 0) notes.push([`used by ${someNames(others, 'role', input)}`, 'muted']);
-  if (owned.kind === 'witness') notes.push([votesOf(input).hasWitnessVote ? 'has a vote' : 'has no vote now', 'muted']);
+  if (owned.kind === 'witness') notes.push([describeWitnessVote(input), 'muted']);
   return notes;
 }
 
 /** The link to the files follows the detail if it fits there. Notes come last. */
-function diskRow(card: Card, link: Card | undefined, notes: readonly Note[], width: number): LayoutBlock {
+function boxRow(card: Card, link: Card | undefined, notes: readonly Note[], width: number): LayoutBlock {
   const text = layOutText(card, width, -3);
   const last = text.lines.at(-1);
   const linkWidth = link ? naturalWidth(link) : 0;
@@ -117,7 +124,7 @@ function diskRow(card: Card, link: Card | undefined, notes: readonly Note[], wid
   return { width, height, place };
 }
 
-function diskRows(group: DiskGroup, width: number, fullWidth: number, input: StorageInput) {
+function boxRows(group: DiskGroup, width: number, fullWidth: number, input: StorageInput) {
   const { cluster, ownership } = input;
   const byKey = new Map<string | undefined, OwnedDisk>(group.disks.map((one) => [one.disk.key, one]));
   const ordered = inTreeOrder(group.disks, ({ disk }) =>
@@ -148,9 +155,7 @@ function diskRows(group: DiskGroup, width: number, fullWidth: number, input: Sto
     };
     const indent = Math.min(depth, maxDepth) * mountIndent;
     const isPathOnly = depth > 0 && !whole.detailColor && width < minWideBox;
-    const titled = isPathOnly
-      ? { ...whole, detail: disk.volumes.flatMap(({ path }) => path?.text ?? []).join(', ') }
-      : whole;
+    const titled = isPathOnly ? { ...whole, detail: formatVolumePaths(disk) } : whole;
     const card = isOwnerDown && state === 'online' ? { ...titled, state: undefined } : titled;
     const { link, isUnfolded } = contentsLink(card, hidden, input);
     if (isUnfolded) {
@@ -168,7 +173,7 @@ function diskRows(group: DiskGroup, width: number, fullWidth: number, input: Sto
     return row(
       [
         space(indent, 0),
-        diskRow(card, hasLink ? link : undefined, notesOf(first, group, paths === undefined, input), width - indent),
+        boxRow(card, hasLink ? link : undefined, notesOf(first, group, paths === undefined, input), width - indent),
       ],
       0,
     );
@@ -236,7 +241,7 @@ export function diskBox(
   }
   const heading = headingOf(entry.members[0], input);
   const card = { ...heading, detail: joinDetails(heading.detail, note) };
-  const { rows, files, paths } = diskRows(entry.members[0], width - 2, fullWidth, input);
+  const { rows, files, paths } = boxRows(entry.members[0], width - 2, fullWidth, input);
   const text = layOutText(card, width, card.state === undefined ? -21 : 0);
   const footer = paths === undefined ? [] : wrapText(paths, width - padding - 2, detailStyle);
   const bottom = text.height + rows.height;

@@ -21,6 +21,7 @@ import { joinDetails, formatBytes, formatUsage } from '../labels';
 import { cardBlock, row, space, stack, type LayoutBlock } from '../layout/blocks';
 import type { Card } from '../layout/card';
 import { stroke } from '../paint/marks';
+import { votesOf } from './elements';
 import type { ViewInput } from './input';
 import type { Role, RoleInfo } from './roles';
 
@@ -141,6 +142,14 @@ export function diskContentsOf(
 function countContents(contents: readonly DiskContent[]): string {
   if (contents.every(({ kind }) => kind === 'file_share')) return formatCount(contents.length, 'share');
   return formatCount(contents.length, contents.every(({ isFile }) => isFile) ? 'file' : 'item');
+}
+
+export function formatVolumePaths(disk: Disk): string {
+  return disk.volumes.flatMap(({ path }) => path?.text ?? []).join(', ');
+}
+
+export function describeWitnessVote(input: ViewInput): string {
+  return votesOf(input).hasWitnessVote ? 'has a vote' : 'has no vote now';
 }
 
 /** Returns the size of a disk, and how much of it the files take. */

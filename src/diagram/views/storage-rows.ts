@@ -7,13 +7,21 @@ import { joinDetails } from '../labels';
 import { cardBlock, cardGrid, frame, stack, type LayoutBlock } from '../layout/blocks';
 import { naturalWidth, layOutText, withListLines, type Card } from '../layout/card';
 import { stroke } from '../paint/marks';
-import { countDisks, elementCard, votesOf, type OwnedDisk } from './elements';
+import { countDisks, elementCard, type OwnedDisk } from './elements';
 import { countedInPicture, namesBehindCount } from './picture-names';
 import { changedFirst, roleCard, roleKey, stateDetail } from './roles';
 import { unaffectedCard } from './storage-boxes';
 import { describePaths, listedCells, matrixCells, type StorageColumns, type StorageRow } from './storage-cells';
 import { matrixInset } from './storage-columns';
-import { contentList, contentsLink, describeSize, describeSpace, type DiskContent } from './storage-contents';
+import {
+  contentList,
+  contentsLink,
+  describeSize,
+  describeSpace,
+  describeWitnessVote,
+  formatVolumePaths,
+  type DiskContent,
+} from './storage-contents';
 import type { StorageInput } from './storage-ownership';
 
 /** All sizes are in px. */
@@ -37,12 +45,12 @@ function namesOwner({ disk, owner }: OwnedDisk, { input, columns }: Matrix): boo
 function describeDisk(owned: OwnedDisk, contents: readonly DiskContent[], matrix: Matrix): string {
   const [{ disk, kind, owner, from }, { input }] = [owned, matrix];
   const guest = input.stateView.guestClusterOf(disk);
-  const paths = disk.volumes.flatMap(({ path }) => path?.text ?? []).join(', ');
+  const paths = formatVolumePaths(disk);
   return joinDetails(
     namesOwner(owned, matrix) ? [owner && `owner ${owner}`, guest && `in ${guest.name}`].join(' ').trim() : paths,
     namesOwner(owned, matrix) ? from && `from ${from}` : undefined,
     describeSize(disk, contents),
-    kind === 'witness' ? (votesOf(input).hasWitnessVote ? 'has a vote' : 'has no vote now') : undefined,
+    kind === 'witness' ? describeWitnessVote(input) : undefined,
     disk.values.clustered || guest ? undefined : 'not clustered',
   );
 }

@@ -29,7 +29,7 @@ function describeMoves({ disks }: Ownership): string | undefined {
   return `${nameOrCount(moved)} ${moved.length === 1 ? 'moves' : 'move'} from ${origins} to ${owners}`;
 }
 
-function describeMissingPaths(ownership: Ownership): string | undefined {
+function summarizeMissingPaths(ownership: Ownership): string | undefined {
   const cut = ownership.disks.filter((disk) => ownership.nodesWithoutPath(disk).length > 0);
   const byNodes = groupBy(cut, (disk) =>
     ownership
@@ -72,7 +72,7 @@ export function summarizeStorage(ownership: Ownership): View['sentence'] {
   const lead =
     describeFailure(ownership) ??
     describeMoves(ownership) ??
-    describeMissingPaths(ownership) ??
+    summarizeMissingPaths(ownership) ??
     describeOwners(ownership);
   return { lead, rest: '.' };
 }
