@@ -3,9 +3,9 @@ export const twoSubnets = `cluster C { version = "2022"  quorum { witness = "clo
 network East { subnet = "10.1.0.0/24" }
 network West { subnet = "10.2.0.0/24" }
 network Private { role = cluster }
-node E1 { networks = [East, Private] }
-node E2 { networks = [East, Private] }
-node W1 { networks = [West, Private] }
+node E1 { memory = 64GB  networks = [East, Private] }
+node E2 { memory = 64GB  networks = [East, Private] }
+node W1 { memory = 64GB  networks = [West, Private] }
 storage SAN
 ${['Root', 'Data', 'Dump', 'Home', 'Scans'].map((name) => `disk ${name} { storage = SAN }`).join('\n')}
 group Sales {

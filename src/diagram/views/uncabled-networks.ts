@@ -37,18 +37,18 @@ function userOf(role: Role, { cluster }: ViewInput): NetworkUser {
   return { role, networks };
 }
 
-/** A role that runs with an address in another network is on standby in one where its addresses are not online. */
+/** A running role with addresses in several networks has in each the state of its address there. */
 function roleOnNetwork(role: Role, network: Network, input: ViewInput): Role {
   const { cluster } = input;
   const { group, machines } = role.info;
   if (!group || machines.length > 0 || !['online', 'partial_online'].includes(role.state)) return role;
   const owner = cluster.nodes.get(role.node?.toLowerCase());
-  const isActive = group.resources.some((resource) => {
-    if (networkOfAddress(cluster, resource) !== network) return false;
-    const state = input.observed('resource', resource.name);
-    return state === undefined ? !owner || isConnected(owner, network) : state === 'online';
-  });
-  return isActive ? role : { ...role, state: 'standby', from: undefined };
+  const declared = !owner || isConnected(owner, network) ? 'online' : 'offline';
+  const states = group.resources
+    .filter((resource) => networkOfAddress(cluster, resource) === network)
+    .map(({ name }) => input.observed('resource', name) ?? declared);
+  if (states.includes('online')) return role;
+  return { ...role, state: states.includes('failed') ? 'failed' : 'standby', from: undefined };
 }
 
 function nodeCards(network: Network, isDown: boolean, input: ViewInput): readonly Card[] {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { moveToVolume } from '../../../src/checks/edits/move-to-volume';
+import { planChange } from '../../../src/server/features/side-bar/changes';
 import { designOf, editedDesign } from '../../support/design';
 
 const guid = '11111111-2222-3333-4444-555555555555';
@@ -55,5 +56,21 @@ describe('Move to Volume', () => {
 
   it('does not take the witness', () => {
     expect(moved('vm A { vhd "E:/a" }', 'Q')).toContain('There is no Q that can be used here.');
+  });
+});
+
+describe('a drag from one disk', () => {
+  it('leaves the files in other places', () => {
+    const design = designOf(
+      String.raw`${hardware}group A { virtual_machine A { vhd "E:\os.vhdx"  vhd "X:\log.vhdx" } }`,
+    );
+    const plan = planChange(
+      design,
+      'resource:A',
+      { kind: 'moveToVolume', volume: 'Two', others: [], from: ['one'] },
+      () => 1,
+    );
+    expect(plan).toMatchObject({ summary: 'Moved some files of A to Two.' });
+    expect(JSON.stringify(plan)).not.toContain('log.vhdx');
   });
 });

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../../src/language/declaration';
+import { twoSubnets } from '../../support/two-subnets';
 import { errorsOf, findingOf, findingsOf, fixed, textOf } from '../support';
 
 const cluster = String.raw`cluster C { version = "2022"  quorum { witness = "\\NAS\C" } }
@@ -186,4 +187,12 @@ it.each([
   ['and Log', 'info'],
 ])('SQL Server without "%s": %s', (term, severity) => {
   expect(findingOf(instance.replace(term, ''), 'dependency/incomplete').finding.severity).toBe(severity);
+});
+
+describe('SQL Server that depends on a disk through another', () => {
+  it('is told to depend on it directly', () => {
+    expect(findingOf(twoSubnets, 'dependency/incomplete').finding.message).toBe(
+      'Engine does not depend directly on its disk Root and disk Dump.',
+    );
+  });
 });

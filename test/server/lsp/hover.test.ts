@@ -118,3 +118,9 @@ describe('hover says', () => {
     expect(hover(`group "A {\n = = ( [\n${base}group G { owner = Host¦A }`)?.says).toContain('25.9 GB free');
   });
 });
+
+describe('a network that the cluster does not use', () => {
+  it('carries no cluster traffic', () => {
+    expect(hover('network DM¦Z { role = none }')?.says).toContain('carries no cluster traffic');
+  });
+});
