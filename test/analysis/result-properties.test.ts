@@ -18,6 +18,7 @@ import { historyOf } from '../../src/run/history';
 import { inputOfScenario } from '../../src/run/input';
 import { observedState } from '../../src/run/observed';
 import { isAvailable } from '../../src/run/outages';
+import { downSubjectsOf } from '../../src/run/partial-roles';
 import { candidatesOf } from '../../src/run/placements';
 import { endState, type ClusterState } from '../../src/run/state';
 import { freeMemory } from '../../src/run/subjects';
@@ -182,7 +183,9 @@ describe('the result of a run', () => {
         applicationsDown.length > 0 || / stays? down/.test(sentence) ? sentence : headline.replace(/.*, but /, '');
       const said = /(?:^|\. )([^.]+) stays? down/.exec(ofServices)?.[1] ?? '';
       if (down.length > 2) expect(parseInt(said)).toBe(down.length);
-      else if (!said.includes('workload')) for (const { name } of down) expect(said.split(' and ')).toContain(name);
+      else if (!said.includes('workload'))
+        for (const { name } of down.flatMap((service) => downSubjectsOf(cluster, run, service)))
+          expect(said.split(' and ')).toContain(name);
 
       const { phases, rows } = runViewOf(cluster, run, { run: '', session: '' });
       expect([phases.at(-1)?.headline, phases.at(-1)?.state === 'online']).toEqual([headline, mark === 'green']);

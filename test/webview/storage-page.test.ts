@@ -10,7 +10,8 @@ describe.skipIf(!hasBrowser)('the Storage view in the panel (needs scripts/workb
     const page = await open(exampleText('luns-and-mount-points'), { view: 'storage', theme });
     await page.locator('[data-id="contents:disk:LUN2"]').click();
     await page.locator('[data-id="files:disk:LUN2"]').waitFor();
-    expect([...(await accessibilityProblems(page)), ...(await unreadable(page))]).toEqual([]);
+    expect(await accessibilityProblems(page)).toEqual([]);
+    expect(await unreadable(page)).toEqual([]);
   });
 
   it.each([

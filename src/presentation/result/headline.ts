@@ -264,7 +264,9 @@ function describeRed(
   const { down, isClusterRunning } = result;
   const stop = isClusterRunning ? undefined : run.events.findLast(isClusterStop);
   const isOpen = down.some((one) => result.reasonOf(one).kind === 'open');
-  const subjects = down.flatMap(({ subject }) => downSubjectsOf(cluster, run, subject));
+  const named = down.flatMap(({ subject }) => downSubjectsOf(cluster, run, subject));
+  // A count is one of services, as in every verdict.
+  const subjects = named.length <= 2 ? named : down.map(({ subject }) => subject);
   const lostOf = (subject: Subject): readonly string[] => lostResourcesOfPartialRole(cluster, run, subject);
   const byState = groupBy(subjects, (subject) => (lostOf(subject).length > 0 ? 'partial' : 'down'));
   const describeDown = (maxNames: number): string =>

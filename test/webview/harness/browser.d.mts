@@ -5,7 +5,10 @@
 export interface Locator {
   click(options?: { readonly position: { readonly x: number; readonly y: number } }): Promise<void>;
   allInnerTexts(): Promise<string[]>;
-  hover(options?: { readonly position: { readonly x: number; readonly y: number } }): Promise<void>;
+  hover(options?: {
+    readonly force?: boolean;
+    readonly position: { readonly x: number; readonly y: number };
+  }): Promise<void>;
   fill(text: string): Promise<void>;
   selectOption(label: string): Promise<unknown>;
   dblclick(): Promise<void>;
