@@ -272,11 +272,9 @@ function describeRed(
   const describeDown = (maxNames: number): string =>
     isOpen
       ? `${formatSubjects(subjects, maxNames)} ${subjects.length === 1 ? 'is' : 'are'} still down at ${formatRounded(run.end_ms)}`
-      : (['down', 'partial'] as const)
-          .flatMap((state) => {
-            const some = byState.get(state);
-            return some ? describeState(state, formatSubjects(some, maxNames), some.length) : [];
-          })
+      : [...byState]
+          .sort(([one], [other]) => one.localeCompare(other))
+          .map(([state, some]) => describeState(state, formatSubjects(some, maxNames), some.length))
           .join(', and ');
   const lost = describeLostResources(subjects.flatMap(lostOf));
   const headline = describeDown(2) + (isOpen ? '' : lost + describeHelp(recovery));
