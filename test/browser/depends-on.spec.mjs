@@ -18,7 +18,7 @@ describe('a resource in the Dependencies view', () => {
     await screenshot(page, 'depends on');
     await page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
     const edited = line(page, /Address"\sand/);
-    await edited.waitFor();
+    await edited.click({ position: { x: 40, y: 8 } });
     await page.keyboard.press('Control+z');
     await edited.waitFor({ state: 'detached' });
   }
