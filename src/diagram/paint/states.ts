@@ -38,7 +38,7 @@ const states: Readonly<Record<string, readonly [glyph: GlyphName, word: string]>
   unreachable: ['failed', 'unreachable'],
   no_storage: ['failed', 'no storage'],
   offline: ['offline', 'offline'],
-  standby: ['offline', 'standby'],
+  standby: ['offline', 'not in use'],
   counts_as_failed: ['failed', 'counts as failed'],
   stopped: ['offline', 'stopped'],
   failed: ['failed', 'failed'],

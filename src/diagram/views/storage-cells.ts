@@ -270,11 +270,11 @@ function countCell(cell: Cell, width: number, hasWords: boolean): LayoutBlock {
   return stack([owned.length + lostDisks.length > 0 ? countPill(cell, word, width) : undefined, number], 0);
 }
 
-/** Returns the pairs of columns between which something has moved. */
-function movesOf(cells: readonly Cell[]): readonly (readonly [from: number, to: number])[] {
+/** Returns the pairs of columns between which something has moved. Above counts, an arrow only stands for the owner. */
+function movesOf(cells: readonly Cell[], hasNames: boolean): readonly (readonly [from: number, to: number])[] {
   const columns = new Map<string | undefined, number>(cells.map(({ name }, index) => [name, index]));
   return cells.flatMap(({ owned, roles }, to) => {
-    const origins = new Set([...owned, ...roles].map(({ from }) => columns.get(from)));
+    const origins = new Set([...owned, ...(hasNames ? roles : [])].map(({ from }) => columns.get(from)));
     return [...origins].flatMap((from) => (from === undefined ? [] : [[from, to] as const]));
   });
 }
@@ -298,7 +298,7 @@ export function matrixCells(
   input: StorageInput,
 ): LayoutBlock {
   const cells = cellsOf(row, input);
-  const moves = movesOf(cells);
+  const moves = movesOf(cells, hasNames);
   const isBeside = ([from, to]: (typeof moves)[number]): boolean => hasNames && Math.abs(from - to) === 1;
   const crossed = new Set(moves.filter(isBeside).map((move) => Math.max(...move)));
   const insetAt = (border: number): number => (crossed.has(border) ? arrowInset : hasNames ? padding : 0);

@@ -126,10 +126,14 @@ export function storageView(given: ViewInput): View {
   const columns = storageColumnsOf(input);
   const matrix: Matrix = { input, columns };
   const byStorage = groupBy(disks, ({ storage }) => storage);
-  const changed = new Set<Storage | undefined>(affected.flatMap(({ disk }) => storagesOf(cluster, disk)));
-  const storages = changedFirst(
-    [...cluster.storages.all, ...(byStorage.has(undefined) ? [undefined] : [])],
-    (storage) => changed.has(storage),
+  const holdersFirst = (all: readonly (Storage | undefined)[], some: readonly OwnedDisk[]) => {
+    const holders = new Set<Storage | undefined>(some.flatMap(({ disk }) => storagesOf(cluster, disk)));
+    return changedFirst(all, (storage) => holders.has(storage));
+  };
+  // Storages whose disks change come first, then those whose roles do.
+  const storages = holdersFirst(
+    holdersFirst([...cluster.storages.all, ...(byStorage.has(undefined) ? [undefined] : [])], affected),
+    affected.filter((disk) => ownership.changes(disk)),
   );
   const areRootsFirst = affected.length === 0 && roots.some((root) => ownership.hasAffectedUser(locationKey(root)));
   const hasLines =
