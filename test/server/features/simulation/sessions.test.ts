@@ -125,7 +125,7 @@ describe('a simulation in the server', () => {
   ])('stays ended when %s arrives after %s', async (late, end) => {
     begin('one', ['0s fail node HostA']);
     ask('one', 'continue', { threadId: 1 });
-    if (end === 'the last step') ask('one', 'next', { threadId: 1 });
+    if (end === 'the last step') ask('one', 'continue', { threadId: 1 });
     else client.endDebug('one');
     ask('one', late, {
       threadId: 1,
