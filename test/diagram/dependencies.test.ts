@@ -130,6 +130,20 @@ describe('the Dependencies view', () => {
     expect(shapeOf(diagram, 'group:G').findings?.severity).toBe('error');
   });
 
+  it.each([
+    [100, 100],
+    [101, 0],
+  ])('names of %i machines on one volume %i in a picture, within a page', async (machines, count) => {
+    const { shapes, height } = await diagramOf(clusterWith({ nodes: 4, machines, volumes: 1 }), {
+      view,
+      isPicture: true,
+    });
+    expect([
+      new Set(shapes.flatMap(({ accessibleName }) => accessibleName.match(/VM\d+/g) ?? [])).size,
+      height < 900,
+    ]).toEqual([count, true]);
+  });
+
   it('starts the resources of a role from the disk upwards', async () => {
     const diagrams = await Promise.all(
       stepsOf(exampleText('two-nodes-2008'), ['0s fail node HostA']).map((step) => draw(step, { view })),

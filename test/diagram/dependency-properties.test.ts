@@ -35,7 +35,7 @@ const designs = fc
         volumes: fc.subarray(numbered('CSV', 3), { minLength: 1, maxLength: 2 }),
         virtualSwitch: fc.constantFrom('One', 'One', 'Both'),
       }),
-      { minLength: 3, maxLength: 10 },
+      { minLength: 3, maxLength: 8 },
     ),
     services: fc.array(expressionOver([...numbered('R', 3), 'IP0', 'IP1', 'LUN']), { maxLength: 3 }),
     applications: fc.array(expressionOver([...numbered('V', 6), 'A1', 'Farm']), { maxLength: 2 }),

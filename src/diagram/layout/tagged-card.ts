@@ -35,7 +35,7 @@ export const allOfThese = 'All of these';
 const indent = { left: 29, right: 5 } as const;
 const tagGap = 4;
 const minWidth = 104;
-const listWidth = 160;
+const listWidth = { min: 160, max: 400, perName: 8 } as const;
 /** Widths are multiples of this, so that most keystrokes keep the layout. */
 const widthStep = 8;
 /** Tags widen their card up to this width, and then go to further lines. */
@@ -50,21 +50,14 @@ function detailWidth(text: string): number {
 
 /** Returns the width at which no text of a card wraps. */
 function widthOfCard(card: TaggedCard): number {
-  const { detail = '', reservedDetail = detail, tags = [], list } = card;
+  const { detail = '', reservedDetail = detail, tags = [] } = card;
   const margin = indent.left + indent.right;
   const parts = [
     detailWidth(reservedDetail),
     ...tags.flat().map((part) => naturalWidth({ ...part, name: part.caption })),
   ];
   const inOneLine = margin - tagGap + sumBy(parts, (part) => part + tagGap);
-  const names = list ? [listWidth, ...list.names.map((name) => detailWidth(name) + 2 * listInset)] : [];
-  return Math.max(
-    minWidth,
-    nameWidth(card),
-    margin + Math.max(...parts),
-    Math.min(maxWidthForTags, inOneLine),
-    ...names,
-  );
+  return Math.max(minWidth, nameWidth(card), margin + Math.max(...parts), Math.min(maxWidthForTags, inOneLine));
 }
 
 /** Returns a block for each tag, of at most `width`. */
@@ -109,6 +102,13 @@ export function taggedCardBlock(card: TaggedCard, width: number): LayoutBlock {
   return { width, height: own, place };
 }
 
+/** A name in a list cannot wrap, and a long list gets wider rather than only higher. */
+function widthOfList({ list }: Card): number {
+  if (!list) return 0;
+  const names = list.names.map((name) => detailWidth(name) + 2 * listInset);
+  return Math.min(listWidth.max, Math.max(listWidth.min, names.length * listWidth.perName, ...names));
+}
+
 function onlyCardOf({ rows, heading }: CardBox): TaggedCard | undefined {
   return rows.length === 1 && heading === undefined ? rows[0] : undefined;
 }
@@ -116,7 +116,9 @@ function onlyCardOf({ rows, heading }: CardBox): TaggedCard | undefined {
 export function widthOfBox(box: CardBox, maxWidth: number): number {
   const rows = box.rows.reduce((widest, row) => Math.max(widest, widthOfCard(row)), 0);
   const heading = textWidth(box.heading ?? '', { ...detailStyle, bold: true }) + 2 * listInset;
-  const width = Math.max(heading, Math.min(maxWidth, rows + (onlyCardOf(box) ? 0 : 2 * rowInset)));
+  const inset = onlyCardOf(box) ? 0 : 2 * rowInset;
+  const lists = box.rows.reduce((widest, row) => Math.max(widest, widthOfList(row)), 0);
+  const width = Math.max(heading, lists + inset, Math.min(maxWidth, rows + inset));
   return Math.ceil(width / widthStep) * widthStep;
 }
 

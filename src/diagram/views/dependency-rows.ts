@@ -254,14 +254,15 @@ export class DependencyRows {
     cardOf: (element: DependencyElement) => TaggedCard,
   ): readonly TaggedCard[] {
     const { input } = this;
-    if (elements.length <= limit || input.isComplete) return elements.map(cardOf);
+    if (elements.length <= limit || input.options.unmerged === true || (input.isComplete && !isList))
+      return elements.map(cardOf);
     const pageId = (page: number): string => `merged:${scope}/${page}`;
     let pages = 0;
     while (input.unfolded.has(pageId(pages))) pages += 1;
     const byEffect = groupBy(elements, input.isAffected);
     const affected = byEffect.get(true) ?? [];
     const ordered = [...affected, ...(byEffect.get(false) ?? [])];
-    const count = (isList ? Math.min(limit, affected.length) : limit) + pages * pageSize;
+    const count = (isList ? Math.min(input.isComplete ? Infinity : limit, affected.length) : limit) + pages * pageSize;
     const isShown = (element: DependencyElement, index: number): boolean =>
       index < count || input.pinnedElements.has(element);
     const rows = ordered.filter(isShown).map(cardOf);
@@ -283,8 +284,9 @@ export class DependencyRows {
       this.#emphasisOf(input.graph.idOf(element)),
     );
     const lost = byEmphasis.get('warned')?.length ?? 0;
-    const maxLines = hidden.length <= maxListed ? maxListed : linesOfLongList;
-    const names = hidden.slice(0, maxListed).map(({ name }) => name);
+    const names = hidden.slice(0, input.isComplete ? undefined : maxListed).map(({ name }) => name);
+    const maxLines = names.length === hidden.length ? names.length : linesOfLongList;
+    const hasNames = isList && (input.isComplete || input.options.isPicture !== true);
     return {
       id,
       kind: noun === 'VM' ? 'virtual_machine' : noun === 'role' ? 'group' : 'lane',
@@ -299,7 +301,7 @@ export class DependencyRows {
         ...distinct(ofEach(hidden, (element) => input.graph.volumes.get(element) ?? [])),
       ]),
       toggle: { id, unfolded: false },
-      list: isList && input.options.isPicture !== true ? { names, count: hidden.length, maxLines } : undefined,
+      list: hasNames ? { names, count: hidden.length, maxLines } : undefined,
     };
   }
 
