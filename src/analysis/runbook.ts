@@ -11,8 +11,11 @@ import { allDown, narrowOutcome, worstOutcome } from './failures/outcome';
 import type { FailureSimulator } from './failures/simulator';
 import { lossesDespiteQuorum } from './obstacles';
 import type { Progress } from './progress';
-import { type CopyUse, copyUsesAfter, hasCopies } from './recovery/copy-uses';
+import { type CopyUse, hasCopies, copyUsesOf } from './recovery/copy-uses';
+import { RecoveryPlan } from './recovery/plan/plan';
+import type { RestoreTurn } from './recovery/plan/turns';
 import { findRecovery, lossesDespiteFailover, type Recovery } from './recovery/recovery';
+import { SimulatedRecovery } from './recovery/simulated';
 import { timedRecovery } from './recovery/timed-runs';
 import type { SingleFault, SingleFaults } from './tolerance/single-faults';
 import { onlyLackHardware } from './tolerance/recoverable';
@@ -113,6 +116,7 @@ export function* sortByRecovery<T>(
 export interface CopyCase {
   readonly fault: Fault;
   readonly uses: readonly CopyUse[];
+  readonly restores: readonly RestoreTurn[];
 }
 
 /** Finds the uses of copies for the failures that keep something down. As for targets, pools fail and whole networks do not. */
@@ -132,7 +136,9 @@ export function* findCopyCases(
     const progress = { done, total: searched.length };
     yield progress;
     const outcome = worstOutcome(simulator.outcomes([fault]));
-    cases.push({ fault, uses: copyUsesAfter(simulator, outcome, yield* timedRecovery(simulator, outcome, progress)) });
+    const recovery = yield* timedRecovery(simulator, outcome, progress);
+    const plan = new RecoveryPlan(new SimulatedRecovery(simulator, outcome, recovery));
+    cases.push({ fault, uses: copyUsesOf(plan), restores: plan.restores });
   }
   return { cases, notSearched: faults.slice(maxSearchedFailures) };
 }

@@ -12,6 +12,7 @@ import { nodeOvercommitted } from './rules/capacity/node-overcommitted';
 import { tooManyVirtualProcessors } from './rules/capacity/processors';
 import { unevenLoad } from './rules/capacity/uneven-load';
 import { configurationStorageDependencyMissing } from './rules/configuration/storage-dependency-missing';
+import { ambiguousDestination } from './rules/copy/ambiguous-destination';
 import { incompleteCopy } from './rules/copy/incomplete';
 import { replicationInterval } from './rules/copy/interval';
 import { copyOnSameStorage } from './rules/copy/same-storage';
@@ -293,6 +294,7 @@ export const allRules: readonly Rule[] = [
   applicationCycle,
   alternativesTogether,
   copyOnSameStorage,
+  ambiguousDestination,
   incompleteCopy,
   tooLittleReplicaMemory,
   replicationInterval,

@@ -1,7 +1,9 @@
 /** Copies outside the cluster: which replications and backups hold the data of a virtual machine or role. */
 import { durationUnits } from '../language/schema/units';
 import { isAtLeast } from '../language/schema/version';
-import { distinct, present } from '../util/arrays';
+import { distinct, present, unique } from '../util/arrays';
+import { memoize } from '../util/memoize';
+import { applicationsByServer } from './applications';
 import type { Cluster } from './cluster';
 import {
   type Backup,
@@ -11,10 +13,11 @@ import {
   type Server,
   type Storage,
   type VirtualMachine,
+  type GuestCluster,
+  type Vhd,
 } from './elements';
 import { allGroups, membersOf } from './guest-clusters';
-import { runningMemory } from './memory';
-import { disksUsedBy } from './needs/storage';
+import { domainControllersOf } from './needs/needs';
 
 export type Copy = Replication | Backup;
 
@@ -26,15 +29,34 @@ export function dataOwnersOf(cluster: Cluster): readonly DataOwner[] {
   return [...cluster.virtualMachines.all, ...allGroups(cluster).filter(isOtherRole)];
 }
 
+/** All that can lose data. A guest cluster stands for the shared storage that none of its roles uses. */
+export type DataHolder = DataOwner | Server | GuestCluster;
+
+/** A server only counts if an application or the domain needs it. */
+export const dataHoldersOf = memoize((cluster: Cluster): readonly DataHolder[] => {
+  const needed = new Set([...applicationsByServer(cluster).keys(), ...domainControllersOf(cluster)]);
+  return [
+    ...dataOwnersOf(cluster),
+    ...cluster.servers.all.filter((server) => needed.has(server)),
+    ...cluster.guestClusters.all,
+  ];
+});
+
 /** Returns the role itself, or that of a clustered virtual machine. */
-export function roleOfOwner({ groups }: Cluster, owner: DataOwner): Group | undefined {
-  return owner.kind === 'group' ? owner : groups.get(owner.group);
+export function roleOfOwner({ groups }: Cluster, owner: DataHolder): Group | undefined {
+  if (owner.kind === 'virtual_machine') return groups.get(owner.group);
+  return owner.kind === 'group' ? owner : undefined;
 }
 
 /** Returns the copies that `protected_by` names, whether they can hold the data or not. */
-export function namedCopiesOf(cluster: Cluster, owner: DataOwner): readonly Copy[] {
+export function namedCopiesOf(cluster: Cluster, owner: DataHolder): readonly Copy[] {
+  if (owner.kind === 'guest_cluster') return [];
   const names = owner.values.protected_by ?? roleOfOwner(cluster, owner)?.values.protected_by ?? [];
   return distinct(names.flatMap(({ key }) => present<Copy>(cluster.replications.get(key) ?? cluster.backups.get(key))));
+}
+
+export function isHyperVReplica(copy: Copy): boolean {
+  return copy.kind === 'replication' && copy.values.method === 'hyper_v_replica';
 }
 
 /** Returns where a copy is; undefined if that is not declared. */
@@ -47,20 +69,47 @@ export function destinationOf(cluster: Cluster, { kind, values }: Copy): Server 
 /** Why a copy cannot hold all the data of something. */
 export type NotCopied = 'passthrough_disk' | 'shared_disk' | 'guest_cluster' | 'no_machine';
 
-/** Hyper-V Replica and backups of a host only copy the files that a virtual machine has to itself. */
+function guestsWith(machine: VirtualMachine, guestClusters: readonly GuestCluster[]): readonly GuestCluster[] {
+  return guestClusters.filter(({ values }) => values.members?.some(({ key }) => key === machine.key));
+}
+
+/** Returns the virtual hard disks that a virtual machine does not have to itself. */
+export function sharedVhdsOf(
+  cluster: Cluster,
+  machine: VirtualMachine,
+  guestClusters = cluster.guestClusters.all,
+): readonly Vhd[] {
+  const others = guestsWith(machine, guestClusters)
+    .flatMap((guest) => membersOf(cluster, guest))
+    .filter(({ key }) => key !== machine.key);
+  return machine.vhds.filter(
+    ({ key }) => key.endsWith('.vhds') || others.some(({ vhds }) => vhds.some((vhd) => vhd.key === key)),
+  );
+}
+
+/** Returns each virtual hard disk once that the members of a guest cluster share, with the largest size that is stated. */
+export function vhdsOfGuest(cluster: Cluster, guest: GuestCluster): readonly Vhd[] {
+  const all = membersOf(cluster, guest).flatMap((member) => sharedVhdsOf(cluster, member, [guest]));
+  return unique(
+    all.sort((left, right) => (right.values.size ?? 0) - (left.values.size ?? 0)),
+    ({ key }) => key,
+  );
+}
+
+/** A host only copies the files that a virtual machine has to itself. Shared ones need the backup of a guest cluster's role. */
 export function whyNotCopied(
   cluster: Cluster,
   kind: Copy['kind'],
-  owner: DataOwner,
+  owner: DataHolder,
   guestClusters = cluster.guestClusters.all,
 ): NotCopied | undefined {
-  if (owner.kind === 'group') return kind === 'replication' ? 'no_machine' : undefined;
+  if (owner.kind !== 'virtual_machine') return kind === 'replication' ? 'no_machine' : undefined;
   if (owner.passthroughDisks.length > 0) return 'passthrough_disk';
-  const guests = guestClusters.filter(({ values }) => values.members?.some(({ key }) => key === owner.key));
-  const others = guests.flatMap((guest) => membersOf(cluster, guest)).filter(({ key }) => key !== owner.key);
-  const isShared = (file: string): boolean =>
-    file.endsWith('.vhds') || others.some(({ vhds }) => vhds.some(({ key }) => key === file));
-  if (owner.vhds.some(({ key }) => isShared(key))) return 'shared_disk';
+  const guests = guestsWith(owner, guestClusters);
+  const hasBackup = ({ values }: Group): boolean =>
+    values.protected_by?.some(({ key }) => cluster.backups.spelling(key) !== undefined) === true;
+  const isBackedUpInside = kind === 'backup' && guests.some(({ groups }) => groups.some(hasBackup));
+  if (!isBackedUpInside && sharedVhdsOf(cluster, owner, guests).length > 0) return 'shared_disk';
   return kind === 'replication' && guests.length > 0 ? 'guest_cluster' : undefined;
 }
 
@@ -72,57 +121,22 @@ export function replicationIntervals({ version }: Cluster): readonly number[] {
 }
 
 /** Returns the interval of a copy in ms. One that Windows does not have counts as the next longer one. */
-export function intervalOf(cluster: Cluster, { kind, values: { interval } }: Copy): number {
-  return kind === 'backup' ? interval : (replicationIntervals(cluster).find((ms) => ms >= interval) ?? interval);
+export function intervalOf(cluster: Cluster, copy: Copy): number {
+  const { interval } = copy.values;
+  return isHyperVReplica(copy) ? (replicationIntervals(cluster).find((ms) => ms >= interval) ?? interval) : interval;
 }
 
 /** Returns the copies that hold all the data of something. */
-export function copiesOf(cluster: Cluster, owner: DataOwner): readonly Copy[] {
+export function copiesOf(cluster: Cluster, owner: DataHolder): readonly Copy[] {
   return namedCopiesOf(cluster, owner).filter(
     (copy) =>
       destinationOf(cluster, copy) !== undefined &&
       whyNotCopied(cluster, copy.kind, owner) === undefined &&
-      (copy.kind === 'backup' || replicationIntervals(cluster).length > 0),
+      (!isHyperVReplica(copy) || replicationIntervals(cluster).length > 0),
   );
 }
 
-/** Returns the first replication of a virtual machine: Hyper-V sends it to one server only. */
-export function replicationOf(cluster: Cluster, owner: DataOwner): Copy | undefined {
-  return copiesOf(cluster, owner).find(({ kind }) => kind === 'replication');
-}
-
-/** Returns the files of a virtual machine or the disks of another role, with the bytes that a restore copies. */
-export function dataSizesOf(cluster: Cluster, owner: DataOwner) {
-  if (owner.kind === 'virtual_machine')
-    return owner.vhds.map((element) => {
-      const { parent, used_size, size } = element.values;
-      // The parent of a differencing disk has to be restored too.
-      return { element, bytes: parent ? size : (used_size ?? size) };
-    });
-  const disks = distinct(owner.resources.flatMap((resource) => disksUsedBy(cluster, resource)));
-  return disks.map((element) => ({ element, bytes: element.values.size }));
-}
-
-const priorities = ['high', 'medium', 'low', 'no_auto_start'] as const;
-
-/** Groups virtual machines and roles in the order in which they are started or restored: by priority, the highest first. */
-export function byPriority<T extends DataOwner>(cluster: Cluster, owners: readonly T[]): readonly (readonly T[])[] {
-  return priorities
-    .map((priority) =>
-      owners.filter((owner) => (roleOfOwner(cluster, owner)?.values.priority ?? 'medium') === priority),
-    )
-    .filter((same) => same.length > 0);
-}
-
-/** Returns the replicas that start on a server: those of a priority do if all of them fit beside the higher ones. */
-export function replicasThatFit(
-  cluster: Cluster,
-  server: Server,
-  machines: readonly VirtualMachine[],
-): readonly VirtualMachine[] {
-  let free = server.values.memory ?? Infinity;
-  return byPriority(cluster, machines).flatMap((same) => {
-    free -= same.reduce((sum, machine) => sum + runningMemory(machine), 0);
-    return free >= 0 ? same : [];
-  });
+/** Returns the first Hyper-V replication of a virtual machine: Hyper-V sends it to one server only. */
+export function replicationOf(cluster: Cluster, owner: DataHolder): Copy | undefined {
+  return copiesOf(cluster, owner).find(isHyperVReplica);
 }

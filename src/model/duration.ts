@@ -27,10 +27,19 @@ export function formatDuration(ms: number): string {
  * `1 h 27 min`. Events and JSON stay exact.
  */
 export function formatRounded(ms: number): string {
-  const largest = units.findIndex((unit) => ms >= unit.ms);
-  const step = largest < 0 ? 100 : (units[largest + 1]?.ms ?? 1000);
+  const step = stepOf(ms);
   // An outage of a few milliseconds is still an outage.
   return formatDuration(Math.max(Math.round(ms / step), ms > 0 ? 1 : 0) * step);
+}
+
+/** The same for a time that is promised, and must not look shorter than it is. It is not rounded beyond `max_ms`. */
+export function formatRoundedUp(ms: number, max_ms = Infinity): string {
+  return formatDuration(Math.min(Math.ceil(ms / stepOf(ms)) * stepOf(ms), max_ms));
+}
+
+function stepOf(ms: number): number {
+  const largest = units.findIndex((unit) => ms >= unit.ms);
+  return largest < 0 ? 100 : (units[largest + 1]?.ms ?? 1000);
 }
 
 /** Whole seconds at the end of a text, except `0 s`. */

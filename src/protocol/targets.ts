@@ -4,7 +4,7 @@ import type { ToleranceVerdict } from './tolerance';
 
 /** A downtime or a loss of data, beside its target. */
 export interface TargetCell {
-  readonly status: 'unrecoverable' | 'missed' | 'unknown' | 'met';
+  readonly status: 'unrecoverable' | 'missed' | 'unknown' | 'met' | 'not judged';
   readonly text: string;
   readonly target: string;
 }
@@ -43,6 +43,8 @@ export interface TargetSection {
 export interface TargetsView {
   readonly verdict: ToleranceVerdict;
   readonly sections: readonly TargetSection[];
+  /** The repair times, speeds and memory that the figures rely on. */
+  readonly requires: readonly string[];
   readonly assumptions: readonly Assumption[];
 }
 
@@ -59,9 +61,18 @@ export interface FirstTiersForm {
   readonly holders: readonly { readonly value: string; readonly label: string }[];
 }
 
+/** The four targets of a tier. */
+export interface TierFields {
+  readonly name: string;
+  readonly texts: readonly string[];
+  /** Whether an import has made any of them up. */
+  readonly isAssumed: boolean;
+}
+
 export interface TargetsAnswer extends TargetsView {
   readonly part: 'targets';
   readonly fields: readonly FactField[];
+  readonly tiers: readonly TierFields[];
   readonly firstTiers?: FirstTiersForm;
 }
 
@@ -84,5 +95,5 @@ export interface TargetsValues {
   readonly row?: string;
 }
 
-/** Their `texts` are, in this order: all fields of the tiers; a label and what was typed; a row and a title; a row and the index of a case. */
-export type TargetsAction = 'addTiers' | 'setFact' | 'applyRemedy' | 'stepThroughCase';
+/** Their `texts` are, in this order: all fields of the tiers; the name and the fields of one; a label and what was typed; a row and a title; a row and the index of a case. */
+export type TargetsAction = 'addTiers' | 'setTier' | 'setFact' | 'applyRemedy' | 'stepThroughCase';

@@ -1,9 +1,10 @@
 /** Who may lose data in a run, and the verdict on `expect no data loss`. */
 import { cachedByMember, type Member, needOfMember } from '../model/applications';
 import type { Cluster } from '../model/cluster';
-import type { DataOwner } from '../model/copies';
+import { type DataHolder, dataHoldersOf } from '../model/copies';
 import { allGroups } from '../model/guest-clusters';
-import { type ChangedReplicaState, DestroyedData, isDataPlaceUnknown } from '../model/needs/data';
+import { type ChangedReplicaState, DestroyedData, kindsWithData } from '../model/needs/data';
+import { withShareHosts } from '../model/needs/data-places';
 import type { FailingElement } from '../model/needs/failures';
 import { elementsBackFirst } from '../model/needs/needs';
 import { storageKeysOf } from '../model/needs/storage';
@@ -22,9 +23,10 @@ export function dataLossIn({ events }: Pick<Run, 'events'>): readonly TraceEvent
 /** Returns those of some failovers that concern the data of a virtual machine or role. */
 export function failoversOf(
   cluster: Cluster,
-  owner: DataOwner,
+  owner: DataHolder,
   failovers: readonly TraceEvent[],
 ): readonly TraceEvent[] {
+  if (owner.kind === 'server') return [];
   return failovers.filter(({ subject: { kind, name } }) =>
     kind === 'disk'
       ? storageKeysOf(cluster, owner).has(name.toLowerCase())
@@ -33,11 +35,12 @@ export function failoversOf(
 }
 
 /** Returns a function that finds whose data a member serves after a run. Of alternatives, the one that is back first counts. */
-function dataOwnersIn(cluster: Cluster, run: RunOutages): (member: Member) => readonly DataOwner[] {
+function dataOwnersIn(cluster: Cluster, run: RunOutages): (member: Member) => readonly DataHolder[] {
   const outagesOf = memberOutagesIn(cluster, run);
-  const find = cachedByMember(cluster, (member): readonly DataOwner[] => {
+  const find = cachedByMember(cluster, (member): readonly DataHolder[] => {
     const needed = elementsBackFirst(needOfMember(cluster, member), (other) => totalDuration(outagesOf(other)));
-    const own = member.kind === 'virtual_machine' || member.kind === 'group' ? [member] : [];
+    const own =
+      member.kind === 'application' || member.kind === 'nlb_cluster' || member.kind === 'workload' ? [] : [member];
     return distinct([...own, ...ofEach(needed, find)]);
   });
   return find;
@@ -50,8 +53,6 @@ export function losesDataIn(cluster: Cluster, run: Run): (member: Member) => boo
   const ownersOf = dataOwnersIn(cluster, run);
   return (member) => ownersOf(member).some((owner) => failoversOf(cluster, owner, failovers).length > 0);
 }
-
-const kindsWithData = ['node', 'disk', 'storage', 'server', 'rack', 'site'] as const;
 
 /** Returns the elements that can hold data, and that a run fails and does not repair. */
 export function unrepairedIn({ events }: Pick<Run, 'events'>): readonly (FailingElement & { readonly name: string })[] {
@@ -77,20 +78,18 @@ export function checkNoDataLoss(run: RunRecord, subject: Subject | undefined) {
   if (subject && !member) return verdict(false, `${subject.name} is no virtual machine, role or application`);
   const owners = member
     ? dataOwnersIn(cluster, allOutagesOf(run))(member)
-    : [...cluster.virtualMachines.all, ...allGroups(cluster)];
+    : distinct([...dataHoldersOf(cluster), ...allGroups(cluster)]);
   const [failovers, faults] = [dataLossIn({ events: log.all() }), unrepairedIn({ events: log.all() })];
-  const destroyed = new DestroyedData(cluster, faults);
+  const destroyed = new DestroyedData(cluster, faults, run.isOutdated);
   const stateOf = replicaStatesAfter(log.all());
-  const problems: readonly (readonly [(owner: DataOwner) => boolean, (names: string) => string])[] = [
+  const problems: readonly (readonly [(owner: DataHolder) => boolean, (names: string) => string])[] = [
     [(owner) => destroyed.includes(owner), (names) => `nothing that is left in the cluster holds the data of ${names}`],
     [
       (owner) => failoversOf(cluster, owner, failovers).length + destroyed.laggingReplicasOf(owner, stateOf).length > 0,
       (names) => `${names} may lose data`,
     ],
     [
-      (owner) =>
-        (faults.some(({ kind }) => kind !== 'node') || destroyed.includesHostOf(owner)) &&
-        isDataPlaceUnknown(cluster, owner),
+      (owner) => withShareHosts(cluster, owner).some((holder) => destroyed.mayInclude(holder)),
       (names) => `the design does not say where the data of ${names} is`,
     ],
   ];

@@ -1,6 +1,6 @@
 /** The outages of a run: the periods in which a virtual machine, a role or another service was unavailable. */
 import type { Cluster } from '../model/cluster';
-import { isOtherRole, type VirtualMachine } from '../model/elements';
+import { isOtherRole, type VirtualMachine, type ClusterNode, type Disk } from '../model/elements';
 import { shouldRun } from '../model/owners';
 import type { EventLog } from './event-log';
 import { propertyIndex, type ClusterState } from './state';
@@ -23,6 +23,8 @@ export interface RunRecord {
   readonly initial: ClusterState;
   readonly stalls: readonly Stall[];
   readonly waits: WaitLog;
+  /** Whether a server of a pool lacks the newest data of a volume at the end. */
+  readonly isOutdated?: (node: ClusterNode, disk: Disk) => boolean;
   readonly end_ms: number;
 }
 

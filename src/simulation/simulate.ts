@@ -1,6 +1,6 @@
 /** The main loop of a run, and its result. */
 import type { Cluster } from '../model/cluster';
-import type { ClusterNode } from '../model/elements';
+import type { ClusterNode, Disk } from '../model/elements';
 import { allOutagesOf } from '../run/applications';
 import type { RunInput, TimedAction } from '../run/input';
 import { checkExpectations } from '../run/outcome';
@@ -17,6 +17,7 @@ import { timings } from './rules';
 import { startInSlices, startRun, type StartedRun } from './start/run';
 import type { Engine } from './state/engine';
 import type { Task } from './state/planning';
+import { copyKey } from './storage/pools';
 import { recordOutdatedWaits } from './waits';
 
 /** Checks whether only repetitions are pending that would have the same result. */
@@ -92,7 +93,17 @@ function endRun({ engine, initial, end }: StartedRun, input: RunInput, bounded: 
     .flatMap(({ repetition, time_ms }) => (repetition?.text === undefined ? [] : [{ time_ms, text: repetition.text }]))
     .toSorted((left, right) => left.time_ms - right.time_ms)
     .map(({ text }) => text);
-  const recorded = { cluster, log, initial, stalls: engine.infrastructure.stalls, waits: engine.waits, end_ms };
+  const { outdatedCopies } = engine;
+  const isOutdated = (node: ClusterNode, disk: Disk): boolean => outdatedCopies.has(copyKey(node, { disk }));
+  const recorded = {
+    cluster,
+    log,
+    initial,
+    stalls: engine.infrastructure.stalls,
+    waits: engine.waits,
+    isOutdated,
+    end_ms,
+  };
   let final: ClusterState | undefined;
   const derived = allOutagesOf(recorded);
   end();

@@ -9,3 +9,11 @@ export function memoize<Key extends object, Value>(compute: (key: Key) => Value)
     return value;
   };
 }
+
+/** The same for a function of two objects. Results are kept as long as the first one lives. */
+export function memoizePairs<Owner extends object, Key extends object, Value>(
+  compute: (owner: Owner, key: Key) => Value,
+): (owner: Owner, key: Key) => Value {
+  const cacheOf = memoize((owner: Owner) => memoize((key: Key) => compute(owner, key)));
+  return (owner, key) => cacheOf(owner)(key);
+}

@@ -7,7 +7,7 @@ import { StateGlyph } from '../shared/drawing';
 import { Icon } from '../shared/icons';
 import { type PlanHost, usePlan } from '../shared/plan-state';
 import { PlanPage } from '../shared/planning';
-import { type Act, Fact, FirstTiers } from './Forms';
+import { type Act, Fact, FirstTiers, Tiers } from './Forms';
 import './targets.css';
 
 function isMissed({ status }: TargetCell | TargetRow): boolean {
@@ -24,7 +24,7 @@ function Figure(cell: TargetCell): VNode {
             {status === 'unknown' ? (
               <Icon name="warning" size={14} />
             ) : (
-              <StateGlyph state={isMissed(cell) ? 'failed' : 'online'} />
+              <StateGlyph state={isMissed(cell) ? 'failed' : status === 'met' ? 'online' : 'offline'} />
             )}
           </span>
           {text}
@@ -64,7 +64,7 @@ function Offers({
   readonly apply: (title: string) => void;
 }): VNode {
   if (offers.length === 0) return <p>None of the changes that were tried helps.</p>;
-  const preferred = offers.findIndex(({ effect }) => effect === 'meets');
+  const preferred = offers.findIndex(({ effect }) => effect === 'meets' || effect === 'may_meet');
   return (
     <ul aria-label="Changes that were tried">
       {offers.map(({ title, text, effect }, index) => (
@@ -150,11 +150,21 @@ export function TargetsPage({ host }: { readonly host: PlanHost }): VNode {
       </p>
     );
   };
+  const { tiers = [], requires = [] } = targets ?? {};
+  // Made-up targets come before the results that they decide.
+  const hasAssumed = tiers.some(({ isAssumed }) => isAssumed);
+  const tierFields = tiers.length > 0 && (
+    <section class="tier-fields">
+      <h3>Targets of the tiers</h3>
+      <Tiers tiers={tiers} act={act} />
+    </section>
+  );
   return (
     <PlanPage host={host} shown={shown} verdict={targets?.verdict} waiting="Simulating each failure…">
       {targets?.firstTiers && (
         <FirstTiers key={JSON.stringify(targets.firstTiers.tiers)} {...targets.firstTiers} act={act} />
       )}
+      {hasAssumed && tierFields}
       {targets?.fields.map((field) => (
         <Fact key={field.label} {...field} act={act} />
       ))}
@@ -171,6 +181,17 @@ export function TargetsPage({ host }: { readonly host: PlanHost }): VNode {
           )}
         </Section>
       ))}
+      {requires.length > 0 && (
+        <section class="target-requirements">
+          <h3>What these times require</h3>
+          <ul>
+            {requires.map((text) => (
+              <li key={text}>{text}</li>
+            ))}
+          </ul>
+        </section>
+      )}
+      {!hasAssumed && tierFields}
       <Assumptions assumptions={targets?.assumptions ?? []} />
     </PlanPage>
   );

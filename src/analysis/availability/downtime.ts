@@ -1,11 +1,17 @@
 /** Adds up the downtime that single faults and pairs cause in a year, from their rates and from simulated outages. */
+import { type Member, machineOfWorkload } from '../../model/applications';
+import type { Cluster } from '../../model/cluster';
 import { reactionTimeOf } from '../../model/tiers';
+import { memberOfSubject } from '../../run/applications';
 import type { TimedAction } from '../../run/input';
 import type { Run, Subject } from '../../run/trace';
 import { structureOf } from '../../simulation/structure/structure';
 import { faultAction, repairAction, type Fault } from '../failures/faults';
 import { SurvivalProof } from '../failures/proof';
 import { timeAfter, type FailureOutcome, type FailureSimulator } from '../failures/simulator';
+import { RecoveryPlan } from '../recovery/plan/plan';
+import type { Recovery } from '../recovery/recovery';
+import { SimulatedRecovery } from '../recovery/simulated';
 import { runWithRepair, timedRecovery } from '../recovery/timed-runs';
 import { dataAtRiskAfter } from '../tolerance/recoverable';
 import { availabilityAssumptions, type RatedFault } from './rates';
@@ -47,6 +53,14 @@ function outageLengths({ outages }: Run, end_ms: number): ReadonlyMap<string, nu
   return lengths;
 }
 
+/** A plan counts a virtual machine until its last workload serves. Returns by how many ms it, or a workload, is back sooner. */
+function timeAheadOfWorkloads(cluster: Cluster, member: Member): number {
+  const machine = member.kind === 'workload' ? machineOfWorkload(cluster, member) : member;
+  if (machine?.kind !== 'virtual_machine') return 0;
+  const last_ms = Math.max(0, ...machine.workloads.map(({ values }) => values.online_time));
+  return last_ms - (member.kind === 'workload' ? member.values.online_time : 0);
+}
+
 /** What one fault does alone. */
 interface SingleFailure {
   /** The steps with which an administrator ends outages before the repair, with their times after the fault. */
@@ -61,7 +75,7 @@ interface SingleFailure {
 
 /** Adds up the downtime of each subject, for faults that happen in one of the start states of a simulator. */
 export class DowntimeEstimate {
-  /** The disks and availability groups that may lose data in a recovery that is counted. */
+  /** The disks, availability groups and virtual machines that may lose data in a recovery that is counted. */
   readonly dataAtRisk = new Set<string>();
   /** By the key of the subject. */
   readonly #contributions = new Map<string, DowntimeContribution[]>();
@@ -110,9 +124,15 @@ export class DowntimeEstimate {
     const found = yield* timedRecovery(simulator, outcome, progress);
     const [down, untilRecovery] = [downAtEnd(outcome.run), found && outageLengths(found.run, Infinity)];
     const times = year_ms / mtbf_ms;
+    const fromReplicas = this.#fromReplicas(outcome, found, mttr_ms);
     let isRecovered = false;
     for (const [key, { length, waits }] of this.#untilRepair(outcome, rated)) {
       if (this.#downAnyway.has(key)) continue;
+      const replica_ms = fromReplicas.get(key);
+      if (replica_ms !== undefined) {
+        this.#add(key, { faults: [fault], downtime_ms: replica_ms * times, times, needsAdministrator: true });
+        continue;
+      }
       const recovered = (down.has(key) ? untilRecovery?.get(key) : undefined) ?? Infinity;
       const isSooner = recovered < length;
       const each_ms = Math.min(recovered, length) - (this.#lengthsAtRest.get(key) ?? 0);
@@ -132,6 +152,25 @@ export class DowntimeEstimate {
         simulator.cluster.applications.all.length > 0 &&
         [...run.outages, ...run.unlistedOutages].some(({ began, to_ms }) => began !== null && to_ms === null),
     });
+  }
+
+  /** Returns the downtimes of the subjects for which the recovery plan prefers a replica to the repair, by their keys. */
+  #fromReplicas(outcome: FailureOutcome, recovery: Recovery | undefined, mttr_ms: number): ReadonlyMap<string, number> {
+    const { cluster } = this.simulator;
+    const lengths = new Map<string, number>();
+    if (cluster.replications.all.length === 0) return lengths;
+    const plan = new RecoveryPlan(new SimulatedRecovery(this.simulator, outcome, recovery, { ms: mttr_ms }), {
+      isDataIntact: true,
+    });
+    for (const subject of this.subjects) {
+      const member = memberOfSubject(cluster, subject);
+      if (!member) continue;
+      const { method, downtime } = plan.of(member);
+      if (method !== 'replication' || downtime.missing || downtime.ms === Infinity) continue;
+      lengths.set(keyOf(subject), downtime.ms - timeAheadOfWorkloads(cluster, member));
+      if (member.kind === 'virtual_machine') this.dataAtRisk.add(member.name);
+    }
+    return lengths;
   }
 
   /** Returns the outages until the cluster has settled after the repair. What it does not start then waits for an administrator. */

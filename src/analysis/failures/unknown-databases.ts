@@ -3,7 +3,7 @@ import type { Cluster } from '../../model/cluster';
 import { isDiskResource, isSqlServer, type Disk, type Resource, type Storage } from '../../model/elements';
 import { allGroups } from '../../model/guest-clusters';
 import type { FaultKind } from '../../model/kinds';
-import { unplacedDatabaseOf } from '../../model/needs/data';
+import { unplacedDatabaseOf } from '../../model/needs/data-places';
 import { disksUsedBy, providerKey } from '../../model/needs/storage';
 import { sharedPlacesOf } from '../../model/needs/unnamed-files';
 import { reaches } from '../../model/owners';

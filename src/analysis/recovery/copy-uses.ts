@@ -1,23 +1,30 @@
 /** Who comes back from which copy after a failure: the options that the targets count, grouped for results and runbooks. */
+import type { Member } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
-import { dataOwnersOf } from '../../model/copies';
-import type { TierHolder } from '../../model/tiers';
+import { dataHoldersOf, type Copy, copiesOf, type DataHolder } from '../../model/copies';
+import type { Server } from '../../model/elements';
+import { runningMemory } from '../../model/memory';
+import { elementsIn } from '../../model/needs/needs';
+import { isRestricted } from '../../model/ties';
 import { isOffByDesign } from '../../run/applications';
 import { unrepairedIn } from '../../run/data-loss';
 import type { Run } from '../../run/trace';
-import { groupBy } from '../../util/arrays';
+import { groupBy, sumBy, present } from '../../util/arrays';
+import { memoize } from '../../util/memoize';
 import { faultAction, possibleFaults } from '../failures/faults';
-import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
 import { simulatorOf } from '../result/result';
-import { scopeOf, strictestTargets } from '../targets/targets';
+import { RecoveryPlan } from './plan/plan';
+import { type Turns, findTurns } from './plan/turns';
+import { waitsOf } from './plan/waits';
 import type { Recovery } from './recovery';
 import { failuresInEffect, keyOfAction } from './repairs';
 import { later, rankOf, type RecoveryOption } from './option';
-import { RecoveryOptions } from './options';
+import { strictestTargets } from './scope';
+import { SimulatedRecovery } from './simulated';
 
 /** Applications, or virtual machines and roles, that come back together. */
 export interface CopyUse {
-  readonly members: readonly TierHolder[];
+  readonly members: readonly Member[];
   /** That of the last one. It has no copy if none is left. */
   readonly option: RecoveryOption;
 }
@@ -27,32 +34,31 @@ export function hasCopies({ replications, backups }: Cluster): boolean {
 }
 
 /** Equal for virtual machines and roles that differ only in the time that they need to start. */
-function keyOfUse(member: TierHolder, { copy, cannotStart, parts, downtime, dataLoss }: RecoveryOption): string {
+function keyOfUse(member: Member, { copy, cannotStart, delayedBy, parts, downtime, dataLoss }: RecoveryOption): string {
   const times = member.kind === 'application' ? downtime.ms : parts.map(({ kind, ms }) => kind !== 'start' && ms);
-  return JSON.stringify([copy?.kind, copy?.key, cannotStart, times, downtime.missing?.kind, dataLoss.ms]);
+  return JSON.stringify([
+    copy?.kind,
+    copy?.key,
+    cannotStart,
+    delayedBy?.name,
+    times,
+    downtime.missing?.kind,
+    dataLoss.ms,
+  ]);
 }
 
-/** Returns the uses of copies after an outcome and the steps of its recovery: applications first, then by time. */
-export function copyUsesAfter(
-  simulator: FailureSimulator,
-  outcome: FailureOutcome,
-  recovery: Recovery | undefined,
-): readonly CopyUse[] {
-  const { cluster } = simulator;
-  const scope = outcome.faults.some((fault) => scopeOf(cluster, fault) === 'disaster') ? 'disaster' : 'component';
-  const targets = strictestTargets(cluster, scope);
-  const options = new RecoveryOptions(simulator, outcome, recovery, {
-    scope,
-    targetsOf: (owner) => targets.get(owner),
-  });
-  const isListed = (member: TierHolder): boolean =>
-    options.of(member).method === 'unrecoverable'
-      ? member.kind !== 'application' && !options.of(member).waitsFor
-      : options.of(member).copy !== undefined && !isOffByDesign(cluster, member);
-  return [cluster.applications.all, dataOwnersOf(cluster)].flatMap((all: readonly TierHolder[]) =>
-    [...groupBy(all.filter(isListed), (member) => keyOfUse(member, options.of(member))).values()]
-      .map((members) => ({ members, option: members.map((member) => options.of(member)).reduce(later) }))
-      .toSorted((left, right) => rankOf(left.option, 'downtime') - rankOf(right.option, 'downtime')),
+/** Returns the uses of copies in a plan: applications first, then by time. */
+export function copyUsesOf(plan: RecoveryPlan): readonly CopyUse[] {
+  const { cluster } = plan.simulated.simulator;
+  const isListed = (member: Member): boolean =>
+    plan.of(member).method === 'unrecoverable'
+      ? member.kind !== 'application' && !plan.of(member).waitsFor
+      : plan.of(member).copy !== undefined && !isOffByDesign(cluster, member);
+  return [cluster.applications.all, dataHoldersOf(cluster).filter((holder) => plan.planned.has(holder))].flatMap(
+    (all: readonly Member[]) =>
+      [...groupBy(all.filter(isListed), (member) => keyOfUse(member, plan.of(member))).values()]
+        .map((members) => ({ members, option: members.map((member) => plan.of(member)).reduce(later) }))
+        .toSorted((left, right) => rankOf(left.option, 'downtime') - rankOf(right.option, 'downtime')),
   );
 }
 
@@ -66,5 +72,34 @@ export function copyUsesIn(cluster: Cluster, run: Run, recovery: Recovery | unde
     ...withoutData.filter((fault) => inEffect.has(keyOfAction(faultAction(fault, 0)))),
   ];
   const simulator = simulatorOf(cluster);
-  return faults.length > 0 ? copyUsesAfter(simulator, simulator.evaluate(run, faults), recovery) : [];
+  if (faults.length === 0) return [];
+  return copyUsesOf(new RecoveryPlan(new SimulatedRecovery(simulator, simulator.evaluate(run, faults), recovery)));
+}
+
+/** Returns the bytes of memory that the replicas on a server need to start. */
+export function replicaMemoryOn(cluster: Cluster, server: Server): number {
+  const isThere = ({ kind, values }: Copy): boolean => kind === 'replication' && values.destination?.key === server.key;
+  const starting = cluster.virtualMachines.all.filter(
+    (machine) => !isOffByDesign(cluster, machine) && !isRestricted(machine) && copiesOf(cluster, machine).some(isThere),
+  );
+  return sumBy(starting, runningMemory);
+}
+
+/** Returns the turns in which some copies are used if all that they hold is lost. In a turn, what others wait for is first. */
+export function turnsOfCopies(cluster: Cluster, copies: readonly [Copy, ...Copy[]]): Turns {
+  const isHeld = (holder: DataHolder): boolean => copiesOf(cluster, holder).some((copy) => copies.includes(copy));
+  const needs = new Map(
+    dataHoldersOf(cluster)
+      .filter(isHeld)
+      .map((holder) => [holder, waitsOf(cluster, holder)[copies[0].kind]]),
+  );
+  const countNeeds = memoize((holder: DataHolder): number => {
+    const behind = new Set([holder]);
+    // The loop also visits what it adds.
+    for (const next of behind) for (const needed of elementsIn(present(needs.get(next)))) behind.add(needed);
+    return behind.size;
+  });
+  return findTurns(cluster, needs, strictestTargets(cluster).disaster).map((turn) =>
+    turn.toSorted((left, right) => countNeeds(left) - countNeeds(right)),
+  );
 }

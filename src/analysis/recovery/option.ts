@@ -1,7 +1,7 @@
 /** One option to recover from a failure, with its downtime and its loss of data, and how it compares with a target. */
 import type { Member } from '../../model/applications';
-import type { Copy, DataOwner } from '../../model/copies';
-import type { Backup, Disk, Element, Replica, Server, Storage, Vhd } from '../../model/elements';
+import type { Copy, DataHolder } from '../../model/copies';
+import type { Backup, Disk, Element, Replica, Server, Storage, Vhd, Group } from '../../model/elements';
 import type { FaultKind } from '../../model/kinds';
 import type { Targets } from '../../model/tiers';
 import type { TimedAction } from '../../run/input';
@@ -11,14 +11,21 @@ import type { UntestedFaults } from '../failures/outcome';
 export type RecoveryMethod =
   'none' | 'automatic' | 'administrator' | 'repair' | 'replication' | 'backup' | 'unrecoverable';
 
-/** Why a figure is not known. The first five are named after the attribute that the element lacks. */
+/** Why a figure is not known. Those before `files` are named after the attribute that the element lacks. */
 export type MissingFact =
   | { readonly kind: 'lag'; readonly element: Replica }
   | { readonly kind: 'restore_speed'; readonly element: Backup }
   | { readonly kind: 'size'; readonly element: Vhd | Disk }
   | { readonly kind: 'site'; readonly element: Server | Storage }
   | { readonly kind: 'mttr'; readonly element: Element<Exclude<FaultKind, 'witness' | 'link'>> }
-  | { readonly kind: 'files'; readonly element: DataOwner }
+  | { readonly kind: 'data_size'; readonly element: Server | Element<'availability_group'> }
+  | { readonly kind: 'protected_by'; readonly element: Server }
+  | { readonly kind: 'owner' | 'state'; readonly element: Group }
+  | { readonly kind: 'files'; readonly element: DataHolder }
+  /** These wait for each other. */
+  | { readonly kind: 'cycle'; readonly members: readonly Member[] }
+  /** Every domain controller is destroyed. `back`: when the first one serves again. */
+  | { readonly kind: 'domain'; readonly back: Figure }
   /** A synchronous replica takes over after it has lost contact. */
   | { readonly kind: 'outdated'; readonly element: Replica }
   /** Hyper-V sends a virtual machine to one server only, which can pass it on. */
@@ -48,8 +55,14 @@ export interface RecoveryOption {
   /** With these, `simulate` shows the downtime. Undefined if that is calculated, or has no end. */
   readonly actions?: readonly TimedAction[] | undefined;
   readonly copy?: Copy | undefined;
-  /** Why the replica does not start on its server. */
+  /** Why the copy does not start. */
   readonly cannotStart?: 'memory' | 'cut_off' | 'local_tpm' | 'devices' | undefined;
+  /** Bytes of memory that the server lacks for the turn of the replica. */
+  readonly lackingMemory?: number;
+  /** The option of its replica, if that does not start. */
+  readonly blockedReplica?: RecoveryOption;
+  /** What it still waits for when its own data is ready. */
+  readonly delayedBy?: Member | undefined;
   /** For what follows its needs: the member that it waits for longest, and the one that loses most. */
   readonly waitsFor?: Member | undefined;
   readonly losesWith?: { readonly member: Member; readonly option: RecoveryOption } | undefined;
@@ -64,6 +77,12 @@ export const unrecoverable: RecoveryOption = {
   dataLoss: endless,
   parts: [],
 };
+
+export function isSimulated({ method }: RecoveryOption): boolean {
+  return method !== 'replication' && method !== 'backup' && method !== 'unrecoverable';
+}
+
+export const neverBack: RecoveryOption = { method: 'repair', downtime: endless, dataLoss: zero, parts: [] };
 
 /** The fact that makes a figure endless comes first. */
 function missingIn(figures: readonly Figure[]): MissingFact | undefined {

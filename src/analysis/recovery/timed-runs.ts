@@ -14,13 +14,18 @@ import { findRecoveryFrom, preferPlanned, type Recovery, servicesDownIn } from '
 import { interventionAction } from './steps';
 import { type Figure, largestFigure } from './option';
 
-/** Returns the stated `mttr` of the slowest of some faults. A disk without one has that of its storage. */
+/** Returns the element whose `mttr` counts for a fault. A disk without one has that of its storage. */
+export function elementToRepair(cluster: Cluster, fault: Fault): ReturnType<typeof elementToRate> {
+  const own = elementToRate(cluster, fault);
+  const disk = fault.kind === 'disk' && own?.values.mttr === undefined ? cluster.disks.get(fault.key) : undefined;
+  return cluster.storages.get(disk?.values.storage?.key) ?? own;
+}
+
+/** Returns the stated `mttr` of the slowest of some faults. */
 export function repairTimeOf(cluster: Cluster, faults: readonly Fault[]): Figure {
   return largestFigure(
     faults.map((fault): Figure => {
-      const own = elementToRate(cluster, fault);
-      const disk = fault.kind === 'disk' && own?.values.mttr === undefined ? cluster.disks.get(fault.key) : undefined;
-      const element = cluster.storages.get(disk?.values.storage?.key) ?? own;
+      const element = elementToRepair(cluster, fault);
       const ms = element?.values.mttr;
       return ms === undefined ? { ms: Infinity, missing: element && { kind: 'mttr', element } } : { ms };
     }),

@@ -22,16 +22,25 @@ import {
   intervalOf,
   replicationIntervals,
   whyNotCopied,
+  type DataHolder,
+  roleOfOwner,
+  dataHoldersOf,
 } from '../../model/copies';
 import type { Design } from '../../model/design';
 import { formatDuration } from '../../model/duration';
+import type { Group } from '../../model/elements';
 import { runningMemory } from '../../model/memory';
+import { DestroyedData } from '../../model/needs/data';
+import { elementsLacking } from '../../model/needs/needs';
 import { storageKeysOf } from '../../model/needs/storage';
 import { availabilityGroupOf } from '../../model/replicas';
 import { siteOf } from '../../model/sites';
 import { distinct, present, sumBy } from '../../util/arrays';
 import { capitalised, formatList, formatSome, paragraph } from '../../util/text';
 import { elementToRate } from '../availability/rates';
+import { waitsOf } from '../recovery/plan/waits';
+import { strictestTargets } from '../recovery/scope';
+import { isDataOwner } from '../recovery/simulated';
 import type { Remedy } from '../remedies/remedy';
 import { figureNames, largestOf, type SomeResults, targetNames } from './misses';
 import type { TargetResult } from './targets';
@@ -55,7 +64,7 @@ function remedy(title: string, price: string, edits: Remedy['edits']): Remedy {
 }
 
 /** Returns the memory that the replicas of some virtual machines need, in bytes, rounded up to GB. */
-function memoryFor(owners: readonly DataOwner[]): number {
+function memoryFor(owners: readonly DataHolder[]): number {
   const bytes = sumBy(owners, (owner) => (owner.kind === 'virtual_machine' ? runningMemory(owner) : 0));
   return Math.ceil(bytes / sizeUnits.GB) * sizeUnits.GB;
 }
@@ -67,7 +76,7 @@ function intervalFor(cluster: Cluster, kind: Copy['kind'], rpo_ms: number): numb
 }
 
 /** Hyper-V sends a virtual machine to one server only. */
-function canGetCopy(cluster: Cluster, kind: Copy['kind'], owner: DataOwner): boolean {
+function canGetCopy(cluster: Cluster, kind: Copy['kind'], owner: DataHolder): boolean {
   return (
     !whyNotCopied(cluster, kind, owner) &&
     (kind === 'backup' || !copiesOf(cluster, owner).some((copy) => copy.kind === kind))
@@ -114,7 +123,7 @@ function fasterReplicas(cluster: Cluster, owners: readonly DataOwner[]): readonl
 }
 
 /** Lets a copy hold all the owners, often enough; first without more memory on its server, then with it. */
-function extendedCopy(design: Design, copy: Copy, owners: readonly DataOwner[], rpo_ms: number): readonly Remedy[] {
+function extendedCopy(design: Design, copy: Copy, owners: readonly DataHolder[], rpo_ms: number): readonly Remedy[] {
   const { cluster } = design;
   const destination = destinationOf(cluster, copy);
   if (!destination) return [];
@@ -160,6 +169,7 @@ function extendedCopy(design: Design, copy: Copy, owners: readonly DataOwner[], 
       `That needs ${formatList(all.flatMap(({ price }) => present(price)))}.`,
       all.flatMap(({ edits }) => edits),
     ),
+    cost: all === steps ? 'setting' : 'hardware',
     series: copy.kind,
   }));
 }
@@ -168,12 +178,12 @@ function extendedCopy(design: Design, copy: Copy, owners: readonly DataOwner[], 
  * The new server is in a site without nodes, if the design has sites. A backup also takes all other virtual machines that have
  * none: those with the strictest targets would otherwise end with only a replica, which copies deletions too.
  */
-function newCopy(design: Design, kind: Copy['kind'], needed: readonly DataOwner[], rpo_ms: number): readonly Remedy[] {
+function newCopy(design: Design, kind: Copy['kind'], needed: readonly DataHolder[], rpo_ms: number): readonly Remedy[] {
   const { cluster } = design;
-  const canCopy = (owner: DataOwner): boolean => canGetCopy(cluster, kind, owner);
-  const lacksBackup = (owner: DataOwner): boolean => !copiesOf(cluster, owner).some((copy) => copy.kind === 'backup');
+  const canCopy = (owner: DataHolder): boolean => canGetCopy(cluster, kind, owner);
+  const lacksBackup = (owner: DataHolder): boolean => !copiesOf(cluster, owner).some((copy) => copy.kind === 'backup');
   const others = kind === 'backup' ? cluster.virtualMachines.all.filter(lacksBackup) : [];
-  const owners = distinct([...needed, ...others]).filter(canCopy);
+  const owners = distinct<DataHolder>([...needed, ...others]).filter(canCopy);
   if (!needed.some(canCopy) || (kind === 'replication' && replicationIntervals(cluster).length === 0)) return [];
   const unused = new UnusedValues(cluster);
   const remote = cluster.sites.all.find(({ key }) => !cluster.nodes.all.some((node) => siteOf(cluster, node) === key));
@@ -260,18 +270,66 @@ export function shorterParts(
   });
 }
 
+/** Moves some services to the first turn: all roles ahead of them lose their lead, or they get the highest priority. */
+function earlierTurns(
+  cluster: Cluster,
+  owners: readonly DataHolder[],
+  { scope, targets }: TargetResult,
+): readonly Remedy[] {
+  const rolesOf = (holders: readonly DataHolder[]): readonly Group[] =>
+    distinct(
+      holders
+        .filter((holder) => copiesOf(cluster, holder).length > 0)
+        .flatMap((holder) => present(roleOfOwner(cluster, holder))),
+    );
+  const canWait = (holder: DataHolder): boolean =>
+    (strictestTargets(cluster)[scope].get(holder)?.rto_ms ?? Infinity) > targets.rto_ms;
+  const own = rolesOf(owners);
+  const ahead = rolesOf(dataOwnersOf(cluster).filter(canWait)).filter(
+    (role) => role.values.priority === 'high' && !own.includes(role),
+  );
+  const behind = own.filter(({ values }) => values.priority === 'low' || values.priority === 'medium');
+  return (
+    [
+      [ahead, 'medium'],
+      [behind, 'high'],
+    ] as const
+  ).map(([roles, priority]) => ({
+    ...remedy(
+      `Give ${formatHolders(roles)} the priority ${priority}`,
+      'That costs nothing. It also changes the order of starts after a failover.',
+      roles.flatMap((role) => withValues(role, { priority })),
+    ),
+    series: 'priority',
+  }));
+}
+
+/** Returns the services behind some results, and all that these wait for. */
+function servicesBehind(cluster: Cluster, results: SomeResults): readonly DataHolder[] {
+  const members = new Set(results.flatMap(({ holder }) => [...membersBehind(cluster, holder)]));
+  const all = new Set(dataHoldersOf(cluster).filter((holder) => members.has(holder)));
+  const destroyed = new DestroyedData(cluster, distinct(results.flatMap(({ downtime }) => present(downtime.fault))));
+  // The loop also visits what it adds.
+  for (const holder of all)
+    for (const needed of elementsLacking(waitsOf(cluster, holder).backup, (other) => !destroyed.includes(other)))
+      all.add(needed);
+  return [...all].filter((holder) => isDataOwner(holder) || (holder.kind === 'server' && destroyed.includes(holder)));
+}
+
 /** Returns the changes for some results with one cause, the cheapest first. */
 export function changesForTargets(design: Design, results: SomeResults): readonly TargetChange[] {
   const { cluster } = design;
-  const members = new Set(results.flatMap(({ holder }) => [...membersBehind(cluster, holder)]));
-  const owners = dataOwnersOf(cluster).filter((owner) => members.has(owner));
+  const owners = servicesBehind(cluster, results);
   const slowest = largestOf(results, 'downtime');
   const { rpo_ms } = slowest.targets;
   const copies = [...cluster.backups.all, ...cluster.replications.all];
+  const { method, blockedReplica, cannotStart, delayedBy, downtime } = slowest.downtime.option;
+  const lacksCopy = slowest.status === 'unrecoverable' || (downtime.ms === Infinity && (cannotStart ?? delayedBy));
   return [
-    ...fasterReplicas(cluster, owners),
+    ...(method === 'backup' || blockedReplica || delayedBy ? earlierTurns(cluster, owners, slowest) : []),
+    ...fasterReplicas(cluster, owners.filter(isDataOwner)),
     ...copies.flatMap((copy) => extendedCopy(design, copy, owners, rpo_ms)),
-    ...(slowest.status === 'unrecoverable' ? newCopy(design, 'backup', owners, rpo_ms) : []),
+    ...(lacksCopy ? newCopy(design, 'backup', owners, rpo_ms) : []),
     ...newCopy(design, 'replication', owners, rpo_ms),
   ].filter(({ edits }) => edits.length > 0);
 }

@@ -1,11 +1,11 @@
 /** The results of targets as their readers need them: calculated once, ordered and grouped. */
 import type { Cluster } from '../../model/cluster';
 import { tierHoldersOf } from '../../model/tiers';
-import { groupBy } from '../../util/arrays';
+import { groupBy, present } from '../../util/arrays';
 import type { FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
-import { type RecoveryOption, type MissingFact, rankOf, targetStatuses } from '../recovery/option';
-import { checkTargets, type TargetsVerdict, type TargetResult } from './targets';
+import { type MissingFact, rankOf, targetStatuses } from '../recovery/option';
+import { checkTargets, type TargetsVerdict, type TargetResult, type UnjudgedResult, type WorstCase } from './targets';
 
 export const figureNames = ['downtime', 'dataLoss'] as const;
 export type FigureName = (typeof figureNames)[number];
@@ -32,7 +32,7 @@ export function hasTargets(cluster: Cluster): boolean {
 }
 
 /** Identifies a result across versions of a design. */
-export function resultKey({ scope, holder }: TargetResult): string {
+export function resultKey({ scope, holder }: UnjudgedResult): string {
   return `${scope} ${holder.kind} ${holder.key}`;
 }
 
@@ -49,12 +49,12 @@ export function largestOf(results: SomeResults, figure: FigureName): TargetResul
 
 /** Is equal for figures that have the same status for the same kind of reason. */
 export function causeKey(result: TargetResult, figure: FigureName): string {
-  const { status, option, fault } = result[figure];
+  const { status, option, fault, doubt } = result[figure];
   if (status === 'met') return status;
   const { ms, missing } = option[figure];
   return [
     status,
-    missing?.kind,
+    (doubt ?? missing)?.kind,
     status !== 'unknown' && [option.method, option.cannotStart, ms === Infinity, fault?.kind],
   ].join();
 }
@@ -71,15 +71,23 @@ export function alikeResults(results: readonly TargetResult[]): readonly SomeRes
   );
 }
 
+/** Returns why a figure is not known to meet its target. */
+export function factsOf({ option, doubt }: WorstCase, figure: FigureName): readonly MissingFact[] {
+  const figures = [
+    option[figure],
+    ...(figure === 'downtime' ? option.parts : []),
+    ...(doubt?.kind === 'domain' ? [doubt.back] : []),
+  ];
+  return [...present(doubt), ...figures.flatMap(({ missing }) => missing ?? [])];
+}
+
 /** Returns each fact once that a figure lacks whose target is not met. */
 export function missingFactsOf(results: readonly TargetResult[]): readonly MissingFact[] {
-  const factsOf = (option: RecoveryOption, figure: FigureName): readonly MissingFact[] =>
-    [option[figure], ...(figure === 'downtime' ? option.parts : [])].flatMap(({ missing }) => missing ?? []);
   const all = results.flatMap((result) =>
-    figureNames.flatMap((figure) => (result[figure].status === 'met' ? [] : factsOf(result[figure].option, figure))),
+    figureNames.flatMap((figure) => (result[figure].status === 'met' ? [] : factsOf(result[figure], figure))),
   );
   const subjectOf = (fact: MissingFact): unknown =>
-    'element' in fact ? fact.element : 'untested' in fact ? fact.untested : fact.faultKind;
+    'element' in fact ? fact.element : 'untested' in fact ? fact.untested : 'faultKind' in fact && fact.faultKind;
   return [...groupBy(all, ({ kind }) => kind).values()].flatMap((same) =>
     [...groupBy(same, subjectOf).values()].map(([first]) => first),
   );

@@ -51,7 +51,13 @@ function effectOf(results: SomeResults): TargetRemedy['effect'] {
   return results.every((result) => figureNames.every((figure) => isOpen(result, figure))) ? 'may_meet' : 'helps';
 }
 
-/** Settings come before hardware, and both before figures that are only stated. No change of the failover brings destroyed data back. */
+/** What costs nothing comes first, then a backup, then hardware. */
+function rankOfPrice({ cost, series }: Remedy): number {
+  if (series === 'backup') return 1;
+  return cost === 'hardware' ? 3 : series === 'replication' ? 2 : 0;
+}
+
+/** Figures that are only stated come last. No change of the failover brings destroyed data back. */
 function candidatesFor(design: Design, findings: readonly Finding[], missed: SomeResults): readonly TargetChange[] {
   const slowest = largestOf(missed, 'downtime');
   const { option, actions } = slowest.downtime;
@@ -67,7 +73,7 @@ function candidatesFor(design: Design, findings: readonly Finding[], missed: Som
   const editsOf = ({ edits }: Remedy): unknown =>
     edits.map(({ place, newText }) => [place.declaration.text, place.span.start, newText]);
   const changes = unique(unique(all, editsOf), ({ title }) => title).sort(
-    (left, right) => Number(left.cost === 'hardware') - Number(right.cost === 'hardware'),
+    (left, right) => rankOfPrice(left) - rankOfPrice(right),
   );
   return [...changes, ...shorterParts(design.cluster, slowest)];
 }

@@ -1,28 +1,27 @@
 /** Holds everything that has a tier to its recovery targets, for each single failure (docs/targets.md). */
-import { type Member, membersBehind } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
-import { type DataOwner, type Copy, destinationOf } from '../../model/copies';
+import { type DataOwner, type Copy, destinationOf, roleOfOwner } from '../../model/copies';
 import type { Server, Tier } from '../../model/elements';
 import { type FaultKind, faultKinds } from '../../model/kinds';
-import { quorumSetup } from '../../model/quorum';
+import { shouldRun } from '../../model/owners';
 import { isStated } from '../../model/stated';
 import {
   ownersWithoutTarget,
   type Scope,
   scopes,
   type Targets,
-  targetsOf,
   type TierHolder,
   tierHoldersOf,
 } from '../../model/tiers';
-import { isOffByDesign } from '../../run/applications';
 import type { TimedAction } from '../../run/input';
 import { distinct } from '../../util/arrays';
 import { type Fault, isCabledNetwork, possibleFaults } from '../failures/faults';
 import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
-import { holdsData } from '../recovery/copies';
+import { RecoveryPlan } from '../recovery/plan/plan';
 import type { Recovery } from '../recovery/recovery';
+import { targetsOfHolder, scopeOf } from '../recovery/scope';
+import { SimulatedRecovery } from '../recovery/simulated';
 import { timedRecovery } from '../recovery/timed-runs';
 import {
   keepsRunning,
@@ -33,9 +32,10 @@ import {
   type RecoveryOption,
   withMissing,
   worstStatus,
+  type MissingFact,
 } from '../recovery/option';
-import { RecoveryOptions } from '../recovery/options';
 import { listSingleFaults } from '../tolerance/single-faults';
+import { PlanRequirements } from './requirements';
 
 /** The failure that is worst for one figure. */
 export interface WorstCase {
@@ -43,6 +43,8 @@ export interface WorstCase {
   readonly option: RecoveryOption;
   /** Undefined if no failure makes the figure worse than it is without one. */
   readonly fault: Fault | undefined;
+  /** Why the status is unknown although the figure is within its target. */
+  readonly doubt?: MissingFact | undefined;
   /** The actions of the failure alone. */
   readonly actions: readonly TimedAction[];
 }
@@ -59,6 +61,9 @@ export interface TargetResult {
   readonly dataLoss: WorstCase;
 }
 
+/** The figures of a result. Without a tier, the targets are endless. */
+export type UnjudgedResult = Omit<TargetResult, 'tier' | 'status'>;
+
 export interface TargetsVerdict {
   readonly status: TargetStatus;
   /** By scope, applications first. Empty if nothing has a tier. */
@@ -69,6 +74,11 @@ export interface TargetsVerdict {
   readonly notCounted: readonly { readonly kind: 'network' | 'building'; readonly name: string }[];
   /** What has no tier, and is needed by nothing that has one. */
   readonly withoutTarget: readonly DataOwner[];
+  /** The longest downtime of each application without a tier. */
+  readonly notJudged: readonly UnjudgedResult[];
+  readonly requires: PlanRequirements;
+  /** Set if the design has `growth`, and a restore is in time today: those that are too late with it. */
+  readonly growth: { readonly percent: number; readonly late: readonly TierHolder[] } | undefined;
   /** Whether a downtime includes a `reaction_time` that the design does not state. */
   readonly assumesReactionTime: boolean;
   /** The copies that are relied on. The last one of each is assumed to have succeeded. */
@@ -79,31 +89,6 @@ export interface TargetsVerdict {
 
 /** Whole networks are left out, because their switches and adapters fail instead. */
 export const targetFaultKinds = faultKinds.filter((kind) => kind !== 'network');
-
-const disasterKinds: readonly FaultKind[] = ['disk', 'storage', 'rack', 'site', 'link'];
-
-/** A server with files counts as a storage, and a disk that is only the witness as a component. */
-export function scopeOf(cluster: Cluster, { kind, key }: Pick<Fault, 'kind' | 'key'>): Scope {
-  const dependsOnData = kind === 'server' || (kind === 'disk' && key === quorumSetup(cluster).disk);
-  return (dependsOnData ? holdsData(cluster, { kind, key }) : disasterKinds.includes(kind)) ? 'disaster' : 'component';
-}
-
-function targetsOfHolder(cluster: Cluster, holder: TierHolder, tier: Tier, scope: Scope): Targets {
-  return { ...targetsOf(tier, scope), ...(isOffByDesign(cluster, holder) && { rto_ms: Infinity }) };
-}
-
-/** Returns for each member the strictest targets that it, or anything that needs it, has. */
-export function strictestTargets(cluster: Cluster, scope: Scope): ReadonlyMap<Member, Targets> {
-  const strictest = new Map<Member, Targets>();
-  for (const [holder, tier] of tierHoldersOf(cluster)) {
-    const own = targetsOfHolder(cluster, holder, tier, scope);
-    for (const member of membersBehind(cluster, holder)) {
-      const { rto_ms, rpo_ms } = strictest.get(member) ?? own;
-      strictest.set(member, { rto_ms: Math.min(rto_ms, own.rto_ms), rpo_ms: Math.min(rpo_ms, own.rpo_ms) });
-    }
-  }
-  return strictest;
-}
 
 const figures = ['downtime', 'dataLoss'] as const;
 const unaffected: WorstCase = { status: 'met', option: keepsRunning, fault: undefined, actions: [] };
@@ -116,73 +101,115 @@ function isWorse(next: WorstCase, known: WorstCase, figure: (typeof figures)[num
   return excess > 0 || (excess === 0 && known.fault?.kind === 'disk' && next.fault?.kind === 'storage');
 }
 
+type PlanTimes = Pick<RecoveryPlan, 'of' | 'domainBack'>;
+
+/** Nothing is known to serve in time while every domain controller is destroyed. */
+function judgeFigure(
+  { of, domainBack: back }: PlanTimes,
+  holder: TierHolder,
+  figure: (typeof figures)[number],
+  targets: Targets,
+): Pick<WorstCase, 'status' | 'doubt'> {
+  const status = statusOf(of(holder), figure, targets);
+  const lacksDomain = back && statusOf({ ...keepsRunning, downtime: back }, figure, targets) !== 'met';
+  return status === 'met' && lacksDomain ? { status: 'unknown', doubt: { kind: 'domain', back } } : { status };
+}
+
+/** A role with `no_auto_start` is simulated as offline, but may be meant to run. */
+function doubtAtRest(cluster: Cluster, holder: TierHolder): MissingFact | undefined {
+  const isOff = holder.kind === 'virtual_machine' && holder.values.state !== 'running';
+  const role = holder.kind === 'application' || isOff ? undefined : roleOfOwner(cluster, holder);
+  return role && !shouldRun(role) && role.values.state === undefined ? { kind: 'state', element: role } : undefined;
+}
+
 /** The worst cases of one scope so far. */
 class WorstCases {
   readonly kinds = new Set<FaultKind>();
-  readonly copies = new Set<Copy>();
-  hasReaction = false;
-  readonly #rows: (Omit<TargetResult, 'status' | 'downtime' | 'dataLoss'> & {
+  /** Those that are in time today after a restore, and whether they still are with growth. */
+  readonly withGrowth = new Map<TierHolder, boolean>();
+  readonly #rows: (Pick<TargetResult, 'holder' | 'scope' | 'targets'> & {
+    tier: Tier | undefined;
     downtime: WorstCase;
     dataLoss: WorstCase;
   })[];
-  readonly #strictest: ReadonlyMap<Member, Targets>;
 
   constructor(
     readonly simulator: FailureSimulator,
     readonly scope: Scope,
+    readonly requires: PlanRequirements,
   ) {
     const { cluster, atRest } = simulator;
-    this.#strictest = strictestTargets(cluster, scope);
-    this.#rows = [...tierHoldersOf(cluster)].map(([holder, tier]) => {
-      const targets = targetsOfHolder(cluster, holder, tier, scope);
-      return { holder, tier, scope, targets, downtime: unaffected, dataLoss: unaffected };
+    const tiers = tierHoldersOf(cluster);
+    this.#rows = distinct([...cluster.applications.all, ...tiers.keys()]).map((holder) => {
+      const [tier, doubt] = [tiers.get(holder), doubtAtRest(cluster, holder)];
+      const targets = tier ? targetsOfHolder(cluster, holder, tier, scope) : { rto_ms: Infinity, rpo_ms: Infinity };
+      const downtime: WorstCase = doubt ? { ...unaffected, status: 'unknown', doubt } : unaffected;
+      return { holder, tier, scope, targets, downtime, dataLoss: unaffected };
     });
     this.addOutcome(atRest, undefined);
   }
 
   addOutcome(outcome: FailureOutcome, recovery: Recovery | undefined): void {
     const { simulator, scope } = this;
-    const options = new RecoveryOptions(simulator, outcome, recovery, {
-      scope,
-      targetsOf: (owner) => this.#strictest.get(owner),
-    });
+    const plan = new RecoveryPlan(new SimulatedRecovery(simulator, outcome, recovery), { scope });
     for (const { kind } of outcome.faults) this.kinds.add(kind === 'disk' && scope === 'component' ? 'witness' : kind);
-    this.#add(options.of, outcome.faults[0], outcome.actions);
+    this.requires.add(plan, this.#add(plan, outcome.faults[0], outcome.actions));
+    const growth = simulator.cluster.settings?.values.growth ?? 0;
+    if (growth === 0 || plan.restores.length === 0) return;
+    const grown = new RecoveryPlan(plan.simulated, { scope, growth });
+    for (const { holder, targets, tier } of this.#rows) {
+      const isInTime = (times: PlanTimes): boolean => judgeFigure(times, holder, 'downtime', targets).status === 'met';
+      if (tier && isInTime(plan) && (plan.domainBack || grown.of(holder).downtime.ms > plan.of(holder).downtime.ms))
+        this.withGrowth.set(holder, isInTime(grown) && this.withGrowth.get(holder) !== false);
+    }
   }
 
   addSkipped(faultKind: FaultKind): void {
-    this.#add(() => withMissing(keepsRunning, { kind: 'skipped', faultKind }), undefined, []);
+    this.#add(
+      { of: () => withMissing(keepsRunning, { kind: 'skipped', faultKind }), domainBack: undefined },
+      undefined,
+      [],
+    );
   }
 
-  #add(
-    optionOf: (holder: TierHolder) => RecoveryOption,
-    fault: Fault | undefined,
-    actions: readonly TimedAction[],
-  ): void {
+  /** Returns the options that were held to a target. */
+  #add(plan: PlanTimes, fault: Fault | undefined, actions: readonly TimedAction[]): readonly RecoveryOption[] {
+    const judged: RecoveryOption[] = [];
     for (const row of this.#rows) {
-      const option = optionOf(row.holder);
-      if (option === keepsRunning) continue;
-      for (const copy of [option.copy, option.losesWith?.option.copy]) if (copy) this.copies.add(copy);
-      this.hasReaction ||= option.parts.some(({ kind }) => kind === 'reaction');
+      const option = plan.of(row.holder);
+      if (option === keepsRunning && !plan.domainBack) continue;
+      if (row.tier) judged.push(option);
       for (const figure of figures) {
-        const next = { status: statusOf(option, figure, row.targets), option, fault, actions };
+        const { status, doubt } = judgeFigure(plan, row.holder, figure, row.targets);
+        const next = { status, doubt, option, fault, actions };
         if (isWorse(next, row[figure], figure)) row[figure] = next;
       }
     }
+    return judged;
   }
 
   /** Without any failure, only what the design leaves open is a result. */
   get results(): readonly TargetResult[] {
     return this.#rows
-      .map((row) => ({ ...row, status: worstStatus([row.downtime.status, row.dataLoss.status]) }))
+      .flatMap((row) =>
+        row.tier ? { ...row, tier: row.tier, status: worstStatus([row.downtime.status, row.dataLoss.status]) } : [],
+      )
       .filter(({ status }) => this.kinds.size > 0 || status === 'unknown');
+  }
+
+  get notJudged(): readonly UnjudgedResult[] {
+    return this.#rows.filter(({ tier }) => !tier && this.kinds.size > 0);
   }
 }
 
 /** Simulates each single failure, and returns the worst for each service and application with a tier. */
 export function* checkTargets(simulator: FailureSimulator): Generator<Progress, TargetsVerdict, undefined> {
   const { cluster } = simulator;
-  const worst = { component: new WorstCases(simulator, 'component'), disaster: new WorstCases(simulator, 'disaster') };
+  const requires = new PlanRequirements();
+  const worst = {
+    component: new WorstCases(simulator, 'component', requires),
+    disaster: new WorstCases(simulator, 'disaster', requires),
+  };
   const { skipped } = yield* listSingleFaults(simulator, tierHoldersOf(cluster).size > 0 ? targetFaultKinds : [], {
     includesPools: true,
     *readOutcome(fault, outcome, progress) {
@@ -195,19 +222,27 @@ export function* checkTargets(simulator: FailureSimulator): Generator<Progress, 
 
   const all = scopes.map((scope) => worst[scope]);
   const results = all.flatMap((cases) => cases.results);
-  const copies = distinct(all.flatMap((cases) => [...cases.copies]));
+  const copies = [...requires.copies];
+  const grown = all.flatMap((cases) => [...cases.withGrowth]);
+  const late = distinct(grown.flatMap(([holder, isInTime]) => (isInTime ? [] : holder)));
+  const status = worstStatus(results.map((result) => result.status));
   const networks = possibleFaults(cluster, ['network']).filter((fault) => !isCabledNetwork(cluster, fault));
   const { settings, servers, sites } = cluster;
   return {
-    status: worstStatus(results.map(({ status }) => status)),
+    status,
     results,
+    notJudged: all.flatMap((cases) => cases.notJudged),
+    requires,
+    growth:
+      late.length > 0 || (grown.length > 0 && status === 'met')
+        ? { percent: settings?.values.growth ?? 0, late }
+        : undefined,
     kinds: { component: [...worst.component.kinds], disaster: [...worst.disaster.kinds] },
     notCounted: [
       ...networks.map(({ name }) => ({ kind: 'network' as const, name })),
       ...(sites.all.length === 0 ? [{ kind: 'building' as const, name: cluster.name }] : []),
     ],
-    assumesReactionTime:
-      all.some(({ hasReaction }) => hasReaction) && !(settings && isStated(cluster, settings, 'reaction_time')),
+    assumesReactionTime: requires.hasReaction && !(settings && isStated(cluster, settings, 'reaction_time')),
     withoutTarget: ownersWithoutTarget(cluster),
     copies,
     withoutMemory: servers.all.filter(

@@ -1,16 +1,18 @@
 /** The results of targets in words. The warning, the command, the page and the report use these. */
-import { formatDuration, formatRounded } from '../../model/duration';
+import type { Member } from '../../model/applications';
+import { formatRoundedUp } from '../../model/duration';
 import { elementKinds } from '../../model/kinds';
+import { formatMemory, bytesPerMb } from '../../model/memory';
 import type { Scope, TierHolder } from '../../model/tiers';
 import { distinct } from '../../util/arrays';
 import { formatCount, formatList, formatSome } from '../../util/text';
 import { formatFailed, formatServiceCount } from '../failures/wording';
 import type { MissingFact, TargetStatus, RecoveryOption } from '../recovery/option';
 import type { FigureName } from './misses';
-import type { TargetResult, WorstCase } from './targets';
+import type { TargetResult, WorstCase, UnjudgedResult } from './targets';
 
 /** Returns `Shop, DB and 6 more`. */
-export function formatHolders(holders: readonly TierHolder[], maxNames = 2): string {
+export function formatHolders(holders: readonly Member[], maxNames = 2): string {
   return formatSome(distinct(holders.map(({ name }) => name)), maxNames);
 }
 
@@ -30,40 +32,51 @@ export function describeFailure({ fault, status }: WorstCase, scope: Scope): str
   return status === 'unknown' || status === 'met' ? '' : 'even without a failure';
 }
 
-/** Why a replica does not start, after the name of its server. */
-export const replicaObstacleTexts: Readonly<Record<NonNullable<RecoveryOption['cannotStart']>, string>> = {
+/** Why a copy does not start, after the name of its host. */
+const replicaObstacleTexts: Readonly<Record<NonNullable<RecoveryOption['cannotStart']>, string>> = {
   memory: 'has too little memory',
   cut_off: 'is cut off',
   devices: 'lacks the assigned devices',
   local_tpm: 'lacks the certificates of the virtual TPM',
 };
 
+/** Returns `Standby has 48 GB too little memory`; undefined if the copy of an option starts. */
+export function describeCopyObstacle({ copy, cannotStart, lackingMemory }: RecoveryOption): string | undefined {
+  const host = copy?.kind === 'replication' ? (copy.values.destination?.name ?? '') : 'the new host';
+  if (lackingMemory) return `${host} has ${formatMemory(lackingMemory / bytesPerMb)} too little memory`;
+  return cannotStart && `${host} ${replicaObstacleTexts[cannotStart]}`;
+}
+
 /** Returns the option that decides how much data is lost. */
 export function optionOfLoss(option: RecoveryOption): RecoveryOption {
   return option.losesWith?.option ?? option;
 }
 
-export function targetOf({ targets }: TargetResult, figure: FigureName): number {
+export function targetOf({ targets }: UnjudgedResult, figure: FigureName): number {
   return figure === 'downtime' ? targets.rto_ms : targets.rpo_ms;
 }
 
 /** A smaller lower bound only says that something is lost. */
 const minBound_ms = 1000;
 
-/** Returns a figure for a cell: `7 min 41 s`, `none`, `unknown` or `until repaired`. A miss is never rounded to its target. */
-export function formatFigure(result: TargetResult, figure: FigureName): string {
+/** Returns a figure for a cell: `7 min 41 s`, `none`, `unknown` or `until repaired`. */
+export function formatFigure(result: UnjudgedResult, figure: FigureName): string {
   const { option, status, fault } = result[figure];
   const { ms, missing } = option[figure];
   if (ms === Infinity && figure === 'dataLoss') return 'all';
   if (ms === Infinity)
-    return option.method === 'unrecoverable' ? 'never back' : fault ? 'until repaired' : 'does not run';
+    return option.method === 'unrecoverable'
+      ? 'never back'
+      : !missing && (option.cannotStart ?? option.delayedBy)
+        ? 'does not start'
+        : fault
+          ? 'until repaired'
+          : 'does not run';
   if (missing && status !== 'missed') return 'unknown';
-  if (missing) return ms < minBound_ms ? 'the last writes' : `at least ${formatRounded(ms)}`;
+  if (missing) return ms < minBound_ms ? 'the last writes' : `at least ${formatRoundedUp(ms)}`;
   if (ms === 0) return 'none';
   const target_ms = targetOf(result, figure);
-  return target_ms < Infinity && formatRounded(ms) === formatRounded(target_ms)
-    ? formatDuration(ms)
-    : formatRounded(ms);
+  return formatRoundedUp(ms, ms <= target_ms ? target_ms : Infinity);
 }
 
 /** Returns `is down for 7 min 41 s` or `loses up to 5 min of data`. */
@@ -99,6 +112,19 @@ export function describeMissing(missing: MissingFact): string {
       return unsaid(`in which site ${missing.element.name} is`);
     case 'mttr':
       return unsaid(`how long the repair of ${missing.element.name} takes`);
+    case 'data_size':
+      return unsaid(`how much data ${missing.element.name} holds`);
+    case 'protected_by':
+      return unsaid(`which backup holds the data of ${missing.element.name}`);
+    case 'owner':
+      return unsaid(`on which node ${missing.element.name} is set up`);
+    case 'state':
+      return unsaid(`whether ${missing.element.name} runs, which has the priority no_auto_start`);
+    case 'cycle':
+      return `${formatSome(missing.members.map(({ name }) => name))} ${missing.members.length > 1 ? 'wait for each other' : 'waits for itself'}.`;
+    case 'domain':
+      if (missing.back.missing) return 'No domain controller is known to be back in time.';
+      return `Every domain controller is destroyed, and ${missing.back.ms === Infinity ? 'none comes back' : `the first is back after ${formatRoundedUp(missing.back.ms)}`}.`;
     case 'files':
       return unsaid(`which files or disks hold the data of ${missing.element.name}`);
     case 'outdated':

@@ -12,7 +12,7 @@ import {
   roleOfOwner,
   whyNotCopied,
   type Copy,
-  type DataOwner,
+  type DataHolder,
 } from '../../model/copies';
 import type { Design } from '../../model/design';
 import { formatDuration } from '../../model/duration';
@@ -38,22 +38,24 @@ import {
 import { addToList, attributeIn, replaceKeepingComments } from './text';
 
 /** Returns the blocks that get the lists: that of the role, unless a virtual machine differs from the others in it. */
-function listHoldersOf(cluster: Cluster, owners: readonly DataOwner[]): readonly DataOwner[] {
+function listHoldersOf(cluster: Cluster, owners: readonly DataHolder[]): readonly DataHolder[] {
   const all = new Set(owners);
   return distinct(
     owners.map((owner) => {
-      const role = owner.values.protected_by ? undefined : roleOfOwner(cluster, owner);
+      const role =
+        owner.kind === 'guest_cluster' || owner.values.protected_by ? undefined : roleOfOwner(cluster, owner);
       return role && machinesOf(role).every((machine) => all.has(machine)) ? role : owner;
     }),
   );
 }
 
-function listedFor(cluster: Cluster, owner: DataOwner): readonly Ref[] {
+function listedFor(cluster: Cluster, owner: DataHolder): readonly Ref[] {
+  if (owner.kind === 'guest_cluster') return [];
   return owner.values.protected_by ?? roleOfOwner(cluster, owner)?.values.protected_by ?? [];
 }
 
 /** Takes a copy out of `protected_by`. An empty list stays, so that no other one is inherited. */
-export function removeProtection(cluster: Cluster, copy: Copy, owners: readonly DataOwner[]): readonly Edit[] {
+export function removeProtection(cluster: Cluster, copy: Copy, owners: readonly DataHolder[]): readonly Edit[] {
   return listHoldersOf(cluster, owners).flatMap((holder) => {
     const written = attributeIn(holder.block, 'protected_by')?.value;
     const list = writeNames(listedFor(cluster, holder).filter(({ key }) => key !== copy.key));
@@ -64,16 +66,16 @@ export function removeProtection(cluster: Cluster, copy: Copy, owners: readonly 
 }
 
 /** Adds a copy to the `protected_by` of virtual machines and other roles: in `defaults`, if all roles of a file get it. */
-export function protectWith(design: Design, name: string, owners: readonly DataOwner[]): readonly Edit[] {
+export function protectWith(design: Design, name: string, owners: readonly DataHolder[]): readonly Edit[] {
   const { cluster } = design;
-  const listFor = (holder: DataOwner): string => writeNames([...listedFor(cluster, holder), { name }]);
-  const extend = (holder: DataOwner): readonly Edit[] => {
+  const listFor = (holder: DataHolder): string => writeNames([...listedFor(cluster, holder), { name }]);
+  const extend = (holder: DataHolder): readonly Edit[] => {
     const list = attributeIn(holder.block, 'protected_by')?.value;
     return list?.kind === 'list'
       ? [addToList(holder.declaration, list, [writeName(name)])]
       : withValues(holder, { protected_by: listFor(holder) });
   };
-  const inheritsInFile = ({ kind, block, declaration }: DataOwner): string | undefined =>
+  const inheritsInFile = ({ kind, block, declaration }: DataHolder): string | undefined =>
     kind === 'group' && !attributeIn(block, 'protected_by') ? declaration.file : undefined;
   const heirs = groupBy(allGroups(cluster), inheritsInFile);
   const lacking = owners.filter((owner) => !listedFor(cluster, owner).some(({ key }) => key === name.toLowerCase()));
@@ -95,7 +97,7 @@ export interface NewCopy {
   readonly server?:
     { readonly name: string; readonly site?: string | undefined; readonly memory?: string | undefined } | undefined;
   /** The default is all that it can hold. */
-  readonly owners?: readonly DataOwner[] | undefined;
+  readonly owners?: readonly DataHolder[] | undefined;
 }
 
 function writeCopy(design: Design, { kind, name, values = {}, server, owners }: NewCopy): NewText {
@@ -125,7 +127,7 @@ export function addProtection(design: Design, copy: NewCopy): readonly Edit[] {
 }
 
 /** A role stands for its virtual machines. */
-function ownersNamed(cluster: Cluster, name: string): readonly DataOwner[] {
+function ownersNamed(cluster: Cluster, name: string): readonly DataHolder[] {
   const machine = cluster.virtualMachines.get(name.toLowerCase());
   const role = findGroup(cluster, name.toLowerCase());
   if (machine ?? !role) return present(machine);
@@ -180,6 +182,7 @@ export function copyTemplate(kind: Copy['kind'], firstName: string, serverName: 
           : [
               { ...field('server', 'memory'), label: 'Memory of a new server' },
               { ...field(kind, 'interval', '5m'), choices },
+              field(kind, 'method'),
             ]),
         protectsField(context),
       ],

@@ -4,7 +4,7 @@
  */
 
 import type { BoundDeclaration } from '../../model/bind/declaration';
-import { roleOfOwner, whyNotCopied, type DataOwner } from '../../model/copies';
+import { roleOfOwner, whyNotCopied, type DataOwner, isHyperVReplica } from '../../model/copies';
 import { isOtherRole } from '../../model/elements';
 import { runningMemory } from '../../model/memory';
 import { shouldRun } from '../../model/owners';
@@ -50,6 +50,9 @@ export const copyFacts: FactTable<CopyFacts> = {
     collect: (bound, design) =>
       protectionsIn(bound, design)
         .filter(({ kind, obstacle }) => kind === 'replication' && !obstacle)
+        // Only a second replication reads the methods.
+        .filter(({ owner }, index, all) => all[index - 1]?.owner === owner || all[index + 1]?.owner === owner)
+        .filter(({ copy }) => present(design.cluster.replications.get(copy)).some(isHyperVReplica))
         .filter(({ owner }, index, all) => all[index - 1]?.owner === owner)
         .map(({ copy, owner }) => [copy, owner.name] as const),
   },

@@ -1,15 +1,21 @@
 /** `hacluster targets`: holds everything that has a tier to its recovery targets. */
 
 import { FailureSimulator } from '../../analysis/failures/simulator';
-import type { FigureName } from '../../analysis/targets/misses';
+import { maxTestedMachines } from '../../analysis/rules/change-tester';
+import { type FigureName, resultKey } from '../../analysis/targets/misses';
+import { findTargetRemedies } from '../../analysis/targets/remedies';
 import { checkTargets, type TargetResult, type TargetsVerdict } from '../../analysis/targets/targets';
 import { targetOf, optionOfLoss } from '../../analysis/targets/wording';
+import { checkDesign } from '../../checks/check';
 import type { Cluster } from '../../model/cluster';
+import type { Design } from '../../model/design';
 import { tierHoldersOf } from '../../model/tiers';
 import { describeErrors } from '../../presentation/assumptions';
-import { targetsView } from '../../presentation/targets/table';
+import { offerOf } from '../../presentation/targets/offers';
+import { targetsView, resultsByRow } from '../../presentation/targets/table';
 import { targetsText } from '../../presentation/targets/text';
-import { assumptionsOfTargets } from '../../presentation/targets/verdict';
+import { assumptionsOfTargets, describeRequirements } from '../../presentation/targets/verdict';
+import type { TargetOffer } from '../../protocol/targets';
 import {
   type CommandOutcome,
   formatJson,
@@ -45,9 +51,32 @@ function targetsJson(cluster: Cluster, found: TargetsVerdict, errors: readonly s
       downtime: figureJson(result, 'downtime'),
       data_loss: figureJson(result, 'dataLoss'),
     })),
+    requires: describeRequirements(cluster, found),
     not_counted: found.notCounted,
     assumptions: [...errors, ...assumptionsOfTargets(cluster, found).map(({ text }) => text)],
   };
+}
+
+/** Each change that is tried takes as long as the answer, so fewer rows are searched the larger a design is. */
+function rowsToSearch({ virtualMachines: { all } }: Cluster): number {
+  return all.length <= 100 ? 3 : Number(all.length <= maxTestedMachines);
+}
+
+function offersByRow(
+  design: Design,
+  found: TargetsVerdict,
+  onProgress: OnProgress,
+): ReadonlyMap<string, readonly TargetOffer[]> {
+  const rows = resultsByRow(found)
+    .filter(([{ status }]) => status === 'missed' || status === 'unrecoverable')
+    .slice(0, rowsToSearch(design.cluster));
+  const findings = rows.length > 0 ? checkDesign(design) : [];
+  return new Map(
+    rows.map((row) => [
+      resultKey(row[0]),
+      runWithProgress(findTargetRemedies(design, findings, found, row), 'changes tried', onProgress).map(offerOf),
+    ]),
+  );
 }
 
 export function targetsCommand(
@@ -69,6 +98,6 @@ export function targetsCommand(
   const output =
     format === 'json'
       ? formatJson(targetsJson(cluster, found, errors))
-      : targetsText(targetsView(cluster, found, errors));
+      : targetsText(targetsView(cluster, found, errors), offersByRow(design, found, onProgress));
   return printedOutcome(output, found.status === 'met');
 }

@@ -61,7 +61,8 @@ export const designTools: readonly DesignTool[] = [
   {
     name: 'targets',
     title: 'Test recovery targets',
-    description: 'Says whether a .hacluster design meets the targets of its tiers (RTO, RPO), and why not.',
+    description:
+      'Says whether a .hacluster design meets the targets of its tiers (RTO, RPO), why not, and what would help.',
     options: [],
   },
   {

@@ -3,6 +3,6 @@ import type { PlanPageOptions } from '../shared/plan-page';
 
 export const targetsPlan: PlanPageOptions = {
   parts: ['targets', 'remedies'],
-  actions: ['addTiers', 'setFact', 'applyRemedy', 'stepThroughCase'],
+  actions: ['addTiers', 'setTier', 'setFact', 'applyRemedy', 'stepThroughCase'],
   parseValues: ({ row }) => (typeof row === 'string' ? { row } : {}),
 };

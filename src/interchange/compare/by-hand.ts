@@ -46,6 +46,8 @@ const settings: Readonly<Record<string, string>> = {
   disaster_rto: planned,
   disaster_rpo: planned,
   restore_speed: planned,
+  data_size: planned,
+  method: copies,
   protected_by: copies,
   destination: copies,
   interval: copies,

@@ -41,7 +41,7 @@ const old: ReadonlySet<string> = new Set(['node', 'site', 'rack']);
 
 /** Removes the `assumed` marks: a new cluster has no real names that the made-up ones could differ from. Targets stay assumed. */
 function asPlanned(draft: Draft): Draft {
-  if (draft.keyword === 'tier' || (!draft.assumed && !draft.blocks)) return draft;
+  if (draft.keyword === 'tier' || draft.keyword === 'application' || (!draft.assumed && !draft.blocks)) return draft;
   return { ...draft, assumed: [], blocks: (draft.blocks ?? []).map(asPlanned) };
 }
 

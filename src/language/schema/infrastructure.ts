@@ -2,6 +2,7 @@
 import { sources } from '../sources';
 import { reliabilityAttributes } from './fabric';
 import { plausible } from './constraints';
+import { dataSizeAttribute } from './targets';
 import type { BlockSchema } from './types';
 
 export const infrastructureBlocks = {
@@ -115,6 +116,16 @@ export const infrastructureBlocks = {
         unknownIfAbsent: 'figure',
         doc: 'Memory that is free for the virtual machines that Hyper-V Replica copies to the server.',
       },
+      protected_by: {
+        label: 'Protected by',
+        section: 'Recovery',
+        type: 'references',
+        need: 'none',
+        to: 'backup',
+        unknownIfAbsent: 'figure',
+        doc: 'Backups that restore its data if it is lost with its site or rack.',
+      },
+      data_size: { ...dataSizeAttribute, doc: `${dataSizeAttribute.doc} 0GB says that the server holds no data.` },
       site: {
         label: 'Site',
         position: 8,

@@ -3,6 +3,7 @@
 import { sources } from '../sources';
 import { assumedAttribute } from './assumed';
 import { computerName, plausible } from './constraints';
+import { dataSizeAttribute } from './targets';
 import type { FieldSchema, BlockSchema } from './types';
 
 const forever = 4_294_967_295;
@@ -368,7 +369,7 @@ export const resourceBlocks = {
     source: sources.failoverModes,
     property: 'SQL Server Availability Group',
     blocks: ['replica'],
-    attributes: { ...commonResourceAttributes, ...transitions(10_000, 2000) },
+    attributes: { ...commonResourceAttributes, ...transitions(10_000, 2000), data_size: dataSizeAttribute },
   },
   resource: {
     noun: 'resource',

@@ -31,6 +31,15 @@ export const recoveryAttributes = {
 /** The attributes that roles and virtual machines share. */
 export const sharedAttributes = { ...recoveryAttributes, description: descriptionAttribute } as const;
 
+export const dataSizeAttribute = {
+  label: 'Data to restore',
+  section: 'Recovery',
+  type: 'size',
+  min: 0,
+  unknownIfAbsent: 'figure',
+  doc: 'How much data a restore has to copy.',
+} as const satisfies FieldSchema;
+
 const target = { type: 'duration', min: 0, plausible: plausible.period } as const;
 
 export const targetBlocks = {
@@ -56,6 +65,7 @@ export const targetBlocks = {
         doc: 'Tier with its recovery targets. Its members do not inherit it.',
       },
       description: descriptionAttribute,
+      assumed: assumedAttribute,
     },
   },
   tier: {
@@ -103,7 +113,7 @@ export const targetBlocks = {
     label: 'name',
     top: true,
     since: '2012',
-    doc: 'Hyper-V Replica: copies of virtual machines on a server outside the cluster, which an administrator can start.',
+    doc: 'Copies of virtual machines on a server outside the cluster, which an administrator can start. Hyper-V Replica or another product sends them.',
     source: sources.hyperVReplica,
     attributes: {
       destination: {
@@ -114,7 +124,7 @@ export const targetBlocks = {
         to: 'server',
         required: true,
         property: 'ReplicaServerName',
-        doc: 'Server with the replicas: a Hyper-V server, the broker of another cluster, or a cloud service.',
+        doc: 'Server with the replicas: a Hyper-V server, or the broker of another cluster. For a cloud service, also set method = other.',
       },
       interval: {
         label: 'Interval',
@@ -123,8 +133,16 @@ export const targetBlocks = {
         min: 0,
         default: 5 * durationUnits.m,
         property: 'ReplicationFrequencySec',
-        doc: 'How often changes are sent: 30s, 5m or 15m. Windows Server 2012 only has 5m.',
+        doc: 'How often changes are sent. Hyper-V Replica has 30s, 5m and 15m, and in Windows Server 2012 only 5m.',
         source: sources.hyperVReplica,
+      },
+      method: {
+        label: 'Method',
+        position: 3,
+        type: 'keyword',
+        words: ['hyper_v_replica', 'other'],
+        default: 'hyper_v_replica',
+        doc: 'Product that replicates. Another one, such as Azure Site Recovery, can have any interval; the build script and the runbook have no commands for it.',
       },
     },
   },

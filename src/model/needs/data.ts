@@ -1,78 +1,18 @@
 /** Which data a failure destroys. That is its worst case: the simulation finds everything intact after a repair. */
 import { present } from '../../util/arrays';
+import { memoize } from '../../util/memoize';
 import type { Cluster } from '../cluster';
-import { type DataOwner, roleOfOwner } from '../copies';
-import {
-  folderOf,
-  type ClusterNode,
-  type Disk,
-  type Group,
-  isAvailabilityGroup,
-  isSqlServer,
-  type Replica,
-  type Resource,
-  type Server,
-  type Storage,
-} from '../elements';
-import { possibleOwners, reaches, startingNode } from '../owners';
-import { resolvePath } from '../paths';
+import type { DataHolder } from '../copies';
+import type { ClusterNode, Disk, Replica, Server, Storage } from '../elements';
+import { reaches, startingNode } from '../owners';
 import { defaultResiliency, isPool, serversOf, volumeSurvives } from '../pools';
 import { availabilityGroupOf, storagesOf, usableReplicaOf } from '../replicas';
-import { providersOfShare } from '../shares';
 import { siteOf } from '../sites';
+import { withShareHosts, holdsData, dataPlacesOf } from './data-places';
 import { type FailingElement, failsWith } from './failures';
-import {
-  filePathsOf,
-  lacksFiles,
-  onlyPlaceOf,
-  ownProviders,
-  providersBehind,
-  providersOf,
-  type StorageProvider,
-} from './storage';
+import { providersBehind, type StorageProvider } from './storage';
 
-/** Types of Windows that keep no data, and a resource without a type. */
-const withoutData = /^$|(?:network name|address|broker|witness|cluster wmi|health service|task scheduler)$/i;
-
-/** Returns the database of a role that names no storage. A resource of any other type can be a database, too. */
-export function unplacedDatabaseOf(cluster: Cluster, { resources }: Group): Resource | undefined {
-  const instance = resources.find((one) => isSqlServer(one) && lacksFiles(cluster, one));
-  if (instance) return instance;
-  if (resources.some((one) => filePathsOf(cluster, one).length + providersOf(cluster, one).length > 0))
-    return undefined;
-  return (
-    resources.find(isAvailabilityGroup) ??
-    resources.find((one) => one.kind === 'resource' && !withoutData.test(one.values.type ?? ''))
-  );
-}
-
-/** Checks whether a design leaves open where some data is: it names no files, or a share or shared drive that it does not declare. */
-export function isDataPlaceUnknown(cluster: Cluster, owner: DataOwner): boolean {
-  const isUndeclared = (path: string): boolean =>
-    resolvePath(cluster, path).kind === 'share' && providersOfShare(cluster, path).length === 0;
-  const isGuest = owner.kind === 'group' && owner.guestCluster !== undefined;
-  return (owner.kind === 'group' ? owner.resources : [owner]).some(
-    (resource) =>
-      (lacksFiles(cluster, resource) && !onlyPlaceOf(cluster, resource)) ||
-      (isGuest && folderOf(resource) !== undefined && providersOf(cluster, resource).length === 0) ||
-      filePathsOf(cluster, resource).some(({ text }) => isUndeclared(text)),
-  );
-}
-
-/** Returns the nodes that each hold the data of something on their local drives. */
-function localHoldersOf(cluster: Cluster, owner: DataOwner): readonly ClusterNode[] {
-  const role = roleOfOwner(cluster, owner);
-  if (role?.guestCluster !== undefined) return [];
-  const database = owner.kind === 'group' && unplacedDatabaseOf(cluster, owner);
-  if (database && !isSqlServer(database)) return possibleOwners(cluster, owner);
-  const paths =
-    owner.kind === 'group'
-      ? owner.resources.flatMap((resource) => present(folderOf(resource)))
-      : filePathsOf(cluster, owner);
-  if (!paths.some(({ text }) => resolvePath(cluster, text).kind === 'local')) return [];
-  if (owner.kind === 'virtual_machine' && !role) return present(cluster.nodes.get(owner.values.host?.key));
-  return present(role && startingNode(cluster, role));
-}
+export const kindsWithData = ['node', 'disk', 'storage', 'server', 'rack', 'site'] as const;
 
 /** Returns the state of a replica of a disk or availability group at the end of a run; undefined if it never changed. */
 export type ChangedReplicaState = (replicated: string, location: string) => string | undefined;
@@ -100,10 +40,17 @@ export class DestroyedData {
   /** The elements that fail, with their contents. */
   readonly failed: ReadonlySet<unknown>;
 
+  /** Those among them that are lost with a site or rack. */
+  readonly #inLocation: ReadonlySet<unknown>;
+
+  /** `isOutdated`: whether a server of a pool lacks the newest data of a volume. */
   constructor(
     readonly cluster: Cluster,
     readonly faults: readonly FailingElement[],
+    readonly isOutdated: (node: ClusterNode, disk: Disk) => boolean = () => false,
   ) {
+    const locations = faults.filter(({ kind }) => kind === 'site' || kind === 'rack');
+    this.#inLocation = new Set(locations.flatMap((fault) => failsWith(cluster, fault).devices));
     const all = faults.map((fault) => failsWith(cluster, fault));
     this.failed = new Set(
       all.flatMap(({ nodes, devices, storages, disks }) => [...nodes, ...devices, ...storages, ...disks]),
@@ -111,46 +58,52 @@ export class DestroyedData {
   }
 
   /** Checks whether no disk or replica in the cluster holds all the data any more. */
-  includes(owner: DataOwner): boolean {
-    return [owner, ...providersBehind(this.cluster, owner)].some((holder) => this.isDestroyed(holder));
-  }
-
-  /** The same without the virtual machines and roles on whose shares the data is. */
-  includesDirectly(owner: DataOwner): boolean {
-    const places = ownProviders(this.cluster, owner).filter(
-      ({ kind }) => kind !== 'virtual_machine' && kind !== 'group',
+  includes(holder: DataHolder): boolean {
+    return withShareHosts(this.cluster, holder).some(
+      (next) => this.includesDirectly(next) || this.#includesMembersOf(next),
     );
-    return [owner, ...places].some((holder) => this.isDestroyed(holder));
   }
 
-  /** Outside the cluster, files that are not named can be on the drives of the host. */
-  includesHostOf(owner: DataOwner): boolean {
+  /** The same without the data that is inside other virtual machines and roles. A server that fails alone keeps its data. */
+  includesDirectly(holder: DataHolder): boolean {
+    const { cluster, isDestroyed } = this;
+    if (holder.kind === 'server')
+      return this.#inLocation.has(holder) && holder.values.data_size !== 0 && !holdsData(cluster, holder);
+    const { stores, mirrors, local } = dataPlacesOf(cluster, holder);
+    return stores.some(isDestroyed) || areAll(mirrors, isDestroyed) || areAll(local, isDestroyed);
+  }
+
+  #includesMembersOf(holder: DataHolder): boolean {
+    return areAll(
+      dataPlacesOf(this.cluster, holder).mirrors,
+      (member) =>
+        member.kind === 'virtual_machine' &&
+        withShareHosts(this.cluster, member).some((next) => this.includesDirectly(next)),
+    );
+  }
+
+  /** Checks whether the faults may have hit data whose place the design leaves open. */
+  mayInclude(holder: DataHolder): boolean {
+    const { local, unknown } = dataPlacesOf(this.cluster, holder);
+    if (local.some(this.isDestroyed)) return !local.every(this.isDestroyed);
+    if (!unknown) return false;
     return (
-      owner.kind === 'virtual_machine' &&
-      owner.group === '' &&
-      this.failed.has(this.cluster.nodes.get(owner.values.host?.key))
+      unknown.some(this.isDestroyed) ||
+      this.faults.some(({ kind }) => kind !== 'node' && kindsWithData.some((own) => own === kind))
     );
   }
 
-  /** For a virtual machine or role, only its local drives count. */
-  isDestroyed(holder: StorageProvider): boolean {
-    if (this.failed.has(holder)) return true;
-    switch (holder.kind) {
-      case 'node':
-        return false;
-      case 'server':
-      case 'storage':
-        return this.#isPlaceLost(holder);
-      case 'disk':
-        return areAll(storagesOf(this.cluster, holder), (storage) => this.#isPlaceLost(storage, holder));
-      case 'group':
-      case 'virtual_machine':
-        return areAll(localHoldersOf(this.cluster, holder), (node) => this.failed.has(node));
-    }
-  }
+  /** Checks a node, disk, storage or server with files. */
+  readonly isDestroyed = memoize((place: StorageProvider): boolean => {
+    if (this.failed.has(place)) return true;
+    if (place.kind === 'disk')
+      return areAll(storagesOf(this.cluster, place), (storage) => this.#isPlaceLost(storage, place));
+    return (place.kind === 'server' || place.kind === 'storage') && this.#isPlaceLost(place);
+  });
 
   /** Returns the replicas that can lack writes, and are all that is left of some of the data. */
-  laggingReplicasOf(owner: DataOwner, stateOf?: ChangedReplicaState): readonly Replica[] {
+  laggingReplicasOf(owner: DataHolder, stateOf?: ChangedReplicaState): readonly Replica[] {
+    if (owner.kind === 'server') return [];
     const { cluster } = this;
     const ofDisks = [...providersBehind(cluster, owner)].flatMap((disk) => {
       const replica = disk.kind === 'disk' && usableReplicaOf(cluster, disk);
@@ -183,7 +136,9 @@ export class DestroyedData {
     if (failed.has(place)) return true;
     if (place.kind === 'storage' && isPool(place)) {
       const pool = serversOf(cluster, place);
-      return !volumeSurvives(disk?.values.resiliency ?? defaultResiliency(pool), pool, (node) => failed.has(node));
+      const lacksData = (node: ClusterNode): boolean =>
+        failed.has(node) || (disk !== undefined && this.isOutdated(node, disk));
+      return !volumeSurvives(disk?.values.resiliency ?? defaultResiliency(pool), pool, lacksData);
     }
     const site = siteOf(cluster, place);
     const mayBeInside = ({ kind, key }: FailingElement): boolean =>

@@ -3,10 +3,10 @@ import type { ExplainedSizing } from '../../analysis/capacity/sizing';
 import { withGrownMemory } from '../../analysis/capacity/totals';
 import { servicesOf, stoppedMachines } from '../../analysis/failures/services';
 import type { FreeMemory } from '../../analysis/placement/snapshot';
-import { replicaMemoryOn } from '../../analysis/recovery/copies';
+import { replicaMemoryOn } from '../../analysis/recovery/copy-uses';
 import type { NodeLoss, ReportedFailures } from '../../analysis/tolerance/report';
 import type { Cluster } from '../../model/cluster';
-import { copiesOf, dataOwnersOf, destinationOf } from '../../model/copies';
+import { copiesOf, destinationOf, dataHoldersOf } from '../../model/copies';
 import type { ClusterNode, Server } from '../../model/elements';
 import { bytesPerMb, formatMemory, machineMb, machineOverheadMb, nodeMb } from '../../model/memory';
 import { distinct, sum } from '../../util/arrays';
@@ -68,7 +68,7 @@ export function sizingSentences(cluster: Cluster, sizing: ExplainedSizing | unde
   const stopped = stoppedMachines(cluster).map(({ name }) => name);
   const uncounted = describeUncounted(cluster, needed).map(({ text }) => text);
   const off = stopped.length > 0 && `No memory is counted for what is switched off: ${formatSome(stopped)}.`;
-  const servers = distinct(dataOwnersOf(cluster).flatMap((owner) => copiesOf(cluster, owner)))
+  const servers = distinct(dataHoldersOf(cluster).flatMap((owner) => copiesOf(cluster, owner)))
     .map((copy) => destinationOf(cluster, copy))
     .flatMap((destination) => (destination?.kind === 'server' ? destination : []))
     .map((server) => describeCopyServer(cluster, server, needed.growth));

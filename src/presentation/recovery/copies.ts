@@ -1,10 +1,12 @@
 /** The recovery options from replicas and backups in words: how long they take, and what they lose. */
 import type { CopyUse } from '../../analysis/recovery/copy-uses';
 import type { DowntimePart } from '../../analysis/recovery/option';
-import { describeMissing, replicaObstacleTexts } from '../../analysis/targets/wording';
+import { domainNeedOf, awaitedBy } from '../../analysis/recovery/plan/waits';
+import { describeMissing, describeCopyObstacle } from '../../analysis/targets/wording';
 import type { Cluster } from '../../model/cluster';
-import { type Copy, destinationOf } from '../../model/copies';
-import { formatRounded } from '../../model/duration';
+import { type Copy, destinationOf, type DataHolder } from '../../model/copies';
+import { formatRoundedUp } from '../../model/duration';
+import { elementsIn } from '../../model/needs/needs';
 import { isStated } from '../../model/stated';
 import type { CopyEstimate } from '../../protocol/result';
 import { distinct, groupBy, present } from '../../util/arrays';
@@ -29,25 +31,28 @@ const partNames: Readonly<Partial<Record<DowntimePart['kind'], string>>> = {
 };
 
 /** Returns `DB is back after about 1 h 2 min (1 h to react, 2 min to start), and can lose 5 min of data.` */
-export function describeCopyUse({ members, option: { downtime, dataLoss, parts, cannotStart } }: CopyUse): string {
+export function describeCopyUse({ members, option }: CopyUse): string {
+  const { downtime, dataLoss, parts, delayedBy } = option;
   const names = members.map(({ name }) => name);
-  if (cannotStart) {
-    const why = replicaObstacleTexts[cannotStart];
-    return `${namesWithVerb(names, 'waits', 'wait')} for the repair: the replica server ${why}.`;
-  }
+  const isStuck = delayedBy && downtime.ms === Infinity && !downtime.missing;
+  const obstacle = isStuck ? `${delayedBy.name} does not come back` : describeCopyObstacle(option);
+  if (obstacle) return `${namesWithVerb(names, 'does', 'do')} not start: ${obstacle}.`;
   const isApplication = members.some(({ kind }) => kind === 'application');
   const terms = parts
     .filter(({ ms, missing }) => ms > 0 && ms < Infinity && !missing)
-    .map(({ kind, ms }) => `${formatRounded(ms)} ${partNames[kind] ?? 'to wait'}`);
+    .map(
+      ({ kind, ms }) =>
+        `${formatRoundedUp(ms)} ${partNames[kind] ?? paragraph('to wait', delayedBy && `for ${delayedBy.name}`)}`,
+    );
   const time =
     downtime.ms === Infinity
       ? 'the repair and the restore'
-      : `${downtime.missing ? 'at least' : 'about'} ${formatRounded(downtime.ms)}`;
+      : `${downtime.missing ? 'at least' : 'about'} ${formatRoundedUp(downtime.ms)}`;
   const who = `${isApplication ? (names.length === 1 ? 'Application ' : 'Applications ') : ''}${namesWithVerb(names, 'is', 'are')}`;
   const sum = isApplication || terms.length === 0 ? '' : ` (${terms.join(', ')})`;
-  const loss = `${formatRounded(dataLoss.ms)} of data${dataLoss.missing ? ' or more' : ''}`;
+  const loss = `${formatRoundedUp(dataLoss.ms)} of data${dataLoss.missing ? ' or more' : ''}`;
   return paragraph(
-    `${who} back after ${time}${sum}, and can lose ${loss}.`,
+    `${who} back after ${time}${sum}${dataLoss.ms > 0 ? `, and can lose ${loss}` : ''}.`,
     !isApplication && downtime.missing && describeMissing(downtime.missing),
   );
 }
@@ -62,7 +67,7 @@ export function describeCopyAssumptions(cluster: Cluster, uses: readonly CopyUse
   const assumed = [
     'the last copy succeeded',
     ...(reaction && !(settings && isStated(cluster, settings, 'reaction_time'))
-      ? [`reaction_time is ${formatRounded(reaction.ms)}`]
+      ? [`reaction_time is ${formatRoundedUp(reaction.ms)}`]
       : []),
     ...servers.flatMap((server) =>
       server.kind === 'server' && server.values.memory === undefined ? `${server.name} has enough memory` : [],
@@ -100,4 +105,23 @@ export function copyEstimates(cluster: Cluster, uses: readonly CopyUse[]): reado
       assumed: describeCopyAssumptions(cluster, same),
     };
   });
+}
+
+/** Says what has to serve before some services are started from their copies; empty if nothing has to. */
+export function describeStartOrder(cluster: Cluster, holders: readonly DataHolder[], way: Copy['kind']): string {
+  const controllers = elementsIn([domainNeedOf(cluster)]);
+  const needsOfHolder = (holder: DataHolder): string =>
+    formatList(
+      awaitedBy(cluster, [holder], way).flatMap((needed) => (controllers.includes(needed) ? [] : needed.name)),
+    );
+  return paragraph(
+    controllers.length > 0 &&
+      `A domain controller (${formatList(
+        controllers.map(({ name }) => name),
+        'or',
+      )}) has to serve before anything else starts.`,
+    ...[...groupBy(holders, needsOfHolder)].map(
+      ([needs, same]) => needs && `Start ${formatList(same.map(({ name }) => name))} after ${needs}.`,
+    ),
+  );
 }

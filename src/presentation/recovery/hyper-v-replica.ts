@@ -1,5 +1,6 @@
 /** The instructions for Hyper-V Replica: the test, the failover, and the way back (Microsoft, Fail over a replicated virtual machine). */
-import { receiverCommands } from '../../interchange/export/powershell/replication';
+import { awaitedBy } from '../../analysis/recovery/plan/waits';
+import { receiverCommands, brokerAccountNote } from '../../interchange/export/powershell/replication';
 import { literal, wrappedLiterals } from '../../interchange/export/powershell/text';
 import { sources } from '../../language/sources';
 import type { Cluster } from '../../model/cluster';
@@ -10,6 +11,7 @@ import type { Instruction } from '../../protocol/result';
 import { isOffByDesign } from '../../run/applications';
 import { distinct, isSameList } from '../../util/arrays';
 import { formatSome, paragraph } from '../../util/text';
+import { describeStartOrder } from './copies';
 import { inPowerShell, instruction, maxNames } from './instruction';
 
 /** The virtual machines that have a replica on one server, in the order in which they start. */
@@ -54,8 +56,18 @@ function findRoles(set: ReplicaSet): string {
 
 function startCommands({ cluster, machines }: ReplicaSet): readonly string[] {
   const off = namesOf(machines.filter((machine) => isOffByDesign(cluster, machine)));
-  if (off.length === 0) return ['Start-VM -VM $vms'];
-  return [...assignment('$staysOff', off), '$vms | Where-Object Name -notin $staysOff | Start-VM'];
+  const awaited = awaitedBy(cluster, machines, 'replication');
+  const first = namesOf(machines.filter((machine) => awaited.includes(machine)));
+  if (off.length + first.length === 0) return ['Start-VM -VM $vms'];
+  const start =
+    first.length === 0
+      ? 'Start-VM'
+      : 'ForEach-Object { Start-VM -VM $_; if ($_.Name -in $needed) { Read-Host "Press Enter when $($_.Name) serves" } }';
+  return [
+    ...(first.length > 0 ? assignment('$needed', first) : []),
+    ...(off.length > 0 ? assignment('$staysOff', off) : []),
+    `$vms | ${off.length > 0 ? 'Where-Object Name -notin $staysOff | ' : ''}${start}`,
+  ];
 }
 
 export function replicaPreparations({ server, machines }: ReplicaSet): readonly string[] {
@@ -113,7 +125,7 @@ export function replicaFailoverInstructions(set: ReplicaSet): readonly Instructi
   return [
     instruction({
       title: 'List what is really down',
-      text: `From ${server}, a broken link looks the same: ask someone at the hosts. Remove every name that still serves clients, or that ${server} has no memory for. The highest priority is first.`,
+      text: `From ${server}, a broken link looks the same: ask someone at the hosts. Remove every name that still serves clients, or that ${server} has no memory for. The names are in the order in which they start.`,
       where: 'In each window of Windows PowerShell that you use below:',
       commands: [...assignment('$names', namesOf(machines)), ...(needsRoleList(set) ? roleTable(set) : [])],
       expect: 'no client reaches any of these.',
@@ -129,13 +141,15 @@ export function replicaFailoverInstructions(set: ReplicaSet): readonly Instructi
       title: 'Start the replicas',
       warning:
         'Data may be lost from here on: every change since the last replication. Go on only if the repair would take too long.',
+      text: describeStartOrder(set.cluster, machines, 'replication'),
       ...inPowerShell(server, ['Start-VMFailover -VM $vms', ...startCommands(set)]),
-      expect:
-        'clients can work. If not, check virtual switches, addresses and DNS. Stop-VMFailover cancels the failover.',
+      expect: 'clients can work. If not, check virtual switches, addresses and DNS.',
       page: sources.hyperVReplica,
     }),
     instruction({
       title: 'Complete the failover',
+      warning:
+        'Do not cancel with Stop-VMFailover once clients have worked: it discards all that they have written to the replicas. If the hosts are back, complete the failover and follow "The way back".',
       text: `This is final. ${server} now has the only current copy: back it up.`,
       ...inPowerShell(server, ['Complete-VMFailover -VM $vms']),
       expect: 'no error.',
@@ -165,7 +179,7 @@ export function replicaFailbackInstructions(set: ReplicaSet): readonly Instructi
       title: `Accept replication from ${server}`,
       text: paragraph(
         'Skip what is set up already.',
-        hasRoles && 'The cluster needs its Replica Broker.',
+        hasRoles && `The cluster needs its Replica Broker. ${brokerAccountNote}`,
         hasRoles && 'Run the first command on every node, and choose a folder that all nodes reach.',
       ),
       ...inPowerShell(hasRoles ? 'a node' : primary, receiverCommands(server)),

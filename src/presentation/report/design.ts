@@ -4,7 +4,7 @@ import { formatBytes } from '../../diagram/labels';
 import { formatSize, sizeUnits } from '../../language/schema/units';
 import { adaptersOf } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
-import { copiesOf, dataOwnersOf, destinationOf, intervalOf } from '../../model/copies';
+import { copiesOf, destinationOf, intervalOf, isHyperVReplica, dataHoldersOf } from '../../model/copies';
 import { formatDuration } from '../../model/duration';
 import {
   isOtherRole,
@@ -179,10 +179,10 @@ function copyTables(cluster: Cluster): readonly ReportTable[] {
       [],
       [...replications.all, ...backups.all],
       (copy) => [
-        copy.kind === 'backup' ? 'backup' : 'Hyper-V Replica',
+        isHyperVReplica(copy) ? 'Hyper-V Replica' : copy.kind,
         markedName(destinationOf(cluster, copy)),
         formatDuration(intervalOf(cluster, copy)),
-        namesOf(dataOwnersOf(cluster).filter((owner) => copiesOf(cluster, owner).includes(copy))) || 'nothing',
+        namesOf(dataHoldersOf(cluster).filter((owner) => copiesOf(cluster, owner).includes(copy))) || 'nothing',
       ],
     ),
   ];

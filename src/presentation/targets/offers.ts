@@ -7,9 +7,10 @@ import { describeFigure } from '../../analysis/targets/wording';
 import { possibleHolders, tierAttributes } from '../../checks/edits/first-tiers';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
+import { isAssumed } from '../../model/stated';
 import { subjectKey } from '../../run/trace';
-import type { FactField, TargetOffer, TargetsAnswer } from '../../protocol/targets';
-import { groupBy } from '../../util/arrays';
+import type { FactField, TargetOffer, TargetsAnswer, TierFields } from '../../protocol/targets';
+import { groupBy, present } from '../../util/arrays';
 import { paragraph } from '../../util/text';
 
 const usualTiers = [
@@ -20,21 +21,25 @@ const usualTiers = [
 
 const maxChoices = 300;
 
+/** Returns the targets of each tier, as they can be typed. */
+export function tierFields({ tiers }: Cluster): readonly TierFields[] {
+  return tiers.all.map((tier) => ({
+    name: tier.name,
+    texts: tierAttributes.map((attribute) => present(tier.values[attribute]).map(formatDuration).join()),
+    isAssumed: tierAttributes.some((attribute) => isAssumed(tier, attribute)),
+  }));
+}
+
 /** Returns the page for a design in which nothing has a tier. */
 export function firstTiersView(cluster: Cluster): TargetsAnswer {
   const holders = possibleHolders(cluster).slice(0, maxChoices);
-  const empty = { part: 'targets', sections: [], assumptions: [], fields: [] } as const;
+  const empty = { part: 'targets', sections: [], requires: [], tiers: [], assumptions: [], fields: [] } as const;
   if (holders.length === 0)
     return {
       ...empty,
       verdict: { state: 'offline', title: 'Nothing to recover', detail: 'The design runs no virtual machine or role.' },
     };
-  const declared = cluster.tiers.all.map(({ name, values }) => ({
-    name,
-    texts: tierAttributes
-      .map((attribute) => values[attribute])
-      .map((ms) => (ms === undefined ? '' : formatDuration(ms))),
-  }));
+  const declared = tierFields(cluster);
   const tiers = declared.length > 0 ? declared : usualTiers;
   const [application] = cluster.applications.all;
   const holderAt = (index: number): string =>
@@ -69,25 +74,46 @@ const questions = {
   size: [(name: string) => `Size of ${name}`, '100 GB'],
   site: [(name: string) => `${name} is in the site`, ''],
   mttr: [(name: string) => `${name} is repaired or replaced within`, '8 h'],
+  data_size: [(name: string) => `Data to restore for ${name}`, '500 GB, or 0 GB for none'],
+  protected_by: [(name: string) => `${name} is in the backup`, ''],
+  owner: [(name: string) => `${name} is set up on the node`, ''],
+  state: [(name: string) => `${name} is normally`, 'online or offline'],
 } as const;
 
 type AttributeFact = Extract<MissingFact, { readonly kind: keyof typeof questions }>;
 
+export function isAttributeFact(fact: MissingFact): fact is AttributeFact {
+  return fact.kind in questions;
+}
+
+/** Returns the elements that the field of a fact can name. */
+export function choicesOfFact({ backups, nodes, sites }: Cluster, { kind }: AttributeFact) {
+  return (kind === 'protected_by' ? backups : kind === 'owner' ? nodes : sites).all;
+}
+
 /** Returns the missing attributes by the labels of their fields. Elements with one name share a field. */
-export function factsByLabel({
-  results,
-}: TargetsVerdict): ReadonlyMap<string, readonly [AttributeFact, ...AttributeFact[]]> {
-  const facts = missingFactsOf(results).filter((fact): fact is AttributeFact => fact.kind in questions);
+export function factsByLabel(
+  cluster: Cluster,
+  { results }: TargetsVerdict,
+): ReadonlyMap<string, readonly [AttributeFact, ...AttributeFact[]]> {
+  const facts = missingFactsOf(results)
+    .filter(isAttributeFact)
+    .flatMap((fact): readonly AttributeFact[] => {
+      if (fact.kind !== 'protected_by') return [fact];
+      // A server without data needs no backup.
+      const size = fact.element.values.data_size === undefined ? [{ ...fact, kind: 'data_size' } as const] : [];
+      return cluster.backups.all.length > 0 ? [fact, ...size] : size;
+    });
   return groupBy(facts, ({ kind, element }) => questions[kind][0](element.name));
 }
 
 /** Further fields appear once these are filled in. */
 const maxFields = 3;
 
-export function factFields({ sites }: Cluster, found: TargetsVerdict): readonly FactField[] {
-  return [...factsByLabel(found)].slice(0, maxFields).map(([label, [{ kind }]]) => ({
+export function factFields(cluster: Cluster, found: TargetsVerdict): readonly FactField[] {
+  return [...factsByLabel(cluster, found)].slice(0, maxFields).map(([label, [fact]]) => ({
     label,
-    example: `for example ${questions[kind][1] || (sites.all.at(-1)?.name ?? '')}`,
+    example: `for example ${questions[fact.kind][1] || (choicesOfFact(cluster, fact).at(-1)?.name ?? '')}`,
   }));
 }
 

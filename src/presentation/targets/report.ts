@@ -7,7 +7,7 @@ import { targetsView } from './table';
 import { formatSum, missedCases, targetCells, targetColumns } from './text';
 
 export function targetsSection(cluster: Cluster, found: TargetsVerdict): ReportSection {
-  const { verdict, sections } = targetsView(cluster, found);
+  const { verdict, sections, requires } = targetsView(cluster, found);
   return reportSection('Recovery targets', {
     lead: paragraph(`${verdict.title}.`, verdict.detail),
     tables: sections.map(({ title, rows }) => ({
@@ -21,5 +21,6 @@ export function targetsSection(cluster: Cluster, found: TargetsVerdict): ReportS
         (missed) =>
           `${missed.title}${missed.parts.length > 0 ? ` (${formatSum(missed)})` : ''}${missed.text ? `: ${missed.text}` : '.'}`,
       ),
+    sections: requires.length > 0 ? [reportSection('What these times require', { list: requires })] : [],
   });
 }

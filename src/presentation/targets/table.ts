@@ -8,27 +8,29 @@ import {
   largestOf,
   resultKey,
   type SomeResults,
+  factsOf,
 } from '../../analysis/targets/misses';
-import type { TargetResult, TargetsVerdict, WorstCase } from '../../analysis/targets/targets';
+import type { TargetsVerdict, WorstCase, UnjudgedResult } from '../../analysis/targets/targets';
 import {
   describeFailure,
   describeMissing,
   formatFigure,
   formatHolders,
-  replicaObstacleTexts,
   targetOf,
   optionOfLoss,
+  describeCopyObstacle,
 } from '../../analysis/targets/wording';
 import { formatBytes } from '../../diagram/labels';
 import type { Cluster } from '../../model/cluster';
-import { formatDuration, formatRounded } from '../../model/duration';
+import { formatDuration, formatRoundedUp } from '../../model/duration';
 import type { TargetCase, TargetCell, TargetRow, TargetsView } from '../../protocol/targets';
-import { distinct, groupBy } from '../../util/arrays';
+import { distinct, groupBy, present } from '../../util/arrays';
 import { formatList, paragraph } from '../../util/text';
 import { describeWhyUntested } from '../assumptions';
 import { verdictView } from '../tolerance/verdict';
 import { formatAction } from '../verdict';
-import { assumptionsOfTargets, verdictOnTargets } from './verdict';
+import { isAttributeFact } from './offers';
+import { assumptionsOfTargets, verdictOnTargets, describeRequirements } from './verdict';
 
 const scopeTitles = { component: 'A component fails', disaster: 'Disaster' } as const;
 
@@ -42,27 +44,37 @@ function describePart({ kind, ms, missing, bytes }: DowntimePart, { fault, optio
   const labels: Record<DowntimePart['kind'], string> = {
     detection: 'detection',
     resiliency: 'resiliency period',
-    waiting: 'waiting',
+    waiting: option.delayedBy ? `waiting for ${option.delayedBy.name}` : 'waiting',
     reaction: 'an administrator reacts',
     steps: 'manual steps and start',
     repair: fault ? `${formatFailed(fault)} is ${option.method === 'backup' ? 'replaced' : 'repaired'}` : 'repair',
     restore: bytes && !missing ? `${formatBytes(bytes)} restored` : 'restore',
     start: 'start',
   };
-  return `${labels[kind]}: ${missing || ms === Infinity ? 'unknown' : formatRounded(ms)}`;
+  const isEndless = kind === 'waiting' && ms === Infinity && !missing;
+  return `${labels[kind]}: ${isEndless ? 'no end' : missing || ms === Infinity ? 'unknown' : formatRoundedUp(ms)}`;
 }
 
-function describeOption({ method, copy, cannotStart, waitsFor }: RecoveryOption): string | undefined {
+function describeOption(option: RecoveryOption): string {
+  const { method, copy, cannotStart, waitsFor, blockedReplica, delayedBy, downtime } = option;
   const [who, destination] = [waitsFor?.name, copy?.values.destination?.name ?? ''];
   if (method === 'unrecoverable')
     return `${who ? `The data of ${who}` : 'Its data'} is destroyed, and no copy is left.`;
-  if (cannotStart) {
-    const why = replicaObstacleTexts[cannotStart];
-    return `${who ? `The replica of ${who}` : 'Its replica'} cannot start: ${destination} ${why}.`;
-  }
+  const obstacles = [blockedReplica, method === 'backup' && cannotStart ? option : undefined]
+    .flatMap(present)
+    .map((blocked) => {
+      const what = blocked.method === 'backup' ? 'restored copy' : 'replica';
+      return `${who ? `The ${what} of ${who}` : `Its ${what}`} cannot start: ${describeCopyObstacle(blocked) ?? ''}.`;
+    });
+  if (cannotStart) return paragraph(...obstacles);
   const how =
     copy && (method === 'backup' ? `is restored from ${copy.name}` : `starts from its replica on ${destination}`);
-  return who ? `It waits for ${who}${how ? `, which ${how}` : ''}.` : how && `It ${how}.`;
+  return paragraph(
+    who ? `It waits for ${who}${how ? `, which ${how}` : ''}.` : how && `It ${how}.`,
+    ...obstacles,
+    delayedBy &&
+      `${who ?? 'It'} cannot start before ${delayedBy.name}${downtime.ms === Infinity && !downtime.missing ? ', which does not come back' : ' is back'}.`,
+  );
 }
 
 function describeLoss(option: RecoveryOption): string | undefined {
@@ -74,17 +86,16 @@ function describeLoss(option: RecoveryOption): string | undefined {
 
 function describeFact(missing: MissingFact): string {
   if (missing.kind === 'not_tested') return `${describeMissing(missing)} ${describeWhyUntested(missing.untested)}`;
-  const isAttribute =
-    missing.kind !== 'files' &&
-    missing.kind !== 'outdated' &&
-    missing.kind !== 'second_replication' &&
-    missing.kind !== 'skipped';
-  return paragraph(describeMissing(missing), isAttribute && `Set ${missing.kind} in the ${missing.element.kind}.`);
+  const otherwise = missing.kind === 'protected_by' ? ', or data_size = 0GB if it holds no data' : '';
+  return paragraph(
+    describeMissing(missing),
+    isAttributeFact(missing) && `Set ${missing.kind} in the ${missing.element.kind}${otherwise}.`,
+  );
 }
 
-function caseOf({ holder, scope }: TargetResult, worst: WorstCase): TargetCase {
+function caseOf({ holder, scope }: UnjudgedResult, worst: WorstCase): TargetCase {
   const { option, actions } = worst;
-  const facts = figureNames.flatMap((figure) => option[figure].missing ?? []);
+  const facts = figureNames.flatMap((figure) => factsOf(worst, figure));
   return {
     title: [holder.name, describeFailure(worst, scope)].filter(Boolean).join(', '),
     parts: option.parts.map((part) => ({
@@ -122,7 +133,10 @@ function cellOf(results: SomeResults, figure: FigureName): TargetCell {
 function rowOf(results: SomeResults): TargetRow {
   const [slowest, losing] = [largestOf(results, 'downtime'), largestOf(results, 'dataLoss')];
   const [loss, shownLoss] = [losing.dataLoss.option.dataLoss, slowest.downtime.option.dataLoss];
-  const isLossShown = loss.ms === shownLoss.ms && loss.missing?.kind === shownLoss.missing?.kind;
+  const isLossShown =
+    (slowest.downtime.status === slowest.status || slowest.downtime.fault === losing.dataLoss.fault) &&
+    loss.ms === shownLoss.ms &&
+    loss.missing?.kind === shownLoss.missing?.kind;
   const cases = [caseOf(slowest, slowest.downtime), ...(isLossShown ? [] : [caseOf(losing, losing.dataLoss)])];
   const holders = results.map(({ holder }) => holder);
   const [label, names] = [formatHolders(holders), formatHolders(holders, maxNames)];
@@ -135,6 +149,24 @@ function rowOf(results: SomeResults): TargetRow {
     downtime: cellOf(results, 'downtime'),
     dataLoss: cellOf(results, 'dataLoss'),
     cases: slowest.downtime.status === slowest.status ? cases : cases.toReversed(),
+  };
+}
+
+function unjudgedRowOf(result: UnjudgedResult): TargetRow {
+  const cell = (figure: FigureName): TargetCell => ({
+    status: 'not judged',
+    text: formatFigure(result, figure),
+    target: '–',
+  });
+  return {
+    key: resultKey(result),
+    label: result.holder.name,
+    names: '',
+    tier: 'no tier',
+    status: 'not judged',
+    downtime: cell('downtime'),
+    dataLoss: cell('dataLoss'),
+    cases: [caseOf(result, result.downtime)],
   };
 }
 
@@ -155,8 +187,9 @@ export function targetsView(cluster: Cluster, found: TargetsVerdict, errors: rea
     sections: [...groupBy(resultsByRow(found), ([{ scope }]) => scope)].map(([scope, rows]) => ({
       title: scopeTitles[scope],
       remark: found.kinds[scope].length > 0 ? `the worst ${formatList(found.kinds[scope], 'or')}` : '',
-      rows: rows.map(rowOf),
+      rows: [...rows.map(rowOf), ...found.notJudged.filter((result) => result.scope === scope).map(unjudgedRowOf)],
     })),
+    requires: describeRequirements(cluster, found),
     assumptions: assumptionsOfTargets(cluster, found),
   };
 }

@@ -1,5 +1,5 @@
 /** The page *Targets* as text, for a terminal and a report. */
-import type { TargetCase, TargetRow, TargetsView } from '../../protocol/targets';
+import type { TargetCase, TargetRow, TargetsView, TargetOffer } from '../../protocol/targets';
 import { paragraph } from '../../util/text';
 import { assumptionLines } from '../assumptions';
 import { columnLines } from '../columns';
@@ -11,7 +11,7 @@ export function targetCells({ label, tier, downtime, dataLoss, status }: TargetR
 }
 
 export function missedCases(rows: readonly TargetRow[]): readonly TargetCase[] {
-  return rows.filter(({ status }) => status !== 'met').flatMap(({ cases }) => cases);
+  return rows.filter(({ status }) => status !== 'met' && status !== 'not judged').flatMap(({ cases }) => cases);
 }
 
 export function formatSum({ parts }: TargetCase): string {
@@ -22,15 +22,26 @@ function caseLines(missed: TargetCase): readonly string[] {
   return ['', `  ${missed.title}`, ...[formatSum(missed), missed.text].filter(Boolean).map((line) => `    ${line}`)];
 }
 
-export function targetsText({ verdict, sections, assumptions }: TargetsView): string {
+function offerLines({ label }: TargetRow, offers: readonly TargetOffer[] = []): readonly string[] {
+  return offers.length > 0
+    ? ['', `  What would help ${label}:`, ...offers.map(({ title, text }) => `    - ${title}. ${text}`)]
+    : [];
+}
+
+/** `offers`: by the key of their row. */
+export function targetsText(
+  { verdict, sections, requires, assumptions }: TargetsView,
+  offers?: ReadonlyMap<string, readonly TargetOffer[]>,
+): string {
   return [
     paragraph(`${verdict.title}.`, verdict.detail),
     ...sections.flatMap(({ title, remark, rows }) => [
       '',
       `${title}${remark && ` (${remark})`}:`,
       ...columnLines([targetColumns, ...rows.map(targetCells)]),
-      ...missedCases(rows).flatMap(caseLines),
+      ...rows.flatMap((row) => [...missedCases([row]).flatMap(caseLines), ...offerLines(row, offers?.get(row.key))]),
     ]),
+    ...(requires.length > 0 ? ['', 'What these times require:', ...requires.map((text) => `  - ${text}`)] : []),
     ...assumptionLines(assumptions),
     '',
   ].join('\n');

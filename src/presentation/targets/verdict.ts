@@ -15,13 +15,16 @@ import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import { copiesOf } from '../../model/copies';
 import { formatDuration } from '../../model/duration';
+import { formatMemory, bytesPerMb } from '../../model/memory';
 import { reactionTimeOf, type TierHolder } from '../../model/tiers';
-import { isRestricted } from '../../model/ties';
+import { hasDevices } from '../../model/ties';
 import type { Assumption } from '../../protocol/assumptions';
-import { distinct } from '../../util/arrays';
+import { distinct, groupBy } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { assumed, designAssumptions } from '../assumptions';
 import { fittingHeadline } from '../headline-length';
+import { destinationName } from '../recovery/copies';
+import { namesWithVerb } from '../recovery/instruction';
 import type { DesignVerdict } from '../tolerance/design-verdict';
 import { verdictOnFailures } from '../tolerance/single-faults';
 
@@ -50,6 +53,35 @@ function describeNotCounted({ notCounted }: TargetsVerdict): string {
   return parts.length > 0 ? `Not counted: ${parts.join(', and ')}.` : '';
 }
 
+function describeGrowth({ growth }: TargetsVerdict): string {
+  if (!growth) return '';
+  const effect = growth.late.length > 0 ? `be too late for ${formatHolders(growth.late)}` : 'still be in time';
+  return `After ${growth.percent}% growth, the restores would ${effect}.`;
+}
+
+/** Lists what has to be bought or agreed for the figures to hold. */
+export function describeRequirements(cluster: Cluster, { requires }: TargetsVerdict): readonly string[] {
+  const { hasReaction, repairs, copies, memory } = requires;
+  return [
+    ...(hasReaction ? [`An administrator acts within ${formatDuration(reactionTimeOf(cluster))}.`] : []),
+    ...[...groupBy(repairs, ([, ms]) => ms)].map(
+      ([ms, same]) =>
+        `${namesWithVerb(
+          same.map(([{ name }]) => name),
+          'is',
+          'are',
+        )} repaired or replaced within ${formatDuration(ms)}.`,
+    ),
+    ...[...copies].flatMap((copy) => {
+      const speed = copy.kind === 'backup' ? copy.values.restore_speed : undefined;
+      return speed ? `${copy.name} restores from ${destinationName(cluster, copy)} at ${formatSpeed(speed)}.` : [];
+    }),
+    ...[...memory].flatMap(([{ name }, bytes]) =>
+      bytes > 0 ? `${name} has ${formatMemory(bytes / bytesPerMb)} of memory free for replicas.` : [],
+    ),
+  ];
+}
+
 /** Returns the verdict on the targets alone. `errors`: sentences about those of the design. */
 export function verdictOnTargets(found: TargetsVerdict, errors: readonly string[] = []): DesignVerdict {
   const { status, results } = found;
@@ -62,6 +94,7 @@ export function verdictOnTargets(found: TargetsVerdict, errors: readonly string[
   const full = paragraph(named, verb, failure);
   const [missing] = status === 'unknown' ? missingFactsOf(worst) : [];
   const others = results.filter((result) => result.status !== status);
+  const unjudged = [...found.notJudged.map(({ holder }) => holder), ...found.withoutTarget];
   const areOthersMet = others.length > 0 && others.every((result) => result.status === 'met');
   return {
     mark: mark === 'green' && errors.length > 0 ? 'amber' : mark,
@@ -72,7 +105,8 @@ export function verdictOnTargets(found: TargetsVerdict, errors: readonly string[
       ...errors,
       missing && describeMissing(missing),
       areOthersMet && 'All other targets are met.',
-      found.withoutTarget.length > 0 && `Without a tier: ${formatHolders(found.withoutTarget)}.`,
+      describeGrowth(found),
+      unjudged.length > 0 && `Without a tier, and not judged: ${formatHolders(unjudged)}.`,
       describeNotCounted(found),
     ),
   };
@@ -119,9 +153,9 @@ export function assumptionsOfTargets(cluster: Cluster, found: TargetsVerdict): r
   });
   const withTpm = cluster.virtualMachines.all.filter(
     (machine) =>
-      machine.values.virtual_tpm !== 'off' &&
+      machine.values.virtual_tpm === 'shared' &&
       copiesOf(cluster, machine).some(
-        (copy) => copies.includes(copy) && (copy.kind === 'backup' || !isRestricted(machine)),
+        (copy) => copies.includes(copy) && (copy.kind === 'backup' || !hasDevices(machine)),
       ),
   );
   const reaction = `An administrator acts ${formatDuration(reactionTimeOf(cluster))} after a failure.`;

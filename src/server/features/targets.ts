@@ -4,13 +4,26 @@ import { maxTestedMachines } from '../../analysis/rules/change-tester';
 import { resultKey, targetsOfDesign } from '../../analysis/targets/misses';
 import { findTargetRemedies, type TargetRemedy } from '../../analysis/targets/remedies';
 import type { TargetsVerdict } from '../../analysis/targets/targets';
-import { addFirstTiers, possibleHolders, tierAttributes, type TypedTier } from '../../checks/edits/first-tiers';
+import {
+  addFirstTiers,
+  possibleHolders,
+  tierAttributes,
+  type TypedTier,
+  setTierTargets,
+} from '../../checks/edits/first-tiers';
 import { withValues } from '../../checks/edits/new-blocks';
 import { readTyped } from '../../checks/edits/properties/typed-values';
 import type { Finding } from '../../language/declaration';
 import { attributeSchema, blocks } from '../../language/schema/schema';
 import type { Design } from '../../model/design';
-import { factFields, factsByLabel, firstTiersView, offerOf } from '../../presentation/targets/offers';
+import {
+  factFields,
+  factsByLabel,
+  firstTiersView,
+  offerOf,
+  tierFields,
+  choicesOfFact,
+} from '../../presentation/targets/offers';
 import { resultsByRow, targetsView } from '../../presentation/targets/table';
 import { describeDesignErrors } from '../../presentation/targets/verdict';
 import type { RemediesAnswer, TargetsAction, TargetsAnswer, TargetsValues } from '../../protocol/targets';
@@ -38,6 +51,7 @@ export class TargetsPlanner {
     return {
       part: 'targets',
       ...targetsView(cluster, found, describeDesignErrors(this.findings)),
+      tiers: tierFields(cluster),
       fields: factFields(cluster, found),
     };
   }
@@ -78,14 +92,26 @@ export const targetsActions: PlanActions<TargetsAction, TargetsPlanner> = {
     const change = addFirstTiers(design, tiers);
     return 'refused' in change ? change : fieldEdit(design, change.edits, context);
   },
+  *setTier(planner, context) {
+    const [{ design }, [name = '', ...texts]] = [planner, context.texts ?? []];
+    const shown = (yield* planner.view()).tiers.find((fields) => fields.name === name);
+    const tier = design.cluster.tiers.get(name.toLowerCase());
+    if (!tier || shown?.texts.length !== texts.length) return planOutdated;
+    const change = setTierTargets(design.cluster, tier, texts, shown.texts);
+    return 'refused' in change ? change : fieldEdit(design, change.edits, context);
+  },
   *setFact(planner, context) {
     const [label = '', text = ''] = context.texts ?? [];
     const { cluster } = planner.design;
     const verdict = yield* planner.verdict();
-    const facts = verdict && factsByLabel(verdict).get(label);
+    const facts = verdict && factsByLabel(cluster, verdict).get(label);
     const schema = facts && attributeSchema(blocks[facts[0].element.kind], facts[0].kind);
     if (!schema) return planOutdated;
-    const value = readTyped(text, schema, { cluster, keyword: facts[0].element.kind, candidates: cluster.sites.all });
+    const value = readTyped(text, schema, {
+      cluster,
+      keyword: facts[0].element.kind,
+      candidates: choicesOfFact(cluster, facts[0]),
+    });
     if ('refused' in value) return value;
     return fieldEdit(
       planner.design,

@@ -100,7 +100,7 @@ function reviewQuorum(engine: Engine, pool: Pool, cause: number): number | undef
 type Volume = Pool['volumes'][number];
 
 /** Returns the key of the copies of a volume on a server in the table of outdated ones. */
-function copyKey(server: ClusterNode, { disk }: Volume): string {
+export function copyKey(server: ClusterNode, { disk }: Pick<Volume, 'disk'>): string {
   return `${server.key} ${disk.key}`;
 }
 

@@ -29,8 +29,8 @@ function isReported(result: TargetResult, figure: FigureName): boolean {
 function findingOf(results: SomeResults, figure: FigureName): Finding {
   const worst = largestOf(results, figure);
   const { tier, scope, holder } = worst;
-  const { status, option } = worst[figure];
-  const { missing } = option[figure];
+  const { status, option, doubt } = worst[figure];
+  const missing = doubt ?? option[figure].missing;
   const target = `the ${targetNames[figure].toUpperCase()} of ${tier.name}`;
   const who = `${formatHolders(results.map((result) => result.holder))} ${describeStatus(status, results.length, target)}`;
   const effect = status === 'unrecoverable' ? 'has no copy left' : describeFigure(worst, figure);

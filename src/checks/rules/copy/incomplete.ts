@@ -14,7 +14,7 @@ import type { DeclarationRule } from '../../rule';
 
 const causes: Readonly<Record<NotCopied, readonly [what: string, advice: string]>> = {
   passthrough_disk: ['a pass-through disk', 'Move the data to a virtual hard disk.'],
-  shared_disk: ['a shared virtual hard disk', 'Back up the roles of the guest cluster instead.'],
+  shared_disk: ['a shared virtual hard disk', 'Back up the roles of the guest cluster too.'],
   guest_cluster: ['a member of a guest cluster', 'Use a backup instead.'],
   no_machine: ['a role without a virtual machine', 'Use a backup instead.'],
 };

@@ -1,7 +1,7 @@
 /** The rule `copy/interval`, explained in docs/rules/copy/interval.md. */
 
 import { writeDuration } from '../../../language/schema/units';
-import { replicationIntervals } from '../../../model/copies';
+import { replicationIntervals, isHyperVReplica } from '../../../model/copies';
 import { formatList } from '../../../util/text';
 import { setAttribute } from '../../edits/text';
 import { releaseName } from '../../queries/releases';
@@ -18,10 +18,11 @@ export const replicationInterval: DeclarationRule = {
       const { interval } = replication.values;
       const intervals = replicationIntervals(cluster);
       // `version/not-available` reports a release without Hyper-V Replica.
-      if (intervals.length === 0 || intervals.includes(interval)) return [];
+      if (!isHyperVReplica(replication) || intervals.length === 0 || intervals.includes(interval)) return [];
       const nearestFirst = intervals.toSorted((left, right) => Math.abs(left - interval) - Math.abs(right - interval));
       return {
         message: `${replication.name} cannot replicate every ${writeDuration(interval)}: ${releaseName(cluster.version)} only has ${formatList(intervals.map(writeDuration))}.`,
+        detail: 'If another product replicates, set method = other.',
         place: writtenValueOf(replication, 'interval'),
         fixes: nearestFirst.map(writeDuration).map((text) => ({
           title: `Change to ${text}`,

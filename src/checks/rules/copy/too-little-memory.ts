@@ -25,7 +25,7 @@ export const tooLittleReplicaMemory: DeclarationRule = {
       const edits = [setAttribute(server, 'memory', writeSize(enough))];
       return {
         message: `The replicas of ${formatSomeNames(replications)} need ${format(needed)} of memory, but ${server.name} has ${format(memory)}.`,
-        detail: 'Replicas of one priority only start if all of them fit beside those of the higher priorities.',
+        detail: 'Replicas start in turns, by priority and then by RTO. A turn only starts if all of it fits.',
         place: writtenValueOf(server, 'memory'),
         fixes: [{ title: `Give ${server.name} ${format(enough)}`, preferred: false, edits }],
       };

@@ -120,7 +120,13 @@ export const scriptCoverage: { readonly [B in BlockName]: BlockCoverage<Attribut
   adapter: { block: adapters, attributes: { ...each(adapters, 'networks', 'switch'), ...reliability } },
   server: {
     block: servers,
-    attributes: { ...each(servers, 'memory', 'switch', 'site', 'rack'), boot_time: 'planning', ...reliability },
+    attributes: {
+      ...each(servers, 'memory', 'switch', 'site', 'rack'),
+      protected_by: backups,
+      data_size: 'planning',
+      boot_time: 'planning',
+      ...reliability,
+    },
   },
   storage: {
     block: storage,
@@ -191,12 +197,12 @@ export const scriptCoverage: { readonly [B in BlockName]: BlockCoverage<Attribut
     attributes: each(guests, 'members', 'version', 'storage', ...heartbeats, 'dynamic_quorum'),
   },
   nlb_cluster: { block: guests, attributes: { members: guests, minimum: 'planning' } },
-  application: { block: 'planning', attributes: each('planning', 'needs', 'tier', 'description') },
+  application: { block: 'planning', attributes: each('planning', 'needs', 'tier', 'description', 'assumed') },
   tier: {
     block: 'planning',
     attributes: each('planning', 'rto', 'rpo', 'disaster_rto', 'disaster_rpo', 'description'),
   },
-  replication: { block: 'scripted', attributes: each('scripted', 'destination', 'interval') },
+  replication: { block: 'scripted', attributes: each('scripted', 'destination', 'interval', 'method') },
   backup: { block: backups, attributes: { ...each(backups, 'destination', 'interval'), restore_speed: 'planning' } },
   rules: { block: 'planning', attributes: each('planning', 'off', 'error', 'warning', 'info', 'hint') },
   scenario: { block: 'planning', attributes: {} },

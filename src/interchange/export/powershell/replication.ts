@@ -1,9 +1,18 @@
 /** The steps of a build script for Hyper-V Replica (Microsoft, Enable Hyper-V Replica on a failover cluster). */
+import { turnsOfCopies } from '../../../analysis/recovery/copy-uses';
 import { durationUnits } from '../../../language/schema/units';
 import { isAtLeast, type Version } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
-import { replicationOf, dataOwnersOf, destinationOf, intervalOf, namedCopiesOf } from '../../../model/copies';
+import {
+  replicationOf,
+  dataOwnersOf,
+  destinationOf,
+  intervalOf,
+  namedCopiesOf,
+  isHyperVReplica,
+} from '../../../model/copies';
 import type { Group } from '../../../model/elements';
+import { carriesClients, isConnected } from '../../../model/networks';
 import { isAssumed } from '../../../model/stated';
 import { distinct, groupBy } from '../../../util/arrays';
 import { formatList, formatSome } from '../../../util/text';
@@ -20,13 +29,16 @@ export function isReplicaBroker({ resources }: Group): boolean {
 
 /** Checks whether a design has a replication, and leaves the role of its broker out. */
 export function impliesReplicaBroker({ replications, groups }: Cluster): boolean {
-  return replications.all.length > 0 && !groups.all.some(isReplicaBroker);
+  return replications.all.some(isHyperVReplica) && !groups.all.some(isReplicaBroker);
 }
 
 /** A computer name has 15 characters at most. The end of the cluster's name is kept, because it often has a number. */
 export function defaultBrokerName({ name }: Cluster): string {
   return `HVR-${name.replace(/[^a-z\d]/gi, '').slice(-11) || 'BROKER'}`;
 }
+
+export const brokerAccountNote =
+  'The Replica Broker needs a computer account: prestage it, or let the account of the cluster create computer objects.';
 
 /** The commands with which a host or cluster accepts replicas from another. */
 export function receiverCommands(sender: string): readonly string[] {
@@ -89,6 +101,17 @@ function Add-Replication([string] $Server, [int] $Seconds, [string[]] $Names) {
 /** A note counts further virtual machines: the design has their names. */
 const maxNames = 30;
 
+/** The script gives the broker one address, which only comes online on the nodes of its network. */
+function brokerSubnetNotes({ networks, nodes }: Cluster): readonly string[] {
+  const partial = networks.all.filter(
+    (network) => carriesClients(network) && !nodes.all.every((node) => isConnected(node, network)),
+  );
+  if (partial.length < 2) return [];
+  return [
+    `The Replica Broker gets one IP address, but needs one in each of ${formatList(partial.map(({ name }) => name))}. Add the others, and let its network name depend on them with "or". Otherwise replication can stop when the broker moves.`,
+  ];
+}
+
 /** Returns the steps for each replication that holds a virtual machine. */
 export function replicationParts({ cluster, missing }: ScriptContext): readonly ScriptPart[] {
   if (cluster.replications.all.length === 0) return [];
@@ -99,6 +122,19 @@ export function replicationParts({ cluster, missing }: ScriptContext): readonly 
   const parts = cluster.replications.all.flatMap((element): readonly ScriptPart[] => {
     const [machines, server] = [new Set(byReplication.get(element)), destinationOf(cluster, element)?.name];
     const others = owners.filter((owner) => !machines.has(owner) && namedCopiesOf(cluster, owner).includes(element));
+    if (!isHyperVReplica(element)) {
+      const order = turnsOfCopies(cluster, [element]).map((turn) =>
+        formatSome(
+          turn.map(({ name }) => name),
+          maxNames,
+        ),
+      );
+      if (order.length > 0)
+        missing.push(
+          `Replication ${element.name} to ${server ?? ''}: set it up in your replication product. A failover starts ${order.join(', then ')}.`,
+        );
+      return [];
+    }
     if (others.length > 0)
       missing.push(
         `Replication ${element.name} of ${formatSome(
@@ -109,6 +145,7 @@ export function replicationParts({ cluster, missing }: ScriptContext): readonly 
     if (machines.size === 0 || server === undefined) return [];
     const isClustered = [...machines].some((machine) => machine.kind === 'virtual_machine' && machine.group !== '');
     const broker = isClustered && lacksBroker ? ['Add-Broker $BrokerName $BrokerAddress'] : [];
+    if (broker.length > 0) missing.push(brokerAccountNote, ...brokerSubnetNotes(cluster));
     lacksBroker &&= !isClustered;
     servers.push(server);
     const names = wrappedLiterals([...machines].map(({ name }) => name));

@@ -52,6 +52,27 @@ const assumedTargets = {
   disaster_rpo: durationUnits.d,
 };
 
+/** Usual words in the names of tiers, the strictest first. Other names count as `normal`. */
+const tierWords = [
+  /diamond|platin|mission/i,
+  /gold|(?<!mission.?)critical|kritisch/i,
+  /\bhigh|hoch|important/i,
+  /sil[vb]er|medium|mittel/i,
+  /normal/i,
+  /bronze|\blow|niedrig|(?:non|not|un).?[ck]riti/i,
+  /\b(?:test|dev)/i,
+];
+
+/** An inventory has no targets, so only the names say which tier is stricter: Gold before Silver, 1 before 2, A before B. */
+function strictestFirst(left: string, right: string): number {
+  const rank = (name: string): number => {
+    const index = tierWords.findLastIndex((words) => words.test(name));
+    return index < 0 ? rank('normal') : index;
+  };
+  const numberIn = (name: string): number => Number(/\d+/.exec(name)?.[0]);
+  return numberIn(left) - numberIn(right) || rank(left) - rank(right) || left.localeCompare(right, 'en');
+}
+
 /** Returns the tiers and applications, and then the roles with their tiers. `groups` has one role for each virtual machine. */
 export function withTargets(
   machines: readonly InventoryMachine[],
@@ -62,7 +83,10 @@ export function withTargets(
     machines.flatMap(({ tier }) => nameIn(tier)),
     (name) => name.toLowerCase(),
   );
-  const tierBlocks = [...tiers.values()].map(([label]): Draft => {
+  const ordered = [...tiers.values()].map(([name]) => name).sort(strictestFirst);
+  const tierAt = (index: number): string | undefined =>
+    tiers.get(plainText(machines[index]?.tier ?? '').toLowerCase())?.[0];
+  const tierBlocks = ordered.map((label): Draft => {
     report.collect(
       'assumed',
       label,
@@ -72,7 +96,7 @@ export function withTargets(
   });
   const members = machines.flatMap(({ application = '', state }, index) => {
     const [applications, machine = ''] = [application.split(/[,;\n]/).flatMap(nameIn), groups[index]?.label];
-    if (state === 'running') return applications.map((name) => ({ name, machine }));
+    if (state === 'running') return applications.map((name) => ({ name, machine, tier: tierAt(index) }));
     if (applications.length > 0)
       report.collect('left_out', machine, (names) => `Not in an application, because they are off or saved: ${names}.`);
     return [];
@@ -85,14 +109,23 @@ export function withTargets(
       (names) =>
         `Each application needs all its virtual machines: ${names}. Join those that replace each other with "or".`,
     );
+    const tier = ordered.find((name) => own.some((member) => member.tier === name));
+    if (tier !== undefined)
+      report.collect(
+        'assumed',
+        label,
+        (names) =>
+          `Each application has the strictest tier of its virtual machines, going by the names of the tiers: ${names}.`,
+      );
     return {
       keyword: 'application',
       label,
-      values: { needs: { written: distinct(own.map(({ machine }) => writeDraftName(machine))).join(' and ') } },
+      values: { needs: { written: distinct(own.map(({ machine }) => writeDraftName(machine))).join(' and ') }, tier },
+      assumed: tier === undefined ? [] : ['tier'],
     };
   });
   const roles = groups.map((group, index) => {
-    const [tier] = tiers.get(plainText(machines[index]?.tier ?? '').toLowerCase()) ?? [];
+    const tier = tierAt(index);
     return tier === undefined ? group : { ...group, values: { ...group.values, tier } };
   });
   return [...tierBlocks, ...applications, ...roles];

@@ -1,0 +1,99 @@
+/** Step 1 of a recovery plan: whose data is destroyed, and how much of it there is. */
+import type { Cluster } from '../../../model/cluster';
+import { type DataHolder, roleOfOwner, dataHoldersOf, vhdsOfGuest, sharedVhdsOf } from '../../../model/copies';
+import type { Vhd, Group } from '../../../model/elements';
+import { guestOf } from '../../../model/guest-clusters';
+import { DestroyedData } from '../../../model/needs/data';
+import { withShareHosts, dataPlacesOf } from '../../../model/needs/data-places';
+import { providersOfPath, disksUsedBy } from '../../../model/needs/storage';
+import { availabilityGroupOf } from '../../../model/replicas';
+import type { Scope } from '../../../model/tiers';
+import { distinct, present } from '../../../util/arrays';
+import { memoizePairs } from '../../../util/memoize';
+import type { MissingFact } from '../option';
+
+/** What a failure does to the data of a service. */
+export interface Damage {
+  /** `inside`: it is destroyed with the virtual machines or roles that hold it, and can return with them. */
+  readonly data: 'destroyed' | 'inside' | 'unknown';
+  /** What the design would have to say. */
+  readonly missing?: MissingFact | undefined;
+}
+
+/** Returns the fact that would say on which node something is set up. */
+export function missingOwner(cluster: Cluster, holder: DataHolder): MissingFact {
+  const role = roleOfOwner(cluster, holder);
+  return role ? { kind: 'owner', element: role } : { kind: 'files', element: holder };
+}
+
+function missingPlace(destroyed: DestroyedData, holder: DataHolder, scope: Scope): MissingFact | undefined {
+  for (const element of withShareHosts(destroyed.cluster, holder)) {
+    const { unknown, local } = dataPlacesOf(destroyed.cluster, element);
+    if (unknown && (scope === 'disaster' || unknown.some(destroyed.isDestroyed))) return { kind: 'files', element };
+    if (local.length > 0 && destroyed.mayInclude(element)) return missingOwner(destroyed.cluster, element);
+  }
+  return undefined;
+}
+
+/** Returns the services whose data is not shown to be intact. */
+export function findDamage(destroyed: DestroyedData, scope: Scope): ReadonlyMap<DataHolder, Damage> {
+  const damage = new Map<DataHolder, Damage>();
+  for (const holder of dataHoldersOf(destroyed.cluster)) {
+    const missing = missingPlace(destroyed, holder, scope);
+    if (!destroyed.includes(holder)) {
+      if (missing) damage.set(holder, { data: 'unknown', missing });
+    } else if (holder.kind === 'server' && holder.values.protected_by === undefined)
+      damage.set(holder, { data: 'unknown', missing: { kind: 'protected_by', element: holder } });
+    else damage.set(holder, { data: destroyed.includesDirectly(holder) ? 'destroyed' : 'inside', missing });
+  }
+  return damage;
+}
+
+/** A file, disk, database or server that a restore copies. */
+export interface DataItem {
+  readonly element: object;
+  readonly bytes: number;
+  /** The disk that a file is on, or the host of its share. */
+  readonly container?: object | undefined;
+  readonly missing?: MissingFact | undefined;
+}
+
+function itemOf(fact: Extract<MissingFact, { element: object }>, bytes?: number, container?: object): DataItem {
+  return { element: fact.element, bytes: bytes ?? 0, container, missing: bytes === undefined ? fact : undefined };
+}
+
+function itemOfFile(cluster: Cluster, element: Vhd, group: string): DataItem {
+  const { parent, used_size, size } = element.values;
+  const [container] = providersOfPath(cluster, element.path.text, group);
+  // The parent of a differencing disk has to be restored too.
+  return itemOf({ kind: 'size', element }, parent ? size : (used_size ?? size), container);
+}
+
+function itemsOfRole(cluster: Cluster, role: Group): readonly DataItem[] {
+  const disks = distinct(role.resources.flatMap((resource) => disksUsedBy(cluster, resource)));
+  const files = present(guestOf(cluster, role)).flatMap((guest) => vhdsOfGuest(cluster, guest));
+  const database = availabilityGroupOf(role);
+  const own =
+    database && (database.values.data_size !== undefined || disks.length === 0)
+      ? [itemOf({ kind: 'data_size', element: database }, database.values.data_size)]
+      : disks.map((element) => itemOf({ kind: 'size', element }, element.values.size));
+  const hasUnnamedDisks = !database && dataPlacesOf(cluster, role).stores.some(({ kind }) => kind === 'storage');
+  return [
+    ...own,
+    ...files.map((file) => itemOfFile(cluster, file, '')),
+    ...(hasUnnamedDisks ? [itemOf({ kind: 'files', element: role })] : []),
+  ];
+}
+
+/** Returns what a restore of a service copies. The roles of a guest cluster bring the disks that its members share. */
+export const dataItemsOf = memoizePairs((cluster: Cluster, holder: DataHolder): readonly DataItem[] => {
+  if (holder.kind === 'guest_cluster') return [];
+  if (holder.kind === 'server') return [itemOf({ kind: 'data_size', element: holder }, holder.values.data_size)];
+  const items =
+    holder.kind === 'group'
+      ? itemsOfRole(cluster, holder)
+      : holder.vhds
+          .filter((file) => !sharedVhdsOf(cluster, holder).includes(file))
+          .map((file) => itemOfFile(cluster, file, holder.group));
+  return items.length > 0 ? items : [itemOf({ kind: 'files', element: holder })];
+});

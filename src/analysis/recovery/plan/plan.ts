@@ -1,0 +1,200 @@
+/**
+ * One plan for all services after a failure: how each gets back, when, and with which loss of data. Its four steps are
+ * damage.ts, ways.ts, turns.ts and times.ts.
+ */
+import { type Member, cachedByMember, needOfMember } from '../../../model/applications';
+import type { Cluster } from '../../../model/cluster';
+import { type DataHolder, dataHoldersOf, type Copy } from '../../../model/copies';
+import type { Server } from '../../../model/elements';
+import { elementsIn, type Need, allOf } from '../../../model/needs/needs';
+import { type Scope, reactionTimeOf } from '../../../model/tiers';
+import { isOffByDesign } from '../../../run/applications';
+import { present } from '../../../util/arrays';
+import { memoize } from '../../../util/memoize';
+import { serviceOfMember, untestedNeedsOf } from '../../failures/applications';
+import type { Service } from '../../failures/services';
+import { untestedAmong } from '../../failures/untested';
+import {
+  type RecoveryOption,
+  type Figure,
+  type MissingFact,
+  neverBack,
+  withMissing,
+  keepsRunning,
+  isSimulated,
+  later,
+  withLossOf,
+  largestFigure,
+  rankOf,
+} from '../option';
+import { scopeOf, strictestTargets } from '../scope';
+import { SimulatedRecovery, isDataOwner } from '../simulated';
+import { type Damage, findDamage } from './damage';
+import { findServingTimes, type Candidate, optionOfNeed } from './times';
+import { type RestoreTurn, type Turns, findTurns, startReplicas, queueRestores } from './turns';
+import { domainNeedOf, waitsOf } from './waits';
+import { findWays } from './ways';
+
+interface PlanOptions {
+  /** By default, that of the faults. */
+  readonly scope?: Scope;
+  /** Plans for a repair that finds all data, instead of the worst case. */
+  readonly isDataIntact?: boolean;
+  /** Per cent more data to restore. */
+  readonly growth?: number;
+}
+
+export class RecoveryPlan {
+  /** The way back of any service or application. */
+  readonly of: (member: Member) => RecoveryOption;
+  /** The services that need a repair or a copy. */
+  readonly planned: ReadonlyMap<Member, RecoveryOption>;
+  readonly restores: readonly RestoreTurn[];
+  /** The bytes that the replicas take on each server. */
+  readonly memory: ReadonlyMap<Server, number>;
+  /** If every domain controller is destroyed, or may be: when the first is back. */
+  readonly domainBack: Figure | undefined;
+  readonly #cluster: Cluster;
+  readonly #damage: ReadonlyMap<Member, Damage>;
+  readonly #untested: ReadonlyMap<Service | undefined, MissingFact>;
+
+  constructor(
+    readonly simulated: SimulatedRecovery,
+    { scope, isDataIntact, growth = 0 }: PlanOptions = {},
+  ) {
+    const {
+      simulator: { cluster },
+      outcome: { faults },
+      destroyed,
+      repairTime,
+    } = simulated;
+    scope ??= faults.some((fault) => scopeOf(cluster, fault) === 'disaster') ? 'disaster' : 'component';
+    const targets = strictestTargets(cluster)[scope];
+    this.#cluster = cluster;
+    this.#untested = new Map(
+      untestedAmong(cluster, faults).flatMap((untested) =>
+        untested.services.map((service) => [service, { kind: 'not_tested', untested }] as const),
+      ),
+    );
+
+    // 1. Whose data is destroyed?
+    const damage = isDataIntact ? new Map<DataHolder, Damage>() : findDamage(destroyed, scope);
+    this.#damage = damage;
+    const down = dataHoldersOf(cluster).filter((holder) => this.#needsPlan(holder));
+
+    // 2. Which ways does each service have?
+    const ways = findWays(destroyed, damage, down);
+
+    // 3. In which order? What gets no replica is restored.
+    const turnsWith = (hasReplica: (holder: DataHolder) => boolean): Turns => {
+      const wayOf = (holder: DataHolder) =>
+        hasReplica(holder) ? 'replication' : ways.get(holder)?.backups.length ? 'backup' : 'repair';
+      return findTurns(cluster, new Map(down.map((holder) => [holder, this.#needsOf(holder, wayOf(holder))])), targets);
+    };
+    const replicasOf = (holder: DataHolder) => ways.get(holder)?.replicas ?? [];
+    const replicas = startReplicas(
+      cluster,
+      turnsWith((holder) => replicasOf(holder).some(({ cannotStart }) => !cannotStart)),
+      replicasOf,
+    );
+    const starts = (holder: DataHolder): boolean =>
+      replicas.ready.get(holder)?.some(({ cannotStart, downtime }) => !cannotStart && !downtime.missing) === true;
+    const reaction_ms = reactionTimeOf(cluster);
+    const backups = queueRestores(cluster, turnsWith(starts), {
+      backupsOf: (holder) => (starts(holder) ? [] : (ways.get(holder)?.backups ?? [])),
+      before: repairTime.ms >= reaction_ms ? { kind: 'repair', ...repairTime } : { kind: 'reaction', ms: reaction_ms },
+      scale: 1 + growth / 100,
+      targets,
+    });
+    this.memory = replicas.memory;
+    this.restores = backups.restored;
+
+    // 4. When does each serve?
+    const candidates = [...ways].map(([holder, { canWait }]) => {
+      const copies = [...(replicas.ready.get(holder) ?? []), ...present(backups.ready.get(holder))];
+      return [holder, this.#candidatesOf(holder, copies, canWait)] as const;
+    });
+    const outside = memoize((needed: DataHolder) => {
+      if (isOffByDesign(cluster, needed) || simulated.neverRuns(needed)) return neverBack;
+      if (ways.has(needed)) return undefined;
+      const read = simulated.runThatEnds(needed);
+      return withMissing(
+        read ? simulated.withoutRepair(needed, read) : simulated.afterRepair(needed),
+        this.#missingOf(needed),
+      );
+    });
+    this.planned = findServingTimes(new Map(candidates), outside, targets);
+    this.of = cachedByMember(
+      cluster,
+      (member) => this.planned.get(member) ?? withMissing(this.#find(member), this.#missingOf(member)),
+    );
+
+    const controllers = elementsIn([domainNeedOf(cluster)]).filter((holder) => !isOffByDesign(cluster, holder));
+    const isHit = (holder: DataHolder): boolean =>
+      damage.has(holder) && (destroyed.includes(holder) || destroyed.mayInclude(holder));
+    if (controllers.length > 0 && controllers.every(isHit))
+      this.domainBack = this.#ofNeed(domainNeedOf(cluster)).downtime;
+  }
+
+  #needsPlan(holder: DataHolder): boolean {
+    const { simulated } = this;
+    const data = this.#damage.get(holder)?.data;
+    const staysDown =
+      holder.kind !== 'guest_cluster' && !simulated.runThatEnds(holder) && !isOffByDesign(this.#cluster, holder);
+    return (staysDown || data === 'destroyed' || data === 'inside') && !simulated.neverRuns(holder);
+  }
+
+  #needsOf(holder: DataHolder, way: 'repair' | Copy['kind']): Need<DataHolder> {
+    const needs = waitsOf(this.#cluster, holder)[way];
+    return way === 'repair' && this.simulated.waitsForDomain(holder)
+      ? allOf([needs, domainNeedOf(this.#cluster)])
+      : needs;
+  }
+
+  /** A copy that cannot start only counts if there is no other way. */
+  #candidatesOf(holder: DataHolder, copies: readonly RecoveryOption[], canWait: boolean): readonly Candidate[] {
+    const { simulated } = this;
+    const isOff = isOffByDesign(this.#cluster, holder);
+    const usable = copies.filter(({ cannotStart }) => !cannotStart);
+    const all = usable.length > 0 || (canWait && this.#damage.get(holder)?.data !== 'inside') ? usable : [...copies];
+    if (canWait) all.push(isOff ? simulated.whileOff(holder) : simulated.afterRepair(holder));
+    const blockedReplica = copies.find(({ method, cannotStart }) => method === 'replication' && cannotStart);
+    return all.map((own) => ({
+      own: withMissing(blockedReplica ? { ...own, blockedReplica } : own, this.#missingOf(holder)),
+      needs: this.#needsOf(holder, own.copy?.kind ?? 'repair'),
+      data: waitsOf(this.#cluster, holder).data,
+    }));
+  }
+
+  #missingOf(member: Member): MissingFact | undefined {
+    const untested = this.#untested.size > 0 ? this.#untested.get(serviceOfMember(this.#cluster, member)) : undefined;
+    return this.#damage.get(member)?.missing ?? untested;
+  }
+
+  /** Returns the option of what needs no plan of its own: it is back as simulated, or with its members. */
+  #find(member: Member): RecoveryOption {
+    const [cluster, { simulated }] = [this.#cluster, this];
+    if (isOffByDesign(cluster, member)) return isDataOwner(member) ? simulated.whileOff(member) : keepsRunning;
+    if (simulated.neverRuns(member)) return neverBack;
+    const read = simulated.runThatEnds(member);
+    if (read && member.kind === 'virtual_machine') return simulated.withoutRepair(member, read);
+    const needed = this.#ofNeed(needOfMember(cluster, member));
+    if (!isSimulated(needed)) return needed;
+    if (!read) {
+      const own = { ...simulated.afterRepair(member), waitsFor: needed.waitsFor };
+      const option = needed.method === 'repair' ? later(own, needed) : withLossOf(own, needed);
+      return { ...option, downtime: largestFigure([option.downtime, { ms: 0, missing: needed.downtime.missing }]) };
+    }
+    // A member that only a retry starts has no endless outage in a run.
+    if (member.kind === 'application' && needed.downtime.ms === Infinity) return needed;
+    const missingOf = (other: Member) => (simulated.runThatEnds(other) ? this.of(other).downtime.missing : undefined);
+    const [untested] = untestedNeedsOf(cluster, member, read.outageOf, (other) => !missingOf(other));
+    return withMissing(simulated.withoutRepair(member, read, needed), untested && missingOf(untested));
+  }
+
+  #ofNeed(need: Need<Member>): RecoveryOption {
+    return optionOfNeed(need, this.of, (member) =>
+      isOffByDesign(this.#cluster, member) ? Infinity : rankOf(this.of(member), 'downtime'),
+    );
+  }
+}

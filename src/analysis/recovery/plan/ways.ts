@@ -1,0 +1,107 @@
+/** Step 2 of a recovery plan: the ways back that a failure leaves to each service. */
+import { losesSwitches } from '../../../model/cabling';
+import type { Cluster } from '../../../model/cluster';
+import {
+  type Copy,
+  destinationOf,
+  type DataHolder,
+  isHyperVReplica,
+  replicationOf,
+  copiesOf,
+} from '../../../model/copies';
+import { DestroyedData } from '../../../model/needs/data';
+import { dataPlacesOf, holdsData, homeNodesOf } from '../../../model/needs/data-places';
+import { isPool } from '../../../model/pools';
+import { siteOf } from '../../../model/sites';
+import { isRestricted, hasDevices } from '../../../model/ties';
+import { isOffByDesign } from '../../../run/applications';
+import { present } from '../../../util/arrays';
+import { memoize } from '../../../util/memoize';
+import type { MissingFact, RecoveryOption } from '../option';
+import { missingOwner, type Damage } from './damage';
+
+/** A copy that a failure has left, or that it may have left if `missing` is set. */
+export interface CopyLeft {
+  readonly copy: Copy;
+  readonly missing?: MissingFact | undefined;
+  readonly cannotStart?: RecoveryOption['cannotStart'];
+}
+
+/** A service without any of these is unrecoverable. */
+export interface Ways {
+  /** Whether its data returns with the repair, or with the services that hold it. */
+  readonly canWait: boolean;
+  readonly replicas: readonly CopyLeft[];
+  /** They are only restored if no replica starts. */
+  readonly backups: readonly CopyLeft[];
+}
+
+function whatIsLeft(destroyed: DestroyedData, copy: Copy): CopyLeft | undefined {
+  const { cluster, faults, failed } = destroyed;
+  const element = destinationOf(cluster, copy);
+  if (!element || failed.has(element)) return undefined;
+  if (element.kind === 'virtual_machine') {
+    if (destroyed.includes(element)) return undefined;
+    return {
+      copy,
+      missing:
+        dataPlacesOf(cluster, element).unknown || destroyed.mayInclude(element)
+          ? { kind: 'files', element }
+          : undefined,
+    };
+  }
+  const mayBeInside = faults.some(({ kind }) => kind === 'site') && siteOf(cluster, element) === undefined;
+  const isWithNodes = holdsData(cluster, element) || (element.kind === 'storage' && (isPool(element) || !mayBeInside));
+  if (isWithNodes && destroyed.isDestroyed(element)) return undefined;
+  const isCutOff =
+    copy.kind === 'replication' && element.kind === 'server' && losesSwitches(cluster, element, [...failed]);
+  return {
+    copy,
+    missing: mayBeInside ? { kind: 'site', element } : undefined,
+    cannotStart: isCutOff ? 'cut_off' : undefined,
+  };
+}
+
+function asReplica(cluster: Cluster, holder: DataHolder, left: CopyLeft): CopyLeft {
+  const { copy } = left;
+  if (isHyperVReplica(copy) && copy !== replicationOf(cluster, holder))
+    left = { ...left, missing: { kind: 'second_replication', element: copy } };
+  if (isOffByDesign(cluster, holder)) return { ...left, cannotStart: undefined };
+  if (holder.kind !== 'virtual_machine' || !isRestricted(holder)) return left;
+  return { ...left, cannotStart: hasDevices(holder) ? 'devices' : 'local_tpm' };
+}
+
+/** The certificates of a local virtual TPM are in no backup of the virtual machine. */
+function asBackup({ cluster, isDestroyed }: DestroyedData, holder: DataHolder, left: CopyLeft): CopyLeft {
+  const nodes =
+    holder.kind === 'virtual_machine' && holder.values.virtual_tpm === 'local' ? homeNodesOf(cluster, holder) : [];
+  if (!nodes.some(isDestroyed)) return left;
+  return nodes.every(isDestroyed)
+    ? { ...left, cannotStart: 'local_tpm' }
+    : { ...left, missing: missingOwner(cluster, holder) };
+}
+
+/** Returns the ways of the services that are down. Their times decide later between several (`chooseOption`). */
+export function findWays(
+  destroyed: DestroyedData,
+  damage: ReadonlyMap<DataHolder, Damage>,
+  down: readonly DataHolder[],
+): ReadonlyMap<DataHolder, Ways> {
+  const { cluster } = destroyed;
+  const leftOf = memoize((copy: Copy) => present(whatIsLeft(destroyed, copy)));
+  const waysOf = (holder: DataHolder): Ways => {
+    const data = damage.get(holder)?.data;
+    const copies = copiesOf(cluster, holder).flatMap(leftOf);
+    const backups =
+      data === 'destroyed' || data === 'inside' ? copies.filter(({ copy }) => copy.kind === 'backup') : [];
+    const hasGuestBackup = backups.length > 0 && holder.kind === 'group' && holder.guestCluster !== undefined;
+    return {
+      canWait: data !== 'destroyed' && !hasGuestBackup,
+      replicas: copies
+        .filter(({ copy }) => copy.kind === 'replication')
+        .map((left) => asReplica(cluster, holder, left)),
+      backups: backups.map((left) => asBackup(destroyed, holder, left)),
+    };
+  };
+  return new Map(down.map((holder) => [holder, waysOf(holder)]));
+}

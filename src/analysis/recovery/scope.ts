@@ -1,0 +1,41 @@
+/** Which targets hold for a failure. */
+import { type Member, membersBehind } from '../../model/applications';
+import type { Cluster } from '../../model/cluster';
+import type { Tier } from '../../model/elements';
+import type { FaultKind } from '../../model/kinds';
+import { holdsData } from '../../model/needs/data-places';
+import { quorumSetup } from '../../model/quorum';
+import { type Scope, type TierHolder, type Targets, targetsOf, tierHoldersOf } from '../../model/tiers';
+import { isOffByDesign } from '../../run/applications';
+import { memoize } from '../../util/memoize';
+import type { Fault } from '../failures/faults';
+
+const disasterKinds: readonly FaultKind[] = ['disk', 'storage', 'rack', 'site', 'link'];
+
+/** A server with files counts as a storage, and a disk that is only the witness as a component. */
+export function scopeOf(cluster: Cluster, { kind, key }: Pick<Fault, 'kind' | 'key'>): Scope {
+  const dependsOnData = kind === 'server' || (kind === 'disk' && key === quorumSetup(cluster).disk);
+  return (dependsOnData ? holdsData(cluster, { kind, key }) : disasterKinds.includes(kind)) ? 'disaster' : 'component';
+}
+
+export function targetsOfHolder(cluster: Cluster, holder: TierHolder, tier: Tier, scope: Scope): Targets {
+  return { ...targetsOf(tier, scope), ...(isOffByDesign(cluster, holder) && { rto_ms: Infinity }) };
+}
+
+function findStrictest(cluster: Cluster, scope: Scope): ReadonlyMap<Member, Targets> {
+  const strictest = new Map<Member, Targets>();
+  for (const [holder, tier] of tierHoldersOf(cluster)) {
+    const own = targetsOfHolder(cluster, holder, tier, scope);
+    for (const member of membersBehind(cluster, holder)) {
+      const { rto_ms, rpo_ms } = strictest.get(member) ?? own;
+      strictest.set(member, { rto_ms: Math.min(rto_ms, own.rto_ms), rpo_ms: Math.min(rpo_ms, own.rpo_ms) });
+    }
+  }
+  return strictest;
+}
+
+/** For each scope and member, the strictest targets that it, or anything that needs it, has. */
+export const strictestTargets = memoize((cluster: Cluster) => ({
+  component: findStrictest(cluster, 'component'),
+  disaster: findStrictest(cluster, 'disaster'),
+}));

@@ -1,0 +1,215 @@
+/** The ways back that the engine simulates: by itself, with an administrator, and with the repair. They find all data intact. */
+import { type Member, applicationsByServer } from '../../model/applications';
+import type { Cluster } from '../../model/cluster';
+import type { DataOwner } from '../../model/copies';
+import { isOtherRole, type Replica } from '../../model/elements';
+import { findGroup } from '../../model/guest-clusters';
+import { DestroyedData } from '../../model/needs/data';
+import { availabilityGroupOf } from '../../model/replicas';
+import { reactionTimeOf } from '../../model/tiers';
+import { isOffByDesign } from '../../run/applications';
+import { dataLossIn, failoversOf } from '../../run/data-loss';
+import { type Run, type TraceEvent, type Outage, subjectKey } from '../../run/trace';
+import type { WaitReason } from '../../run/waits';
+import { present, groupBy, sumBy } from '../../util/arrays';
+import { runToEnd } from '../../util/slices';
+import { outageLengthsIn } from '../failures/applications';
+import { findService } from '../failures/services';
+import { FailureSimulator, type FailureOutcome } from '../failures/simulator';
+import {
+  type Figure,
+  largestFigure,
+  zero,
+  type DowntimePart,
+  type RecoveryOption,
+  keepsRunning,
+  withLossOf,
+  sumOfFigures,
+  neverBack,
+} from './option';
+import type { Recovery } from './recovery';
+import { repairTimeOf, runWithRepair, recoveryAfterReaction } from './timed-runs';
+
+/** A run, and what it does to each member. */
+interface ReadRun {
+  readonly run: Run;
+  readonly outageOf: (member: Member) => number;
+  readonly lossOf: (member: Member) => Figure;
+}
+
+export function isDataOwner(member: Member): member is DataOwner {
+  return member.kind === 'virtual_machine' || (member.kind === 'group' && isOtherRole(member));
+}
+
+/** An unknown lag is more than nothing. */
+const leastLag_ms = 1;
+
+function lagOf(element: Replica): Figure {
+  if (element.isSynchronous) return { ms: leastLag_ms, missing: { kind: 'outdated', element } };
+  const { lag } = element.values;
+  return lag === undefined ? { ms: leastLag_ms, missing: { kind: 'lag', element } } : { ms: lag };
+}
+
+/** Returns the replica whose lag a failover loses. All secondaries of an asynchronous primary lag behind it. */
+function replicaOfFailover(cluster: Cluster, { initial }: Run, { subject, node }: TraceEvent): Replica | undefined {
+  const key = subject.name.toLowerCase();
+  if (subject.kind === 'disk') return cluster.disks.get(key)?.replica;
+  const replicas = present(findGroup(cluster, key)).flatMap((role) => availabilityGroupOf(role)?.replicas ?? []);
+  const ends = [node, initial.get('group', key, 'owner')].flatMap((name) =>
+    replicas.filter((end) => end.key === String(name).toLowerCase()),
+  );
+  return ends.find(({ isSynchronous }) => !isSynchronous) ?? ends[0];
+}
+
+function readRun({ cluster, atRest }: FailureSimulator, run: Run): ReadRun {
+  const failovers = dataLossIn(run);
+  const lossBy = (failover: TraceEvent): readonly Figure[] =>
+    present(replicaOfFailover(cluster, run, failover)).map(lagOf);
+  return {
+    run,
+    outageOf: outageLengthsIn(cluster, run, atRest.run),
+    lossOf: (member) =>
+      failovers.length > 0 && isDataOwner(member)
+        ? largestFigure(failoversOf(cluster, member, failovers).flatMap(lossBy))
+        : zero,
+  };
+}
+
+const partsByReason: Readonly<Partial<Record<WaitReason, DowntimePart['kind']>>> = {
+  detection: 'detection',
+  held_io: 'detection',
+  unmonitored: 'resiliency',
+  starting: 'start',
+};
+
+/** Returns how long some outages wait before their start begins, by what they wait for. */
+function partsBeforeStart(outages: readonly Outage[]): readonly DowntimePart[] {
+  const parts = outages.flatMap(({ waits, to_ms }) =>
+    waits.map(({ why, from_ms }, index) => ({
+      kind: partsByReason[why] ?? 'waiting',
+      ms: (waits[index + 1]?.from_ms ?? to_ms ?? from_ms) - from_ms,
+    })),
+  );
+  const byKind = groupBy(parts, ({ kind }) => kind);
+  return [...byKind].flatMap(([kind, same]) => (kind === 'start' ? [] : { kind, ms: sumBy(same, ({ ms }) => ms) }));
+}
+
+/** Divides a simulated downtime into its first parts and the rest. */
+function divided(
+  total_ms: number,
+  first: readonly DowntimePart[],
+  rest: DowntimePart['kind'],
+): readonly DowntimePart[] {
+  let left = total_ms;
+  return [...first, { kind: rest, ms: total_ms }].flatMap((part) => {
+    const ms = Math.min(part.ms, left);
+    left -= ms;
+    return ms > 0 ? { ...part, ms } : [];
+  });
+}
+
+/** The runs after one outcome. Those with the repair are made when they are first needed. */
+export class SimulatedRecovery {
+  readonly #atRest: (member: Member) => number;
+  readonly #failed: ReadRun;
+  readonly #recovered: ReadRun | undefined;
+  readonly #outages: ReadonlyMap<string, readonly Outage[]>;
+  readonly destroyed: DestroyedData;
+  #repaired: ReadRun | undefined;
+  #recoveredAfterRepair: ReadRun | undefined;
+
+  /** `recovery`: the result of `timedRecovery`. */
+  constructor(
+    readonly simulator: FailureSimulator,
+    readonly outcome: FailureOutcome,
+    recovery: Recovery | undefined,
+    readonly repairTime = repairTimeOf(simulator.cluster, outcome.faults),
+  ) {
+    const { cluster, atRest } = simulator;
+    this.#atRest = outageLengthsIn(cluster, atRest.run, undefined);
+    this.#failed = readRun(simulator, outcome.run);
+    this.#recovered = recovery && readRun(simulator, recovery.run);
+    this.destroyed = new DestroyedData(cluster, outcome.faults);
+    this.#outages = groupBy(outcome.run.outages, ({ subject }) => subjectKey(subject));
+  }
+
+  /** Checks whether a member should run, but does not even without a failure. */
+  neverRuns(member: Member): boolean {
+    const { cluster, runsAtRest } = this.simulator;
+    if (isOffByDesign(cluster, member)) return false;
+    const service = findService(cluster, member);
+    return this.#atRest(member) === Infinity || (service !== undefined && !runsAtRest(service));
+  }
+
+  /** Returns the run in which a member is back without a repair. */
+  runThatEnds(member: Member): ReadRun | undefined {
+    if (member.kind === 'server' && this.destroyed.failed.has(member)) return undefined;
+    if (this.#failed.outageOf(member) < Infinity) return this.#failed;
+    return this.#recovered && this.#recovered.outageOf(member) < Infinity ? this.#recovered : undefined;
+  }
+
+  waitsForDomain(member: Member): boolean {
+    return this.#outages.get(subjectKey(member))?.at(-1)?.waits.at(-1)?.why === 'no_domain';
+  }
+
+  whileOff(member: Member): RecoveryOption {
+    return { ...keepsRunning, dataLoss: this.#lossWithout(member, this.#recovered ?? this.#failed) };
+  }
+
+  /** Returns what is lost by the failovers of a run, and with a source whose replica has not taken over. */
+  #lossWithout(member: Member, read: ReadRun): Figure {
+    const replicas = isDataOwner(member) ? this.destroyed.laggingReplicasOf(member) : [];
+    return largestFigure([read.lossOf(member), ...replicas.map(lagOf)]);
+  }
+
+  /** `needed`: the option of what the member consists of. */
+  withoutRepair(member: Member, read: ReadRun, needed = keepsRunning): RecoveryOption {
+    const { cluster } = this.simulator;
+    const [ms, dataLoss] = [read.outageOf(member), read.lossOf(member)];
+    if (member.kind === 'virtual_machine' && ms + dataLoss.ms === 0) return keepsRunning;
+    const isAutomatic = read === this.#failed;
+    const waiting = needed.waitsFor && needed.downtime.ms >= ms ? needed.waitsFor : member;
+    const own: RecoveryOption = {
+      method: ms === 0 ? 'none' : isAutomatic ? 'automatic' : 'administrator',
+      downtime: { ms },
+      dataLoss,
+      parts: isAutomatic
+        ? divided(ms, partsBeforeStart(this.#outages.get(subjectKey(waiting)) ?? []), 'start')
+        : divided(ms, [{ kind: 'reaction', ms: reactionTimeOf(cluster) }], 'steps'),
+      actions: read.run.input.actions,
+      waitsFor: waiting === member ? undefined : waiting,
+    };
+    return withLossOf(own, needed);
+  }
+
+  afterRepair(member: Member): RecoveryOption {
+    const { simulator, outcome } = this;
+    const repair: DowntimePart = { kind: 'repair', ...this.repairTime };
+    if (repair.ms === Infinity)
+      return { method: 'repair', downtime: repair, dataLoss: this.#lossWithout(member, this.#failed), parts: [repair] };
+    // A run only has the outages of the servers that applications need.
+    if (member.kind === 'server' && !applicationsByServer(simulator.cluster).has(member)) {
+      const parts = [repair, { kind: 'start', ms: member.values.boot_time } as const];
+      return { method: 'repair', downtime: sumOfFigures(parts), dataLoss: zero, parts };
+    }
+    let read = (this.#repaired ??= readRun(simulator, runWithRepair(simulator, outcome, repair.ms)));
+    const first = [repair];
+    if (read.outageOf(member) === Infinity) {
+      const { run } = read;
+      read = this.#recoveredAfterRepair ??= readRun(
+        simulator,
+        runToEnd(recoveryAfterReaction(simulator.cluster, run))?.run ?? run,
+      );
+      first.push({ kind: 'reaction', ms: reactionTimeOf(simulator.cluster) });
+    }
+    const [ms, dataLoss] = [read.outageOf(member), this.#lossWithout(member, read)];
+    if (ms === Infinity) return { ...neverBack, dataLoss };
+    return {
+      method: 'repair',
+      downtime: { ms },
+      dataLoss,
+      parts: divided(ms, first, 'start'),
+      actions: read.run.input.actions,
+    };
+  }
+}

@@ -1,0 +1,36 @@
+/** What the recovery plans of a design rely on, and what therefore has to be bought or agreed. */
+import { type Copy, destinationOf } from '../../model/copies';
+import type { Server } from '../../model/elements';
+import type { RecoveryOption } from '../recovery/option';
+import { RecoveryPlan } from '../recovery/plan/plan';
+import { elementToRepair } from '../recovery/timed-runs';
+
+export class PlanRequirements {
+  /** The time in ms within which each element is repaired or replaced. */
+  readonly repairs = new Map<{ readonly name: string }, number>();
+  readonly copies = new Set<Copy>();
+  /** The most bytes that replicas take on each server. */
+  readonly memory = new Map<Server, number>();
+  hasReaction = false;
+
+  /** `judged`: the options in the plan of all that have a tier and do not keep running. */
+  add({ simulated, planned, memory, domainBack }: RecoveryPlan, judged: readonly RecoveryOption[]): void {
+    const {
+      simulator: { cluster },
+      outcome,
+      repairTime,
+    } = simulated;
+    const isPlanUsed =
+      domainBack !== undefined || judged.some(({ method, copy }) => copy !== undefined || method === 'repair');
+    const used = (isPlanUsed ? [...judged, ...planned.values()] : judged).filter(({ cannotStart }) => !cannotStart);
+    for (const { copy, parts } of used) {
+      if (copy) this.copies.add(copy);
+      this.hasReaction ||= copy !== undefined || parts.some(({ kind }) => kind === 'reaction');
+    }
+    for (const [server, bytes] of memory)
+      if (used.some(({ copy }) => copy?.kind === 'replication' && destinationOf(cluster, copy) === server))
+        this.memory.set(server, Math.max(bytes, this.memory.get(server) ?? 0));
+    if (repairTime.ms < Infinity && used.some(({ method }) => method === 'repair' || method === 'backup'))
+      for (const fault of outcome.faults) this.repairs.set(elementToRepair(cluster, fault) ?? fault, repairTime.ms);
+  }
+}
