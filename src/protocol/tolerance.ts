@@ -36,6 +36,8 @@ export interface ToleranceCell {
   readonly sentence: string;
   /** `SQL may lose data`, if any service of the column may. */
   readonly dataLoss?: string;
+  /** `SQL misses the RTO`, if an interruption in the column is too long. */
+  readonly late?: string;
 }
 
 /** Services with the same outcome. */

@@ -8,7 +8,7 @@ import {
   partsOfMember,
 } from '../model/applications';
 import type { Cluster } from '../model/cluster';
-import { isOtherRole } from '../model/elements';
+import { isOtherRole, type Server, type Application } from '../model/elements';
 import { findGroup } from '../model/guest-clusters';
 import { collectionOfKind } from '../model/kinds';
 import { allOf, elementsIn, elementsLacking, isNeedMet, type Need } from '../model/needs/needs';
@@ -49,10 +49,16 @@ export const applicationsOffByDesign = memoize((cluster: Cluster): ReadonlySet<s
   return new Set(cluster.applications.all.filter((one) => !isOn(one)).map(({ name }) => name));
 });
 
+/** A server can be cut off from some of its applications only. */
+function isServerServing(state: ClusterState, { name }: Server, user?: Application): boolean {
+  if (state.get('server', name, 'state') !== 'up') return false;
+  const inReach = String(state.get('server', name, 'on') ?? '').split('\n');
+  return state.get('server', name, 'reachable') !== false || (user !== undefined && inReach.includes(user.name));
+}
+
 /** The role of a guest cluster is still recorded as online until the other members miss its owner. */
 function isPartServing(cluster: Cluster, state: ClusterState, part: Member): boolean {
-  if (part.kind === 'server')
-    return state.get('server', part.name, 'state') === 'up' && state.get('server', part.name, 'reachable') !== false;
+  if (part.kind === 'server') return isServerServing(state, part);
   if (part.kind !== 'group') return state.get(part.kind, part.name, 'state') === 'serving';
   const owner = String(state.get('group', part.name, 'owner'));
   const hasOwner = part.guestCluster === undefined || state.get('virtual_machine', owner, 'state') === 'serving';
@@ -63,7 +69,9 @@ function isPartServing(cluster: Cluster, state: ClusterState, part: Member): boo
 export function servingIn(cluster: Cluster, state: ClusterState): (member: Member) => boolean {
   const serves = cachedByMember(cluster, (member): boolean =>
     member.kind === 'application'
-      ? isNeedMet(needOfApplication(cluster, member), serves)
+      ? isNeedMet(needOfApplication(cluster, member), (needed) =>
+          needed.kind === 'server' ? isServerServing(state, needed, member) : serves(needed),
+        )
       : partsOfMember(member).every((part) => isPartServing(cluster, state, part)),
   );
   return serves;
@@ -133,7 +141,8 @@ export type RunOutages = Pick<Run, 'outages' | 'unlistedOutages'>;
 
 const none: readonly Outage[] = [];
 
-function createFinder(cluster: Cluster, run: RunOutages): OutagesOfMember {
+/** `record` is only needed while the outages of applications are not listed yet. */
+function createFinder(cluster: Cluster, run: RunOutages, record?: RunRecord): OutagesOfMember {
   const listed = groupBy(run.outages, ({ subject }) => subjectKey(subject));
   const unlisted = unlistedPartsOf(cluster);
   const ofPart = (part: Member): readonly Outage[] => {
@@ -143,8 +152,15 @@ function createFinder(cluster: Cluster, run: RunOutages): OutagesOfMember {
   };
   const find: OutagesOfMember = cachedByMember(cluster, (member) => {
     const subject = subjectOf(member.kind, member.name);
-    if (member.kind === 'application')
-      return listed.get(subjectKey(subject)) ?? outagesOfNeed(subject, needOfApplication(cluster, member), find);
+    if (member.kind === 'application') {
+      if (!record) return listed.get(subjectKey(subject)) ?? none;
+      const ofServer = memoize((server: Server) =>
+        gapsOf(record, [server], (state) => isServerServing(state, server, member)),
+      );
+      return outagesOfNeed(subject, needOfApplication(cluster, member), (needed) =>
+        needed.kind === 'server' && find(needed).length > 0 ? ofServer(needed) : find(needed),
+      );
+    }
     const parts = partsOfMember(member);
     const own = ofEach(parts, ofPart);
     return own.length === 0 || parts.length === 1 ? own : outagesOfNeed(subject, allOf(parts), ofPart);
@@ -175,7 +191,7 @@ export function allOutagesOf(run: RunRecord): RunOutages {
       if (outages) return outages;
       outages = outagesOf(run);
       if (cluster.applications.all.length === 0) return outages;
-      const find = createFinder(cluster, this);
+      const find = createFinder(cluster, this, run);
       outages = [...outages, ...cluster.applications.all.flatMap(find)].sort(
         (left, right) => left.from_ms - right.from_ms,
       );

@@ -165,7 +165,8 @@ export type StateValue = string | number | boolean | null;
 
 /**
  * The properties in the state of a run: see ClusterState. A role without virtual machines has `reachable` while its
- * state does not say whether clients can use it: see `roleState`.
+ * state does not say whether clients can use it: see `roleState`. A server that is cut off has in `on` the applications
+ * that still reach it, one in each line.
  */
 export type StateProperty =
   'state' | 'owner' | 'status' | 'reason' | 'votes' | 'present' | 'needed' | 'reachable' | 'on';

@@ -41,6 +41,14 @@ describe.skipIf(!hasBrowser)('the page Targets (needs scripts/workbench)', () =>
       .toMatchObject({ action: 'addTiers', texts: ['20 min', '0 s', '5 d', '1 d', ''] });
   });
 
+  it('sends the targets of a tier when Enter is pressed', async () => {
+    const page = await open(tieredDesign(tiered.slowRestore));
+    const field = page.locator('[aria-label="RTO of Gold"]');
+    await field.fill('20 min');
+    await field.press('Enter');
+    await expect.poll(() => lastSent(page)).toMatchObject({ action: 'setTier', texts: { 0: 'Gold', 1: '20 min' } });
+  });
+
   it('withdraws its remedies when the figures change', async () => {
     const page = await open(tieredDesign(tiered.slowFailover));
     const offers = page.locator('.target-details ul');

@@ -36,21 +36,22 @@ function contentOf(row: ToleranceRow | undefined, cell: VisibleCell | undefined)
     );
     return { tone: 'calm', title: 'Keeps running', content };
   }
-  const { worst, text, title, dataLoss } = cell;
+  const { worst, text, title, dataLoss, late } = cell;
+  const warning = dataLoss ? 'may lose data' : late && 'above RTO';
   const { tone } = worst;
   const content = (
     <span class="verdict">
-      {dataLoss && tone === 'restarts' ? <Icon name="warning" /> : <StateGlyph state={glyphs[tone]} />}
-      {dataLoss ? (
+      {warning && tone === 'restarts' ? <Icon name="warning" /> : <StateGlyph state={glyphs[tone]} />}
+      {warning ? (
         <span class="loses-data">
-          {text} <small>may lose data</small>
+          {text} <small>{warning}</small>
         </span>
       ) : (
         text
       )}
     </span>
   );
-  return { tone, title: dataLoss ? `${title}; ${dataLoss}` : title, content };
+  return { tone, title: [title, dataLoss, late].filter(Boolean).join('; '), content };
 }
 
 function headOf(row: ToleranceRow | undefined): { readonly title: string; readonly content: ComponentChildren } {

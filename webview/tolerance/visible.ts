@@ -48,6 +48,8 @@ export interface VisibleCell {
   readonly title: string;
   /** Says who may lose data; empty if no one may. */
   readonly dataLoss: string;
+  /** Says whose interruption is above the RTO. */
+  readonly late?: string | undefined;
 }
 
 /** Names in a tooltip, and the characters of a name that fit into a shared column beside `down`. */
@@ -64,7 +66,8 @@ export function visibleCell(
   const title = worst.sentence;
   const dataLoss = own.flatMap((cell) => cell.dataLoss ?? []).join('; ');
   if (worst.tone === 'untested') return { worst, dataLoss, text: 'not tested', title };
-  if (worst.tone === 'restarts') return { worst, dataLoss, text: worst.outage, title };
+  const late = own.find((cell) => cell.late)?.late;
+  if (worst.tone === 'restarts') return { worst, dataLoss, late, text: worst.outage, title };
   if (services === 1) return { worst, dataLoss, text: worst.tone === 'down' ? 'stays down' : 'not protected', title };
   const down = own.reduce((sum, cell) => sum + (cell.names.length === 0 ? 0 : cell.services), 0);
   const names = own.flatMap((cell) => cell.names);
@@ -84,7 +87,8 @@ const examples = 3;
 
 /** Returns the number of rows before the fold, and its title; that is empty if nothing is folded. */
 export function foldOf(rows: readonly ToleranceRow[]): { readonly shown: number; readonly title: string } {
-  const isHarmful = ({ tone, dataLoss }: ToleranceCell): boolean => tone === 'down' || dataLoss !== undefined;
+  const isHarmful = ({ tone, dataLoss, late }: ToleranceCell): boolean =>
+    tone === 'down' || (dataLoss ?? late) !== undefined;
   const shown = rows.findLastIndex(({ down, cells }) => (down ?? 0) > 0 || cells.some(isHarmful)) + 1 + examples;
   const rest = rows.slice(shown);
   if (rest.length < 2) return { shown: rows.length, title: '' };

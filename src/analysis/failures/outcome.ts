@@ -1,4 +1,5 @@
 /** What a set of faults does to the services of a design, and which of two outcomes is worse. */
+import type { Copy } from '../../model/copies';
 import type { TimedAction } from '../../run/input';
 import type { Fault } from './faults';
 import type { Loss } from './losses';
@@ -45,7 +46,7 @@ export interface UntestedFaults {
   readonly services: readonly Service[];
 }
 
-/** Services that are in none of the lists keep running. Each list is in the order of the services. `WaysBack` adds downtimes. */
+/** Services that are in none of the lists keep running. Each list is in the order of the services. `RecoveryPlan` adds downtimes. */
 export interface Outcome {
   /** In the order in which they happen; none for the design at rest. */
   readonly faults: readonly Fault[];
@@ -200,6 +201,10 @@ export interface Effect {
   readonly outage_ms: number;
   readonly isAfterSettling: boolean;
   readonly mayLoseData?: boolean;
+  /** The RTO that an interruption exceeds. */
+  readonly missedRto_ms?: number | undefined;
+  /** When the recovery plan brings back from a copy what stays down. */
+  readonly fromCopy?: { readonly kind: Copy['kind']; readonly ms: number };
 }
 
 /** Orders the effects on single services: by their level, then by their length. */

@@ -68,7 +68,9 @@ function* withoutPauses(
 
 /** Returns the steps that bring back what stays down in a run, beginning one reaction time after its last action. */
 export function* recoveryAfterReaction(cluster: Cluster, failed: Run): Generator<undefined, Recovery | undefined> {
-  const from_ms = (failed.input.actions.at(-1)?.time_ms ?? 0) + Math.max(nextStep_ms, reactionTimeOf(cluster));
+  const from_ms =
+    failed.input.actions.reduce((last, { time_ms }) => Math.max(last, time_ms), 0) +
+    Math.max(nextStep_ms, reactionTimeOf(cluster));
   const found = yield* findRecoveryFrom(cluster, failed, from_ms);
   if (!found || found.steps.every(({ action }) => action.time_ms === from_ms)) return found;
   const quick = yield* withoutPauses(cluster, failed, found, from_ms);

@@ -20,6 +20,7 @@ import { SurvivalProof } from '../failures/proof';
 import { servicesOf, type Service } from '../failures/services';
 import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
 import { leftOpen, untestedAmong } from '../failures/untested';
+import { plannedEffects } from './planned-effects';
 import { worstWithRecovery } from './recoverable';
 import { findNotTolerated } from './single-faults';
 
@@ -194,7 +195,10 @@ export function* failureEffects(
       set.length > 1
         ? [worstOutcome(outcomes)]
         : yield* worstWithRecovery(simulator, outcomes, { done, found: undefined });
-    return toSent(cluster, positions.join('+'), worst, outcomes);
+    const sent = toSent(cluster, positions.join('+'), worst, outcomes);
+    if (!set[0] || set.length > 1) return sent;
+    const planned = yield* plannedEffects(simulator, set[0], outcomes, { done, found: undefined });
+    return { ...sent, effects: sent.effects.map(planned), ofApplications: sent.ofApplications.map(planned) };
   }
   const combined = [...faults.entries()].filter(([, { kind }]) => !alone.includes(kind)).map(([position]) => position);
   for (let size = 1; size <= request.failures; size += 1)

@@ -375,7 +375,7 @@ function describeServicesOfRun(cluster: Cluster, run: Run, recovery: Recovery | 
     label,
     headline: dataLoss.length > 0 ? `${describeWhereBack(cluster, run, affected)}. Data may be lost` : headline,
     sentence: paragraph(
-      `${steps} Down for ${length}${describeWaits(run, recoverySteps)}.`,
+      `${steps} Down for ${length}${describeWaits(cluster, run, recoverySteps)}.`,
       moved.length > 1 && describeMoved(moved),
     ),
     notes: notesOf([...cautions.filter(({ text }) => text !== steps), ...copies.map((text) => ({ text }))]),

@@ -5,6 +5,7 @@ import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { isAvailabilityGroup, type AvailabilityGroup, type Disk } from '../../model/elements';
 import { failoverTargetsOf, replicatedElements } from '../../model/replicas';
+import { reactionTimeOf } from '../../model/tiers';
 import { observedState } from '../../run/observed';
 import { isOfApplication } from '../../run/outages';
 import { endState, type ClusterState } from '../../run/state';
@@ -50,11 +51,12 @@ export function describeSteps(run: Run, steps: readonly TraceEvent[]): string {
 const shortestReaction_ms = 60_000;
 
 /** Names the waits before the steps if they are those that a recovery assumes, or too short; otherwise empty. */
-export function describeWaits({ input }: Run, steps: readonly TraceEvent[]): string {
+export function describeWaits(cluster: Cluster, { input }: Run, steps: readonly TraceEvent[]): string {
   const waitBefore = ({ time_ms }: TraceEvent): number =>
     time_ms - input.actions.reduce((last, one) => (one.time_ms < time_ms ? Math.max(last, one.time_ms) : last), 0);
   const [first_ms = 0, ...later] = steps.map(waitBefore);
   if (first_ms < shortestReaction_ms) return ', if the administrator acts at once';
+  if (first_ms === reactionTimeOf(cluster)) return `, with ${formatRounded(first_ms)} to react`;
   if (first_ms % stepInterval_ms !== 0 || later.some((one) => one !== stepInterval_ms)) return '';
   const wait = `, with ${formatRounded(first_ms)} before`;
   if (later.length === 0) return `${wait} the step`;

@@ -11,6 +11,7 @@ import {
   type Recovery,
 } from '../../analysis/recovery/recovery';
 import { failuresInEffect, findRepairs, type Repairs, takenSteps } from '../../analysis/recovery/repairs';
+import { recoveryAfterReaction } from '../../analysis/recovery/timed-runs';
 import { runResult, simulatorOf } from '../../analysis/result/result';
 import { writeDuration } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
@@ -84,7 +85,10 @@ function describeWhatIsLeft(cluster: Cluster, run: Run, recovery?: Recovery, rep
 
 /** Finds and describes the way out of a run, in slices. Returns null if there is nothing to say. */
 export function* recoveryView(cluster: Cluster, run: Run): Generator<undefined, RecoveryView | null, undefined> {
-  const recovery = yield* findRecoveryInSlices(cluster, run);
+  const found = yield* findRecoveryInSlices(cluster, run);
+  // The steps have the times that Targets counts, unless the administrator has begun already.
+  const hasBegun = runResult(cluster, run).recoverySteps.length > 0;
+  const recovery = found && !hasBegun ? ((yield* recoveryAfterReaction(cluster, run)) ?? found) : found;
   const recovered = recovery?.run ?? run;
   const needed = yield* findRepairs(cluster, recovered);
   const uses = needed ? copyUsesIn(cluster, run, recovery) : [];

@@ -74,7 +74,9 @@ export function describeRequirements(cluster: Cluster, { requires }: TargetsVerd
     ),
     ...[...copies].flatMap((copy) => {
       const speed = copy.kind === 'backup' ? copy.values.restore_speed : undefined;
-      return speed ? `${copy.name} restores from ${destinationName(cluster, copy)} at ${formatSpeed(speed)}.` : [];
+      return speed
+        ? `${copy.name} restores from ${destinationName(cluster, copy)} at ${speed < 1000 ? `${speed} Mbps` : `${speed / 1000} Gbps`}.`
+        : [];
     }),
     ...[...memory].flatMap(([{ name }, bytes]) =>
       bytes > 0 ? `${name} has ${formatMemory(bytes / bytesPerMb)} of memory free for replicas.` : [],

@@ -16,8 +16,8 @@ export interface TableGrouping {
   readonly columns: readonly (readonly number[])[];
 }
 
-function levelOf({ level, mayLoseData }: Effect): string {
-  return mayLoseData ? `${level}+data` : level;
+function levelOf({ level, mayLoseData, missedRto_ms }: Effect): string {
+  return `${level}${mayLoseData ? '+data' : ''}${missedRto_ms === undefined ? '' : '+late'}`;
 }
 
 /** Returns the effects on each service, with the failures named by `nameOf`. */

@@ -20,8 +20,9 @@ import {
   outcomeRow,
   serviceNouns,
 } from '../../analysis/failures/wording';
+import { describeStatus } from '../../analysis/targets/wording';
 import { allEffectsOf, servicesDown, type EffectsPlan, type TableOutcome } from '../../analysis/tolerance/effects';
-import { formatRounded } from '../../model/duration';
+import { formatRounded, formatRoundedUp } from '../../model/duration';
 import type { Application } from '../../model/elements';
 import { formatMemory, runningMb } from '../../model/memory';
 import type { ToleranceCell, ToleranceColumn, ToleranceRow, ToleranceTable } from '../../protocol/tolerance';
@@ -47,6 +48,15 @@ function applicationsAt({ cluster, plan }: ToleranceResults, positions: readonly
   );
 }
 
+/** Returns when the last of some services is back from its copy; empty unless all of them are. */
+function describeFromCopies(effects: readonly Effect[]): string {
+  const copies = effects.flatMap(({ fromCopy }) => present(fromCopy)).sort((left, right) => right.ms - left.ms);
+  const [last] = copies.length === effects.length ? copies : [];
+  return last
+    ? `; back from the ${last.kind === 'backup' ? 'backup' : 'replica'} after ${formatRoundedUp(last.ms)}`
+    : '';
+}
+
 /** A cell shows the worst of the effects on the services of its column, which are given in that order. */
 function cellOf(results: ToleranceResults, column: number, effects: readonly [Effect, ...Effect[]]): ToleranceCell {
   const [{ level, outage_ms }] = effects;
@@ -58,6 +68,7 @@ function cellOf(results: ToleranceResults, column: number, effects: readonly [Ef
   const [applications, services] = subjectsOf(worst);
   const who = services.length > 0 ? formatServices(services) : formatApplications(applications);
   const losing = subjectsOf(effects.filter(({ mayLoseData }) => mayLoseData)).flat();
+  const late = subjectsOf(effects.filter(({ missedRto_ms }) => missedRto_ms !== undefined)).flat();
   const isBack = level === 'interrupted';
   return {
     column,
@@ -67,7 +78,11 @@ function cellOf(results: ToleranceResults, column: number, effects: readonly [Ef
     names: outage_ms < Infinity ? [] : [...applications, ...services].slice(0, maxNames).map(({ name }) => name),
     sentence:
       describeEffect(who, worst.length, effects[0]) +
-      (worst.every((one) => one.isAfterSettling) ? `, ${afterSettling}` : ''),
+      (worst.every((one) => one.isAfterSettling) ? `, ${afterSettling}` : '') +
+      describeFromCopies(worst),
+    ...(late.length > 0 && {
+      late: `${formatServiceNames(late, maxNames)} ${describeStatus('missed', late.length, 'the RTO')}`,
+    }),
     ...(losing.length > 0 && { dataLoss: describeState('data', formatServiceNames(losing, maxNames), losing.length) }),
   };
 }

@@ -1,10 +1,17 @@
 /** Whether the cluster reaches the servers that applications need. One that is up can be behind a lost link or switch. */
-import { type Member, applicationsByServer, cachedByMember, needOfMember } from '../../model/applications';
-import type { Server } from '../../model/elements';
+import {
+  type Member,
+  applicationsByServer,
+  cachedByMember,
+  needOfMember,
+  membersBehind,
+} from '../../model/applications';
+import type { Server, Application } from '../../model/elements';
 import { isNeedMet } from '../../model/needs/needs';
 import { siteOf } from '../../model/sites';
-import { applicationsOffByDesign, isOffByDesign } from '../../run/applications';
+import { applicationsOffByDesign, servingIn } from '../../run/applications';
 import { subjectOf } from '../../run/trace';
+import { present } from '../../util/arrays';
 import { formatSome } from '../../util/text';
 import { reachesServer } from '../questions/domain';
 import { hasNetworkFaults, arePartitioned, reachesOutside } from '../questions/networks';
@@ -33,44 +40,64 @@ function nodeOfMember(engine: Engine, member: Member): NodeRun | undefined {
   return machine && hostOf(engine, machine);
 }
 
-/** Checks whether an application that needs the server also needs something that runs on one of the nodes. */
-function isNeededOn(engine: Engine, server: Server, nodes: readonly NodeRun[]): boolean {
+/** Returns the applications that can still use a server from which some nodes are cut off. */
+function applicationsInReach(
+  engine: Engine,
+  users: readonly Application[],
+  apart: readonly NodeRun[],
+): readonly Application[] {
   const { cluster } = engine;
-  const runsElsewhere = cachedByMember(cluster, (member): boolean => {
-    if (isOffByDesign(cluster, member)) return false;
-    const node = nodeOfMember(engine, member);
-    return node ? !nodes.includes(node) : isNeedMet(needOfMember(cluster, member), runsElsewhere);
+  const serves = servingIn(cluster, engine.recorder.state);
+  const isApart = (member: Member): boolean =>
+    present(nodeOfMember(engine, member)).some((node) => apart.includes(node));
+  const servesElsewhere = cachedByMember(cluster, (member): boolean => {
+    if (member.kind === 'server') return true;
+    if (member.kind === 'group' || member.kind === 'virtual_machine') return serves(member) && !isApart(member);
+    return isNeedMet(needOfMember(cluster, member), servesElsewhere);
   });
-  return (applicationsByServer(cluster).get(server) ?? []).some(
-    (application) => !applicationsOffByDesign(cluster).has(application.name) && !runsElsewhere(application),
+  // An application can have the server through another one, which then counts as cut off too.
+  const cutOff = new Set(
+    users
+      .filter((user) => !applicationsOffByDesign(cluster).has(user.name) && !servesElsewhere(user))
+      .map((user) => [...membersBehind(cluster, user)])
+      .filter((members) => members.some(isApart))
+      .flat(),
   );
+  return users.filter((user) => !cutOff.has(user));
 }
 
-/** Records that a server is cut off from all members, or from those that need it, or that this is over. Called after each task. */
-export function reviewServerAccess(engine: Engine): void {
+/** Records that a server is cut off from all members, or from those that need it, or that this is over. Called at the start and after each task. */
+export function reviewServerAccess(engine: Engine, isStart = false): void {
   const servers = applicationsByServer(engine.cluster);
   if (servers.size === 0) return;
   const wasCutOff = ({ name }: Server): boolean => engine.recorder.state.get('server', name, 'reachable') === false;
   const hasFaults = hasNetworkFaults(engine) || engine.infrastructure.devicesDown.size > 0;
-  if (!hasFaults && ![...servers.keys()].some(wasCutOff)) return;
+  if (!isStart && !hasFaults && ![...servers.keys()].some(wasCutOff)) return;
   const serving = engine.nodeList.filter((node) => isUp(node) && reachesOutside(engine, node));
-  for (const server of serving.length > 0 ? servers.keys() : []) {
+  for (const [server, users] of serving.length > 0 ? servers : []) {
     if (engine.infrastructure.devicesDown.has(server)) continue;
     const apart = serving.filter(
       (node) => !reachesServer(engine, node, server) || isBeyondPartition(engine, node, server),
     );
-    const isCutOff = apart.length === serving.length || (apart.length > 0 && isNeededOn(engine, server, apart));
-    if (isCutOff === wasCutOff(server)) continue;
+    const inReach =
+      apart.length === serving.length ? [] : apart.length > 0 ? applicationsInReach(engine, users, apart) : users;
+    const isCutOff = inReach.length < users.length;
+    const spared = isCutOff && inReach.length > 0 ? inReach.map(({ name }) => name).join('\n') : null;
+    if (isCutOff === wasCutOff(server) && spared === (engine.recorder.state.get('server', server.name, 'on') ?? null))
+      continue;
     const subject = subjectOf('server', server.name);
     record(engine, {
       kind: 'network',
       code: isCutOff ? 'cut_off' : 'reachable',
       subject,
-      cause: engine.networksChanged,
+      cause: isStart ? null : engine.networksChanged,
       text: isCutOff
         ? `${server.name} is cut off from ${formatSome(apart.map(({ node }) => node.name))}`
         : `${server.name} is no longer cut off`,
-      sets: [{ subject, property: 'reachable', value: isCutOff ? false : null }],
+      sets: [
+        { subject, property: 'reachable', value: isCutOff ? false : null },
+        { subject, property: 'on', value: spared },
+      ],
     });
   }
 }

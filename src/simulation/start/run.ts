@@ -12,6 +12,7 @@ import { subjectOf, type Subject } from '../../run/trace';
 import { work } from '../../run/work';
 import { runToEnd } from '../../util/slices';
 import { reviewMachineNetworks } from '../cluster/client-networks';
+import { reviewServerAccess } from '../cluster/server-access';
 import { consequences } from '../consequences';
 import { retryLater } from '../groups/restart-policy';
 import { placeStrandedGroups } from '../groups/stranded';
@@ -287,6 +288,7 @@ export function* startInSlices(cluster: Cluster): Generator<undefined, StartedRu
   work.runs += 1;
   const started = createRun(yield* prepareOnce(cluster), cluster);
   recordWaitsAtStart(started.engine, gapsAtStart(cluster, started.initial));
+  reviewServerAccess(started.engine, true);
   return started;
 }
 

@@ -178,7 +178,12 @@ export class RecoveryPlan {
     if (simulated.neverRuns(member)) return neverBack;
     const read = simulated.runThatEnds(member);
     if (read && member.kind === 'virtual_machine') return simulated.withoutRepair(member, read);
-    const needed = this.#ofNeed(needOfMember(cluster, member));
+    // A server that is only cut off from other applications does not count for one that the run brings back.
+    const isInReach = (other: Member): boolean =>
+      read !== undefined && other.kind === 'server' && !simulated.destroyed.failed.has(other);
+    const needed = this.#ofNeed(needOfMember(cluster, member), (other) =>
+      isInReach(other) ? keepsRunning : this.of(other),
+    );
     if (!isSimulated(needed)) return needed;
     if (!read) {
       const own = { ...simulated.afterRepair(member), waitsFor: needed.waitsFor };
@@ -192,9 +197,9 @@ export class RecoveryPlan {
     return withMissing(simulated.withoutRepair(member, read, needed), untested && missingOf(untested));
   }
 
-  #ofNeed(need: Need<Member>): RecoveryOption {
-    return optionOfNeed(need, this.of, (member) =>
-      isOffByDesign(this.#cluster, member) ? Infinity : rankOf(this.of(member), 'downtime'),
+  #ofNeed(need: Need<Member>, optionOf = this.of): RecoveryOption {
+    return optionOfNeed(need, optionOf, (member) =>
+      isOffByDesign(this.#cluster, member) ? Infinity : rankOf(optionOf(member), 'downtime'),
     );
   }
 }

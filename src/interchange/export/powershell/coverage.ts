@@ -173,7 +173,7 @@ export const scriptCoverage: { readonly [B in BlockName]: BlockCoverage<Attribut
   generic_application: resource('scripted', each('scripted', 'command_line')),
   generic_script: resource('scripted', each('scripted', 'script_file_path')),
   availability_group: {
-    ...resource('scripted', each(availabilityGroups, 'possible_owners')),
+    ...resource('scripted', { ...each(availabilityGroups, 'possible_owners'), data_size: 'planning' }),
     block: availabilityGroups,
   },
   resource: resource('scripted', { type: 'scripted', path: 'own note' }),

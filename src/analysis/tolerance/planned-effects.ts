@@ -1,0 +1,52 @@
+/** Gives the effects in the table of failure tolerance the times that Targets counts. */
+import { tierOf, targetsOf } from '../../model/tiers';
+import { memberOfSubject } from '../../run/applications';
+import { outageLengthsIn } from '../failures/applications';
+import type { Fault } from '../failures/faults';
+import type { Effect } from '../failures/outcome';
+import { FailureSimulator, type FailureOutcome } from '../failures/simulator';
+import { hasCopies } from '../recovery/copy-uses';
+import { later, keepsRunning } from '../recovery/option';
+import { RecoveryPlan } from '../recovery/plan/plan';
+import { scopeOf } from '../recovery/scope';
+import { SimulatedRecovery, isDataOwner } from '../recovery/simulated';
+import { timedRecovery } from '../recovery/timed-runs';
+
+/** Returns a function that adds the workloads, the RTO and the way from a copy to an effect of a single fault. */
+export function* plannedEffects<Progress>(
+  simulator: FailureSimulator,
+  fault: Fault,
+  outcomes: readonly FailureOutcome[],
+  progress: Progress,
+): Generator<Progress, (effect: Effect) => Effect, undefined> {
+  const { cluster, services, atRest } = simulator;
+  if (!hasCopies(cluster) && cluster.tiers.all.length + cluster.workloads.all.length === 0) return (effect) => effect;
+  const hasTargets = fault.kind !== 'network';
+  const plans: RecoveryPlan[] = [];
+  for (const outcome of hasTargets && hasCopies(cluster) ? outcomes : [])
+    plans.push(
+      new RecoveryPlan(new SimulatedRecovery(simulator, outcome, yield* timedRecovery(simulator, outcome, progress))),
+    );
+  const lengths = outcomes.map(({ run }) => outageLengthsIn(cluster, run, atRest.run));
+  return (effect) => {
+    const service = services[effect.service];
+    const member = service
+      ? memberOfSubject(cluster, service)
+      : cluster.applications.all[effect.service - services.length];
+    if (!member) return effect;
+    if (effect.level !== 'interrupted') {
+      const {
+        copy,
+        downtime: { ms, missing },
+      } = plans.map(({ of }) => of(member)).reduce(later, keepsRunning);
+      return copy && !missing && ms < Infinity ? { ...effect, fromCopy: { kind: copy.kind, ms } } : effect;
+    }
+    const outage_ms = Math.max(
+      effect.outage_ms,
+      ...lengths.map((lengthOf) => lengthOf(member)).filter(Number.isFinite),
+    );
+    const tier = hasTargets && (member.kind === 'application' || isDataOwner(member)) && tierOf(cluster, member);
+    const rto_ms = tier ? targetsOf(tier, scopeOf(cluster, fault)).rto_ms : Infinity;
+    return { ...effect, outage_ms, missedRto_ms: outage_ms > rto_ms ? rto_ms : undefined };
+  };
+}

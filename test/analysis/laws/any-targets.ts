@@ -1,0 +1,28 @@
+/** Random designs with a tier and copies. */
+import { FailureSimulator } from '../../../src/analysis/failures/simulator';
+import { clusterOf } from '../../support/design';
+import { anyDesignAndChoices } from './verdicts';
+
+function withTargets(text: string, choices: readonly number[]): string {
+  let next = 0;
+  const pick = (...options: readonly string[]): string => options[(choices[next++] ?? 0) % options.length] ?? '';
+  const site = (): string => (text.includes('site East') ? pick('site = East', 'site = West') : '');
+  return `${text
+    .replace(
+      /group \w+ \{/g,
+      (head) => `${head} tier = Top  protected_by = [${pick('', 'Daily', 'Away', 'Away, Daily')}] `,
+    )
+    .replace(/application \w+ \{/g, '$& tier = Top ')
+    .replace(/(?:site|rack) \w+ \{|storage Shared \{/g, '$& mttr = 5h ')
+    .replaceAll('.vhd"', '.vhd" { size = 200GB }')
+    .replaceAll('mode = asynchronous', () => `mode = asynchronous  lag = ${pick('1m', '2d')}`)}
+server Vault { ${site()} }
+server Standby { ${site()}  memory = ${pick('16GB', '512GB')} }
+backup Daily { destination = ${pick('Vault', 'Vault', 'SAN')}  restore_speed = 1Gbps }
+replication Away { destination = Standby }
+tier Top { rto = ${pick('10m', '2h', '1d')}  disaster_rto = ${pick('2h', '6h', '5d')}  disaster_rpo = ${pick('15m', '1d')} }`;
+}
+
+export const anyDesignWithTargets = anyDesignAndChoices
+  .filter(([text]) => new FailureSimulator(clusterOf(text)).atRest.run.outages.length === 0)
+  .map(([text, choices]) => [withTargets(text, choices), choices] as const);
