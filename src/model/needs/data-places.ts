@@ -117,10 +117,12 @@ function placesOfGuestRole(cluster: Cluster, guest: GuestCluster, role: Group): 
   const members = machinesOfGuestRole(cluster, role).filter(
     ({ key }) => database?.replicas.some((replica) => replica.key === key) ?? true,
   );
+  // Drives that the role does not declare are on the disks that the members share.
+  const isOpen = shared.length === own.length && namesNoPlace(cluster, role);
   return {
     ...placesOn(shared),
     mirrors: isInMembers ? members : [],
-    unknown: namesNoPlace(cluster, role) ? [] : undefined,
+    unknown: isOpen ? [] : undefined,
   };
 }
 
@@ -139,12 +141,15 @@ export const dataPlacesOf = memoizePairs((cluster: Cluster, holder: DataHolder):
     : filePathsOf(cluster, holder);
   const drives = paths.map(({ text }) => resolvePath(cluster, text).kind);
   const isOpen = namesNoPlace(cluster, holder);
+  const isLocal = drives.includes('local');
+  const isMirrored =
+    isRole && (database ? !isSqlServer(database) : isLocal && availabilityGroupOf(holder) !== undefined);
   // Outside the cluster, files that are not named can be on the drives of the host.
   const mayBeLocal = drives.includes('unknown') || (isOpen && !isRole && holder.group === '');
   return {
     ...placesOn(ownProviders(cluster, holder).filter((provider) => provider !== holder)),
-    mirrors: database && !isSqlServer(database) ? possibleOwners(cluster, holder) : [],
-    local: drives.includes('local') ? homeNodesOf(cluster, holder) : [],
+    mirrors: isMirrored ? possibleOwners(cluster, holder) : [],
+    local: isLocal && !isMirrored ? homeNodesOf(cluster, holder) : [],
     unknown: mayBeLocal ? homeNodesOf(cluster, holder) : isOpen ? [] : undefined,
   };
 });

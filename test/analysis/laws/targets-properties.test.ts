@@ -126,7 +126,10 @@ law('page, warnings and report give one answer', 3, (text) => {
   if (results.length === 0) return;
   const rows = runToEnd(new TargetsPlanner(design, []).view()).sections.flatMap((section) => section.rows);
   const warnings = runToEnd(targetsNotMet(new FailureSimulator(clusterOf(text))));
-  expect([worstStatus(rows.map((row) => row.status)), warnings.length === 0]).toEqual([status, status === 'met']);
+  expect([
+    worstStatus(rows.flatMap((row) => (row.status === 'not judged' ? [] : row.status))),
+    warnings.length === 0,
+  ]).toEqual([status, status === 'met']);
   const report = JSON.stringify(clusterReport(runToEnd(simulateForReport(designOf(text), []))));
   for (const { downtime, dataLoss } of rows)
     expect(report).toContain([downtime.text, downtime.target, dataLoss.text].join('","'));

@@ -87,9 +87,11 @@ describe('whose data is destroyed', () => {
     ['a server with files', server('') + at('//S/s/b.vhdx'), 'site Main', 'B destroyed'],
     ['the storage of a guest cluster', guest('storage = [Luns]'), 'storage Luns', 'G destroyed'],
     ['a shared virtual hard disk', sharedDisk, 'storage Array', 'A destroyed, B destroyed, R destroyed'],
+    ['SQL Server on such a disk', sharedDisk.replace('generic_service Store', 'resource SQL { type = "SQL Server" }'), 'storage Luns', ''],
+    ['a database with a local path', 'group R { owner = N1  availability_group AG { replica N1  replica N2 }  resource Files { path = "C:/db" } }', 'node N1', ''],
     ['a database in the members', database(''), 'storage Array', 'A destroyed, B destroyed, R inside'],
   ])('%s', (_, text, fault, expected) => {
-    expect(listed(findDamage(destroyedBy(text, fault), 'component'), ({ data, missing }) => [data, missing?.kind])).toBe(expected);
+    expect(listed(findDamage(destroyedBy(text, fault), fault.startsWith('node') ? 'component' : 'disaster'), ({ data, missing }) => [data, missing?.kind])).toBe(expected);
   });
 });
 

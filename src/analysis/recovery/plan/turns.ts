@@ -99,13 +99,14 @@ interface Restore {
 /** What one destination has restored so far. */
 interface Queue extends Figure {
   readonly bytes: number;
-  /** Services and their items. */
+  /** The backup of each service. That of a file server includes the files on its shares. */
+  readonly services: ReadonlyMap<unknown, Copy>;
   readonly done: ReadonlySet<unknown>;
   /** The bytes of single files, by their disk. */
   readonly partly: ReadonlyMap<unknown, number>;
 }
 
-const emptyQueue: Queue = { ms: 0, bytes: 0, done: new Set(), partly: new Map() };
+const emptyQueue: Queue = { ms: 0, bytes: 0, services: new Map(), done: new Set(), partly: new Map() };
 
 /** Bytes that are copied in a ms at 1 Mbit/s. */
 const bytesPerMsAndMbps = 125;
@@ -118,23 +119,22 @@ function speedOf({ copy }: CopyLeft): number {
 function enqueue(cluster: Cluster, queue: Queue, restores: readonly Restore[], scale: number): Queue {
   let { ms, bytes, missing } = queue;
   const [done, partly] = [new Set(queue.done), new Map(queue.partly)];
-  const services = new Set<unknown>(restores.map(({ holder }) => holder));
+  const services = new Map([...queue.services, ...restores.map(({ holder, left }) => [holder, left.copy] as const)]);
   for (const { holder, left } of restores.toSorted((one, other) => speedOf(one.left) - speedOf(other.left))) {
     if (left.copy.kind === 'backup' && speedOf(left) === Infinity)
       missing ??= { kind: 'restore_speed', element: left.copy };
     for (const item of dataItemsOf(cluster, holder)) {
       const { element, container } = item;
       missing ??= item.missing;
-      if (done.has(element) || done.has(container) || services.has(container)) continue;
+      if (done.has(element) || done.has(container) || services.get(container) === left.copy) continue;
       const added = Math.max(0, item.bytes * scale - (partly.get(element) ?? 0));
       done.add(element);
       partly.set(container, (partly.get(container) ?? 0) + added);
       bytes += added;
       ms += added / (speedOf(left) * bytesPerMsAndMbps);
     }
-    done.add(holder);
   }
-  return { ms, bytes, missing, done, partly };
+  return { ms, bytes, missing, services, done, partly };
 }
 
 /** One turn of the restores from one destination. */
