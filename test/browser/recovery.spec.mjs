@@ -23,7 +23,7 @@ describe('the recovery from a lost site', () => {
     await screenshot(page, 'recovery first step');
     await goToPhase(frame, 'Moves');
     await goToPhase(frame, 'Available');
-    await frame.locator('.headline', { hasText: '5 min before each step' }).waitFor();
+    await frame.locator('.headline', { hasText: ' to react' }).waitFor();
     await frame.getByRole('button', { name: 'Save Runbook…' }).waitFor();
     await screenshot(page, 'recovery result');
   });

@@ -74,7 +74,9 @@ describe('the chapters of the report', () => {
     [{ roles: 'tier = Gold' }, undefined],
     [tiered.noTiers, undefined],
   ])('follow a page that names what no target covers: %j', (options, expected) => {
-    expect(/Without a tier: (\w+)/.exec(JSON.stringify(reportOf(tieredDesign(options))))?.[1]).toBe(expected);
+    expect(/Without a tier, and not judged: (\w+)/.exec(JSON.stringify(reportOf(tieredDesign(options))))?.[1]).toBe(
+      expected,
+    );
   });
 
   it.each([

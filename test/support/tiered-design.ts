@@ -36,7 +36,7 @@ ${copies}
 export const tiered = {
   met: {},
   slowFailover: { gold: 'rto = 3m  disaster_rto = 5d  disaster_rpo = 1d' },
-  slowRestore: { gold: 'rto = 15m  disaster_rto = 10h  disaster_rpo = 1d' },
+  slowRestore: { gold: 'rto = 15m  disaster_rto = 9h  disaster_rpo = 1d' },
   oldBackup: { gold: 'rto = 15m  disaster_rto = 5d  disaster_rpo = 4h' },
   strict: { gold: 'rto = 15m  disaster_rto = 4h  disaster_rpo = 15m' },
   noSpeed: { copies: 'server NAS\nbackup Nightly { destination = NAS }' },
@@ -45,7 +45,7 @@ export const tiered = {
   noCopy: { roles: '', copies: '' },
   smallStandby: {
     roles: 'protected_by = [R]',
-    copies: 'server DR { memory = 40GB }\nreplication R { destination = DR }',
+    copies: 'server DR { memory = 24GB }\nreplication R { destination = DR }',
   },
   smallNodes: { memory: '24GB' },
   noTiers: { gold: '', shop: '' },

@@ -15,7 +15,7 @@ import {
   type Storage,
   type VirtualMachine,
 } from '../elements';
-import { findGroup, guestDisks, guestOf } from '../guest-clusters';
+import { findGroup, guestDisks, guestOf, membersOf } from '../guest-clusters';
 import { disksAbove, resolveInGroup, resolvePath } from '../paths';
 import { isSharePath } from '../quorum';
 import { storagesOf } from '../replicas';
@@ -160,12 +160,18 @@ function isBareFileServer(cluster: Cluster, resource: Resource): boolean {
   return findGroup(cluster, resource.group)?.resources.some(({ kind }) => kind === 'file_share') === false;
 }
 
+/** Checks whether a guest cluster lists a storage, or its members have a VHD Set. */
+function hasSharedStorage(cluster: Cluster, guest: GuestCluster): boolean {
+  if (guest.values.storage?.length) return true;
+  return membersOf(cluster, guest).some(({ vhds }) => vhds.some(({ key }) => key.endsWith('.vhds')));
+}
+
 /** Checks whether a virtual machine, SQL Server instance, share or file server leaves open where its data is. */
 export function lacksFiles(cluster: Cluster, resource: Resource): boolean {
   if (isVirtualMachine(resource)) return !namesFiles(cluster, resource);
   const hasData = isSqlServer(resource) || resource.kind === 'file_share' || isBareFileServer(cluster, resource);
   const group = hasData && !cluster.host ? findGroup(cluster, resource.group) : undefined;
-  if (!group || guestOf(cluster, group)?.values.storage?.length) return false;
+  if (!group || present(guestOf(cluster, group)).some((guest) => hasSharedStorage(cluster, guest))) return false;
   // SQL Server only uses the disks that it depends on; a share can be on any of its role.
   const sources = isSqlServer(resource) ? withDependencies(resource, group) : group.resources;
   return !sources.some((one) => namesFiles(cluster, one));

@@ -52,6 +52,7 @@ function describePart({ kind, ms, missing, bytes }: DowntimePart, { fault, optio
     start: 'start',
   };
   const isEndless = kind === 'waiting' && ms === Infinity && !missing;
+  if (kind === 'waiting' && missing && ms < Infinity) return `${labels[kind]}: at least ${formatRoundedUp(ms)}`;
   return `${labels[kind]}: ${isEndless ? 'no end' : missing || ms === Infinity ? 'unknown' : formatRoundedUp(ms)}`;
 }
 

@@ -36,3 +36,21 @@ ${roles}`),
   expect(text.match(/(?<=^ +)Add-(?:Broker|Replication) .*/gm) ?? []).toEqual(steps);
   expect(missing.some((note) => note.startsWith('Replication '))).toBe(isLeftOut);
 });
+
+it.each([
+  ['', /computer account[^]*needs one in each of East and West/, true],
+  ['method = other  interval = 1h', /set it up in your replication product. A failover starts V/, false],
+])('says what is left to do for a replication with "%s"', (attributes, note, hasCommands) => {
+  const { text, missing } = buildScript(
+    designOf(`cluster C { version = "2022" }
+network East
+network West
+node A { memory = 64GB  networks = [East] }
+node B { memory = 64GB  networks = [West] }
+server S
+replication Near { destination = S  ${attributes} }
+${role('Near')}`),
+  );
+  expect(missing.join('\n')).toMatch(note);
+  expect(text.includes('Enable-VMReplication')).toBe(hasCommands);
+});

@@ -24,21 +24,26 @@ describe('the result of a run', () => {
       'a replica',
       office,
       array,
-      /Application Orders is back after about 1 h 1 min, and can lose 5 min of data\.\s+SQL and ERP are/,
+      /Application Orders is back after about 1 h 2 min, and can lose 5 min of data\.\s+SQL and ERP are/,
     ],
     // 800 GB at 500 Mbit/s take 13,744 s, and 860 GB 14,775 s.
     [
       'priorities in turn',
       office,
       array,
-      /FILES is .*1 d to repair, 3 h 49 min to restore.*\s+PRINT is .*4 h 6 min to restore/,
+      /FILES is .*1 d to repair, 3 h 50 min to restore.*\s+PRINT is .*4 h 7 min to restore/,
     ],
     ['no speed', office.replace('restore_speed = 500Mbps', ''), array, /at least 1 d .*how fast Nightly/],
     ['no repair time', office.replace('mttr = 1d', ''), array, /after the repair and the restore .*repair of Array/],
-    ['a small server', office.replace('64GB', '40GB'), array, /Restore backup [^]*ERP and FILES are back/],
+    ['a small server', office.replace('64GB', '40GB'), array, /Restore backup [^]*ERP is back[^]*FILES is back/],
     ['a lost backup', office, `${array}; 0s fail server NAS`, /no copy left of FILES and PRINT\./],
     ['assumptions', singleHost, '0s fail node A', /30 s of data[^]*reaction_time is 1 h and B has enough memory/],
-    ['no memory', singleHost.replace('server B', '$& { memory = 512MB }'), '0s fail node A', /V waits for the repair/],
+    [
+      'no memory',
+      singleHost.replace('server B', '$& { memory = 512MB }'),
+      '0s fail node A',
+      /V does not start: B has 512 MB too little memory/,
+    ],
   ])('with %s', (_, design, actions, expected) => {
     expect(recoveryLines(recoveryAfter(design, actions)).join('\n')).toMatch(expected);
   });
@@ -55,7 +60,15 @@ describe('the runbook', () => {
       office,
       /Stop-ClusterGroup[^]*Start-VMFailover -VM \$vms\n[^]*-AsReplica[^]*-Prepare[^]*-AsTest/,
     ],
-    ['restores by priority', office, /Restore SQL\.[^]*Restore ERP and FILES\. Leave out ERP if [^]*Restore PRINT\./],
+    ['lists the turns', office, /Site Main \| 1 \| FILES \| 800 GB \| 3 d 4 h \|\n.* 2 \| PRINT/],
+    ['warns of cancelling', office, /Stop-VMFailover once clients have worked: it discards/],
+    ['names the account of the broker', office, /Replica Broker needs a computer account/],
+    ['keeps the order of starts', office.replace('group SQL {', '$& starts_after = [PRINT] '), /Start SQL after PRINT/],
+    [
+      'has no commands for another product',
+      office.replace(/replication \w+ \{/, '$& method = other '),
+      /^(?![^]*-VMFailover)[^]*\| 1 \| SQL \|\n\| 2 \| ERP/,
+    ],
     ['refers to the copies', office, /Repair site Main\. See “Fail over to the replicas on STANDBY” and “Restore/],
     [
       'lists roles with other names',

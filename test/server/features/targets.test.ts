@@ -40,10 +40,10 @@ describe('the remedies of a missed target', () => {
     [
       'a slow restore',
       tiered.slowRestore,
-      [replica, 'Repair or replace SAN within 4 h', 'Restore from Nightly at 2 Gbps', 'Accept an RTO of 11 h'],
+      [replica, 'Repair or replace SAN within 4 h', 'Restore from Nightly at 2 Gbps', 'Accept an RTO of 10 h'],
     ],
     ['an old backup', tiered.oldBackup, ['Run Nightly every 4 h', replica, 'Accept an RPO of 1 d']],
-    ['both targets', tiered.strict, [replica, 'Accept an RTO of 11 h and an RPO of 1 d']],
+    ['both targets', tiered.strict, [replica, 'Accept an RTO of 10 h and an RPO of 1 d']],
     ['an unused backup', tiered.notCopied, ['Add WEB and DB to Nightly', replica]],
     ['no copy', tiered.noCopy, ['Back up WEB, DB and MAIL', replica]],
     ['a small replica server', tiered.smallStandby, ['Give DR 48 GB for replicas']],
@@ -61,10 +61,10 @@ describe('the remedies of a missed target', () => {
     [
       'a restore that would delay another',
       {
-        roles: '',
+        roles: 'priority = high',
         copies: `server NAS\nbackup Nightly { destination = NAS  restore_speed = 1Gbps }
 tier Tight { rto = 15m  disaster_rto = 9h  disaster_rpo = 1d }
-group ERP { tier = Tight  protected_by = [Nightly]  virtual_machine ERP { memory = 1GB  vhd "C:/ClusterStorage/V/E.vhdx" { size = 9GB } } }`,
+group ERP { priority = low  tier = Tight  protected_by = [Nightly]  virtual_machine ERP { memory = 1GB  vhd "C:/ClusterStorage/V/E.vhdx" { size = 9GB } } }`,
       },
       ['Back up WEB, DB and MAIL', replica],
     ],
@@ -90,6 +90,26 @@ describe('the field of a missing fact', () => {
     expect(view.fields).toHaveLength(1);
     expect(act('setFact', view.fields[0]?.label ?? '', typed)).toContain(expected);
   });
+});
+
+it.each([
+  [['20 min', '0 s', '5 d', ''], /tier Gold \{ rto = 20m +disaster_rto = 5d +\}/],
+  [['15 min', '0 s', '5 d', '1 d'], /disaster_rpo = 1d +\}/],
+  [['15 min', '1 min', '5 d', '1 d'], /disaster_rpo = 1d +rpo = 1m +\}/],
+  [['soon', '', '', ''], /^Gold, RTO: Type a time/],
+])('the typed targets %j are written, and no longer assumed', (texts, expected) => {
+  const { act } = pageOf(tieredDesign({ gold: 'rto = 15m  disaster_rto = 5d  disaster_rpo = 1d  assumed = ["rto"]' }));
+  expect(act('setTier', 'Gold', ...texts)).toMatch(expected);
+});
+
+it.each([
+  ['Box is in the backup', 'Nightly', 'protected_by = [Nightly] }\napplication Books'],
+  ['Data to restore for Box', '0 GB', 'data_size = 0'],
+])('a server that is lost with its rack has the field "%s"', (label, typed, expected) => {
+  const { act } = pageOf(
+    `${tieredDesign()}rack R { mttr = 1h }\nserver Box { rack = R  mttr = 1m }\napplication Books { needs = Box  tier = Gold }`,
+  );
+  expect(act('setFact', label, typed)).toContain(expected);
 });
 
 describe('the first tiers', () => {

@@ -6,7 +6,7 @@ import { subjectOf } from './subject';
 
 it.each([
   ['application A { needs = DB and ¦ }', ['NAS', 'WEB1', 'WEB2']],
-  ['application A { needs = DB ¦ }', ['and', 'description', 'or', 'tier']],
+  ['application A { needs = DB ¦ }', ['and', 'assumed', 'description', 'or', 'tier']],
   ['tier Gold { rto = 1h }\napplication A { tier = ¦ }', ['Gold']],
   ['replication R { interval = ¦ }', ['15m', '30s', '5m']],
   ['backup B\nreplication R\ngroup G { protected_by = [¦] }', ['B', 'R']],

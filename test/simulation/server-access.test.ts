@@ -1,0 +1,34 @@
+/** Which applications lose a server that is cut off. */
+import { expect, it } from 'vitest';
+import { possibleFaults } from '../../src/analysis/failures/faults';
+import { FailureSimulator } from '../../src/analysis/failures/simulator';
+import { clusterOf } from '../support/design';
+import { faultsNamed } from '../support/plan';
+import { roleWithMachine } from '../support/targets';
+
+const design = `cluster C { version = "2022"  quorum { witness = "account" } }
+site North
+site South
+site Third
+network LAN
+node N { memory = 64GB  site = North }
+node S { memory = 64GB  site = South }
+storage Array
+disk One { storage = Array  shared_volume = true  volume "C:/ClusterStorage/One" }
+disk Two { storage = Array  shared_volume = true  volume "C:/ClusterStorage/Two" }
+server Keys { site = Third }
+${roleWithMachine('A', 'owner = N', 'One')}
+${roleWithMachine('B', 'owner = S', 'Two')}
+application Near { needs = A and Keys }
+application Far { needs = B and Keys }
+application Either { needs = (A or B) and Keys }`;
+
+it.each([
+  [[], 'Far'],
+  [['disk One'], 'Near Far Either'],
+])('without the link between South and Third, and without %j: %s', (others, expected) => {
+  const cluster = clusterOf(design);
+  const link = possibleFaults(cluster, ['link']).filter(({ sites }) => !sites?.includes('North'));
+  const { applications } = new FailureSimulator(cluster).failAt([...faultsNamed(cluster, others), ...link], 0);
+  expect(applications.map(({ name }) => name).join(' ')).toBe(expected);
+});
