@@ -154,7 +154,7 @@ export function TargetsPage({ host }: { readonly host: PlanHost }): VNode {
   // Made-up targets come before the results that they decide.
   const hasAssumed = tiers.some(({ isAssumed }) => isAssumed);
   const tierFields = tiers.length > 0 && (
-    <section class="tier-fields">
+    <section>
       <h3>Targets of the tiers</h3>
       <Tiers tiers={tiers} act={act} />
     </section>

@@ -11,9 +11,9 @@ or;On;8;1;ERP
 OLD;Off;2;-;Shop
 `;
 
-function imported(columns: ImportOptions['columns']): string {
+function imported(columns: ImportOptions['columns'], text = csv): string {
   const hosts = { count: 3, memory: 2 ** 37, processors: 16 };
-  return importFiles([{ name: 'vms.csv', bytes: new TextEncoder().encode(csv) }], {
+  return importFiles([{ name: 'vms.csv', bytes: new TextEncoder().encode(text) }], {
     decode: (bytes) => new TextDecoder().decode(bytes),
     cluster: undefined,
     hosts,
@@ -30,6 +30,22 @@ describe('tiers and applications in an import', () => {
     expect(textsOf('application')).toEqual(['Shop', 'Shop, ERP', 'ERP', '']);
     expect(design.cluster.tiers.get('gold')?.values.assumed).toEqual(['rto', 'rpo', 'disaster_rto', 'disaster_rpo']);
     expect(checkDesign(design).filter(({ severity }) => severity === 'error')).toEqual([]);
+  });
+
+  it.each([
+    ['Bronze', 'Silver'],
+    ['Tier 10', 'Tier 2'],
+    ['Non-critical', 'Medium'],
+    ['B', 'A'],
+  ])('with %s and %s, an application gets the latter', (lax, strict) => {
+    const text = imported(
+      { tier: 'Tier', application: 'App' },
+      `Name;RAM (GB);Tier;App\nV;4;${lax};Shop\nW;4;${strict};Shop`,
+    );
+    expect(designOf(text).cluster.applications.get('shop')?.values).toMatchObject({
+      tier: { name: strict },
+      assumed: ['tier'],
+    });
   });
 
   it('are never guessed', () => {
