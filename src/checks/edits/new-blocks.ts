@@ -205,7 +205,8 @@ export function withValues(at: BlockAt, values: WrittenValues): readonly Edit[] 
     missing.push(attributeText(at, name, newText, last));
     return [];
   });
-  return missing.length > 0 ? [...edits, insertStatements(at, missing, last)] : edits;
+  // A removal can begin where the new attributes go, and then has to follow them.
+  return missing.length > 0 ? [insertStatements(at, missing, last), ...edits] : edits;
 }
 
 /** Sets an attribute in the `defaults` from which a block inherits. Undefined for an included file that has none. */
