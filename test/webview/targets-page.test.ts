@@ -45,7 +45,7 @@ describe.skipIf(!hasBrowser)('the page Targets (needs scripts/workbench)', () =>
     const page = await open(tieredDesign(tiered.slowRestore));
     const field = page.locator('[aria-label="RTO of Gold"]');
     await field.fill('20 min');
-    await field.press('Enter');
+    await page.keyboard.press('Enter');
     await expect.poll(() => lastSent(page)).toMatchObject({ action: 'setTier', texts: { 0: 'Gold', 1: '20 min' } });
   });
 

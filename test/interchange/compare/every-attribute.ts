@@ -19,6 +19,7 @@ const named: Readonly<Record<string, readonly [string, string]>> = {
   virtual_machine: ['VM', 'VM2'],
   tier: ['Gold', 'Silver'],
   replication: ['Near', 'Far'],
+  backup: ['Nightly', 'Weekly'],
 };
 
 const guid = (digit: number): string => `"{0000000${digit}-0000-4000-8000-000000000000}"`;
@@ -134,6 +135,7 @@ tier "Gold" { <tier> }
 tier "Silver" { rto = 1d }
 replication "Near" { <replication> }
 replication "Far" { destination = DC2 }
+backup "Weekly" { destination = DC2 }
 backup "Nightly" { <backup> }
 `;
 

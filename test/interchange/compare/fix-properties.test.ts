@@ -48,7 +48,7 @@ const shareSettings =
 const infrastructure = [
   'switch uplinks site rack',
   'adapter networks switch',
-  'server switch memory site rack',
+  'server switch memory protected_by site rack',
   'replica mode failover_mode',
   'group protected_by',
 ];
@@ -78,7 +78,7 @@ describe('every difference has a fix', () => {
         'vhd kind size',
         `guest_cluster members version storage ${guestSettings} dynamic_quorum`,
         'nlb_cluster members minimum',
-        'replication destination interval',
+        'replication destination interval method',
         'backup destination interval',
       ],
     });
@@ -113,7 +113,7 @@ describe('every difference has a fix', () => {
       'vhd kind parent size',
       `guest_cluster members version storage ${guestSettings}`,
       'nlb_cluster members minimum',
-      'replication destination interval',
+      'replication destination interval method',
       'backup destination interval',
     ]);
   });
