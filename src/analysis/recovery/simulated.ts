@@ -15,7 +15,7 @@ import { present, groupBy, sumBy } from '../../util/arrays';
 import { runToEnd } from '../../util/slices';
 import { outageLengthsIn } from '../failures/applications';
 import { findService } from '../failures/services';
-import { FailureSimulator, type FailureOutcome } from '../failures/simulator';
+import type { FailureSimulator, FailureOutcome } from '../failures/simulator';
 import {
   type Figure,
   largestFigure,

@@ -2,7 +2,7 @@
 import { type Copy, destinationOf } from '../../model/copies';
 import type { Server } from '../../model/elements';
 import type { RecoveryOption } from '../recovery/option';
-import { RecoveryPlan } from '../recovery/plan/plan';
+import type { RecoveryPlan } from '../recovery/plan/plan';
 import { elementToRepair } from '../recovery/timed-runs';
 
 export class PlanRequirements {

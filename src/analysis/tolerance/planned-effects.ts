@@ -4,7 +4,7 @@ import { memberOfSubject } from '../../run/applications';
 import { outageLengthsIn } from '../failures/applications';
 import type { Fault } from '../failures/faults';
 import type { Effect } from '../failures/outcome';
-import { FailureSimulator, type FailureOutcome } from '../failures/simulator';
+import type { FailureSimulator, FailureOutcome } from '../failures/simulator';
 import { hasCopies } from '../recovery/copy-uses';
 import { later, keepsRunning } from '../recovery/option';
 import { RecoveryPlan } from '../recovery/plan/plan';

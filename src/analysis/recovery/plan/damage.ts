@@ -3,7 +3,7 @@ import type { Cluster } from '../../../model/cluster';
 import { type DataHolder, roleOfOwner, dataHoldersOf, vhdsOfGuest, sharedVhdsOf } from '../../../model/copies';
 import type { Vhd, Group } from '../../../model/elements';
 import { guestOf } from '../../../model/guest-clusters';
-import { DestroyedData } from '../../../model/needs/data';
+import type { DestroyedData } from '../../../model/needs/data';
 import { withShareHosts, dataPlacesOf } from '../../../model/needs/data-places';
 import { providersOfPath, disksUsedBy } from '../../../model/needs/storage';
 import { availabilityGroupOf } from '../../../model/replicas';

@@ -28,7 +28,7 @@ import {
   rankOf,
 } from '../option';
 import { scopeOf, strictestTargets } from '../scope';
-import { SimulatedRecovery, isDataOwner } from '../simulated';
+import { type SimulatedRecovery, isDataOwner } from '../simulated';
 import { type Damage, findDamage } from './damage';
 import { findServingTimes, type Candidate, optionOfNeed } from './times';
 import { type RestoreTurn, type Turns, findTurns, startReplicas, queueRestores } from './turns';

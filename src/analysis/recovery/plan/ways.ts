@@ -9,7 +9,7 @@ import {
   replicationOf,
   copiesOf,
 } from '../../../model/copies';
-import { DestroyedData } from '../../../model/needs/data';
+import type { DestroyedData } from '../../../model/needs/data';
 import { dataPlacesOf, holdsData, homeNodesOf } from '../../../model/needs/data-places';
 import { isPool } from '../../../model/pools';
 import { siteOf } from '../../../model/sites';

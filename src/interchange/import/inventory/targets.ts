@@ -70,7 +70,9 @@ function strictestFirst(left: string, right: string): number {
     return index < 0 ? rank('normal') : index;
   };
   const numberIn = (name: string): number => Number(/\d+/.exec(name)?.[0]);
-  return numberIn(left) - numberIn(right) || rank(left) - rank(right) || left.localeCompare(right, 'en');
+  return (
+    numberIn(left) - numberIn(right) || rank(left) - rank(right) || (left.toLowerCase() < right.toLowerCase() ? -1 : 1)
+  );
 }
 
 /** Returns the tiers and applications, and then the roles with their tiers. `groups` has one role for each virtual machine. */
