@@ -51,6 +51,17 @@ interface FailuresByRecovery<T> {
   readonly notSearched: readonly FailureCase[];
 }
 
+/** Returns the names of the applications that a failure keeps down. A server can do that while all roles run. */
+export function applicationsDown({ applications }: SingleFault): readonly string[] {
+  return applications.flatMap(({ name, outage_ms, isDownAnyway }) =>
+    outage_ms === Infinity && !isDownAnyway ? name : [],
+  );
+}
+
+function keepsDown(failure: SingleFault): boolean {
+  return allDown(failure).length > 0 || applicationsDown(failure).length > 0;
+}
+
 function lacksHardware(cluster: Cluster, failure: SingleFault): boolean {
   const reasons = new Map(failure.lost.map(({ service, why }) => [service, why]));
   return onlyLackHardware(cluster, [failure.fault], allDown(failure), (service) => reasons.get(service));
@@ -88,9 +99,11 @@ export function* sortByRecovery<T>(
   const { cluster, runsAtRest } = simulator;
   const fatal = failures
     .flatMap((failure) => casesOf(simulator, failure))
-    .filter((failure) => allDown(failure).length > 0)
+    .filter(keepsDown)
     .toSorted((one, other) => rankOf(one) - rankOf(other));
-  const withoutHardware = new Set(fatal.filter((failure) => lacksHardware(cluster, failure)));
+  const withoutHardware = new Set(
+    fatal.filter((failure) => allDown(failure).length === 0 || lacksHardware(cluster, failure)),
+  );
   const open = fatal.filter((one) => !withoutHardware.has(one));
   const searched = open.slice(0, maxSearchedFailures);
   const [recoverable, withoutSteps, cutShort]: [T[], FailureCase[], FailureCase[]] = [[], [], []];
@@ -125,7 +138,7 @@ export function* findCopyCases(
   { results, redundant }: SingleFaults,
 ): Generator<Progress, { readonly cases: readonly CopyCase[]; readonly notSearched: readonly Fault[] }, undefined> {
   if (!hasCopies(simulator.cluster)) return { cases: [], notSearched: [] };
-  const fatal = results.filter((failure) => failure.fault.kind !== 'network' && allDown(failure).length > 0);
+  const fatal = results.filter((failure) => failure.fault.kind !== 'network' && keepsDown(failure));
   const faults = [
     ...redundant.filter(({ kind }) => kind === 'storage'),
     ...fatal.toSorted((left, right) => rankOf(left) - rankOf(right)).map(({ fault }) => fault),

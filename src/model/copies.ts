@@ -15,18 +15,39 @@ import {
   type VirtualMachine,
   type GuestCluster,
   type Vhd,
+  isVirtualMachine,
 } from './elements';
 import { allGroups, membersOf } from './guest-clusters';
 import { domainControllersOf } from './needs/needs';
+import { dependencyKeys } from './values';
 
 export type Copy = Replication | Backup;
 
 /** What has data of its own: a virtual machine, or a role without one. */
 export type DataOwner = VirtualMachine | Group;
 
+/** Checks whether a role has resources, but no virtual machine. */
+export function isRoleWithData({ resources }: Group): boolean {
+  return resources.length > 0 && !resources.some(isVirtualMachine);
+}
+
+/** A group of nothing but disks can be spare storage, unless the design protects or needs it. */
+function isInUse(cluster: Cluster, role: Group): boolean {
+  const { key, values } = role;
+  return (
+    isOtherRole(role) ||
+    (values.tier ?? values.protected_by?.[0] ?? role.guestCluster) !== undefined ||
+    cluster.applications.all.some((application) => dependencyKeys(application.values.needs).includes(key)) ||
+    allGroups(cluster).some((other) => other.values.starts_after?.some((earlier) => earlier.key === key))
+  );
+}
+
 /** Returns all virtual machines, and the roles without one, also those of guest clusters. */
 export function dataOwnersOf(cluster: Cluster): readonly DataOwner[] {
-  return [...cluster.virtualMachines.all, ...allGroups(cluster).filter(isOtherRole)];
+  return [
+    ...cluster.virtualMachines.all,
+    ...allGroups(cluster).filter((role) => isRoleWithData(role) && isInUse(cluster, role)),
+  ];
 }
 
 /** All that can lose data. A guest cluster stands for the shared storage that none of its roles uses. */

@@ -1,13 +1,15 @@
 /** What a verdict assumes and which failures it leaves out: a short sentence for each, with its fix. */
-import { assumptionsOf, evenlyDividedLinks } from '../analysis/failures/assumptions';
+import { assumptionsOf, evenlyDividedLinks, missingSites } from '../analysis/failures/assumptions';
 import { isCabledNetwork, isRedundant, type Fault } from '../analysis/failures/faults';
 import type { UntestedFaults } from '../analysis/failures/outcome';
 import { startWarnings } from '../checks/start-warnings';
 import type { Finding } from '../language/declaration';
 import type { Cluster } from '../model/cluster';
+import { dataHoldersOf } from '../model/copies';
 import { elementKinds, locationKinds, type FaultKind } from '../model/kinds';
 import { mustSurvive } from '../model/must-survive';
 import { sharedPlacesOf } from '../model/needs/unnamed-files';
+import { siteOf } from '../model/sites';
 import type { Assumption } from '../protocol/assumptions';
 import type { AssumptionFix } from '../protocol/pages';
 import { distinct, groupBy } from '../util/arrays';
@@ -86,6 +88,20 @@ export function inOtherSubnet(machines: readonly Named[]): readonly Assumption[]
     (names, choose) =>
       `${names} ${choose('counts', 'count')} as reachable in another subnet, where a fixed IP address does not work.`,
     'Use DHCP in the guests, or one subnet for all nodes.',
+  );
+}
+
+/** Names the servers without a site that an application or the domain needs, unless `designAssumptions` does. */
+export function neededWithoutSite(cluster: Cluster): readonly Assumption[] {
+  const { devices } = missingSites(cluster);
+  return about(
+    dataHoldersOf(cluster).filter(
+      (one) => one.kind === 'server' && siteOf(cluster, one) === undefined && !devices.includes(one),
+    ),
+    (names, choose) =>
+      `${names} ${choose('has no site, so it counts', 'have no site, so they count')} as running after the loss of any site.`,
+    'Set site.',
+    setSite,
   );
 }
 
@@ -172,8 +188,8 @@ export function designAssumptions(cluster: Cluster, kinds: readonly FaultKind[])
     ),
     ...about(
       found.takingDomain,
-      (names) =>
-        `Without ${names}, no domain controller is left: open connections count as working, new ones can fail.`,
+      (names, choose) =>
+        `Without ${choose('', 'any one of ')}${names}, no domain controller is left: open connections count as working, new ones can fail.`,
       'Add a domain controller elsewhere.',
       () => goTo(settings),
     ),

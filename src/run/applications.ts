@@ -8,6 +8,7 @@ import {
   partsOfMember,
 } from '../model/applications';
 import type { Cluster } from '../model/cluster';
+import { dataOwnersOf } from '../model/copies';
 import { isOtherRole, type Server, type Application } from '../model/elements';
 import { findGroup } from '../model/guest-clusters';
 import { collectionOfKind } from '../model/kinds';
@@ -84,6 +85,7 @@ const unlistedPartsOf = memoize((cluster: Cluster): ReadonlyMap<string, Member> 
     part.kind === 'server' || (part.kind === 'group' && !isOtherRole(part)) || isOffByDesign(cluster, part);
   const parts = [
     ...cluster.guestClusters.all.flatMap(({ groups }) => groups),
+    ...dataOwnersOf(cluster).filter((owner) => owner.kind === 'group' && !isOtherRole(owner)),
     ...needed.flatMap(partsOfMember).filter(isUnlisted),
   ];
   return new Map(parts.map((part) => [subjectKey(part), part]));

@@ -1,9 +1,9 @@
 /** Databases that name no storage: they can be on any disk that nothing else uses, and otherwise count as on local drives. */
 import type { Cluster } from '../../model/cluster';
 import { isDiskResource, isSqlServer, type Disk, type Resource, type Storage } from '../../model/elements';
-import { allGroups } from '../../model/guest-clusters';
+import { allGroups, findGroup } from '../../model/guest-clusters';
 import type { FaultKind } from '../../model/kinds';
-import { unplacedDatabaseOf } from '../../model/needs/data-places';
+import { unplacedDatabaseOf, dataPlacesOf } from '../../model/needs/data-places';
 import { disksUsedBy, providerKey } from '../../model/needs/storage';
 import { sharedPlacesOf } from '../../model/needs/unnamed-files';
 import { reaches } from '../../model/owners';
@@ -91,5 +91,10 @@ export function unknownDatabaseSites(cluster: Cluster, kinds: readonly FaultKind
 export function databasesOnLocalDrives(cluster: Cluster): readonly Resource[] {
   const { storages } = databaseGap(cluster);
   if (storages.length > 0 && storages.length === cluster.storages.all.length) return [];
-  return unplacedDatabases(cluster).flatMap((user) => (isHostInstance(user) ? [] : user[0]));
+  const isLocal = (database: Resource): boolean =>
+    !isSqlServer(database) &&
+    present(findGroup(cluster, database.group)).some((role) => dataPlacesOf(cluster, role).mirrors.length > 0);
+  return unplacedDatabases(cluster)
+    .map(([database]) => database)
+    .filter(isLocal);
 }

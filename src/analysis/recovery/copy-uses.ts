@@ -5,6 +5,7 @@ import { dataHoldersOf, type Copy, copiesOf, type DataHolder } from '../../model
 import type { Server } from '../../model/elements';
 import { runningMemory } from '../../model/memory';
 import { elementsIn } from '../../model/needs/needs';
+import { siteOf } from '../../model/sites';
 import { isRestricted } from '../../model/ties';
 import { isOffByDesign } from '../../run/applications';
 import { unrepairedIn } from '../../run/data-loss';
@@ -34,12 +35,16 @@ export function hasCopies({ replications, backups }: Cluster): boolean {
 }
 
 /** Equal for virtual machines and roles that differ only in the time that they need to start. */
-function keyOfUse(member: Member, { copy, cannotStart, delayedBy, parts, downtime, dataLoss }: RecoveryOption): string {
+function keyOfUse(
+  member: Member,
+  { copy, cannotStart, blockedReplica, delayedBy, parts, downtime, dataLoss }: RecoveryOption,
+): string {
   const times = member.kind === 'application' ? downtime.ms : parts.map(({ kind, ms }) => kind !== 'start' && ms);
   return JSON.stringify([
     copy?.kind,
     copy?.key,
     cannotStart,
+    [blockedReplica?.copy?.key, blockedReplica?.cannotStart, blockedReplica?.lackingMemory],
     delayedBy?.name,
     times,
     downtime.missing?.kind,
@@ -85,12 +90,15 @@ export function replicaMemoryOn(cluster: Cluster, server: Server): number {
   return sumBy(starting, runningMemory);
 }
 
-/** Returns the turns in which some copies are used if all that they hold is lost. In a turn, what others wait for is first. */
+/** Returns the turns in which some copies are used if the sites of the nodes are lost. In a turn, what others wait for is first. */
 export function turnsOfCopies(cluster: Cluster, copies: readonly [Copy, ...Copy[]]): Turns {
   const isHeld = (holder: DataHolder): boolean => copiesOf(cluster, holder).some((copy) => copies.includes(copy));
+  const sites = new Set(cluster.nodes.all.flatMap((node) => present(siteOf(cluster, node))));
+  const isLost = (holder: DataHolder): boolean =>
+    holder.kind !== 'server' || isHeld(holder) || sites.has(siteOf(cluster, holder) ?? '');
   const needs = new Map(
     dataHoldersOf(cluster)
-      .filter(isHeld)
+      .filter(isLost)
       .map((holder) => [holder, waitsOf(cluster, holder)[copies[0].kind]]),
   );
   const countNeeds = memoize((holder: DataHolder): number => {
@@ -99,7 +107,7 @@ export function turnsOfCopies(cluster: Cluster, copies: readonly [Copy, ...Copy[
     for (const next of behind) for (const needed of elementsIn(present(needs.get(next)))) behind.add(needed);
     return behind.size;
   });
-  return findTurns(cluster, needs, strictestTargets(cluster).disaster).map((turn) =>
-    turn.toSorted((left, right) => countNeeds(left) - countNeeds(right)),
-  );
+  return findTurns(cluster, needs, strictestTargets(cluster).disaster)
+    .map((turn) => turn.filter(isHeld).sort((left, right) => countNeeds(left) - countNeeds(right)))
+    .filter((turn) => turn.length > 0);
 }

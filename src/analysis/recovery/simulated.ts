@@ -1,8 +1,8 @@
 /** The ways back that the engine simulates: by itself, with an administrator, and with the repair. They find all data intact. */
 import { type Member, applicationsByServer } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
-import type { DataOwner } from '../../model/copies';
-import { isOtherRole, type Replica } from '../../model/elements';
+import { type DataOwner, isRoleWithData } from '../../model/copies';
+import type { Replica } from '../../model/elements';
 import { findGroup } from '../../model/guest-clusters';
 import { DestroyedData } from '../../model/needs/data';
 import { availabilityGroupOf } from '../../model/replicas';
@@ -38,7 +38,7 @@ interface ReadRun {
 }
 
 export function isDataOwner(member: Member): member is DataOwner {
-  return member.kind === 'virtual_machine' || (member.kind === 'group' && isOtherRole(member));
+  return member.kind === 'virtual_machine' || (member.kind === 'group' && isRoleWithData(member));
 }
 
 /** An unknown lag is more than nothing. */

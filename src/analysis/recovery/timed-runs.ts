@@ -1,5 +1,6 @@
 /** The runs that give a downtime: with the steps of an administrator after the reaction time, and with the repair. */
 import type { Cluster } from '../../model/cluster';
+import { failsWith } from '../../model/needs/failures';
 import { reactionTimeOf } from '../../model/tiers';
 import { dataLossIn } from '../../run/data-loss';
 import type { Run } from '../../run/trace';
@@ -21,13 +22,19 @@ export function elementToRepair(cluster: Cluster, fault: Fault): ReturnType<type
   return cluster.storages.get(disk?.values.storage?.key) ?? own;
 }
 
-/** Returns the stated `mttr` of the slowest of some faults. */
+/** Returns the stated `mttr` of the slowest of some faults. A site or rack is not back before what is in it. */
 export function repairTimeOf(cluster: Cluster, faults: readonly Fault[]): Figure {
   return largestFigure(
     faults.map((fault): Figure => {
       const element = elementToRepair(cluster, fault);
       const ms = element?.values.mttr;
-      return ms === undefined ? { ms: Infinity, missing: element && { kind: 'mttr', element } } : { ms };
+      if (ms === undefined) return { ms: Infinity, missing: element && { kind: 'mttr', element } };
+      if (fault.kind !== 'site' && fault.kind !== 'rack') return { ms };
+      const { nodes, devices, storages } = failsWith(cluster, fault);
+      const racks = cluster.racks.all.filter(({ values }) => fault.kind === 'site' && values.site?.key === fault.key);
+      return {
+        ms: Math.max(ms, ...[...nodes, ...devices, ...storages, ...racks].map(({ values }) => values.mttr ?? 0)),
+      };
     }),
   );
 }

@@ -35,6 +35,8 @@ import { elementsLacking } from '../../model/needs/needs';
 import { storageKeysOf } from '../../model/needs/storage';
 import { availabilityGroupOf } from '../../model/replicas';
 import { siteOf } from '../../model/sites';
+import { isRestricted } from '../../model/ties';
+import { isOffByDesign } from '../../run/applications';
 import { distinct, present, sumBy } from '../../util/arrays';
 import { capitalised, formatList, formatSome, paragraph } from '../../util/text';
 import { elementToRate } from '../availability/rates';
@@ -153,10 +155,14 @@ function extendedCopy(design: Design, copy: Copy, owners: readonly DataHolder[],
     const isThere = (other: Copy): boolean =>
       other.kind === 'replication' && destinationOf(cluster, other) === destination;
     const needed = memoryFor(
-      dataOwnersOf(cluster).filter((owner) => added.has(owner) || copiesOf(cluster, owner).some(isThere)),
+      dataOwnersOf(cluster)
+        .filter((owner) => added.has(owner) || copiesOf(cluster, owner).some(isThere))
+        .filter((owner) => owner.kind === 'virtual_machine' && !isRestricted(owner) && !isOffByDesign(cluster, owner)),
     );
     const lacking = needed - (destination.values.memory ?? Infinity);
     const title = `give ${destination.name} ${formatSize(needed)} for replicas`;
+    // Replicas that are added have to fit.
+    if (lacking > 0 && added.size > 0) variants.pop();
     if (lacking > 0)
       variants.push([
         ...steps,
@@ -323,11 +329,14 @@ export function changesForTargets(design: Design, results: SomeResults): readonl
   const slowest = largestOf(results, 'downtime');
   const { rpo_ms } = slowest.targets;
   const copies = [...cluster.backups.all, ...cluster.replications.all];
+  const members = new Set(results.flatMap(({ holder }) => [...membersBehind(cluster, holder)]));
+  const awaited = owners.filter((owner) => !members.has(owner));
   const { method, blockedReplica, cannotStart, delayedBy, downtime } = slowest.downtime.option;
   const lacksCopy = slowest.status === 'unrecoverable' || (downtime.ms === Infinity && (cannotStart ?? delayedBy));
   return [
     ...(method === 'backup' || blockedReplica || delayedBy ? earlierTurns(cluster, owners, slowest) : []),
     ...fasterReplicas(cluster, owners.filter(isDataOwner)),
+    ...(awaited.length > 0 ? copies.flatMap((copy) => extendedCopy(design, copy, awaited, Infinity)) : []),
     ...copies.flatMap((copy) => extendedCopy(design, copy, owners, rpo_ms)),
     ...(lacksCopy ? newCopy(design, 'backup', owners, rpo_ms) : []),
     ...newCopy(design, 'replication', owners, rpo_ms),

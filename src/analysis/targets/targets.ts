@@ -68,6 +68,8 @@ export interface TargetsVerdict {
   readonly status: TargetStatus;
   /** By scope, applications first. Empty if nothing has a tier. */
   readonly results: readonly TargetResult[];
+  /** Every failure after which a target is missed, whether it is the worst or not. */
+  readonly missedAfter: readonly Fault[];
   /** The kinds of the failures that were tried. */
   readonly kinds: Readonly<Record<Scope, readonly FaultKind[]>>;
   /** Networks without adapters, and the building of a design without sites. */
@@ -125,6 +127,7 @@ function doubtAtRest(cluster: Cluster, holder: TierHolder): MissingFact | undefi
 /** The worst cases of one scope so far. */
 class WorstCases {
   readonly kinds = new Set<FaultKind>();
+  readonly missedAfter = new Set<Fault>();
   /** Those that are in time today after a restore, and whether they still are with growth. */
   readonly withGrowth = new Map<TierHolder, boolean>();
   readonly #rows: (Pick<TargetResult, 'holder' | 'scope' | 'targets'> & {
@@ -182,6 +185,7 @@ class WorstCases {
       for (const figure of figures) {
         const { status, doubt } = judgeFigure(plan, row.holder, figure, row.targets);
         const next = { status, doubt, option, fault, actions };
+        if (fault && row.tier && (status === 'missed' || status === 'unrecoverable')) this.missedAfter.add(fault);
         if (isWorse(next, row[figure], figure)) row[figure] = next;
       }
     }
@@ -231,6 +235,13 @@ export function* checkTargets(simulator: FailureSimulator): Generator<Progress, 
   return {
     status,
     results,
+    missedAfter: all
+      .flatMap((cases) => [...cases.missedAfter])
+      .filter((fault, _, faults) => {
+        // A storage stands for its disks.
+        const storage = fault.kind === 'disk' && cluster.disks.get(fault.key)?.values.storage;
+        return !storage || !faults.some(({ kind, key }) => kind === 'storage' && key === storage.key);
+      }),
     notJudged: all.flatMap((cases) => cases.notJudged),
     requires,
     growth:

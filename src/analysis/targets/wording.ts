@@ -61,7 +61,7 @@ const minBound_ms = 1000;
 
 /** Returns a figure for a cell: `7 min 41 s`, `none`, `unknown` or `until repaired`. */
 export function formatFigure(result: UnjudgedResult, figure: FigureName): string {
-  const { option, status, fault } = result[figure];
+  const { option, status, fault, doubt } = result[figure];
   const { ms, missing } = option[figure];
   if (ms === Infinity && figure === 'dataLoss') return 'all';
   if (ms === Infinity)
@@ -72,7 +72,7 @@ export function formatFigure(result: UnjudgedResult, figure: FigureName): string
         : fault
           ? 'until repaired'
           : 'does not run';
-  if (missing && status !== 'missed') return 'unknown';
+  if ((missing ?? doubt) && status !== 'missed') return 'unknown';
   if (missing) return ms < minBound_ms ? 'the last writes' : `at least ${formatRoundedUp(ms)}`;
   if (ms === 0) return 'none';
   const target_ms = targetOf(result, figure);

@@ -4,8 +4,7 @@
  */
 
 import type { BoundDeclaration } from '../../model/bind/declaration';
-import { roleOfOwner, whyNotCopied, type DataOwner, isHyperVReplica } from '../../model/copies';
-import { isOtherRole } from '../../model/elements';
+import { roleOfOwner, whyNotCopied, type DataOwner, isHyperVReplica, isRoleWithData } from '../../model/copies';
 import { runningMemory } from '../../model/memory';
 import { shouldRun } from '../../model/owners';
 import { isRestricted } from '../../model/ties';
@@ -21,7 +20,7 @@ export function copyFactKey(copy: string, detail: string): string {
 
 /** Returns each name in the `protected_by` of each virtual machine and other role of a declaration. */
 function protectionsIn(bound: BoundDeclaration, { cluster, facts }: Checked) {
-  const owners: readonly DataOwner[] = [...machinesIn(bound), ...allGroupsIn(bound).filter(isOtherRole)];
+  const owners: readonly DataOwner[] = [...machinesIn(bound), ...allGroupsIn(bound).filter(isRoleWithData)];
   return ofEach(owners, (owner) => {
     const role = roleOfOwner(cluster, owner);
     const names = owner.values.protected_by ?? role?.values.protected_by ?? noFacts;

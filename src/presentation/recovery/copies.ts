@@ -4,7 +4,7 @@ import type { DowntimePart } from '../../analysis/recovery/option';
 import { domainNeedOf, awaitedBy } from '../../analysis/recovery/plan/waits';
 import { describeMissing, describeCopyObstacle } from '../../analysis/targets/wording';
 import type { Cluster } from '../../model/cluster';
-import { type Copy, destinationOf, type DataHolder } from '../../model/copies';
+import { type Copy, destinationOf, type DataHolder, isHyperVReplica } from '../../model/copies';
 import { formatRoundedUp } from '../../model/duration';
 import { elementsIn } from '../../model/needs/needs';
 import { isStated } from '../../model/stated';
@@ -20,7 +20,8 @@ export function destinationName(cluster: Cluster, copy: Copy): string {
 /** The heading of a copy in a result, and of its section in the runbook. */
 export function copyTitle(cluster: Cluster, copy: Copy): string {
   const place = destinationName(cluster, copy);
-  return copy.kind === 'backup' ? `Restore backup ${copy.name} from ${place}` : `Fail over to the replicas on ${place}`;
+  if (copy.kind === 'backup') return `Restore backup ${copy.name} from ${place}`;
+  return `Fail over to the replicas on ${place}${isHyperVReplica(copy) ? '' : ' with your replication product'}`;
 }
 
 const partNames: Readonly<Partial<Record<DowntimePart['kind'], string>>> = {

@@ -78,7 +78,10 @@ function restoreTable(cluster: Cluster, backup: Backup, cases: readonly CopyCase
 /** Returns the table of the failures after which some copies are used. */
 function estimateParts(cluster: Cluster, copies: readonly Copy[], cases: readonly CopyCase[]): Partial<ReportSection> {
   const own = cases.flatMap(({ fault, uses: all }) => {
-    const uses = all.filter(
+    const blocked = all.flatMap(({ members, option: { blockedReplica, method } }) =>
+      blockedReplica && method === 'backup' ? { members, option: blockedReplica } : [],
+    );
+    const uses = [...all, ...blocked].filter(
       ({ members, option }) => option.copy && copies.includes(option.copy) && members[0]?.kind !== 'application',
     );
     return uses.length > 0 ? { fault, uses } : [];

@@ -15,6 +15,7 @@ import {
   sortByRecovery,
   type FailureCase,
   type RecoverableFailure,
+  applicationsDown,
 } from '../../analysis/runbook';
 import type { SingleFault, SingleFaults } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
@@ -47,7 +48,9 @@ interface Procedure {
 }
 
 /** Returns `A stays down: the cluster has lost quorum.`, once for each reason. */
-function describeDown({ lost, unprotected }: SingleFault): readonly string[] {
+function describeDown(failure: SingleFault): readonly string[] {
+  const { lost, unprotected } = failure;
+  if (allDown(failure).length === 0) return [`${namesWithVerb(applicationsDown(failure), 'stays', 'stay')} down.`];
   return [
     ...describeByReason(lost, (services, why) => `${describeServices('down', services, maxNames)}: ${why}.`),
     ...(unprotected.length > 0 ? [`${describeServices('down', unprotected, maxNames)} (not protected).`] : []),
@@ -73,19 +76,27 @@ function procedureOf(
       ? paragraph(
           describeLeftDown(cluster, run),
           describeFutileFailover(failure.despiteFailover),
-          `Repair ${formatFault(failure.fault)}.`,
-          describeCopies(cluster, cases, failure.fault),
+          describeRepair(cluster, cases, failure.fault, `Repair ${formatFault(failure.fault)}.`),
         )
       : '';
   return { failure, steps, situation: situationAfter(cluster, run, restores), leftDown };
 }
 
-/** Refers to the sections of the copies that a failure needs, and names what has none. */
-function describeCopies(cluster: Cluster, cases: readonly CopyCase[], fault: Fault): string {
+/** Puts a repair between the sections of the replicas and of the backups that a failure needs, and names what has no copy. */
+function describeRepair(cluster: Cluster, cases: readonly CopyCase[], fault: Fault, repair: string): string {
   const uses = cases.find((known) => known.fault.kind === fault.kind && known.fault.key === fault.key)?.uses;
-  if (!uses) return describeNoCopy(destroyedWithoutCopy(cluster, fault));
-  const titles = distinct(uses.flatMap(({ option: { copy } }) => (copy ? `“${copyTitle(cluster, copy)}”` : [])));
-  return paragraph(titles.length > 0 && `See ${formatList(titles)}.`, describeNoCopy(membersWithoutCopy(uses)));
+  if (!uses) return paragraph(repair, describeNoCopy(destroyedWithoutCopy(cluster, fault)));
+  const [replicas, backups] = ['replication', 'backup'].map((kind) =>
+    formatList(
+      distinct(uses.flatMap(({ option: { copy } }) => (copy?.kind === kind ? `“${copyTitle(cluster, copy)}”` : []))),
+    ),
+  );
+  return paragraph(
+    replicas && `First see ${replicas}.`,
+    repair,
+    backups && `Then see ${backups}.`,
+    describeNoCopy(membersWithoutCopy(uses)),
+  );
 }
 
 /** Says how to tell that the steps apply. */
@@ -150,7 +161,11 @@ interface RepairCase extends FailureCase {
   readonly copies: string;
 }
 
-function repairRow(cluster: Cluster, all: readonly [RepairCase, ...RepairCase[]]): readonly string[] {
+function repairRow(
+  cluster: Cluster,
+  cases: readonly CopyCase[],
+  all: readonly [RepairCase, ...RepairCase[]],
+): readonly string[] {
   const [first] = all;
   const faults = unique(all, ({ fault }) => `${fault.kind} ${fault.key}`).map(({ fault }) => fault);
   const { lost, despiteFailover = [], despiteQuorum = [] } = first;
@@ -162,7 +177,7 @@ function repairRow(cluster: Cluster, all: readonly [RepairCase, ...RepairCase[]]
   return [
     capitalised(formatFaults(faultsOf(all))),
     first.happens,
-    paragraph(repair, first.copies, addresses, guests, prevention),
+    paragraph(describeRepair(cluster, cases, first.fault, repair), addresses, guests, prevention),
   ];
 }
 
@@ -178,10 +193,10 @@ function repairSections(
       describeFutileFailover(failure.despiteFailover),
       describeFutileQuorum(failure.despiteQuorum ?? []),
     ),
-    copies: describeCopies(cluster, cases, failure.fault),
+    copies: describeRepair(cluster, cases, failure.fault, ''),
   }));
   const alike = groupBy(described, ({ happens, copies }) => happens + copies);
-  const rows = [...alike.values()].map((all) => repairRow(cluster, all));
+  const rows = [...alike.values()].map((all) => repairRow(cluster, cases, all));
   const exception = cluster.replications.all.length > 0 ? ', unless their replicas run' : '';
   const lead = `After the repair, bring roles online that do not start by themselves${exception}.`;
   const mayLosePool = failures.some(({ lost }) => lost.some(({ why }) => why === 'disk' || why === 'quorum'));

@@ -93,7 +93,9 @@ export function* recoveryView(cluster: Cluster, run: Run): Generator<undefined, 
   const needed = yield* findRepairs(cluster, recovered);
   const uses = needed ? copyUsesIn(cluster, run, recovery) : [];
   const copies = copyEstimates(cluster, uses);
+  const hasReplicas = uses.some(({ option }) => option.method === 'replication' && option.downtime.ms < Infinity);
   const repairs = paragraph(
+    hasReplicas && 'Fail over to the replicas without waiting for the repair.',
     describeWhatIsLeft(cluster, run, recovery, needed),
     describeNoCopy(membersWithoutCopy(uses)),
   );

@@ -129,9 +129,11 @@ export function offerOf({ remedy: { title, price, cost }, results, effect }: Tar
   const known = figureNames.flatMap((figure) => {
     if (figure === 'downtime' && results.every(({ targets }) => targets.rto_ms === Infinity)) return [];
     const largest = largestOf(results, figure);
-    return largest[figure].option[figure].missing ? [] : describeFigure(largest, figure);
+    return (largest[figure].doubt ?? largest[figure].option[figure].missing) ? [] : describeFigure(largest, figure);
   });
-  const figures = known.length > 0 && `Then${results.length > 1 ? ', at worst, each' : ' it'} ${known.join(' and ')}.`;
+  const figures =
+    known.length > 0 &&
+    `Then${results.length > 1 ? ', at worst, each' : ` ${results[0].holder.name}`} ${known.join(' and ')}.`;
   const missed = results.filter(({ status }) => status !== 'met').length;
   const remarks = {
     meets: '',

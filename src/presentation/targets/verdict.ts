@@ -1,5 +1,6 @@
 /** The verdict on the targets of a design, and what it assumes. */
 import { isFatal, isUntested } from '../../analysis/failures/outcome';
+import { formatFailed } from '../../analysis/failures/wording';
 import { decidingFigure, missingFactsOf } from '../../analysis/targets/misses';
 import type { TargetResult, TargetsVerdict } from '../../analysis/targets/targets';
 import {
@@ -21,7 +22,7 @@ import { hasDevices } from '../../model/ties';
 import type { Assumption } from '../../protocol/assumptions';
 import { distinct, groupBy } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatSome, paragraph } from '../../util/text';
-import { assumed, designAssumptions } from '../assumptions';
+import { assumed, designAssumptions, neededWithoutSite } from '../assumptions';
 import { fittingHeadline } from '../headline-length';
 import { destinationName } from '../recovery/copies';
 import { namesWithVerb } from '../recovery/instruction';
@@ -42,6 +43,15 @@ function describeFailures(results: readonly TargetResult[]): string {
   if (other === undefined) return only ?? '';
   if (results.every(({ scope }) => scope === 'disaster')) return 'in a disaster';
   return results.every(({ scope }) => scope === 'component') ? 'if a component fails' : '';
+}
+
+/** The rows only show the worst failure of each. What is missed without any failure is missed after all of them. */
+function describeFurtherMisses({ missedAfter }: TargetsVerdict, worst: readonly TargetResult[]): string {
+  const shown = new Set(worst.map((result) => result[decidingFigure(result)].fault));
+  const further = distinct(missedAfter.filter((fault) => !shown.has(fault)).map(formatFailed));
+  return further.length > 0 && !shown.has(undefined)
+    ? `Targets are also missed if ${formatSome(further, 3, 'or')} fails.`
+    : '';
 }
 
 function describeNotCounted({ notCounted }: TargetsVerdict): string {
@@ -106,6 +116,7 @@ export function verdictOnTargets(found: TargetsVerdict, errors: readonly string[
     sentence: paragraph(
       ...errors,
       missing && describeMissing(missing),
+      describeFurtherMisses(found, worst),
       areOthersMet && 'All other targets are met.',
       describeGrowth(found),
       unjudged.length > 0 && `Without a tier, and not judged: ${formatHolders(unjudged)}.`,
@@ -172,6 +183,7 @@ export function assumptionsOfTargets(cluster: Cluster, found: TargetsVerdict): r
     ...withoutMemory.map(({ kind, name }) =>
       settable(`${name} has enough memory for its replicas.`, 'memory', kind, name),
     ),
+    ...(kinds.disaster.includes('site') ? neededWithoutSite(cluster) : []),
     ...designAssumptions(cluster, distinct([...kinds.component, ...kinds.disaster])),
   ];
 }

@@ -1,4 +1,5 @@
 /** The four steps of a recovery plan. */
+import { databasesOnLocalDrives } from '../../../src/analysis/failures/unknown-databases';
 import { describe, expect, it } from 'vitest';
 import { estimateAvailability } from '../../../src/analysis/availability/availability';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
@@ -53,6 +54,11 @@ const sharedDisk = guest(
   'group R { protected_by = [Daily]  generic_service Store }',
   'vhd "C:/ClusterStorage/One/d.vhds" { size = 100GB }',
 );
+const diskRole = (role: string): string =>
+  `disk Two { storage = Array  size = 100GB }\ngroup F { ${role}  physical_disk Two }\n`;
+const voters = (contents: string): string =>
+  `${vm('A', 'Daily', 'priority = high') + vm('B') + vm('D')}guest_cluster G { ${contents} }\n`;
+const store = 'group R { generic_service Store { online_time = 10s } }';
 const tpm = 'generation = 2  virtual_tpm = local';
 
 function destroyedBy(text: string, fault: string): DestroyedData {
@@ -74,6 +80,8 @@ describe('whose data is destroyed', () => {
   // prettier-ignore
   it.each([
     ['a volume', vm('A'), 'storage Array', 'A destroyed'],
+    ['a role with only a disk', `${diskRole('')}application App { needs = F }`, 'storage Array', 'F destroyed'],
+    ['a spare disk', diskRole(''), 'storage Array', ''],
     ['only a node', vm('A'), 'node N1', ''],
     ['a share', vm('A') + at('//A/s/b.vhdx'), 'storage Array', 'A destroyed, B inside'],
     ['a local drive', at('C:/b.vhdx', 'owner = N1'), 'node N1', 'B destroyed'],
@@ -128,6 +136,8 @@ describe('the turns, and the seconds after the repair at which they end', () => 
     ['two destinations', vm('A') + vm('B', 'Other'), '', 'A 859, B 859'],
     ['the shorter queue', gold + vm('B', 'Daily, Other'), '', 'A 859, B 859'],
     ['a volume once', `${gold}group R { protected_by = [Daily]  resource Store { path = "C:/ClusterStorage/One/r" } }`, '', 'A 859, R 2577'],
+    ['after the share that it is written to', vm('A') + at('//A/s/b.vhdx', 'protected_by = [Other]') + vm('D', 'Other', 'priority = low'), '', 'A 859, B 1025, D 1884'],
+    ['with the share in the same backup', vm('A') + at('//A/s/b.vhdx', 'protected_by = [Daily]'), '', 'A+B 859'],
     ['a shared disk once', sharedDisk, '', 'A+B+R 2577'],
     ['the replica that does not fit', vm('A', 'Live, Daily') + vm('B', 'Live, Daily', 'tier = Gold'), '', 'A 859'],
     ['not what never runs', vm('A') + vm('B').replace('8GB', '1TB'), '', 'A 859'],
@@ -145,6 +155,9 @@ describe('when a service serves, in seconds, and the minutes that it loses', () 
     ['what never returns', vm('A', 'Live') + vm('B', ''), 'domain_controllers = [B]', 'A replication Infinity 5, B unrecoverable Infinity Infinity'],
     ['files return with their share', vm('A') + at('//A/s/b.vhdx'), '', 'A backup 4539 1440, B backup 4619 1440'],
     ['a replica needs no share', vm('A') + at('//A/s/b.vhdx', 'protected_by = [Live]'), '', 'A backup 4539 1440, B replication 3680 5'],
+    ['a majority of the members', voters(`members = [A, B, D]  ${store}`), '', 'A backup 4539 1440, B backup 6257 1440, D backup 6257 1440, R backup 6267 1440'],
+    ['a witness that is left', voters(`members = [A, B]  quorum { witness = "cloud" }  ${store}`), '', 'A backup 4539 1440, B backup 6257 1440, D backup 6257 1440, R backup 4549 1440'],
+    ['a witness that is restored', voters(String.raw`members = [A, B]  quorum { witness = "\\D\w" }  ${store}`), '', 'A backup 4539 1440, B backup 6257 1440, D backup 6257 1440, R backup 6267 1440'],
     ['a cycle', vm('A') + vm('B', 'Daily', 'starts_after = [A]'), 'domain_controllers = [B]', 'A backup cycle 1440, B backup cycle 1440'],
     ['a way out of it', vm('A') + vm('B', 'Daily', 'starts_after = [A]') + vm('D', 'Live'), 'domain_controllers = [B, D]', 'A backup 5398 1440, B backup 5478 1440, D replication 3680 5'],
     ['a guest role with a backup', database('Quick'), '', 'A backup 6257 1440, B backup 6257 1440, R backup 6267 60'],
@@ -168,8 +181,29 @@ describe('what reads the plan', () => {
     [`${vm('A')}server S { site = Away  mttr = 1m }\napplication App { needs = S or A  tier = Gold }`, 'domain_controllers = [A]', 'Every domain controller is destroyed, and the first is back after 10 h 16 min.'],
     [`${vm('A', 'Live', 'tier = Gold')}application App { needs = A }`, '', 'Without a tier, and not judged: App.'],
     [vm('A', 'Daily', 'tier = Gold  priority = no_auto_start'), '', 'The design does not say whether A runs'],
+    [`${voters('members = [A, B, D]')}application App { needs = G  tier = Gold }`, '', '10 h 45 min'],
+    [`${vm('A', 'Live', 'tier = Gold')}server S`, 'domain_controllers = [S]', 'S has no site, so it counts as running after the loss of any site.'],
+    [vm('A', 'Live', 'tier = Gold  starts_after = [F]') + diskRole('protected_by = [Daily]'), '', 'It cannot start before F is back.'],
+    [vm('A', 'Daily', 'tier = Gold') + server('mttr = 20h'), '', 'site Main is replaced: 20 h'],
+    [`${vm('A')}server S { site = Away  mttr = 1m }\napplication App { needs = S or A  tier = Gold }`, 'domain_controllers = [A]', 'Gold  unknown'],
+    [`${vm('A', 'Daily', 'tier = T')}tier T { rto = 1h  rpo = 1d }`, '', 'if site Main is lost. Targets are also missed if Array fails.'],
   ])('the answer %#', (text, settings, expected) => {
     expect(targetsText(runToEnd(new TargetsPlanner(designOf(designWith(text, settings)), []).view()))).toContain(expected);
+  });
+
+  it.each([
+    ['an availability group', database('Daily'), true],
+    ['an instance', guest('group R { resource SQL { type = "SQL Server" } }'), false],
+    ['a shared disk', sharedDisk.replace('generic_service Store', 'resource DB { type = "Other" }'), false],
+  ])('whether the data of a guest counts as on local drives: %s', (_, text, expected) => {
+    expect(databasesOnLocalDrives(clusterOf(designWith(text))).length > 0).toBe(expected);
+  });
+
+  it('only replicas that fit are offered', () => {
+    const design = designOf(designWith(vm('A', 'Daily', 'tier = Rest') + vm('B', ''), 'domain_controllers = [B]'));
+    expect(runToEnd(new TargetsPlanner(design, []).offers({})).offers.map(({ title }) => title)).toContain(
+      'Add B to Live',
+    );
   });
 
   it('another order is offered before hardware', () => {

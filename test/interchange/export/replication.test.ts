@@ -54,3 +54,8 @@ ${role('Near')}`),
   expect(missing.join('\n')).toMatch(note);
   expect(text.includes('Enable-VMReplication')).toBe(hasCommands);
 });
+
+it('lists protected servers apart from the backups', () => {
+  const text = 'node A\nserver Vault\nserver S { protected_by = [Daily] }\nbackup Daily { destination = Vault }';
+  expect(buildScript(designOf(text)).missing.join('\n')).toContain('Backups of servers: S.');
+});

@@ -33,6 +33,7 @@ describe('the result of a run', () => {
       array,
       /FILES is .*1 d to repair, 3 h 50 min to restore.*\s+PRINT is .*4 h 7 min to restore/,
     ],
+    ['replicas before the repair', office, array, /Fail over to the replicas without waiting for the repair\. Repair/],
     ['no speed', office.replace('restore_speed = 500Mbps', ''), array, /at least 1 d .*how fast Nightly/],
     ['no repair time', office.replace('mttr = 1d', ''), array, /after the repair and the restore .*repair of Array/],
     ['a small server', office.replace('64GB', '40GB'), array, /Restore backup [^]*ERP is back[^]*FILES is back/],
@@ -69,7 +70,26 @@ describe('the runbook', () => {
       office.replace(/replication \w+ \{/, '$& method = other '),
       /^(?![^]*-VMFailover)[^]*\| 1 \| SQL \|\n\| 2 \| ERP/,
     ],
-    ['refers to the copies', office, /Repair site Main\. See “Fail over to the replicas on STANDBY” and “Restore/],
+    [
+      'refers to the copies',
+      office,
+      /First see “Fail over to the replicas on STANDBY”\. Repair site Main\. Then see “Restore/,
+    ],
+    [
+      'says which replica does not fit',
+      office.replace('64GB', '40GB'),
+      /ERP does not start: STANDBY has \d+ GB too little/,
+    ],
+    [
+      'lists a server that an application needs',
+      `${office}server Gate\napplication Lab { needs = Gate }`,
+      /Server Gate \| Lab stays down\. \| Repair server Gate/,
+    ],
+    [
+      'starts the controller that has a replica first',
+      office.replace(/domain_controllers = .*/, '').replace(/^cluster .*\{/m, '$& domain_controllers = [FILES, ERP] '),
+      /\$names = @\('ERP', 'SQL'\)/,
+    ],
     [
       'lists roles with other names',
       office.replace('group ERP', 'group Books'),

@@ -139,7 +139,7 @@ describe('the first tiers', () => {
 it('states no downtime in a remedy for what is off by design', () => {
   const text = tieredDesign({ ...tiered.noCopy, shop: '' }).replace('owner = H3', 'state = offline  tier = Gold');
   const offers = JSON.stringify(runToEnd(pageOf(text).planner.offers({})).offers);
-  expect(offers).toContain('Then it loses up to 5 min of data.');
+  expect(offers).toMatch(/Then \w+ loses up to 5 min of data\./);
 });
 
 it.each([

@@ -30,9 +30,9 @@ import {
 import { scopeOf, strictestTargets } from '../scope';
 import { type SimulatedRecovery, isDataOwner } from '../simulated';
 import { type Damage, findDamage } from './damage';
-import { findServingTimes, type Candidate, optionOfNeed } from './times';
+import { findServingTimes, type Candidate, optionOfNeed, afterWaiting } from './times';
 import { type RestoreTurn, type Turns, findTurns, startReplicas, queueRestores } from './turns';
-import { domainNeedOf, waitsOf } from './waits';
+import { domainNeedOf, waitsOf, quorumNeedOf } from './waits';
 import { findWays } from './ways';
 
 interface PlanOptions {
@@ -99,21 +99,7 @@ export class RecoveryPlan {
     );
     const starts = (holder: DataHolder): boolean =>
       replicas.ready.get(holder)?.some(({ cannotStart, downtime }) => !cannotStart && !downtime.missing) === true;
-    const reaction_ms = reactionTimeOf(cluster);
-    const backups = queueRestores(cluster, turnsWith(starts), {
-      backupsOf: (holder) => (starts(holder) ? [] : (ways.get(holder)?.backups ?? [])),
-      before: repairTime.ms >= reaction_ms ? { kind: 'repair', ...repairTime } : { kind: 'reaction', ms: reaction_ms },
-      scale: 1 + growth / 100,
-      targets,
-    });
-    this.memory = replicas.memory;
-    this.restores = backups.restored;
-
-    // 4. When does each serve?
-    const candidates = [...ways].map(([holder, { canWait }]) => {
-      const copies = [...(replicas.ready.get(holder) ?? []), ...present(backups.ready.get(holder))];
-      return [holder, this.#candidatesOf(holder, copies, canWait)] as const;
-    });
+    const backupsOf = (holder: DataHolder) => (starts(holder) ? [] : (ways.get(holder)?.backups ?? []));
     const outside = memoize((needed: DataHolder) => {
       if (isOffByDesign(cluster, needed) || simulated.neverRuns(needed)) return neverBack;
       if (ways.has(needed)) return undefined;
@@ -123,7 +109,27 @@ export class RecoveryPlan {
         this.#missingOf(needed),
       );
     });
-    this.planned = findServingTimes(new Map(candidates), outside, targets);
+    const timesWith = (restored: ReadonlyMap<DataHolder, RecoveryOption>) => {
+      const candidates = [...ways].map(([holder, { canWait }]) => {
+        const copies = [...(replicas.ready.get(holder) ?? []), ...present(restored.get(holder))];
+        const isQueued = backupsOf(holder).length > 0 && !restored.has(holder);
+        return [holder, isQueued ? [] : this.#candidatesOf(holder, copies, canWait)] as const;
+      });
+      return findServingTimes(new Map(candidates), outside, targets);
+    };
+    const reaction_ms = reactionTimeOf(cluster);
+    const backups = queueRestores(cluster, turnsWith(starts), {
+      backupsOf,
+      timesWith,
+      before: repairTime.ms >= reaction_ms ? { kind: 'repair', ...repairTime } : { kind: 'reaction', ms: reaction_ms },
+      scale: 1 + growth / 100,
+      targets,
+    });
+    this.memory = replicas.memory;
+    this.restores = backups.restored;
+
+    // 4. When does each serve?
+    this.planned = timesWith(backups.ready);
     this.of = cachedByMember(
       cluster,
       (member) => this.planned.get(member) ?? withMissing(this.#find(member), this.#missingOf(member)),
@@ -181,9 +187,14 @@ export class RecoveryPlan {
     // A server that is only cut off from other applications does not count for one that the run brings back.
     const isInReach = (other: Member): boolean =>
       read !== undefined && other.kind === 'server' && !simulated.destroyed.failed.has(other);
-    const needed = this.#ofNeed(needOfMember(cluster, member), (other) =>
+    let needed = this.#ofNeed(needOfMember(cluster, member), (other) =>
       isInReach(other) ? keepsRunning : this.of(other),
     );
+    if (member.kind === 'guest_cluster' && !read)
+      needed = later(
+        needed,
+        afterWaiting(member, { own: keepsRunning, needs: quorumNeedOf(cluster, member) }, this.of),
+      );
     if (!isSimulated(needed)) return needed;
     if (!read) {
       const own = { ...simulated.afterRepair(member), waitsFor: needed.waitsFor };

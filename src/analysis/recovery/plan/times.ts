@@ -45,7 +45,7 @@ export function optionOfNeed<M extends Member>(
   }, keepsRunning);
 }
 
-function afterWaiting(
+export function afterWaiting(
   holder: DataHolder,
   { own, needs, data }: Candidate,
   optionOf: (needed: DataHolder) => RecoveryOption,

@@ -17,9 +17,11 @@ import {
   withMissing,
   type Figure,
   chooseOption,
+  largestFigure,
+  zero,
 } from '../option';
 import { dataItemsOf } from './damage';
-import { startOf } from './waits';
+import { startOf, shareHostsOf } from './waits';
 import type { CopyLeft } from './ways';
 
 const priorities = ['high', 'medium', 'low', 'no_auto_start'] as const;
@@ -98,6 +100,8 @@ interface Restore {
 
 /** What one destination has restored so far. */
 interface Queue extends Figure {
+  /** How long it has waited for shares to write to. */
+  readonly idle_ms: number;
   readonly bytes: number;
   /** The backup of each service. That of a file server includes the files on its shares. */
   readonly services: ReadonlyMap<unknown, Copy>;
@@ -106,7 +110,7 @@ interface Queue extends Figure {
   readonly partly: ReadonlyMap<unknown, number>;
 }
 
-const emptyQueue: Queue = { ms: 0, bytes: 0, services: new Map(), done: new Set(), partly: new Map() };
+const emptyQueue: Queue = { ms: 0, idle_ms: 0, bytes: 0, services: new Map(), done: new Set(), partly: new Map() };
 
 /** Bytes that are copied in a ms at 1 Mbit/s. */
 const bytesPerMsAndMbps = 125;
@@ -134,7 +138,7 @@ function enqueue(cluster: Cluster, queue: Queue, restores: readonly Restore[], s
       ms += added / (speedOf(left) * bytesPerMsAndMbps);
     }
   }
-  return { ms, bytes, missing, services, done, partly };
+  return { ...queue, ms, bytes, missing, services, done, partly };
 }
 
 /** One turn of the restores from one destination. */
@@ -145,6 +149,8 @@ export interface RestoreTurn {
   readonly end: Figure;
 }
 
+type Options = ReadonlyMap<DataHolder, RecoveryOption>;
+
 interface RestoreInput {
   readonly backupsOf: (holder: DataHolder) => readonly CopyLeft[];
   readonly targets: ReadonlyMap<Member, Targets>;
@@ -152,18 +158,51 @@ interface RestoreInput {
   readonly before: DowntimePart;
   /** 1 for today's data. */
   readonly scale: number;
+  /** Step 4, if only these are restored. */
+  readonly timesWith: (restored: Options) => Options;
+}
+
+/** Divides the turns where a restore has to wait for the share that it is written to. `ready` grows between the parts. */
+function* dividedByShares(cluster: Cluster, turns: Turns, { backupsOf, timesWith }: RestoreInput, ready: Options) {
+  const down = new Set(turns.flat());
+  // The restore of a file server brings the files that are in the same backup.
+  const comesWith = (holder: DataHolder, host: DataHolder): boolean =>
+    backupsOf(host).length > 0 && distinct([holder, host].flatMap(backupsOf).map(({ copy }) => copy)).length === 1;
+  const hostsOf = (holder: DataHolder) =>
+    shareHostsOf(cluster, holder).filter((host) => down.has(host) && !comesWith(holder, host));
+  for (const whole of turns) {
+    let left = whole.filter((holder) => backupsOf(holder).length > 0);
+    while (left.length > 0) {
+      const times = left.some((holder) => hostsOf(holder).length > 0) ? timesWith(ready) : undefined;
+      const beginOf = memoize((holder: DataHolder) =>
+        largestFigure(hostsOf(holder).map((host) => times?.get(host)?.downtime ?? endless)),
+      );
+      const first_ms = left.reduce((first, holder) => Math.min(first, beginOf(holder).ms), Infinity);
+      const turn = left.filter((holder) => beginOf(holder).ms === first_ms);
+      left = left.filter((holder) => beginOf(holder).ms > first_ms);
+      // A share that never serves stops its own users in step 4, and not the queue.
+      yield { turn, begin: first_ms < Infinity ? largestFigure(turn.map(beginOf)) : zero };
+    }
+  }
 }
 
 /** Restores turn by turn, with one queue for each destination. */
-export function queueRestores(cluster: Cluster, turns: Turns, { backupsOf, targets, before, scale }: RestoreInput) {
+export function queueRestores(cluster: Cluster, turns: Turns, input: RestoreInput) {
+  const { backupsOf, targets, before, scale } = input;
   const [ready, queues] = [new Map<DataHolder, RecoveryOption>(), new Map<unknown, Queue>()];
   const restored: RestoreTurn[] = [];
   const placeOf = ({ left }: Restore): unknown => destinationOf(cluster, left.copy);
-  const partsOf = ({ ms, bytes, missing }: Queue): readonly DowntimePart[] => [
+  const partsOf = ({ ms, idle_ms, bytes, missing }: Queue): readonly DowntimePart[] => [
     before,
+    ...(idle_ms > 0 ? [{ kind: 'waiting', ms: Math.round(idle_ms) } as const] : []),
     { kind: 'restore', ms: Math.round(ms), bytes, missing },
   ];
-  for (const turn of turns) {
+  for (const { turn, begin } of dividedByShares(cluster, turns, input, ready)) {
+    const queueAt = (place: unknown): Queue => {
+      const queue = queues.get(place) ?? emptyQueue;
+      const idle_ms = Math.max(queue.idle_ms, begin.ms - before.ms - queue.ms);
+      return { ...queue, idle_ms, missing: queue.missing ?? begin.missing };
+    };
     const choices = turn.map((holder) => backupsOf(holder).map((left) => ({ holder, left })));
     // Backups are compared as if all of the turn took them that can, beside those that have no choice.
     const queueWith = memoize((copy: Copy): Queue => {
@@ -171,7 +210,7 @@ export function queueRestores(cluster: Cluster, turns: Turns, { backupsOf, targe
       const restores = choices.flatMap((own) =>
         own.filter((restore) => (own.length > 1 ? restore.left.copy === copy : placeOf(restore) === place)),
       );
-      return enqueue(cluster, queues.get(place) ?? emptyQueue, restores, scale);
+      return enqueue(cluster, queueAt(place), restores, scale);
     });
     const chosen = choices.flatMap((own) => {
       const [first, second] = own;
@@ -182,7 +221,7 @@ export function queueRestores(cluster: Cluster, turns: Turns, { backupsOf, targe
       return present(own[options.indexOf(chooseOption(options, targets.get(first.holder)))]);
     });
     for (const [place, all] of groupBy(chosen, placeOf)) {
-      const [earlier, restores] = [queues.get(place) ?? emptyQueue, all.filter(({ left }) => !left.cannotStart)];
+      const [earlier, restores] = [queueAt(place), all.filter(({ left }) => !left.cannotStart)];
       const queue = enqueue(cluster, earlier, restores, scale);
       const parts = partsOf(queue);
       queues.set(place, queue);

@@ -1,12 +1,14 @@
 /** What a service waits for before it starts, and how long its start takes. */
 import { machinesOfGuestRole } from '../../../model/applications';
 import type { Cluster } from '../../../model/cluster';
-import { type DataHolder, type DataOwner, type Copy, roleOfOwner } from '../../../model/copies';
-import { type Group, isOtherRole, type VirtualMachine } from '../../../model/elements';
-import { findGroup } from '../../../model/guest-clusters';
+import { type DataHolder, type DataOwner, type Copy, roleOfOwner, isRoleWithData } from '../../../model/copies';
+import type { Group, GuestCluster, VirtualMachine } from '../../../model/elements';
+import { findGroup, guestModel, guestOf, membersOf } from '../../../model/guest-clusters';
 import { dataPlacesOf } from '../../../model/needs/data-places';
 import { type Need, domainControllersOf, allOf, needsOf, elementsIn } from '../../../model/needs/needs';
+import { providersOfWitness } from '../../../model/needs/storage';
 import { machinesOf } from '../../../model/owners';
+import { countVotes, majorityOf, quorumSetup } from '../../../model/quorum';
 import { dependencyKeys } from '../../../model/values';
 import { isOffByDesign } from '../../../run/applications';
 import { present, distinct } from '../../../util/arrays';
@@ -40,7 +42,7 @@ export function startOf(owner: DataHolder): DowntimePart {
 
 /** A role stands for its virtual machines. */
 function servicesIn(owner: DataOwner): readonly DataOwner[] {
-  return owner.kind === 'group' && !isOtherRole(owner) ? machinesOf(owner) : [owner];
+  return owner.kind === 'group' && !isRoleWithData(owner) ? machinesOf(owner) : [owner];
 }
 
 function anyOf(of: readonly DataHolder[]): Need<DataHolder> {
@@ -49,6 +51,25 @@ function anyOf(of: readonly DataHolder[]): Need<DataHolder> {
 
 /** Any one domain controller; nothing if the design names none. */
 export const domainNeedOf = memoize((cluster: Cluster) => anyOf(domainControllersOf(cluster)));
+
+/** A majority of the votes of a guest cluster. A witness outside the roles is back with the repair, before any restore. */
+export const quorumNeedOf = memoizePairs((cluster: Cluster, guest: GuestCluster): Need<DataHolder> => {
+  const [model, members] = [guestModel(cluster, guest, () => true), membersOf(cluster, guest)];
+  const running = members.filter((member) => !isOffByDesign(cluster, member)).map(({ key }) => key);
+  const { nodes, witness, victim } = countVotes(model, quorumSetup(model), running, true);
+  const hosts = providersOfWitness(cluster, guest.quorum).flatMap((provider) =>
+    provider.kind === 'virtual_machine' || provider.kind === 'group' ? servicesIn(provider) : [],
+  );
+  // The cluster chooses which member loses its vote, so a plan cannot rely on that.
+  const voters = members.filter(({ key }) => nodes.get(key) !== 0 || key === victim);
+  const of = witness > 0 ? [...voters, allOf(hosts)] : voters;
+  return { kind: 'some', of, enough: Math.min(majorityOf(of.length), of.length) };
+});
+
+/** Returns the services on whose shares some of the data is. */
+export function shareHostsOf(cluster: Cluster, holder: DataHolder): readonly DataHolder[] {
+  return dataPlacesOf(cluster, holder).hosts.flatMap(servicesIn);
+}
 
 /** Keeps the virtual machines among the resources that one depends on, directly or not. */
 function machinesNeededBy(cluster: Cluster, machine: VirtualMachine): Need<DataHolder> {
@@ -69,7 +90,7 @@ export type Waits = Readonly<Record<'repair' | Copy['kind'] | 'data', Need<DataH
 
 export const waitsOf = memoizePairs((cluster: Cluster, holder: DataHolder): Waits => {
   const { stores, hosts, mirrors } = dataPlacesOf(cluster, holder);
-  const shares = hosts.flatMap(servicesIn);
+  const shares = shareHostsOf(cluster, holder);
   const withDatabase = mirrors.filter((mirror) => mirror.kind === 'virtual_machine');
   const members = anyOf(
     withDatabase.length > 0 || holder.kind !== 'group' ? withDatabase : machinesOfGuestRole(cluster, holder),
@@ -77,7 +98,9 @@ export const waitsOf = memoizePairs((cluster: Cluster, holder: DataHolder): Wait
   const data = allOf(withDatabase.length > 0 || stores.length + hosts.length === 0 ? [...shares, members] : shares);
   if (isOffByDesign(cluster, holder)) return { data, repair: data, backup: data, replication: allOf([]) };
 
-  const needed = holder.kind === 'virtual_machine' ? machinesNeededBy(cluster, holder) : members;
+  const guest = holder.kind === 'group' && guestOf(cluster, holder);
+  const owner = guest ? allOf([members, quorumNeedOf(cluster, guest)]) : members;
+  const needed = holder.kind === 'virtual_machine' ? machinesNeededBy(cluster, holder) : owner;
   const repair = allOf([needed, ...shares, ...stores.filter((store) => store.kind === 'server')]);
   const earlier = (roleOfOwner(cluster, holder)?.values.starts_after ?? [])
     .flatMap(({ key }) => present(findGroup(cluster, key)).flatMap(servicesIn))

@@ -44,5 +44,5 @@ export const copyOnSameStorage: DeclarationRule = {
 function moveToNewServer(cluster: Cluster, copy: Copy): Fix {
   const name = writeName(new UnusedValues(cluster).name(copy.kind === 'backup' ? 'BackupServer' : 'Standby'));
   const edits = [setAttribute(copy, 'destination', name), insertAfter(copy, [`server ${name}`], false)];
-  return { title: `Store it on a new server ${name}`, preferred: false, edits };
+  return { title: `Store the copy on a new server ${name}`, preferred: false, edits };
 }

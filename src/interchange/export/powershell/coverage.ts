@@ -122,7 +122,7 @@ export const scriptCoverage: { readonly [B in BlockName]: BlockCoverage<Attribut
     block: servers,
     attributes: {
       ...each(servers, 'memory', 'switch', 'site', 'rack'),
-      protected_by: backups,
+      protected_by: { ...backups, what: 'Backups of servers' },
       data_size: 'planning',
       boot_time: 'planning',
       ...reliability,
