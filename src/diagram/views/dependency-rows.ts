@@ -270,7 +270,7 @@ export class DependencyRows {
     const id = pageId(0);
     if (hidden.length <= 1) rows.push(...hidden.map(cardOf));
     else rows.push(this.#countCard(pageId(pages), hidden, rows.length > 0, isList));
-    return pages === 0
+    return pages === 0 || input.options.isPicture === true
       ? rows
       : [...rows, { id, kind: 'lane', name: 'Show fewer', style: 'plain', toggle: { id, unfolded: true } }];
   }
