@@ -80,6 +80,8 @@ tier "Tier 2" { rto = 1h }
 replication Replication1 { destination = Server1 }
 replication "Replication 2" { destination = Server1 }
 backup Nightly { destination = Server1 }
+backup Backup1 { destination = Storage1 }
+backup "Backup 2" { destination = Storage1 }
 `;
 
 type Place = readonly [elements: readonly string[], label: string, ...steps: readonly BlockStep[]];
