@@ -163,11 +163,11 @@ function equalVerdict({ a, b, differsOnlyInPlacement, failures }: SafetyComparis
 
 /** Returns `ERP is interrupted for 5 min 54 s in B, for at most 39 s in A`. */
 export function describeLonger(
-  { side, service, outage_ms, other_ms }: DifferentInterruption,
+  { side, service, outage_ms, other_ms, sameFault_ms = other_ms }: DifferentInterruption,
   names: SideNames,
   services = [service],
 ): string {
-  const there = other_ms > 0 ? `for at most ${formatRounded(other_ms)}` : 'not at all';
+  const there = sameFault_ms > 0 ? `for at most ${formatRounded(sameFault_ms)}` : 'not at all';
   const who = formatServiceNames(services, 2);
   const here =
     outage_ms === Infinity

@@ -180,8 +180,14 @@ function failureView({ side, own, other }: DifferentFailure, names: SideNames): 
 }
 
 /** Services share a row if one failure has the same effect on them. */
-function interruptionKey({ side, actions, outage_ms, other_ms }: DifferentInterruption): string {
-  return [side, outage_ms, other_ms, ...actions.map(formatAction)].join();
+function interruptionKey({
+  side,
+  actions,
+  outage_ms,
+  other_ms,
+  sameFault_ms = other_ms,
+}: DifferentInterruption): string {
+  return [side, outage_ms, sameFault_ms, ...actions.map(formatAction)].join();
 }
 
 function interruptionView(

@@ -2,12 +2,13 @@
 
 import type { Cluster } from '../model/cluster';
 import { isDiskResource, isOtherRole, type Resource } from '../model/elements';
-import { findGroup } from '../model/guest-clusters';
+import { findGroup, guestOf, membersOf } from '../model/guest-clusters';
 import { disksUsedBy } from '../model/needs/storage';
 import { shouldRun } from '../model/owners';
+import { historyOf } from './history';
 import { observedState } from './observed';
 import { endState } from './state';
-import { subjectOf, type Run, type Subject } from './trace';
+import { eventOf, subjectOf, type Run, type Subject } from './trace';
 
 function isAccessPoint({ kind }: Resource): boolean {
   return kind === 'ip_address' || kind === 'network_name';
@@ -31,6 +32,40 @@ export function lostResourcesOfPartialRole(cluster: Cluster, run: Run, { kind, n
   const isServing = (one: Resource): boolean =>
     !isAccessPoint(one) && !isDiskResource(one) && !disksUsedBy(cluster, one).some(({ key }) => lostDisks.has(key));
   return online.some(isServing) && !lost.some(isAccessPoint) ? lost.map((one) => one.name) : [];
+}
+
+/** A service that a partially online role still runs at the end. */
+export interface RemainingService {
+  readonly name: string;
+  /** The total time for which it was not online, such as during a failover of its role. */
+  readonly outage_ms: number;
+  /** When it last came back; 0 if it kept running. */
+  readonly back_ms: number;
+}
+
+/** Returns the services that a role still runs if it ends partially online. Otherwise the list is empty. */
+export function remainingServicesOf(cluster: Cluster, run: Run, role: Subject): readonly RemainingService[] {
+  const group = findGroup(cluster, role.name.toLowerCase());
+  if (!group || lostResourcesOfPartialRole(cluster, run, role).length === 0) return [];
+  const [history, guest] = [historyOf(run), guestOf(cluster, group)];
+  const owners = [...cluster.nodes.all, ...(guest ? membersOf(cluster, guest) : [])];
+  const stepsOfRole = [role, ...owners].flatMap((one) => history.changesOf(one));
+  const services = group.resources.filter((one) => !isAccessPoint(one) && !isDiskResource(one));
+  return services.flatMap(({ name }) => {
+    const subject = subjectOf('resource', name);
+    let [outage_ms, back_ms] = [0, 0];
+    let down_ms: number | undefined;
+    for (const step of [0, ...stepsOfRole, ...history.changesOf(subject)].sort((one, other) => one - other)) {
+      const time_ms = eventOf(run.events, step)?.time_ms ?? 0;
+      if (observedState(cluster, history.at(step), subject) !== 'online') down_ms ??= time_ms;
+      else if (down_ms !== undefined) {
+        outage_ms += time_ms - down_ms;
+        back_ms = time_ms;
+        down_ms = undefined;
+      }
+    }
+    return down_ms === undefined ? { name, outage_ms, back_ms } : [];
+  });
 }
 
 /** Returns the roles that are down in a guest cluster that still runs at the end; for anything else, the subject itself. */

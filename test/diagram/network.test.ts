@@ -59,6 +59,7 @@ describe('the Network view', () => {
       'node A\nnetwork LAN\nnetwork DMZ { role = none  virtual_switches = ["D"] }\ngroup V { virtual_machine V { virtual_switches = ["D"] } }',
       'Clients use LAN and DMZ; heartbeats use LAN alone.',
     ],
+    ['a network of one node', twoSubnets, 'Clients use East and West; heartbeats use East and Private.'],
     ['no networks', 'node A', 'The design has no networks.'],
   ])('sums up a design with %s', async (_, text, expected) => {
     const { lead, rest } = (await diagramOf(text, { view })).sentence;
@@ -149,6 +150,15 @@ describe('a switch that only a storage names', () => {
 });
 
 describe('a role with addresses in two subnets', () => {
+  it.each([
+    [view, 'network:East>group:Sales', '10.1.0.5'],
+    [view, 'network:West>group:Sales', '10.2.0.5'],
+    ['overview', 'group:Sales', '10.2.0.5'],
+  ] as const)('on a node in West has in the view %s at %s the address %s', async (shown, id, address) => {
+    const diagram = await diagramOf(twoSubnets.replace('owner = E1', 'owner = W1'), { view: shown });
+    expect(shapeOf(diagram, id).accessibleName).toContain(address);
+  });
+
   it.each([
     [[], 'online', 'standby', 'up'],
     [['0s fail node E1'], 'standby', 'online', 'up'],

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Diagram } from '../../src/diagram/diagram';
+import { toSvgText } from '../../src/diagram/paint/tree';
 import { clusterWith } from './designs';
 import { contentOf, diagramAfter, diagramOf, draw, shapeOf, stepsOf } from './draw';
 import { exampleText } from './examples';
@@ -188,5 +189,29 @@ describe('a shared volume in a run', () => {
       ['CSV1', false],
       ['CSV2', false],
     ]);
+  });
+});
+
+describe('a cell that counts virtual machines', () => {
+  const file = (disk: string, n: number): string => `vhd "C:\\ClusterStorage\\${disk}\\${n}.vhdx"`;
+  const text = [
+    'cluster C { version = "2022" }  storage SAN',
+    ...[0, 1, 2, 3].map((n) => `node N${n} { memory = 64GB }`),
+    ...['OS', 'Logs'].map(
+      (name) => `disk ${name} { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\${name}" }`,
+    ),
+    ...Array.from(
+      { length: 12 },
+      (_, n) => `group G${n} { owner = N${n % 4}
+      virtual_machine PRODUCTION-DATABASESERVER-${n} { memory = 1GB  ${file('OS', n)}  ${n < 8 ? file('Logs', n) : ''} } }`,
+    ),
+  ].join('\n');
+
+  it.each([
+    ['Logs', '2 of 3 VMs'],
+    ['OS', '3 VMs'],
+  ])('says without %s: %s', async (disk, count) => {
+    const diagram = await diagramAfter(text, [`0s fail disk ${disk}`], { view });
+    expect(toSvgText(diagram.drawing)).toContain(`>${count}<`);
   });
 });

@@ -19,6 +19,8 @@ export interface LongerInterruption extends Pick<SingleFault, 'fault' | 'actions
   readonly outage_ms: number;
   /** The longest that ends in the other design; 0 if the service keeps running there. */
   readonly other_ms: number;
+  /** For an application: its outage after the same failure, if the other design has that element. */
+  readonly sameFault_ms?: number | undefined;
 }
 
 /** Much longer is at least half as long again, and a minute more. */
@@ -82,7 +84,9 @@ function outagesOfApplication(
     const isKnown = there.size > 0 || needed.some(({ key }) => key === fault.key);
     if (!effect || !isKnown || there.get(fault.key) === Infinity) return [];
     const { actions, outage_ms } = effect;
-    return excess > 0 || (excess === 0 && outage_ms < Infinity) ? { fault, actions, service, outage_ms, other_ms } : [];
+    return excess > 0 || (excess === 0 && outage_ms < Infinity)
+      ? { fault, actions, service, outage_ms, other_ms, sameFault_ms: there.get(fault.key) }
+      : [];
   });
 }
 

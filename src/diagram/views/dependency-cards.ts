@@ -82,7 +82,9 @@ export function resourceCard(resource: Resource, group: Group, input: Dependency
   const detail = resourceDetail(resource, group, input.cluster);
   const card = { ...elementCard(input.graph.idOf(resource), kind, resource.name, state), detail };
   if (kind !== 'ip_address') return card;
-  const isUnused = state === 'offline' && role.state === 'online';
+  const isUnused =
+    state === 'offline' &&
+    (role.state === 'online' || (input.source.run?.hasEnded === true && input.source.run.endsPartial(group)));
   return {
     ...card,
     reservedDetail: widestOf([detail, 'not in use']),

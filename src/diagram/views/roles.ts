@@ -10,6 +10,7 @@ import {
 } from '../../model/elements';
 import { machineMb, runningMemory } from '../../model/memory';
 import { providersOf } from '../../model/needs/storage';
+import { isConnected, networkOfAddress } from '../../model/networks';
 import { machinesOf, possibleOwners, shouldRun } from '../../model/owners';
 import { observedState } from '../../run/observed';
 import type { ClusterState } from '../../run/state';
@@ -45,6 +46,8 @@ export interface Role {
   readonly info: RoleInfo;
   /** Name of its owner. */
   readonly node: string | undefined;
+  /** The IP address at which it serves on that node. */
+  readonly address: string | undefined;
   /** The state in the simulation at this step. */
   readonly observed: string;
   /** The state that is shown: the observed one, `no_storage` or `stays_down`. */
@@ -171,6 +174,23 @@ function shownState({ name, group, machines }: RoleInfo, observed: string, input
   return run.hasEnded && subjects.every((subject) => run.endsPartial(subject)) ? 'partial_online' : 'stays_down';
 }
 
+/** Returns the address among `resources` that is online, or else one in a subnet of the node, or else the first. */
+export function addressAmong(
+  resources: readonly Resource[],
+  node: string | undefined,
+  input: ViewInput,
+): string | undefined {
+  const { cluster } = input;
+  const addresses = resources.filter((one) => one.kind === 'ip_address');
+  const usable = addresses.filter((one) => {
+    const [owner, network] = [cluster.nodes.get(node?.toLowerCase()), networkOfAddress(cluster, one)];
+    return owner && network && isConnected(owner, network);
+  });
+  const online = addresses.filter(({ name }) => input.observed('resource', name) === 'online');
+  return [online, usable, addresses].find(({ length }) => length > 0)?.find(({ values }) => values.address)?.values
+    .address;
+}
+
 /** Returns one role, also of a guest cluster: its nodes are virtual machines. */
 export function roleOf(element: Group | VirtualMachine, input: ViewInput): Role {
   const { cluster, source, stateView, initialView, finalView } = input;
@@ -182,6 +202,7 @@ export function roleOf(element: Group | VirtualMachine, input: ViewInput): Role 
     id: info.id,
     info,
     node: now.node,
+    address: info.machines.length > 0 ? undefined : addressAmong(info.group?.resources ?? [], now.node, input),
     observed: now.state,
     state,
     from: undefined,
@@ -230,12 +251,19 @@ export function changedFirst<T>(items: readonly T[], changes: (item: T) => boole
 
 /** Returns the state that is shown for a resource or workload: that of its role, if both are in the same state. */
 export function stateInRole(observed: string, role: Role): string {
-  return observed === role.observed ? role.state : observed;
+  return observed === role.observed && role.state !== 'partial_online' ? role.state : observed;
+}
+
+/** Whether a resource that is offline ran before its role was left down. An address can be that of another subnet. */
+function isLost(resource: Resource, { state }: Role, { source, initialView }: ViewInput): boolean {
+  const isLeftDown = source.run?.hasEnded === true && (state === 'partial_online' || state === 'stays_down');
+  return isLeftDown && resource.kind !== 'ip_address' && initialView?.resourceState(resource) === 'online';
 }
 
 /** Returns the state of a resource. */
 export function resourceState(resource: Resource, role: Role, input: ViewInput): string {
   const observed = input.observed('resource', resource.name) ?? input.stateView.resourceState(resource);
+  if (observed === 'offline' && isLost(resource, role, input)) return 'stays_down';
   if (observed !== 'online') return stateInRole(observed, role);
   if (role.state === 'online' || !usesFailedDisk(resource, input)) return observed;
   return isDiskResource(resource) ? 'failed' : 'no_storage';
@@ -275,7 +303,7 @@ export function stateDetail(
   return look && look.glyph !== 'online' ? { detail: look.word, detailColor: look.role } : undefined;
 }
 
-function formatRoleDetail({ group, machines, kind }: RoleInfo, cluster: Cluster): string {
+function formatRoleDetail({ info: { group, machines, kind }, address }: Role, cluster: Cluster): string {
   const bytes = machines.reduce((sum, machine) => sum + runningMemory(machine), 0);
   if (machines.some((machine) => isDomainController(cluster, machine))) return 'domain controller';
   if (kind === 'availability_group') return 'primary replica';
@@ -284,7 +312,6 @@ function formatRoleDetail({ group, machines, kind }: RoleInfo, cluster: Cluster)
     return joinDetails(formatBytes(bytes), group ? machines[0]?.workloads[0]?.name : 'not clustered');
   if (machines.length > 0) return joinDetails(formatCount(machines.length, 'VM'), formatBytes(bytes));
   const resources = group?.resources ?? [];
-  const [address] = resources.flatMap((one) => (one.kind === 'ip_address' ? (one.values.address ?? []) : []));
   const disks = resources.filter(isDiskResource).map(({ disk }) => cluster.disks.get(disk.key)?.volumes[0]?.path?.text);
   const letters = disks.filter((path): path is string => path?.length === 2);
   if (disks.length === 0) return address ?? '';
@@ -323,7 +350,7 @@ export function roleCard({ id, members, toggle }: MergedEntry<Role>, cluster: Cl
       kind,
       name,
       description,
-      ...(change ?? { detail: formatRoleDetail(first.info, cluster) }),
+      ...(change ?? { detail: formatRoleDetail(first, cluster) }),
     };
   }
   const noun = roleNoun(members);

@@ -247,13 +247,16 @@ function countPill({ owned }: Cell, text: string, width: number): LayoutBlock {
   });
 }
 
-/** A cell with the number of roles, in the color of their worst state. Without one, it is in the pill if it fits. */
+/** A cell with the number of roles, and how many are in the worst state. Without a color, it is in the pill if it fits. */
 function countCell(cell: Cell, width: number, hasWords: boolean): LayoutBlock {
   const { owned, roles, path, lostDisks, lostRoles } = cell;
   const look = stateLook(worstState([...new Set(roles.filter((role) => !isOff(role)).map(({ state }) => state))]));
   const trouble = path === 'none' ? 'failed' : look && look.glyph !== 'online' ? look.role : undefined;
   const color = trouble ?? (roles.some(({ from }) => from !== undefined) ? 'accent-text' : undefined);
-  const count = roles.length === 0 ? '' : hasWords ? formatCount(roles.length, roleNoun(roles)) : String(roles.length);
+  const troubled = roles.filter((role) => !isOff(role) && stateLook(role.state)?.role === trouble).length;
+  const total = hasWords ? formatCount(roles.length, roleNoun(roles)) : String(roles.length);
+  const part = width >= 100 ? `${troubled} of ${total}` : `${troubled}/${roles.length}`;
+  const count = roles.length === 0 ? '' : path !== 'none' && troubled > 0 && troubled < roles.length ? part : total;
   const word = width < minOwnerColumn ? '' : owned.length > 0 ? 'owner' : hasWords ? 'was owner' : '';
   if (owned.length > 0 && !color && (hasWords || word === '')) return countPill(cell, joinDetails(word, count), width);
   const text =

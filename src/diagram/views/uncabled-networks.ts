@@ -1,8 +1,10 @@
 /** The Network view of a design without switches or adapters: each network as a frame around its nodes and what uses it. */
 
+import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Network } from '../../model/elements';
 import { carriesClients, carriesHeartbeats, isConnected, networkOfAddress, pathNetworksOf } from '../../model/networks';
 import { isPool } from '../../model/pools';
+import { areInDifferentSites } from '../../model/sites';
 import { isStated } from '../../model/stated';
 import { networksBySwitch, networksOfMachine, ofClients } from '../../model/virtual-switches';
 import { formatCount, formatList, formatNumber } from '../../util/text';
@@ -17,7 +19,16 @@ import { elementCard, isOnNetwork, networkCard, networkRoles, storageCard } from
 import type { View, ViewInput } from './input';
 import { networkChanges } from './network-changes';
 import { countedInPicture, namesBehindCount, someNames } from './picture-names';
-import { changedFirst, isRoleAffected, roleCard, roleKey, rolesOf, stateDetail, type Role } from './roles';
+import {
+  addressAmong,
+  changedFirst,
+  isRoleAffected,
+  roleCard,
+  roleKey,
+  rolesOf,
+  stateDetail,
+  type Role,
+} from './roles';
 
 /** More nodes, and more roles, of one network are merged. */
 const maxCards = 6;
@@ -38,15 +49,15 @@ function userOf(role: Role, { cluster }: ViewInput): NetworkUser {
 }
 
 /** A running role with addresses in several networks has in each the state of its address there. */
-function roleOnNetwork(role: Role, network: Network, input: ViewInput): Role {
+function roleOnNetwork(whole: Role, network: Network, input: ViewInput): Role {
   const { cluster } = input;
-  const { group, machines } = role.info;
+  const { group, machines } = whole.info;
+  const addresses = group?.resources.filter((resource) => networkOfAddress(cluster, resource) === network) ?? [];
+  const role = { ...whole, address: addressAmong(addresses, whole.node, input) };
   if (!group || machines.length > 0 || !['online', 'partial_online'].includes(role.state)) return role;
   const owner = cluster.nodes.get(role.node?.toLowerCase());
   const declared = !owner || isConnected(owner, network) ? 'online' : 'offline';
-  const states = group.resources
-    .filter((resource) => networkOfAddress(cluster, resource) === network)
-    .map(({ name }) => input.observed('resource', name) ?? declared);
+  const states = addresses.map(({ name }) => input.observed('resource', name) ?? declared);
   if (states.includes('online')) return role;
   return { ...role, state: states.includes('failed') ? 'failed' : 'standby', from: undefined };
 }
@@ -93,8 +104,11 @@ function roleCards(scope: string, isDown: boolean, roles: readonly Role[], input
   return mergeAlike(changedFirst(roles, isRoleAffected), input, rule).map((entry) => {
     const own = countedInPicture(roleCard(entry, input.cluster), input);
     const card = isDown && own.state === 'online' ? { ...own, state: undefined } : own;
-    if (card.detailColor === 'accent-text') return { ...card, detail: joinDetails(card.description, card.detail) };
-    return card.detailColor ? card : { ...card, detail: card.description ?? card.detail };
+    const address = entry.toggle ? undefined : entry.members[0].address;
+    if (card.detailColor === 'accent-text')
+      return { ...card, detail: joinDetails(card.description, card.detail, address) };
+    const detail = card.detailColor ? card.detail : (card.description ?? card.detail);
+    return { ...card, detail: detail && joinDetails(detail, address) };
   });
 }
 
@@ -149,6 +163,20 @@ function describeUnknown(users: readonly NetworkUser[], input: ViewInput): strin
   return `The design does not say which network ${someNames(names, storages.length > 0 ? 'element' : 'role', input, 3)} ${names.length === 1 ? 'uses' : 'use'}.`;
 }
 
+/** Heartbeats need a second node on the network, unless they are routed between sites that have no common network. */
+function heartbeatNetworks(cluster: Cluster): readonly Network[] {
+  const allowed = cluster.networks.all.filter(carriesHeartbeats);
+  const isRouted = (one: ClusterNode, other: ClusterNode): boolean =>
+    areInDifferentSites(cluster, one, other) &&
+    !allowed.some((both) => isConnected(one, both) && isConnected(other, both));
+  const nodes = cluster.nodes.all;
+  if (nodes.length < 2) return allowed;
+  return allowed.filter((network) => {
+    const [first, second] = nodes.filter((node) => isConnected(node, network));
+    return second ?? (first && nodes.some((other) => isRouted(first, other)));
+  });
+}
+
 function summarize({ cluster }: ViewInput): View['sentence'] {
   const { networks, virtualMachines } = cluster;
   const ofMachines = new Set(
@@ -157,7 +185,7 @@ function summarize({ cluster }: ViewInput): View['sentence'] {
   const namesOf = (some: readonly Network[]): string =>
     some.length > 3 ? formatCount(some.length, 'network') : formatList(some.map(({ name }) => name));
   const clients = networks.all.filter((network) => carriesClients(network) || ofMachines.has(network));
-  const heartbeats = networks.all.filter(carriesHeartbeats);
+  const heartbeats = heartbeatNetworks(cluster);
   const alone = (some: readonly Network[]): string => `${namesOf(some)}${some.length === 1 ? ' alone' : ''}`;
   return {
     lead: clients.length === 0 ? 'No network is for clients' : `Clients use ${alone(clients)}`,

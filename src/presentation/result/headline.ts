@@ -11,20 +11,27 @@ import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import type { ResultNote } from '../../protocol/result';
 import { historyOf } from '../../run/history';
-import { totalDuration } from '../../run/outages';
-import { downSubjectsOf, lostResourcesOfPartialRole } from '../../run/partial-roles';
+import { downSubjectsOf, lostResourcesOfPartialRole, remainingServicesOf } from '../../run/partial-roles';
 import { endState } from '../../run/state';
 import { locationOfSubject } from '../../run/subjects';
-import { formOf, type Outage, type Run, type Subject, type TraceEvent } from '../../run/trace';
+import { formOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import type { RuleId } from '../../simulation/rules';
-import { distinct, groupBy } from '../../util/arrays';
+import { groupBy } from '../../util/arrays';
 import { capitalised, countOf, formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { isClusterStop } from '../timeline/phases';
 import { describeWhyUntested } from '../assumptions';
 import { fittingHeadline } from '../headline-length';
 import { leadWithApplications, type ResultTexts } from './applications';
 import { describeMoved, isOnlyMove } from './moved';
-import { describeBack, describeLostResources, describeOutageReason, reasonsOfDown } from './reasons';
+import {
+  describeAfterOutage,
+  describeBack,
+  describeInterrupted,
+  describeLostResources,
+  describeOutageReason,
+  describeResiliencyWait,
+  reasonsOfDown,
+} from './reasons';
 import {
   describeAsynchronousPrimaries,
   describeOnlyCopies,
@@ -197,22 +204,6 @@ function whyDown(run: Run, result: RunResult): readonly string[] {
   return byReason.map(([why, some]) => (isNamed ? `${capitalised(why)}.` : `${namesOf(some)}: ${why}.`));
 }
 
-/** Says for how long the cluster waited for an isolated node, if that is most of an outage. */
-function describeResiliencyWait(run: Run, outage: Outage): string | undefined {
-  const { waits, from_ms, to_ms } = outage;
-  const index = waits.findIndex(({ why }) => why === 'unmonitored');
-  const wait = waits[index];
-  if (!wait) return undefined;
-  // The period can have begun while the service waited for something else, such as its disk.
-  const isolations = run.events.filter(({ code, time_ms }) => code === 'unmonitored' && time_ms <= wait.from_ms);
-  const own = isolations.findLast(({ changes }) => changes.some(({ subject }) => subject.name === outage.subject.name));
-  const start_ms = own?.time_ms ?? wait.from_ms;
-  const waited_ms = (waits[index + 1]?.from_ms ?? to_ms ?? 0) - Math.max(start_ms, from_ms);
-  if (2 * waited_ms <= totalDuration([outage])) return undefined;
-  const nodes = distinct(isolations.filter(({ time_ms }) => time_ms === start_ms).map(({ subject }) => subject.name));
-  return `For ${formatRounded(waited_ms)} of that, the cluster waited in case ${formatSome(nodes) || 'a node'} came back.`;
-}
-
 /** Explains outages that have all ended by the longest one, and says which roles have moved. */
 function whyInterrupted(run: Run, { affected, reasonOf }: RunResult, moved: readonly MovedRole[]): string {
   const [longest, next] = affected;
@@ -273,11 +264,12 @@ function describeRed(
     isOpen
       ? `${formatSubjects(subjects, maxNames)} ${subjects.length === 1 ? 'is' : 'are'} still down at ${formatRounded(run.end_ms)}`
       : [...byState]
-          .sort(([one], [other]) => one.localeCompare(other))
+          .sort(([one], [other]) => (one < other ? -1 : 1))
           .map(([state, some]) => describeState(state, formatSubjects(some, maxNames), some.length))
           .join(', and ');
-  const lost = describeLostResources(subjects.flatMap(lostOf));
-  const headline = describeDown(2) + (isOpen ? '' : lost + describeHelp(recovery));
+  const remaining = subjects.flatMap((subject) => remainingServicesOf(cluster, run, subject));
+  const [start, end] = [describeDown(2), describeLostResources(subjects.flatMap(lostOf)) + describeHelp(recovery)];
+  const headline = isOpen ? start : fittingHeadline(start + describeAfterOutage(remaining) + end, start + end);
   const brief = describeDown(1);
   if (stop) {
     const words = describeStop(cluster, run, stop, down.length > 0 && !recovery ? headline : '');
@@ -291,7 +283,7 @@ function describeRed(
     return { label: 'Stops', headline: stopped, brief: stopped, sentence, more: [] };
   }
   const reasons = whyDown(run, result);
-  const [sentence, others] = [reasons.slice(0, 2).join(' '), reasons.slice(2)];
+  const [sentence, others] = [paragraph(...reasons.slice(0, 2), describeInterrupted(remaining)), reasons.slice(2)];
   const unprotected = down.filter(({ isUnprotected }) => isUnprotected);
   const more = [
     ...others.slice(0, maxNotes),

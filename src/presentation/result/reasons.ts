@@ -7,6 +7,7 @@ import type { OutageReason } from '../../analysis/result/reasons';
 import type { Affected, RunResult } from '../../analysis/result/result';
 import { formatRounded } from '../../model/duration';
 import { totalDuration, outageReasons } from '../../run/outages';
+import type { RemainingService } from '../../run/partial-roles';
 import { type Outage, eventOf, type Run } from '../../run/trace';
 import type { PlacementReason, Wait } from '../../run/waits';
 import { distinct, groupBy } from '../../util/arrays';
@@ -136,6 +137,21 @@ export function describeLostResources(names: readonly string[]): string {
   return names.length > 0 ? `: ${describeState('down', formatSome(names), names.length)}` : '';
 }
 
+/** Returns ` after an outage of 9 s`, to follow the same words; empty if the remaining services kept running. */
+export function describeAfterOutage(services: readonly RemainingService[]): string {
+  const longest_ms = Math.max(0, ...services.map(({ outage_ms }) => outage_ms));
+  return longest_ms > 0 ? ` after an outage of ${formatRounded(longest_ms)}` : '';
+}
+
+/** Returns `Engine and Agent were interrupted for up to 13 s.`; empty if the remaining services kept running. */
+export function describeInterrupted(services: readonly RemainingService[]): string {
+  const interrupted = services.filter(({ outage_ms }) => outage_ms > 0);
+  if (interrupted.length === 0) return '';
+  const lengths = distinct(interrupted.map(({ outage_ms }) => outage_ms));
+  const who = `${formatSome(interrupted.map(({ name }) => name))} ${interrupted.length === 1 ? 'was' : 'were'}`;
+  return `${who} interrupted for ${lengths.length > 1 ? 'up to ' : ''}${formatRounded(Math.max(...lengths))}.`;
+}
+
 /** Returns the headline for outages that have all ended. `bySubject`: the outages of each service. */
 export function describeBack(
   names: readonly string[],
@@ -151,4 +167,20 @@ export function describeBack(
   const first_ms = bySubject.flat().reduce((first, { from_ms }) => Math.min(first, from_ms), Infinity);
   const last_ms = bySubject.flat().reduce((last, { to_ms }) => Math.max(last, to_ms ?? 0), 0);
   return `${back} after ${formatRounded(last_ms - first_ms) === length ? '' : 'outages of up to '}${length}`;
+}
+
+/** Says for how long the cluster waited for an isolated node, if that is most of an outage. */
+export function describeResiliencyWait(run: Run, outage: Outage): string | undefined {
+  const { waits, from_ms, to_ms } = outage;
+  const index = waits.findIndex(({ why }) => why === 'unmonitored');
+  const wait = waits[index];
+  if (!wait) return undefined;
+  // The period can have begun while the service waited for something else, such as its disk.
+  const isolations = run.events.filter(({ code, time_ms }) => code === 'unmonitored' && time_ms <= wait.from_ms);
+  const own = isolations.findLast(({ changes }) => changes.some(({ subject }) => subject.name === outage.subject.name));
+  const start_ms = own?.time_ms ?? wait.from_ms;
+  const waited_ms = (waits[index + 1]?.from_ms ?? to_ms ?? 0) - Math.max(start_ms, from_ms);
+  if (2 * waited_ms <= totalDuration([outage])) return undefined;
+  const nodes = distinct(isolations.filter(({ time_ms }) => time_ms === start_ms).map(({ subject }) => subject.name));
+  return `For ${formatRounded(waited_ms)} of that, the cluster waited in case ${formatSome(nodes) || 'a node'} came back.`;
 }

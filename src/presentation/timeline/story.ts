@@ -5,10 +5,12 @@ import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import type { PhaseView } from '../../protocol/timeline';
 import { historyOf } from '../../run/history';
+import { observedState } from '../../run/observed';
 import { isAvailable } from '../../run/outages';
+import { downSubjectsOf, remainingServicesOf } from '../../run/partial-roles';
 import { subjectKey, subjectOf, type Run, type TraceEvent } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
-import { capitalised, countOf, formatList, formatSome } from '../../util/text';
+import { capitalised, countOf, formatList, formatSome, paragraph } from '../../util/text';
 import { describeApplicationsAt } from '../result/applications';
 import { withVerb } from '../result/headline';
 import { actionVerbs, describeAction, describeRefused, subjectName, verbOf } from './actions';
@@ -104,9 +106,15 @@ function describeLosses({ cluster, run, phase }: Context): string | undefined {
   if (states.every(isAvailable) && run.events[phase.stop - 1]?.details?.rule === 'held-io')
     return `${withVerb(stopped, 'waits', 'wait')} for storage.`;
   const isCutOff = newOutages.every(({ reason }, index) => reason === 'cut_off' || states[index] === 'cut_off');
-  return isCutOff
-    ? `${withVerb(stopped, 'is', 'are')} cut off from clients.`
-    : `${withVerb(stopped, 'stops', 'stop')}.`;
+  if (isCutOff) return `${withVerb(stopped, 'is', 'are')} cut off from clients.`;
+  const byExtent = groupBy(stopped, (one) =>
+    remainingServicesOf(cluster, run, one).some(
+      ({ name }) => observedState(cluster, state, subjectOf('resource', name)) === 'online',
+    ),
+  );
+  return paragraph(
+    ...[...byExtent].map(([isPartial, some]) => `${withVerb(some, 'stops', 'stop')}${isPartial ? ' in part' : ''}.`),
+  );
 }
 
 /** Returns the first effect of an action, or all nodes that lose power with a site or rack. */
@@ -315,10 +323,17 @@ const describers: Readonly<Record<PhaseKind, (context: Context) => PhaseWords>> 
 };
 
 /** Formats the time at which what the label says happens. What follows, such as a replica that catches up, does not delay it. */
-function formatTimeOfPhase({ run, phase, events }: Context, { label }: PhaseWords): string {
+function formatTimeOfPhase({ cluster, run, phase, events, previous }: Context, { label }: PhaseWords): string {
   const [start_ms, stop_ms] = [timeOf(run, phase.first - 1), timeOf(run, phase.stop)];
   if (label === 'Detected') return formatRounded(timeOf(run, events.find(isHostMembership)?.id ?? phase.first));
   if (label === 'Stays down') return 'at the end';
+  if (label === 'Partly back' && phase.last === run.events.length) {
+    const roles = runResult(cluster, run).down.flatMap(({ subject }) => downSubjectsOf(cluster, run, subject));
+    const last_ms = Math.max(
+      ...roles.flatMap((one) => remainingServicesOf(cluster, run, one)).map((one) => one.back_ms),
+    );
+    return last_ms > timeOf(run, previous?.stop ?? 0) ? formatRounded(last_ms) : 'at the end';
+  }
   if (label === 'Stops') return formatRounded(events.findLast(isClusterStop)?.time_ms ?? stop_ms);
   const first_ms = events.find(isOwnerChange)?.time_ms ?? stop_ms;
   if (phase.kind === 'moves' && stop_ms - first_ms >= 60_000) return `from ${formatRounded(first_ms)}`;

@@ -46,6 +46,12 @@ const together = (text: string): string => text.replace('owner = N2', 'owner = N
 describe('an application in two designs', () => {
   const shop = `${large}server Lic\napplication Shop { needs = V1 or V2 }`;
 
+  it('is compared after the same failure', () => {
+    const [a, b] = [`${large}application Shop { needs = V1 }`, `${small('40GB')}application Shop { needs = V2 }`];
+    const { failures } = designsView(compare(a, b), names);
+    expect(failures.map(({ text }) => text)).toContain('Shop stays down in B, not at all in A');
+  });
+
   it('shares the row of a failure with the application that needs it', () => {
     const both = `${shop}\napplication Portal { needs = Shop }`;
     const { failures } = designsView(compare(both, both.replace('V1 or V2', 'Lic')), names);

@@ -13,13 +13,13 @@ import type { Resource } from '../../../model/elements';
 import { allGroups } from '../../../model/guest-clusters';
 import { sourceInRun } from '../../../presentation/diagram-source';
 import { describeResult } from '../../../presentation/result/headline';
-import { describeLostResources, formatOutageTotal } from '../../../presentation/result/reasons';
+import { describeAfterOutage, describeLostResources, formatOutageTotal } from '../../../presentation/result/reasons';
 import { describeAction, subjectName } from '../../../presentation/timeline/actions';
 import { elementMenu } from '../../../protocol/element-menu';
 import { historyInSlices } from '../../../run/history';
 import { problemsOfInput } from '../../../run/input';
 import { observedState } from '../../../run/observed';
-import { downSubjectsOf, lostResourcesOfPartialRole } from '../../../run/partial-roles';
+import { downSubjectsOf, lostResourcesOfPartialRole, remainingServicesOf } from '../../../run/partial-roles';
 import { endState } from '../../../run/state';
 import { subjectOf, type Run, type Subject } from '../../../run/trace';
 import { simulateInSlices } from '../../../simulation/simulate';
@@ -52,33 +52,25 @@ function idsWithRole(cluster: Cluster, subject: Subject): readonly string[] {
   return group && soleMachineOf(group) ? [id, frameOrCardId(group)] : [id];
 }
 
-/**
- * Returns the ids of what has an outage, or is down in the end. A role that stays down has been tried on other nodes, so
- * only those of its resources count that did not come back.
- */
+/** Returns the ids of what stops serving at any time. */
 function lostIn(cluster: Cluster, run: Run): ReadonlySet<string> {
   const source = sourceInRun(cluster, [], run);
   const { failedDisks, unreachableStorages } = viewInputOf(source, view);
   const [lost, interrupted] = [new Set<string>(), new Set<string>()];
-  for (const { subject, began, to_ms } of [...run.outages, ...run.unlistedOutages]) {
+  for (const { subject, began } of [...run.outages, ...run.unlistedOutages]) {
     if (began === null) continue;
     for (const id of idsWithRole(cluster, subject)) lost.add(id);
     const group = subject.kind === 'workload' ? undefined : groupOfElement(cluster, idOf(cluster, subject));
-    if (group && to_ms !== null) interrupted.add(group.key);
-    else if (group) interrupted.delete(group.key);
+    const guest = subject.kind === 'guest_cluster' ? cluster.guestClusters.get(subject.name.toLowerCase()) : undefined;
+    for (const { key } of group ? [group] : (guest?.groups ?? [])) interrupted.add(key);
   }
   const isOnline = ({ name }: Resource, state = endState(run)): boolean =>
     observedState(cluster, state, { kind: 'resource', name }) === 'online';
   for (const { key, name, resources } of allGroups(cluster)) {
-    // A role that ends in another subnet has changed its address, not lost it.
-    const hasAddress = resources.some(
-      (one) => one.kind === 'ip_address' && isOnline(one) && !isOnline(one, run.initial),
-    );
     for (const resource of resources) {
       const hasChanged = source.run?.changing.has(resource.key) === true;
       if (!(hasChanged || lost.has(ids.group(name))) || !isOnline(resource, run.initial)) continue;
-      const staysDown = !isOnline(resource) && !(hasAddress && resource.kind === 'ip_address');
-      if (staysDown || (hasChanged && interrupted.has(key))) lost.add(resourceId(resource));
+      if (!isOnline(resource) || (hasChanged && interrupted.has(key))) lost.add(resourceId(resource));
     }
   }
   for (const { key, name } of cluster.disks.all) if (failedDisks.has(key)) lost.add(ids.disk(name));
@@ -120,7 +112,9 @@ function consequencesIn(cluster: Cluster, run: Run): readonly Dependent[] {
         if (outages.every(({ began }) => began === null)) return row(subject, 'down before the failure');
         const lost = lostResourcesOfPartialRole(cluster, run, subject);
         const length = staysDown
-          ? formatOutageTotal(outage_ms, lost.length > 0) + describeLostResources(lost)
+          ? formatOutageTotal(outage_ms, lost.length > 0) +
+            describeAfterOutage(remainingServicesOf(cluster, run, subject)) +
+            describeLostResources(lost)
           : `back after ${formatRounded(outage_ms)}`;
         return row(subject, mayLoseData ? `${length}, data may be lost` : length);
       });

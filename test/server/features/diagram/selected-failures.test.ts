@@ -56,15 +56,15 @@ async function start(client: TestClient, element: string, item: 'fail' | 'failOn
 
 describe('the failure of the selected element', () => {
   it.each([
-    ['resource:Log', 'SQL stays down', 'disk:Log group:SQL resource:Engine resource:Log'],
-    ['disk:Log', 'SQL stays down', 'disk:Log group:SQL resource:Engine resource:Log'],
+    ['resource:Log', 'SQL stays down', 'disk:Log group:SQL resource:Engine resource:IP1 resource:Log resource:Name'],
+    ['disk:Log', 'SQL stays down', 'disk:Log group:SQL resource:Engine resource:IP1 resource:Log resource:Name'],
     ['resource:IP2', '', 'resource:IP2'],
     ['resource:IP1', 'SQL back after 6.5 s', 'group:SQL resource:Engine resource:IP1 resource:Log resource:Name'],
     ['disk:CSV', 'Shop stays down, VM stays down', 'application:Shop disk:CSV resource:VM'],
     [
       'network:East',
       'SQL stays down, Shop not tested, VM not tested',
-      'application:Shop group:SQL network:East resource:Engine resource:IP1 resource:Name resource:VM',
+      'application:Shop group:SQL network:East resource:Engine resource:IP1 resource:Log resource:Name resource:VM',
     ],
   ])('%s: %s', (element, listed, lost) => {
     const outcome = outcomeOf(clusterOf(office), element);
