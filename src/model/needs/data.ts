@@ -10,6 +10,7 @@ import { availabilityGroupOf, storagesOf, usableReplicaOf } from '../replicas';
 import { siteOf } from '../sites';
 import { withShareHosts, holdsData, dataPlacesOf } from './data-places';
 import { type FailingElement, failsWith } from './failures';
+import { domainControllersOf } from './needs';
 import { providersBehind, type StorageProvider } from './storage';
 
 export const kindsWithData = ['node', 'disk', 'storage', 'server', 'rack', 'site'] as const;
@@ -33,6 +34,13 @@ function laggingAmong(places: readonly ReplicaPlace[], firstPrimary: string | un
     (place.state !== 'outdated' && place.replica.isSynchronous && primary?.replica.isSynchronous !== false);
   if (left.length === places.length || left.some(isCurrent)) return [];
   return left.map(({ replica }) => (replica.isSynchronous ? (primary?.replica ?? replica) : replica));
+}
+
+/** A server with the files of services is only their storage, unless the design shows that it holds more. */
+function hasOwnData(cluster: Cluster, server: Server): boolean {
+  const { data_size, protected_by } = server.values;
+  if (data_size !== undefined) return data_size > 0;
+  return protected_by !== undefined || domainControllersOf(cluster).includes(server) || !holdsData(cluster, server);
 }
 
 /** What some failed elements have held, if none of them can be read again. */
@@ -67,8 +75,7 @@ export class DestroyedData {
   /** The same without the data that is inside other virtual machines and roles. A server that fails alone keeps its data. */
   includesDirectly(holder: DataHolder): boolean {
     const { cluster, isDestroyed } = this;
-    if (holder.kind === 'server')
-      return this.#inLocation.has(holder) && holder.values.data_size !== 0 && !holdsData(cluster, holder);
+    if (holder.kind === 'server') return this.#inLocation.has(holder) && hasOwnData(cluster, holder);
     const { stores, mirrors, local } = dataPlacesOf(cluster, holder);
     return stores.some(isDestroyed) || areAll(mirrors, isDestroyed) || areAll(local, isDestroyed);
   }

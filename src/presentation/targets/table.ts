@@ -23,6 +23,7 @@ import {
 import { formatBytes } from '../../diagram/labels';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration, formatRoundedUp } from '../../model/duration';
+import { domainControllersOf } from '../../model/needs/needs';
 import type { TargetCase, TargetCell, TargetRow, TargetsView } from '../../protocol/targets';
 import { distinct, groupBy, present } from '../../util/arrays';
 import { formatList, paragraph } from '../../util/text';
@@ -85,16 +86,17 @@ function describeLoss(option: RecoveryOption): string | undefined {
   return `${option.losesWith?.member.name ?? 'It'} loses what ${what}.`;
 }
 
-function describeFact(missing: MissingFact): string {
+function describeFact(cluster: Cluster, missing: MissingFact): string {
   if (missing.kind === 'not_tested') return `${describeMissing(missing)} ${describeWhyUntested(missing.untested)}`;
-  const otherwise = missing.kind === 'protected_by' ? ', or data_size = 0GB if it holds no data' : '';
+  const mayBeEmpty = missing.kind === 'protected_by' && !domainControllersOf(cluster).includes(missing.element);
+  const otherwise = mayBeEmpty ? ', or data_size = 0GB if it holds no data' : '';
   return paragraph(
     describeMissing(missing),
     isAttributeFact(missing) && `Set ${missing.kind} in the ${missing.element.kind}${otherwise}.`,
   );
 }
 
-function caseOf({ holder, scope }: UnjudgedResult, worst: WorstCase): TargetCase {
+function caseOf(cluster: Cluster, { holder, scope }: UnjudgedResult, worst: WorstCase): TargetCase {
   const { option, actions } = worst;
   const facts = figureNames.flatMap((figure) => factsOf(worst, figure));
   return {
@@ -106,7 +108,7 @@ function caseOf({ holder, scope }: UnjudgedResult, worst: WorstCase): TargetCase
     text: paragraph(
       option.method === 'none' && facts.length === 0 ? 'It is not interrupted.' : describeOption(option),
       describeLoss(option),
-      ...distinct(facts.map(describeFact)),
+      ...distinct(facts.map((fact) => describeFact(cluster, fact))),
     ),
     actions: (option.actions ?? actions).map(formatAction),
   };
@@ -131,14 +133,17 @@ function cellOf(results: SomeResults, figure: FigureName): TargetCell {
   };
 }
 
-function rowOf(results: SomeResults): TargetRow {
+function rowOf(cluster: Cluster, results: SomeResults): TargetRow {
   const [slowest, losing] = [largestOf(results, 'downtime'), largestOf(results, 'dataLoss')];
   const [loss, shownLoss] = [losing.dataLoss.option.dataLoss, slowest.downtime.option.dataLoss];
   const isLossShown =
     (slowest.downtime.status === slowest.status || slowest.downtime.fault === losing.dataLoss.fault) &&
     loss.ms === shownLoss.ms &&
     loss.missing?.kind === shownLoss.missing?.kind;
-  const cases = [caseOf(slowest, slowest.downtime), ...(isLossShown ? [] : [caseOf(losing, losing.dataLoss)])];
+  const cases = [
+    caseOf(cluster, slowest, slowest.downtime),
+    ...(isLossShown ? [] : [caseOf(cluster, losing, losing.dataLoss)]),
+  ];
   const holders = results.map(({ holder }) => holder);
   const [label, names] = [formatHolders(holders), formatHolders(holders, maxNames)];
   return {
@@ -153,7 +158,7 @@ function rowOf(results: SomeResults): TargetRow {
   };
 }
 
-function unjudgedRowOf(result: UnjudgedResult): TargetRow {
+function unjudgedRowOf(cluster: Cluster, result: UnjudgedResult): TargetRow {
   const cell = (figure: FigureName): TargetCell => ({
     status: 'not judged',
     text: formatFigure(result, figure),
@@ -167,7 +172,7 @@ function unjudgedRowOf(result: UnjudgedResult): TargetRow {
     status: 'not judged',
     downtime: cell('downtime'),
     dataLoss: cell('dataLoss'),
-    cases: [caseOf(result, result.downtime)],
+    cases: [caseOf(cluster, result, result.downtime)],
   };
 }
 
@@ -188,7 +193,10 @@ export function targetsView(cluster: Cluster, found: TargetsVerdict, errors: rea
     sections: [...groupBy(resultsByRow(found), ([{ scope }]) => scope)].map(([scope, rows]) => ({
       title: scopeTitles[scope],
       remark: found.kinds[scope].length > 0 ? `the worst ${formatList(found.kinds[scope], 'or')}` : '',
-      rows: [...rows.map(rowOf), ...found.notJudged.filter((result) => result.scope === scope).map(unjudgedRowOf)],
+      rows: [
+        ...rows.map((results) => rowOf(cluster, results)),
+        ...found.notJudged.filter((result) => result.scope === scope).map((result) => unjudgedRowOf(cluster, result)),
+      ],
     })),
     requires: describeRequirements(cluster, found),
     assumptions: assumptionsOfTargets(cluster, found),

@@ -93,6 +93,8 @@ describe('whose data is destroyed', () => {
     ['no word about its backup', server(''), 'site Main', 'S unknown protected_by'],
     ['a server without data', server('data_size = 0GB'), 'site Main', ''],
     ['a server with files', server('') + at('//S/s/b.vhdx'), 'site Main', 'B destroyed'],
+    ['with files and a size', server('data_size = 1TB') + at('//S/s/b.vhdx'), 'site Main', 'B destroyed, S unknown protected_by'],
+    ['with files and a backup', server('protected_by = [Daily]') + at('//S/s/b.vhdx'), 'site Main', 'B destroyed, S destroyed'],
     ['the storage of a guest cluster', guest('storage = [Luns]'), 'storage Luns', 'G destroyed'],
     ['a shared virtual hard disk', sharedDisk, 'storage Array', 'A destroyed, B destroyed, R destroyed'],
     ['SQL Server on such a disk', sharedDisk.replace('generic_service Store', 'resource SQL { type = "SQL Server" }'), 'storage Luns', ''],
@@ -138,6 +140,8 @@ describe('the turns, and the seconds after the repair at which they end', () => 
     ['a volume once', `${gold}group R { protected_by = [Daily]  resource Store { path = "C:/ClusterStorage/One/r" } }`, '', 'A 859, R 2577'],
     ['after the share that it is written to', vm('A') + at('//A/s/b.vhdx', 'protected_by = [Other]') + vm('D', 'Other', 'priority = low'), '', 'A 859, B 1025, D 1884'],
     ['with the share in the same backup', vm('A') + at('//A/s/b.vhdx', 'protected_by = [Daily]'), '', 'A+B 859'],
+    ['files that are larger than their host', vm('A') + at('//A/s/b.vhdx', 'protected_by = [Daily]').replace('10GB', '200GB'), '', 'A+B 1718'],
+    ['also without a backup of their own', vm('A') + at('//A/s/b.vhdx').replace('10GB', '200GB'), '', 'A 1718'],
     ['a shared disk once', sharedDisk, '', 'A+B+R 2577'],
     ['the replica that does not fit', vm('A', 'Live, Daily') + vm('B', 'Live, Daily', 'tier = Gold'), '', 'A 859'],
     ['not what never runs', vm('A') + vm('B').replace('8GB', '1TB'), '', 'A 859'],
@@ -168,6 +172,23 @@ describe('when a service serves, in seconds, and the minutes that it loses', () 
   });
 });
 
+describe('the hours until a service is back after the loss of its site', () => {
+  const large = server('protected_by = [Other]  data_size = 4200GB');
+  const backupMachine = `storage Far { kind = iscsi  site = Away }
+disk Two { storage = Far  shared_volume = true  volume "C:/ClusterStorage/Two" }
+backup Inner { destination = V  restore_speed = 1Gbps }
+${roleWithMachine('V', '', 'Two', 'boot_time = 1h')}`;
+  // prettier-ignore
+  it.each([
+    ['a witness server that is restored', large + vm('A') + vm('B', 'Other') + String.raw`guest_cluster G { members = [A, B]  quorum { witness = "\\S\w" }  ${store} }`, 'R', 20],
+    ['a share on such a server', large + at('//S/s/b.vhdx', 'protected_by = [Daily]').replace('10GB', '420GB'), 'B', 21],
+    ['a backup in a virtual machine', vm('A', 'Inner') + backupMachine, 'A', 11],
+  ])('%s', (_, text, service, expected) => {
+    const { planned } = planAfter(clusterOf(designWith(text)), ['site Main']);
+    expect(listed(planned, ({ downtime }) => [Math.floor(downtime.ms / 3_600_000)]).split(', ')).toContain(`${service} ${expected}`);
+  });
+});
+
 describe('what reads the plan', () => {
   const tight = 'tier Tight { rto = 1h  disaster_rto = 620m  disaster_rpo = 1d }\n';
   // prettier-ignore
@@ -187,6 +208,8 @@ describe('what reads the plan', () => {
     [vm('A', 'Daily', 'tier = Gold') + server('mttr = 20h'), '', 'site Main is replaced: 20 h'],
     [`${vm('A')}server S { site = Away  mttr = 1m }\napplication App { needs = S or A  tier = Gold }`, 'domain_controllers = [A]', 'Gold  unknown'],
     [`${vm('A', 'Daily', 'tier = T')}tier T { rto = 1h  rpo = 1d }`, '', 'if site Main is lost. Targets are also missed if Array fails.'],
+    [server('mttr = 1h') + at('//S/s/b.vhdx', 'protected_by = [Daily]  tier = Rest'), 'domain_controllers = [S]', 'Set protected_by in the server.'],
+    [`${server('mttr = 1h')}application Files { needs = S  tier = Rest }`, '', 'or data_size = 0GB if it holds no data.'],
   ])('the answer %#', (text, settings, expected) => {
     expect(targetsText(runToEnd(new TargetsPlanner(designOf(designWith(text, settings)), []).view()))).toContain(expected);
   });

@@ -8,8 +8,8 @@ import { withShareHosts, dataPlacesOf } from '../../../model/needs/data-places';
 import { providersOfPath, disksUsedBy } from '../../../model/needs/storage';
 import { availabilityGroupOf } from '../../../model/replicas';
 import type { Scope } from '../../../model/tiers';
-import { distinct, present } from '../../../util/arrays';
-import { memoizePairs } from '../../../util/memoize';
+import { distinct, present, groupBy, sumBy } from '../../../util/arrays';
+import { memoize, memoizePairs } from '../../../util/memoize';
 import type { MissingFact } from '../option';
 
 /** What a failure does to the data of a service. */
@@ -85,8 +85,8 @@ function itemsOfRole(cluster: Cluster, role: Group): readonly DataItem[] {
   ];
 }
 
-/** Returns what a restore of a service copies. The roles of a guest cluster bring the disks that its members share. */
-export const dataItemsOf = memoizePairs((cluster: Cluster, holder: DataHolder): readonly DataItem[] => {
+/** The roles of a guest cluster bring the disks that its members share. */
+const ownItemsOf = memoizePairs((cluster: Cluster, holder: DataHolder): readonly DataItem[] => {
   if (holder.kind === 'guest_cluster') return [];
   if (holder.kind === 'server') return [itemOf({ kind: 'data_size', element: holder }, holder.values.data_size)];
   const items =
@@ -97,3 +97,24 @@ export const dataItemsOf = memoizePairs((cluster: Cluster, holder: DataHolder): 
           .map((file) => itemOfFile(cluster, file, holder.group));
   return items.length > 0 ? items : [itemOf({ kind: 'files', element: holder })];
 });
+
+const itemsByContainer = memoize((cluster: Cluster) =>
+  groupBy(
+    dataHoldersOf(cluster).flatMap((holder) => ownItemsOf(cluster, holder).map((item) => ({ holder, item }))),
+    ({ item }) => item.container,
+  ),
+);
+
+/** `hosts`: those that the holder is inside of. They end a cycle. */
+function itemsWithShares(cluster: Cluster, holder: DataHolder, hosts: readonly DataHolder[]): readonly DataItem[] {
+  const [own, outer] = [ownItemsOf(cluster, holder), [...hosts, holder]];
+  const files = distinct((itemsByContainer(cluster).get(holder) ?? []).map((user) => user.holder))
+    .flatMap((user) => (outer.includes(user) ? [] : itemsWithShares(cluster, user, outer)))
+    .filter(({ container }) => container === holder);
+  const sizes = new Map(files.map(({ element, bytes }) => [element, bytes]));
+  const excess = sumBy([...sizes.values()], (bytes) => bytes) - sumBy(own, ({ bytes }) => bytes);
+  return own.map((item, index) => (index === 0 && excess > 0 ? { ...item, bytes: item.bytes + excess } : item));
+}
+
+/** Returns what a restore of a service copies. That is at least as much as the files on its shares. */
+export const dataItemsOf = memoizePairs((cluster: Cluster, holder: DataHolder) => itemsWithShares(cluster, holder, []));

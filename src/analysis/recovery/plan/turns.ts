@@ -4,6 +4,7 @@ import type { Cluster } from '../../../model/cluster';
 import { type DataHolder, roleOfOwner, intervalOf, destinationOf, type Copy } from '../../../model/copies';
 import type { Server } from '../../../model/elements';
 import { runningMemory } from '../../../model/memory';
+import { dataPlacesOf } from '../../../model/needs/data-places';
 import { type Need, elementsLacking } from '../../../model/needs/needs';
 import { type Targets, reactionTimeOf } from '../../../model/tiers';
 import { isOffByDesign } from '../../../run/applications';
@@ -100,7 +101,7 @@ interface Restore {
 
 /** What one destination has restored so far. */
 interface Queue extends Figure {
-  /** How long it has waited for shares to write to. */
+  /** How long it has waited for its destination to run, and for shares to write to. */
   readonly idle_ms: number;
   readonly bytes: number;
   /** The backup of each service. That of a file server includes the files on its shares. */
@@ -168,8 +169,14 @@ function* dividedByShares(cluster: Cluster, turns: Turns, { backupsOf, timesWith
   // The restore of a file server brings the files that are in the same backup.
   const comesWith = (holder: DataHolder, host: DataHolder): boolean =>
     backupsOf(host).length > 0 && distinct([holder, host].flatMap(backupsOf).map(({ copy }) => copy)).length === 1;
+  const restoredServersOf = (holder: DataHolder) =>
+    dataPlacesOf(cluster, holder).stores.flatMap((store) =>
+      store.kind === 'server' && backupsOf(store).length > 0 ? store : [],
+    );
   const hostsOf = (holder: DataHolder) =>
-    shareHostsOf(cluster, holder).filter((host) => down.has(host) && !comesWith(holder, host));
+    [...shareHostsOf(cluster, holder), ...restoredServersOf(holder)].filter(
+      (host) => down.has(host) && !comesWith(holder, host),
+    );
   for (const whole of turns) {
     let left = whole.filter((holder) => backupsOf(holder).length > 0);
     while (left.length > 0) {
@@ -188,20 +195,22 @@ function* dividedByShares(cluster: Cluster, turns: Turns, { backupsOf, timesWith
 
 /** Restores turn by turn, with one queue for each destination. */
 export function queueRestores(cluster: Cluster, turns: Turns, input: RestoreInput) {
-  const { backupsOf, targets, before, scale } = input;
+  const { backupsOf, targets, before, scale, timesWith } = input;
   const [ready, queues] = [new Map<DataHolder, RecoveryOption>(), new Map<unknown, Queue>()];
   const restored: RestoreTurn[] = [];
-  const placeOf = ({ left }: Restore): unknown => destinationOf(cluster, left.copy);
+  const placeOf = ({ left }: Restore) => destinationOf(cluster, left.copy);
   const partsOf = ({ ms, idle_ms, bytes, missing }: Queue): readonly DowntimePart[] => [
     before,
     ...(idle_ms > 0 ? [{ kind: 'waiting', ms: Math.round(idle_ms) } as const] : []),
     { kind: 'restore', ms: Math.round(ms), bytes, missing },
   ];
   for (const { turn, begin } of dividedByShares(cluster, turns, input, ready)) {
-    const queueAt = (place: unknown): Queue => {
+    const queueAt = (place: ReturnType<typeof destinationOf>): Queue => {
       const queue = queues.get(place) ?? emptyQueue;
-      const idle_ms = Math.max(queue.idle_ms, begin.ms - before.ms - queue.ms);
-      return { ...queue, idle_ms, missing: queue.missing ?? begin.missing };
+      const start = place?.kind === 'virtual_machine' && !queues.has(place) ? timesWith(ready).get(place) : undefined;
+      const { ms, missing } = largestFigure([begin, start?.downtime ?? zero]);
+      const idle_ms = Math.max(queue.idle_ms, ms > before.ms ? ms - before.ms - queue.ms : 0);
+      return { ...queue, idle_ms, missing: queue.missing ?? missing };
     };
     const choices = turn.map((holder) => backupsOf(holder).map((left) => ({ holder, left })));
     // Backups are compared as if all of the turn took them that can, beside those that have no choice.

@@ -52,14 +52,15 @@ function anyOf(of: readonly DataHolder[]): Need<DataHolder> {
 /** Any one domain controller; nothing if the design names none. */
 export const domainNeedOf = memoize((cluster: Cluster) => anyOf(domainControllersOf(cluster)));
 
-/** A majority of the votes of a guest cluster. A witness outside the roles is back with the repair, before any restore. */
+/** A majority of the votes of a guest cluster. A file share witness votes when its host is back. */
 export const quorumNeedOf = memoizePairs((cluster: Cluster, guest: GuestCluster): Need<DataHolder> => {
   const [model, members] = [guestModel(cluster, guest, () => true), membersOf(cluster, guest)];
   const running = members.filter((member) => !isOffByDesign(cluster, member)).map(({ key }) => key);
   const { nodes, witness, victim } = countVotes(model, quorumSetup(model), running, true);
-  const hosts = providersOfWitness(cluster, guest.quorum).flatMap((provider) =>
-    provider.kind === 'virtual_machine' || provider.kind === 'group' ? servicesIn(provider) : [],
-  );
+  const hosts = providersOfWitness(cluster, guest.quorum).flatMap((provider): readonly DataHolder[] => {
+    if (provider.kind === 'server') return [provider];
+    return provider.kind === 'virtual_machine' || provider.kind === 'group' ? servicesIn(provider) : [];
+  });
   // The cluster chooses which member loses its vote, so a plan cannot rely on that.
   const voters = members.filter(({ key }) => nodes.get(key) !== 0 || key === victim);
   const of = witness > 0 ? [...voters, allOf(hosts)] : voters;
