@@ -37,6 +37,11 @@ export function formatRoundedUp(ms: number, max_ms = Infinity): string {
   return formatDuration(Math.min(Math.ceil(ms / stepOf(ms)) * stepOf(ms), max_ms));
 }
 
+/** Formats a lower bound, which must not look longer than it is: `at least 1 h 26 min`. */
+export function formatAtLeast(ms: number): string {
+  return `at least ${formatDuration(Math.floor(ms / stepOf(ms)) * stepOf(ms))}`;
+}
+
 function stepOf(ms: number): number {
   const largest = units.findIndex((unit) => ms >= unit.ms);
   return largest < 0 ? 100 : (units[largest + 1]?.ms ?? 1000);

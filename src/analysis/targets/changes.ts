@@ -29,7 +29,7 @@ import {
 import type { Design } from '../../model/design';
 import { formatDuration } from '../../model/duration';
 import type { Group } from '../../model/elements';
-import { runningMemory } from '../../model/memory';
+import { bytesPerMb, machineMb, recommendedReserve, runningMemory } from '../../model/memory';
 import { DestroyedData } from '../../model/needs/data';
 import { elementsLacking } from '../../model/needs/needs';
 import { storageKeysOf } from '../../model/needs/storage';
@@ -44,6 +44,7 @@ import { waitsOf } from '../recovery/plan/waits';
 import { strictestTargets } from '../recovery/scope';
 import { isDataOwner } from '../recovery/simulated';
 import type { Remedy } from '../remedies/remedy';
+import { movedServers } from './lost-copies';
 import { figureNames, largestOf, type SomeResults, targetNames } from './misses';
 import type { TargetResult } from './targets';
 import { formatHolders } from './wording';
@@ -65,10 +66,10 @@ function remedy(title: string, price: string, edits: Remedy['edits']): Remedy {
   return { title, line: undefined, cost: 'setting', price, edits };
 }
 
-/** Returns the memory that the replicas of some virtual machines need, in bytes, rounded up to GB. */
+/** Returns the memory of a server for some replicas, with their overhead and its own reserve, in bytes, rounded up to GB. */
 function memoryFor(owners: readonly DataHolder[]): number {
-  const bytes = sumBy(owners, (owner) => (owner.kind === 'virtual_machine' ? runningMemory(owner) : 0));
-  return Math.ceil(bytes / sizeUnits.GB) * sizeUnits.GB;
+  const bytes = sumBy(owners, (owner) => (owner.kind === 'virtual_machine' ? machineMb(owner) * bytesPerMb : 0));
+  return Math.ceil((bytes + recommendedReserve(bytes)) / sizeUnits.GB) * sizeUnits.GB;
 }
 
 /** Returns the longest interval that meets an RPO. */
@@ -154,13 +155,13 @@ function extendedCopy(design: Design, copy: Copy, owners: readonly DataHolder[],
   if (copy.kind === 'replication' && destination.kind === 'server') {
     const isThere = (other: Copy): boolean =>
       other.kind === 'replication' && destinationOf(cluster, other) === destination;
-    const needed = memoryFor(
-      dataOwnersOf(cluster)
-        .filter((owner) => added.has(owner) || copiesOf(cluster, owner).some(isThere))
-        .filter((owner) => owner.kind === 'virtual_machine' && !isRestricted(owner) && !isOffByDesign(cluster, owner)),
-    );
-    const lacking = needed - (destination.values.memory ?? Infinity);
-    const title = `give ${destination.name} ${formatSize(needed)} for replicas`;
+    const machines = dataOwnersOf(cluster)
+      .filter((owner) => added.has(owner) || copiesOf(cluster, owner).some(isThere))
+      .filter((owner) => owner.kind === 'virtual_machine')
+      .filter((owner) => !isRestricted(owner) && !isOffByDesign(cluster, owner));
+    const [needed, memory] = [memoryFor(machines), destination.values.memory ?? Infinity];
+    const lacking = sumBy(machines, runningMemory) > memory ? needed - memory : 0;
+    const title = `give ${destination.name} ${formatSize(needed)} of memory`;
     // Replicas that are added have to fit.
     if (lacking > 0 && added.size > 0) variants.pop();
     if (lacking > 0)
@@ -209,7 +210,7 @@ function newCopy(design: Design, kind: Copy['kind'], needed: readonly DataHolder
       name: 'ToStandby',
       server: { name: unused.name('Standby'), site, memory: writeSize(memory) },
       title: `Protect ${who} with Hyper-V Replica`,
-      need: `another server with ${formatSize(memory)} of memory for replicas`,
+      need: `another server with ${formatSize(memory)} of memory`,
     },
   }[kind];
   const values = { interval: writeDuration(intervalFor(cluster, kind, Math.min(rpo_ms, usual)) ?? usual) };
@@ -335,6 +336,7 @@ export function changesForTargets(design: Design, results: SomeResults): readonl
   const lacksCopy = slowest.status === 'unrecoverable' || (downtime.ms === Infinity && (cannotStart ?? delayedBy));
   return [
     ...(method === 'backup' || blockedReplica || delayedBy ? earlierTurns(cluster, owners, slowest) : []),
+    ...figureNames.flatMap((figure) => movedServers(cluster, largestOf(results, figure)[figure].fault, owners)),
     ...fasterReplicas(cluster, owners.filter(isDataOwner)),
     ...(awaited.length > 0 ? copies.flatMap((copy) => extendedCopy(design, copy, awaited, Infinity)) : []),
     ...copies.flatMap((copy) => extendedCopy(design, copy, owners, rpo_ms)),

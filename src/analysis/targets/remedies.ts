@@ -44,6 +44,10 @@ function isWorse(before: TargetResult, after: TargetResult | undefined): boolean
   });
 }
 
+function staysDown({ downtime: { status, option } }: TargetResult): boolean {
+  return status !== 'met' && option.downtime.ms === Infinity && !option.downtime.missing;
+}
+
 function effectOf(results: SomeResults): TargetRemedy['effect'] {
   if (results.every(({ status }) => status === 'met')) return 'meets';
   const isOpen = (result: TargetResult, figure: FigureName): boolean =>
@@ -105,7 +109,9 @@ export function* findTargetRemedies(
     const after = new Map(step.value.results.map((result) => [resultKey(result), result]));
     if (before.results.some((result) => isWorse(result, after.get(resultKey(result))))) return undefined;
     const now = (result: TargetResult): TargetResult => after.get(resultKey(result)) ?? result;
-    const helps = missed.some((result) => figureNames.some((figure) => gainOf(result, now(result), figure) > 0));
+    const helps = missed.some(
+      (result) => !staysDown(now(result)) && figureNames.some((figure) => gainOf(result, now(result), figure) > 0),
+    );
     if (!helps || (yield* harms.isHarmful(changed.cluster, progress))) return undefined;
     return [now(missed[0]), ...missed.slice(1).map(now)];
   }

@@ -1,6 +1,6 @@
 /** The results of targets in words. The warning, the command, the page and the report use these. */
 import type { Member } from '../../model/applications';
-import { formatRoundedUp } from '../../model/duration';
+import { formatAtLeast, formatRoundedUp } from '../../model/duration';
 import { elementKinds } from '../../model/kinds';
 import { formatMemory, bytesPerMb } from '../../model/memory';
 import type { Scope, TierHolder } from '../../model/tiers';
@@ -40,10 +40,11 @@ const replicaObstacleTexts: Readonly<Record<NonNullable<RecoveryOption['cannotSt
   local_tpm: 'lacks the certificates of the virtual TPM',
 };
 
-/** Returns `Standby has 48 GB too little memory`; undefined if the copy of an option starts. */
+/** Returns `Standby is cut off`; undefined if the copy of an option starts. */
 export function describeCopyObstacle({ copy, cannotStart, lackingMemory }: RecoveryOption): string | undefined {
   const host = copy?.kind === 'replication' ? (copy.values.destination?.name ?? '') : 'the new host';
-  if (lackingMemory) return `${host} has ${formatMemory(lackingMemory / bytesPerMb)} too little memory`;
+  if (lackingMemory)
+    return `${host} has ${formatMemory(lackingMemory / bytesPerMb)} too little memory for all the replicas that start in the same turn`;
   return cannotStart && `${host} ${replicaObstacleTexts[cannotStart]}`;
 }
 
@@ -73,7 +74,7 @@ export function formatFigure(result: UnjudgedResult, figure: FigureName): string
           ? 'until repaired'
           : 'does not run';
   if ((missing ?? doubt) && status !== 'missed') return 'unknown';
-  if (missing) return ms < minBound_ms ? 'the last writes' : `at least ${formatRoundedUp(ms)}`;
+  if (missing) return ms < minBound_ms ? 'the last writes' : formatAtLeast(ms);
   if (ms === 0) return 'none';
   const target_ms = targetOf(result, figure);
   return formatRoundedUp(ms, ms <= target_ms ? target_ms : Infinity);

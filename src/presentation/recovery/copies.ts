@@ -5,7 +5,7 @@ import { domainNeedOf, awaitedBy } from '../../analysis/recovery/plan/waits';
 import { describeMissing, describeCopyObstacle } from '../../analysis/targets/wording';
 import type { Cluster } from '../../model/cluster';
 import { type Copy, destinationOf, type DataHolder, isHyperVReplica } from '../../model/copies';
-import { formatRoundedUp } from '../../model/duration';
+import { formatAtLeast, formatRoundedUp } from '../../model/duration';
 import { elementsIn } from '../../model/needs/needs';
 import { isStated } from '../../model/stated';
 import type { CopyEstimate } from '../../protocol/result';
@@ -48,7 +48,9 @@ export function describeCopyUse({ members, option }: CopyUse): string {
   const time =
     downtime.ms === Infinity
       ? 'the repair and the restore'
-      : `${downtime.missing ? 'at least' : 'about'} ${formatRoundedUp(downtime.ms)}`;
+      : downtime.missing
+        ? formatAtLeast(downtime.ms)
+        : `about ${formatRoundedUp(downtime.ms)}`;
   const who = `${isApplication ? (names.length === 1 ? 'Application ' : 'Applications ') : ''}${namesWithVerb(names, 'is', 'are')}`;
   const sum = isApplication || terms.length === 0 ? '' : ` (${terms.join(', ')})`;
   const loss = `${formatRoundedUp(dataLoss.ms)} of data${dataLoss.missing ? ' or more' : ''}`;

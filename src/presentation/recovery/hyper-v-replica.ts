@@ -11,6 +11,7 @@ import type { Instruction } from '../../protocol/result';
 import { isOffByDesign } from '../../run/applications';
 import { distinct, isSameList } from '../../util/arrays';
 import { formatSome, paragraph } from '../../util/text';
+import type { AwaitedRestores } from './awaited-restores';
 import { describeStartOrder } from './copies';
 import { inPowerShell, instruction, maxNames } from './instruction';
 
@@ -54,19 +55,32 @@ function findRoles(set: ReplicaSet): string {
   return `Get-ClusterGroup | Where-Object Name -in ${needsRoleList(set) ? '$roleOf[$names]' : '$names'}`;
 }
 
-function startCommands({ cluster, machines }: ReplicaSet): readonly string[] {
+/** `waiting`: those that start after a restore. */
+function startCommands({ cluster, machines }: ReplicaSet, waiting: readonly string[] = []): readonly string[] {
   const off = namesOf(machines.filter((machine) => isOffByDesign(cluster, machine)));
   const awaited = awaitedBy(cluster, machines, 'replication');
   const first = namesOf(machines.filter((machine) => awaited.includes(machine)));
-  if (off.length + first.length === 0) return ['Start-VM -VM $vms'];
+  if (off.length + first.length + waiting.length === 0) return ['Start-VM -VM $vms'];
   const start =
     first.length === 0
       ? 'Start-VM'
       : 'ForEach-Object { Start-VM -VM $_; if ($_.Name -in $needed) { Read-Host "Press Enter when $($_.Name) serves" } }';
+  const startOf = (filter = ''): string =>
+    `$vms | ${off.length > 0 ? 'Where-Object Name -notin $staysOff | ' : ''}${filter}${start}`;
+  const pause = "Read-Host 'Press Enter when all that has to be restored first serves'";
+  const afterRestore =
+    waiting.length + off.length === machines.length
+      ? [pause, startOf()]
+      : [
+          ...assignment('$waiting', waiting),
+          startOf('Where-Object Name -notin $waiting | '),
+          pause,
+          startOf('Where-Object Name -in $waiting | '),
+        ];
   return [
     ...(first.length > 0 ? assignment('$needed', first) : []),
     ...(off.length > 0 ? assignment('$staysOff', off) : []),
-    `$vms | ${off.length > 0 ? 'Where-Object Name -notin $staysOff | ' : ''}${start}`,
+    ...(waiting.length > 0 ? afterRestore : [startOf()]),
   ];
 }
 
@@ -120,7 +134,7 @@ function keepOriginalsOff(set: ReplicaSet): Instruction {
   });
 }
 
-export function replicaFailoverInstructions(set: ReplicaSet): readonly Instruction[] {
+export function replicaFailoverInstructions(set: ReplicaSet, restores: AwaitedRestores): readonly Instruction[] {
   const { server, machines } = set;
   return [
     instruction({
@@ -141,8 +155,8 @@ export function replicaFailoverInstructions(set: ReplicaSet): readonly Instructi
       title: 'Start the replicas',
       warning:
         'Data may be lost from here on: every change since the last replication. Go on only if the repair would take too long.',
-      text: describeStartOrder(set.cluster, machines, 'replication'),
-      ...inPowerShell(server, ['Start-VMFailover -VM $vms', ...startCommands(set)]),
+      text: paragraph(restores.text, describeStartOrder(set.cluster, machines, 'replication')),
+      ...inPowerShell(server, ['Start-VMFailover -VM $vms', ...startCommands(set, restores.waiting)]),
       expect: 'clients can work. If not, check virtual switches, addresses and DNS.',
       page: sources.hyperVReplica,
     }),

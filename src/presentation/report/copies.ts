@@ -11,6 +11,7 @@ import type { Backup } from '../../model/elements';
 import { isOffByDesign } from '../../run/applications';
 import { groupBy } from '../../util/arrays';
 import { capitalised, formatList, paragraph } from '../../util/text';
+import { awaitedRestores } from '../recovery/awaited-restores';
 import {
   copyTitle,
   describeCopyAssumptions,
@@ -116,7 +117,11 @@ function otherProductChapter(
     instruction({
       title: 'Start the replicas, turn by turn',
       warning: 'Data may be lost from here on: every change since the last replication.',
-      text: paragraph(describeStartOrder(cluster, turns.flat(), 'replication'), describeOff(cluster, turns.flat())),
+      text: paragraph(
+        awaitedRestores(cluster, turns.flat(), cases).text,
+        describeStartOrder(cluster, turns.flat(), 'replication'),
+        describeOff(cluster, turns.flat()),
+      ),
       expect: 'clients can work.',
     }),
   ];
@@ -144,7 +149,7 @@ function replicaChapter(cluster: Cluster, copies: readonly [Copy, ...Copy[]], ca
     .flat()
     .filter((owner) => owner.kind === 'virtual_machine');
   const set: ReplicaSet = { cluster, server: destinationName(cluster, copies[0]), machines };
-  const steps = replicaFailoverInstructions(set);
+  const steps = replicaFailoverInstructions(set, awaitedRestores(cluster, machines, cases));
   const wayBack = reportSection('The way back', {
     lead: 'Begin after the repair. Start unplugged hosts without access to the clients, and repeat step 2.',
     steps: replicaFailbackInstructions(set),

@@ -26,6 +26,7 @@ import { capitalised, formatList, formatSome, paragraph } from '../../util/text'
 import { describeAssumption, skippedKinds, untestedFailures } from '../assumptions';
 import { addressInstructions } from '../recovery/addresses';
 import { groupPreparations } from '../recovery/availability-groups';
+import { restoresBeforeReplicas } from '../recovery/awaited-restores';
 import { copyTitle, describeNoCopy, membersWithoutCopy } from '../recovery/copies';
 import { describeFollowUps } from '../recovery/follow-ups';
 import { formatFaults, maxNames, namesWithVerb } from '../recovery/instruction';
@@ -84,17 +85,20 @@ function procedureOf(
 
 /** Puts a repair between the sections of the replicas and of the backups that a failure needs, and names what has no copy. */
 function describeRepair(cluster: Cluster, cases: readonly CopyCase[], fault: Fault, repair: string): string {
-  const uses = cases.find((known) => known.fault.kind === fault.kind && known.fault.key === fault.key)?.uses;
-  if (!uses) return paragraph(repair, describeNoCopy(destroyedWithoutCopy(cluster, fault)));
+  const failure = cases.find((known) => known.fault.kind === fault.kind && known.fault.key === fault.key);
+  if (!failure) return paragraph(repair, describeNoCopy(destroyedWithoutCopy(cluster, fault)));
+  const { uses } = failure;
+  const allWait = restoresBeforeReplicas(cluster, failure).every(({ first }) => first.length > 0);
   const [replicas, backups] = ['replication', 'backup'].map((kind) =>
     formatList(
       distinct(uses.flatMap(({ option: { copy } }) => (copy?.kind === kind ? `“${copyTitle(cluster, copy)}”` : []))),
     ),
   );
   return paragraph(
-    replicas && `First see ${replicas}.`,
+    !allWait && replicas && `First see ${replicas}.`,
     repair,
     backups && `Then see ${backups}.`,
+    allWait && replicas && `The replicas wait for a restore: see ${replicas}.`,
     describeNoCopy(membersWithoutCopy(uses)),
   );
 }

@@ -137,7 +137,7 @@ export function offerOf({ remedy: { title, price, cost }, results, effect }: Tar
   const missed = results.filter(({ status }) => status !== 'met').length;
   const remarks = {
     meets: '',
-    may_meet: 'This page will ask for the missing facts.',
+    may_meet: 'Whether that is enough depends on facts that the design does not state yet.',
     helps:
       missed < results.length
         ? `It is enough for ${results.length - missed} of ${results.length}.`

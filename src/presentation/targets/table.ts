@@ -1,6 +1,7 @@
 /** The tables of the page *Targets*: a row for those that fare alike, with the sum of its downtime. */
 import { formatFailed } from '../../analysis/failures/wording';
 import type { DowntimePart, MissingFact, RecoveryOption } from '../../analysis/recovery/option';
+import { copiesLostWith } from '../../analysis/targets/lost-copies';
 import {
   alikeResults,
   type FigureName,
@@ -21,8 +22,10 @@ import {
   describeCopyObstacle,
 } from '../../analysis/targets/wording';
 import { formatBytes } from '../../diagram/labels';
+import { type Member, membersBehind } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
-import { formatDuration, formatRoundedUp } from '../../model/duration';
+import { dataHoldersOf } from '../../model/copies';
+import { formatAtLeast, formatDuration, formatRoundedUp } from '../../model/duration';
 import { domainControllersOf } from '../../model/needs/needs';
 import type { TargetCase, TargetCell, TargetRow, TargetsView } from '../../protocol/targets';
 import { distinct, groupBy, present } from '../../util/arrays';
@@ -53,7 +56,7 @@ function describePart({ kind, ms, missing, bytes }: DowntimePart, { fault, optio
     start: 'start',
   };
   const isEndless = kind === 'waiting' && ms === Infinity && !missing;
-  if (kind === 'waiting' && missing && ms < Infinity) return `${labels[kind]}: at least ${formatRoundedUp(ms)}`;
+  if (kind === 'waiting' && missing && ms < Infinity) return `${labels[kind]}: ${formatAtLeast(ms)}`;
   return `${labels[kind]}: ${isEndless ? 'no end' : missing || ms === Infinity ? 'unknown' : formatRoundedUp(ms)}`;
 }
 
@@ -96,6 +99,16 @@ function describeFact(cluster: Cluster, missing: MissingFact): string {
   );
 }
 
+function describeLostCopies(cluster: Cluster, holder: Member, { fault, option }: WorstCase): readonly string[] {
+  if (!fault || (option.method !== 'backup' && option.method !== 'unrecoverable')) return [];
+  const members = new Set(membersBehind(cluster, option.waitsFor ?? holder));
+  const holders = dataHoldersOf(cluster).filter((other) => members.has(other));
+  return copiesLostWith(cluster, fault, holders).map(
+    ({ copy, place }) =>
+      `The ${copy.kind === 'backup' ? 'backup' : 'replica'} on ${place.name} is lost with ${formatFailed(fault)}.`,
+  );
+}
+
 function caseOf(cluster: Cluster, { holder, scope }: UnjudgedResult, worst: WorstCase): TargetCase {
   const { option, actions } = worst;
   const facts = figureNames.flatMap((figure) => factsOf(worst, figure));
@@ -107,6 +120,7 @@ function caseOf(cluster: Cluster, { holder, scope }: UnjudgedResult, worst: Wors
     })),
     text: paragraph(
       option.method === 'none' && facts.length === 0 ? 'It is not interrupted.' : describeOption(option),
+      ...distinct(describeLostCopies(cluster, holder, worst)),
       describeLoss(option),
       ...distinct(facts.map((fact) => describeFact(cluster, fact))),
     ),
@@ -194,7 +208,7 @@ export function targetsView(cluster: Cluster, found: TargetsVerdict, errors: rea
       title: scopeTitles[scope],
       remark: found.kinds[scope].length > 0 ? `the worst ${formatList(found.kinds[scope], 'or')}` : '',
       rows: [
-        ...rows.map((results) => rowOf(cluster, results)),
+        ...rows.map((row) => rowOf(cluster, row)),
         ...found.notJudged.filter((result) => result.scope === scope).map((result) => unjudgedRowOf(cluster, result)),
       ],
     })),

@@ -197,7 +197,7 @@ describe('what reads the plan', () => {
     [vm('A', 'Live', 'tier = Gold'), '', 'An administrator acts within 1 h.\n  - Spare has 8 GB of memory free for replicas.'],
     [tight + vm('A', 'Daily', 'tier = Tight'), 'growth = 10', 'After 10% growth, the restores would still be in time.'],
     [tight + vm('A', 'Daily', 'tier = Tight'), 'growth = 50', 'After 50% growth, the restores would be too late for A.'],
-    [vm('A', 'Live, Daily', 'tier = Gold') + vm('B', 'Live', 'tier = Gold'), '', 'It is restored from Daily. Its replica cannot start: Spare has 4 GB too little memory.'],
+    [vm('A', 'Live, Daily', 'tier = Gold') + vm('B', 'Live', 'tier = Gold'), '', 'It is restored from Daily. Its replica cannot start: Spare has 4 GB too little memory for all the replicas that start in the same turn.'],
     [vm('A', 'Live', 'tier = Gold') + vm('B', ''), 'domain_controllers = [B]', 'It cannot start before B, which does not come back.'],
     [`${vm('A')}server S { site = Away  mttr = 1m }\napplication App { needs = S or A  tier = Gold }`, 'domain_controllers = [A]', 'Every domain controller is destroyed, and the first is back after 10 h 16 min.'],
     [`${vm('A', 'Live', 'tier = Gold')}application App { needs = A }`, '', 'Without a tier, and not judged: App.'],

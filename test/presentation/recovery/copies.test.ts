@@ -96,6 +96,16 @@ describe('the runbook', () => {
       /\$roleOf = @\{\n +'SQL' = 'SQL'\n +'ERP' = 'Books'[^]*-in \$roleOf\[\$names\]/,
     ],
     ['does not start what is off', office.replace('memory = 16GB', '$&  state = off'), /\$staysOff = @\('ERP'\)/],
+    [
+      'restores the only controller first',
+      office.replace(/domain_controllers = .*/, '').replace(/^cluster .*\{/m, '$& domain_controllers = [FILES] '),
+      /^(?![^]*First see)[^]*restore FILES before you start SQL and ERP: see “Restore backup[^#]*\nRead-Host .*\n.*Start-VM/,
+    ],
+    [
+      'starts what waits for no restore',
+      office.replace(/starts_after = .*/g, '').replace('group ERP {', '$& starts_after = [PRINT] '),
+      /\$waiting = @\('ERP'\)\n.*-notin \$waiting.*\nRead-Host/,
+    ],
     ['covers a pool', pool, /\| Storage Array.* \| SQL and ERP are back/],
     [
       'needs no cluster for a single host',

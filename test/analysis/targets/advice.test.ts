@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest';
+import { run } from '../../cli/run';
+import { edited } from '../../support/infrastructure';
+import { clinic } from '../../support/targets';
+
+const design = `${edited(clinic, ['64GB', '64GB  site = Main'], ['12h', '2h'])}site Main { mttr = 1d }
+site Annex
+server Vault { site = Annex  mttr = 1h }
+server Spare { site = Annex  memory = 24GB }
+backup Daily { destination = Vault  restore_speed = 1Gbps }
+replication Mirror { destination = Spare }
+defaults { group { protected_by = [Mirror, Daily] } }
+`;
+const onlyBackup = edited(design, ['Mirror, ', ''], ['2h', '5d']);
+
+// prettier-ignore
+it.each([
+  ['adds overhead and reserve', edited(design, ['24GB', '20GB']), /Give Spare 29 GB of memory/],
+  ['moves a lost replica', edited(design, ['Spare { site = Annex', 'Spare { site = Main']), /replica on Spare is lost with site Main[^]*Put Spare in site Annex/],
+  ['moves a lost backup', edited(onlyBackup, ['Vault { site = Annex', 'Vault { site = Main']), /backup on Vault is lost with site Main[^]*Put Vault in site Annex/],
+  ['offers nothing that leaves it down', edited(onlyBackup, ['C:/ClusterStorage/Two/SQL', '//Vault/vms/SQL']), /^(?![^]*Then Records stays down)[^]*cannot be recovered/],
+  ['rounds a lower bound down', edited(design, ['Mirror, ', ''], ['restore_speed = 1Gbps', '']), /at least 1 d {2}/],
+])('the answer %s', async (_, text, expected) => {
+  expect((await run(['targets', '-'], text)).stdout).toMatch(expected);
+});
