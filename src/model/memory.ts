@@ -60,5 +60,12 @@ export function recommendedReserve(memory: number): number {
   return Math.ceil(Math.max(gb * 0.08, Math.min(4, gb / 4))) * mbPerGb * bytesPerMb;
 }
 
+/** Returns the memory of a host for virtual machines of some sizes, with their overhead and its own reserve. Bytes, in whole GB. */
+export function hostMemoryFor(sizes: readonly number[]): number {
+  const gb = mbPerGb * bytesPerMb;
+  const bytes = sizes.reduce((total, size) => total + size + machineOverheadMb * bytesPerMb, 0);
+  return Math.ceil((bytes + recommendedReserve(bytes)) / gb) * gb;
+}
+
 /** Memory that servers are sold with, GB. */
 export const serverMemoryGb = [64, 96, 128, 192, 256, 384, 512, 768, 1024, 1536, 2048, 3072, 4096, 6144, 8192] as const;

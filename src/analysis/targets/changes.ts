@@ -3,14 +3,7 @@ import { withValues } from '../../checks/edits/new-blocks';
 import { addProtection, protectWith } from '../../checks/edits/new-copies';
 import type { BlockAt } from '../../checks/edits/text';
 import { UnusedValues } from '../../checks/edits/unused-values';
-import {
-  durationUnits,
-  formatSize,
-  sizeUnits,
-  writeDuration,
-  writeSize,
-  writeSpeed,
-} from '../../language/schema/units';
+import { durationUnits, formatSize, writeDuration, writeSize, writeSpeed } from '../../language/schema/units';
 import { membersBehind } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import {
@@ -29,7 +22,7 @@ import {
 import type { Design } from '../../model/design';
 import { formatDuration } from '../../model/duration';
 import type { Group } from '../../model/elements';
-import { bytesPerMb, machineMb, recommendedReserve, runningMemory } from '../../model/memory';
+import { hostMemoryFor, runningMemory } from '../../model/memory';
 import { DestroyedData } from '../../model/needs/data';
 import { elementsLacking } from '../../model/needs/needs';
 import { storageKeysOf } from '../../model/needs/storage';
@@ -66,10 +59,8 @@ function remedy(title: string, price: string, edits: Remedy['edits']): Remedy {
   return { title, line: undefined, cost: 'setting', price, edits };
 }
 
-/** Returns the memory of a server for some replicas, with their overhead and its own reserve, in bytes, rounded up to GB. */
 function memoryFor(owners: readonly DataHolder[]): number {
-  const bytes = sumBy(owners, (owner) => (owner.kind === 'virtual_machine' ? machineMb(owner) * bytesPerMb : 0));
-  return Math.ceil((bytes + recommendedReserve(bytes)) / sizeUnits.GB) * sizeUnits.GB;
+  return hostMemoryFor(owners.filter((owner) => owner.kind === 'virtual_machine').map(runningMemory));
 }
 
 /** Returns the longest interval that meets an RPO. */

@@ -1,8 +1,8 @@
 /** The rule `copy/too-little-memory`, explained in docs/rules/copy/too-little-memory.md. */
 
-import { sizeUnits, writeSize } from '../../../language/schema/units';
-import { bytesPerMb, formatMemory } from '../../../model/memory';
-import { sum, sumBy } from '../../../util/arrays';
+import { writeSize } from '../../../language/schema/units';
+import { bytesPerMb, formatMemory, hostMemoryFor } from '../../../model/memory';
+import { sum } from '../../../util/arrays';
 import { setAttribute } from '../../edits/text';
 import { formatSomeNames } from '../../phrases';
 import { writtenValueOf } from '../../queries/syntax';
@@ -18,9 +18,10 @@ export const tooLittleReplicaMemory: DeclarationRule = {
       const { memory } = server.values;
       if (memory === undefined) return [];
       const replications = cluster.replications.all.filter(({ values }) => values.destination?.key === server.key);
-      const needed = sumBy(replications, ({ key }) => sum(facts.replicaBytes(key)));
+      const sizes = replications.flatMap(({ key }) => facts.replicaBytes(key));
+      const needed = sum(sizes);
       if (needed <= memory) return [];
-      const enough = Math.ceil(needed / sizeUnits.GB) * sizeUnits.GB;
+      const enough = hostMemoryFor(sizes);
       const format = (bytes: number): string => formatMemory(bytes / bytesPerMb);
       const edits = [setAttribute(server, 'memory', writeSize(enough))];
       return {
