@@ -13,24 +13,25 @@ import { formatFaults } from './instruction';
 
 /** Returns each replica that a failure needs, with the restores that it waits for, directly or through other replicas. */
 export function restoresBeforeReplicas(cluster: Cluster, { uses, restores }: CopyCase) {
-  const started = new Set(uses.flatMap(({ members, option }) => (option.method === 'replication' ? members : [])));
-  const replicas = dataHoldersOf(cluster).filter((holder) => started.has(holder));
+  // One that does not start is still among the names of the commands.
+  const wanted = new Set(
+    uses.flatMap(({ members, option }) => (option.method === 'replication' || option.blockedReplica ? members : [])),
+  );
+  const replicas = dataHoldersOf(cluster).filter((holder) => wanted.has(holder));
   const restored = restores.flatMap((turn) => turn.restores);
   const late = new Map<Member, typeof restored>([
     ...membersWithoutCopy(uses).map((member): [Member, typeof restored] => [member, []]),
     ...groupBy(restored, ({ holder }) => holder),
   ]);
   const serves = (holder: DataHolder): boolean => !late.has(holder) && !isOffByDesign(cluster, holder);
+  const firstOf = (holder: DataHolder) =>
+    distinct(elementsLacking(waitsOf(cluster, holder).replication, serves).flatMap((needed) => late.get(needed) ?? []));
   for (let known = 0; known < late.size;) {
     known = late.size;
-    for (const holder of replicas) {
-      const first = elementsLacking(waitsOf(cluster, holder).replication, serves).flatMap(
-        (needed) => late.get(needed) ?? [],
-      );
-      if (first.length > 0) late.set(holder, [...distinct(first)]);
-    }
+    for (const holder of replicas.filter(serves))
+      if (firstOf(holder).length > 0) late.set(holder, [...firstOf(holder)]);
   }
-  return replicas.map((holder) => ({ holder, first: late.get(holder) ?? [] }));
+  return replicas.map((holder) => ({ holder, first: firstOf(holder) }));
 }
 
 export interface AwaitedRestores {
@@ -48,8 +49,10 @@ export function awaitedRestores(
     const own = restoresBeforeReplicas(cluster, failure).filter(
       ({ holder, first }) => first.length > 0 && holders.includes(holder),
     );
-    if (own.length === 0) return [];
-    const restores = distinct(own.flatMap(({ first }) => first));
+    const restores = distinct(own.flatMap(({ first }) => first)).filter(
+      ({ holder }) => !own.some((replica) => replica.holder === holder),
+    );
+    if (restores.length === 0) return [];
     const waiting = own.map(({ holder }) => holder.name);
     const chapters = distinct(restores.map(({ left }) => `“${copyTitle(cluster, left.copy)}”`));
     const names = formatList(restores.map(({ holder }) => holder.name));

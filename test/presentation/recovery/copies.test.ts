@@ -98,7 +98,10 @@ describe('the runbook', () => {
     ['does not start what is off', office.replace('memory = 16GB', '$&  state = off'), /\$staysOff = @\('ERP'\)/],
     [
       'restores the only controller first',
-      office.replace(/domain_controllers = .*/, '').replace(/^cluster .*\{/m, '$& domain_controllers = [FILES] '),
+      office
+        .replace('64GB', '40GB')
+        .replace(/domain_controllers = .*/, '')
+        .replace(/^cluster .*\{/m, '$& domain_controllers = [FILES] '),
       /^(?![^]*First see)[^]*restore FILES before you start SQL and ERP: see “Restore backup[^#]*\nRead-Host .*\n.*Start-VM/,
     ],
     [
