@@ -19,6 +19,7 @@ import {
 } from './elements';
 import { allGroups, membersOf } from './guest-clusters';
 import { domainControllersOf } from './needs/needs';
+import { ownProviders, providersOfWitness } from './needs/storage';
 import { dependencyKeys } from './values';
 
 export type Copy = Replication | Backup;
@@ -53,12 +54,24 @@ export function dataOwnersOf(cluster: Cluster): readonly DataOwner[] {
 /** All that can lose data. A guest cluster stands for the shared storage that none of its roles uses. */
 export type DataHolder = DataOwner | Server | GuestCluster;
 
-/** A server only counts if an application or the domain needs it. */
+/** Checks whether a service has files on a server, or a guest cluster its witness. */
+function servesShare(cluster: Cluster, server: Server): boolean {
+  return (
+    dataOwnersOf(cluster).some((owner) => ownProviders(cluster, owner).includes(server)) ||
+    cluster.guestClusters.all.some(({ quorum }) => providersOfWitness(cluster, quorum).includes(server))
+  );
+}
+
+/** A server counts if an application or the domain needs it, or if it has data of its own and a share that is in use. */
 export const dataHoldersOf = memoize((cluster: Cluster): readonly DataHolder[] => {
   const needed = new Set([...applicationsByServer(cluster).keys(), ...domainControllersOf(cluster)]);
   return [
     ...dataOwnersOf(cluster),
-    ...cluster.servers.all.filter((server) => needed.has(server)),
+    ...cluster.servers.all.filter(
+      (server) =>
+        needed.has(server) ||
+        ((server.values.data_size ?? server.values.protected_by) !== undefined && servesShare(cluster, server)),
+    ),
     ...cluster.guestClusters.all,
   ];
 });

@@ -182,6 +182,7 @@ ${roleWithMachine('V', '', 'Two', 'boot_time = 1h')}`;
   it.each([
     ['a witness server that is restored', large + vm('A') + vm('B', 'Other') + String.raw`guest_cluster G { members = [A, B]  quorum { witness = "\\S\w" }  ${store} }`, 'R', 20],
     ['a share on such a server', large + at('//S/s/b.vhdx', 'protected_by = [Daily]').replace('10GB', '420GB'), 'B', 21],
+    ['a share on one that no application needs', `server S { site = Main  protected_by = [Other]  data_size = 4200GB }\n${at('//S/s/b.vhdx', 'protected_by = [Daily]').replace('10GB', '420GB')}`, 'B', 21],
     ['a backup in a virtual machine', vm('A', 'Inner') + backupMachine, 'A', 11],
   ])('%s', (_, text, service, expected) => {
     const { planned } = planAfter(clusterOf(designWith(text)), ['site Main']);
