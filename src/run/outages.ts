@@ -187,6 +187,9 @@ export function totalDuration(outages: readonly Outage[]): number {
   return outages.reduce((sum, { from_ms, to_ms }) => sum + (to_ms ?? Infinity) - from_ms, 0);
 }
 
+/** If hundreds of elements change in one instant, not every event is looked at, and a change can be dated a few events late. */
+const maxChecksInInstant = 20_000;
+
 /** Returns the periods in which `serves` was false, for subjects whose outages the engine does not record. */
 export function gapsOf<S extends Subject>(
   run: RunRecord,
@@ -216,7 +219,12 @@ export function gapsOf<S extends Subject>(
   for (const { from_ms, state, lastEvent } of run.log.periods(run.initial)) {
     // Only a change that outlasts its instant counts, from the event that makes it.
     const changed = new Set(subjects.filter((element) => hasChanged(state, element)));
-    for (let step = firstStep; step <= lastEvent && changed.size > 0; step += 1)
+    const stride = Math.max(1, Math.ceil((changed.size * (lastEvent - firstStep)) / maxChecksInInstant));
+    for (
+      let step = firstStep + ((lastEvent - firstStep) % stride);
+      step <= lastEvent && changed.size > 0;
+      step += stride
+    )
       for (const element of changed) {
         if (!hasChanged(stateAt(step), element)) continue;
         recordChange(element, from_ms, step);
