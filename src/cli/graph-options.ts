@@ -1,7 +1,7 @@
 /** The views and formats that `hacluster graph` accepts. */
 
 import { InvalidArgumentError, Option } from 'commander';
-import { defaultPictureWidth } from '../diagram/formats/pixels';
+import { defaultImageWidth } from '../diagram/formats/pixels';
 import type { GraphCall } from './call';
 import { wholeNumber } from './option-values';
 
@@ -44,5 +44,5 @@ export function graphFormatOption(): Option {
 export function widthOption(): Option {
   return new Option('--width <pixels>', 'svg, png: width to which the diagram is laid out')
     .argParser(imageWidth)
-    .default(defaultPictureWidth);
+    .default(defaultImageWidth);
 }

@@ -74,7 +74,7 @@ export interface DiagramOptions {
   /** Every element gets a card of its own. */
   readonly unmerged?: boolean | undefined;
   /** The diagram is for a file or the report, where nothing can be selected or unfolded. */
-  readonly isPicture?: boolean | undefined;
+  readonly isImage?: boolean | undefined;
 }
 
 /** In px from the top left corner of the diagram. */

@@ -60,7 +60,7 @@ it.each([
   [['-o', 'pictures.v2/picture.png'], 'png'],
   [['-o', 'picture.mmd'], 'mermaid'],
   [['-o', 'picture.gv'], 'dot'],
-  [['-o', 'pictures.svg/picture'], 'json'],
+  [['-o', 'pictures.svg/image'], 'json'],
   [['-o', 'picture.txt', '--format', 'dot'], 'dot'],
 ])('graph %j has the format %s', (args, format) => {
   expect(parseArguments(['graph', 'a.hacluster', '--view', 'storage', ...args])).toMatchObject({ call: { format } });

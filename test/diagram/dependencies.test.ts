@@ -99,8 +99,8 @@ describe('the Dependencies view', () => {
     [24, {}, 24],
     [25, {}, 0],
     [25, { selected: 'disk:LUN20' }, 1],
-    [100, { isPicture: true }, 100],
-    [101, { isPicture: true }, 0],
+    [100, { isImage: true }, 100],
+    [101, { isImage: true }, 0],
   ])('of %i roles with a disk each and %j has %i frames', async (roles, options, frames) => {
     expect(framesOf(await diagramOf(luns(roles), { view, ...options }))).toHaveLength(frames);
   });
@@ -136,7 +136,7 @@ describe('the Dependencies view', () => {
   ])('names of %i machines on one volume %i in a picture, within a page', async (machines, count) => {
     const { shapes, height } = await diagramOf(clusterWith({ nodes: 4, machines, volumes: 1 }), {
       view,
-      isPicture: true,
+      isImage: true,
     });
     expect([
       new Set(shapes.flatMap(({ accessibleName }) => accessibleName.match(/VM\d+/g) ?? [])).size,

@@ -111,7 +111,7 @@ describe('the Dependencies view of a random design', () => {
         widths,
         fc.constantFrom(undefined, undefined, 'application:A0', 'group:Role'),
         async ({ text, needs, roles }, width, show) => {
-          const diagram = await diagramOf(text, { view, width, show, isPicture: true });
+          const diagram = await diagramOf(text, { view, width, show, isImage: true });
           const [read, base] = [needsReader(diagram), baseOf(diagram)];
           const ownCards = diagram.shapes.filter(({ isReference }) => isReference !== true);
           for (const [name, written] of needs) {

@@ -12,7 +12,7 @@ describe.each(['overview', 'storage', 'network'] as const)('the view %s', (view)
     [{ nodes: 3, machines: 101, volumes: 0 }, 0],
     [{ nodes: 12, machines: 300, volumes: 5 }, 0],
   ])('names in a picture of %j %i virtual machines, and has no links', async (size, count) => {
-    const diagram = await diagramOf(clusterWith(size), { view, isPicture: true });
+    const diagram = await diagramOf(clusterWith(size), { view, isImage: true });
     const text = toSvgText(diagram.drawing).replaceAll(/<[^>]*>/g, ' ');
     expect(new Set(text.match(/\bVM\d+/g)).size).toBe(count);
     expect(text).not.toMatch(/\d\s+(more|files?)\b/);
@@ -20,7 +20,7 @@ describe.each(['overview', 'storage', 'network'] as const)('the view %s', (view)
   });
 
   it('fits in a picture of many cabled nodes', async () => {
-    expect(fitProblems(await diagramOf(racks(2, 8), { view, isPicture: true }))).toEqual([]);
+    expect(fitProblems(await diagramOf(racks(2, 8), { view, isImage: true }))).toEqual([]);
   });
 
   it.each([0, 1])('names a role that has moved before the others, with %i shared volumes', async (volumes) => {

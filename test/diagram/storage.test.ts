@@ -157,7 +157,7 @@ describe('disks for one node at a time', () => {
     [{ unfolded: ['unaffected:storage:SAN/B'] }, true],
     [{ selected: 'group:Files' }, true],
     [{ search: 'mail' }, true],
-    [{ isPicture: true }, true],
+    [{ isImage: true }, true],
   ])('are open at every step if the run changes them; with %j the others: %s', async (options, isOpen) => {
     for (const step of stepsOf(owned, ['0s fail node A'])) {
       const diagram = await draw(step, { view, ...options });

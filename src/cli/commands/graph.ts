@@ -7,7 +7,7 @@ import { mermaidWarning, sceneToJson, toDot, toMermaid } from '../../diagram/for
 import { ids, machineId } from '../../diagram/ids';
 import { inlineLayout } from '../../diagram/layout/engine';
 import { toSvgText } from '../../diagram/paint/tree';
-import { drawPicture } from '../../diagram/picture';
+import { drawImage } from '../../diagram/image';
 import type { DiagramSource } from '../../diagram/views/input';
 import { locatorOf, type Diagnostic } from '../../interchange/diagnostics';
 import type { Range } from '../../language/span';
@@ -75,10 +75,10 @@ function shownId({ cluster }: DiagramSource, { show }: GraphCall): string | unde
   );
 }
 
-async function drawImage(source: DiagramSource, call: GraphCall, run: Run | undefined): Promise<Drawn> {
+async function drawImageFile(source: DiagramSource, call: GraphCall, run: Run | undefined): Promise<Drawn> {
   const options = { view: viewOf(call), width: call.width, unmerged: call.cards, show: shownId(source, call) };
   const caption = run && runCaption(source.cluster, run);
-  const { image } = await drawPicture(source, { ...options, caption }, inlineLayout());
+  const { image } = await drawImage(source, { ...options, caption }, inlineLayout());
   const svg = toSvgText(image);
   if (call.format !== 'png') return { content: `${svg}\n` };
   const { hasUnknownLetters, toPng } = await import('../png');

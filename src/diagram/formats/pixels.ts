@@ -3,7 +3,7 @@
 import type { Tree } from '../paint/tree';
 
 /** In px. A PNG file has twice as many pixels. */
-export const defaultPictureWidth = 900;
+export const defaultImageWidth = 900;
 
 /** Width and height in px. */
 interface ImageSize {

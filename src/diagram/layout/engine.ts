@@ -6,7 +6,7 @@ import type { Point } from './blocks';
 /** Boxes, and arrows between them by index. */
 export interface LayoutGraph {
   readonly direction: 'DOWN' | 'RIGHT';
-  /** Boxes stand close together, at the price of more bends in the arrows. */
+  /** Boxes are close together, at the price of more bends in the arrows. */
   readonly isCompact: boolean;
   /** Boxes to which no arrow leads are in the first layer. */
   readonly hasSourcesFirst: boolean;

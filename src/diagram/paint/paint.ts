@@ -39,7 +39,7 @@ export function paint(
   { title, width, height }: Pick<Diagram, 'title' | 'width' | 'height'>,
 ): Pick<Diagram, 'shapes' | 'drawing'> {
   const { options, findings: counts, matches, selected } = input;
-  const { isPicture = false } = options;
+  const { isImage = false } = options;
   const forcible = forcibleElements(input);
   const shapes: Shape[] = [];
   const groups: Tree[] = [];
@@ -80,8 +80,8 @@ export function paint(
     const isPassedOver = Boolean(options.search) && !isMatch && card.style !== 'frame' && card.style !== 'outline';
     const opacity = card.emphasis === 'dimmed' || (isPassedOver && matches.size > 0) ? dimmedOpacity : undefined;
     // In a picture nothing unfolds, and no list explains the badge of a warning or note.
-    const badge = isPicture && findings?.severity !== 'error' ? undefined : findings;
-    const painted = isPicture ? { ...card, toggle: undefined } : card;
+    const badge = isImage && findings?.severity !== 'error' ? undefined : findings;
+    const painted = isImage ? { ...card, toggle: undefined } : card;
     const parts = paintCard(painted, { findings: badge, isSelected, isMatch });
     groups.push(element('g', { 'data-id': id, transform: `translate(${x} ${y})`, opacity }, parts, id));
   }

@@ -50,9 +50,9 @@ export function quorumOf(input: ViewInput): { readonly card: TaggedCard; readonl
     kind: 'witness',
     name: 'Quorum',
     state: quorumState(input),
-    detail: options.isPicture === true ? undefined : 'select for details',
+    detail: options.isImage === true ? undefined : 'select for details',
     members,
-    toggle: options.isPicture === true ? undefined : { id: quorumId, unfolded },
+    toggle: options.isImage === true ? undefined : { id: quorumId, unfolded },
   };
   return { card, piece: unfolded ? clusterPiece(witnessId, input) : undefined };
 }

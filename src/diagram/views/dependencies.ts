@@ -108,7 +108,7 @@ class DependencyLayout {
     const sections = all.filter((section) => !isEmpty(section));
     const limit = Math.max(maxRows, 3 * Math.floor(width / 160) - 1);
     const blocks = sections.map(async ({ title, cards, isFolded, pieces }) => {
-      const prompt = isFolded && options.isPicture !== true ? ': select one to draw it' : '';
+      const prompt = isFolded && options.isImage !== true ? ': select one to draw it' : '';
       const hasHeading = title !== '' && (sections.length > 1 || isFolded);
       // Beside the first piece of a run, the cards of the others matter less.
       const parts = [
@@ -256,7 +256,7 @@ async function wholeDesign(input: DependencyInput, layout: DependencyLayout): Pr
   const { source, options } = input;
   const small = smallDesignSections(input);
   if (small && (await layout.areSimple(small))) return layout.sections(small);
-  if (!source.run || input.isComplete || options.isPicture === true) return layout.sections(designSections(input));
+  if (!source.run || input.isComplete || options.isImage === true) return layout.sections(designSections(input));
   const affected = runSections(input);
   const first = await layout.sections(affected);
   if (first.height === 0) return layout.sections(designSections(input));

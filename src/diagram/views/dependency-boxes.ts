@@ -19,7 +19,7 @@ export interface PieceArrow {
   readonly needs: readonly [PieceNeed, ...PieceNeed[]];
 }
 
-/** A need of `user`, or a part of one that lies behind some `gates`. */
+/** A need of `user`, or a part of one that is behind some `gates`. */
 export interface PieceNeed {
   readonly user: DependencyElement;
   readonly gates: readonly Gate[];

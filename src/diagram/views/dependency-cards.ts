@@ -50,7 +50,7 @@ const reservedState = 'unmonitored';
 function diskDetail(disk: Disk, group: Group | undefined): string {
   const paths = disk.volumes.flatMap(({ path }) => path?.text ?? []);
   const machines = group ? machinesOf(group) : [];
-  if (disk.values.shared_volume) return 'Shared volume';
+  if (disk.values.shared_volume) return 'CSV';
   if (machines.some(({ passthroughDisks }) => passthroughDisks.some((one) => one.disk.key === disk.key)))
     return 'Pass-through disk';
   if (paths.length > 0 && paths.every((path) => /^[a-z]:\\./i.test(path))) return `Mount point ${paths.join(' ')}`;

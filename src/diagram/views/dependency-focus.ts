@@ -8,7 +8,7 @@ import { parseId } from '../ids';
 import { dependencyGraphOf, elementOfRole, type DependencyGraph } from './dependency-graph';
 import { isResource, type DependencyElement } from './dependency-needs';
 import type { DiagramRun, ViewInput } from './input';
-import { withPictureNames } from './picture-names';
+import { withImageNames } from './image-names';
 
 /** The input of the Dependencies view. */
 export interface DependencyInput extends ViewInput {
@@ -86,7 +86,7 @@ export function dependencyInputOf(input: ViewInput): DependencyInput {
     graph,
     selectedElement: findElement({ cluster, graph }, input.selected),
     pinnedElements: new Set([...input.pinned].flatMap((id) => findElement({ cluster, graph }, id) ?? [])),
-    isComplete: withPictureNames(input).options.unmerged === true,
+    isComplete: withImageNames(input).options.unmerged === true,
     isAffected: run ? affectedIn(run) : () => false,
   };
 }

@@ -83,12 +83,12 @@ function needsOfExpression(expression: Dependency | undefined, find: (ref: Ref) 
   return needForSome(operands, expression.kind === 'or' ? 1 : operands.length);
 }
 
-/** Whether a disk is no file share, which would need its server too. */
+/** Whether a disk is not a file share, which would need its server too. */
 function isPlain(disk: Disk | undefined): disk is Disk {
   return disk?.volumes.every(({ path }) => !isSharePath(path?.text ?? '')) === true;
 }
 
-/** The card of a role leaves out alternatives that lie behind more others than this. Its frame has them all. */
+/** The card of a role leaves out alternatives that are behind more others than this. Its frame has them all. */
 const maxNestedGates = 3;
 /** Longer chains of shares are not followed, because they can be too long for recursion. */
 const maxChain = 50;

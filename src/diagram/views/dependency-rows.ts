@@ -270,7 +270,7 @@ export class DependencyRows {
     const id = pageId(0);
     if (hidden.length <= 1) rows.push(...hidden.map(cardOf));
     else rows.push(this.#countCard(pageId(pages), hidden, rows.length > 0, isList));
-    return pages === 0 || input.options.isPicture === true
+    return pages === 0 || input.options.isImage === true
       ? rows
       : [...rows, { id, kind: 'lane', name: 'Show fewer', style: 'plain', toggle: { id, unfolded: true } }];
   }
@@ -286,7 +286,7 @@ export class DependencyRows {
     const lost = byEmphasis.get('warned')?.length ?? 0;
     const names = hidden.slice(0, input.isComplete ? undefined : maxListed).map(({ name }) => name);
     const maxLines = names.length === hidden.length ? names.length : linesOfLongList;
-    const hasNames = isList && (input.isComplete || input.options.isPicture !== true);
+    const hasNames = isList && (input.isComplete || input.options.isImage !== true);
     return {
       id,
       kind: noun === 'VM' ? 'virtual_machine' : noun === 'role' ? 'group' : 'lane',

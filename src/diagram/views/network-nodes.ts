@@ -13,7 +13,7 @@ import { joinDetails } from '../labels';
 import { elementCard } from './elements';
 import type { ViewInput } from './input';
 import { roleEntries, secondariesOf, type NodeWithRoles } from './overview-nodes';
-import { countedInPicture, namesBehindCount } from './picture-names';
+import { countedInImage, namesBehindCount } from './image-names';
 import { isGhost, movableRoleCard, stateDetail } from './roles';
 
 /** What the Network view derives from the cables: the storage switches, and the fixes of wrong cables. */
@@ -156,7 +156,7 @@ export function nodeBox(entry: MergedEntry<NodeWithRoles>, cabling: Cabling, inp
     ...stateDetail(state),
     state,
     style: 'frame',
-    detailPlace: toggle && input.options.isPicture === true ? 'auto' : 'behind',
+    detailPlace: toggle && input.options.isImage === true ? 'auto' : 'behind',
   };
   const isUpper = (adapter: Adapter): boolean => {
     const plugged = cluster.switches.get(adapter.values.switch?.key);
@@ -168,7 +168,7 @@ export function nodeBox(entry: MergedEntry<NodeWithRoles>, cabling: Cabling, inp
   );
   const roles = members.flatMap((host) => host.roles).filter((role) => !isGhost(role));
   const roleCards = [
-    ...roleEntries(roles, input, id, 1, {}).map((one) => countedInPicture(movableRoleCard(one, input), input)),
+    ...roleEntries(roles, input, id, 1, {}).map((one) => countedInImage(movableRoleCard(one, input), input)),
     ...secondariesOf(entry, input),
   ].map((card): Card => ({ ...card, detailPlace: card.style === 'moved' ? 'auto' : 'behind' }));
   const edgeWidth = (cards: readonly Card[]): number =>

@@ -42,7 +42,7 @@ import type { View, ViewInput } from './input';
 import { mergeCabledAlike, mergedNodesCard, minNodeWidth, nodeBox, type Cabling, type NodeBox } from './network-nodes';
 import { summarizeCabling } from './network-summary';
 import { nodesWithRoles } from './overview-nodes';
-import { namesBehindCount, someNames, withPictureNames } from './picture-names';
+import { namesBehindCount, someNames, withImageNames } from './image-names';
 import { rolesOf, stateDetail } from './roles';
 import { uncabledNetworksView } from './uncabled-networks';
 
@@ -252,7 +252,7 @@ const legendItems: readonly (LegendItem & { readonly sign: LineStyle })[] = [
 
 /** Builds the Network view. */
 export function networkView(given: ViewInput): View {
-  const input = withPictureNames(given);
+  const input = withImageNames(given);
   const { cluster, source, width } = input;
   if (!hasCabling(cluster)) return uncabledNetworksView(input);
   const cabling: Cabling = {

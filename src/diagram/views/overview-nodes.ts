@@ -27,7 +27,7 @@ import type { ViewInput } from './input';
 import { linkedSites, type ShownLink } from './overview-sites';
 import { quorumNotes, statusLine } from './overview-status';
 import { hasReplicaLines, isAvailabilityGroupRole, isOnEveryNode, secondaryCards } from './replicas';
-import { namesBehindCount } from './picture-names';
+import { namesBehindCount } from './image-names';
 import {
   changedFirst,
   isRoleAffected,
@@ -202,7 +202,7 @@ export function nodeArea(
   const cardsOf = (entries: readonly MergedEntry<Role>[], width: number): readonly Card[] =>
     entries.map((entry) => {
       const isFolded = (entry.members[0].isAffected ? folding.affectedRoles : folding.storage) === true;
-      const lines = isFolded || input.options.isPicture === true ? 0 : listLines;
+      const lines = isFolded || input.options.isImage === true ? 0 : listLines;
       const card = isGhost(entry.members[0]) ? ghostCard(entry) : withListLines(movableRoleCard(entry, input), lines);
       const isMachine = card.kind === 'virtual_machine';
       if (card.kind === 'availability_group' && hasReplicaLines(input)) return primaryLine(card);

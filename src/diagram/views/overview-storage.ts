@@ -43,7 +43,7 @@ import type { ViewInput } from './input';
 import { isOnlyDestination } from './overview-copies';
 import type { Folding } from './overview-nodes';
 import { diskReplicaCards } from './replicas';
-import { countedInPicture, namesBehindCount, someNames } from './picture-names';
+import { countedInImage, namesBehindCount, someNames } from './image-names';
 import { changedFirst, roleCard, roleOf, stateDetail } from './roles';
 
 /** All sizes are in px. */
@@ -248,7 +248,7 @@ export function storageArea(input: ViewInput, folding: Folding): StorageArea {
         state,
         bold: true,
       };
-      return { id, isConnected: true, blockOf: (each) => cardBlock(countedInPicture(card, input), each) };
+      return { id, isConnected: true, blockOf: (each) => cardBlock(countedInImage(card, input), each) };
     },
   );
   const witness = quorumBox(input, folding);
@@ -288,7 +288,7 @@ function serviceBlock(service: MachineCluster, width: number, input: ViewInput, 
       keyOf: ({ state, from }) => `${state}/${String(from !== undefined)}`,
     },
   ).map((entry): Card => {
-    const own = countedInPicture(roleCard(entry, cluster), input);
+    const own = countedInImage(roleCard(entry, cluster), input);
     const { node, from } = entry.members[0];
     const isPlaced = !entry.toggle && node !== undefined && (from !== undefined || own.detailColor === undefined);
     return isPlaced ? { ...own, detail: `on ${node}` } : own;

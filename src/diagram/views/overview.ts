@@ -40,7 +40,7 @@ import {
 import { linkCards, shownLinks } from './overview-sites';
 import { serviceArea, storageArea } from './overview-storage';
 import { isOnEveryNode } from './replicas';
-import { countedInPicture, namesBehindCount, withPictureNames } from './picture-names';
+import { countedInImage, namesBehindCount, withImageNames } from './image-names';
 import { movableRoleCard, roleNoun, rolesOf, stateDetail, type Role } from './roles';
 
 /** From the most to the least detailed. */
@@ -189,7 +189,7 @@ function unplacedArea(roles: readonly Role[], input: ViewInput, folding: Folding
   if (unplaced.length === 0) return undefined;
   const id = 'no node';
   const cards = roleEntries(unplaced, input, id, 2, folding).map((entry) =>
-    countedInPicture(movableRoleCard(entry, input), input),
+    countedInImage(movableRoleCard(entry, input), input),
   );
   const title: Card = { id, kind: 'lane', name: 'Not on any node', style: 'outline' };
   return frame(title, input.width, cardGrid(cards, input.width - 2 * padding));
@@ -350,7 +350,7 @@ function fit(input: ViewInput, now: ReturnType<typeof prepare>): LayoutBlock {
 
 /** Builds the Overview. */
 export function overviewView(given: ViewInput): View {
-  const input = withPictureNames(given);
+  const input = withImageNames(given);
   const now = prepare(input);
   return { block: fit(input, now), sentence: { lead: summarize(now.roles, now.hosts, input), rest: '' } };
 }

@@ -14,7 +14,7 @@ import { textWidth, wrapText } from '../paint/text';
 import { panelInk as ink, type ColorRole } from '../paint/theme';
 import { element } from '../paint/tree';
 import { countDisks, elementCard, type OwnedDisk } from './elements';
-import { countedInPicture, someNames } from './picture-names';
+import { countedInImage, someNames } from './image-names';
 import { isOff, roleCard, roleNoun, stateDetail } from './roles';
 import {
   contentList,
@@ -143,7 +143,7 @@ function boxRows(group: DiskGroup, width: number, fullWidth: number, input: Stor
     if (toggle) {
       const list = nameListOf({ members, toggle }, ({ name }) => name);
       const merged: Card = { id, members, toggle, list, kind: 'disk', name: countDisks(members), state, style: 'row' };
-      return cardBlock(countedInPicture(merged, input), width);
+      return cardBlock(countedInImage(merged, input), width);
     }
     const contents = ownership.contentsOf(disk.key);
     const hidden = contents.filter((one) => one.kind !== 'passthrough' && !ownVolumes.has(one.id));
@@ -236,7 +236,7 @@ export function diskBox(
   note?: string,
 ): DiskBox {
   if (entry.toggle) {
-    const card = countedInPicture(mergedCard(entry, input), input);
+    const card = countedInImage(mergedCard(entry, input), input);
     return { block: cardBlock(card, width), files: [] };
   }
   const heading = headingOf(entry.members[0], input);

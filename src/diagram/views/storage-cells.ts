@@ -17,7 +17,7 @@ import { textWidth, wrapText } from '../paint/text';
 import { panelInk as ink, type ColorRole } from '../paint/theme';
 import { element } from '../paint/tree';
 import { hasWorkingPath, type OwnedDisk } from './elements';
-import { countedInPicture, someNames } from './picture-names';
+import { countedInImage, someNames } from './image-names';
 import {
   changedFirst,
   isRoleAffected,
@@ -133,7 +133,7 @@ function roleCards(
     keep: (role) => areNamed && role.isAffected,
   });
   return entries.map((entry) => {
-    const card = countedInPicture(roleCard(entry, input.cluster), input);
+    const card = countedInImage(roleCard(entry, input.cluster), input);
     const id = entry.toggle ? card.id : `${row.id}>${card.id}`;
     const detail =
       entry.toggle || card.detailColor ? card.detail : describeSpace(entry.members[0].info, row.keys, input.cluster);

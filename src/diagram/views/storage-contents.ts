@@ -166,7 +166,7 @@ export function contentsLink(
 ): { readonly link?: Card; readonly isUnfolded: boolean } {
   const id = `contents:${disk.id}`;
   const isUnfolded = contents.length > 0 && (input.unfoldsAllFiles || input.unfolded.has(id));
-  if (contents.length === 0 || input.options.isPicture === true) return { isUnfolded };
+  if (contents.length === 0 || input.options.isImage === true) return { isUnfolded };
   const [name, description] = [countContents(contents), `on ${disk.name}`];
   return {
     link: { id, kind: 'lane', name, style: 'link', description, toggle: { id, unfolded: isUnfolded } },

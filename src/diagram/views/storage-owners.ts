@@ -7,7 +7,7 @@ import { ids } from '../ids';
 import { joinDetails } from '../labels';
 import { cardBlock, frame, padding, space, stack, type LayoutBlock, type Line } from '../layout/blocks';
 import type { Card } from '../layout/card';
-import { namesBehindCount } from './picture-names';
+import { namesBehindCount } from './image-names';
 import { changedFirst, stateDetail } from './roles';
 import { diskBox, groupState, membersOfGroups, outlineCard, unaffectedCard, type DiskBox } from './storage-boxes';
 import { boxGap, boxWidthOf, matrixInset } from './storage-columns';

@@ -8,7 +8,7 @@ import { cardBlock, cardGrid, frame, stack, type LayoutBlock } from '../layout/b
 import { naturalWidth, layOutText, withListLines, type Card } from '../layout/card';
 import { stroke } from '../paint/marks';
 import { countDisks, elementCard, type OwnedDisk } from './elements';
-import { countedInPicture, namesBehindCount } from './picture-names';
+import { countedInImage, namesBehindCount } from './image-names';
 import { changedFirst, roleCard, roleKey, stateDetail } from './roles';
 import { unaffectedCard } from './storage-boxes';
 import { describePaths, listedCells, matrixCells, type StorageColumns, type StorageRow } from './storage-cells';
@@ -69,7 +69,7 @@ function roleList(
     : row.users.filter((role) => role.isAffected || input.pinned.has(role.id));
   const over = isUnfolded ? 12 : maxAlwaysListed;
   const cards = mergeAlike(roles, input, { scope: `roles:${row.id}`, over, keyOf: roleKey }).map((entry): Card => {
-    const card = countedInPicture(roleCard(entry, input.cluster), input);
+    const card = countedInImage(roleCard(entry, input.cluster), input);
     return entry.toggle
       ? withListLines(card, input.source.run || row.disks.length > 1 ? 1 : 4)
       : {

@@ -14,7 +14,7 @@ import { stateGlyph, stateLook } from '../paint/states';
 import { panelInk } from '../paint/theme';
 import { countDisks, storageCard, type OwnedDisk } from './elements';
 import { margins, type View, type ViewInput } from './input';
-import { someNames, withPictureNames } from './picture-names';
+import { someNames, withImageNames } from './image-names';
 import { diskReplicaCards } from './replicas';
 import { changedFirst, stateDetail } from './roles';
 import { minOwnerColumn } from './storage-cells';
@@ -116,7 +116,7 @@ export function storageView(given: ViewInput): View {
     ...ownership.affectedShared,
     ...groups.filter(({ isAffected }) => isAffected).flatMap((group) => group.disks),
   ];
-  const named = withPictureNames(given);
+  const named = withImageNames(given);
   const input: StorageInput = {
     ...named,
     ownership,

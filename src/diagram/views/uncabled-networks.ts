@@ -18,7 +18,7 @@ import { label } from '../paint/marks';
 import { elementCard, isOnNetwork, networkCard, networkRoles, storageCard } from './elements';
 import type { View, ViewInput } from './input';
 import { networkChanges } from './network-changes';
-import { countedInPicture, namesBehindCount, someNames } from './picture-names';
+import { countedInImage, namesBehindCount, someNames } from './image-names';
 import {
   addressAmong,
   changedFirst,
@@ -102,7 +102,7 @@ function roleCards(scope: string, isDown: boolean, roles: readonly Role[], input
   const keep = (role: Role): boolean => areNamed && role.isAffected;
   const rule = { scope: `roles:${scope}`, over: maxCards, keyOf: roleKey, keep };
   return mergeAlike(changedFirst(roles, isRoleAffected), input, rule).map((entry) => {
-    const own = countedInPicture(roleCard(entry, input.cluster), input);
+    const own = countedInImage(roleCard(entry, input.cluster), input);
     const card = isDown && own.state === 'online' ? { ...own, state: undefined } : own;
     const address = entry.toggle ? undefined : entry.members[0].address;
     if (card.detailColor === 'accent-text')

@@ -3,7 +3,7 @@ import type { ViewName } from '../../diagram/diagram';
 import { drawingSize } from '../../diagram/formats/pixels';
 import type { LayoutEngine } from '../../diagram/layout/engine';
 import { element, type Tree } from '../../diagram/paint/tree';
-import { drawPicture, type Picture } from '../../diagram/picture';
+import { drawImage, type DiagramImage } from '../../diagram/image';
 import type { VerticalSpan } from '../../diagram/spans';
 import type { Cluster } from '../../model/cluster';
 import { sourceAtStart } from '../diagram-source';
@@ -34,7 +34,7 @@ export function endOfPart(spans: readonly VerticalSpan[], height: number, top: n
   return low.sort((one, other) => one.cuts - other.cuts || other.at - one.at)[0]?.at ?? bottom;
 }
 
-function partsOf(view: ViewName, { title, image, spans }: Picture): readonly Tree[] {
+function partsOf(view: ViewName, { title, image, spans }: DiagramImage): readonly Tree[] {
   const whole = drawingSize(image);
   const parts: Tree[] = [];
   for (let top = 0; top < whole.height;) {
@@ -55,6 +55,6 @@ export async function drawDiagrams(
   const source = sourceAtStart(cluster);
   const diagrams: ReportDiagrams = {};
   for (const { diagram: view } of report.sections.flatMap(({ sections = [] }) => sections))
-    if (view) diagrams[view] = partsOf(view, await drawPicture(source, { view, width: page.width }, layout));
+    if (view) diagrams[view] = partsOf(view, await drawImage(source, { view, width: page.width }, layout));
   return diagrams;
 }

@@ -1,7 +1,7 @@
 /** What a saved picture says about the run that it shows. */
 
 import { formatDuration } from '../../diagram/labels';
-import type { RunCaption } from '../../diagram/picture';
+import type { RunCaption } from '../../diagram/image';
 import type { Cluster } from '../../model/cluster';
 import type { Step } from '../../protocol/diagram';
 import { eventOf, type Run } from '../../run/trace';

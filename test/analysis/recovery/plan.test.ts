@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { estimateAvailability } from '../../../src/analysis/availability/availability';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { findDamage } from '../../../src/analysis/recovery/plan/damage';
-import { findWays, type CopyLeft } from '../../../src/analysis/recovery/plan/ways';
+import { findRecoveryMethods, type CopyLeft } from '../../../src/analysis/recovery/plan/methods';
 import { failureEffects } from '../../../src/analysis/tolerance/effects';
 import type { Member } from '../../../src/model/applications';
 import { dataOwnersOf } from '../../../src/model/copies';
@@ -118,7 +118,7 @@ describe('the ways of a service', () => {
     ['and without', database(''), 'storage Array', 'A Daily, B Daily, R wait'],
   ])('%s', (_, text, fault, expected) => {
     const destroyed = destroyedBy(text, fault);
-    const ways = findWays(destroyed, findDamage(destroyed, 'disaster'), dataOwnersOf(destroyed.cluster));
+    const ways = findRecoveryMethods(destroyed, findDamage(destroyed, 'disaster'), dataOwnersOf(destroyed.cluster));
     const wordsOf = ({ copy, cannotStart, missing }: CopyLeft) => [copy.name, cannotStart, missing?.kind];
     expect(listed(ways, ({ canWait, replicas, backups }) => [canWait && 'wait', ...[...replicas, ...backups].flatMap(wordsOf)])).toBe(expected);
   });

@@ -1,6 +1,6 @@
 /**
  * One plan for all services after a failure: how each gets back, when, and with which loss of data. Its four steps are
- * damage.ts, ways.ts, turns.ts and times.ts.
+ * damage.ts, methods.ts, turns.ts and times.ts.
  */
 import { type Member, cachedByMember, needOfMember } from '../../../model/applications';
 import type { Cluster } from '../../../model/cluster';
@@ -33,7 +33,7 @@ import { type Damage, findDamage } from './damage';
 import { findServingTimes, type Candidate, optionOfNeed, afterWaiting } from './times';
 import { type RestoreTurn, type Turns, findTurns, startReplicas, queueRestores } from './turns';
 import { domainNeedOf, waitsOf, quorumNeedOf } from './waits';
-import { findWays } from './ways';
+import { findRecoveryMethods } from './methods';
 
 interface PlanOptions {
   /** By default, that of the faults. */
@@ -83,7 +83,7 @@ export class RecoveryPlan {
     const down = dataHoldersOf(cluster).filter((holder) => this.#needsPlan(holder));
 
     // 2. Which ways does each service have?
-    const ways = findWays(destroyed, damage, down);
+    const ways = findRecoveryMethods(destroyed, damage, down);
 
     // 3. In which order? What gets no replica is restored.
     const turnsWith = (hasReplica: (holder: DataHolder) => boolean): Turns => {

@@ -112,7 +112,7 @@ export function findServingTimes(
     const options = (candidates.get(holder) ?? []).map((candidate) => afterWaiting(holder, candidate, optionOf));
     return [holder, chooseOption(options, targets.get(holder))];
   };
-  /** The first that has an alternative outside its cycle goes on. Without one, all times are unknown. */
+  /** The first that has an alternative outside its cycle continues. Without one, all times are unknown. */
   const leaveCycles = (): readonly (readonly [DataHolder, RecoveryOption])[] => {
     const members = inCycles(waiting);
     const open = { ...keepsRunning, downtime: { ms: 0, missing: { kind: 'cycle', members } as const } };

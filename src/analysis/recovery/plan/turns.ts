@@ -23,7 +23,7 @@ import {
 } from '../option';
 import { dataItemsOf } from './damage';
 import { startOf, shareHostsOf } from './waits';
-import type { CopyLeft } from './ways';
+import type { CopyLeft } from './methods';
 
 const priorities = ['high', 'medium', 'low', 'no_auto_start'] as const;
 

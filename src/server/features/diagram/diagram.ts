@@ -6,7 +6,7 @@ import { drawDiagram } from '../../../diagram/draw';
 import { mermaidWarning, toDot, toMermaid } from '../../../diagram/formats/text';
 import type { LayoutEngine } from '../../../diagram/layout/engine';
 import { toSvgText } from '../../../diagram/paint/tree';
-import { drawPicture } from '../../../diagram/picture';
+import { drawImage } from '../../../diagram/image';
 import type { DiagramSource } from '../../../diagram/views/input';
 import type { Finding } from '../../../language/declaration';
 import { includesOf } from '../../../model/includes';
@@ -126,7 +126,7 @@ export function createDiagrams(
       if (format === 'svg') {
         const shown = simulations.presentationOf(uri)?.presentation;
         const caption = shown && runCaption(source.cluster, shown.run, shown);
-        return toSvgText((await drawPicture(source, { ...params, caption }, layout)).image);
+        return toSvgText((await drawImage(source, { ...params, caption }, layout)).image);
       }
       const scene = sceneOf(source, view);
       return format === 'mermaid' ? toMermaid(scene) : toDot(scene);

@@ -28,7 +28,7 @@ export interface CopyLeft {
 }
 
 /** A service without any of these is unrecoverable. */
-export interface Ways {
+export interface RecoveryMethods {
   /** Whether its data returns with the repair, or with the services that hold it. */
   readonly canWait: boolean;
   readonly replicas: readonly CopyLeft[];
@@ -82,14 +82,14 @@ function asBackup({ cluster, isDestroyed }: DestroyedData, holder: DataHolder, l
 }
 
 /** Returns the ways of the services that are down. Their times decide later between several (`chooseOption`). */
-export function findWays(
+export function findRecoveryMethods(
   destroyed: DestroyedData,
   damage: ReadonlyMap<DataHolder, Damage>,
   down: readonly DataHolder[],
-): ReadonlyMap<DataHolder, Ways> {
+): ReadonlyMap<DataHolder, RecoveryMethods> {
   const { cluster } = destroyed;
   const leftOf = memoize((copy: Copy) => present(whatIsLeft(destroyed, copy)));
-  const waysOf = (holder: DataHolder): Ways => {
+  const waysOf = (holder: DataHolder): RecoveryMethods => {
     const data = damage.get(holder)?.data;
     const copies = copiesOf(cluster, holder).flatMap(leftOf);
     const backups =

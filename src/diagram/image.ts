@@ -1,8 +1,8 @@
-/** Draws a view as a picture that stands alone, for *Export Diagram…*, the command line and the report. */
+/** Draws a view as an image that stands alone, for *Export Diagram…*, the command line and the report. */
 
 import type { Diagram, DiagramOptions } from './diagram';
 import { drawDiagram } from './draw';
-import { defaultPictureWidth } from './formats/pixels';
+import { defaultImageWidth } from './formats/pixels';
 import type { LayoutEngine } from './layout/engine';
 import { imageOf } from './paint/paint';
 import { wrapText, type TextStyle } from './paint/text';
@@ -11,7 +11,7 @@ import { element, type Tree } from './paint/tree';
 import { spansOf, type VerticalSpan } from './spans';
 import { margins, type DiagramSource } from './views/input';
 
-/** What a picture says about the run that it shows. */
+/** What an image says about the run that it shows. */
 export interface RunCaption {
   /** Which run, and when. */
   readonly moment: string;
@@ -19,13 +19,13 @@ export interface RunCaption {
   readonly sentence: string;
 }
 
-interface PictureOptions extends Pick<DiagramOptions, 'view' | 'show' | 'unfolded' | 'unmerged'> {
+interface ImageOptions extends Pick<DiagramOptions, 'view' | 'show' | 'unfolded' | 'unmerged'> {
   /** In px. A diagram that cannot be laid out so narrow is scaled down. */
   readonly width?: number | undefined;
   readonly caption?: RunCaption | undefined;
 }
 
-export interface Picture {
+export interface DiagramImage {
   readonly title: string;
   readonly image: Tree;
   /** The shapes and lines, which a page break should not cut. */
@@ -56,12 +56,12 @@ function paintHeading(paragraphs: readonly Paragraph[], width: number): { texts:
 }
 
 /** Draws a view below its title and its sentence, without selection, search or prompts. */
-export async function drawPicture(
+export async function drawImage(
   source: DiagramSource,
-  { view, show, unfolded, unmerged, width = defaultPictureWidth, caption }: PictureOptions,
+  { view, show, unfolded, unmerged, width = defaultImageWidth, caption }: ImageOptions,
   engine: LayoutEngine,
-): Promise<Picture> {
-  const diagram = await drawDiagram(source, { view, width, show, unfolded, unmerged, isPicture: true }, engine);
+): Promise<DiagramImage> {
+  const diagram = await drawDiagram(source, { view, width, show, unfolded, unmerged, isImage: true }, engine);
   const title = titleOf(diagram);
   const heading = paintHeading(
     [
@@ -72,8 +72,8 @@ export async function drawPicture(
     width,
   );
   const scale = Math.floor((1000 * width) / diagram.width) / 1000;
-  const inPicture = (y: number): number => heading.height + y * scale;
-  const height = Math.ceil(inPicture(diagram.height)) + gap;
+  const inImage = (y: number): number => heading.height + y * scale;
+  const height = Math.ceil(inImage(diagram.height)) + gap;
   const { attributes, children } = imageOf(diagram);
   const image = element('svg', { ...attributes, width, height, viewBox: `0 0 ${width} ${height}` }, [
     element('title', {}, [title]),
@@ -81,5 +81,5 @@ export async function drawPicture(
     ...heading.texts,
     element('g', { transform: `translate(0 ${heading.height}) scale(${scale})` }, children),
   ]);
-  return { title, image, spans: spansOf(diagram).map(([top, bottom]) => [inPicture(top), inPicture(bottom)]) };
+  return { title, image, spans: spansOf(diagram).map(([top, bottom]) => [inImage(top), inImage(bottom)]) };
 }

@@ -4,7 +4,7 @@ import { inputOfActions } from '../../src/cli/commands/common';
 import { inlineLayout } from '../../src/diagram/layout/engine';
 import { lightTheme } from '../../src/diagram/paint/theme';
 import { toSvgText } from '../../src/diagram/paint/tree';
-import { drawPicture } from '../../src/diagram/picture';
+import { drawImage } from '../../src/diagram/image';
 import type { VerticalSpan } from '../../src/diagram/spans';
 import { endOfPart } from '../../src/presentation/report/diagrams';
 import { runCaption } from '../../src/presentation/timeline/caption';
@@ -15,8 +15,8 @@ import { sourceOf, views } from './draw';
 const source = sourceOf(readFileSync('examples/three-node-lab.hacluster', 'utf8'));
 const layout = inlineLayout();
 
-const svgOf = async (options: Parameters<typeof drawPicture>[1]): Promise<string> =>
-  toSvgText((await drawPicture(source, options, layout)).image);
+const svgOf = async (options: Parameters<typeof drawImage>[1]): Promise<string> =>
+  toSvgText((await drawImage(source, options, layout)).image);
 
 describe('a saved picture', () => {
   it.each([
