@@ -89,7 +89,7 @@ async function drawImageFile(source: DiagramSource, call: GraphCall, run: Run | 
 
 async function draw(design: Design, call: GraphCall, source: DiagramSource, run: Run | undefined): Promise<Drawn> {
   const { format } = call;
-  if (format === 'svg' || format === 'png') return drawImage(source, call, run);
+  if (format === 'svg' || format === 'png') return drawImageFile(source, call, run);
   const scene = sceneOf(source, viewOf(call));
   switch (format) {
     case 'json':
