@@ -1,11 +1,14 @@
 /** Converts changes of a design to the edits of the protocol. */
 
 import { diffLines } from 'diff';
-import type { Range, TextDocumentEdit, TextEdit, WorkspaceEdit } from 'vscode-languageserver';
+import type { TextDocumentEdit, TextEdit, WorkspaceEdit } from 'vscode-languageserver';
+import type { PlacedEdit } from '../../checks/edits/placed-edits';
 import { editedDocument } from '../../checks/fix';
-import type { Edit, Place } from '../../language/declaration';
+import type { Edit } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { PlannedFile } from '../../protocol/files';
+
+export { placedEdits, rangeIn, type PlacedEdit } from '../../checks/edits/placed-edits';
 
 /** Returns the files that edits change, with their new text. */
 export function changedFiles(
@@ -83,13 +86,6 @@ export function editsTo(document: Document, changedText: string): readonly Place
     }));
 }
 
-/** An edit of one file. */
-export interface PlacedEdit {
-  readonly uri: string;
-  readonly range: Range;
-  readonly newText: string;
-}
-
 /** Returns the version of an open file; null for other files, as required by the protocol. */
 export type VersionOf = (uri: string) => number | null;
 
@@ -125,22 +121,4 @@ export function workspaceEditOf(
 /** Converts edits of several files to the form in which the extension applies them. */
 export function plannedFiles(edits: readonly PlacedEdit[], versionOf: VersionOf): readonly PlannedFile[] {
   return byUri(edits).map(([uri, own]) => ({ uri, version: versionOf(uri), edits: own.map(plain) }));
-}
-
-/** Returns the current file and range of a place; undefined if the text was removed. */
-export function rangeIn(documents: readonly Document[], place: Place): { uri: string; range: Range } | undefined {
-  for (const document of documents) {
-    const range = document.rangeOf(place);
-    if (range) return { uri: document.file, range };
-  }
-  return undefined;
-}
-
-/** Returns the current ranges of edits; undefined if the text of one of them was removed. */
-export function placedEdits(edits: readonly Edit[], documents: readonly Document[]): readonly PlacedEdit[] | undefined {
-  const found = edits.flatMap(({ place, newText }) => {
-    const at = rangeIn(documents, place);
-    return at ? [{ ...at, newText }] : [];
-  });
-  return found.length === edits.length ? found : undefined;
 }

@@ -1,6 +1,9 @@
 /** Answers the requests of the table of virtual machines. */
 
 import { volumeChoices } from '../../../checks/edits/move-to-volume';
+import type { Design } from '../../../model/design';
+import { changeCells, type TableEdits } from '../../../presentation/machine-table/changes';
+import { DesignDraft } from '../../../presentation/machine-table/draft';
 import { presentCellFindings, presentMachineTable } from '../../../presentation/machine-table/table';
 import {
   machineChangeRequest,
@@ -8,12 +11,19 @@ import {
   machineOutagesRequest,
   machineTableRequest,
   volumeChoicesRequest,
+  type RowChange,
 } from '../../../protocol/machine-table';
-import { plannedFiles } from '../../lsp/edits';
+import { editsTo, plannedFiles } from '../../lsp/edits';
 import type { ServerContext } from '../../requests';
 import { simulationProblemOf, type Analysis } from '../../workspace/workspace';
 import type { SingleFaultsOf } from '../overview';
-import { planTableChange } from './changes';
+import { renameInForm } from '../properties/changes';
+
+/** Returns the edits for all cells, or the first cell that cannot be changed. */
+export function planTableChange(design: Design, changes: readonly RowChange[]): TableEdits {
+  const draft = new DesignDraft(design);
+  return changeCells(draft, changes, renameInForm) ?? { edits: draft.edits(editsTo) };
+}
 
 export function serveMachineTable({ requests, workspace }: ServerContext, singleFaultsOf: SingleFaultsOf): void {
   const analysisOf = async (uri: string, needsFindings = false): Promise<Analysis | undefined> => {

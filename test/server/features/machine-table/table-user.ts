@@ -2,10 +2,10 @@
 
 import { createDocument } from '../../../../src/language/document';
 import { readDesign, type Design } from '../../../../src/model/design';
+import { textAfter } from '../../../../src/presentation/machine-table/draft';
 import { presentMachineTable } from '../../../../src/presentation/machine-table/table';
 import type { ColumnChoices, FromMachineTable } from '../../../../src/protocol/machine-table';
-import { planTableChange } from '../../../../src/server/features/machine-table/changes';
-import { textAfter } from '../../../../src/server/features/machine-table/draft';
+import { planTableChange } from '../../../../src/server/features/machine-table/machine-table';
 import { copyCells, pasteCells } from '../../../../webview/machine-table/clipboard';
 import { TableState } from '../../../../webview/machine-table/state';
 

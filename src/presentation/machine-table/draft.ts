@@ -1,10 +1,10 @@
 /** Makes edits in several steps, each on the result of the last, and returns them as one change of the original text. */
 
-import type { Document } from '../../../language/document';
-import type { Range } from '../../../language/span';
-import { createDesignReader, type Design } from '../../../model/design';
-import { groupBy } from '../../../util/arrays';
-import { editsTo, type PlacedEdit } from '../../lsp/edits';
+import type { PlacedEdit } from '../../checks/edits/placed-edits';
+import type { Document } from '../../language/document';
+import type { Range } from '../../language/span';
+import { createDesignReader, type Design } from '../../model/design';
+import { groupBy } from '../../util/arrays';
 
 /** With more edits, it is faster to replace the text of a file. */
 const maxSingleEdits = 500;
@@ -61,7 +61,8 @@ export class DesignDraft {
     this.#isRead = false;
   }
 
-  edits(): readonly PlacedEdit[] {
+  /** `editsTo` finds the small edits that give a document a new text. */
+  edits(editsTo: (document: Document, text: string) => readonly PlacedEdit[]): readonly PlacedEdit[] {
     return this.original.documents.flatMap((document) => {
       const newText = this.#texts.get(document.file);
       if (newText === undefined || newText === document.text()) return [];

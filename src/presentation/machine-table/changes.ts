@@ -1,19 +1,20 @@
 /** Plans the changes of cells with the edits of the form: first new rows, then column by column, and new names last. */
 
-import { newNameProblem } from '../../../checks/edits/add-elements';
-import { moveFiles } from '../../../checks/edits/move-to-volume';
-import { addBlocks, inLineBreaksOf, type NewTopBlock } from '../../../checks/edits/new-blocks';
-import { machineTemplate, spreadOverPlaces } from '../../../checks/edits/new-machines';
-import { changeAttribute } from '../../../checks/edits/properties/attributes';
-import { readTyped, withoutQuotes } from '../../../checks/edits/properties/typed-values';
-import { bytesIn } from '../../../checks/edits/templates';
-import { UnusedValues } from '../../../checks/edits/unused-values';
-import { hasSyntaxErrors } from '../../../checks/queries/syntax';
-import { machineId, parseId } from '../../../diagram/ids';
-import { powerStateWords } from '../../../interchange/import/inventory/columns';
-import type { Edit } from '../../../language/declaration';
-import { blocks } from '../../../language/schema/schema';
-import type { Design } from '../../../model/design';
+import { newNameProblem } from '../../checks/edits/add-elements';
+import { moveFiles } from '../../checks/edits/move-to-volume';
+import { addBlocks, inLineBreaksOf, type NewTopBlock } from '../../checks/edits/new-blocks';
+import { machineTemplate, spreadOverPlaces } from '../../checks/edits/new-machines';
+import { placedEdits, type PlacedEdit } from '../../checks/edits/placed-edits';
+import { changeAttribute } from '../../checks/edits/properties/attributes';
+import { readTyped, withoutQuotes } from '../../checks/edits/properties/typed-values';
+import { bytesIn } from '../../checks/edits/templates';
+import { UnusedValues } from '../../checks/edits/unused-values';
+import { hasSyntaxErrors } from '../../checks/queries/syntax';
+import { machineId, parseId } from '../../diagram/ids';
+import { powerStateWords } from '../../interchange/import/inventory/columns';
+import type { Edit } from '../../language/declaration';
+import { blocks } from '../../language/schema/schema';
+import type { Design } from '../../model/design';
 import {
   machineColumnsOf,
   machineRowsOf,
@@ -21,15 +22,16 @@ import {
   type CellField,
   type ColumnDefinition,
   type MachineRow,
-} from '../../../presentation/machine-table/columns';
-import { outdatedText } from '../../../protocol/files';
-import type { RowChange, TableRefusal } from '../../../protocol/machine-table';
-import { groupBy } from '../../../util/arrays';
-import { placedEdits, type PlacedEdit } from '../../lsp/edits';
-import { renameInForm } from '../properties/changes';
-import { DesignDraft } from './draft';
+} from './columns';
+import { outdatedText } from '../../protocol/files';
+import type { RowChange, TableRefusal } from '../../protocol/machine-table';
+import { groupBy } from '../../util/arrays';
+import type { DesignDraft } from './draft';
 
-type TableEdits = { readonly edits: readonly PlacedEdit[] } | TableRefusal;
+export type TableEdits = { readonly edits: readonly PlacedEdit[] } | TableRefusal;
+
+/** Renaming needs the references that only the language server knows. */
+type Rename = (design: Design, block: MachineRow['block'], name: string) => TableEdits;
 
 /** The new text of a cell. `index` is that of its {@link RowChange}. */
 interface CellChange {
@@ -184,18 +186,18 @@ function setVolumes(design: Design, cells: readonly CellChange[]): TableEdits {
 /** Each new name searches all references of the design. */
 const maxRenames = 500;
 
-function setNames(design: Design, cells: readonly CellChange[]): TableEdits {
+function setNames(design: Design, cells: readonly CellChange[], rename: Rename): TableEdits {
   if (cells.length > maxRenames) return { refused: `Rename at most ${maxRenames} virtual machines at a time.` };
   const edits: PlacedEdit[] = [];
   for (const { index, row, text } of cells) {
-    const renaming = renameInForm(design, row.block, withoutQuotes(text));
+    const renaming = rename(design, row.block, withoutQuotes(text));
     if ('refused' in renaming) return refusalAt(index, 'name', renaming.refused);
     edits.push(...renaming.edits);
   }
   return { edits };
 }
 
-function changeColumn(design: Design, key: string, changes: readonly RowChange[]): TableEdits {
+function changeColumn(design: Design, key: string, changes: readonly RowChange[], rename?: Rename): TableEdits {
   const column = machineColumnsOf(design.cluster).find(({ head }) => head.key === key);
   if (!column) return { refused: outdatedText };
   const cells = cellChanges(design, column, changes);
@@ -210,7 +212,7 @@ function changeColumn(design: Design, key: string, changes: readonly RowChange[]
       return refusalAt(index, key, 'The text of this virtual machine has a syntax error. Fix it first.');
   }
   if (changed.length === 0) return { edits: [] };
-  if (key === 'name') return setNames(design, changed);
+  if (key === 'name' && rename) return setNames(design, changed, rename);
   return key === 'volume' ? setVolumes(design, changed) : setFields(design, column, cells);
 }
 
@@ -232,18 +234,21 @@ function rowRefusal({ cluster }: Design, changes: readonly RowChange[]): TableRe
   return undefined;
 }
 
-/** Returns the edits for all cells, or the first cell that cannot be changed. Cells that keep their value cause no edit. */
-export function planTableChange(design: Design, changes: readonly RowChange[]): TableEdits {
-  const added = rowRefusal(design, changes) ?? addMachines(design, changes);
+/** Makes the edits for all cells, or returns the first cell that cannot be changed. Cells that keep their value cause no edit. */
+export function changeCells(
+  draft: DesignDraft,
+  changes: readonly RowChange[],
+  rename?: Rename,
+): TableRefusal | undefined {
+  const added = rowRefusal(draft.design, changes) ?? addMachines(draft.design, changes);
   if ('refused' in added) return added;
-  const draft = new DesignDraft(design);
   draft.apply(added.edits);
   const keys = new Set(changes.flatMap(({ texts }) => Object.keys(texts)));
   if (keys.delete('name')) keys.add('name');
   for (const key of keys) {
-    const step = changeColumn(draft.design, key, changes);
+    const step = changeColumn(draft.design, key, changes, rename);
     if ('refused' in step) return step;
     draft.apply(step.edits);
   }
-  return { edits: draft.edits() };
+  return undefined;
 }
