@@ -48,8 +48,18 @@ describe('tiers and applications in an import', () => {
     });
   });
 
-  it('are never guessed', () => {
-    expect(imported(undefined)).not.toContain('Gold');
+  it.each([
+    [undefined, 0, 0],
+    [{ preselects: true }, 1, 1],
+    [{ preselects: true, tier: '' }, 0, 1],
+    [{ preselects: true, tier: 'Storage Tier', application: '' }, 2, 0],
+  ])('with %j, there are %i tiers and %i applications', (columns, tiers, applications) => {
+    const text = 'Name;RAM (GB);Storage Tier;TIER;Application\nV;4;SSD;Gold;Shop\nW;4;HDD;Gold;Shop';
+    const { cluster } = designOf(imported(columns, text));
+    expect([cluster.tiers.all.length, cluster.applications.all.length]).toEqual([tiers, applications]);
+  });
+
+  it('need a column that exists', () => {
     expect(() => imported({ tier: 'SLA' })).toThrow('"SLA". The columns are Name, State, RAM (GB), Tier and Used for.');
   });
 });

@@ -1,16 +1,34 @@
-/** Keeps the tiers and applications of an inventory, from the columns that the user has named. */
+/** Keeps the tiers and applications of an inventory, from the columns that the user has chosen. */
 import { durationUnits } from '../../../language/schema/units';
 import { distinct, groupBy } from '../../../util/arrays';
 import { formatSome } from '../../../util/text';
 import { plainText, writeDraftName, type Draft } from '../draft';
 import { ImportError, type ImportReport } from '../remark';
+import { columnKey, columnKeys } from './columns';
 import type { InventoryMachine } from './elements';
 import type { InventorySheet } from './sheets';
 
-/** The titles of the columns. They are never guessed: a "Tier" can as well be one of storage. */
+/** The titles of the columns. An empty one stands for none. */
 export interface TargetColumns {
   readonly tier?: string | undefined;
   readonly application?: string | undefined;
+  /** Takes a column with a usual title where none is named. Only set it if the user sees the choice: a "Tier" can also be one of storage. */
+  readonly preselects?: boolean;
+}
+
+const usualTitles = {
+  tier: 'Tier, Recovery Tier, Service Tier, DR Tier',
+  application: 'Application, Applications, Application Name, App, Anwendung',
+} as const;
+
+/** Returns the title of the column that is read for a field; empty for none. */
+export function targetColumn(
+  titles: readonly string[],
+  wanted: TargetColumns,
+  field: keyof typeof usualTitles,
+): string {
+  const usual = wanted.preselects ? columnKeys(usualTitles[field]) : [];
+  return wanted[field] ?? usual.flatMap((key) => titles.filter((title) => columnKey(title) === key))[0] ?? '';
 }
 
 /** Returns the titles of the columns in lists of virtual machines. */
@@ -26,8 +44,8 @@ export function machineColumnTitles(sheets: readonly InventorySheet[]): readonly
 export function withTargetColumns(sheets: readonly InventorySheet[], wanted: TargetColumns): readonly InventorySheet[] {
   const titles = machineColumnTitles(sheets);
   return (['tier', 'application'] as const).reduce((all, field) => {
-    const name = wanted[field];
-    if (name === undefined) return all;
+    const name = targetColumn(titles, wanted, field);
+    if (name === '') return all;
     const isWanted = (title: string): boolean => plainText(title).toLowerCase() === plainText(name).toLowerCase();
     if (!titles.some(isWanted))
       throw new ImportError(
