@@ -59,11 +59,11 @@ export function withTargetColumns(sheets: readonly InventorySheet[], wanted: Tar
 }
 
 /** Returns the name in a cell; none for a sign that there is none. */
-function nameIn(text = ''): readonly string[] {
+export function nameIn(text = ''): readonly string[] {
   return /^(?:[-–?]*|#?n\/a|none)$/i.test(plainText(text)) ? [] : [plainText(text)];
 }
 
-const assumedTargets = {
+export const assumedTargets = {
   rto: 4 * durationUnits.h,
   rpo: { written: '0s' },
   disaster_rto: 5 * durationUnits.d,
