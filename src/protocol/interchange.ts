@@ -34,7 +34,7 @@ export interface ImportChoices {
   readonly hosts: HostChoice | null;
   /** Names of virtual machines to leave out, separated by commas, with the wildcards `*` and `?`. */
   readonly exclude: string | null;
-  /** The titles of the columns with tiers and applications. */
+  /** The titles of the columns with tiers and applications: empty for none, null for the usual ones. */
   readonly tierColumn?: string | null;
   readonly applicationColumn?: string | null;
   /** Name of the new cluster. */
@@ -56,6 +56,9 @@ export interface ImportReview {
   readonly clusters: readonly string[];
   /** The titles of the columns in the lists of virtual machines. */
   readonly columns: readonly string[];
+  /** Those that are read, chosen or preselected; empty for none. */
+  readonly tierColumn?: string;
+  readonly applicationColumn?: string;
   /** Hosts in the files, which new ones can replace. */
   readonly hostsInFiles: number;
   /** The new nodes that the design has, chosen or proposed. Null: it has the hosts of the files. */

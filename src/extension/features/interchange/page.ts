@@ -92,8 +92,8 @@ function parseChoices(value: unknown): ImportChoices {
     cluster: textOrNull(cluster),
     hosts: parseHosts(hosts),
     exclude: textOrNull(exclude),
-    tierColumn: textOrNull(tierColumn),
-    applicationColumn: textOrNull(applicationColumn),
+    tierColumn: tierColumn === '' ? '' : textOrNull(tierColumn),
+    applicationColumn: applicationColumn === '' ? '' : textOrNull(applicationColumn),
     name: textOrNull(name),
     version: textOrNull(version),
   };
