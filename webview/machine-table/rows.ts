@@ -22,6 +22,7 @@ import type {
 } from '../../src/protocol/machine-table';
 import { isSameList } from '../../src/util/arrays';
 import type { CellAt } from '../shared/GridTable';
+import { filteredRows } from './filter';
 
 const features = tableFeatures({
   coreReactivityFeature: storeReactivityBindings(),
@@ -125,25 +126,20 @@ export class TableRows {
       this.#arranged = this.#cells;
       this.#loadModel();
     }
-    const alternatives = filter
-      .toLowerCase()
-      .match(/[^\s,][^,]*/g)
-      ?.map((part) => part.split(/\s+/));
-    this.#model.setColumnFilters(alternatives ? [{ id: 'name', value: alternatives }] : []);
+    const cells = this.#arranged;
+    const ids = [...cells.positions.keys()];
+    const columns = cells.table.columns.map(({ key, label }) => ({
+      label,
+      texts: filter === '' ? [] : ids.map((id) => cellIn(cells, id, key)?.text ?? ''),
+    }));
+    const shown = filteredRows(columns, filter);
+    // Rows that are added later are always shown.
+    const hidden = shown && new Set(ids.filter((_, position) => !shown.has(position)));
+    this.#model.setColumnFilters(hidden ? [{ id: 'name', value: hidden }] : []);
     this.#model.setSorting(sortBy === '' ? [] : [{ id: sortBy, desc: isDescending }]);
     // A range would cover other rows now.
     this.#model.setCellSelection([]);
     this.#readModel({ row: 0, column });
-  }
-
-  /** A row must contain all words of one alternative. Rows that were added since are always shown. */
-  #matches(id: string, alternatives: readonly (readonly string[])[]): boolean {
-    const cells = this.#arranged;
-    const text = cells.table.columns
-      .map(({ key }) => cellIn(cells, id, key)?.text)
-      .join('\n')
-      .toLowerCase();
-    return !cells.positions.has(id) || alternatives.some((words) => words.every((word) => text.includes(word)));
   }
 
   #loadModel(): void {
@@ -157,7 +153,7 @@ export class TableRows {
           const [left, right] = [a.getValue<number | string>(key), b.getValue<number | string>(key)];
           return Number(left > right) - Number(left < right);
         },
-        filterFn: ({ id }, _, alternatives: readonly (readonly string[])[]) => this.#matches(id, alternatives),
+        filterFn: ({ id }, _, hidden: ReadonlySet<string>) => !hidden.has(id),
       };
     });
     const { positions } = this.#cells;
