@@ -25,6 +25,7 @@ export interface TableProps {
 const heights = { head: 28, row: 26 } as const;
 
 const menu: readonly MenuItem[] = [
+  'addApplication',
   'moveToVolume',
   'duplicate',
   'delete',

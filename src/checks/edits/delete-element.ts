@@ -244,7 +244,7 @@ function userOf({ blocks, item }: Mention): string {
 }
 
 /** Removals of neighbors can share the white space between them. */
-function withoutOverlaps(edits: readonly Edit[]): readonly Edit[] {
+export function withoutOverlaps(edits: readonly Edit[]): readonly Edit[] {
   return [...groupBy(edits, ({ place }) => place.declaration)].flatMap(([declaration, own]) => {
     let done = 0;
     return own

@@ -1,6 +1,7 @@
 /** Plans the changes of cells with the edits of the form: first new rows, then column by column, and new names last. */
 
 import { newNameProblem } from '../../checks/edits/add-elements';
+import { addToApplications, applicationNamesIn, removeFromApplications } from '../../checks/edits/application-members';
 import { moveFiles } from '../../checks/edits/move-to-volume';
 import { addBlocks, inLineBreaksOf, type NewTopBlock } from '../../checks/edits/new-blocks';
 import { machineTemplate, spreadOverPlaces } from '../../checks/edits/new-machines';
@@ -12,6 +13,7 @@ import { UnusedValues } from '../../checks/edits/unused-values';
 import { hasSyntaxErrors } from '../../checks/queries/syntax';
 import { machineId, parseId } from '../../diagram/ids';
 import { powerStateWords } from '../../interchange/import/inventory/columns';
+import { nameIn } from '../../interchange/import/inventory/targets';
 import type { Edit } from '../../language/declaration';
 import { blocks } from '../../language/schema/schema';
 import type { Design } from '../../model/design';
@@ -61,7 +63,7 @@ function withoutThousands(size: string, column: string): string {
 }
 
 /** Returns a size as the design writes it; undefined if it cannot be read. */
-function writtenSize({ cluster }: Design, column: string, text = ''): string | undefined {
+export function writtenSize({ cluster }: Design, column: string, text = ''): string | undefined {
   const context = { cluster, keyword: column === 'storage' ? 'vhd' : 'virtual_machine', candidates: [] };
   const value = readTyped(withoutThousands(text.trim(), column), blocks.vhd.attributes.size, context);
   return 'written' in value ? value.written : undefined;
@@ -115,7 +117,7 @@ function addMachines(design: Design, changes: readonly RowChange[]): TableEdits 
 }
 
 /** Returns the cells of a column that get a text. An empty cell of a new row keeps its usual value. */
-function cellChanges(
+export function cellChanges(
   design: Design,
   { head: { key, kind }, cellOf }: ColumnDefinition,
   changes: readonly RowChange[],
@@ -183,6 +185,24 @@ function setVolumes(design: Design, cells: readonly CellChange[]): TableEdits {
   return refusalAt(cells.find(({ row }) => row.machine === moved.machine)?.index ?? 0, 'volume', moved.refused);
 }
 
+/** Adds first, so that an application can get other virtual machines in place of all that it has. */
+function setApplications(draft: DesignDraft, cells: readonly CellChange[]): TableEdits {
+  const { cluster } = draft.design;
+  const wanted = new Map(
+    cells.map(({ row, text }) => [row.machine.key, applicationNamesIn(cluster, text).flatMap((name) => nameIn(name))]),
+  );
+  const step = (edit: typeof addToApplications): TableEdits => {
+    const result = edit(draft.design, wanted);
+    if ('edits' in result) return placed(draft.design, result.edits);
+    const cell = cells.find(({ row }) => row.machine.key === result.machine);
+    return refusalAt(cell?.index ?? 0, 'application', result.refused);
+  };
+  const added = step(addToApplications);
+  if ('refused' in added) return added;
+  draft.apply(added.edits);
+  return step(removeFromApplications);
+}
+
 /** Each new name searches all references of the design. */
 const maxRenames = 500;
 
@@ -197,7 +217,8 @@ function setNames(design: Design, cells: readonly CellChange[], rename: Rename):
   return { edits };
 }
 
-function changeColumn(design: Design, key: string, changes: readonly RowChange[], rename?: Rename): TableEdits {
+function changeColumn(draft: DesignDraft, key: string, changes: readonly RowChange[], rename?: Rename): TableEdits {
+  const { design } = draft;
   const column = machineColumnsOf(design.cluster).find(({ head }) => head.key === key);
   if (!column) return { refused: outdatedText };
   const cells = cellChanges(design, column, changes);
@@ -213,6 +234,7 @@ function changeColumn(design: Design, key: string, changes: readonly RowChange[]
   }
   if (changed.length === 0) return { edits: [] };
   if (key === 'name' && rename) return setNames(design, changed, rename);
+  if (key === 'application') return setApplications(draft, changed);
   return key === 'volume' ? setVolumes(design, changed) : setFields(design, column, cells);
 }
 
@@ -246,7 +268,7 @@ export function changeCells(
   const keys = new Set(changes.flatMap(({ texts }) => Object.keys(texts)));
   if (keys.delete('name')) keys.add('name');
   for (const key of keys) {
-    const step = changeColumn(draft.design, key, changes, rename);
+    const step = changeColumn(draft, key, changes, rename);
     if ('refused' in step) return step;
     draft.apply(step.edits);
   }

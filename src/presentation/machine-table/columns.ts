@@ -204,12 +204,8 @@ function applicationColumn(cluster: Cluster): ColumnDefinition {
   for (const application of cluster.applications.all)
     for (const member of membersBehind(cluster, application)) append(names, member, application.name);
   return {
-    head: {
-      key: 'application',
-      label: 'Application',
-      kind: 'text',
-      readOnly: 'To change what an application needs, select it in the side bar.',
-    },
+    head: { key: 'application', label: 'Application', kind: 'list' },
+    choices: () => cluster.applications.all.slice(0, maxChoices).map(({ name }) => name),
     cellOf: ({ machine }) => ({ text: names.get(machine)?.join(', ') ?? '' }),
   };
 }
@@ -226,7 +222,9 @@ export function usualColumns(cluster: Cluster): Readonly<Record<string, boolean>
   const hasFiles = machines.length === 0 || machines.some((machine) => pathsOfMachine(cluster, machine).length > 0);
   return {
     name: true,
-    owner: true,
+    owner:
+      machines.length === 0 ||
+      machines.some(({ group, values }) => values.host ?? cluster.groups.get(group)?.values.owner),
     memory: true,
     processors: true,
     storage: hasFiles,

@@ -30,7 +30,7 @@ export function presentMachineTable(design: Design, shown: ColumnChoices = {}): 
 
 /** Writes the usual columns that need no simulation. */
 export function machineCsv(design: Design): string {
-  return writeCsv(presentMachineTable(design, { outage: false }).columns);
+  return writeCsv(presentMachineTable(design, { owner: true, outage: false }).columns);
 }
 
 function placesOfCell({ fieldOf, placesOf }: ColumnDefinition, row: MachineRow): readonly Place[] {
