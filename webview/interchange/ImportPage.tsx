@@ -123,7 +123,7 @@ function Review({ review, choices, send, show }: ReviewProps): VNode {
         </ul>
         <ExcludeField chosen={choices.exclude} choose={(exclude) => choose({ exclude })} />
         <Notes texts={unmatched === null ? [] : [unmatched]} icon="warning" />
-        <TargetFields key={review.columns.join()} review={review} choices={choices} choose={choose} />
+        <TargetFields key={review.columns.join()} review={review} choose={choose} />
       </section>
       <NodeFields
         key={`nodes of ${cluster}`}

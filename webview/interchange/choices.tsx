@@ -170,20 +170,17 @@ interface NewClusterProps {
 }
 
 /** The columns from which tiers and applications are kept. */
-export function TargetFields({
-  review: { columns },
-  choices,
-  choose,
-}: NewClusterProps & { readonly choices: ImportChoices }): VNode | null {
-  const [chosen, setChosen] = useState(choices);
+export function TargetFields({ review, choose }: NewClusterProps): VNode | null {
+  const { columns, tierColumn, applicationColumn } = review;
+  const [chosen, setChosen] = useState({ tierColumn, applicationColumn });
   const field = (name: 'tierColumn' | 'applicationColumn', label: string): VNode => (
     <label class="number">
       <span>{label}</span>
       <select
-        value={chosen[name] ?? ''}
+        value={chosen[name]}
         onChange={({ currentTarget: { value } }) => {
           setChosen({ ...chosen, [name]: value });
-          choose({ [name]: value || null });
+          choose({ [name]: value });
         }}
       >
         <option value="">none</option>

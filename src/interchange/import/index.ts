@@ -57,8 +57,6 @@ export interface ImportedDesign {
 export interface ImportedBlocks extends Omit<ImportedDesign, 'text'> {
   readonly heading: string;
   readonly drafts: readonly Draft[];
-  /** The virtual machines, if they are from an inventory. */
-  readonly listed: readonly InventoryMachine[];
   /** The titles of the columns that can be named for tiers and applications. */
   readonly columns: readonly string[];
   /** Number of hosts in the input. */
@@ -122,7 +120,6 @@ export function importBlocks(files: readonly InputFile[], options: ImportOptions
   const names = files.length > 3 ? `${files.length} files` : files.map(({ name }) => name).join(', ');
   return {
     heading: `Imported from ${names}.`,
-    listed,
     columns: machineColumnTitles(lists),
     hosts: oldHosts,
     cores: coresOfHosts(found),

@@ -17,6 +17,7 @@ import {
   type NewHosts,
   type Remark,
 } from '../../interchange/import';
+import { targetColumn } from '../../interchange/import/inventory/targets';
 import { createDocument } from '../../language/document';
 import { isVersion, versions } from '../../language/schema/version';
 import { writeString } from '../../language/tokens';
@@ -145,7 +146,11 @@ export function reviewImport({ files, choices }: ImportReviewParams): ImportRevi
       .split(/[,;]/)
       .map((one) => one.trim())
       .filter((one) => one !== '');
-    const columns = { tier: choices.tierColumn ?? undefined, application: choices.applicationColumn ?? undefined };
+    const columns = {
+      tier: choices.tierColumn ?? undefined,
+      application: choices.applicationColumn ?? undefined,
+      preselects: true,
+    };
     const planned = { name: name ?? undefined, version: version !== null && isVersion(version) ? version : undefined };
     const importWith = (hosts: NewHosts | undefined): ChosenImport<ImportedBlocks> =>
       importChosen(
@@ -170,6 +175,8 @@ export function reviewImport({ files, choices }: ImportReviewParams): ImportRevi
       cluster: chosen ?? cluster.name,
       clusters,
       columns: imported.columns,
+      tierColumn: targetColumn(imported.columns, columns, 'tier'),
+      applicationColumn: targetColumn(imported.columns, columns, 'application'),
       hostsInFiles: imported.hosts,
       hosts: hosts ? choiceOf(hosts, sizing) : null,
       form: hosts ? formOf(cluster, sizing, imported) : null,
