@@ -10,6 +10,7 @@ import { addImpliedResources, isShort, type CompletedGroup } from './implied/com
 import { pathIndexOf, withNodes, withVolumes, type PathIndex } from './paths';
 import { cacheReserveOf } from './pool-space';
 import { profileFor } from './profile';
+import { qualifyShares, type QualifiedShares } from './share-names';
 
 type Name = Exclude<keyof DeclarationParts, 'standaloneMachines'>;
 type PartOf<K extends Name> = DeclarationParts[K][number];
@@ -20,6 +21,7 @@ export interface BuiltCluster {
   readonly cluster: Cluster;
   readonly version: Version;
   readonly collections: Collections;
+  readonly shares: QualifiedShares;
   readonly written: readonly BoundDeclaration[];
   /** Undefined if no virtual machine uses the short form. */
   readonly implied: Implied | undefined;
@@ -36,10 +38,12 @@ interface Implied {
  * its index, unless names were added or removed.
  */
 export function buildCluster(
-  written: readonly BoundDeclaration[],
+  declarations: readonly BoundDeclaration[],
   version: Version,
   before: BuiltCluster | undefined,
 ): BuiltCluster {
+  const shares = qualifyShares(declarations, before?.shares);
+  const written = shares.bound;
   const collect = collector(written, before?.written, before?.collections);
   const declaredOnly = {
     cluster: collect('cluster'),
@@ -75,7 +79,8 @@ export function buildCluster(
     virtualMachines: collectAll('virtualMachines'),
     workloads: collectAll('workloads'),
   };
-  return { cluster: assemble(bound, version, collections, nodes, paths), version, collections, written, implied };
+  const cluster = assemble(bound, version, collections, nodes, paths);
+  return { cluster, version, collections, shares, written, implied };
 }
 
 type Collect = <K extends Name>(name: K) => Collection<PartOf<K>>;

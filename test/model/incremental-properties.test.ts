@@ -14,6 +14,8 @@ disk LUN1 { storage = SAN volume "G:" { } }
 disk LUN2 { storage = SAN volume "G:\\Data" { } volume { guid = "{aa}" } }
 group VM1 {
   physical_disk LUN1
+  file_share S { depends_on = LUN1 }
+  file_share LUN2
   virtual_machine "VM1" { workload "W1" { } }
 }
 group VM2 {

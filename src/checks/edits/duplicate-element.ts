@@ -12,6 +12,7 @@ import { nodesThatCanTake } from '../../model/owners';
 import { guidInPath, resolvePath } from '../../model/paths';
 import { missingSpace, poolSpace, poolsWithReplicas } from '../../model/pool-space';
 import { isPool } from '../../model/pools';
+import { unqualifiedName } from '../../model/share-names';
 import { formatSome } from '../../util/text';
 import { groupMbAtStart } from '../queries/load';
 import { nameIndexOf, resolveReference } from '../queries/names';
@@ -163,7 +164,8 @@ class Copies {
       this.#addDisk(disk, this.#rename(disk.name, original, name));
     }
     const parts = [
-      ...resources,
+      // A share whose name is already used elsewhere keeps it in the copy, too.
+      ...resources.filter((one) => unqualifiedName(one) === one.name),
       ...machines.flatMap(({ workloads, passthroughDisks }) => [...workloads, ...passthroughDisks]),
     ];
     const labels = parts.flatMap((part) => {

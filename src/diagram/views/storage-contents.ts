@@ -4,6 +4,7 @@ import type { Cluster } from '../../model/cluster';
 import { folderOf, isConfiguration, isVirtualMachine, type Disk, type VirtualMachine } from '../../model/elements';
 import { disksUsedBy } from '../../model/needs/storage';
 import { hostVolumeOf } from '../../model/paths';
+import { unqualifiedName } from '../../model/share-names';
 import { formatCount } from '../../util/text';
 import {
   distinctLocations,
@@ -122,7 +123,7 @@ export function diskContentsOf(
       if (path === undefined || locationKey(fileLocationOf(cluster, path, resource.group)) !== key) return [];
       const id = ids.resource(resource.name);
       return resource.kind === 'file_share'
-        ? [{ ...plainContent(id, 'file_share', path, `file share ${resource.name}`), id: `share:${id}` }]
+        ? [{ ...plainContent(id, 'file_share', path, `file share ${unqualifiedName(resource)}`), id: `share:${id}` }]
         : [{ ...plainContent(id, 'service', path, `data of ${resource.name}`), id: `data:${id}` }];
     });
   const passthrough =

@@ -12,6 +12,7 @@ import {
 } from '../../model/elements';
 import { enforcedDependencyOf } from '../../model/needs/shared-volumes';
 import { possibleOwners, shouldRun } from '../../model/owners';
+import { unqualifiedName } from '../../model/share-names';
 import { isStated } from '../../model/stated';
 import { availableDisksCommand, onlyNodesOf } from '../export/powershell/disks';
 import {
@@ -263,7 +264,8 @@ export function newGroup(group: Group, origin: Origin): PowerShellFix {
     ...machines.flatMap((machine, index) => addMachine(machine, target, index === 0)),
     ...resources.flatMap((resource) => createResource(resource, group, target)),
     ...shares.map(
-      (share) => `Write-Warning ${literal(`Create the file share ${share.name} with New-SmbShare -ScopeName.`)}`,
+      (share) =>
+        `Write-Warning ${literal(`Create the file share ${unqualifiedName(share)} with New-SmbShare -ScopeName.`)}`,
     ),
   ];
   const isStarted = machines.length === 0 && resources.length > 0 && shouldRun(group);

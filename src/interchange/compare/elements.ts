@@ -18,6 +18,7 @@ import {
 import { allLocations, type Location } from '../../model/locations';
 import { shouldRun } from '../../model/owners';
 import { quorumModelOf } from '../../model/quorum';
+import { unqualifiedName } from '../../model/share-names';
 
 /** An element of a design with its effective values and the elements in it. */
 export interface ComparedElement {
@@ -103,6 +104,9 @@ function groupOf(group: Group): ComparedElement {
   const resourceOf = (resource: Resource): ComparedElement => {
     if (isVirtualMachine(resource)) return machineOf(resource);
     if (isAvailabilityGroup(resource)) return elementOf(resource, resource.replicas.map(replicaOf));
+    // It stays the same share if another role gets one of that name.
+    if (resource.kind === 'file_share')
+      return elementOf(resource, [], { key: unqualifiedName(resource).toLowerCase() });
     const machine = isConfiguration(resource) ? machineOfConfiguration.get(resource.key) : undefined;
     const key = machine === undefined ? resource.key : configurationKey(machine);
     return elementOf(resource, [], { key, isImplied: resource.isImplied === true });

@@ -184,6 +184,8 @@ export const syntaxSection = `## Syntax
 - A name of letters, digits, \`_\` and \`-\` needs no quotation marks. Any other text does: \`"Cluster Disk 1"\`. In quotation marks, \`\\\` has no
   special meaning, and \`""\` is a quotation mark. In a path, doubled backslashes and slashes mean the same as single backslashes.
 - Names ignore case.
+- Several roles can each have a file share of the same name, and a share can have the name of a disk or another resource. A scenario then
+  names the share together with its role: \`"PR1\\sapmnt"\`.
 - Lists are in brackets: \`[HostA, HostB]\`.
 - Sizes have a unit (${Object.keys(sizeUnits).join(', ')}; 1KB is 1024 bytes), and so have durations (${Object.keys(durationUnits).join(', ')}) and speeds (${Object.keys(speedUnits).join(', ')}).
 - Comments are \`# …\`, \`// …\` and \`/* … */\`.

@@ -7,6 +7,7 @@ import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import { isDiskResource, isVirtualMachine } from '../../model/elements';
 import { findGroup } from '../../model/guest-clusters';
+import { findQualifiedShare } from '../../model/share-names';
 import type { BlockStep, FormRefusal, FormTarget } from '../../protocol/properties';
 import { unique } from '../../util/arrays';
 import { findElement, findPart } from '../side-bar/elements';
@@ -68,7 +69,7 @@ export function blockAtStep(inner: readonly InnerBlock[], { keyword, label, inde
 
 /** An implied resource has no block: the form is that of its disk or of its virtual machine. */
 function declaringResource(cluster: Cluster, key: string): BlockAt | undefined {
-  const resource = cluster.resources.get(key);
+  const resource = cluster.resources.get(key) ?? findQualifiedShare(cluster, key);
   if (resource?.isImplied !== true) return resource;
   if (isDiskResource(resource)) return cluster.disks.get(resource.disk.key);
   const machines = findGroup(cluster, resource.group)?.resources.filter(isVirtualMachine);

@@ -25,6 +25,7 @@ import type { Design } from '../../model/design';
 import type { VirtualMachine } from '../../model/elements';
 import { configurationName } from '../../model/implied/plan';
 import { labelOfKind } from '../../model/kinds';
+import { unqualifiedName } from '../../model/share-names';
 import { unique } from '../../util/arrays';
 import { capitalised, withArticle } from '../../util/text';
 import { fileNameOf } from '../../util/file-key';
@@ -39,6 +40,7 @@ import {
   type ElementUses,
   type NamedSubject,
 } from './lookup';
+import { findShare, sharesAfterRename } from './rename-shares';
 
 /** The edits that rename an element, or the reason why it cannot be renamed. */
 export type Renaming = { readonly edits: readonly PlacedEdit[] } | { readonly refused: string };
@@ -51,7 +53,8 @@ export function renameRangeAt(
   const where = syntaxAt(subject.document, position);
   const name = nameAt(subject, where);
   const range = name && subject.document.rangeOf({ declaration: where.declaration, span: name.span });
-  return range && { range, placeholder: name.declared.name };
+  const share = name && findShare(subject.design.cluster, name.declared);
+  return range && { range, placeholder: share ? unqualifiedName(share) : name.declared.name };
 }
 
 /** Words with a meaning of their own in the statements of a scenario. Names equal to them need quotes there. */
@@ -100,7 +103,8 @@ function collisionError(design: Design, element: ElementUses, name: string): str
   if (key === element.declared.key) return undefined;
   for (const namespace of namespacesOf(design, element)) {
     const other = names.find(namespace, key);
-    if (other) {
+    // A share gives way: it gets the name of its role in front.
+    if (other && other.kind !== 'file_share') {
       return `${capitalised(withArticle(labelOfKind(other.kind)))} named ${other.name} already exists${line(design, other)}. Use another name.`;
     }
   }
@@ -143,7 +147,7 @@ function spellingError(name: string): string | undefined {
 function refusal(design: Design, element: ElementUses, name: string): string | undefined {
   if (element.declared.isImplied)
     return `${element.declared.name} is not declared: it gets its name from a virtual machine. Rename the virtual machine.`;
-  return spellingError(name) ?? collisionError(design, element, name) ?? ambiguityError(design, element, name);
+  return collisionError(design, element, name) ?? ambiguityError(design, element, name);
 }
 
 /** Renames references to the implied configuration resource of a virtual machine, which is named after the machine. */
@@ -169,14 +173,22 @@ export function renameAt(subject: NamedSubject, position: Position, newName: str
   if (!found) return { refused: 'Select the name of an element to rename it.' };
   const element = usesOf(design, found.declared);
   const name = withoutQuotes(newName);
-  const refused = refusal(design, element, name);
+  const shares = sharesAfterRename(design.cluster, element, name);
+  const renamedShare = findShare(design.cluster, element.declared);
+  const own = shares.find(({ share }) => share === renamedShare);
+  if (shares.some((other) => other !== own && other.name.toLowerCase() === own?.name.toLowerCase()))
+    return { refused: `The role already has a share named ${name}. Use another name.` };
+  const refused = spellingError(name) ?? refusal(design, element, own?.name ?? name);
   if (refused !== undefined) return { refused };
-  const statements = new Set(
-    element.references.filter(({ attribute }) => attribute === undefined).map(({ ref }) => ref.place),
-  );
-  const edits = placesOfName(element).flatMap((place) => {
+  const names = new Map(placesOfName(element).map((place) => [place, name]));
+  for (const one of shares.filter((other) => other === own || other.name !== other.share.name)) {
+    for (const { ref, attribute } of usesOf(design, declaredNameOf(design.cluster, one.share)).references)
+      names.set(ref.place, attribute === 'depends_on' ? one.nameInRole : one.name);
+  }
+  const statements = new Set(referencesOf(design).flatMap(({ ref, attribute }) => (attribute ? [] : ref.place.span)));
+  const edits = [...names].flatMap(([place, next]) => {
     const at = locationOfPlace(design, place);
-    return at ? [{ ...at, newText: written(name, place, statements.has(place)) }] : [];
+    return at ? [{ ...at, newText: written(next, place, statements.has(place.span)) }] : [];
   });
   return { edits: [...edits, ...impliedRenames(design, element, name)] };
 }

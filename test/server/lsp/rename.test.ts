@@ -114,7 +114,33 @@ describe('rename', () => {
     expect(renamed(subjectOf(source), name)).toBe(expected);
   });
 
+  const shares = (a: string, b: string, inScenario: string, role = 'B'): string =>
+    `group A { file_share ${a} }\ngroup ${role} { file_share ${b}  resource R { depends_on = ${b.replace('¦', '')} } }\nscenario T { at 0s fail resource ${inScenario} }`;
+
   it.each([
+    ['a share to the name of another', shares('S', 'U¦', 'U'), 'S', shares('S', 'S', '"B\\S"')],
+    ['another share to its name', shares('U¦', 'S', 'S'), 'S', shares('S', 'S', '"B\\S"')],
+    ['one of two shares', shares('S', 'S¦', '"B\\S"'), 'U', shares('S', 'U', '"U"')],
+    ['the other of two shares', shares('S¦', 'S', '"B\\S"'), 'U', shares('U', 'S', '"S"')],
+    ['its role', shares('S', 'S', '"B\\S"', 'B¦'), 'C', shares('S', 'S', '"C\\S"', 'C')],
+    [
+      'a disk to its name',
+      'disk D¦\ngroup G { physical_disk D  file_share S { depends_on = D }  resource R { depends_on = S } }',
+      'S',
+      'disk S\ngroup G { physical_disk S  file_share S { depends_on = S }  resource R { depends_on = "G\\S" } }',
+    ],
+    [
+      'no share to the name of another in its role',
+      'group G { file_share S  file_share U¦ }',
+      's',
+      'The role already has a share named s. Use another name.',
+    ],
+  ])('keeps the references to a share when it renames %s', (_, source, name, expected) => {
+    expect(renamed(subjectOf(source), name)).toBe(expected);
+  });
+
+  it.each([
+    ['a share that two roles have', 'group A { file_share S }\ngroup B { file_share ‹S¦› }', 'S'],
     ['a reference', 'node A { }\ngroup G { owner = ‹¦A› }', 'A'],
     ['a name in quotes', 'node ‹"A ¦1"› { }', 'A 1'],
   ])('offers the range of %s', (_, source, placeholder) => {

@@ -4,6 +4,7 @@ import type { Cluster } from '../../../model/cluster';
 import type { Group, Resource, VirtualMachine } from '../../../model/elements';
 import { findGroup, guestOf, membersOf } from '../../../model/guest-clusters';
 import { filePathsOf, providersBehind, providersOfPath, type StorageProvider } from '../../../model/needs/storage';
+import { unqualifiedName } from '../../../model/share-names';
 import type { PathValue } from '../../../model/values';
 import { groupBy, unique } from '../../../util/arrays';
 import { formatList } from '../../../util/text';
@@ -62,8 +63,9 @@ function unknownShares(uses: readonly ShareUse[]): readonly Finding[] {
   return unique(uses, (use) => [use.host.key, shareOf(use).toLowerCase()]).flatMap((use) => {
     const { host, path } = use;
     const shares = host.kind === 'group' ? host.resources.filter(({ kind }) => kind === 'file_share') : [];
-    if (shares.length === 0 || shares.some(({ key }) => key === shareOf(use).toLowerCase())) return [];
-    const message = `Role ${host.name} has no file share ${shareOf(use)}, only ${formatList(shares.map(({ name }) => name))}.`;
+    const names = shares.map(unqualifiedName);
+    if (names.length === 0 || names.some((name) => name.toLowerCase() === shareOf(use).toLowerCase())) return [];
+    const message = `Role ${host.name} has no file share ${shareOf(use)}, only ${formatList(names)}.`;
     const detail = 'Correct the path, or add the share.';
     return analysisFinding('storage/unknown-share', { message, detail, place: path.place });
   });

@@ -1,6 +1,7 @@
 /** The names that a field of a form can refer to. */
 
 import type { RefKind, Referring } from '../../../language/schema/types';
+import type { Block } from '../../../language/tree';
 import { namespacesOfAttribute } from '../../../model/bind/report';
 import type { Cluster } from '../../../model/cluster';
 import { findGroup, membersOf, allGroups } from '../../../model/guest-clusters';
@@ -12,6 +13,7 @@ import { enclosingBlock, type FormAttribute, type FormBlock } from './blocks';
 interface Named {
   readonly name: string;
   readonly key: string;
+  readonly block: Block;
 }
 
 /** In a guest cluster, nodes are its members and roles are its own. Resources are those of the same role. */
@@ -33,7 +35,7 @@ function referableElements(
   const all = namespacesOfAttribute(schema).flatMap((kind) => {
     const elements = kind === 'group' && schema.orTo ? allGroups(cluster) : elementsOf(cluster, kind, block);
     const hasItself = isNeed && (kind === 'resource' || kind === block?.keyword);
-    return hasItself ? elements.filter(({ key }) => key !== block?.label.toLowerCase()) : elements;
+    return hasItself ? elements.filter((one) => one.block !== block?.own?.block) : elements;
   });
   return schema.orTo ? unique(all, ({ key }) => key) : all;
 }

@@ -48,9 +48,13 @@ function secondOf(element: LabeledElement, { cluster }: Design, namespace: Names
   const [first, one] = [declaredNameOf(cluster, earlier), declaredNameOf(cluster, element)];
   if (isReportedElsewhere(namespace, first, one)) return [];
   const spelling = first.name === one.name ? '' : ' (names ignore case)';
+  const problem =
+    first.kind === 'file_share' && one.kind === 'file_share'
+      ? `Two shares of one role are named ${element.block.label?.text ?? ''}`
+      : `Two ${elementKinds[namespace].plural} are named ${one.name}`;
   return [
     {
-      message: `Two ${elementKinds[namespace].plural} are named ${one.name}${spelling}: rename this one.`,
+      message: `${problem}${spelling}: rename this one.`,
       place: one.place,
       related: [{ place: first.place, message: `The first ${first.name} is here.` }],
     },

@@ -7,6 +7,7 @@ import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Design } from '../../../model/design';
 import type { ClusterNode } from '../../../model/elements';
 import { elementKinds, type Namespace } from '../../../model/kinds';
+import { findQualifiedShare } from '../../../model/share-names';
 import type { Ref } from '../../../model/values';
 import { ofEach, concatenated } from '../../../util/arrays';
 import { memoize } from '../../../util/memoize';
@@ -15,6 +16,7 @@ import { differsByNumber, nearest, formatList } from '../../../util/text';
 import { writeTerm } from '../../edits/dependency';
 import { insertAfter, writtenValue } from '../../edits/new-blocks';
 import { insertion, lineBreakOf } from '../../edits/text';
+import { replaceValue } from '../../edits/value-fixes';
 import { danglingKey } from '../../facts/names';
 import type { Checked } from '../../facts/types';
 import { dependencyTermsOf } from '../../queries/dependencies';
@@ -46,6 +48,8 @@ function unresolved(bound: BoundDeclaration, design: Checked, reference: Referen
   const isReplicaOnNode = attribute === 'replica' && !namespaces.includes('storage');
   const onRole = isReplicaOnNode ? replicaNamingRole(design.cluster, ref) : undefined;
   if (onRole) return onRole;
+  const shares = namespaces.includes('resource') ? sharesMeant(design, reference) : undefined;
+  if (shares) return shares;
   const what = describeMissing(reference);
   const machine = namespaces.includes('group') ? design.cluster.virtualMachines.get(ref.key) : undefined;
   if (machine?.group === '') {
@@ -70,6 +74,21 @@ function unresolved(bound: BoundDeclaration, design: Checked, reference: Referen
         declare(design, reference, kind, meant === undefined && locations.length < 2),
       ),
     ],
+  };
+}
+
+/** Reports the name of a share that lacks its role, or has it although no other resource has the name. */
+function sharesMeant({ cluster }: Checked, { ref }: Reference): Found | undefined {
+  const only = findQualifiedShare(cluster, ref.key);
+  const shares = only
+    ? [only]
+    : spellingsOf(cluster, 'resource').filter(({ kind, key }) => kind === 'file_share' && key.endsWith(`\\${ref.key}`));
+  if (shares.length === 0) return undefined;
+  const names = shares.slice(0, maxOffered).map(({ name }) => writeTerm(name));
+  return {
+    message: `${only ? `Only one share is named ${only.name}` : `Several roles have a share ${ref.name}`}. Write ${formatList(names, 'or')}.`,
+    place: ref.place,
+    fixes: names.map((name) => ({ ...replaceValue(ref.place, name), preferred: only !== undefined })),
   };
 }
 

@@ -13,6 +13,7 @@ import { blockLabelOf, hasSyntaxErrors } from '../../../checks/queries/syntax';
 import type { Edit, Finding } from '../../../language/declaration';
 import { parseId } from '../../../diagram/ids';
 import type { Design } from '../../../model/design';
+import { qualifiedShareName } from '../../../model/share-names';
 import { fieldKeyOf } from '../../../presentation/properties/fields';
 import { applicableFixes, findingsAbout } from '../../../presentation/properties/findings';
 import { attributesOf, labelCandidates } from '../../../presentation/properties/form';
@@ -70,6 +71,7 @@ function renamedTarget(target: FormTarget, [main]: Subject, name: string): FormT
   }
   const elements = target.elements.map((id) => {
     const { kind, key } = parseId(id);
+    if (main.keyword === 'file_share') return `${kind}:${qualifiedShareName(main.parent?.label ?? '', name)}`;
     if (key === old) return `${kind}:${name}`;
     return key.endsWith(`/${old}`) ? id.slice(0, -old.length) + name : id;
   });
