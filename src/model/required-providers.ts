@@ -1,6 +1,19 @@
 /** The types of resources that a resource must depend on, or the cluster does not bring it online. */
 import type { Resource, ResourceKind } from './elements';
 
+/** Resource types of Windows and SQL Server that have no block of their own, the most common first. */
+export const otherResourceTypes = [
+  'SQL Server',
+  'SQL Server Agent',
+  'Distributed Transaction Coordinator',
+  'Distributed Network Name',
+  'Scale Out File Server',
+  'IPv6 Address',
+  'DHCP Service',
+  'Print Spooler',
+  'WINS Service',
+] as const;
+
 /** Types of resources that others must depend on. */
 export type Provider = 'ip_address' | 'network_name' | 'disk';
 

@@ -30,6 +30,7 @@ export type MenuItem =
   | ElementAction
   | 'fix'
   | 'stepThrough'
+  | 'addElement'
   | 'addNode'
   | 'addSwitches'
   | 'addVirtualMachine'

@@ -28,11 +28,11 @@ describe('searching the command palette', () => {
     expect(found.map(({ command }) => command)).toContain(id);
   });
 
-  it('leaves the buttons of the side bar out, except the two most common additions', () => {
+  it('has one command for all additions, and no other button of the side bar', () => {
     const found = commands.filter(
       ({ command, title }) => !hidden.has(command) && /^(Add|Undo|Save Design)/.test(title),
     );
-    expect(found.map(({ title }) => title)).toEqual(['Add Node', 'Add Virtual Machine…']);
+    expect(found.map(({ title }) => title)).toEqual(['Add…']);
   });
 
   it('needs no text editor for any command', () => {

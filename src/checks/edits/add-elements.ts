@@ -4,6 +4,7 @@ import { blockSchema, mayContain, type BlockName } from '../../language/schema/s
 import { subjectKinds } from '../../language/schema/actions';
 import type { Design } from '../../model/design';
 import { namespaces, type Namespace } from '../../model/kinds';
+import { present } from '../../util/arrays';
 import { formatCount, formatList, pluralOf } from '../../util/text';
 import { firstNamed } from '../queries/names';
 import type { DesignEdit } from './change-element';
@@ -23,6 +24,7 @@ import { machineTemplate, passthroughTemplate, vhdTemplate, workloadTemplate } f
 import {
   availabilityGroupTemplate,
   diskResourceTemplate,
+  dtcTemplate,
   emptyRoleTemplate,
   fileServerRoleTemplate,
   resourceTemplate,
@@ -36,7 +38,9 @@ import { successorOf, UnusedValues } from './unused-values';
 
 /** The keyword of a block, or a role that has none. `quorum` is the witness. A virtual machine brings its own configuration. */
 export type AddableKind =
-  Exclude<BlockName, 'cluster' | 'rules' | 'defaults' | 'include' | 'virtual_machine_configuration'> | 'sql_server';
+  | Exclude<BlockName, 'cluster' | 'rules' | 'defaults' | 'include' | 'virtual_machine_configuration'>
+  | 'sql_server'
+  | 'dtc';
 
 type KindRow = readonly [noun: string, template: TemplateOf];
 
@@ -63,6 +67,7 @@ const kinds: Readonly<Record<AddableKind, KindRow>> = {
     (context) => (context.parent ? resourceTemplate('file_server') : fileServerRoleTemplate)(context),
   ],
   sql_server: ['SQL Server', sqlServerTemplate],
+  dtc: ['Distributed Transaction Coordinator', dtcTemplate],
   availability_group: ['availability group', availabilityGroupTemplate],
   physical_disk: ['disk', diskResourceTemplate('physical_disk')],
   storage_class: ['third-party disk', diskResourceTemplate('storage_class')],
@@ -88,7 +93,7 @@ export function isAddableKind(word: string): word is AddableKind {
 }
 
 /** Kinds that bring a role of their own if they have no parent. */
-const roleKinds: readonly AddableKind[] = ['file_server', 'sql_server', 'availability_group'];
+const roleKinds: readonly AddableKind[] = ['file_server', 'sql_server', 'dtc', 'availability_group'];
 
 export interface NewElementPlace {
   readonly kind: AddableKind;
@@ -108,10 +113,10 @@ export interface UsualElement extends Pick<Template, 'name' | 'nameChoices'> {
   readonly fields: readonly NewField[];
 }
 
-function templateFor(
+export function templateFor(
   design: Design,
   { kind, parent, near = '', selected = [near] }: NewElementPlace,
-  unused: UnusedValues,
+  unused = new UnusedValues(design.cluster),
 ): Template | Refusal {
   const { cluster } = design;
   const [noun, template] = kinds[kind];
@@ -132,7 +137,7 @@ function templateFor(
 
 /** Returns a name and values that cause no error, or what has to be added first. */
 export function usualElement(design: Design, place: NewElementPlace): UsualElement | Refusal {
-  const template = templateFor(design, place, new UnusedValues(design.cluster));
+  const template = templateFor(design, place);
   if ('refused' in template) return template;
   const { name, nameChoices, fields, maxCount = 1 } = template;
   const [noun] = kinds[place.kind];
@@ -158,7 +163,8 @@ function namespacesFor(kind: AddableKind): readonly Namespace[] {
   const own = namespaces.find((one) => one === kind);
   if (kind === 'application') return [kind];
   if (kind === 'replication' || kind === 'backup') return ['replication', 'backup'];
-  if (kind === 'adapter' || kind === 'replica' || blockSchema(kind)?.label.includes('path') === true) return [];
+  const isLocal = kind === 'adapter' || kind === 'replica' || kind === 'file_share';
+  if (isLocal || blockSchema(kind)?.label.includes('path') === true) return [];
   return own === undefined || subjectKinds.some((one) => one === own) ? subjectKinds : [own];
 }
 
@@ -230,7 +236,7 @@ export function addElements(design: Design, place: NewElementPlace, wanted: NewE
   const inner = texts.flatMap((text) => text.inner ?? []);
   const parent = place.parent ?? design.cluster.settings;
   const edits = [
-    ...texts.flatMap((text) => text.edits ?? []),
+    ...texts.flatMap(({ copy, edits = [] }) => [...present(copy), ...edits]),
     ...(parent && inner.length > 0 ? [addInnerBlocks(design, parent, inner)] : []),
     ...addBlocks(
       design,
@@ -251,10 +257,10 @@ export function addElements(design: Design, place: NewElementPlace, wanted: NewE
 /** Adds a copy of the largest node in the site or rack with the fewest nodes, whatever the limits are. */
 export function addNode(design: Design): DesignEdit {
   const name = new UnusedValues(design.cluster).name(usualNodeName(design.cluster));
-  const { edits = [], blocks = [] } = writeNode(design, name, {});
+  const { copy, edits = [], blocks = [] } = writeNode(design, name, {});
   return {
     summary: `Added node ${name}.`,
     subject: { kind: 'node', name },
-    edits: inLineBreaksOf(design, [...edits, ...addBlocks(design, blocks)]),
+    edits: inLineBreaksOf(design, [...present(copy), ...edits, ...addBlocks(design, blocks)]),
   };
 }

@@ -182,6 +182,13 @@ export function addBlocks(design: Design, blocks: readonly NewTopBlock[]): reado
   });
 }
 
+/** Returns the text of a block for a place that the caller chooses: in `parent`, or else at the top level. */
+export function writeBlock(design: Design, block: NewBlock, parent?: BlockAt): string {
+  const keyword = usualOrder.find((one) => one === block.keyword);
+  const neighbor = parent ?? (keyword && neighborFor(design, keyword));
+  return neighbor ? linesOf(block, styleOf(design, neighbor, block), !parent).join('\n') : '';
+}
+
 /** Adds blocks to the end of another. */
 export function addInnerBlocks(design: Design, parent: BlockAt, blocks: readonly NewBlock[]): Edit {
   const { block, declaration } = parent;

@@ -59,7 +59,7 @@ export function copyNode(
   model: ClusterNode,
   name: string,
   values: WrittenValues = {},
-): readonly Edit[] {
+): readonly [copy: Edit, ...connections: Edit[]] {
   const changed = Object.entries(values).filter(
     ([attribute, value]) => value !== statedValue(design, model, attribute),
   );
@@ -99,7 +99,10 @@ export function writeNode(design: Design, name: string, values: WrittenValues): 
     values[kind] === undefined || locationOfNode(cluster, node, kind)?.key === keyIn(values[kind]);
   const neighbors = cluster.nodes.all.filter((node) => isIn(node, 'site') && isIn(node, 'rack'));
   const model = usualNode(cluster, neighbors) ?? usualNode(cluster);
-  if (model) return { edits: copyNode(design, model, name, attributesOf('node', values)) };
+  if (model) {
+    const [copy, ...edits] = copyNode(design, model, name, attributesOf('node', values));
+    return { copy, edits };
+  }
   return {
     blocks: [{ keyword: 'node', label: name, attributes: { memory: '64GB', ...attributesOf('node', values) } }],
   };

@@ -101,6 +101,16 @@ const sqlServerResources: Resources = (context, name, disk) => {
   ];
 };
 
+/** The coordinator has the name that the High Availability Wizard gives it. */
+const dtcResources: Resources = (context, name, disk) => [
+  ...accessPoint(context, { address: `${name} IP Address`, name }),
+  {
+    keyword: 'resource',
+    label: context.unused.name(`MSDTC-${name}`),
+    attributes: { type: '"Distributed Transaction Coordinator"', depends_on: needs([name, disk]) },
+  },
+];
+
 function ownerField({ near }: TemplateContext): NewField {
   return { ...field('group', 'owner', writeOptionalName(near('node'))), automatic: 'the node with the fewest roles' };
 }
@@ -118,13 +128,13 @@ function ownerChoice({ nodes, groups }: Cluster, isAble: (node: ClusterNode) => 
 }
 
 /** A role with a disk, an IP address and a network name of its own. */
-function roleWithDisk(firstName: string, resources: Resources): TemplateOf {
+function roleWithDisk(firstName: string, resources: Resources, diskSize = 500 * GB): TemplateOf {
   return (context) => {
     const { cluster, offered, unused } = context;
     const storage = usualStorage(cluster);
     const nextOwner = ownerChoice(cluster, (node) => reaches(node, storage));
     const possible_owners = limitedOwners(cluster, nodesWithPathToNewDisk(cluster, storage));
-    const size = field('disk', 'size', writeSize(fittingSize(cluster, storage, 500 * GB)));
+    const size = field('disk', 'size', writeSize(fittingSize(cluster, storage, diskSize)));
     return {
       name: offered.name(firstName),
       maxCount: many,
@@ -152,6 +162,8 @@ function roleWithDisk(firstName: string, resources: Resources): TemplateOf {
 export const fileServerRoleTemplate = roleWithDisk('FS01', fileServerResources);
 
 export const sqlServerTemplate = roleWithDisk('SQL01', sqlServerResources);
+
+export const dtcTemplate = roleWithDisk('DTC01', dtcResources, 5 * GB);
 
 /** A role without resources, in the cluster or in a guest cluster. */
 export const emptyRoleTemplate: TemplateOf = (context) => {

@@ -37,6 +37,8 @@ export interface NewText {
   readonly blocks?: readonly NewTopBlock[];
   /** Blocks for the end of the parent. */
   readonly inner?: readonly NewBlock[];
+  /** Inserts the element as a copy of a top-level block. */
+  readonly copy?: Edit;
   readonly edits?: readonly Edit[];
   /** Set if the element did not get the name that was asked for. */
   readonly name?: string;

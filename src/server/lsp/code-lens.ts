@@ -1,9 +1,10 @@
-/** Code lenses: the commands above groups and scenarios, and the last result of a scenario. */
+/** Code lenses: the commands above groups and scenarios, the last result of a scenario, and a start for an empty file. */
 
 import type { CodeLens, Command } from 'vscode-languageserver';
 import type { Document } from '../../language/document';
 import type { Block } from '../../language/tree';
 import { isRecord } from '../../protocol/parse';
+import { openList } from './completion/item';
 
 /** Commands of the extension that are offered above a block, by keyword. */
 const commandsOf: Readonly<Record<string, (uri: string, name: string) => readonly Command[]>> = {
@@ -63,6 +64,10 @@ const isGroup = ({ keyword }: Block): boolean => keyword.text === 'group';
  * lens becomes visible. In very large documents, groups have no lenses.
  */
 export function lensesOf(document: Document, verdictOf: ScenarioResultText): CodeLens[] {
+  if (document.length === 0) {
+    const start = document.positionAt(0);
+    return [{ range: { start, end: start }, command: { ...openList, title: 'Start with a small cluster' } }];
+  }
   const groups = document.declarations.filter(({ blocks }) => blocks.some(isGroup)).length;
   return document.declarations.flatMap((declaration) =>
     declaration.blocks.flatMap((block) => {

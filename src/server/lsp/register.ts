@@ -113,12 +113,12 @@ export function registerLanguageFeatures(services: FeatureServices): void {
 }
 
 /** Registers completion, hover and inlay hints. */
-function registerWriting({ connection, boundary, client }: FeatureServices, subjectOf: SubjectOf): void {
+function registerWriting({ connection, boundary, client, options }: FeatureServices, subjectOf: SubjectOf): void {
   connection.onCompletion(
     boundary.orElse<PositionParams, CompletionList | null>('Completion', null, async ({ textDocument, position }) => {
       const subject = await subjectOf(textDocument.uri);
       const snippets = client().textDocument?.completion?.completionItem?.snippetSupport === true;
-      return subject ? completionAt(subject, position, snippets) : null;
+      return subject ? completionAt(subject, position, { snippets, commands: options().knowsMethods === true }) : null;
     }),
   );
   connection.onHover(

@@ -14,11 +14,11 @@ import { deleteElements } from '../../../src/checks/edits/delete-element';
 import { duplicateElements } from '../../../src/checks/edits/duplicate-element';
 import { defaultAnswers } from '../../../src/extension/features/new-design/choices';
 import { newDesignText } from '../../../src/extension/features/new-design/design-text';
-import { additions } from '../../../src/extension/features/side-bar/additions';
 import { createDocument } from '../../../src/language/document';
 import { blocks, blockSchema, topKeywords } from '../../../src/language/schema/schema';
 import { dataOwnersOf } from '../../../src/model/copies';
 import { readDesign, type Design } from '../../../src/model/design';
+import { allAdditions } from '../../../src/protocol/additions';
 import { unique } from '../../../src/util/arrays';
 import { anyDesign } from '../../analysis/any-design';
 import { designOf, editedDesign } from '../../support/design';
@@ -26,7 +26,9 @@ import { propertyRuns } from '../../support/property-runs';
 import { blocksOf } from './all-blocks';
 
 const ofTheFile = ['cluster', 'rules', 'defaults', 'include'];
-const topKinds = [...topKeywords, 'quorum', 'availability_group', 'file_server', 'sql_server'].filter(isAddableKind);
+const topKinds = [...topKeywords, 'quorum', 'availability_group', 'file_server', 'sql_server', 'dtc'].filter(
+  isAddableKind,
+);
 
 function errorsOf(design: Design): readonly string[] {
   return checkDesign(design).flatMap(({ severity, code, message }) =>
@@ -124,8 +126,7 @@ it('can add every block of the schema that declares an element', () => {
 });
 
 it('offers every top-level kind behind the + of a section', () => {
-  const offered = Object.values(additions).flatMap((section) => section.map(({ adds }): string => adds));
-  expect(new Set([...offered.filter((kind) => kind !== 'switches'), 'scenario'])).toEqual(new Set(topKinds));
+  expect(allAdditions.map(({ adds }) => adds).sort()).toEqual([...topKinds, 'switches'].sort());
 });
 
 describe.each([

@@ -14,7 +14,7 @@ it.each([
 ])('completes %s', (text, labels) => {
   const subject = subjectOf(shop(text));
   expect(
-    completionAt(subject, subject.cursor, true)
+    completionAt(subject, subject.cursor)
       .items.map(({ label }) => label)
       .sort(),
   ).toEqual(labels);

@@ -1,15 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { CompletionItem } from 'vscode-languageserver';
-import { checkDesign } from '../../../src/checks/check';
 import { blocks } from '../../../src/language/schema/schema';
 import type { BlockSchema } from '../../../src/language/schema/types';
 import { completionAt } from '../../../src/server/lsp/completion/completion';
-import { designOf } from '../../support/design';
 import { base, subjectOf } from './subject';
 
 function itemsAt(source: string, snippets = true): readonly CompletionItem[] {
   const subject = subjectOf(source);
-  return completionAt(subject, subject.cursor, snippets).items;
+  return completionAt(subject, subject.cursor, { snippets, commands: snippets }).items;
 }
 
 function labelsAt(source: string): readonly string[] {
@@ -19,7 +17,7 @@ function labelsAt(source: string): readonly string[] {
 /** Returns the text of the design after the completion item is accepted. */
 function afterChoosing(source: string, label: string): string {
   const subject = subjectOf(source);
-  const item = completionAt(subject, subject.cursor, true).items.find((one) => one.label === label);
+  const item = completionAt(subject, subject.cursor).items.find((one) => one.label === label);
   const edit = item?.textEdit;
   if (!edit || !('range' in edit)) return `no item ${label}`;
   const { document, text } = subject;
@@ -170,23 +168,10 @@ describe('completion offers', () => {
   it('only the names that match the typed letters if there are thousands', () => {
     const many = Array.from({ length: 500 }, (_, index) => `virtual_machine V${index} { }\n`).join('');
     const subject = subjectOf(`${many}nlb_cluster N { members = [¦] }`);
-    expect(completionAt(subject, subject.cursor, true)).toMatchObject({ isIncomplete: true });
+    expect(completionAt(subject, subject.cursor)).toMatchObject({ isIncomplete: true });
     expect(labelsAt(`${many}nlb_cluster N { members = [v499¦] }`)).toEqual(['V499']);
   });
 });
-
-/** Replaces the placeholders in a snippet with their default values. */
-function filledIn(text: string): string {
-  const values = new Map(
-    [...text.matchAll(/\$\{(\d):((?:\\.|[^}\\])*)\}/g)].map(([, key, value]) => [key, value] as const),
-  );
-  return text
-    .replaceAll(/\$\{(\d):(?:\\.|[^}\\])*\}/g, (_, key: string) => values.get(key) ?? '')
-    .replaceAll(/\$\{\d\|([^,|]*)[^}]*\}/g, '$1')
-    .replaceAll(/\$\{(\d)\}/g, (_, key: string) => values.get(key) ?? '')
-    .replaceAll('$0', '')
-    .replaceAll(/\\([\\$}])/g, '$1');
-}
 
 describe('sizes that fit', () => {
   it.each([
@@ -216,33 +201,6 @@ describe('sizes that fit', () => {
   });
 });
 
-describe('blocks of this design', () => {
-  const shared = base.replace(
-    'disk LUN3 { storage = SAN1 }',
-    'disk LUN3 { storage = SAN1  shared_volume = true  volume "C:\\ClusterStorage\\Volume1" }',
-  );
-  it.each([
-    ['node', base, 'node "Host C"'],
-    ['network', base, 'subnet = "10.0.1.0/24"'],
-    ['storage', base, 'storage "SAN2"'],
-    ['disk', base, 'disk "LUN4" {\n  storage = SAN1\n  lun = 1\n  size = 500GB\n  volume "E:" { }'],
-    ['disk', shared, 'volume "C:\\ClusterStorage\\Volume2"'],
-    ['group', base, 'virtual_machine "VM2"'],
-    ['vm', base, 'vhd "G:\\VM2\\os.vhd"'],
-    ['vm', shared, 'vhd "C:\\ClusterStorage\\Volume1\\VM2\\os.vhd"'],
-    ['scenario', base, 'at 0s fail node HostA\n\n  expect all services serving within 10m'],
-  ])('%s has no finding, except that nothing uses it yet', (label, design, expected) => {
-    const text = filledIn(afterChoosing(`${design}¦\n`, label));
-    expect(text).toContain(expected);
-    const graveIn = (one: string): readonly string[] =>
-      checkDesign(designOf(one))
-        .filter(({ severity }) => severity === 'error' || severity === 'warning')
-        .map(({ code }) => code);
-    const before = graveIn(design);
-    expect(graveIn(text).filter((code) => !before.includes(code))).toEqual([]);
-  });
-});
-
 describe('the selected proposal is inserted', () => {
   it.each([
     ['in quotes where the name needs them', 'group G { owner = b¦ }', 'Host B', 'group G { owner = "Host B" }'],
@@ -256,7 +214,14 @@ describe('the selected proposal is inserted', () => {
     ],
     ['as a list', 'node N { net¦ }', 'networks', 'node N { networks = [${1}] }'],
     ['as a name alone before =', 'node N { m¦ = 1GB }', 'memory', 'node N { memory = 1GB }'],
-    ['as a block', '¦', 'site', 'site "${1:name}" {\n  $0\n}'],
+    ['as a block', '¦', 'site', 'site "${1:Site1}"'],
+    [
+      'as a resource type',
+      'group G { resource R { type = ¦ } }',
+      'SQL Server',
+      'group G { resource R { type = "SQL Server" } }',
+    ],
+    ['as a release in quotes', 'cluster D { version = 20¦ }', '2022', 'cluster D { version = "2022" }'],
     ['with its unit', 'group G { failover_period = 6¦ }', '6h', 'group G { failover_period = 6h }'],
   ])('%s', (_, source, label, expected) => {
     expect(afterChoosing(base + source, label)).toBe(base + expected);
@@ -265,6 +230,11 @@ describe('the selected proposal is inserted', () => {
   it('without placeholders for a client that does not support them', () => {
     const item = itemsAt('node N { ¦ }', false).find(({ label }) => label === 'networks');
     expect(item).toMatchObject({ textEdit: { newText: 'networks = [' } });
-    expect(item?.insertTextFormat).toBeUndefined();
+    expect([item?.insertTextFormat, item?.command]).toEqual([undefined, undefined]);
+  });
+
+  it('and the list opens again for the value', () => {
+    const item = itemsAt('cluster C { ¦ }').find(({ label }) => label === 'version');
+    expect(item?.command?.command).toBe('editor.action.triggerSuggest');
   });
 });

@@ -34,7 +34,7 @@ describe('completion proposes', () => {
     ['servers in an action', cabledDesign() + action('restart server ¦'), ['DC1']],
   ])('%s', (_, source, labels) => {
     const subject = subjectOf(source);
-    expect(completionAt(subject, subject.cursor, true).items.map(({ label }) => label)).toEqual(labels);
+    expect(completionAt(subject, subject.cursor).items.map(({ label }) => label)).toEqual(labels);
   });
 });
 

@@ -29,7 +29,7 @@ function everything(subject: NamedSubject, position: Position): unknown {
   const whole = { start: { line: 0, character: 0 }, end: document.positionAt(document.length) };
   const items = dependencyItemsAt(subject, position);
   return [
-    completionAt(subject, position, true),
+    completionAt(subject, position),
     hoverAt(subject, position),
     definitionAt(subject, position),
     referencesAt(subject, position, true),
@@ -146,8 +146,8 @@ describe('for any text', () => {
     const moved = { line: line + lines, character };
     expect(hoverAt(after, moved)?.contents).toEqual(hoverAt(before, { line, character })?.contents);
     expect(referencesAt(after, moved, true)).toHaveLength(referencesAt(before, { line, character }, true).length);
-    expect(completionAt(after, moved, true).items.map(({ label }) => label)).toEqual(
-      completionAt(before, { line, character }, true).items.map(({ label }) => label),
+    expect(completionAt(after, moved).items.map(({ label }) => label)).toEqual(
+      completionAt(before, { line, character }).items.map(({ label }) => label),
     );
   });
 });

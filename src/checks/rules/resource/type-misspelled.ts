@@ -2,6 +2,7 @@
 
 import { resourceBlocks } from '../../../language/schema/resource';
 import { writeString } from '../../../language/tokens';
+import { otherResourceTypes } from '../../../model/required-providers';
 import { ofEach } from '../../../util/arrays';
 import { correctedSpelling } from '../../../util/text';
 import { setValueOf } from '../../edits/value-fixes';
@@ -11,15 +12,7 @@ import type { DeclarationRule } from '../../rule';
 
 const knownTypes = [
   ...Object.values(resourceBlocks).flatMap((block) => ('property' in block ? block.property : [])),
-  'DHCP Service',
-  'Distributed Network Name',
-  'Distributed Transaction Coordinator',
-  'IPv6 Address',
-  'Print Spooler',
-  'Scale Out File Server',
-  'SQL Server',
-  'SQL Server Agent',
-  'WINS Service',
+  ...otherResourceTypes,
 ];
 
 /** Leaves out the vendor, a year, spaces and punctuation: `MS SQL-Server 2019` becomes `sqlserver`. */

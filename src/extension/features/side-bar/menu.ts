@@ -1,6 +1,7 @@
 /** The commands in the context menu of the side bar and the diagrams: actions of a simulation, and changes of the text. */
 
 import * as vscode from 'vscode';
+import { additions, allAdditions, type Addition } from '../../../protocol/additions';
 import { locateRequest } from '../../../protocol/diagram';
 import type { ElementAction, ElementTarget, MenuItem } from '../../../protocol/element-menu';
 import { outdatedText } from '../../../protocol/files';
@@ -21,7 +22,6 @@ import { editorOf, isTextVisible, revealLine, revealRange } from '../../shared/d
 import { UserError } from '../../shared/errors';
 import { applyQuickFix, quickFixesAt } from '../../shared/quick-fixes';
 import type { Services } from '../../shared/services';
-import { additions, type Addition } from './additions';
 import type { SideBarTree } from './tree';
 
 function accepted<T extends object>(answer: T | ChangeRefusal): T {
@@ -200,7 +200,7 @@ class ElementCommands {
   }
 
   async addOneOf(kinds: readonly Addition[]): Promise<void> {
-    const chosen = await pick(kinds, { placeHolder: 'Select what to add' });
+    const chosen = await pick(kinds, { placeHolder: 'Select what to add', matchOnDescription: true });
     if (chosen?.adds === 'switches') await this.change({ kind: 'addSwitches' });
     else if (chosen) this.add(chosen.adds);
   }
@@ -254,6 +254,7 @@ const handlers: Readonly<Record<MenuItem, Handler>> = {
   showInDependencies: ['show the dependencies', (element) => element.showIn(commands.showDependencies)],
   showInStorage: ['show the storage', (element) => element.showIn(commands.showStorage)],
   goToText: ['go to the text', (element) => element.goToText()],
+  addElement: ['add the element', (element) => element.addOneOf(allAdditions)],
   addNode: ['add the node', (element) => element.change({ kind: 'addNode' })],
   addSwitches: ['add the switches', (element) => element.change({ kind: 'addSwitches' })],
   addVirtualMachine: ['add the virtual machine', (element) => element.add('virtual_machine')],

@@ -1,6 +1,6 @@
 /** A completion proposal, its conversion to the protocol, and the proposals of declared names. */
 
-import { CompletionItemKind, InsertTextFormat, type CompletionItem } from 'vscode-languageserver';
+import { CompletionItemKind, InsertTextFormat, type CompletionItem, type TextEdit } from 'vscode-languageserver';
 import { nameIndexOf, type DeclaredName } from '../../../checks/queries/names';
 import { isAtLeast, type Version } from '../../../language/schema/version';
 import type { Range } from '../../../language/span';
@@ -23,9 +23,16 @@ export interface Proposal {
   readonly snippet?: true;
   /** If selected inside a string, the proposal replaces the content but not the quotation marks. */
   readonly insideQuotes?: true;
+  /** Changes in other places of the file. */
+  readonly edits?: readonly TextEdit[];
+  /** The text ends where a value or name is missing, so the list opens again. */
+  readonly continues?: true;
   /** Proposals with a lower rank come first. The default is 5. */
   readonly rank?: number;
 }
+
+/** A command of VS Code. With the argument `auto`, it shows nothing if there is no proposal. */
+export const openList = { title: 'Suggest', command: 'editor.action.triggerSuggest' } as const;
 
 const middleRank = 5;
 
@@ -60,7 +67,7 @@ export function wordProposal(word: string, more: Partial<Proposal> = {}): Propos
 
 /** Converts a proposal to the format of the protocol. It replaces `range`. */
 export function completionItemOf(
-  { label, kind, text, filter, detail, doc, snippet, rank }: Proposal,
+  { label, kind, text, filter, detail, doc, snippet, edits = [], continues, rank }: Proposal,
   range: Range,
   index: number,
 ): CompletionItem {
@@ -73,6 +80,8 @@ export function completionItemOf(
     sortText: `${rank ?? middleRank}${String(index).padStart(5, '0')}`,
     ...(snippet && { insertTextFormat: InsertTextFormat.Snippet }),
     textEdit: { range, newText: text },
+    ...(edits.length > 0 && { additionalTextEdits: [...edits] }),
+    ...(continues && { command: { ...openList, arguments: [{ auto: true }] } }),
   };
 }
 

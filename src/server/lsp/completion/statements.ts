@@ -137,6 +137,7 @@ const beginnings: readonly Proposal[] = [
     label: 'expect',
     kind: CompletionItemKind.Keyword,
     text: 'expect ',
+    continues: true,
     doc: 'An expected state: expect VM2 online on HostB within 3m.',
     rank: 1,
   },

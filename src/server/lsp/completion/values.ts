@@ -17,6 +17,7 @@ import type { Disk, Group } from '../../../model/elements';
 import { machineMb, machineOverheadMb } from '../../../model/memory';
 import { firstWithModel } from '../../../model/profile';
 import { failoverTargetsOf } from '../../../model/replicas';
+import { otherResourceTypes } from '../../../model/required-providers';
 import { unique } from '../../../util/arrays';
 import { describeFreeMemory, freeMemoryOfNodes } from '../free-memory';
 import type { OpenBlock, TypedWord } from './context';
@@ -230,7 +231,9 @@ export function valueProposals(
     case 'strings':
       return schema.words?.map((word) => wordProposal(word)) ?? stringProposals(attribute, question);
     case 'string':
-      return stringProposals(attribute, question);
+      return attribute === 'type'
+        ? otherResourceTypes.map((type) => textProposal(type, typed))
+        : stringProposals(attribute, question);
   }
 }
 
@@ -249,12 +252,12 @@ function stringProposals(attribute: string, { design, typed, listed, frames }: V
       }
     }
   }
-  return [...known]
-    .filter(([key]) => !listed.has(key))
-    .map(([, text]) => {
-      const written = writeString(text);
-      return wordProposal(text, { text: written, filter: typed.kind === 'string' ? written : text });
-    });
+  return [...known].filter(([key]) => !listed.has(key)).map(([, text]) => textProposal(text, typed));
+}
+
+function textProposal(text: string, typed: TypedWord): Proposal {
+  const written = writeString(text);
+  return wordProposal(text, { text: written, filter: typed.kind === 'string' ? written : text });
 }
 
 /** Proposes the nodes for which an attribute with a key can be set. */

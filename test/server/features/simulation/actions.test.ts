@@ -132,7 +132,7 @@ describe('each action', () => {
   it.each(rows)('$id: is completed word by word in a scenario', ({ action }) => {
     for (const { start, word } of wordsOf(action)) {
       const typed = subjectOf(`${text}scenario S {\n  at 0s ${start}¦\n}`);
-      const labels = completionAt(typed, typed.cursor, true).items.map(({ label }) => label);
+      const labels = completionAt(typed, typed.cursor).items.map(({ label }) => label);
       expect(labels).toContain(word.startsWith('[') ? '[…]' : word);
     }
   });

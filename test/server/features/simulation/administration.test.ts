@@ -32,7 +32,7 @@ describe('administrative settings', () => {
     ['virtual_machine', 'processor_compatibility'],
   ])('%s.%s is in completion, hovers and the manual', (block, name) => {
     const empty = subjectOf(within(block, '¦'));
-    expect(completionAt(empty, empty.cursor, true).items.map(({ label }) => label)).toContain(name);
+    expect(completionAt(empty, empty.cursor).items.map(({ label }) => label)).toContain(name);
     const written = subjectOf(within(block, `${name.slice(0, 2)}¦${name.slice(2)} = 1`));
     const contents = hoverAt(written, written.cursor)?.contents;
     expect(MarkupContent.is(contents) && contents.value.length > name.length + 20).toBe(true);

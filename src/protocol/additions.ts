@@ -1,4 +1,4 @@
-/** What the + buttons of the sections offer. */
+/** What the + buttons of the side bar, the command *Add…* and completion offer. */
 
 export interface Addition {
   readonly label: string;
@@ -25,6 +25,11 @@ export const additions = {
     { adds: 'file_server', label: 'File server', description: 'with a disk, an IP address and a name' },
     { adds: 'sql_server', label: 'SQL Server', description: 'failover cluster instance with its agent' },
     { adds: 'availability_group', label: 'Availability group', description: 'with replicas and a listener' },
+    {
+      adds: 'dtc',
+      label: 'Distributed Transaction Coordinator',
+      description: 'DTC with a disk, an IP address and a name',
+    },
     { adds: 'group', label: 'Empty role', description: 'to which you add resources' },
     { adds: 'guest_cluster', label: 'Guest cluster', description: 'a failover cluster of virtual machines' },
     { adds: 'nlb_cluster', label: 'NLB cluster', description: 'virtual machines that share the load' },
@@ -38,7 +43,7 @@ export const additions = {
     { adds: 'rack', label: 'Rack', description: 'hardware that can fail together' },
   ],
   storage: [
-    { adds: 'disk', label: 'Disk', description: 'a Cluster Shared Volume, or one with a drive letter' },
+    { adds: 'disk', label: 'Disk', description: 'a Cluster Shared Volume (CSV), or one with a drive letter' },
     { adds: 'storage', label: 'Storage', description: 'an array or a pool' },
     { adds: 'quorum', label: 'Witness', description: 'a file share, a disk or a cloud account' },
     ...copies,
@@ -49,4 +54,10 @@ export const additions = {
     { adds: 'switches', label: 'Two switches', description: 'with an adapter of every node on each' },
     { adds: 'server', label: 'Server', description: 'outside the cluster, such as a domain controller' },
   ],
+  scenarios: [{ adds: 'scenario', label: 'Scenario', description: 'a failure, and what you expect afterwards' }],
 } as const satisfies Readonly<Record<string, readonly Addition[]>>;
+
+const { roles, nodes, storage, networks, scenarios } = additions;
+
+/** Every kind once, in the order of the side bar. */
+export const allAdditions: readonly Addition[] = [...roles, ...nodes, ...storage, ...networks, ...scenarios];
