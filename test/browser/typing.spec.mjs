@@ -1,12 +1,34 @@
 // A design from typed answers, a scenario in the user's own words, and its script.
 import { notification, pick, runCommand } from './driver/commands.mjs';
 import { drawn, shape } from './driver/diagram.mjs';
-import { applyFix, line, squiggles } from './driver/editor.mjs';
+import { applyFix, line, openFile, squiggles } from './driver/editor.mjs';
 import { answerNewDesign } from './driver/new-design.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { treeRow } from './driver/side-bar.mjs';
 import { until } from './driver/until.mjs';
 import { useWindow } from './driver/workbench.mjs';
+
+describe('typing in an empty file', () => {
+  const window = useWindow({ designs: { 'empty.hacluster': '' } });
+
+  it('leads to a clustered SQL Server', async () => {
+    const { page } = window();
+    const accept = (label) =>
+      page.locator('.suggest-widget.visible .monaco-list-row', { hasText: label }).first().click();
+    await openFile(page, 'empty.hacluster');
+    await page.getByText('Start with a small cluster').click();
+    await accept('cluster');
+    await line(page, 'NODE2').waitFor();
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('Control+End');
+    await page.keyboard.insertText('sql');
+    await page.keyboard.press('Control+Space');
+    await accept('failover cluster instance');
+    await page.keyboard.insertText('ERP');
+    await line(page, /physical_disk\s"ERP\sData"/).waitFor();
+    await squiggles(page, 'error').first().waitFor({ state: 'detached' });
+  });
+});
 
 describe('typing', () => {
   const window = useWindow({ own: { examples: false, isResized: true } });

@@ -8,6 +8,7 @@ import { blockSchema, topKeywords } from '../../../language/schema/schema';
 import { defaultVersion } from '../../../language/schema/version';
 import type { Position } from '../../../language/span';
 import { allAdditions } from '../../../protocol/additions';
+import { distinct, present } from '../../../util/arrays';
 import type { NamedSubject } from '../lookup';
 import type { OpenBlock, TypedWord } from './context';
 import { matchesTypedLetters, rankByRelease, type Proposal } from './item';
@@ -15,7 +16,7 @@ import { templateWriter, type TemplateChoice } from './templates';
 
 /** Further words under which a kind is found. */
 const otherWords: Readonly<Partial<Record<string, string>>> = {
-  virtual_machine: 'vm role',
+  virtual_machine: 'role',
   file_server: 'role',
   sql_server: 'role fci',
   availability_group: 'ag sql role',
@@ -24,7 +25,6 @@ const otherWords: Readonly<Partial<Record<string, string>>> = {
   node: 'host',
   disk: 'lun',
   storage: 'san array pool',
-  quorum: 'witness',
   adapter: 'nic',
   file_share: 'share',
   resource: 'sql dtc',
@@ -71,7 +71,7 @@ function refersToName(keyword: string): boolean {
 function innerEntry(kind: string): readonly Entry[] {
   if (!isAddableKind(kind) || kind === 'replica') return [];
   const values = exampleValues[kind] ?? {};
-  return [{ kind, label: refersToName(kind) ? `${kind} (new disk)` : kind, detail: 'block', values }];
+  return [{ kind, label: refersToName(kind) ? `${kind} (new disk)` : (labels[kind] ?? kind), detail: 'block', values }];
 }
 
 /** Returns the text for a block that has no template here. */
@@ -144,7 +144,7 @@ export function blockProposals(
   const entries = isTop ? topEntries : isDefault ? [] : keywords.flatMap(innerEntry);
   const templates = entries.flatMap((entry) => {
     const { kind, label, detail } = entry;
-    const filter = [label, ...(entry === csv ? ['shared_volume'] : [kind, otherWords[kind] ?? ''])].join(' ');
+    const filter = entry === csv ? label : distinct([label, kind, ...present(otherWords[kind])]).join(' ');
     // Templates read the whole design, so only those are written that the editor would show.
     if (!matchesTypedLetters(filter, typed.prefix)) return [];
     const written = write(entry);
