@@ -166,12 +166,13 @@ class ElementCommands {
       return this.change({ kind: 'moveToVolume', volume: drop.disk, others, from: drop.from });
     await vscode.workspace.openTextDocument(this.#uri);
     const volumes = await this.services.server.request(volumeChoicesRequest, { uri });
-    if (volumes.length === 0) throw new UserError('The design has no clustered volume. Add a disk first.');
-    const volume = await pick(volumes, {
+    const another = { label: 'New volume…', description: 'add a disk, and then move the files there' };
+    const volume = await pick([...volumes, another], {
       title: `Move ${this.#name}${others.length > 0 ? ` and ${others.length} more` : ''} to Volume`,
       placeHolder: 'Select a volume. This changes the paths in the design.',
     });
-    if (volume) await this.moveToVolume(volume.label);
+    if (volume === another) this.add('disk');
+    else if (volume) await this.moveToVolume(volume.label);
   }
 
   async dependsOn(): Promise<void> {
