@@ -51,6 +51,11 @@ describe('the tools', () => {
     }
   });
 
+  it('name no dialect of JSON Schema, for which VS Code 1.103 would drop them', async () => {
+    const { tools } = await client.listTools();
+    expect(JSON.stringify(tools)).not.toContain('$schema');
+  });
+
   // prettier-ignore
   it.each<[tool: string, what: string, input: Record<string, unknown>, answer: RegExp]>([
     ['check', 'no design', {}, /^ERROR .*either as "path" or as "text"/],

@@ -12,9 +12,18 @@ export interface Folder {
   readonly real: string;
 }
 
+/** Only the system's function resolves mapped drives and short names, but it fails on some RAM and virtual drives. */
+function resolveLinks(absolute: string): string {
+  try {
+    return realpathSync.native(absolute);
+  } catch {
+    return realpathSync(absolute);
+  }
+}
+
 function realPath(name: string): string {
   try {
-    return realpathSync.native(path.resolve(name));
+    return resolveLinks(path.resolve(name));
   } catch (error) {
     throw new UsageError(`cannot read ${name}: ${describeSystemError(error)}.`);
   }

@@ -21,6 +21,11 @@ const annotations = { readOnlyHint: true, openWorldHint: false } as const;
 
 const page = z.int().min(1).optional().describe('page of a long answer (default: 1)');
 
+/** Returns the schema of the arguments of a tool. It names no dialect: VS Code 1.103 drops a tool that names 2020-12. */
+function argumentSchema<Shape extends z.ZodRawShape>(shape: Shape) {
+  return z.strictObject({ ...shape, page }).meta({ $schema: undefined });
+}
+
 interface DesignInput extends Readonly<Record<string, unknown>> {
   readonly path?: string | undefined;
   readonly text?: string | undefined;
@@ -87,7 +92,7 @@ function createServer(folders: readonly Folder[]): McpServer {
       title: 'Read the language of cluster designs',
       description:
         'Explains the .hacluster language for Windows failover clusters, with an example. Use it before you write or change a design.',
-      inputSchema: z.strictObject({ block, page }),
+      inputSchema: argumentSchema({ block }),
       annotations,
     },
     (input) => toolResult(() => (input.block ? blockGuide(input.block) : languageGuide()), input.page),
@@ -98,7 +103,7 @@ function createServer(folders: readonly Folder[]): McpServer {
   };
   for (const tool of designTools) {
     const { name, title, description } = tool;
-    const inputSchema = z.strictObject({ ...design, ...toolArguments(tool), page });
+    const inputSchema = argumentSchema({ ...design, ...toolArguments(tool) });
     server.registerTool(name, { title, description, inputSchema, annotations }, (input, context) =>
       toolResult(() => runTool(tool, input, folders, context), input.page),
     );

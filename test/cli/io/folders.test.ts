@@ -1,6 +1,8 @@
+import { mkdirSync, realpathSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
-import { expect, it } from 'vitest';
-import { isInFolder } from '../../../src/cli/io/folders';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { designInFolders, isInFolder, resolveFolder } from '../../../src/cli/io/folders';
+import { put, temporaryFolder } from '../run';
 
 const rows = String.raw`
 win32 | C:\Designs   | C:\Designs\Sub\a    | true
@@ -24,4 +26,26 @@ posix | /            | /a                  | true`
 
 it.each(rows)('on %s, %s contains %s: %s', (system, folder, file, expected) => {
   expect(String(isInFolder(folder, file, system === 'win32' ? path.win32 : path.posix))).toBe(expected);
+});
+
+const root = realpathSync(temporaryFolder());
+
+it('on a drive whose paths the system cannot resolve, designs are read, but no link leads out of the folder', () => {
+  const inRoot = (name: string): string => path.join(root, name);
+  for (const name of ['designs', 'private']) {
+    mkdirSync(inRoot(name));
+    put(root, `${name}/a.hacluster`, '');
+  }
+  symlinkSync(inRoot('private'), inRoot('designs/link'), 'junction');
+  const native = vi.spyOn(realpathSync, 'native').mockImplementation(() => {
+    throw Object.assign(new Error('illegal operation on a directory'), { code: 'EISDIR' });
+  });
+  onTestFinished(() => {
+    native.mockRestore();
+  });
+
+  const folders = [resolveFolder(inRoot('designs'))];
+  expect(designInFolders(inRoot('designs/a.hacluster'), folders)).toBe(inRoot('designs/a.hacluster'));
+  expect(() => designInFolders(inRoot('designs/link/a.hacluster'), folders)).toThrow('only .hacluster files');
+  expect(() => resolveFolder(inRoot('missing'))).toThrow('cannot read');
 });
