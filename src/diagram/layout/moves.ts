@@ -1,4 +1,8 @@
-/** Routes the arrows from where roles were to where they are, through the gaps between the nodes. Sizes are in px. */
+/**
+ * Routes the arrows from where roles were to where they are. An arrow leaves its card sideways and runs up or down in
+ * the gap beside its node. If the target is at another gap, the arrow crosses to it in a lane above or below the nodes
+ * between them. Sizes are in px.
+ */
 
 import type { Box } from '../diagram';
 import type { Line, Point } from './blocks';
@@ -9,14 +13,51 @@ export interface MoveEnd {
   readonly node: Box;
 }
 
+type Move = readonly [from: MoveEnd, to: MoveEnd];
+
+/** The part of an arrow that runs up or down beside the node that it leaves. */
+interface Vertical {
+  readonly x: number;
+  readonly top: number;
+  readonly bottom: number;
+  readonly fromCard: Box;
+  readonly toCard: Box;
+}
+
 /** Nodes whose sides are nearer than this share one gap. */
 const maxGap = 60;
 
 /** Offsets from the middle of a gap, for arrows that would cover each other. */
-const offsets = [0, -4, 4];
+const gapOffsets = [0, -4, 4];
 
-/** Arrows in opposite directions between two nodes run side by side, this far from the middle of their cards. */
-const swapShift = 5;
+/** Arrows in opposite directions between two nodes run side by side: they are moved at the cards, in gaps and in lanes. */
+const swapOffsets = {
+  none: { cardY: 0, gapX: 0, laneY: 0 },
+  forward: { cardY: -5, gapX: -2, laneY: 0 },
+  back: { cardY: 5, gapX: 2, laneY: 4 },
+} as const;
+
+type SwapOffset = (typeof swapOffsets)[keyof typeof swapOffsets];
+
+function swapOffsetOf([{ node: source }, { node: target }]: Move, moves: readonly Move[]): SwapOffset {
+  if (!moves.some(([from, to]) => from.node === target && to.node === source)) return swapOffsets.none;
+  return source.x + source.y < target.x + target.y ? swapOffsets.forward : swapOffsets.back;
+}
+
+/** Returns where an arrow touches a card, and the point level with it in the gap on that side of the node. */
+function endPoints(
+  { card, node }: MoveEnd,
+  side: 'left' | 'right',
+  gap: number,
+  offset: SwapOffset,
+): { readonly atCard: Point; readonly inGap: Point } {
+  const y = Math.round(card.y + card.height / 2) + offset.cardY;
+  const gapMiddle = side === 'right' ? node.x + node.width + gap / 2 : node.x - gap / 2;
+  return {
+    atCard: { x: side === 'right' ? card.x + card.width : card.x - 1, y },
+    inGap: { x: Math.round(gapMiddle) + offset.gapX, y },
+  };
+}
 
 /** Returns the y of the shortest horizontal path above or below the nodes. */
 function laneBetween(start: Point, end: Point, nodes: readonly Box[]): number {
@@ -28,42 +69,34 @@ function laneBetween(start: Point, end: Point, nodes: readonly Box[]): number {
   return lanes.find((lane) => between.every(({ y, height }) => lane < y || lane > y + height)) ?? end.y;
 }
 
+/** Returns the x at which a line covers no earlier one. Arrows from or to the same card may share a line. */
+function freeX(wanted: Vertical, earlier: readonly Vertical[]): number {
+  const atSameHeight = earlier.filter(({ top, bottom }) => bottom >= wanted.top && top <= wanted.bottom);
+  const taken = atSameHeight
+    .filter(({ fromCard, toCard }) => fromCard !== wanted.fromCard && toCard !== wanted.toCard)
+    .map(({ x }) => x);
+  return gapOffsets.map((offset) => wanted.x + offset).find((x) => !taken.includes(x)) ?? wanted.x;
+}
+
 /** `gap` is the least space between two nodes. */
-export function moveArrows(
-  moves: readonly (readonly [from: MoveEnd, to: MoveEnd])[],
-  nodes: readonly Box[],
-  gap: number,
-): readonly Line[] {
-  const used: { x: number; top: number; bottom: number; from: Box; to: Box }[] = [];
-  const beside = ({ x, width }: Box, isRight: boolean): number =>
-    Math.round(isRight ? x + width + gap / 2 : x - gap / 2);
-  return moves.map(([{ card: from, node: source }, { card: to, node: target }]): Line => {
-    const leavesRight = target.x >= source.x;
-    const entersRight = target.x <= source.x;
-    const isSwap = moves.some(([one, other]) => one.node === target && other.node === source);
-    const shift = !isSwap ? 0 : source.x + source.y < target.x + target.y ? -swapShift : swapShift;
-    const middleOf = ({ y, height }: Box): number => Math.round(y + height / 2) + shift;
-    const start = { x: leavesRight ? from.x + from.width : from.x - 1, y: middleOf(from) };
-    const end = { x: entersRight ? to.x + to.width : to.x - 1, y: middleOf(to) };
-    const aside = 2 * Math.sign(shift);
-    const [out, into] = [beside(source, leavesRight) + aside, beside(target, entersRight) + aside];
-    const isShared = Math.abs(out - into) < maxGap;
-    const lane = isShared
-      ? end.y
-      : laneBetween({ x: out, y: start.y }, { x: into, y: end.y }, nodes) + aside + Math.abs(aside);
-    const [top, bottom] = [Math.min(start.y, lane), Math.max(start.y, lane)];
-    const isFree = (x: number): boolean =>
-      used.every(
-        (other) => other.x !== x || other.from === from || other.to === to || other.bottom < top || other.top > bottom,
-      );
-    const x = offsets.map((offset) => out + offset).find(isFree) ?? out;
-    used.push({ x, top, bottom, from, to });
-    const around = isShared
-      ? []
-      : [
-          { x: into, y: lane },
-          { x: into, y: end.y },
-        ];
-    return { points: [start, { x, y: start.y }, { x, y: lane }, ...around, end], style: 'move', end: 'arrow' };
+export function moveArrows(moves: readonly Move[], nodes: readonly Box[], gap: number): readonly Line[] {
+  const verticals: Vertical[] = [];
+  return moves.map((move): Line => {
+    const [from, to] = move;
+    const offset = swapOffsetOf(move, moves);
+    // Between nodes in one column, both ends are on the right.
+    const start = endPoints(from, to.node.x >= from.node.x ? 'right' : 'left', gap, offset);
+    const end = endPoints(to, to.node.x <= from.node.x ? 'right' : 'left', gap, offset);
+
+    const isSameGap = Math.abs(start.inGap.x - end.inGap.x) < maxGap;
+    const laneY = isSameGap ? end.inGap.y : laneBetween(start.inGap, end.inGap, nodes) + offset.laneY;
+    const [top, bottom] = [Math.min(start.inGap.y, laneY), Math.max(start.inGap.y, laneY)];
+    const wanted = { x: start.inGap.x, top, bottom, fromCard: from.card, toCard: to.card };
+    const x = freeX(wanted, verticals);
+    verticals.push({ ...wanted, x });
+
+    const toLane = [start.atCard, { x, y: start.atCard.y }, { x, y: laneY }];
+    const alongLane = isSameGap ? [] : [{ x: end.inGap.x, y: laneY }, end.inGap];
+    return { points: [...toLane, ...alongLane, end.atCard], style: 'move', end: 'arrow' };
   });
 }
