@@ -2,7 +2,6 @@
 //   --port N   listen on this port instead of a free one
 //   --no-open  only print the address
 import { parseArgs } from 'node:util';
-import { serverNode } from './workbench/node.mjs';
 import { startInstalledWorkbench } from './lib/installed-workbench.mjs';
 import { openAddress } from './lib/open-address.mjs';
 import { buildProject, installProject, installWorkbench, prepareDesigns } from './lib/prepare.mjs';
@@ -29,7 +28,6 @@ await runMain(async () => {
   const { port, open } = options();
   installProject();
   installWorkbench();
-  serverNode();
   buildProject();
   console.log('Installing the extension in VS Code and starting it…');
   const stopped = interrupted();

@@ -6,6 +6,7 @@
 //   --desktop   runs the host suite in a desktop VS Code: a downloaded one, or that in VSCODE_EXECUTABLE
 //   --screenshots  saves pictures of all screens in out/screenshots, not only of failures
 //   --strict    counts a test that passes only at its second try as failed
+//   --require-browser  fails if there is no browser, as --only does; otherwise the suites that need one are skipped
 // If CI is set, failed files run a second time, because a workbench on a busy computer can exceed a test's timeout. The
 // summary names each test that passes only then.
 import { parseArgs } from 'node:util';
@@ -15,6 +16,7 @@ import { PlainError } from './lib/plain-error.mjs';
 import { installProject, installWorkbench } from './lib/prepare.mjs';
 import { inProject } from './lib/project.mjs';
 import { runAndRead, runMain } from './lib/run.mjs';
+import { howToGetChromium, installChromium } from './workbench/chromium.mjs';
 
 /** Folders whose tests start other programs: npm, PowerShell, the bundled command, scripts, or a browser. */
 const tools = ['test/package/', 'test/powershell/', 'test/program/', 'test/scripts/'];
@@ -57,11 +59,14 @@ const suites = {
 const quick = ['unit', 'smoke', 'types'];
 const all = Object.keys(suites).filter((name) => name !== 'windows');
 
-/** Suites that need neither the build nor the workbench. */
+/** Suites that do not need the build. */
 const onSources = new Set(['unit', 'properties', 'types', 'windows']);
 
 /** Suites that use the packaged extension. */
 const onPackage = new Set(['browser', 'newcomer', 'smoke']);
+
+/** Suites that need a browser. */
+const inBrowser = new Set([...onPackage, 'host', 'pages']);
 
 function options() {
   const { values } = parseArgs({
@@ -72,6 +77,7 @@ function options() {
       lanes: { type: 'string', default: '2' },
       desktop: { type: 'boolean' },
       strict: { type: 'boolean' },
+      'require-browser': { type: 'boolean' },
     },
   });
   const chosen = values.only?.split(',') ?? (values.all ? all : quick);
@@ -80,9 +86,11 @@ function options() {
     throw new PlainError(`There is no suite "${unknown[0]}"; --only takes ${Object.keys(suites).join(', ')}.`);
   }
   if (values.desktop) suites.host.args.push('--desktop');
+  if (values.desktop || process.env['VSCODE_EXECUTABLE']) inBrowser.delete('host');
   if (values.screenshots) process.env['HACLUSTER_SCREENSHOTS'] = '1';
   const runs = chosen.map((title) => ({ title, ...suites[title] }));
-  return { runs, lanes: Math.max(1, Number(values.lanes) || 1), isStrict: values.strict === true };
+  const isBrowserRequired = values['require-browser'] === true || values.only !== undefined;
+  return { runs, lanes: Math.max(1, Number(values.lanes) || 1), isStrict: values.strict === true, isBrowserRequired };
 }
 
 /** What each suite has printed at its first try. */
@@ -125,9 +133,8 @@ async function runAll({ runs, lanes }) {
   const results = [];
   for (const run of runs) if (!run.inLane) results.push(await suite(run));
   const inLanes = runs.filter(({ inLane }) => inLane);
+  if (runs.some(({ title }) => inBrowser.has(title))) installWorkbench();
   if (runs.some(({ title }) => !onSources.has(title))) {
-    installWorkbench();
-    await (await import('./workbench/browser.mjs')).unpackBrowser();
     heading('build');
     const { code } = await runAndRead([inProject('scripts/build.mjs')]);
     if (code !== 0) return [...results, { title: 'build', ...broken('no further suite was run') }];
@@ -143,11 +150,17 @@ async function runAll({ runs, lanes }) {
 let total = { passed: 0, failed: 1, skipped: 0 };
 await runMain(async () => {
   const chosen = options();
-  const summary = summarize(await runAll(chosen), chosen.isStrict);
+  const needBrowser = chosen.runs.map(({ title }) => title).filter((title) => inBrowser.has(title));
+  const skipped = needBrowser.length > 0 && !installChromium() ? needBrowser : [];
+  const results = await runAll({ ...chosen, runs: chosen.runs.filter(({ title }) => !skipped.includes(title)) });
+  const notRun = chosen.isBrowserRequired ? broken('no browser') : { ...broken('no browser'), failed: 0, skipped: 1 };
+  const summary = summarize([...results, ...skipped.map((title) => ({ title, ...notRun }))], chosen.isStrict);
   heading('slowest files');
   for (const line of slowestFiles(outputs)) console.log(line);
   heading('all');
   for (const line of summary.lines) console.log(line);
+  if (skipped.length > 0)
+    console.log(`Not run, because there is no browser: ${skipped.join(', ')}. ${howToGetChromium}`);
   total = summary.total;
 });
 process.exitCode = total.failed === 0 ? 0 : 1;

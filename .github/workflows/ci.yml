@@ -6,12 +6,13 @@ on:
 jobs:
   test:
     runs-on: ubuntu-latest
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
           node-version: 20
-      - run: npm test -- --all --strict
+      - run: npm test -- --all --strict --require-browser
       - run: npm run lint
       - uses: actions/upload-artifact@v6
         if: always()
@@ -19,17 +20,6 @@ jobs:
           name: screenshots
           path: out/screenshots
           if-no-files-found: ignore
-  new-seeds:
-    # The properties with cases that no run has tried before. A failure prints the command that repeats it.
-    runs-on: ubuntu-latest
-    env:
-      HACLUSTER_SEED: ${{ github.run_id }}
-    steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-node@v6
-        with:
-          node-version: 20
-      - run: npm test -- --strict --only unit,properties
   start:
     # npm start on Windows, in folders with a space and non-ASCII letters.
     runs-on: windows-latest

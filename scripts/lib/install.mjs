@@ -35,12 +35,17 @@ const flags = ['--loglevel=error', '--no-audit', '--no-fund', '--ignore-scripts'
 
 /**
  * @param {string} folder contains package.json and package-lock.json
- * @param {string} what describes the packages in the progress message
+ * @param {string} what describes the packages in messages
  * @throws {PlainError} if npm fails
  */
+export function runNpmCi(folder, what) {
+  const code = runNpm(['ci', ...flags], folder);
+  if (code !== 0) throw new PlainError(`npm could not install ${what} (exit code ${code}); its message is above.`);
+}
+
+/** Runs `runNpmCi` if that is needed, and shows its progress. @param {string} folder @param {string} what */
 export function ensureInstalled(folder, what) {
   if (isInstalled(folder)) return;
   console.log(`Installing ${what}…`);
-  const code = withLifeSigns(path.join(folder, 'node_modules'), () => runNpm(['ci', ...flags], folder));
-  if (code !== 0) throw new PlainError(`npm could not install ${what} (exit code ${code}); its message is above.`);
+  withLifeSigns(path.join(folder, 'node_modules'), () => runNpmCi(folder, what));
 }

@@ -40,11 +40,12 @@ export function runCommand(command, args, cwd = root) {
  * @param {string} program
  * @param {readonly string[]} args
  * @param {string} [cwd] working directory; by default the project
+ * @param {NodeJS.ProcessEnv} [env]
  * @returns {{ code: number, output: string }}
  * @throws {PlainError} if it could not be started
  */
-export function runQuietly(program, args, cwd = root) {
-  const { status, error, stdout, stderr } = spawnSync(program, args, { cwd, encoding: 'utf8' });
+export function runQuietly(program, args, cwd = root, env = process.env) {
+  const { status, error, stdout, stderr } = spawnSync(program, args, { cwd, env, encoding: 'utf8' });
   if (error) throw new PlainError(`"${program}" could not be started: ${error.message}.`);
   return { code: status ?? 1, output: `${stdout}${stderr}` };
 }

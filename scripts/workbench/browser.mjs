@@ -1,16 +1,9 @@
-// Starts Chromium for the workbench: an installed one, or else the one from npm.
-import { existsSync } from 'node:fs';
-import os from 'node:os';
+// Starts the browser that `chromium.mjs` finds, and opens pages for workbenches.
 import path from 'node:path';
 import { chromium } from 'playwright-core';
 import { PlainError } from '../lib/plain-error.mjs';
+import { howToGetChromium, installChromium } from './chromium.mjs';
 import { frameArgs, newUndrawnPage } from './frames.mjs';
-
-/** Names of installed programs that are compatible with playwright-core. */
-const programs = ['chromium', 'google-chrome', 'google-chrome-stable'];
-
-/** Browsers that playwright-core finds itself on systems where browsers are usually not in PATH. */
-const channels = { darwin: 'chrome', win32: 'msedge' };
 
 /** Containers have no user namespaces for the sandbox. It is not needed because only local pages are opened. */
 const args = [
@@ -24,70 +17,22 @@ const args = [
   '--no-first-run',
 ];
 
-/** @returns {string | undefined} */
-function installedChromium() {
-  const folders = [...(process.env.PATH ?? '').split(path.delimiter), '/usr/bin'];
-  return folders
-    .flatMap((folder) => programs.map((program) => path.join(folder, program)))
-    .find((file) => existsSync(file));
-}
-
-/**
- * Unpacks the Chromium of npm's @sparticuz/chromium, which is made for AWS Lambda. It unpacks the required system
- * libraries only if the environment looks like Lambda. It also changes environment variables, which are restored
- * afterwards.
- * @returns {Promise<import('playwright-core').LaunchOptions>}
- */
-async function packagedChromium() {
-  const before = { ...process.env };
-  process.env.AWS_EXECUTION_ENV ??= 'AWS_Lambda_nodejs22.x';
-  try {
-    const { default: packaged } = await import('@sparticuz/chromium');
-    const executablePath = await packaged.executablePath();
-    const env = {
-      ...before,
-      LD_LIBRARY_PATH: path.join(os.tmpdir(), 'al2023/lib'),
-      FONTCONFIG_PATH: path.join(os.tmpdir(), 'fonts'),
-    };
-    return { executablePath, env };
-  } finally {
-    for (const name of Object.keys(process.env)) if (!(name in before)) delete process.env[name];
-    Object.assign(process.env, before);
-  }
-}
-
-/**
- * Selects the browser. The environment variable `CHROMIUM` contains the path of a program, or `npm` for the packaged
- * browser.
- * @returns {Promise<import('playwright-core').LaunchOptions>}
- */
-async function choice() {
-  const wanted = process.env.CHROMIUM ?? '';
-  if (wanted !== '' && wanted !== 'npm') return { executablePath: wanted };
-  const found = wanted === 'npm' ? undefined : installedChromium();
-  if (found) return { executablePath: found };
-  if (process.platform === 'linux' && process.arch === 'x64') return packagedChromium();
-  const channel = channels[process.platform];
-  if (channel) return { channel };
-  throw new PlainError('No Chromium found: install one, or name its program in the environment variable CHROMIUM.');
-}
-
-/** Call this before several processes launch browsers: one could start the program that another is still unpacking. */
-export async function unpackBrowser() {
-  await choice();
+function choice() {
+  const found = installChromium();
+  if (!found) throw new PlainError(`There is no browser. ${howToGetChromium}`);
+  return found;
 }
 
 /** @returns {Promise<import('playwright-core').Browser>} a headless browser */
-export const launchBrowser = async () => chromium.launch({ ...(await choice()), headless: true, args });
+export const launchBrowser = async () => chromium.launch({ ...choice(), headless: true, args });
 
 /** Browsers whose pages are only drawn for screenshots. @type {WeakSet<import('playwright-core').Browser>} */
 const undrawn = new WeakSet();
 
 /** @returns {Promise<import('playwright-core').Browser>} a headless browser for workbenches; see `frames.mjs` */
 export async function launchWorkbenchBrowser() {
-  const chosen = await choice();
-  // The one from npm is a headless shell.
-  const isShell = chosen.env !== undefined;
+  const chosen = choice();
+  const isShell = /headless.shell/.test(path.basename(chosen.executablePath ?? ''));
   const browser = await chromium.launch({ ...chosen, headless: true, args: isShell ? [...args, ...frameArgs] : args });
   if (isShell) undrawn.add(browser);
   return browser;
