@@ -259,10 +259,13 @@ export function askForDesign(): Promise<NewDesignAnswers | undefined> {
   /** The selected row of each question that is answered. Back removes the last one. */
   const chosen: Choice[] = [];
   let question = askKind();
+  /** The typed text that the rows are for. */
+  let shownText = '';
 
   const answers = (): NewDesignAnswers => chosen.reduce((all, { answer }) => ({ ...all, ...answer }), defaultAnswers);
   const showChoices = (): void => {
-    const typed = list.value.trim() === '' ? undefined : question.typed(list.value);
+    shownText = list.value.trim();
+    const typed = shownText === '' ? undefined : question.typed(list.value);
     list.items = typed?.map((choice) => ({ ...choice, alwaysShow: true })) ?? question.choices;
   };
   /** Shows the first question without an answer. Returns false if there is none. */
@@ -281,13 +284,18 @@ export function askForDesign(): Promise<NewDesignAnswers | undefined> {
   };
 
   return new Promise((resolve) => {
-    list.onDidChangeValue(showChoices);
+    // VS Code also reports, some time later, that a new question has cleared the text. Replacing the rows again would
+    // lose a click on them.
+    list.onDidChangeValue((text) => {
+      if (text.trim() !== shownText) showChoices();
+    });
     list.onDidTriggerButton(() => {
       chosen.pop();
       showNextQuestion();
     });
     list.onDidAccept(() => {
-      const [choice] = list.selectedItems;
+      // A quick user accepts a typed text before its row has appeared, and nothing is selected then.
+      const [choice] = list.items.length === 1 ? list.items : list.selectedItems;
       if (!choice?.answer) return;
       chosen.push(choice);
       if (showNextQuestion()) return;
