@@ -1,5 +1,4 @@
 // Takes the pictures of the README and the manual in a real workbench. Arguments select pictures by name.
-import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pick, runCommand } from '../test/browser/driver/commands.mjs';
@@ -16,13 +15,10 @@ import { runMain } from './lib/run.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 
-const fontFamily = 'Design Mono';
-
 /** Hides everything except the side bar, the text and the panel. */
 const settings = {
   'breadcrumbs.enabled': false,
   'editor.codeLens': false,
-  'editor.fontFamily': `'${fontFamily}', monospace`,
   'editor.fontSize': 12,
   'editor.inlayHints.enabled': 'off',
   'workbench.layoutControl.enabled': false,
@@ -41,18 +37,6 @@ const designs = {
   'office.hacluster': example('small-business').replace(/(protected_by *= \[)\w+, /g, '$1'),
   [inventory]: ['VM,Powerstate,CPUs,Memory,Provisioned MiB,Cluster', ...machines, ''].join('\n'),
 };
-
-/** The browser of the tests has no monospace font, so it gets that of the system. @param {import('playwright-core').Page} page */
-async function addMonospaceFont(page) {
-  const font = execFileSync('fc-match', ['--format=%{file}', 'monospace'], { encoding: 'utf8' });
-  await page.evaluate(
-    async ([family, base64]) => {
-      const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
-      globalThis.document.fonts.add(await new globalThis.FontFace(family, bytes).load());
-    },
-    [fontFamily, readFileSync(font, 'base64')],
-  );
-}
 
 /** @param {Page} page @param {string} button */
 async function fromSideBar(page, button) {
@@ -163,7 +147,6 @@ await runMain(async () => {
       if (wanted.length > 0 && !wanted.includes(path.basename(name))) continue;
       const { page } = await openWindow({ settings, designs, isResized: true });
       await page.setViewportSize({ width: 1440, height: 860 });
-      await addMonospaceFont(page);
       await show(page);
       await page.mouse.move(720, 2);
       const clip = name in panels ? await panelFrames(page).first().boundingBox() : null;

@@ -25,7 +25,7 @@ const fontSettings = `<fontconfig>
   <dir prefix="relative">usr/share/fonts</dir>
   <cachedir prefix="xdg">fontconfig</cachedir>
   <alias><family>monospace</family><prefer><family>DejaVu Sans Mono</family></prefer></alias>
-  <alias><family>sans-serif</family><prefer><family>DejaVu Sans</family></prefer></alias>
+  <match><edit name="family" mode="append_last"><string>Open Sans</string></edit></match>
 </fontconfig>
 `;
 
@@ -44,7 +44,7 @@ function unpackedChromium(root) {
 }
 
 /**
- * Unpacks the browser, a font, and the libraries that this computer lacks. apt reads the system's sources and checks
+ * Unpacks the browser, its fonts, and the libraries that this computer lacks. apt reads the system's sources and checks
  * their signatures, but writes only to `scratch`.
  * @param {string} scratch
  */
@@ -60,7 +60,7 @@ function fromDebian(scratch) {
   apt.push('-qq', '-c', settings);
   runStep('apt-get', [...apt, 'update']);
   const onlyDownload = ['install', '--download-only', '--reinstall', '--no-install-recommends'];
-  runStep('apt-get', [...apt, ...onlyDownload, 'chromium-headless-shell', 'fonts-dejavu-core']);
+  runStep('apt-get', [...apt, ...onlyDownload, 'chromium-headless-shell', 'fonts-open-sans', 'fonts-dejavu-core']);
   // The C library has to match the system's loader.
   for (const name of readdirSync(archives).filter((file) => file.endsWith('.deb') && !file.startsWith('libc6_')))
     runStep('dpkg-deb', ['--extract', path.join(archives, name), root]);
