@@ -90,6 +90,9 @@ export function isAccepted(schema: AttributeSchema, value: DraftValue): boolean 
   return value >= min && value <= max && (schema.type !== 'integer' || Number.isInteger(value));
 }
 
+/** Without these attributes, a design counts as not knowing their values. */
+const unknownIfAbsent: ReadonlySet<string> = new Set(['version', 'processors', 'generation']);
+
 /** The attributes that are written, each with its value in the language. */
 function attributesOf(
   { keyword, values = {}, assumed = [] }: Draft,
@@ -100,8 +103,7 @@ function attributesOf(
   return Object.entries(all).flatMap(([name, value]): readonly (readonly [string, string])[] => {
     const attribute = schema && attributeSchema(schema, name);
     if (!attribute || value === undefined || value === null || !isAccepted(attribute, value)) return [];
-    // A design without a release counts as not knowing it.
-    if (name !== 'version' && isDefault(attribute, value, version)) return [];
+    if (!unknownIfAbsent.has(name) && isDefault(attribute, value, version)) return [];
     return [[name, writeValue(attribute, value)]];
   });
 }

@@ -91,7 +91,7 @@ describe('an import of an inventory', () => {
     ['poweredOn', 'medium', 'group "SQL" {', /^(?!.*SQL)/s],
     ['poweredOn', 'disabled', '  priority = low\n', /They get the priority low, so that their memory counts: SQL\./],
     ['poweredOff', 'disabled', 'priority = low\n', /so their memory does not count: SQL\./],
-    ['suspended', 'high', 'state  = saved', /so their memory does not count: SQL\./],
+    ['suspended', 'high', 'state      = saved', /so their memory does not count: SQL\./],
   ])('counts the memory of what runs today: %s, restart priority %s', (power, priority, group, remark) => {
     const text = `VM,Powerstate,CPUs,Memory,HA Restart Priority\nSQL,${power},1,1024,${priority}\n`;
     const result = imported([fileOf('vInfo.csv', text)]);

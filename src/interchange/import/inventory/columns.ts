@@ -51,6 +51,15 @@ const machineKey = {
   ...place,
 } as const;
 
+/** What the other sheets of an export repeat about a virtual machine. It counts if the list lacks it. */
+const machineDetails = {
+  ...machineKey,
+  state: { names: 'Power State, Virtual Machine State, VM State, Power Status' },
+  isTemplate: { names: 'Template, Is Template' },
+  isPlaceholder: { names: 'SRM Placeholder' },
+  folder: { names: 'Folder' },
+} as const;
+
 const virtualProcessors =
   'vCPUs, vCPU, Virtual CPU, Virtual CPUs, Num vCPU, Num vCPUs, vCPU Count, Number of vCPUs, Virtual Processors';
 
@@ -158,10 +167,10 @@ export const inventoryFields = {
       namesWithUnit: 'Consumed, Used',
     },
     ...diskColumns,
-    isTemplate: { names: 'Template, Is Template' },
-    isPlaceholder: { names: 'SRM Placeholder' },
-    folder: { names: 'Folder' },
-    volume: { names: 'Volume' },
+    isTemplate: machineDetails.isTemplate,
+    isPlaceholder: machineDetails.isPlaceholder,
+    folder: machineDetails.folder,
+    volume: { names: 'Volume, Volumes' },
     priority: { names: 'HA Restart Priority, Priority' },
     rules: { names: 'Cluster rule(s)' },
     ruleNames: { names: 'Cluster rule name(s)' },
@@ -175,10 +184,11 @@ export const inventoryFields = {
     application: { title: 'application' },
     serverType: { names: 'Server Type, Type' },
   },
-  processors: { ...machineKey, processors },
-  memory: { ...machineKey, memory: { ...memory, names: `Size, ${memory.names}` } },
+  details: machineDetails,
+  processors: { ...machineDetails, processors },
+  memory: { ...machineDetails, memory: { ...memory, names: `Size, ${memory.names}` } },
   disks: {
-    ...machineKey,
+    ...machineDetails,
     disk: { names: 'Disk' },
     size: { title: 'size', usual: diskSize, names: 'Capacity, Size, Disk Size' },
     path: { names: 'Path, Disk Path, Filename' },
@@ -324,6 +334,7 @@ export const tableSigns: Readonly<Record<TableKind, TableSigns>> = {
   },
   datastores: { sheet: /vDatastore/, columns: ['Name, Capacity, Type, Hosts', 'Name, Capacity, Type, Free'] },
   clusters: { sheet: /vCluster/, columns: ['Name, Num Hosts'] },
+  details: { sheet: /(?:vTools|vNetwork|vPartition|vCD|vUSB|vSnapshot)$/i, columns: [] },
 };
 
 /** Sheets that say nothing about the design, although some have the name of a virtual machine and a size. Partitions are a last resort. */

@@ -172,6 +172,7 @@ export function readInventory(
   const exports = exportsOf(settled, report).map((one) => ({
     isRvtools: one.tool === rvtools,
     machines: withMachineRows(one.read('machines', byMachine)),
+    details: rowsOf(one.tables('details')),
     processors: rowsOf(one.tables('processors')),
     memory: rowsOf(one.tables('memory')),
     disks: one.read('disks', byMachine).tables,
@@ -194,6 +195,7 @@ export function readInventory(
   const diskTables = exports.flatMap(({ disks }) => disks);
   const reader = new MachineReader(rowsOf(lists), {
     copies: exports.flatMap(({ machines }) => machines.copies),
+    details: exports.flatMap(({ details }) => details),
     processors: exports.flatMap(({ processors }) => processors),
     memory: exports.flatMap(({ memory }) => memory),
     disks: rowsOf(diskTables.filter(({ source }) => !source.isPartitions)),

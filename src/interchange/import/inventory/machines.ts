@@ -4,7 +4,7 @@ import { formatCount } from '../../../util/text';
 import { entryOf } from '../read/record';
 import type { ImportReport } from '../remark';
 import { flawIn } from '../unusable';
-import { maxDiskColumns, powerStateWords } from './columns';
+import { inventoryFields, maxDiskColumns, powerStateWords, type FieldName } from './columns';
 import type { InventoryDisk, InventoryMachine, InventoryNote } from './elements';
 import { idKey, nameKey, rowFinder, vcenterOf, type MachineRow } from './join';
 import { withoutSums } from './sums';
@@ -13,6 +13,7 @@ import type { InventoryRow } from './table';
 /** The rows of the other sheets. `copies` are those of further lists of the same virtual machines. */
 interface DetailRows {
   readonly copies: readonly InventoryRow<'machines'>[];
+  readonly details: readonly InventoryRow<'details'>[];
   readonly processors: readonly InventoryRow<'processors'>[];
   readonly memory: readonly InventoryRow<'memory'>[];
   readonly disks: readonly InventoryRow<'disks'>[];
@@ -36,6 +37,11 @@ const notes = {
     'assumed',
     (names) =>
       `The single disks of ${names} are not in the input: each virtual machine gets one disk of its total size.`,
+  ],
+  severalVolumes: [
+    'assumed',
+    (names) =>
+      `The disks of ${names} are put on their volumes in the order of the input. A total size is divided equally among the volumes.`,
   ],
   firstDisk: [
     'assumed',
@@ -123,10 +129,22 @@ function plainDisk(size: number): InventoryDisk {
   return { size, path: undefined, isRaw: false, isThin: false, shared: undefined };
 }
 
-/** Returns the first volume that a row names, as the path of a datastore. A size, a drive letter or a share is not a name. */
-function pathOnVolume(row: InventoryRow<'machines'>): string | undefined {
-  const name = /^\p{L}[^,:\\\]]+(?=,|$)/u.exec(row.text('volume') ?? '')?.[0];
-  return name && `[${name}]`;
+/** Returns the volumes that a row names. A size, a drive letter or a share is not a name. */
+function volumesOf(row: InventoryRow<'machines'>): readonly string[] {
+  return (row.text('volume') ?? '').split(/\s*[,;\n]\s*/).filter((name) => /^\p{L}[^:\\\]]+$/u.test(name));
+}
+
+/** Puts the disks on the volumes in their order. If there are more volumes than disks, these share the last disk equally. */
+function onVolumes(disks: readonly InventoryDisk[], volumes: readonly string[]): readonly InventoryDisk[] {
+  const last = disks.at(-1)?.size;
+  if (last === undefined || volumes.length === 0) return disks;
+  const count = Math.max(1, volumes.length - disks.length + 1);
+  const part = Math.floor(last / count / 2 ** 20) * 2 ** 20;
+  const parts = Array.from({ length: count }, (_, index) => plainDisk(index > 0 ? part : last - (count - 1) * part));
+  return [...disks.slice(0, -1), ...parts].map((disk, index) => ({
+    ...disk,
+    path: `[${volumes[index] ?? volumes.at(-1) ?? ''}]`,
+  }));
 }
 
 const sizeOf = (disks: readonly InventoryDisk[]): number => disks.reduce((sum, { size = 0 }) => sum + size, 0);
@@ -178,13 +196,14 @@ export class MachineReader {
   readonly #sharedLuns: ReadonlySet<string | undefined>;
 
   /** `machines`: the rows of all lists of virtual machines. */
-  constructor(machines: readonly MachineRow[], { copies, processors, memory, disks, partitions }: DetailRows) {
+  constructor(machines: readonly MachineRow[], { copies, details, processors, memory, disks, partitions }: DetailRows) {
     const isShared = (rows: readonly MachineRow[]): boolean =>
       new Set(rows.map((one) => `${idKey(one)} ${nameKey(one)}`)).size > 1;
     const byLun = groupBy(disks, (row) => row.text('lun'));
     this.#sharedLuns = new Set([...byLun].flatMap(([lun, rows]) => (lun !== undefined && isShared(rows) ? lun : [])));
     this.#find = {
       copies: rowFinder(machines, copies),
+      details: rowFinder(machines, details),
       processors: rowFinder(machines, processors),
       memory: rowFinder(machines, memory),
       disks: rowFinder(machines, disks),
@@ -258,26 +277,43 @@ export class MachineReader {
     };
   }
 
-  #machineOf(name: string, row: InventoryRow<'machines'>, isRvtools: boolean): InventoryMachine {
-    const [copy] = this.#find.copies(row);
+  /** Completes a row with what the other sheets say about the state and the place of its virtual machine. */
+  #withDetails(row: InventoryRow<'machines'>): InventoryRow<'machines'> {
+    const others = Object.values(this.#find).flatMap(
+      (find): readonly Pick<InventoryRow<'details'>, 'text' | 'flag'>[] => find(row),
+    );
+    const isDetail = (field: string): field is FieldName<'details'> => field in inventoryFields.details;
+    const otherWith = (field: FieldName<'details'>) => others.find((other) => other.text(field) !== undefined);
+    return {
+      ...row,
+      text: (field, prefer) => row.text(field, prefer) ?? (isDetail(field) ? otherWith(field)?.text(field) : undefined),
+      flag: (field) => row.flag(field) ?? (isDetail(field) ? otherWith(field)?.flag(field) : undefined),
+    };
+  }
+
+  #machineOf(name: string, listRow: InventoryRow<'machines'>, isRvtools: boolean): InventoryMachine {
+    const row = this.#withDetails(listRow);
+    const [copy] = this.#find.copies(listRow);
     const number: InventoryRow<'machines'>['number'] = (field) => row.number(field) ?? copy?.number(field);
     const [ownMemory, otherMemory, assigned] = [
       number('memory'),
-      this.#find.memory(row)[0]?.number('memory'),
+      this.#find.memory(listRow)[0]?.number('memory'),
       number('assignedMemory'),
     ];
     const memory = ownMemory ?? otherMemory;
     const [state, stateNote] = stateOf(row);
     // In RVTools, Provisioned includes swap files and snapshots, so it is not the size of a disk.
     const provisioned = number('storage') ?? number('provisioned');
-    const [allDisks, allPartitions] = [this.#find.disks(row), this.#find.partitions(row)];
+    const [allDisks, allPartitions] = [this.#find.disks(listRow), this.#find.partitions(listRow)];
     const [diskRows, partitionRows] = [allDisks.filter(hasPossibleSize), allPartitions.filter(hasPossibleSize)];
     const partitions = sumBy(partitionRows, (one) => one.number('size')) || undefined;
     const total = isRvtools && provisioned ? number('storage') : (provisioned ?? partitions ?? number('storageInUse'));
     const [listed, disksNote] =
       diskRows.length > 0 ? [diskRows.map((disk) => this.#diskOf(disk))] : disksInColumns(number);
     const hasOneDisk = listed.length === 0 && total !== undefined;
-    const disks = hasOneDisk ? [{ ...plainDisk(total), path: pathOnVolume(row) }] : listed;
+    const volumes = diskRows.length > 0 ? [] : volumesOf(row);
+    const disks = onVolumes(hasOneDisk ? [plainDisk(total)] : listed, volumes);
+    const isSpread = disks.length > 0 && new Set(volumes).size > 1;
     // In VMware, the storage in use includes a swap file as large as the memory.
     const usedByDisks = (number('storageInUse') ?? 0) - (memory ?? 0);
     const own: readonly (InventoryNote | false | undefined)[] = [
@@ -289,9 +325,10 @@ export class MachineReader {
       disksNote,
       ![...allDisks, ...allPartitions].every(hasPossibleSize) && notes.impossibleDisk,
       sizeOf(disks) > 0 && usedByDisks > sizeOf(disks) * 1.25 && notes.moreInUse,
-      hasOneDisk && (provisioned ? notes.oneDisk : partitions ? notes.partitionsDisk : notes.usedDisk),
+      isSpread && notes.severalVolumes,
+      hasOneDisk && (provisioned ? !isSpread && notes.oneDisk : partitions ? notes.partitionsDisk : notes.usedDisk),
     ];
-    const processors = number('processors') ?? this.#find.processors(row)[0]?.number('processors');
+    const processors = number('processors') ?? this.#find.processors(listRow)[0]?.number('processors');
     const figures = {
       memory: present(memory ?? assigned ?? row.figure('memory')),
       processors: present(processors ?? row.figure('processors')),

@@ -1,5 +1,5 @@
 /** Makes one row for each virtual machine of a list, with its name and all its processors. */
-import { groupBy } from '../../../util/arrays';
+import { distinct, groupBy } from '../../../util/arrays';
 import type { ImportReport } from '../remark';
 import { columnKeys, deviceColumns, deviceLabels, isId, maxDiskColumns, type FieldName } from './columns';
 import { cellText, sheetLabel, type Column, type InventorySheet } from './sheets';
@@ -151,7 +151,7 @@ class DeviceRows {
           deviceLabels.disk.test(key) || sheet.rows.some((cells) => deviceLabels.diskCell.test(cellText(cells[index]))),
       ),
     ];
-    const devices = new Set([...this.#sizes, ...this.#adapters, ...this.#disks]);
+    const devices = new Set([...this.#sizes, ...this.#adapters, ...this.#disks, ...(columns.get('volume') ?? [])]);
     this.#own = headers.filter((one) => !devices.has(one) && (read.has(one) || !one.unit));
   }
 
@@ -235,9 +235,13 @@ class DeviceRows {
         .slice(0, maxDiskColumns)
         .entries())
         sizes.set(`disk${index + 1}`, size);
+    const volumes = disks.flatMap((row) => row.text('volume') ?? []);
     return {
       ...rows[0],
-      text: (field, prefer) => rows.find((row) => row.text(field) !== undefined)?.text(field, prefer),
+      text: (field, prefer) =>
+        field === 'volume'
+          ? (sizes.has('disk1') ? volumes : distinct(volumes)).join(', ')
+          : rows.find((row) => row.text(field) !== undefined)?.text(field, prefer),
       number: (field) => sizes.get(field) ?? rows.find((row) => row.number(field))?.number(field),
     };
   }

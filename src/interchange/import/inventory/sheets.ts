@@ -188,8 +188,8 @@ export function hasMachineColumn({ headers }: InventorySheet): boolean {
   return headers.some(({ key }) => columnKeys(listSigns.machineColumns).includes(key));
 }
 
-/** Checks whether a sheet is from a workbook, where it has a name of its own. */
-export const isWorkbook = ({ file }: Sheet): boolean => /\.xls[xm]$/i.test(file);
+/** Checks whether a sheet has a name of its own, as in a workbook. */
+export const isWorkbook = ({ file, isPart = false }: Sheet): boolean => isPart || /\.xls[xm]$/i.test(file);
 
 /** Returns the name of a sheet in messages. */
 export function sheetLabel(sheet: Sheet): string {

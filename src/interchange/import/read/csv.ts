@@ -11,6 +11,8 @@ export interface Sheet {
   readonly name: string;
   /** The file that it is from. */
   readonly file: string;
+  /** Set for one of the lists in a JSON file. */
+  readonly isPart?: boolean;
   readonly header: readonly string[];
   readonly rows: readonly (readonly Cell[])[];
   /** Number of rows that a filter hides in Excel. They are read, too. */

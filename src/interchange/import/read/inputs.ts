@@ -4,7 +4,7 @@ import { importLimits } from '../../../util/limits';
 import { formatNumber } from '../../../util/text';
 import { clusterIn, type FileTables } from '../cluster/choice';
 import { machineStates } from '../cluster/machines';
-import { ignoredSheets } from '../inventory/columns';
+import { ignoredSheets, tableSigns } from '../inventory/columns';
 import { findDiskSheets, hasDiskSizes } from '../inventory/disk-sheets';
 import {
   describeLackingColumn,
@@ -13,12 +13,14 @@ import {
   isPartitionSheet,
   isWorkbook,
   recognizeSheet,
+  tableOf,
   type InventorySheet,
 } from '../inventory/sheets';
 import { ImportError, type ImportReport } from '../remark';
 import { readClixml } from './clixml';
 import { readCsv, type Cell, type CsvFile, type Sheet } from './csv';
 import { readJson } from './json';
+import { sheetOfRecords, sheetsOfLists } from './lists';
 import {
   isCutOff,
   listProperty,
@@ -89,10 +91,15 @@ export class InputReader {
     });
     const [first] = unknown;
     if (first && unknown.length === files.length) throw new ImportError(first.problem);
+    const details = lacksDetails(this.#sheets)
+      ? this.#unread.filter(({ name }) => tableSigns.details.sheet.test(name)).map((one) => tableOf(one, 'details'))
+      : [];
     const disks = this.#takeDiskSheets();
+    this.#sheets.push(...details);
+    this.#unread = this.#unread.filter((one) => !details.some(({ sheet }) => sheet === one));
     const unused = unknown
       .map(({ file }) => file.name)
-      .filter((name) => !disks.some(({ sheet }) => sheet.file === name));
+      .filter((name) => ![...disks, ...details].some(({ sheet }) => sheet.file === name));
     for (const name of unused)
       this.report.collect('left_out', name, (names) => `Files without anything to import: ${names}.`);
     this.#reportUnread(unused);
@@ -207,24 +214,44 @@ export class InputReader {
 
   #readWorkbook({ name, bytes }: InputFile): string | undefined {
     const sheets = readWorkbook(bytes, name, this.decode, (sheet) => !ignoredSheets.test(sheet));
+    const before = this.#sheets.length;
+    const problem = this.#addSheets(sheets, name);
+    const tables = this.#sheets.slice(before);
+    // These sheets are large, and rarely needed.
+    const [needsSizes, needsDetails] = [!tables.some(hasDiskSizes), lacksDetails(tables)];
+    const isLastResort = (sheet: string): boolean =>
+      ignoredSheets.test(sheet) &&
+      ((needsSizes && isPartitionSheet({ name: sheet })) || (needsDetails && tableSigns.details.sheet.test(sheet)));
+    if (needsSizes || needsDetails) this.#unread.push(...readWorkbook(bytes, name, this.decode, isLastResort));
+    return problem;
+  }
+
+  /** Returns why none of the sheets of a file is known. */
+  #addSheets(sheets: readonly Sheet[], file: string): string | undefined {
     const tables = sheets.flatMap((sheet) => {
       const table = recognizeSheet(sheet);
       if (!table) this.#unread.push(sheet);
       return table ?? [];
     });
     this.#sheets.push(...tables);
-    // The sheet vPartition is large, and rarely needed.
-    const isLastResort = (sheet: string): boolean => ignoredSheets.test(sheet) && isPartitionSheet({ name: sheet });
-    if (!tables.some(hasDiskSizes)) this.#unread.push(...readWorkbook(bytes, name, this.decode, isLastResort));
     if (tables.length > 0) return undefined;
-    return sheets.map(describeLackingColumn).find(Boolean) ?? describeUnknown(name, sheets[0]);
+    return sheets.map(describeLackingColumn).find(Boolean) ?? describeUnknown(file, sheets[0]);
   }
 
   /** Adds objects that PowerShell has written: those of the cluster cmdlets, or a list of virtual machines from PowerCLI or another module. */
   #addValue(value: InputValue, file: string): string | undefined {
-    const records = (isList(value) ? value : [value]).filter(isFields);
-    const sheet = (): Sheet => sheetOfRecords(records, file);
-    return this.#addEither(value, records, sheet, file);
+    const tables = findTables(value);
+    if (tables.size > 0) {
+      const records = (tables.size === 1 && tables.get('VMs')) || (isList(value) ? value : [value]).filter(isFields);
+      return this.#addEither(value, records, () => sheetOfRecords(records, file), file);
+    }
+    const lists = sheetsOfLists(value, file);
+    const unread = lists.flatMap(({ sheet, isRead }) => (isRead ? [] : sheet));
+    this.#unread.push(...unread);
+    return this.#addSheets(
+      lists.flatMap(({ sheet, isRead }) => (isRead ? sheet : [])),
+      file,
+    );
   }
 
   #addCsv({ sheet, type }: CsvFile, file: string): string | undefined {
@@ -280,6 +307,12 @@ export class InputReader {
 /** The properties in which Hyper-V has the memory of virtual machines and hosts. */
 const memoryProperties = ['MemoryStartup', 'MemoryAssigned', 'MemoryCapacity', 'TotalPhysicalMemory'] as const;
 
+/** Checks whether there are virtual machines, and no table has their state, or none their host. */
+function lacksDetails(tables: readonly InventorySheet[]): boolean {
+  const lacks = (field: string): boolean => !tables.some(({ columns }) => columns.has(field));
+  return tables.some(({ kind }) => kind === 'machines') && (lacks('state') || lacks('host'));
+}
+
 function describeUnknown(file: string, sheet: Sheet | undefined): string {
   const titles = sheet && sheet.rows.length > 0 && sheet.header.length > 1 ? formatTitles(sheet) : '';
   return `${file} has no known table. ${sources}${titles && ` None of its columns is known as memory or processors: ${titles}.`}`;
@@ -295,23 +328,4 @@ function withStateWords(sheet: Sheet): Sheet {
   const withWord = (cell: Cell, index: number): Cell =>
     index === column ? (machineStates[Number(cell)] ?? cell) : cell;
   return { ...sheet, rows: sheet.rows.map((row) => row.map(withWord)) };
-}
-
-/** The columns of a table of objects are the properties of this many first ones, up to a number. */
-const sampled = { records: 1000, columns: 300 } as const;
-
-/** Makes a table of objects. They can differ: Proxmox lists its nodes and storage among the virtual machines. */
-function sheetOfRecords(records: readonly Fields[], file: string): Sheet {
-  const keys = new Set(records.slice(0, sampled.records).flatMap((record) => [...record.keys()]));
-  const header = [...keys].filter((key) => key !== typeNameKey).slice(0, sampled.columns);
-  const cellOf = (record: Fields, key: string): Cell => {
-    const value = record.get(key);
-    return typeof value === 'number' ? value : textProperty(record, key);
-  };
-  return {
-    name: file.replace(/\.\w+$/, ''),
-    file,
-    header,
-    rows: records.map((record) => header.map((key) => cellOf(record, key))),
-  };
 }
