@@ -32,6 +32,14 @@ describe('tiers and applications in an import', () => {
     expect(checkDesign(design).filter(({ severity }) => severity === 'error')).toEqual([]);
   });
 
+  it('get shorter times the stricter they are', () => {
+    const { cluster } = designOf(imported({ tier: 'Tier' }, 'Name;RAM (GB);Tier\nU;4;1\nV;4;3\nW;4;2'));
+    const hours = cluster.tiers.all.map(({ values }) =>
+      [values.rto, values.disaster_rto].map((ms = 0) => ms / 3_600_000),
+    );
+    expect(hours.join(' ')).toBe('2,48 3,96 4,120');
+  });
+
   it.each([
     ['Bronze', 'Silver'],
     ['Tier 10', 'Tier 2'],

@@ -106,13 +106,24 @@ export function withTargets(
   const ordered = [...tiers.values()].map(([name]) => name).sort(strictestFirst);
   const tierAt = (index: number): string | undefined =>
     tiers.get(plainText(machines[index]?.tier ?? '').toLowerCase())?.[0];
-  const tierBlocks = ordered.map((label): Draft => {
+  const tierBlocks = ordered.map((label, index): Draft => {
     report.collect(
       'assumed',
       label,
       (names) => `The input has no recovery targets for ${names}. Those in the design are made up: enter your own.`,
     );
-    return { keyword: 'tier', label, values: assumedTargets, assumed: Object.keys(assumedTargets) };
+    // Stricter tiers get a part of the times of the last one.
+    const partOf = (ms: number, unit: number): number => Math.ceil(((ms / unit) * (index + 1)) / ordered.length) * unit;
+    const [rto, disaster_rto] = [
+      partOf(assumedTargets.rto, durationUnits.h),
+      partOf(assumedTargets.disaster_rto, durationUnits.d),
+    ];
+    return {
+      keyword: 'tier',
+      label,
+      values: { ...assumedTargets, rto, disaster_rto },
+      assumed: Object.keys(assumedTargets),
+    };
   });
   const members = machines.flatMap(({ application = '', state }, index) => {
     const [applications, machine = ''] = [application.split(/[,;\n]/).flatMap(nameIn), groups[index]?.label];
