@@ -15,9 +15,14 @@ export const subtotalName = new RegExp(`(?:^|[\\s(:])${sumWords}(?:$|[\\s):])`, 
 const convertedByExcel =
   /^'*\s*(?:[=+\-@]|(?:\d[\d\s.,:/%e+-]*|true|false|(?:\d+[ -]?)?(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[ -]?\d*)$)/i;
 
-/** Takes back the apostrophe with which {@link spreadsheetRows} keeps a text from being converted. */
+/** Where Excel separates cells by semicolons, it begins one here, in spite of any quotation marks. */
+const formulaInText = /(?<=[;\t\r\n])(?='*[\s"]*[=+\-@])/g;
+
+/** Takes back the apostrophes with which {@link spreadsheetRows} and {@link writeCsv} keep a text from being converted. */
 export function withoutApostrophe(text: string): string {
-  return text.startsWith("'") && convertedByExcel.test(text) ? text.slice(1) : text;
+  if (!text.includes("'")) return text;
+  const plain = text.replace(new RegExp(`${formulaInText.source}'`, 'g'), '');
+  return plain.startsWith("'") && convertedByExcel.test(plain) ? plain.slice(1) : plain;
 }
 
 interface SpreadsheetColumn {
@@ -49,7 +54,8 @@ function joinRows(rows: TextRows, separator: string, needsQuotes: RegExp): strin
 
 /** Excel only reads UTF-8 after a byte order mark. */
 export function writeCsv(columns: readonly SpreadsheetColumn[]): string {
-  return `\uFEFF${joinRows(spreadsheetRows(columns, true), ',', /[",;\t\r\n]/)}`;
+  const rows = spreadsheetRows(columns, true).map((row) => row.map((text) => text.replace(formulaInText, "'")));
+  return `\uFEFF${joinRows(rows, ',', /[",;\t\r\n]/)}`;
 }
 
 export function writeClipboard(rows: TextRows): string {

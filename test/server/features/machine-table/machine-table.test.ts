@@ -168,13 +168,19 @@ describe('the cells of the table', () => {
 
   it.each([
     ['CSV2', 'CSV2'],
-    ['"Fast Data, CSV1"', 'Fast Data'],
+    ['"Fast Data, CSV1"', 'Fast Data, CSV1'],
     ['C:', 'Volume1'],
     ['500', 'Volume1'],
   ])('are imported with the volume %s onto %s', (volume, expected) => {
     const csv = `Name,Memory (GB),Storage (GB),Volume\nA,8,100,${volume}\nB,8,50,CSV1\n`;
     const hosts = { count: 2, memory: 2 ** 37, processors: undefined };
     expect(importedFrom(csv, hosts).column('volume')).toEqual([expected, 'CSV1']);
+  });
+
+  it.each(['x;=1+1;', 'x; "@A1', "x;'-1", "'x;'y"])('are no formulas if %j is opened with semicolons', (name) => {
+    const csv = machineCsv(open().select(0, 'name').type(name).settle().design);
+    expect(csv).not.toMatch(/;[\s"]*[=+\-@]/);
+    expect(importedFrom(csv, { count: 2, memory: 2 ** 38, processors: undefined }).column('name')[0]).toBe(name);
   });
 
   it('stay text in a CSV file, whose import has the same virtual machines', () => {
