@@ -3,7 +3,7 @@
 import { withoutMemory } from '../../../analysis/tolerance/compare';
 import { runsLinux } from '../../../checks/queries/guests';
 import { machineBlocks } from '../../../language/schema/machine';
-import { writeSize } from '../../../language/schema/units';
+import { sizeUnits, writeSize } from '../../../language/schema/units';
 import { isAtLeast } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
 import { diskFormatOf } from '../../../model/disk-formats';
@@ -253,6 +253,8 @@ export function machineCreationCommands(
   const first = drives.find(({ path }) => diskSharingParameters(path.text, cluster) === '');
   // The system on an existing disk needs either BIOS or UEFI, and the generation cannot be changed afterwards.
   const isOpen = lacksGeneration(machine, cluster) && (first !== undefined || machine.passthroughDisks.length > 0);
+  // Generation 1 uses at most 2 TB of the disk that it boots from.
+  const forNewDisk = (first?.values.size ?? 0) > 2 * sizeUnits.TB ? 2 : generation;
   const isInstalled = first === undefined || first.values.parent !== undefined;
   const askGeneration = `$generation = Read-Host ${literal(`Generation of ${machine.name} for its existing disk (1 for BIOS, 2 for UEFI)`)}`;
   const createDisks = [...parents, ...drives].flatMap((vhd) => {
@@ -284,7 +286,7 @@ export function machineCreationCommands(
     `@($vm | Get-VMHardDiskDrive).Count -ne ${driveCount}`,
   ];
   return [
-    ...(isOpen ? [isInstalled ? askGeneration : `$generation = ${generation}`] : []),
+    ...(isOpen ? [isInstalled ? askGeneration : `$generation = ${forNewDisk}`] : []),
     ...createDisks,
     ...commandLines([
       `$vm = New-VM${host} -Name ${literal(machine.name)}`,

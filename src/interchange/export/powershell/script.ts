@@ -249,7 +249,7 @@ function noteOthers({ cluster, hosts, missing }: ScriptContext): void {
       ? ` Connect ${unconnected === machines.length ? 'them' : `${unconnected} of them`} to virtual switches yourself: the design names none.`
       : '';
   const generation = machines.some((machine) => lacksGeneration(machine, cluster))
-    ? ' Where the design names no generation, new disks get generation 1 (BIOS), and for existing ones the script asks.'
+    ? ' Where the design names no generation, a new boot disk gets generation 1 (BIOS), or 2 (UEFI) if it is larger than 2 TB. For an existing disk, the script asks.'
     : '';
   missing.push(
     `Virtual machines, unless you add -CreateMachines: then it creates those that do not exist. Copy existing disks to their folders first; missing ones are created empty. Start the virtual machines yourself. Those that exist keep their settings in Hyper-V: hacluster compare writes a script for these.${connect}${generation}`,
