@@ -38,6 +38,8 @@ interface Mention {
   readonly blocks: readonly Block[];
   readonly item: Item;
   readonly places: Place[];
+  /** Where the elements that it names are declared. */
+  readonly declared: Place[];
 }
 
 /** Attributes that only state a preference or a location, so that the element works without them. */
@@ -82,8 +84,9 @@ function mentionsOf(design: Design, isDeleted: (place: Place) => boolean): reado
     let item: Item | undefined = place.declaration.blocks.find(isAround);
     for (let inner; item?.kind === 'block' && (inner = item.items.find(isAround)); item = inner) blocks.push(item);
     if (!item) continue;
-    const mention = mentions.get(item) ?? { declaration: place.declaration, blocks, item, places: [] };
+    const mention = mentions.get(item) ?? { declaration: place.declaration, blocks, item, places: [], declared: [] };
     mention.places.push(place);
+    mention.declared.push(declared.place);
     mentions.set(item, mention);
   }
   return [...mentions.values()];
@@ -110,9 +113,13 @@ function removeBlock({ documents }: Design, { block, declaration }: BlockAt): Ed
   return isBetweenBlankLines ? removal(declaration, { start, end: startOfNextLine(text, end) }) : edit;
 }
 
-/** Returns those who need a deleted element without naming it: by a path, or by an address in its subnet. */
-function unnamedUsers(cluster: Cluster, isDeleted: (place: Place) => boolean): readonly string[] {
+/** Returns those who need a deleted element without naming it: by a path, or by an address in its subnet. What they need is added to `needed`. */
+function unnamedUsers(cluster: Cluster, isDeleted: (place: Place) => boolean, needed: Place[]): readonly string[] {
   const isGone = (element: BlockAt | undefined): boolean => element !== undefined && isDeleted(placeOf(element));
+  const isMissed = (element: BlockAt | undefined): boolean => {
+    if (element && isGone(element)) needed.push(placeOf(element));
+    return isGone(element);
+  };
   const isLost = (path: string, group: string): boolean => {
     const found = resolvePath(cluster, path);
     // The volume or the network name can go while its disk or role stays.
@@ -121,10 +128,10 @@ function unnamedUsers(cluster: Cluster, isDeleted: (place: Place) => boolean): r
       ...providersOfPath(cluster, path, group),
       ...names,
       found.kind === 'volume' ? found.volume : undefined,
-    ].some(isGone);
+    ].some(isMissed);
   };
   const needsOne = (one: Resource): boolean =>
-    filePathsOf(cluster, one).some(({ text }) => isLost(text, one.group)) || isGone(networkOfAddress(cluster, one));
+    filePathsOf(cluster, one).some(({ text }) => isLost(text, one.group)) || isMissed(networkOfAddress(cluster, one));
   const ofGuests = cluster.guestClusters.all.flatMap(({ groups }) => groups.flatMap(({ resources }) => resources));
   const users = [...resourcesAndMachines(cluster), ...ofGuests].filter(
     (one) => !one.isImplied && !isGone(one) && needsOne(one),
@@ -276,7 +283,8 @@ export function deleteElements(design: Design, elements: readonly BlockAt[]): De
   const deleted = [...new Map([...elements, ...dependents].map((one) => [one.block, one])).values()];
   const isDeleted = insideOf(deleted);
   const owners = newOwners(cluster, isDeleted);
-  const users = [...unnamedUsers(cluster, isDeleted)];
+  const needed: Place[] = [];
+  const users = [...unnamedUsers(cluster, isDeleted, needed)];
   const hasOtherCopies = [...cluster.replications.all, ...cluster.backups.all].some(
     (copy) => !isDeleted(placeOf(copy)),
   );
@@ -293,16 +301,22 @@ export function deleteElements(design: Design, elements: readonly BlockAt[]): De
           ? withoutMention(mention, item, hasOtherCopies)
           : item.kind === 'expect' && [removeKeepingComments(declaration, item.span)];
     if (own) edits.push(...own);
-    else users.push(userOf(mention));
+    else {
+      users.push(userOf(mention));
+      needed.push(...mention.declared);
+    }
   }
-  const chosen = distinct(elements.map(({ block }) => nameOf(block)));
-  const cannot = `${formatSome(chosen).replace(/^the/, 'The')} cannot be deleted`;
+  const namesOf = (some: readonly BlockAt[]): readonly string[] => distinct(some.map(({ block }) => nameOf(block)));
+  const cannot = (names: readonly string[]): string => `${formatSome(names).replace(/^the/, 'The')} cannot be deleted`;
+  const chosen = namesOf(elements);
   if (cluster.nodes.all.length > 0 && cluster.nodes.all.every((node) => isDeleted(placeOf(node)))) {
-    return { refused: `${cannot}: a cluster needs at least one node.` };
+    return { refused: `${cannot(chosen)}: a cluster needs at least one node.` };
   }
   if (users.length > 0) {
+    const byDeclaration = groupBy(needed, ({ declaration }) => declaration);
+    const names = namesOf(deleted.filter((one) => byDeclaration.get(one.declaration)?.some(insideOf([one]))));
     return {
-      refused: `${cannot}: ${chosen.length > 1 ? 'they are' : 'it is'} needed by ${formatSome(distinct(users))}.`,
+      refused: `${cannot(names)}: ${names.length > 1 ? 'they are' : 'it is'} needed by ${formatSome(distinct(users))}.`,
     };
   }
   const also = distinct(dependents.map(({ block }) => nameOf(block)));

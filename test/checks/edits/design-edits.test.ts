@@ -218,6 +218,12 @@ describe('edits of a design', () => {
       deleting('disk CSV1'),
       /^CSV1 .* by V\.$/,
     ],
+    [
+      'one of two, which an application needs',
+      'virtual_machine V\nvirtual_machine W\napplication X { needs = W }',
+      deleting('virtual_machine V', 'virtual_machine W'),
+      /^W cannot be deleted: it is needed by X\.$/,
+    ],
     ['the only node of a storage', `${nodes}storage S { nodes = [A] }`, deleting('node A'), /^A .* by S\.$/],
     [
       'the last nodes',
