@@ -4,14 +4,17 @@ import type { Edit } from '../../language/declaration';
 import { writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { isConfiguration, type Disk, type VirtualMachine, type Volume } from '../../model/elements';
+import { providersOfPath } from '../../model/needs/storage';
 import { resolveInGroup } from '../../model/paths';
 import type { PathValue } from '../../model/values';
-import { groupBy, unique } from '../../util/arrays';
+import { groupBy, present, unique } from '../../util/arrays';
 import { formatSome } from '../../util/text';
+import { dependencyTermsOf } from '../queries/dependencies';
 import { isWitness } from '../queries/disks';
 import type { DesignEdit } from './change-element';
+import { removeNeeds } from './dependency';
 import { unknownName } from './properties/typed-values';
-import { setAttribute, type BlockAt } from './text';
+import { attributeIn, removeKeepingComments, setAttribute, type BlockAt } from './text';
 
 /** A volume, a share or a local drive. A disk gives its name to its only volume. */
 export interface FileRoot {
@@ -92,6 +95,28 @@ function volumeFinder(cluster: Cluster): (text: string) => FileRoot | { readonly
   };
 }
 
+/** Removes the dependencies of a virtual machine and its configuration on the disks that its files have left. */
+function dropLeftDisks(cluster: Cluster, machine: VirtualMachine, moved: ReadonlyMap<PathValue, string>) {
+  const disksOf = (textOf: (path: PathValue) => string): readonly string[] =>
+    pathsOfMachine(cluster, machine)
+      .flatMap(({ path }) => providersOfPath(cluster, textOf(path), machine.group))
+      .flatMap((provider) => (provider.kind === 'disk' ? provider.key : []));
+  const isLeft = (key: string): boolean =>
+    disksOf(({ text }) => text).includes(key) &&
+    !disksOf((path) => moved.get(path) ?? path.text).includes(key) &&
+    !machine.passthroughDisks.some(({ disk }) => disk.key === key);
+  const configuration = present(cluster.resources.get(machine.values.configuration?.key));
+  return [machine, ...configuration].flatMap(({ block, declaration, values }) => {
+    const written = attributeIn(block, 'depends_on');
+    const places = written
+      ? dependencyTermsOf(values.depends_on).flatMap(({ key, place }) => (isLeft(key) ? place : []))
+      : [];
+    if (!written || places.length === 0) return [];
+    const edit = removeNeeds(declaration, written.value, places) ?? removeKeepingComments(declaration, written.span);
+    return [[written, edit] as const];
+  });
+}
+
 /**
  * Moves each virtual machine to the volume that a text names. A file that several virtual machines use only moves if they
  * all go to the same volume.
@@ -109,6 +134,7 @@ export function moveFiles(
   const origins = new Map([...users.keys()].map((path) => [path, path]));
   // Several virtual machines can name one configuration.
   const edits = new Map<BlockAt | MachinePath, Edit>();
+  const newPaths = new Map<PathValue, string>();
   for (const [machine, volume] of volumes) {
     const target = find(volume);
     if ('refused' in target) return { ...target, machine };
@@ -131,6 +157,7 @@ export function moveFiles(
       if (isFile(use) && (origins.get(to) ?? from) !== from)
         return { refused: `Two files would have the path ${moved}. Rename one of them first.`, machine };
       origins.set(to, from);
+      newPaths.set(path, moved);
       const newText = writeString(moved);
       edits.set(
         isFile(use) ? use : at,
@@ -138,7 +165,8 @@ export function moveFiles(
       );
     }
   }
-  return { edits: [...edits.values()] };
+  const dropped = new Map([...volumes.keys()].flatMap((machine) => dropLeftDisks(cluster, machine, newPaths)));
+  return { edits: [...edits.values(), ...dropped.values()] };
 }
 
 /** Moves some virtual machines, or the chosen ones of their files, to one volume. */

@@ -54,6 +54,18 @@ describe('Move to Volume', () => {
     expect(moved(blocks)).toBe(expected);
   });
 
+  it.each([
+    ['depends_on = One  vhd "E:/a"', 'vhd "F:/a"'],
+    ['depends_on = One and Q and Two  vhd "E:/a"', 'depends_on = Q and Two  vhd "F:/a"'],
+    ['depends_on = One  vhd "E:/a"  passthrough_disk One', 'depends_on = One  vhd "F:/a"  passthrough_disk One'],
+  ])('drops the dependency on a disk that is left: %s', (before, after) => {
+    const textOf = (inner: string): string =>
+      `${hardware}group G { physical_disk One  virtual_machine A { memory = 1GB  ${inner.replaceAll('/', '\\')} } }`;
+    const design = designOf(textOf(before));
+    const edit = moveToVolume(design.cluster, design.cluster.virtualMachines.all, 'Two');
+    expect('edits' in edit && editedDesign(design, edit.edits).documents[0]?.text()).toBe(textOf(after));
+  });
+
   it('does not take the witness', () => {
     expect(moved('vm A { vhd "E:/a" }', 'Q')).toContain('There is no Q that can be used here.');
   });
