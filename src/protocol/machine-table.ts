@@ -124,7 +124,8 @@ export type ToMachineTable =
 export type TableEdit =
   | { readonly type: 'change'; readonly rows: readonly RowChange[] }
   | { readonly type: 'fix'; readonly element: string; readonly message: string; readonly title: string }
-  | { readonly type: 'undo' };
+  | { readonly type: 'undo' }
+  | { readonly type: 'redo' };
 
 export type FromMachineTable =
   | TableEdit

@@ -58,6 +58,8 @@ export interface FormField {
   /** A short text in the field, such as where its value comes from. */
   readonly note: string;
   readonly isInherited: boolean;
+  /** Set for a value that an import has made up. Entering it again confirms it. */
+  readonly isAssumed?: boolean;
   /** Whether it cannot be emptied. */
   readonly isRequired: boolean;
   readonly help: string;

@@ -46,6 +46,7 @@ describe.skipIf(!hasBrowser)('the page with the table of virtual machines', () =
     ['Control+Down N Tab Tab 8 Enter', 'new name,N,memory,8'],
     ['Down Right Right Control+. Enter', 'fix'],
     ['Control+z', 'undo'],
+    ['Control+y Control+Shift+Z', 'redo|redo'],
   ])('takes the keys %s', async (keys, expected) => {
     await open('light');
     await press(keys);
@@ -55,7 +56,7 @@ describe.skipIf(!hasBrowser)('the page with the table of virtual machines', () =
         return message.rows.map(
           ({ machine, texts }) => `${machine?.position ?? 'new'} ${Object.entries(texts).join()}`,
         );
-      return message.type === 'fix' || message.type === 'undo' ? message.type : [];
+      return ['fix', 'undo', 'redo'].includes(message.type) ? message.type : [];
     });
     expect(edits.join('|')).toBe(expected);
   });

@@ -66,7 +66,8 @@ export function pressKey(state: TableState, event: KeyboardEvent): boolean {
     const [first = '', second] = rows.selectedIds();
     const source = second === undefined ? (rows.ids[row - 1] ?? first) : first;
     fillCells(state, (filled) => state.cell(source, filled).text);
-  } else if (isShortcut(event, 'z')) state.edit({ type: 'undo' });
+  } else if (isShortcut(event, 'y') || isShortcut(event, 'z', { shift: true })) state.edit({ type: 'redo' });
+  else if (isShortcut(event, 'z')) state.edit({ type: 'undo' });
   else if (altKey && (key === 'ArrowUp' || key === 'ArrowDown'))
     state.arrange({ sortBy: columnKey, isDescending: key === 'ArrowDown' });
   else if (key === 'Delete') fillCells(state, () => '');

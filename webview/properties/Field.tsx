@@ -105,7 +105,7 @@ export function Field({ field, row }: FieldProps): VNode {
   };
   /** Enter and then leaving the field send the text once. */
   const commit = (text: string | undefined): Promise<boolean> => {
-    if (text === undefined || text === value) {
+    if (text === undefined || (text === value && !field.isAssumed)) {
       discard();
       return Promise.resolve(true);
     }

@@ -31,25 +31,35 @@ function reversalOf(document: vscode.TextDocument, { edits }: PlannedFile): Reve
   };
 }
 
+interface Change {
+  readonly reversals: readonly Reversal[];
+  readonly restore: (() => void) | undefined;
+}
+
 /** The changes since the last edit from elsewhere. */
 export class EditHistory {
   readonly #changed = new vscode.EventEmitter<void>();
-  #changes: { readonly reversals: readonly Reversal[]; readonly restore: (() => void) | undefined }[] = [];
+  #changes: Change[] = [];
+  #undone: Change[] = [];
   /** The versions in which the last change has left the documents. */
   readonly #versions = new Map<vscode.TextDocument, number>();
 
   /** Not fired for edits from elsewhere, although they also end `canUndo`. */
   readonly onDidChange = this.#changed.event;
 
-  get canUndo(): boolean {
-    const isCurrent = [...this.#versions].every(
+  get #isCurrent(): boolean {
+    return [...this.#versions].every(
       ([document, version]) => document.version === version && openDocument(document.uri.toString()) === document,
     );
-    return isCurrent && this.#changes.length > 0;
+  }
+
+  get canUndo(): boolean {
+    return this.#isCurrent && this.#changes.length > 0;
   }
 
   clear(): void {
     this.#changes = [];
+    this.#undone = [];
     this.#versions.clear();
     this.#changed.fire();
   }
@@ -66,6 +76,7 @@ export class EditHistory {
     if (!this.canUndo) this.clear();
     if (!(await applyFiles(files))) return false;
     this.#changes.push({ reversals, restore });
+    this.#undone = [];
     this.#noteVersions(reversals);
     return true;
   }
@@ -82,22 +93,35 @@ export class EditHistory {
 
   /** Takes back the last change, if there is one. */
   async undo(): Promise<void> {
-    const last = this.canUndo ? this.#changes.pop() : undefined;
-    if (!last) return;
-    const files = last.reversals.map(({ document, edits }) => ({
-      uri: document.uri.toString(),
-      version: document.version,
-      edits: edits.map(({ start, end, oldText }) => ({
-        range: { start: document.positionAt(start), end: document.positionAt(end) },
-        newText: oldText,
-      })),
-    }));
-    if (!(await applyFiles(files))) {
+    (await this.#reverseLast(this.#changes, this.#undone))?.restore?.();
+  }
+
+  /** Makes the last change that was taken back again, if nothing has changed since. */
+  async redo(): Promise<void> {
+    await this.#reverseLast(this.#undone, this.#changes);
+  }
+
+  async #reverseLast(from: Change[], to: Change[]): Promise<Change | undefined> {
+    const last = this.#isCurrent ? from.pop() : undefined;
+    if (!last) return undefined;
+    const planned = last.reversals.map(({ document, edits }) => {
+      const file = {
+        uri: document.uri.toString(),
+        version: document.version,
+        edits: edits.map(({ start, end, oldText }) => ({
+          range: { start: document.positionAt(start), end: document.positionAt(end) },
+          newText: oldText,
+        })),
+      };
+      return { file, reversal: reversalOf(document, file) };
+    });
+    if (!(await applyFiles(planned.map(({ file }) => file)))) {
       this.clear();
-      return;
+      return undefined;
     }
+    to.push({ ...last, reversals: planned.map(({ reversal }) => reversal) });
     this.#noteVersions(last.reversals);
-    last.restore?.();
+    return last;
   }
 
   #noteVersions(reversals: readonly Reversal[]): void {

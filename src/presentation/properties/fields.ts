@@ -252,7 +252,7 @@ export function attributeField(
     key: fieldKeyOf(first.keyword, attribute),
     findings: findings.takeForValues(stated.map(({ at, item }) => ({ declaration: at.declaration, span: item.span }))),
     ...(isInherited && { isInherited, note: 'in defaults' }),
-    ...(blocks.some((block) => isAssumedIn(block, attribute.name)) && { note: 'assumed' }),
+    ...(blocks.some((block) => isAssumedIn(block, attribute.name)) && { note: 'assumed', isAssumed: true }),
     ...(implied !== undefined && { placeholder: implied, note: 'implied' }),
     ...(texts.size > 1 && { placeholder: differentValues, note: '' }),
   };

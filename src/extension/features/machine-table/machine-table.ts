@@ -87,6 +87,7 @@ class MachineTablePanel extends PagePanel<ToMachineTable> {
       change: edit,
       fix: edit,
       undo: edit,
+      redo: edit,
       view: { task: 'arrange the table', run: (message) => this.#arrange(message.view) },
       select: { task: 'select the rows', run: ({ elements }) => selection.select(uri, elements, 'table') },
       csv: { task: 'save the table', run: ({ text }) => saveBeside(uri, { label: 'CSV', suffix: '.csv' }, text) },
@@ -143,7 +144,7 @@ class MachineTablePanel extends PagePanel<ToMachineTable> {
 
   async #perform(edit: TableEdit): Promise<TableRefusal | undefined> {
     const { server, history } = this.services;
-    if (edit.type === 'undo') return history.undo().then(() => undefined);
+    if (edit.type === 'undo' || edit.type === 'redo') return history[edit.type]().then(() => undefined);
     const uri = this.uri.toString();
     await vscode.workspace.openTextDocument(this.uri);
     const planned = await (edit.type === 'change'
@@ -182,13 +183,17 @@ export const registerMachineTable: Feature = (services) => {
   const show = async (given: unknown): Promise<void> => {
     const uri = designs.pick(given);
     const known = panelOf(uri);
-    if (known) return known.tab.reveal();
     const isSplit = vscode.window.tabGroups.all.length > 1;
-    const tab = createTab(isSplit ? columnOfPages() : undefined);
-    fill(tab, uri);
-    if (!isSplit) return;
-    // The table gets the full width. Activating another group restores the layout.
-    tab.onDidDispose(() => vscode.commands.executeCommand('workbench.action.focusFirstEditorGroup'));
+    const restoreLayout = (): Thenable<unknown> =>
+      vscode.commands.executeCommand('workbench.action.focusFirstEditorGroup');
+    // The table gets the full width. That is a toggle, so the layout is restored first, by activating another group.
+    const maximizes = isSplit && known?.tab.viewColumn !== vscode.ViewColumn.One;
+    if (known && maximizes) await restoreLayout();
+    const tab = known?.tab ?? createTab(isSplit ? columnOfPages() : undefined);
+    if (known) tab.reveal();
+    else fill(tab, uri);
+    if (!maximizes) return;
+    if (!known) tab.onDidDispose(restoreLayout);
     await vscode.commands.executeCommand('workbench.action.toggleMaximizeEditorGroup');
   };
   return vscode.Disposable.from(

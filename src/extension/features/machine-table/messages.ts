@@ -38,6 +38,7 @@ export function parseFromMachineTable(value: Readonly<Record<string, unknown>>):
     case 'csv':
       return typeof text === 'string' ? { type, text } : undefined;
     case 'undo':
+    case 'redo':
     case 'verdict':
       return { type };
     default:

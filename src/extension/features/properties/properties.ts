@@ -148,7 +148,12 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
   async #open(opening: FormOpening): Promise<void> {
     await vscode.commands.executeCommand(`${viewId}.focus`);
     if (opening.type === 'new') {
-      const { uri, kind, elements } = opening;
+      const { uri, kind } = opening;
+      const selected = this.services.selection.current;
+      // From the Command Palette or a + button, an application takes the selection.
+      const takesSelection =
+        kind === 'application' && opening.elements.length === 0 && selected && sameUri(selected.uri, uri);
+      const { elements } = takesSelection ? selected : opening;
       const draft = { kind, isNested: false, texts: {} };
       this.#show({ uri: uri.toString(), elements, steps: [], draft }, 'name');
     } else {

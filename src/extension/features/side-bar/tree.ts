@@ -86,7 +86,9 @@ export class SideBarTree implements vscode.TreeDataProvider<TreeRow> {
       this.#view.onDidChangeVisibility(this.#catchUp),
       this.#view.onDidChangeSelection(({ selection }) => this.#followRows(selection)),
       services.selection.onDidChange(({ uri, element, origin }) => {
-        this.#toReveal = origin === 'tree' || element === undefined ? undefined : { uri: uri.toString(), element };
+        // Following the table would scroll the verdicts away while it is edited.
+        const follows = origin !== 'tree' && origin !== 'table';
+        this.#toReveal = !follows || element === undefined ? undefined : { uri: uri.toString(), element };
         // A command has just edited the text.
         if (origin === 'command') this.#isOutdated = true;
         this.#catchUp();
