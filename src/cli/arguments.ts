@@ -12,7 +12,6 @@ import type {
   FixCall,
   FormatCall,
   GraphCall,
-  ImportCall,
   MaintenanceCall,
   SchemaCall,
   SimulateCall,
@@ -22,20 +21,16 @@ import type {
 } from './call';
 import { withCapacityOptions } from './capacity-options';
 import { formatOfFile, graphFormatOption, viewOption, widthOption } from './graph-options';
+import { addImport } from './import-options';
 import {
   parseDuration,
-  hostCount,
+  formatOption,
   parseFaultKinds,
   parseList,
   parseNames,
-  parseSize,
   parsePercentage,
   wholeNumber,
 } from './option-values';
-
-function formatOption(choices: readonly string[]): Option {
-  return new Option('--format <format>', 'output format').choices(choices).default(choices[0]);
-}
 
 type OnCall = (call: Call) => void;
 
@@ -270,60 +265,6 @@ function addGraph(program: Command, onCall: OnCall): void {
         { output, format = formatOfFile(output), view, width, after = [], cards = false, show }: GraphOptions,
       ) => {
         onCall({ command: 'graph', file, format, view, width, after, cards, show, output });
-      },
-    );
-}
-
-interface ImportOptions extends Pick<ImportCall, 'format'> {
-  readonly cluster?: readonly string[];
-  readonly hosts?: number;
-  readonly hostMemory?: number;
-  readonly hostProcessors?: number;
-  readonly hostReserve?: number;
-  readonly exclude?: readonly string[];
-  readonly tierColumn?: string;
-  readonly applicationColumn?: string;
-  readonly output?: string;
-}
-
-function addImport(program: Command, onCall: OnCall): void {
-  program
-    .command('import')
-    .description(
-      'create a design from a real cluster or an inventory: PowerShell output, RVTools, any table of virtual machines',
-    )
-    .argument('<paths...>', 'files or folders; - reads standard input')
-    .addOption(formatOption(['text', 'json']))
-    .option(
-      '--cluster <name>',
-      'cluster to import if the input has several; repeat it, or write "*", to combine them',
-      parseList,
-    )
-    .option('--hosts <count>', 'replace the hosts of the input by this number of equal new nodes', hostCount)
-    .option('--host-memory <size>', 'memory of each new node, for example 768GB', parseSize)
-    .option('--host-processors <count>', 'logical processors of each new node', wholeNumber)
-    .option('--host-reserve <size>', 'memory that each new node keeps for itself; default: 8 %', parseSize)
-    .option('--exclude <name>', 'leave out virtual machines; * and ? are wildcards; can be repeated', parseList)
-    .option('--tier-column <title>', 'the column with the tier of each virtual machine')
-    .option('--application-column <title>', 'the column with its applications')
-    .option('-o, --output <file>', 'write the design to a file instead of standard output')
-    .action(
-      (
-        files: string[],
-        { format, cluster, hosts, hostMemory, hostProcessors, hostReserve, output, ...others }: ImportOptions,
-        command: Command,
-      ) => {
-        if (hosts === undefined && (hostMemory ?? hostProcessors ?? hostReserve) !== undefined)
-          command.error(
-            'error: --host-memory, --host-processors and --host-reserve describe new nodes: add --hosts with their number',
-          );
-        if (hostMemory !== undefined && hostReserve !== undefined && hostReserve >= hostMemory)
-          command.error('error: --host-reserve must be less than --host-memory');
-        const newHosts =
-          hosts === undefined
-            ? undefined
-            : { count: hosts, memory: hostMemory, processors: hostProcessors, reserve: hostReserve };
-        onCall({ command: 'import', files, format, cluster: cluster ?? [], hosts: newHosts, output, ...others });
       },
     );
 }

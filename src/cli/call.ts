@@ -177,6 +177,10 @@ export interface ImportCall {
   readonly exclude?: readonly string[] | undefined;
   readonly tierColumn?: string;
   readonly applicationColumn?: string;
+  /** The design to update. `all` also selects removals and smaller sizes. */
+  readonly into?: string;
+  readonly write?: boolean;
+  readonly all?: boolean;
   readonly output: string | undefined;
 }
 

@@ -45,6 +45,8 @@ async function dispatch(call: Call, stdin: Uint8Array, onProgress: OnProgress): 
     case 'graph':
       return (await import('./commands/graph')).graphCommand(call, stdin);
     case 'import':
+      if (call.into !== undefined)
+        return (await import('./commands/update')).updateCommand(call, call.into, stdin, onProgress);
       return (await import('./commands/import')).importCommand(call, stdin);
     case 'export':
       return (await import('./commands/export')).exportCommand(call, stdin, onProgress);

@@ -1,10 +1,14 @@
 /** Parses the values of command-line options. Each function throws `InvalidArgumentError` for an invalid one. */
 
-import { InvalidArgumentError } from 'commander';
+import { InvalidArgumentError, Option } from 'commander';
 import { faultKinds, isFaultKind, type FaultKind } from '../model/kinds';
 import { blocks } from '../language/schema/schema';
 import { bytesOf, knownUnit, millisecondsOf } from '../language/schema/units';
 import type { CapacityCall } from './call';
+
+export function formatOption(choices: readonly string[]): Option {
+  return new Option('--format <format>', 'output format').choices(choices).default(choices[0]);
+}
 
 export function wholeNumber(text: string): number {
   if (!/^\d{1,9}$/.test(text)) throw new InvalidArgumentError('Expected a whole number, for example 10.');

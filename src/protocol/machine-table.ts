@@ -131,5 +131,7 @@ export type FromMachineTable =
   | TableEdit
   | { readonly type: 'view'; readonly view: TableView }
   | { readonly type: 'select'; readonly elements: readonly string[] }
+  /** A pasted sheet that adds virtual machines gets the preview of an update. */
+  | { readonly type: 'sheet'; readonly rows: readonly RowChange[]; readonly note: string }
   | { readonly type: 'csv'; readonly text: string }
   | { readonly type: 'verdict' };

@@ -10,6 +10,7 @@ import { differenceRequest } from '../../src/protocol/branch';
 import { compareRequest, noChoices, reviewImportRequest, type ChosenFile } from '../../src/protocol/interchange';
 import { planningViews, type PlanningView } from '../../src/protocol/pages';
 import { formRequest } from '../../src/protocol/properties';
+import { updatePreviewRequest } from '../../src/protocol/update';
 import { CapacityPlanner } from '../../src/server/features/capacity';
 import { MaintenancePlanner } from '../../src/server/features/maintenance';
 import { runToEnd } from '../../src/util/slices';
@@ -81,6 +82,14 @@ async function comparison(client: TestClient): Promise<object> {
   };
 }
 
+async function update(client: TestClient): Promise<object> {
+  const files = [
+    fileOf('vms.csv', 'Name,RAM (GB),Disk (GB),Application\nBUILD-01,1,2400,Build\nWAREHOUSE-SQL-01,64,1200,Warehouse'),
+  ];
+  const answer = await client.request(updatePreviewRequest, { uri, title: 'vms.csv', input: { files, cluster: null } });
+  return { type: 'preview', ...answer, selected: [], applied: 0 };
+}
+
 async function form(client: TestClient): Promise<object> {
   return { type: 'form', id: 1, ...(await client.request(formRequest, { uri, elements: ['node:LAB-01'], steps: [] })) };
 }
@@ -149,6 +158,7 @@ describe.skipIf(!hasBrowser)('a page of 540 px in a wide font (needs scripts/wor
     branch: ['.outages', () => answered('branch', branch)],
     import: ['.answer', () => answered('interchange', review, 'import')],
     compare: ['.answer', () => answered('interchange', comparison)],
+    update: ['.box', () => answered('interchange', update, 'update')],
     properties: ['input', () => answered('properties', form)],
   };
 

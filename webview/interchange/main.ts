@@ -1,11 +1,17 @@
-/** The script of the pages *Import* and *Compare*. */
+/** The script of the pages *Import*, *Compare* and *Update from Inventory*. */
 import { mountPage } from '../shared/mount';
 import { h } from 'preact';
 import type { FromInterchangePage, ToInterchangePage } from '../../src/protocol/interchange';
+import type { FromUpdatePage, ToUpdatePage } from '../../src/protocol/update';
 import { connectWebview } from '../shared/host';
 import { ComparePage } from './ComparePage';
 import { ImportPage } from './ImportPage';
+import { UpdatePage } from './UpdatePage';
 import './interchange.css';
 
-const host = connectWebview<ToInterchangePage, FromInterchangePage>();
-mountPage(h(document.body.dataset['page'] === 'import' ? ImportPage : ComparePage, { host }));
+const { page } = document.body.dataset;
+if (page === 'update') mountPage(h(UpdatePage, { host: connectWebview<ToUpdatePage, FromUpdatePage>() }));
+else
+  mountPage(
+    h(page === 'import' ? ImportPage : ComparePage, { host: connectWebview<ToInterchangePage, FromInterchangePage>() }),
+  );

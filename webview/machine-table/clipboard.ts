@@ -72,12 +72,13 @@ function columnsByTitle(titles: readonly string[], heads: readonly ColumnHead[])
   return hasNames ? parsed.map((column) => ({ ...column, head: found.get(column) })) : undefined;
 }
 
-/** `ids` are the rows for the lines. A line without one becomes a virtual machine. */
+/** `ids` are the rows for the lines. A line without one becomes a virtual machine; in a sheet with titles, after a preview. */
 function pasteLines(
   state: TableState,
   lines: TextRows,
   columns: readonly PastedColumn[],
   ids: readonly (string | undefined)[],
+  hasTitles = false,
 ): void {
   const texts = new Map<string, Record<string, string>>();
   const skipped = new Set<string>();
@@ -101,8 +102,13 @@ function pasteLines(
     state.notice = `Nothing was changed. The clipboard has ${formatCount(lines.length, 'row')}, and the table has ${ids.length} from here on. New rows need a name.`;
     return;
   }
+  const note = skipped.size > 0 ? `Not pasted: ${formatSome([...skipped])}.` : '';
+  if (hasTitles && [...texts.keys()].some((id) => id.startsWith(newRow))) {
+    const rows = [...texts].map(([id, row]) => ({ texts: { name: state.cell(id, 'name').text, ...row } }));
+    return state.send({ type: 'sheet', rows, note });
+  }
   state.edit({ type: 'change', texts });
-  if (skipped.size > 0) state.notice = `Not pasted: ${formatSome([...skipped])}.`;
+  if (note !== '') state.notice = note;
 }
 
 /** Pastes from the first selected cell on. With titles, columns are found by these, and rows by their names. */
@@ -129,6 +135,7 @@ export function pasteCells(state: TableState, clipboard: string): void {
       others,
       titled,
       names.map((name) => byName.get(name)),
+      true,
     );
   }
   if (lines.length === 1 && first.length === 1 && selected.length > 0) return fillCells(state, () => first[0] ?? '');

@@ -46,6 +46,8 @@ interface FilePlace {
   readonly nodes: readonly ClusterNode[];
   /** Lower is better. */
   readonly score: number;
+  /** In bytes; undefined if the size is not known. */
+  readonly free?: number | undefined;
 }
 
 /** A volume without a size counts as full with so many files. */
@@ -77,17 +79,23 @@ function filePlaces(cluster: Cluster): readonly FilePlace[] {
     const free = size === undefined ? '' : ` · ${formatSpace(Math.max(0, size - bytes), Math.floor)} free`;
     const nodes = nodesWithPath(cluster, disk);
     const fullness = fullnessOf(size, files, bytes);
-    return [{ path, label: disk.name + free, nodes, score: cluster.nodes.all.length - nodes.length + fullness }];
+    const score = cluster.nodes.all.length - nodes.length + fullness;
+    return [{ path, label: disk.name + free, nodes, score, free: size && size - bytes }];
   });
   return [...volumes, ...[...shares].map((path) => ({ path, label: path, nodes: cluster.nodes.all, score: 1 }))];
 }
 
-/** Returns a function that gives each of many new virtual machines the place that is emptiest by then, as the value of `place`. */
+/** Returns a function that gives each of many new virtual machines the place with the most room by then, as the value of `place`. */
 export function spreadOverPlaces(cluster: Cluster): (bytes: number) => string | undefined {
-  const places = filePlaces(cluster).map(({ path, score }) => ({ path, score }));
+  const all = filePlaces(cluster);
+  const places = all
+    .filter(({ nodes }) => all.every((other) => other.nodes.length <= nodes.length))
+    .map(({ path, score, free = NaN }) => ({ path, score, free }));
+  const areSized = places.every(({ free }) => !Number.isNaN(free));
   return (bytes) => {
-    const best = lowest(places, ({ score }) => score);
+    const best = lowest(places, ({ score, free }) => (areSized ? -free : score));
     if (!best) return undefined;
+    best.free -= bytes;
     const found = resolvePath(cluster, best.path);
     best.score += fullnessOf(found.kind === 'volume' ? found.disk.values.size : undefined, 1, bytes);
     return writeString(best.path);

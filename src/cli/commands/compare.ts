@@ -27,6 +27,7 @@ import {
 import type { Diagnostic } from '../../interchange/diagnostics';
 import { importBlocks } from '../../interchange/import';
 import type { Cluster } from '../../model/cluster';
+import type { Design } from '../../model/design';
 import { assumptionLines } from '../../presentation/assumptions';
 import { columnLines } from '../../presentation/columns';
 import { describeConsequence, importNames, kindText, mayDiffer, type SideNames } from '../../presentation/compare';
@@ -53,6 +54,7 @@ import {
   standardInput,
 } from '../io/read';
 import { notRunOutcome, runWithProgress } from './common';
+import { compareWithList } from './update';
 
 /** A design with such an error can be compared: the value is missing on one side. */
 const missingAttribute = 'language/missing-attribute';
@@ -85,6 +87,7 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
   if (call.files.every((name) => name === standardInput))
     throw new UsageError('standard input can be only one of the two designs. Name a file for the other one.');
   const sides: ComparedSide[] = [];
+  let designed: Design | undefined;
   for (const name of call.files) {
     if (name !== standardInput && isImportInput(name)) {
       const options = { cluster: call.cluster, hosts: undefined, isCompared: true };
@@ -106,17 +109,40 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
         errors,
         'Not compared',
       );
+    designed = design;
     sides.push(designSide(cluster));
   }
   const [a, b, ...others] = sides;
   if (!a || !b || others.length > 0) throw new UsageError('compare needs two designs: name two files or folders.');
-  const comparison = compareSettings(a, b);
+  const settings = compareSettings(a, b);
+  const listAt = sides.findIndex(({ isPlainList }) => isPlainList);
+  const listed = designed && listAt >= 0 ? compareWithList(designed, call, listAt, settings, stdin) : undefined;
+  const comparison = listed?.comparison ?? settings;
   const isSame = comparison.differences.every(({ verdict }) => verdict === 'unknown');
   const write = (content: string): CommandOutcome =>
     call.output === undefined
       ? printedOutcome(content, isSame)
       : { ...printedOutcome('', isSame), writes: [{ file: call.output, bytes: new TextEncoder().encode(content) }] };
   if (call.format === 'powershell') return { ...write(fixScript(a, b, comparison, call.files)), isFileText: true };
+  if (listed) {
+    const { same, differences } = comparison;
+    const nothingSimulated = {
+      state: [],
+      consequences: [],
+      interruptions: [],
+      longer_interruptions: [],
+      without_memory: [],
+    };
+    const report = {
+      version: 1,
+      safer: null,
+      same,
+      complete: true,
+      differences: differences.map(differenceJson),
+      ...nothingSimulated,
+    };
+    return write(call.format === 'text' ? listed.text : formatJson(report));
+  }
   const [first, second] = [a.simulated(b.cluster), b.simulated(a.cluster)];
   const incomplete = [...new Set([first, second].flatMap(withoutMemory))];
   const areDesigns = !a.snapshot && !b.snapshot;

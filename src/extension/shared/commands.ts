@@ -10,6 +10,7 @@ export const commands = {
   importCluster: 'hacluster.importCluster',
   openExample: 'hacluster.openExample',
   compareWith: 'hacluster.compareWith',
+  updateFromInventory: 'hacluster.updateFromInventory',
   exportDesign: 'hacluster.exportDesign',
   showDependencies: 'hacluster.showDependencies',
   showStorage: 'hacluster.showStorage',

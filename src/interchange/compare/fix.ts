@@ -315,7 +315,7 @@ function anyFix(deviation: Deviation): PowerShellFix | undefined {
   const machine = machineOf(deviation);
   const name = `${(real ?? designed)?.kind ?? ''} ${setting ?? ''}`;
   if (real && (!designed || (name === 'disk clustered' && value === false)))
-    return removeElement(real, objectOf(real, around?.real), machine ?? '', around?.real.kind === 'group');
+    return removeElement(real, objectOf(real, around?.real), machine ?? '');
   if (!designed) return undefined;
   const hasFiles = withFiles.has(designed.kind) && (!real || places.has(setting ?? ''));
   const volume = hasFiles ? missingVolume(designed, deviation.cluster, realNames) : undefined;

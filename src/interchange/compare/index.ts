@@ -4,7 +4,6 @@ import { createDocument } from '../../language/document';
 import type { Cluster } from '../../model/cluster';
 import { readDesign } from '../../model/design';
 import { writeBlocks, type ImportedBlocks } from '../import';
-import { defaultVolume } from '../import/inventory/storage';
 import type { ComparisonSide } from './compare';
 import { writeCompletedImport } from './completed';
 import { importSnapshot, withoutMadeUp } from './snapshot';
@@ -18,7 +17,9 @@ export type { ShownValue } from './setting';
 export interface ComparedSide extends ComparisonSide {
   /** Returns the cluster to simulate. An import is completed with values of the `other` cluster. */
   readonly simulated: (other: Cluster) => Cluster;
-  /** Only for an import without nodes, such as a table of virtual machines: says what the comparison makes up. */
+  /** Set for a table of virtual machines without hosts. It says nothing about a cluster, so only its rows are compared with a design. */
+  readonly isPlainList?: boolean;
+  /** Only for an import without nodes: says what the comparison makes up. */
   readonly madeUp?: string | undefined;
 }
 
@@ -31,12 +32,6 @@ export function designSide(cluster: Cluster): ComparedSide {
   return { cluster, snapshot: undefined, simulated: () => cluster };
 }
 
-function describeMadeUp({ report }: ImportedBlocks): string {
-  const volume = report.find(({ kind, subject }) => kind === 'assumed' && subject === defaultVolume);
-  const nodes = 'The files have no nodes, so failures are simulated on the nodes of the design.';
-  return volume ? `${nodes} They have no ${defaultVolume} either: it stands for all provisioned storage.` : nodes;
-}
-
 /** An import as one side of a comparison. */
 export function importedSide(blocks: ImportedBlocks): ComparedSide {
   const drafts = withoutMadeUp(blocks.drafts);
@@ -44,7 +39,11 @@ export function importedSide(blocks: ImportedBlocks): ComparedSide {
   return {
     cluster,
     snapshot: importSnapshot(drafts),
-    madeUp: cluster.nodes.all.length === 0 ? describeMadeUp(blocks) : undefined,
+    isPlainList: blocks.hosts === 0 && blocks.columns.length > 0,
+    madeUp:
+      cluster.nodes.all.length === 0
+        ? 'The files have no nodes, so failures are simulated on the nodes of the design.'
+        : undefined,
     simulated: (other) => read(writeCompletedImport(blocks, cluster, other)),
   };
 }

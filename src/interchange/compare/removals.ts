@@ -67,21 +67,6 @@ const elements: Readonly<Record<string, Removal>> = {
   },
 };
 
-const groupOfMachines: Removal = {
-  effect: 'its virtual machines stay, but do not fail over any more',
-  command: removeGroup,
-};
-
-const machineOutside: Removal = {
-  effect: 'its settings and checkpoints are deleted. Its disks stay',
-  command: (_, __, machine) => `${machine} | Remove-VM`,
-};
-
-const machineInGroup: Removal = {
-  effect: 'it stays, but does not fail over any more',
-  command: (_, __, machine) => `Get-ClusterResource -VMId (${machine}).Id | Remove-ClusterResource`,
-};
-
 const resource: Removal = {
   effect: 'what depends on it stops',
   command: (object) => `${object} | Remove-ClusterResource`,
@@ -133,17 +118,13 @@ const byHand: Readonly<Record<string, string>> = {
   nlb_cluster: 'This is inside virtual machines. Add it to the design, or remove it there.',
 };
 
-function removalOf({ kind, inner }: ComparedElement, isInGroup: boolean): Removal {
-  if (kind === 'virtual_machine') return isInGroup ? machineInGroup : machineOutside;
-  if (kind === 'group' && inner.some((one) => one.kind === 'virtual_machine')) return groupOfMachines;
-  return elements[kind] ?? resource;
-}
-
 /** What to do about an element that only the cluster has. `object` returns it, `machine` the virtual machine that it is or belongs to. */
-export function removeElement(real: ComparedElement, object: string, machine: string, isInGroup: boolean): ManualFix {
+export function removeElement(real: ComparedElement, object: string, machine: string): ManualFix {
+  if ([real, ...real.inner].some(({ kind }) => kind === 'virtual_machine'))
+    return manualFix('Only the cluster has this virtual machine. Add it to the design with Update from Inventory.');
   const reason = byHand[real.kind];
   if (reason !== undefined) return manualFix(reason);
-  const removal = removalOf(real, isInGroup);
+  const removal = elements[real.kind] ?? resource;
   return comment(removal, removal.command(object, real, machine));
 }
 

@@ -133,10 +133,7 @@ function withNotes(drafts: readonly Draft[], notes: readonly string[]): readonly
 }
 
 /** Converts one of the clusters that the files describe. Throws `ImportError` if there are several and none is named. */
-function convertChosen(
-  convert: (wanted: readonly string[]) => Converted,
-  cluster: ImportOptions['cluster'],
-): Converted {
+export function convertChosen<T>(convert: (wanted: readonly string[]) => T, cluster: ImportOptions['cluster']): T {
   if (typeof cluster !== 'function') return convert(typeof cluster === 'string' ? [cluster] : (cluster ?? []));
   try {
     return convert([]);

@@ -79,6 +79,10 @@ export class ImportReport {
     this.#entries = this.#entries.filter((one) => one.kind !== kind || one.subjects.join() !== subject);
   }
 
+  subjectsOf(kind: Remark['kind']): readonly string[] {
+    return this.#entries.flatMap((one) => (one.kind === kind ? one.subjects : []));
+  }
+
   /** Returns the comments for the cluster block. */
   notes(): readonly string[] {
     return this.#entries.flatMap(({ subjects, toConfirm, whyLeftOut }) => [

@@ -9,6 +9,7 @@
 import type { EffectsRequest } from '../../analysis/tolerance/effects';
 import type { Design } from '../../model/design';
 import type { CompareParams, ImportReviewParams } from '../../protocol/interchange';
+import type { UpdateParams, UpdatePreviewParams } from '../../protocol/update';
 
 interface OfDesign {
   readonly design: Design;
@@ -30,6 +31,12 @@ const jobs = {
   },
   compare: async ({ design, ...params }: OfDesign & CompareParams) =>
     (await import('./compare')).compareDesign(design.cluster, design.documents, params),
+  updatePreview: async ({ design, ...params }: OfDesign & UpdatePreviewParams) => {
+    const { previewUpdate } = await import('./update');
+    return inOneStep(() => previewUpdate(design, params));
+  },
+  updateVerdict: async ({ design, ...params }: OfDesign & UpdateParams) =>
+    (await import('./update')).verdictAfterSelected(design, params),
 };
 
 function* inOneStep<R>(work: () => R): Generator<undefined, R, undefined> {

@@ -60,19 +60,6 @@ Settings: 25 the same, 1 different.
     expect((await run(['compare', ...files])).stdout).toMatch(row);
   });
 
-  it.each([
-    [4, /^Not in the snapshot:/],
-    [40, /^The files have no nodes, .*\n\nAccording to the files, VM does not run even without a failure/],
-  ])('simulates a table with a virtual machine of %d GB on the nodes of the design', async (gb, start) => {
-    const text = `cluster C { quorum { witness = "cloud" } }
-defaults { node { memory = 32GB } }
-node A
-node B
-group VM { virtual_machine VM { memory = 4GB } }`;
-    const files = [put(folder, 'two.hacluster', text), put(folder, 'vms.csv', `Name,vCPU,RAM GB\nVM,1,${gb}`)];
-    expect((await run(['compare', ...files])).stdout).toMatch(start);
-  });
-
   it('prints JSON', async () => {
     const { stdout } = await run(['compare', design, changed, '--format', 'json']);
     expect(JSON.parse(stdout)).toEqual({
@@ -123,18 +110,6 @@ group VM { virtual_machine VM { memory = 4GB } }`;
     expect((await run(['compare', imported, real])).stdout).toMatch(
       /^As built, the failure of HV01 stops SQL; as designed, it does not\./,
     );
-  });
-
-  it('says what it makes up for a table of virtual machines', async () => {
-    const rows = ['VM,Powerstate,Memory,Provisioned MiB', 'A,poweredOn,4096,10240', 'vcsa,poweredOn,4096,10240'];
-    const table = put(folder, 'RVTools_tabvInfo.csv', rows.join('\n'));
-    const imported = await run(['import', table, '--hosts', '2', '--host-memory', '64GB', '--exclude', 'vcsa']);
-    const { status, stdout } = await run(['compare', put(folder, 'planned.hacluster', imported.stdout), table]);
-    expect(status).toBe(1);
-    expect(stdout).toMatch(
-      /^The files have no nodes, .* no Volume1 either: .*\n\nAccording to the files, the failure of /,
-    );
-    expect(stdout).not.toMatch(/as built/i);
   });
 
   it('does not say "0 different" about what the snapshot lacks', async () => {

@@ -129,9 +129,13 @@ describe('every difference has a fix', () => {
     [
       'group "G2" { virtual_machine "VM2" { memory = 1GB } }',
       'Add-ClusterVirtualMachineRole',
-      ' | Remove-ClusterGroup',
+      '# Only the cluster has this virtual machine',
     ],
-    ['virtual_machine "VM2" { memory = 1GB }', "Move-ClusterResource -Group 'G2'", '# Get-ClusterResource -VMId'],
+    [
+      'virtual_machine "VM2" { memory = 1GB }',
+      "Move-ClusterResource -Group 'G2'",
+      '# Only the cluster has this virtual machine',
+    ],
     ['vhd "C:\\ClusterStorage\\D\\vm.vhdx" {  }', 'Add-VMHardDiskDrive -Path', ' | Remove-VMHardDiskDrive'],
     ['passthrough_disk "P2"', 'Add-VMHardDiskDrive -DiskNumber', ' | Remove-VMHardDiskDrive'],
     ['workload "App" {  }', '# This is inside', '# This is inside'],
@@ -144,12 +148,12 @@ describe('every difference has a fix', () => {
       "New-ClusterAffinityRule -Name 'Rule' -RuleType SameNode",
       ' | Remove-ClusterAffinityRule',
     ],
+    ['virtual_machine "Outside" { host = A  memory = 1GB }', 'New-VM', '# Only the cluster has this virtual machine'],
     [
-      'virtual_machine "Outside" { host = A  memory = 1GB }',
-      'New-VM',
-      " | Where-Object Name -eq 'Outside' | Remove-VM",
+      'virtual_machine "Nowhere" { memory = 1GB }',
+      '# The design does not say',
+      '# Only the cluster has this virtual machine',
     ],
-    ['virtual_machine "Nowhere" { memory = 1GB }', '# The design does not say', ' | Remove-VM'],
     ['guest_cluster "Guest" { members = [VM, VM2] }', '# This is inside', '# This is inside'],
     ['nlb_cluster "Web" { members = [VM, VM2] }', '# This is inside', '# This is inside'],
   ])('for an element: %s', (element, onlyDesigned, onlyReal) => {

@@ -331,7 +331,7 @@ group "SQL" {
       files: [fileOf('real.json', JSON.stringify(tables))],
       other: null,
     });
-    const { comparison, edits = [] } = 'refused' in result ? {} : result;
+    const { comparison, edits = [] } = 'comparison' in result ? result : {};
     const row = comparison?.settings.flatMap((one) => one.rows).find(({ setting }) => setting === 'Auto failback');
     expect(edits[row?.edit ?? -1]).toMatchObject({ uri: 'test.hacluster', newText: '\n  auto_failback = true' });
   });

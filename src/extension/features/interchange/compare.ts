@@ -16,6 +16,7 @@ import { parsePlace, placeHandler, columnOfPages, type PageParser } from '../../
 import { saveBeside } from '../../shared/save';
 import type { Services } from '../../shared/services';
 import { InterchangePanel, chooseFiles, fileNamesOf, readChosenFiles, type PagePlace } from './page';
+import { showUpdate } from './update';
 
 const title = 'Compare with a Cluster or Design';
 
@@ -76,6 +77,12 @@ export async function showComparison(
       const params = { uri: uri.toString(), files: chosen, other: choices.cluster };
       const result = await server.request(compareRequest, params);
       if ('refused' in result) return { type: 'refused', message: result.refused };
+      if ('isPlainList' in result) {
+        // The new page opens first, so that the column stays.
+        if (!page.isClosed) void showUpdate(services, uri, { files, cluster: choices.cluster });
+        page.dispose();
+        return { type: 'working' };
+      }
       ({ script } = result);
       if (textChanges === before) ({ edits } = result);
       return { type: 'comparison', file: fileNamesOf(files), comparison: result.comparison };

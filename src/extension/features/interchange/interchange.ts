@@ -1,4 +1,4 @@
-/** Registers the commands that import, compare and export designs. */
+/** Registers the commands that import, update, compare and export designs. */
 
 import * as vscode from 'vscode';
 import { exportDesignRequest, interchangePanelTypes } from '../../../protocol/interchange';
@@ -11,6 +11,7 @@ import type { Feature, Services } from '../../shared/services';
 import { showComparison, compareWith } from './compare';
 import { showImport, importCluster } from './import';
 import { parseInterchangeState } from './page';
+import { updateFromInventory } from './update';
 
 /** Formats of *Export Design…*. */
 const formats = [
@@ -42,6 +43,11 @@ export const registerInterchange: Feature = (services) => {
   disposables.add(
     registerCommand(log, commands.compareWith, 'compare the design', (given, files) =>
       compareWith(services, designs.pick(given), files),
+    ),
+  );
+  disposables.add(
+    registerCommand(log, commands.updateFromInventory, 'update the design', (given, files) =>
+      updateFromInventory(services, designs.pick(given), files),
     ),
   );
   disposables.add(

@@ -23,6 +23,7 @@ import { fileNameOfUri } from '../../shared/files';
 import { columnOfPages, pageOptions, PagePanel } from '../../shared/page-panel';
 import { saveBeside } from '../../shared/save';
 import type { Feature, Services } from '../../shared/services';
+import { showUpdate } from '../interchange/update';
 import { parseFromMachineTable, parseTableView } from './messages';
 
 const panelType = 'hacluster.machineTable';
@@ -88,6 +89,14 @@ class MachineTablePanel extends PagePanel<ToMachineTable> {
       fix: edit,
       undo: edit,
       redo: edit,
+      sheet: {
+        task: 'paste the sheet',
+        run: ({ rows, note }) => {
+          const machines = rows.map(({ texts: { name = '', ...texts } }) => ({ name: name.trim(), texts }));
+          const remarks = note === '' ? [] : [{ kind: 'left_out', text: note }];
+          return showUpdate(services, uri, { machines, leftOut: [], remarks }, tab.viewColumn);
+        },
+      },
       view: { task: 'arrange the table', run: (message) => this.#arrange(message.view) },
       select: { task: 'select the rows', run: ({ elements }) => selection.select(uri, elements, 'table') },
       csv: { task: 'save the table', run: ({ text }) => saveBeside(uri, { label: 'CSV', suffix: '.csv' }, text) },

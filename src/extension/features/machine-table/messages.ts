@@ -23,10 +23,14 @@ function isRowChange(value: unknown): value is RowChange {
 }
 
 export function parseFromMachineTable(value: Readonly<Record<string, unknown>>): FromMachineTable | undefined {
-  const { type, rows, element, elements, message, title, text, view } = value;
+  const { type, rows, element, elements, message, title, text, view, note } = value;
   switch (type) {
     case 'change':
       return Array.isArray(rows) && rows.every(isRowChange) ? { type, rows } : undefined;
+    case 'sheet':
+      return Array.isArray(rows) && rows.every(isRowChange) && typeof note === 'string'
+        ? { type, rows, note }
+        : undefined;
     case 'fix':
       return typeof element === 'string' && typeof message === 'string' && typeof title === 'string'
         ? { type, element, message, title }

@@ -84,6 +84,8 @@ const notes = {
   ],
 } as const satisfies Readonly<Record<string, InventoryNote>>;
 
+export { notes as machineNotes };
+
 /** The rules of one kind. The kinds of the rules and their names are lists side by side. */
 function rulesOf(row: InventoryRow<'machines'>, kind: RegExp): readonly string[] {
   const [rules = '', name] = [row.text('rules'), row.text('ruleNames')];

@@ -1,10 +1,12 @@
-/** Answers the requests to import, compare and export a design. */
+/** Answers the requests to import, update, compare and export a design. */
 
 import { blocksSimulation } from '../../../checks/codes';
 import { designToJson } from '../../../interchange/export/design';
 import { buildScript } from '../../../interchange/export/powershell/script';
 import { reviewImportRequest, compareRequest, exportDesignRequest } from '../../../protocol/interchange';
+import { updateEditsRequest, updatePreviewRequest, updateVerdictRequest } from '../../../protocol/update';
 import type { JobParams } from '../../jobs/jobs';
+import { editsTo, plannedFiles } from '../../lsp/edits';
 import type { ServerContext } from '../../requests';
 import type { Analysis } from '../../workspace/workspace';
 
@@ -18,7 +20,10 @@ function problemOf({ design, findings }: Analysis): string | undefined {
 export function serveInterchange({ requests, workspace, createRunner }: ServerContext): void {
   const running = new Map<string, AbortController>();
   /** Runs a job for a page. It cancels the job that still runs for the same page. */
-  const runNewest = async <N extends 'import' | 'compare'>(name: N, params: JobParams<N>) => {
+  const runNewest = async <N extends 'import' | 'compare' | 'updatePreview' | 'updateVerdict'>(
+    name: N,
+    params: JobParams<N>,
+  ) => {
     const key = `${name} ${params.uri}`;
     const controller = new AbortController();
     running.get(key)?.abort();
@@ -39,6 +44,21 @@ export function serveInterchange({ requests, workspace, createRunner }: ServerCo
   requests.handle(compareRequest, 'The comparison', async (params) => {
     const analysis = await read(params.uri);
     return 'refused' in analysis ? analysis : runNewest('compare', { ...params, design: analysis.design });
+  });
+  requests.handle(updatePreviewRequest, 'The update', async (params) => {
+    const analysis = await read(params.uri);
+    return 'refused' in analysis ? analysis : runNewest('updatePreview', { ...params, design: analysis.design });
+  });
+  requests.handle(updateVerdictRequest, 'The verdict after the update', async (params) => {
+    const analysis = await read(params.uri);
+    return 'refused' in analysis ? analysis : runNewest('updateVerdict', { ...params, design: analysis.design });
+  });
+  requests.handle(updateEditsRequest, 'The update', async (params) => {
+    const { applySelected } = await import('../../jobs/update');
+    const analysis = await read(params.uri);
+    const updated = 'refused' in analysis ? analysis : applySelected(analysis.design, params);
+    if ('refused' in updated) return updated;
+    return { files: plannedFiles(updated.draft.edits(editsTo), (file) => workspace.get(file)?.version ?? null) };
   });
   requests.handle(exportDesignRequest, 'The export', async ({ uri, to }) => {
     const analysis = await read(uri);

@@ -4,10 +4,11 @@ import { createDocument } from '../../../../src/language/document';
 import { readDesign, type Design } from '../../../../src/model/design';
 import { textAfter } from '../../../../src/presentation/machine-table/draft';
 import { presentMachineTable } from '../../../../src/presentation/machine-table/table';
-import type { ColumnChoices, FromMachineTable } from '../../../../src/protocol/machine-table';
+import type { ColumnChoices, FromMachineTable, RowChange } from '../../../../src/protocol/machine-table';
 import { planTableChange } from '../../../../src/server/features/machine-table/machine-table';
 import { copyCells, pasteCells } from '../../../../webview/machine-table/clipboard';
 import { TableState } from '../../../../webview/machine-table/state';
+import { updated } from '../../../support/update';
 
 export const hardware = String.raw`cluster C { version = "2022"  quorum { witness = "\\FS\W" } }
 node H1 { memory = 256GB }
@@ -58,6 +59,7 @@ export class TableUser {
   /** Answers the edits of the page. */
   settle(): this {
     for (let message = this.#sent.shift(); message; message = this.#sent.shift()) {
+      if (message.type === 'sheet') this.#applySheet(message.rows, message.note);
       if (message.type !== 'change') continue;
       const { design } = this;
       const planned = planTableChange(design, message.rows);
@@ -72,6 +74,14 @@ export class TableUser {
       this.state.receive({ type: 'done', refusal: 'refused' in planned ? planned : undefined });
     }
     return this;
+  }
+
+  /** Applies all that the preview offers, except removals. */
+  #applySheet(rows: readonly RowChange[], note: string): void {
+    const machines = rows.map(({ texts: { name = '', ...texts } }) => ({ name, texts }));
+    this.texts = updated(this.design, { machines, leftOut: this.column('name'), remarks: [] }, true);
+    this.state.notice = note || undefined;
+    this.refresh();
   }
 
   select(row: number, key: string, mode?: 'extend' | 'toggle'): this {

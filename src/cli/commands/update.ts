@@ -1,0 +1,161 @@
+/** `hacluster import --into`: prints how an inventory differs from a design, and applies the changes. */
+import type { Comparison, SettingDifference } from '../../interchange/compare';
+import type { InputFile } from '../../interchange/import';
+import { readMachineList } from '../../interchange/import/machine-list';
+import type { Design } from '../../model/design';
+import { applyDifferences, verdictAfterUpdate } from '../../presentation/update/apply';
+import { findDifferences, type Difference } from '../../presentation/update/differences';
+import { presentUpdate, updateLines } from '../../presentation/update/preview';
+import type { UpdateChange } from '../../protocol/update';
+import { groupBy, present } from '../../util/arrays';
+import { formatCount, formatSome, paragraph } from '../../util/text';
+import {
+  formatJson,
+  printedOutcome,
+  UsageError,
+  type CommandOutcome,
+  type CompareCall,
+  type ImportCall,
+  type OnProgress,
+} from '../call';
+import {
+  encodeSources,
+  gatherSources,
+  readAndImport,
+  readInputs,
+  readSource,
+  readToRun,
+  refuseStandardInput,
+} from '../io/read';
+import { notRunOutcome, runWithProgress } from './common';
+
+type ListOptions = Pick<ImportCall, 'cluster' | 'exclude' | 'tierColumn' | 'applicationColumn'>;
+
+/** Of several clusters in the files, that with the name of the design is taken unless one is named. Throws `UsageError`. */
+function readDifferences(design: Design, files: readonly InputFile[], options: ListOptions) {
+  const { cluster, exclude = [], tierColumn: tier, applicationColumn: application } = options;
+  const named = (found: readonly string[]): string | undefined =>
+    found.find((name) => name.toLowerCase() === design.cluster.name.toLowerCase());
+  const designed = design.cluster.virtualMachines.all.map(({ name }) => name);
+  const list = readAndImport((all, how) => readMachineList(all, how, designed), files, {
+    cluster: cluster.length > 0 ? cluster : named,
+    hosts: undefined,
+    exclude,
+    columns: { tier, application },
+  });
+  const differences = findDifferences(design, list);
+  if ('refused' in differences) throw new UsageError(differences.refused);
+  return { differences, preview: presentUpdate(design, list, differences, formatSome(files.map(({ name }) => name))) };
+}
+
+/** `hacluster compare` for a design and a plain list of virtual machines, which is the side `listAt`. Of `settings`, only those that the list states are kept. */
+export function compareWithList(
+  design: Design,
+  call: CompareCall,
+  listAt: number,
+  settings: Comparison,
+  stdin: Uint8Array,
+): { readonly comparison: Comparison; readonly text: string } {
+  const [list = '', file = ''] = listAt === 0 ? call.files : call.files.toReversed();
+  const { differences, preview } = readDifferences(design, readInputs([list], stdin), {
+    cluster: present(call.cluster),
+  });
+  const known = groupBy(
+    settings.differences.filter(({ verdict }) => verdict !== 'unknown'),
+    ({ subject, part = subject, setting = '' }) => `${setting} ${part.name.toLowerCase()}`,
+  );
+  const settingOf = ({ kind, name, machine, setting, inDesign, inList }: Difference): SettingDifference => {
+    const [same] = known.get(`${setting} ${name.toLowerCase()}`) ?? [];
+    if (same) return same;
+    const values = kind === 'changed' ? [inDesign || null, inList || null] : [kind === 'missing', kind === 'new'];
+    const [a = null, b = null] = listAt === 0 ? values.toReversed() : values;
+    const role = design.cluster.groups.get(machine?.group)?.name ?? name;
+    return {
+      subject: { kind: 'group', name: role },
+      part: { kind: 'virtual_machine', name },
+      setting: setting || undefined,
+      a,
+      b,
+      verdict: a && b ? 'different' : a ? 'only_a' : 'only_b',
+      places: { a: undefined, b: undefined },
+      fix: undefined,
+      fixKind: undefined,
+      check: undefined,
+      adoption: undefined,
+    };
+  };
+  const offer = differences.length > 0 ? ['', `To update the design: hacluster import "${list}" --into "${file}"`] : [];
+  return {
+    comparison: { same: preview.same, differences: differences.map(settingOf), state: [] },
+    text: [...updateLines(preview), ...offer, ''].join('\n'),
+  };
+}
+
+function nextStep({ write, all }: ImportCall, applied: number, others: number): string {
+  const rest = others > 0 && !all && `Add --all for the ${formatCount(others, 'change')} without a mark.`;
+  if (write)
+    return paragraph(applied > 0 ? `Applied ${formatCount(applied, 'change')}.` : 'Nothing was changed.', rest);
+  return paragraph(
+    'Nothing was changed.',
+    applied > 0 && `Add --write to apply ${formatCount(applied, 'change')}.`,
+    rest,
+  );
+}
+
+export function updateCommand(
+  call: ImportCall,
+  into: string,
+  stdin: Uint8Array,
+  onProgress: OnProgress,
+): CommandOutcome {
+  refuseStandardInput([into], 'import --into');
+  const files = readInputs(call.files, stdin);
+  const source = readSource(into, stdin);
+  const { sources } = gatherSources(source);
+  const { design, errors } = readToRun(source);
+  // The inventory may have the value that is missing.
+  if (!design.cluster.settings || errors.some(({ code }) => code !== 'language/missing-attribute'))
+    return notRunOutcome(call.format, into, errors, 'Not updated');
+  const { differences, preview } = readDifferences(design, files, call);
+  const isSelected = ({ isPreselected, problem }: UpdateChange): boolean =>
+    call.all ? problem === undefined : isPreselected;
+  const selected = differences.filter(isSelected);
+  const updated = applyDifferences(design, selected);
+  if ('refused' in updated) throw new UsageError(`cannot update ${into}: ${updated.refused}`);
+  const texts = new Map(updated.draft.design.documents.map((document) => [document.file, document.text()]));
+  const changed = sources
+    .map((one) => ({ source: one, text: texts.get(one.name) ?? one.text }))
+    .filter((one) => one.text !== one.source.text);
+  const writes = call.write ? encodeSources(changed) : [];
+  const verdict =
+    selected.length > 0 ? runWithProgress(verdictAfterUpdate(updated), 'failures checked', onProgress) : undefined;
+  const afterwards = verdict && paragraph(`${verdict.title}.`, verdict.detail);
+  const { changes, same, notes, assumptions } = preview;
+  const report = {
+    version: 1,
+    same,
+    changes: changes.map((one) => ({
+      kind: one.kind,
+      name: one.name,
+      setting: one.setting || null,
+      design: one.inDesign || null,
+      inventory: one.inList || null,
+      selected: isSelected(one),
+      problem: one.problem ?? null,
+    })),
+    notes: [...notes, ...assumptions],
+    afterwards: afterwards ?? null,
+    written: writes.map(({ file }) => file),
+  };
+  if (call.format === 'json') return { ...printedOutcome(formatJson(report), true), writes };
+  const others = changes.filter((one) => one.problem === undefined && !isSelected(one)).length;
+  const lines = [
+    ...updateLines(preview, isSelected),
+    '',
+    ...(afterwards ? [afterwards] : []),
+    nextStep(call, selected.length, others),
+    '',
+  ];
+  const stderr = assumptions.length > 0 ? `Assumed:\n${assumptions.map((text) => `  - ${text}\n`).join('')}` : '';
+  return { ...printedOutcome(lines.join('\n'), true), stderr, writes };
+}

@@ -1,0 +1,69 @@
+/** The options of `hacluster import`. */
+
+import { Option, type Command } from 'commander';
+import type { ImportCall } from './call';
+import { formatOption, hostCount, parseList, parseSize, wholeNumber } from './option-values';
+
+interface ImportOptions extends Pick<ImportCall, 'format' | 'into' | 'write' | 'all'> {
+  readonly cluster?: readonly string[];
+  readonly hosts?: number;
+  readonly hostMemory?: number;
+  readonly hostProcessors?: number;
+  readonly hostReserve?: number;
+  readonly exclude?: readonly string[];
+  readonly tierColumn?: string;
+  readonly applicationColumn?: string;
+  readonly output?: string;
+}
+
+export function addImport(program: Command, onCall: (call: ImportCall) => void): void {
+  program
+    .command('import')
+    .description(
+      'create or update a design from a real cluster or an inventory: PowerShell output, RVTools, any table of virtual machines',
+    )
+    .argument('<paths...>', 'files or folders; - reads standard input')
+    .addOption(formatOption(['text', 'json']))
+    .option(
+      '--cluster <name>',
+      'cluster to import if the input has several; repeat it, or write "*", to combine them',
+      parseList,
+    )
+    .option('--hosts <count>', 'replace the hosts of the input by this number of equal new nodes', hostCount)
+    .option('--host-memory <size>', 'memory of each new node, for example 768GB', parseSize)
+    .option('--host-processors <count>', 'logical processors of each new node', wholeNumber)
+    .option('--host-reserve <size>', 'memory that each new node keeps for itself; default: 8 %', parseSize)
+    .option('--exclude <name>', 'leave out virtual machines; * and ? are wildcards; can be repeated', parseList)
+    .option('--tier-column <title>', 'the column with the tier of each virtual machine')
+    .option('--application-column <title>', 'the column with its applications')
+    .option('-o, --output <file>', 'write the design to a file instead of standard output')
+    .addOption(
+      new Option('--into <design>', 'print how the virtual machines differ from those of this design').conflicts([
+        'output',
+        'hosts',
+      ]),
+    )
+    .option('--write', 'with --into: apply the changes, except removals and smaller sizes')
+    .option('--all', 'with --into: also select removals and smaller sizes')
+    .action(
+      (
+        files: string[],
+        { format, cluster, hosts, hostMemory, hostProcessors, hostReserve, output, ...others }: ImportOptions,
+        command: Command,
+      ) => {
+        if (hosts === undefined && (hostMemory ?? hostProcessors ?? hostReserve) !== undefined)
+          command.error(
+            'error: --host-memory, --host-processors and --host-reserve describe new nodes: add --hosts with their number',
+          );
+        if (hostMemory !== undefined && hostReserve !== undefined && hostReserve >= hostMemory)
+          command.error('error: --host-reserve must be less than --host-memory');
+        if (others.into === undefined && (others.write ?? others.all))
+          command.error('error: --write and --all update a design: add --into with its file');
+        const newHosts =
+          hosts === undefined
+            ? undefined
+            : { count: hosts, memory: hostMemory, processors: hostProcessors, reserve: hostReserve };
+        onCall({ command: 'import', files, format, cluster: cluster ?? [], hosts: newHosts, output, ...others });
+      },
+    );
+}

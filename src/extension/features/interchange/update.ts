@@ -1,0 +1,186 @@
+/** *Update from Inventory…*: the page that shows how a list of virtual machines differs from a design, and applies the selected changes. */
+
+import * as vscode from 'vscode';
+import { outdatedText } from '../../../protocol/files';
+import { isStringList } from '../../../protocol/parse';
+import {
+  updateEditsRequest,
+  updatePreviewRequest,
+  updateVerdictRequest,
+  type FromUpdatePage,
+  type MachineList,
+  type ToUpdatePage,
+  type UpdatePreviewResult,
+} from '../../../protocol/update';
+import { isDesign } from '../../shared/designs';
+import { errorMessageOf, UserError } from '../../shared/errors';
+import { columnOfPages, PagePanel, type PageParser } from '../../shared/page-panel';
+import type { Services } from '../../shared/services';
+import { chooseFiles, fileNamesOf, readChosenFiles } from './page';
+
+const title = 'Update from Inventory';
+
+/** Time without a keystroke in the design after which it is compared again, in ms. */
+const typingPause_ms = 400;
+
+/** The URIs of files, or a pasted sheet. */
+type UpdateSource = { readonly files: readonly string[]; readonly cluster: string | null } | MachineList;
+
+const parseFromUpdate: PageParser<FromUpdatePage> = ({ type, selected, name }) => {
+  if (type === 'select') return isStringList(selected) ? { type, selected } : undefined;
+  if (type === 'cluster') return typeof name === 'string' ? { type, name } : undefined;
+  return type === 'files' || type === 'apply' || type === 'undo' ? { type } : undefined;
+};
+
+class UpdatePanel extends PagePanel<ToUpdatePage> {
+  #shown: Extract<UpdatePreviewResult, { readonly list: unknown }> | undefined;
+  /** What the user has selected or cleared, by id. It outlasts a change of the design. */
+  readonly #choices = new Map<string, boolean>();
+  /** The messages that follow the preview, or replace it. */
+  #status: readonly ToUpdatePage[] = [];
+  /** Counts the requests. An answer for an earlier one is dropped. */
+  #revision = 0;
+  /** The number of changes that the last edit of the design has applied. */
+  #applied = 0;
+  #isCurrent = false;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(
+    private readonly services: Services,
+    private readonly uri: vscode.Uri,
+    private source: UpdateSource,
+    viewColumn: vscode.ViewColumn,
+  ) {
+    const panel = { type: 'hacluster.update', viewColumn, preserveFocus: false };
+    super(services, { bundle: 'interchange', title, panel, data: { page: 'update' } });
+    this.replay(() => [...this.#previewMessage(), ...this.#status]);
+    this.handle(parseFromUpdate, {
+      select: { task: 'simulate the changes', run: ({ selected }) => this.#select(new Set(selected)) },
+      cluster: {
+        task: 'read the files',
+        run: ({ name }) => 'files' in this.source && this.preview({ ...this.source, cluster: name }),
+      },
+      files: {
+        task: 'open the files',
+        run: async () => {
+          const files = await chooseFiles(title, undefined);
+          if (files) await this.preview({ files, cluster: null });
+        },
+      },
+      apply: { task: 'update the design', run: () => this.#apply() },
+      undo: { task: 'undo the update', run: () => services.history.undo() },
+    });
+    this.add(
+      vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
+        if (contentChanges.length === 0 || !isDesign(document)) return;
+        [this.#isCurrent, this.#applied] = [false, 0];
+        this.#revision += 1;
+        clearTimeout(this.#timer);
+        this.#timer = setTimeout(() => void this.preview(), typingPause_ms);
+      }),
+    );
+    this.add({ dispose: () => clearTimeout(this.#timer) });
+  }
+
+  get #selected(): readonly string[] {
+    const changes = this.#shown?.preview.changes ?? [];
+    return changes.flatMap(({ id, isPreselected, problem }) =>
+      problem === undefined && (this.#choices.get(id) ?? isPreselected) ? id : [],
+    );
+  }
+
+  #previewMessage(): readonly ToUpdatePage[] {
+    if (!this.#shown) return [];
+    const { preview, cluster, clusters } = this.#shown;
+    return [{ type: 'preview', preview, cluster, clusters, selected: this.#selected, applied: this.#applied }];
+  }
+
+  /** Shows the answer of the server, or its error, unless something has changed in the meantime. */
+  async #load<T>(
+    request: (uri: string) => Promise<T>,
+    show: (answer: T | { refused: string }) => unknown,
+  ): Promise<void> {
+    const revision = (this.#revision += 1);
+    const answer = await Promise.resolve(vscode.workspace.openTextDocument(this.uri))
+      .then(() => request(this.uri.toString()))
+      .catch((error: unknown) => ({ refused: errorMessageOf(error) }));
+    if (revision === this.#revision && !this.isClosed) await show(answer);
+  }
+
+  preview(source = this.source): Promise<void> {
+    if (source !== this.source) this.#choices.clear();
+    [this.source, this.#isCurrent] = [source, false];
+    clearTimeout(this.#timer);
+    return this.#load(
+      async (uri) =>
+        this.services.server.request(
+          updatePreviewRequest,
+          'files' in source
+            ? {
+                uri,
+                title: fileNamesOf(source.files),
+                input: { ...source, files: await readChosenFiles(source.files) },
+              }
+            : { uri, title: 'The pasted sheet', input: source },
+        ),
+      (result) => {
+        this.#isCurrent = true;
+        this.#shown = 'refused' in result ? undefined : result;
+        this.#status = 'refused' in result ? [{ type: 'refused', message: result.refused }] : [];
+        for (const message of [...this.#previewMessage(), ...this.#status]) this.post(message);
+        return this.#simulate();
+      },
+    );
+  }
+
+  async #simulate(): Promise<void> {
+    const [list, selected] = [this.#shown?.list, this.#selected];
+    if (!list || !this.#isCurrent || selected.length === 0) return;
+    await this.#load(
+      (uri) => this.services.server.request(updateVerdictRequest, { uri, list, selected }),
+      (verdict) => {
+        this.#status = [{ type: 'verdict', verdict }];
+        this.post({ type: 'verdict', verdict });
+      },
+    );
+  }
+
+  #select(selected: ReadonlySet<string>): Promise<void> {
+    const before = new Set(this.#selected);
+    for (const { id } of this.#shown?.preview.changes ?? [])
+      if (selected.has(id) !== before.has(id)) this.#choices.set(id, selected.has(id));
+    this.#status = [];
+    return this.#simulate();
+  }
+
+  async #apply(): Promise<void> {
+    const [list, selected] = [this.#shown?.list, this.#selected];
+    if (!list || !this.#isCurrent) return;
+    const { server, history } = this.services;
+    this.#isCurrent = false;
+    try {
+      await vscode.workspace.openTextDocument(this.uri);
+      const planned = await server.request(updateEditsRequest, { uri: this.uri.toString(), list, selected });
+      if ('refused' in planned) throw new UserError(planned.refused);
+      if (!(await history.apply(planned.files))) throw new UserError(outdatedText);
+      this.#applied = planned.files.length > 0 ? selected.length : 0;
+    } finally {
+      void this.preview();
+    }
+  }
+}
+
+export function showUpdate(
+  services: Services,
+  uri: vscode.Uri,
+  source: UpdateSource,
+  column = columnOfPages(),
+): Promise<void> {
+  return new UpdatePanel(services, uri, source, column).preview();
+}
+
+/** Asks for the files, unless they are given, and opens the page. */
+export async function updateFromInventory(services: Services, uri: vscode.Uri, given: unknown): Promise<void> {
+  const files = await chooseFiles(title, given);
+  if (files) await showUpdate(services, uri, { files, cluster: null });
+}

@@ -1,0 +1,130 @@
+/** Reads only the virtual machines of an import, with what the files state about them, to update a design. */
+import { sizeUnits, writeSize } from '../../language/schema/units';
+import { sumBy, unique } from '../../util/arrays';
+import { chooseCluster, newestSnapshots } from './cluster/choice';
+import { clusterDrafts } from './cluster/cluster';
+import { plainText, type Draft } from './draft';
+import { withoutExcluded } from './exclude';
+import { convertChosen, type ImportOptions } from './index';
+import { chooseClusters } from './inventory/choice';
+import type { InventoryMachine } from './inventory/elements';
+import { readInventory } from './inventory/inventory';
+import { machineNotes } from './inventory/machines';
+import { withTargetColumns } from './inventory/targets';
+import { InputReader, type InputFile } from './read/inputs';
+import { ImportError, ImportReport } from './remark';
+import { withoutUnusable } from './unusable';
+
+/** Sizes are in bytes. */
+interface FoundMachine
+  extends
+    Pick<InventoryMachine, 'name' | 'memory' | 'processors'>,
+    Partial<Pick<InventoryMachine, 'tier' | 'application' | 'unlistedStorage' | 'flaw' | 'notes'>> {
+  readonly state: string;
+  readonly disks: readonly { readonly size: number | undefined; readonly path: string | undefined }[];
+}
+
+function machinesIn(drafts: readonly Draft[]): readonly FoundMachine[] {
+  const numberIn = ({ values, assumed }: Draft, name: string): number | undefined =>
+    typeof values?.[name] === 'number' && !assumed?.includes(name) ? values[name] : undefined;
+  const lunSizes = new Map(
+    drafts.filter((one) => one.keyword === 'disk').map((one) => [one.label, numberIn(one, 'size')]),
+  );
+  return drafts
+    .flatMap((draft) => [draft, ...(draft.blocks ?? [])])
+    .filter(({ keyword }) => keyword === 'virtual_machine')
+    .map((draft) => ({
+      name: draft.label ?? '',
+      memory: numberIn(draft, 'memory'),
+      processors: numberIn(draft, 'processors'),
+      state: typeof draft.values?.['state'] === 'string' ? draft.values['state'] : 'running',
+      disks: (draft.blocks ?? []).map((disk) => ({
+        path: disk.label,
+        size: disk.keyword === 'vhd' ? numberIn(disk, 'size') : lunSizes.get(disk.label),
+      })),
+    }));
+}
+
+const sizeText = (bytes: number | undefined): string =>
+  bytes ? writeSize(Math.max(1, Math.round(bytes / sizeUnits.MB)) * sizeUnits.MB) : '';
+
+/** These notes say that a figure only stands in for the one that a design has. It fills in a new virtual machine, but is not compared. */
+function standIns({ notes = [], unlistedStorage }: FoundMachine): {
+  readonly memory: boolean;
+  readonly storage: boolean;
+} {
+  return {
+    memory: notes.includes(machineNotes.assigned),
+    storage:
+      unlistedStorage !== undefined ||
+      notes.includes(machineNotes.usedDisk) ||
+      notes.includes(machineNotes.partitionsDisk),
+  };
+}
+
+function listedMachine(machine: FoundMachine) {
+  const { name, processors, disks, state, tier = '', application = '', unlistedStorage } = machine;
+  const isSized = disks.every(({ size }) => size !== undefined);
+  const memory = sizeText(machine.memory);
+  const storage = sizeText(unlistedStorage ?? (isSized ? sumBy(disks, ({ size }) => size) : undefined));
+  const standsIn = standIns(machine);
+  return {
+    name: plainText(name),
+    texts: {
+      memory: standsIn.memory ? '' : memory,
+      processors: processors ? `${Math.ceil(processors)}` : '',
+      storage: standsIn.storage ? '' : storage,
+      tier,
+      application,
+    },
+    ifNew: { memory, storage, state: state === 'running' ? '' : state },
+    disks:
+      isSized && disks.length > 1 ? disks.map(({ path = '', size }) => ({ path, size: sizeText(size) })) : undefined,
+  };
+}
+
+const notCompared = {
+  memory: (names: string) => `The memory of ${names} is not compared: the input only has the memory in use.`,
+  storage: (names: string) =>
+    `The storage of ${names} is not compared: the input does not have the sizes of the disks. In RVTools, they are in the sheet vDisk.`,
+};
+
+/** `designed`: the names in the design, which `exclude` can match too. Throws `ImportError`. */
+export function readMachineList(
+  files: readonly InputFile[],
+  { decode, cluster, columns, exclude = [] }: ImportOptions,
+  designed: readonly string[] = [],
+) {
+  const report = new ImportReport();
+  const { files: read, sheets, unread } = new InputReader(decode, report).read(files);
+  const tables = newestSnapshots(read, report);
+  const inventory =
+    tables.length > 0
+      ? undefined
+      : readInventory(withTargetColumns(sheets, { ...columns, preselects: true }), unread, report);
+  const found = convertChosen((wanted): readonly FoundMachine[] => {
+    if (inventory) return chooseClusters(inventory, wanted, true, report).machines;
+    const { name, tables: own } = chooseCluster(tables, wanted[0]);
+    return machinesIn(clusterDrafts({ name, tables: own }, new ImportReport()));
+  }, cluster);
+  const names = unique([...found.map(({ name }) => name), ...designed], (name) => name.toLowerCase());
+  const wanted = new Set(withoutExcluded(names, (name) => name, exclude, report).map((name) => name.toLowerCase()));
+  const kept = found.filter(({ name }) => wanted.has(name.toLowerCase()));
+  const usable = withoutUnusable(kept, 'Virtual machines', ({ name, flaw }) => ({ name, flaw }), report);
+  if (usable.some(({ flaw }) => flaw))
+    throw new ImportError(
+      'No row has a possible memory, storage and number of processors. Check the columns and their units.',
+    );
+  for (const machine of usable) {
+    const { name, notes = [] } = machine;
+    for (const figure of ['memory', 'storage'] as const)
+      if (standIns(machine)[figure]) report.collect('left_out', name, notCompared[figure]);
+    for (const note of notes)
+      if (note !== machineNotes.noState && note !== machineNotes.oneDisk) report.collect(note[0], name, note[1]);
+  }
+  return {
+    machines: usable.map(listedMachine),
+    leftOut: report.subjectsOf('left_out').map(plainText),
+    remarks: report.remarks().map(({ kind, details }) => ({ kind, text: details.withoutOption })),
+  };
+}

@@ -1,0 +1,135 @@
+/** Applies the selected differences with the edits of the table, and says what the design survives afterwards. */
+
+import { FailureSimulator } from '../../analysis/failures/simulator';
+import type { Progress } from '../../analysis/progress';
+import { targetsOfDesign } from '../../analysis/targets/misses';
+import { designFailures } from '../../analysis/tolerance/single-faults';
+import { errorFindings } from '../../checks/check';
+import { blocksSimulation } from '../../checks/codes';
+import { addBlocks, inLineBreaksOf, withValues } from '../../checks/edits/new-blocks';
+import { placedEdits } from '../../checks/edits/placed-edits';
+import { joinedEdits, removeAssumption } from '../../checks/edits/properties/attributes';
+import { machineId } from '../../diagram/ids';
+import { assumedTargets } from '../../interchange/import/inventory/targets';
+import type { Edit } from '../../language/declaration';
+import { writeDuration } from '../../language/schema/units';
+import { writeString } from '../../language/tokens';
+import type { Design } from '../../model/design';
+import type { RefusedInput } from '../../protocol/interchange';
+import type { RowChange } from '../../protocol/machine-table';
+import type { PageVerdictView } from '../../protocol/pages';
+import { groupBy, present, unique } from '../../util/arrays';
+import { paragraph } from '../../util/text';
+import { changeCells } from '../machine-table/changes';
+import { DesignDraft } from '../machine-table/draft';
+import { describeDesignErrors, leadingVerdict } from '../targets/verdict';
+import { joinApplications, leaveApplications } from './applications';
+import type { Difference } from './differences';
+import { removeMachines } from './removals';
+
+/** `removed` names all that goes with the removed virtual machines. */
+export interface UpdatedDesign {
+  readonly draft: DesignDraft;
+  readonly removed: string;
+}
+
+/** Returns the tiers that the differences name and the design lacks. */
+export function newTiersOf({ cluster }: Design, differences: readonly Difference[]): readonly string[] {
+  return unique(
+    differences.flatMap(({ texts }) => present(texts?.['tier'])),
+    (name) => name.toLowerCase(),
+  ).filter((name) => !cluster.tiers.get(name.toLowerCase()));
+}
+
+function addTiers(design: Design, names: readonly string[]): readonly Edit[] {
+  const targets = Object.entries(assumedTargets).map(
+    ([name, value]) => [name, typeof value === 'number' ? writeDuration(value) : value.written] as const,
+  );
+  const attributes = {
+    ...Object.fromEntries(targets),
+    assumed: `[${targets.map(([name]) => writeString(name)).join(', ')}]`,
+  };
+  return addBlocks(
+    design,
+    names.map((label) => ({ keyword: 'tier', label, attributes })),
+  );
+}
+
+function resizeDisks(differences: readonly Difference[]): readonly Edit[] {
+  return differences.flatMap(({ machine, disk }) => {
+    const vhd = disk && machine?.vhds[disk.index];
+    return vhd ? [...withValues(vhd, { size: disk.size }), ...removeAssumption(vhd, 'size')] : [];
+  });
+}
+
+function rowChanges({ cluster }: Design, differences: readonly Difference[]): readonly RowChange[] {
+  const positions = new Map(cluster.virtualMachines.all.map((machine, position) => [machine, position]));
+  const byName = groupBy(
+    differences.filter(({ texts }) => texts),
+    ({ name }) => name,
+  );
+  return [...byName.values()].map((own) => {
+    const [{ machine }] = own;
+    return {
+      machine: machine && { position: positions.get(machine) ?? -1, element: machineId(machine) },
+      texts: Object.fromEntries(own.flatMap(({ texts = {} }) => Object.entries(texts))),
+    };
+  });
+}
+
+/** Makes the edits for all differences, or for none. Removals come last, so that a new virtual machine can take the place of an old one. */
+export function applyDifferences(design: Design, differences: readonly Difference[]): UpdatedDesign | RefusedInput {
+  const draft = new DesignDraft(design);
+  const apply = (edits: readonly Edit[]): void =>
+    draft.apply(placedEdits(inLineBreaksOf(draft.design, edits), draft.design.documents) ?? []);
+  apply([...resizeDisks(differences), ...addTiers(design, newTiersOf(design, differences))]);
+  const rows = rowChanges(design, differences);
+  const refusal = changeCells(draft, rows);
+  if (refusal) {
+    const { cell, refused } = refusal;
+    const { machine, texts } = rows[cell?.row ?? -1] ?? {};
+    const name = texts?.['name'] ?? design.cluster.virtualMachines.all[machine?.position ?? -1]?.name;
+    return { refused: cell && name ? `${name}, ${cell.column} “${texts?.[cell.column] ?? ''}”: ${refused}` : refused };
+  }
+  const memberships = differences.flatMap((one) => one.memberships ?? []);
+  const leave = (now: Design) => joinedEdits([...leaveApplications(now, memberships).values()]);
+  for (const step of memberships.length > 0 ? [joinApplications, leave] : []) {
+    const change = step(draft.design, memberships);
+    if ('refused' in change) return change;
+    apply(change.edits);
+  }
+  const missing = differences.filter(({ kind }) => kind === 'missing');
+  if (missing.length === 0) return { draft, removed: '' };
+  const { virtualMachines } = draft.design.cluster;
+  const removal = removeMachines(
+    draft.design,
+    missing.flatMap(({ machine }) => present(virtualMachines.get(machine?.key))),
+  );
+  if ('refused' in removal) return removal;
+  apply(removal.edits);
+  return { draft, removed: removal.summary.replace(/^Deleted/, 'This removes') };
+}
+
+export function* verdictAfterUpdate({
+  draft: { design },
+  removed,
+}: UpdatedDesign): Generator<Progress, PageVerdictView, undefined> {
+  const findings = errorFindings(design);
+  const blocking = findings.find(({ code }) => blocksSimulation(code));
+  if (blocking)
+    return {
+      state: 'pending',
+      title: 'Afterwards the design cannot be simulated',
+      detail: paragraph(blocking.message, removed),
+    };
+  const simulator = new FailureSimulator(design.cluster);
+  const failures = yield* designFailures(simulator);
+  const errors = describeDesignErrors(findings);
+  const verdict = leadingVerdict(design.cluster, failures, yield* targetsOfDesign(simulator), []);
+  const isGood = verdict.mark === 'green' && errors.length === 0;
+  return {
+    state: verdict.mark === 'red' ? 'failed' : isGood ? 'online' : 'pending',
+    title: `Afterwards the design ${verdict.predicate}`,
+    detail: paragraph(verdict.mark !== 'green' && verdict.sentence, ...errors, removed),
+  };
+}

@@ -1,0 +1,268 @@
+/** Compares a list of virtual machines with the cells of the table. Only what the list states is compared. */
+
+import { newNameProblem } from '../../checks/edits/add-elements';
+import { volumeChoices } from '../../checks/edits/move-to-volume';
+import { spreadOverPlaces } from '../../checks/edits/new-machines';
+import { bytesIn, textsIn } from '../../checks/edits/templates';
+import { machineId } from '../../diagram/ids';
+import { nameIn } from '../../interchange/import/inventory/targets';
+import { sizeUnits } from '../../language/schema/units';
+import type { Design } from '../../model/design';
+import type { VirtualMachine } from '../../model/elements';
+import type { RowChange } from '../../protocol/machine-table';
+import type { ListedMachine, MachineList, UpdateChange } from '../../protocol/update';
+import { groupBy } from '../../util/arrays';
+import { memoize } from '../../util/memoize';
+import { formatCount, formatList, formatNumber, formatSome } from '../../util/text';
+import { cellChanges, writtenSize } from '../machine-table/changes';
+import {
+  machineColumnsOf,
+  machineRowsOf,
+  roundedMb,
+  type ColumnDefinition,
+  type MachineRow,
+} from '../machine-table/columns';
+import { applicationsIn, changedMemberships, leaveApplications, type Membership } from './applications';
+import { refusedRemovals } from './removals';
+
+/** A change with what applies it: texts for cells, the size of one of several disks, or applications to join or leave. */
+export interface Difference extends UpdateChange {
+  readonly machine?: VirtualMachine;
+  readonly texts?: RowChange['texts'];
+  readonly disk?: { readonly index: number; readonly size: string };
+  readonly memberships?: readonly Membership[];
+}
+
+type Details = Partial<Difference>;
+
+const keyOf = (name: string): string => name.trim().toLowerCase();
+
+function difference(kind: Difference['kind'], name: string, details: Details): Difference {
+  const { setting = '', memberships, disk, problem, isPreselected = kind !== 'missing' } = details;
+  const id = [kind, keyOf(name), setting, setting && (memberships?.[0]?.application ?? disk?.index)].join('\n');
+  return {
+    id,
+    kind,
+    name,
+    setting,
+    inDesign: '',
+    inList: '',
+    note: '',
+    ...details,
+    isPreselected: isPreselected && !problem,
+  };
+}
+
+/** Returns the cells that state something: `n/a` does not. */
+function statedIn(texts: ListedMachine['texts'] = {}): ListedMachine['texts'] {
+  return Object.fromEntries(Object.entries(texts).flatMap(([key, text]) => nameIn(text).map((name) => [key, name])));
+}
+
+function formatSize(bytes: number): string {
+  const [mb, gb] = [roundedMb(bytes), Number((bytes / sizeUnits.GB).toFixed(2))];
+  return roundedMb(gb * sizeUnits.GB) === mb ? `${formatNumber(gb)} GB` : `${formatNumber(mb)} MB`;
+}
+
+/** Designs repeat a few sizes thousands of times. */
+const sizesOf = memoize<Design, Map<string, number>>(() => new Map());
+
+/** Returns the bytes in a cell; 0 if it cannot be read. */
+function bytesOfCell(design: Design, key: string, text = ''): number {
+  const sizes = sizesOf(design);
+  const bytes = sizes.get(`${key} ${text}`) ?? bytesIn(writtenSize(design, key, text));
+  sizes.set(`${key} ${text}`, bytes);
+  return bytes;
+}
+
+/** `from` and `to` are bytes, or else counts. */
+function resized(from: number | undefined, to: number, format: (amount: number) => string): Details {
+  const isSmaller = from !== undefined && to < from;
+  return {
+    inDesign: from === undefined ? '' : format(from),
+    inList: format(to),
+    note: isSmaller ? 'smaller' : '',
+    isPreselected: !isSmaller,
+  };
+}
+
+/** Pairs several disks by their paths, or else in their order. Undefined if the list has other disks than the design. */
+function diskDifferences(
+  design: Design,
+  machine: VirtualMachine,
+  { disks = [] }: ListedMachine,
+): readonly Details[] | undefined {
+  const { vhds, passthroughDisks } = machine;
+  if (vhds.length < 2 || disks.length !== vhds.length || passthroughDisks.length > 0) return undefined;
+  const named = vhds.flatMap(({ path }) => disks.find((disk) => keyOf(disk.path) === keyOf(path.text)) ?? []);
+  return vhds.flatMap(({ path, values }, index) => {
+    const size = (named.length === vhds.length ? named : disks)[index]?.size ?? '';
+    const bytes = bytesOfCell(design, 'storage', size);
+    if (roundedMb(bytes) === roundedMb(values.size ?? NaN)) return [];
+    return {
+      setting: path.text.replace(/^.*\\/, ''),
+      disk: { index, size },
+      ...resized(values.size, bytes, formatSize),
+    };
+  });
+}
+
+function cellDifferences(
+  design: Design,
+  column: ColumnDefinition,
+  row: MachineRow,
+  listed: ListedMachine,
+  text: string,
+): readonly Details[] {
+  const { key, label, kind } = column.head;
+  const cell = column.cellOf(row);
+  const amount = kind === 'size' ? bytesOfCell(design, key, text) : kind === 'count' ? Number(text) : NaN;
+  if (keyOf(text) === keyOf(cell.text) || (kind === 'count' && amount === (cell.amount ?? Number(cell.text))))
+    return [];
+  const ofDisks = key === 'storage' && diskDifferences(design, row.machine, listed);
+  if (ofDisks) return ofDisks;
+  const field = column.fieldOf?.(row);
+  const disks = row.machine.vhds.length + row.machine.passthroughDisks.length;
+  const refused = field && 'refused' in field ? field.refused : undefined;
+  const format = kind === 'size' ? formatSize : formatNumber;
+  return [
+    {
+      setting: label.toLowerCase(),
+      texts: { [key]: text },
+      ...(amount > 0 ? resized(cell.amount, amount, format) : { inDesign: cell.text, inList: text }),
+      problem:
+        refused && key === 'storage'
+          ? `It has ${disks === 1 ? 'a pass-through disk' : formatCount(disks, 'disk')} in the design. Change its disks in the Properties view.`
+          : refused,
+    },
+  ];
+}
+
+/** Leaving an application is a removal. */
+function membershipDetails(membership: Membership): Details {
+  const { application, joins } = membership;
+  return {
+    setting: 'application',
+    [joins ? 'inList' : 'inDesign']: application,
+    memberships: [membership],
+    isPreselected: joins,
+  };
+}
+
+/** Gives a problem to the virtual machines that would leave an application without any. */
+function withEmptiedApplications(design: Design, all: readonly Difference[]): readonly Difference[] {
+  const memberships = all.flatMap((one) => (one.problem === undefined ? (one.memberships ?? []) : []));
+  const joined = new Set(memberships.flatMap(({ application, joins }) => (joins ? keyOf(application) : [])));
+  const edits = leaveApplications(
+    design,
+    memberships.filter(({ application }) => !joined.has(keyOf(application))),
+  );
+  return all.map((one) => {
+    const edit = one.memberships && edits.get(one.inDesign);
+    return edit && 'refused' in edit ? { ...one, problem: edit.refused } : one;
+  });
+}
+
+function changedMachines(
+  design: Design,
+  columns: readonly ColumnDefinition[],
+  known: readonly ListedMachine[],
+): readonly Difference[] {
+  const { virtualMachines } = design.cluster;
+  const rows = known.map(({ name, texts }): RowChange => {
+    const machine = virtualMachines.get(keyOf(name));
+    return { machine: machine && { position: 0, element: machineId(machine) }, texts: statedIn(texts) };
+  });
+  const keys = new Set(rows.flatMap(({ texts }) => Object.keys(texts)));
+  const found = columns
+    .filter(({ head }) => keys.has(head.key))
+    .flatMap((column) =>
+      cellChanges(design, column, rows).flatMap(({ index, row, text, differs }) => {
+        const listed = known[index];
+        if (!differs || !listed) return [];
+        const { machine } = row;
+        const details =
+          column.head.key === 'application'
+            ? changedMemberships(
+                design.cluster,
+                machine,
+                column.cellOf(row).text,
+                listed.texts['application'] ?? '',
+              ).map(membershipDetails)
+            : cellDifferences(design, column, row, listed, text);
+        return details.map((one) => ({ index, one: difference('changed', machine.name, { ...one, machine }) }));
+      }),
+    );
+  return found.sort((a, b) => a.index - b.index).map(({ one }) => one);
+}
+
+function newMachines(design: Design, listed: readonly ListedMachine[]): readonly Difference[] {
+  const placeFor = spreadOverPlaces(design.cluster);
+  const volumes = new Map(volumeChoices(design.cluster).map(({ name, path }) => [keyOf(path), name]));
+  return listed.map(({ name, texts, ifNew }) => {
+    const { application, ...stated } = { ...statedIn(ifNew), ...statedIn(texts) };
+    const [memory, storage] = ['memory', 'storage'].map((key) => bytesOfCell(design, key, stated[key]));
+    const volume = stated['volume'] ?? volumes.get(keyOf(textsIn(placeFor(storage ?? 0))[0] ?? ''));
+    const applications = ifNew?.['state'] || !application ? [] : applicationsIn(design.cluster, texts['application']);
+    const processors =
+      stated['processors'] && `${stated['processors']} processor${stated['processors'] === '1' ? '' : 's'}`;
+    return difference('new', name, {
+      inList: [memory && formatSize(memory), processors, storage && formatSize(storage)].filter(Boolean).join(', '),
+      note: [volume, stated['tier'], ...applications].filter(Boolean).join(', '),
+      texts: { name, ...stated, ...(volume && { volume }) },
+      memberships: applications.map((one) => ({ machine: keyOf(name), application: one, joins: true })),
+      problem:
+        newNameProblem(design, { kind: 'virtual_machine' }, { name }, name) &&
+        'Another element of the design has this name. Rename one of them.',
+    });
+  });
+}
+
+function missingMachines(
+  design: Design,
+  columns: readonly ColumnDefinition[],
+  list: MachineList,
+): readonly Difference[] {
+  const [listed, leftOut] = [new Set(list.machines.map(({ name }) => keyOf(name))), new Set(list.leftOut.map(keyOf))];
+  const rows = machineRowsOf(design).filter(({ machine }) => !listed.has(machine.key) && !leftOut.has(machine.key));
+  const refused = new Map(
+    refusedRemovals(
+      design,
+      rows.map(({ machine }) => machine),
+    ),
+  );
+  const column = columns.find(({ head }) => head.key === 'application');
+  return rows.map((row) => {
+    const { machine } = row;
+    const users = applicationsIn(design.cluster, column?.cellOf(row).text);
+    const note = users.length > 0 ? `${formatSome(users)} ${users.length > 1 ? 'need' : 'needs'} it` : '';
+    return difference('missing', machine.name, { machine, note, problem: refused.get(machine) });
+  });
+}
+
+/** Returns the new, changed and missing virtual machines, or why the list cannot be matched with the design. */
+export function findDifferences(
+  design: Design,
+  list: MachineList,
+): readonly Difference[] | { readonly refused: string } {
+  const { virtualMachines } = design.cluster;
+  const repeated = (all: readonly { readonly name: string }[]): readonly string[] =>
+    [...groupBy(all, ({ name }) => keyOf(name)).values()].flatMap(([{ name }, other]) => (other ? name : []));
+  const [inList, inDesign] = [repeated(list.machines), repeated(virtualMachines.all)];
+  if (list.machines.length === 0)
+    return { refused: 'The inventory lists no virtual machines. Check that it is complete.' };
+  if (inList.length > 0)
+    return {
+      refused: `The inventory has more than one row for ${formatSome(inList)}. Virtual machines are matched by name, so list each name once.`,
+    };
+  if (inDesign.length > 0)
+    return {
+      refused: `The design has several virtual machines named ${formatList(inDesign)}. Rename one of them first.`,
+    };
+  const columns = machineColumnsOf(design.cluster);
+  const byPresence = groupBy(list.machines, ({ name }) => virtualMachines.get(keyOf(name)) !== undefined);
+  return withEmptiedApplications(design, [
+    ...newMachines(design, byPresence.get(false) ?? []),
+    ...changedMachines(design, columns, byPresence.get(true) ?? []),
+    ...missingMachines(design, columns, list),
+  ]);
+}

@@ -1,0 +1,105 @@
+/** Words the differences between a list of virtual machines and a design, for the page and for a terminal. */
+
+import type { Design } from '../../model/design';
+import type { MachineList, UpdateChange, UpdatePreview } from '../../protocol/update';
+import { distinct } from '../../util/arrays';
+import { formatNumber, formatSome } from '../../util/text';
+import { columnLines } from '../columns';
+import { newTiersOf } from './apply';
+import type { Difference } from './differences';
+
+/** What the update fills in, because the list does not state it. */
+function describeMadeUp(design: Design, differences: readonly Difference[]): readonly string[] {
+  const added = differences.filter(({ kind }) => kind === 'new');
+  const tiers = newTiersOf(design, differences);
+  const usual = ['memory', 'processors', 'storage'].flatMap((key) => {
+    const names = added.filter(({ texts }) => texts?.[key] === undefined).map(({ name }) => name);
+    return names.length > 0
+      ? `The ${key} of ${formatSome(names)} will be as usual in this design, because the inventory has no value.`
+      : [];
+  });
+  return [
+    ...usual,
+    ...(tiers.length > 0
+      ? [`The design has no ${formatSome(tiers, 3, 'or')} yet. A new tier gets made-up targets: enter your own.`]
+      : []),
+  ];
+}
+
+/** `title` names the list. */
+export function presentUpdate(
+  design: Design,
+  list: MachineList,
+  differences: readonly Difference[],
+  title: string,
+): UpdatePreview {
+  const countOf = (kind: Difference['kind']): number =>
+    distinct(differences.filter((one) => one.kind === kind).map(({ name }) => name)).length;
+  const [added, changed] = [countOf('new'), countOf('changed')];
+  const same = list.machines.length - added - changed;
+  const clause = (count: number, [one, many]: readonly [string, string], hasNoun: boolean): string =>
+    `${formatNumber(count)}${hasNoun ? (count === 1 ? ' VM' : ' VMs') : ''} ${count === 1 ? one : many}`;
+  const counts = [
+    [added, ['is new', 'are new']],
+    [changed, ['has changed', 'have changed']],
+    [countOf('missing'), ['is missing', 'are missing']],
+  ] as const;
+  const remarks = (isLeftOut: boolean): readonly string[] =>
+    list.remarks.filter(({ kind }) => (kind !== 'assumed') === isLeftOut).map(({ text }) => text);
+  return {
+    headline:
+      counts
+        .filter(([count]) => count > 0)
+        .map(([count, verbs], index) => clause(count, verbs, index === 0))
+        .join(', ') || 'The design is up to date',
+    sentence: `${title}, compared with ${design.cluster.name}. ${clause(same, ['is the same', 'are the same'], true)}.`,
+    changes: differences.map(({ id, kind, name, setting, inDesign, inList, note, isPreselected, problem }) => ({
+      id,
+      kind,
+      name,
+      setting,
+      inDesign,
+      inList,
+      note,
+      isPreselected,
+      problem,
+    })),
+    same,
+    notes: [...describeMadeUp(design, differences), ...remarks(true)],
+    assumptions: [
+      ...remarks(false),
+      ...(added > 0
+        ? ['A new virtual machine gets one disk of its total size, and starts on the node with the most free memory.']
+        : []),
+      ...(differences.some(({ memberships }) => memberships?.some(({ joins }) => joins))
+        ? ['An application needs each virtual machine that joins it. Use "or" for those that replace each other.']
+        : []),
+    ],
+  };
+}
+
+/** Returns the preview for a terminal. With `isSelected`, each change has a box. */
+export function updateLines(
+  { headline, sentence, changes, notes }: UpdatePreview,
+  isSelected?: (change: UpdateChange) => boolean,
+): readonly string[] {
+  const cellsOf = (change: UpdateChange): readonly string[] => {
+    const { kind, name, setting, inDesign, inList, note, problem } = change;
+    const box = isSelected && problem === undefined ? `[${isSelected(change) ? 'x' : ' '}] ` : '';
+    const values =
+      kind === 'changed' ? [setting, `${inDesign || 'none'} → ${inList || 'none'}`] : kind === 'new' ? [inList] : [];
+    return problem === undefined
+      ? [box + name, ...values, note]
+      : [name, `${values.join(' ') || 'not in the inventory'}. ${problem}`];
+  };
+  const sections = { new: 'New', changed: 'Changed', missing: 'Not in the inventory', problem: 'Cannot be applied' };
+  return [
+    `${headline}.`,
+    sentence,
+    ...Object.entries(sections).flatMap(([section, heading]) => {
+      const own = changes.filter(({ kind, problem }) => (problem === undefined ? kind : 'problem') === section);
+      return own.length > 0 ? ['', `${heading}:`, ...columnLines(own.map(cellsOf))] : [];
+    }),
+    ...(notes.length > 0 ? ['', ...notes] : []),
+  ];
+}

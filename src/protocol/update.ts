@@ -1,0 +1,110 @@
+/** The requests and page messages of *Update from Inventory*. */
+import { RequestType } from 'vscode-jsonrpc';
+import type { PlannedFile } from './files';
+import type { ChosenFile, RefusedInput } from './interchange';
+import type { PageVerdictView } from './pages';
+
+/** What an inventory or a pasted sheet states about a virtual machine. */
+export interface ListedMachine {
+  readonly name: string;
+  /** By the keys of the columns in the table of virtual machines. */
+  readonly texts: Readonly<Record<string, string>>;
+  /** Texts that are not compared, and only fill in a new virtual machine. */
+  readonly ifNew?: Readonly<Record<string, string>>;
+  /** The sizes of its virtual hard disks, if it has several. `path` is empty unless it is known. */
+  readonly disks?: readonly { readonly path: string; readonly size: string }[] | undefined;
+}
+
+export interface MachineList {
+  readonly machines: readonly ListedMachine[];
+  /** The names in rows that were left out. These virtual machines are not missing. */
+  readonly leftOut: readonly string[];
+  /** How the input was read. */
+  readonly remarks: readonly { readonly kind: string; readonly text: string }[];
+}
+
+/** One difference between a list and a design. */
+export interface UpdateChange {
+  /** Stays the same when the design changes elsewhere. */
+  readonly id: string;
+  readonly kind: 'new' | 'changed' | 'missing';
+  readonly name: string;
+  /** `memory`, `application`, or the file of a disk; empty for a whole virtual machine. */
+  readonly setting: string;
+  readonly inDesign: string;
+  readonly inList: string;
+  /** Where a new one goes, what needs a missing one, or `smaller`. */
+  readonly note: string;
+  /** Whether it is selected at first. */
+  readonly isPreselected: boolean;
+  /** Why it cannot be applied. */
+  readonly problem?: string | undefined;
+}
+
+export interface UpdatePreview {
+  readonly headline: string;
+  readonly sentence: string;
+  readonly changes: readonly UpdateChange[];
+  /** The number of virtual machines without a difference. */
+  readonly same: number;
+  /** What the user has to know before applying, such as rows that were left out. */
+  readonly notes: readonly string[];
+  readonly assumptions: readonly string[];
+}
+
+export interface UpdatePreviewParams {
+  readonly uri: string;
+  /** Names the input in sentences. */
+  readonly title: string;
+  /** `cluster`: the one in the files. Null: that with the name of the design, or else the first. */
+  readonly input: { readonly files: readonly ChosenFile[]; readonly cluster: string | null } | MachineList;
+}
+
+/** The cluster that is shown, and those to choose from if the files have several. */
+interface ClusterChoice {
+  readonly cluster: string;
+  readonly clusters: readonly string[];
+}
+
+export type UpdatePreviewResult =
+  ({ readonly list: MachineList; readonly preview: UpdatePreview } & ClusterChoice) | RefusedInput;
+
+export const updatePreviewRequest = new RequestType<UpdatePreviewParams, UpdatePreviewResult, void>(
+  'hacluster/update/preview',
+);
+
+/** `selected`: the ids of the changes to apply. */
+export interface UpdateParams {
+  readonly uri: string;
+  readonly list: MachineList;
+  readonly selected: readonly string[];
+}
+
+/** The verdict on the design after the selected changes. */
+export const updateVerdictRequest = new RequestType<UpdateParams, PageVerdictView | RefusedInput, void>(
+  'hacluster/update/verdict',
+);
+
+export const updateEditsRequest = new RequestType<
+  UpdateParams,
+  { readonly files: readonly PlannedFile[] } | RefusedInput,
+  void
+>('hacluster/update/edits');
+
+export type ToUpdatePage =
+  | ({
+      readonly type: 'preview';
+      readonly preview: UpdatePreview;
+      readonly selected: readonly string[];
+      /** The number of changes that were just applied. */
+      readonly applied: number;
+    } & ClusterChoice)
+  | { readonly type: 'verdict'; readonly verdict: PageVerdictView | RefusedInput }
+  | { readonly type: 'refused'; readonly message: string };
+
+export type FromUpdatePage =
+  | { readonly type: 'select'; readonly selected: readonly string[] }
+  | { readonly type: 'cluster'; readonly name: string }
+  | { readonly type: 'files' }
+  | { readonly type: 'apply' }
+  | { readonly type: 'undo' };

@@ -1,0 +1,101 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { hardware } from '../../server/features/machine-table/table-user';
+import { put, run, temporaryFolder } from '../run';
+
+const folder = temporaryFolder();
+const role = (name: string, gb: number): string =>
+  `group ${name} { virtual_machine ${name} { memory = ${gb}GB  vhd "C:\\ClusterStorage\\V1\\${name}.vhdx" { size = 60GB } } }\n`;
+const text = `${hardware}${role('A', 8)}${role('B', 8)}${role('OLD', 8)}`;
+const list = put(folder, 'vms.csv', 'Name,vCPU,RAM (GB),Disk (GB)\na,1,16,60\nB,1,4,60\nNEW,2,8,100');
+
+describe('hacluster import --into', () => {
+  it('prints the changes, and writes nothing', async () => {
+    const design = put(folder, 'shown.hacluster', text);
+    const { status, stdout } = await run(['import', list, '--into', design]);
+    expect([status, readFileSync(design, 'utf8')]).toEqual([0, text]);
+    expect(stdout.replace(/(?<=Afterwards the design survives any one node).*/, ''))
+      .toBe(`1 VM is new, 2 have changed, 1 is missing.
+vms.csv, compared with C. 0 VMs are the same.
+
+New:
+  [x] NEW  8 GB, 2 processors, 100 GB  CSV2
+
+Changed:
+  [x] A  memory  8 GB → 16 GB
+  [ ] B  memory  8 GB → 4 GB   smaller
+
+Not in the inventory:
+  [ ] OLD
+
+Afterwards the design survives any one node
+Nothing was changed. Add --write to apply 2 changes. Add --all for the 2 changes without a mark.
+`);
+  });
+
+  it.each([
+    [[], role('A', 16) + role('B', 8) + role('OLD', 8)],
+    [['--all'], role('A', 16) + role('B', 4)],
+    [['--all', '--exclude', 'B', '--exclude', 'o*'], role('A', 16) + role('B', 8) + role('OLD', 8)],
+  ])('with %j, keeps the encoding and line breaks of an included file', async (options, roles) => {
+    const utf16 = (content: string): Buffer =>
+      Buffer.from(`\uFEFF# Größe\n${content}`.replaceAll('\n', '\r\n'), 'utf16le');
+    const main = `${hardware}include "roles.hacluster"\n`;
+    const [design, part] = [
+      put(folder, 'main.hacluster', main),
+      put(folder, 'roles.hacluster', utf16(text.slice(hardware.length))),
+    ];
+    await run(['import', list, '--into', design, '--write', '--exclude', 'NEW', ...options]);
+    expect([readFileSync(design, 'utf8'), readFileSync(part, 'utf16le')]).toEqual([
+      main,
+      utf16(roles).toString('utf16le'),
+    ]);
+  });
+
+  it.each<[string, string, RegExp]>([
+    ['', text, /empty/],
+    ['Name,RAM (GB)\n', text, /no virtual machines/],
+    ['\0\u0001\u0002', text, /bad\.csv/],
+    ['Name,RAM (GB)\nA,8\nB,8\nC,8\na,16', text, /more than one row for A/],
+    ['Name,RAM (GB)\nA,8', `${text}group {`, /Not updated/],
+  ])('refuses %j', async (csv, before, message) => {
+    const design = put(folder, 'kept.hacluster', before);
+    const { status, stdout, stderr } = await run([
+      'import',
+      put(folder, 'bad.csv', csv),
+      '--into',
+      design,
+      '--write',
+      '--all',
+    ]);
+    expect(stdout + stderr).toMatch(message);
+    expect([status > 0, readFileSync(design, 'utf8')]).toEqual([true, before]);
+  });
+});
+
+describe('hacluster compare with a plain list', () => {
+  const design = put(folder, 'compared.hacluster', text);
+
+  it('compares only what the list states', async () => {
+    const { status, stdout } = await run(['compare', design, list, '--format', 'json']);
+    expect(status).toBe(1);
+    expect(JSON.parse(stdout)).toMatchObject({
+      consequences: [],
+      differences: [
+        { subject: { name: 'NEW' }, verdict: 'only_b' },
+        { setting: 'memory', a: '8GB', b: '16GB', verdict: 'different' },
+        { setting: 'memory', a: '8GB', b: '4GB', verdict: 'different' },
+        { subject: { name: 'OLD' }, verdict: 'only_a' },
+      ],
+    });
+  });
+
+  it('offers the update, and removes nothing', async () => {
+    expect((await run(['compare', list, design])).stdout).toMatch(
+      /To update the design: hacluster import .*vms.csv" --into/,
+    );
+    expect((await run(['compare', design, list, '--format', 'powershell'])).stdout).not.toMatch(
+      /Remove-.* -RemoveResources/,
+    );
+  });
+});
