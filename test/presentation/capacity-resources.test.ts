@@ -35,7 +35,7 @@ describe('the storage that is needed with 30% growth', () => {
       volume('100GB') + sized,
       /and 163 GB of storage$/,
       'pending',
-      ['To keep 20% free after the growth, enlarge D to 163 GB.'],
+      ['To have room for the growth, enlarge D to 163 GB.'],
     ],
     ['that advice, followed', volume('163GB') + sized, /and 163 GB of storage$/, 'online', []],
     [

@@ -10,7 +10,7 @@ import { groupBy, sumBy } from '../../util/arrays';
 
 /** What a purchase adds to today's demand, in per cent. */
 export interface Margins {
-  /** More memory, processors and disk space for all virtual machines. */
+  /** More memory, processors and disk space for all roles. */
   readonly growth: number;
   /** The part of each volume that stays empty. */
   readonly freeSpace: number;
@@ -30,7 +30,7 @@ export interface StoragePurchase {
 }
 
 export interface StorageTotals extends StoragePurchase {
-  /** The sizes of all virtual hard disks after growth, and of the `whole` disks, without replicas. */
+  /** The sizes of all virtual hard disks and `whole` disks after growth, without replicas. */
   readonly provisioned: number;
   /** The same with `used_size` where it is declared; undefined if it is declared nowhere. */
   readonly inUse: number | undefined;
@@ -38,7 +38,7 @@ export interface StorageTotals extends StoragePurchase {
   readonly sites: readonly (StoragePurchase & { readonly site: string })[];
   /** The size that each disk needs, by its key. */
   readonly byDisk: ReadonlyMap<string, number>;
-  /** Pass-through disks and the disks of other roles. They count with their size, because their contents are unknown. */
+  /** Pass-through disks and the disks of other roles. Their size grows and gets no free space, because their contents are unknown. */
   readonly whole: readonly Disk[];
 }
 
@@ -130,6 +130,7 @@ export function storageTotals(cluster: Cluster, { growth, freeSpace }: Margins):
     );
   const ofFiles = (some: typeof stored, sites: readonly (string | undefined)[], declared?: number) =>
     sites.map((site) => ({ site, declared, contents: grown(some), toBuy: withFreeSpace(grown(some), freeSpace) }));
+  const wholeSizes = whole.map((disk) => ({ disk, size: disk.values.size ?? 0 }));
   const copies = [
     ...[...onDisks].flatMap(([disk, some]) =>
       disk
@@ -137,9 +138,9 @@ export function storageTotals(cluster: Cluster, { growth, freeSpace }: Margins):
         : some.flatMap((file) => ofFiles([file], sitesOfFile(cluster, file.machine, file.path))),
     ),
     ...withFiles.flatMap((disk) => ofFiles([], sitesOfDisk(cluster, disk), disk.values.size)),
-    ...whole.flatMap((disk) => {
-      const { size = 0 } = disk.values;
-      return sitesOfDisk(cluster, disk).map((site) => ({ site, declared: size, contents: size, toBuy: size }));
+    ...wholeSizes.flatMap(({ disk, size }) => {
+      const contents = grow(size, growth);
+      return sitesOfDisk(cluster, disk).map((site) => ({ site, declared: size, contents, toBuy: contents }));
     }),
   ];
   const purchaseOf = (some: typeof copies): StoragePurchase => ({
@@ -148,12 +149,11 @@ export function storageTotals(cluster: Cluster, { growth, freeSpace }: Margins):
     declared: sumBy(some, ({ declared }) => declared),
     isAllDeclared: some.every(({ declared }) => declared !== undefined),
   });
-  const fixed = sumBy(whole, ({ values }) => values.size);
   const inUse = files.map(({ size, used = size }) => ({ size: used }));
   return {
     ...purchaseOf(copies),
-    provisioned: grown(files) + fixed,
-    inUse: files.some(({ used }) => used !== undefined) ? grown(inUse) + fixed : undefined,
+    provisioned: grown([...files, ...wholeSizes]),
+    inUse: files.some(({ used }) => used !== undefined) ? grown([...inUse, ...wholeSizes]) : undefined,
     sites: cluster.sites.all
       .map(({ key, name }) => ({ site: name, ...purchaseOf(copies.filter(({ site }) => site === key)) }))
       .filter(({ toBuy }) => toBuy > 0),
@@ -161,7 +161,7 @@ export function storageTotals(cluster: Cluster, { growth, freeSpace }: Margins):
       ...[...onDisks].flatMap(([disk, some]) =>
         disk ? [[disk.key, freeSpace === 0 ? grown(some) : volumeSizeFor(grown(some), freeSpace)] as const] : [],
       ),
-      ...whole.map(({ key, values }) => [key, values.size ?? 0] as const),
+      ...wholeSizes.map(({ disk, size }) => [disk.key, grow(size, growth)] as const),
     ]),
     whole,
   };

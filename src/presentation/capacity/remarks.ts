@@ -66,11 +66,11 @@ export function describeStopped({ built, usableMb, count }: HostsNeeded): string
   return `${formatSome(names)} ${names.length === 1 ? 'is' : 'are'} stopped, and too large to start on these nodes.`;
 }
 
-/** Names the disks of the design that would be fuller than its free space allows; undefined if there are none. */
+/** Names the disks of the design that are too small for its growth and free space; undefined if there are none. */
 export function describeSmallDisks({ built, totals, growth, freeSpace }: HostsNeeded): string | undefined {
   const disks = tooSmallDisks(built, totals).map(({ name, size }) => `${name} to ${formatSize(size)}`);
   if (disks.length === 0) return undefined;
-  return `To keep ${freeSpace}% free${growth > 0 ? ' after the growth' : ''}, enlarge ${formatSome(disks)}.`;
+  return `${growth > 0 ? 'To have room for the growth' : `To keep ${freeSpace}% free`}, enlarge ${formatSome(disks)}.`;
 }
 
 /** Says what decides the number of nodes, and how many would do without it. */

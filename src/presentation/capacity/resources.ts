@@ -85,7 +85,7 @@ export function describeDeclared({ built, totals }: HostsNeeded): string | undef
   return `As the volumes are declared, they take ${ofSites || formatToBuy(totals.declared)}.`;
 }
 
-function storageRows({ totals, freeSpace }: HostsNeeded): readonly Row[] {
+function storageRows({ totals, freeSpace, growth }: HostsNeeded): readonly Row[] {
   const { whole } = totals;
   const sites = buyingSites(totals);
   const ofSites =
@@ -95,7 +95,8 @@ function storageRows({ totals, freeSpace }: HostsNeeded): readonly Row[] {
   const purchases = sites.length > 0 ? ofSites : [{ ...totals, name: 'Storage' }];
   const why = paragraph(
     `The virtual hard disks, saved memory and any replicas in the cluster, with ${freeSpace}% of each volume free.`,
-    whole.length > 0 && `Counted with their size: ${formatSome(whole.map(({ name }) => name))}.`,
+    whole.length > 0 &&
+      `Counted with their size${growth > 0 ? ' and the growth' : ''}: ${formatSome(whole.map(({ name }) => name))}.`,
   );
   return purchases
     .filter(({ toBuy }) => toBuy > 0)

@@ -70,7 +70,8 @@ describe('the storage to buy', () => {
     ['has each replica', onDisk('storage = SE  replica SW'), 0, 200, 'E 100, W 100'],
     ['has a replica without a site', onDisk('storage = SE  replica SAN'), 0, 200, 'E 100'],
     ['is in the site of a share', onShare, 0, 100, 'E 100'],
-    ['has a whole disk as it is', machine('V', 'passthrough_disk Data'), 50, 500, ''],
+    ['grows a pass-through disk, without free space', machine('V', 'passthrough_disk Data'), 50, 750, ''],
+    ['grows the disk of another role', 'group FS { physical_disk Data  file_server FS }', 100, 1000, ''],
   ])('%s', (_, blocks, growth, toBuyGb, inSites) => {
     const totals = demandTotalsOf(clusterOf(head + blocks), { growth, freeSpace: 20 });
     const said = totals.sites.map(({ site, toBuy }) => `${site} ${toBuy / sizeUnits.GB}`).join(', ');
