@@ -21,6 +21,12 @@ function command(...args: readonly string[]): Job {
   };
 }
 
+function inTwoSites(...args: readonly string[]): Job {
+  return async (count) => {
+    expect((await run([...args, '-'], twoSiteDesign(nodes, count))).status).toBeLessThan(2);
+  };
+}
+
 const jobs: readonly (readonly [string, Job])[] = [
   ['simulate', command('simulate', '--at', '0s fail node HV1')],
   ['check', command('check')],
@@ -31,6 +37,8 @@ const jobs: readonly (readonly [string, Job])[] = [
   ['maintenance', command('maintenance')],
   ['capacity', command('capacity')],
   ['report', command('export', '--to', 'html')],
+  ['capacity in two sites', inTwoSites('capacity')],
+  ['report in two sites', inTwoSites('export', '--to', 'markdown')],
   ['diagram', (count) => sourceAtStart(clusterOf(mixedDesign(nodes, count)))],
   ['If it fails', (count) => runToEnd(simulateSingleFaults(designOf(twoSiteDesign(nodes, count))))],
   [
@@ -60,8 +68,10 @@ describe('the work', () => {
         "targets | 1 starts | 11 runs | 4204 events",
         "availability | 1 starts | 47 runs | 9273 events",
         "maintenance | 1 starts | 14 runs | 4415 events",
-        "capacity | 15 starts | 53 runs | 4054 events",
+        "capacity | 14 starts | 52 runs | 4054 events",
         "report | 10 starts | 115 runs | 17390 events",
+        "capacity in two sites | 12 starts | 126 runs | 14096 events",
+        "report in two sites | 17 starts | 196 runs | 24124 events",
         "diagram | 1 starts | 1 runs | 0 events",
         "If it fails | 1 starts | 21 runs | 2313 events",
         "tolerance page | 1 starts | 20 runs | 2313 events",

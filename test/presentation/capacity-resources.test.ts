@@ -48,7 +48,13 @@ describe('the storage that is needed with 30% growth', () => {
     ['files without sizes', volume('100GB') + unsized, /8 cores$/, 'online', partly],
     ['some files without sizes', volume('165GB') + sized + unsized, /and at least 165 GB/, 'online', partly],
     ['a VM without disks', volume('163GB') + sized + machine('W', ''), /and at least 163 GB/, 'online', partly],
-    ['a pass-through disk', passthrough('size = 500GB'), /and 500 GB of storage$/, 'online', []],
+    [
+      'a pass-through disk',
+      passthrough('size = 500GB'),
+      /and 650 GB of storage$/,
+      'pending',
+      ['To have room for the growth, enlarge P to 650 GB.'],
+    ],
     ['one without a size', passthrough(''), /8 cores$/, 'online', ['No storage is counted for disk P.']],
   ])('for %s', (_, blocks, title, state, notes) => {
     expect(answerFor(blocks)).toMatchObject({ title: expect.stringMatching(title) as string, state, notes });

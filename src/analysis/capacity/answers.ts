@@ -3,7 +3,7 @@ import { setAttribute } from '../../checks/edits/text';
 import { editedDocument } from '../../checks/fix';
 import type { Document } from '../../language/document';
 import type { Cluster } from '../../model/cluster';
-import { readDesign, type Design, type DesignReader } from '../../model/design';
+import { createDesignReader, readDesign, type Design } from '../../model/design';
 import type { ClusterNode, VirtualMachine } from '../../model/elements';
 import { shouldRun } from '../../model/owners';
 import { initiallyRunningMachines, stoppedMachines } from '../failures/services';
@@ -66,18 +66,18 @@ export function* answerSizing(design: Design, choices: SizingChoices): Generator
 
 /** Answers how many more virtual machines fit. A `reader` that has read the design saves time. */
 export function* answerMore(
-  { documents, cluster }: Design,
+  design: Design,
   questions: CapacityQuestions,
-  reader?: DesignReader,
+  reader = createDesignReader(),
 ): Generator<Progress, MoreAnswers, undefined> {
   const { replace } = questions;
-  const request = capacityRequest(cluster, questions);
-  const now = yield* findCapacity(documents, request, reader);
+  const request = capacityRequest(design.cluster, questions);
+  const now = yield* findCapacity(design, request, reader);
   const replaced = replace && {
     host: replace.node.name,
     memory: replace.memory,
     capacity: yield* findCapacity(
-      withNodeMemory(documents, replace.node, replace.memory),
+      reader.read(withNodeMemory(design.documents, replace.node, replace.memory)),
       { ...request, kinds: now.kinds, kept: now.kept },
       reader,
     ),

@@ -101,18 +101,26 @@ export interface WorseLoss {
 /** Simulates a loss in a variant. Returns undefined if all that runs after it today still does, and needs no administrator that it does not need today. */
 export function* compareLoss(
   simulator: FailureSimulator,
-  { fault, running, restored }: LocationLoss,
-  progress = unknownProgress,
+  loss: LocationLoss,
+  progress: Progress,
+): Generator<Progress, WorseLoss | undefined, undefined> {
+  yield progress;
+  return yield* compareOutcome(simulator, simulator.fail([loss.fault]), loss, progress);
+}
+
+function* compareOutcome(
+  simulator: FailureSimulator,
+  simulated: FailureOutcome,
+  { running, restored }: LocationLoss,
+  progress: Progress,
 ): Generator<Progress, WorseLoss | undefined, undefined> {
   const among = (outcome: FailureOutcome, keys: ReadonlySet<string>): FailureOutcome | undefined => {
     const isAmong = (service: Service): boolean => keys.has(keyOf(service));
     return outcome.down.some(isAmong) ? { ...outcome, ...narrowOutcome(outcome, isAmong) } : undefined;
   };
-  yield progress;
-  const outcome = simulator.fail([fault]);
-  const stopped = among(outcome, running);
+  const stopped = among(simulated, running);
   if (stopped) return { outcome: stopped, today: 'by itself' };
-  const left = among(outcome, restored) && among(yield* afterRecovery(simulator, outcome, progress), restored);
+  const left = among(simulated, restored) && among(yield* afterRecovery(simulator, simulated, progress), restored);
   return left && { outcome: left, today: 'with an administrator' };
 }
 
@@ -130,12 +138,14 @@ export function* findGivenUp(
   const found: GivenUp[] = [];
   let simulator: FailureSimulator | undefined;
   for (const loss of losses) {
+    yield unknownProgress;
     simulator ??= new FailureSimulator(variant);
+    const outcome = simulator.fail([loss.fault]);
     for (const part of [
       { ...loss, restored: new Set<string>() },
       { ...loss, running: new Set<string>() },
     ]) {
-      const worse = part.running.size + part.restored.size > 0 ? yield* compareLoss(simulator, part) : undefined;
+      const worse = yield* compareOutcome(simulator, outcome, part, unknownProgress);
       if (worse)
         found.push({ fault: loss.fault, today: worse.today, names: worse.outcome.down.map(({ name }) => name) });
     }

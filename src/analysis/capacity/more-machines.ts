@@ -20,7 +20,14 @@ import { createLimitFinder, type CapacityLimit } from './limit';
 import { withFurtherMachines } from './location-losses';
 import { processorSupply, type ProcessorSupply } from './resources';
 import { findBoundary } from './search';
-import { locationLosses, nodeFailuresOf, toleranceOf, type Tolerance, type ToleranceRequest } from './tolerance';
+import {
+  locationLosses,
+  nodeFailuresOf,
+  toleranceOf,
+  withRecoveredKinds,
+  type Tolerance,
+  type ToleranceRequest,
+} from './tolerance';
 import { virtualProcessors } from './totals';
 import { isLoadKnown } from './uncounted';
 
@@ -118,7 +125,7 @@ const maxPlannedLosses = 2100;
 
 function plannedLosses(cluster: Cluster, tolerance: Tolerance): readonly (readonly Fault[])[] {
   const nodes = possibleFaults(cluster, ['node']);
-  const losses: (readonly Fault[])[] = locationLosses(cluster, tolerance).map((location) =>
+  const losses: (readonly Fault[])[] = locationLosses(cluster, withRecoveredKinds(cluster, tolerance)).map((location) =>
     nodes.filter(({ key }) => location.nodes.some((node) => node.key === key)),
   );
   for (const set of faultCombinations(nodes, Math.min(tolerance.failures, nodes.length)))
@@ -150,11 +157,10 @@ function ownersChosen(before: Cluster, extended: Cluster, count: number): readon
  * ratio of processors: first placed by the cluster, then with owners. A `reader` that has read a similar design saves time.
  */
 export function* findCapacity(
-  documents: readonly Document[],
+  design: Design,
   request: CapacityRequest,
   reader: DesignReader = createDesignReader(),
 ): Generator<Progress, Capacity, undefined> {
-  const design = reader.read(documents);
   const { cluster } = design;
   const limit = processorLimitOf(cluster);
   const { vmProcessors = 1, perCore = limit.perCore } = request;

@@ -6,11 +6,13 @@ import { poolsWithReplicas } from '../../model/pool-space';
 import { defaultResiliency, isPool, whyResiliencyUnsupported, type Resiliency } from '../../model/pools';
 import type { ProcessorLimit } from '../../model/processors';
 import { storagesOf } from '../../model/replicas';
+import { memoize } from '../../util/memoize';
 import { servicesOf } from '../failures/services';
 import { FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
 import { equalNodes, nodeSizeOf, type EqualNodes, type NodeSize } from './equal-nodes';
 import { createLimitFinder, type CapacityLimit, type LimitFinder } from './limit';
+import type { LocationLoss } from './location-losses';
 import { withSettings, type MissingSetting } from './missing-settings';
 import { resourceShortages, type ResourceShortage } from './resources';
 import { findBoundary, type SearchBoundary } from './search';
@@ -86,6 +88,11 @@ export function isAsToday(cluster: Cluster, count: number, { node, growth }: Req
   return isOwnSize && growth === 0 && count === cluster.nodes.all.length;
 }
 
+/** Checks whether the losses to keep need no runs, because the nodes are those with which they were found. */
+function keepsToday(cluster: Cluster, count: number, requirements: Requirements): boolean {
+  return requirements.kept?.some(({ isWanted }) => !isWanted) === true && isAsToday(cluster, count, requirements);
+}
+
 function maxNodes({ profile, storages, nodes }: Cluster): number {
   const ofPools = storages.all.some(isPool) ? profile.maximumPoolServers : undefined;
   return Math.max(nodes.all.length, ofPools ?? profile.maximumNodes);
@@ -99,16 +106,20 @@ class KnownRuns {
   /** The clusters of equal nodes that survive, and whether they preempt. */
   readonly survivors = new Map<string, boolean>();
   readonly searches = new Map<string, Fewest>();
+  readonly #losses = new Map<LocationLoss, number>();
+
+  /** Returns all that the runs of equal nodes depend on. Processors only count while a virtual machine lacks some. */
+  keyOf(cluster: Cluster, count: number, requirements: Requirements): string {
+    const { node, growth, failures, kinds, kept = [] } = requirements;
+    const { memory, reserve, processors = Infinity } = node;
+    const hasEnough = cluster.virtualMachines.all.every(({ values }) => values.processors <= processors);
+    for (const loss of kept) if (!this.#losses.has(loss)) this.#losses.set(loss, this.#losses.size);
+    const losses = [keepsToday(cluster, count, requirements), ...kept.map((loss) => this.#losses.get(loss))];
+    return JSON.stringify([count, memory, reserve, hasEnough || processors, growth, failures, kinds, losses]);
+  }
 }
 
-const knownRuns = new WeakMap<Cluster, KnownRuns>();
-
-/** Returns all that the runs of equal nodes depend on. Processors only count while a virtual machine lacks some. */
-function keyOfRuns(cluster: Cluster, count: number, { node, growth, failures, kinds }: Requirements): string {
-  const { memory, reserve, processors = Infinity } = node;
-  const hasEnough = cluster.virtualMachines.all.every(({ values }) => values.processors <= processors);
-  return [count, memory, reserve, hasEnough || processors, growth, failures, ...kinds].join();
-}
+const knownRunsOf = memoize((_: Cluster) => new KnownRuns());
 
 /** The clusters of equal nodes for one design and its requirements, with their virtual machines after growth. */
 export class NodeCounts {
@@ -132,9 +143,7 @@ export class NodeCounts {
     this.#grown = equalNodes(withGrownMemory(corrected, growth), requirements);
     this.#today = growth === 0 ? undefined : equalNodes(corrected, requirements);
     this.#findLimit = createLimitFinder(requirements);
-    const shared = knownRuns.get(corrected) ?? new KnownRuns();
-    knownRuns.set(corrected, shared);
-    this.#known = requirements.kept?.length ? new KnownRuns() : shared;
+    this.#known = knownRunsOf(corrected);
     this.totals = demandTotalsOf(cluster, requirements);
     this.largest = this.build(maxNodes(cluster));
     this.needsMb = protectedMb(this.largest);
@@ -183,7 +192,7 @@ export class NodeCounts {
 
   /** Checks whether a number of nodes that has been verified preempts roles after a failure. */
   preempts(count: number): boolean {
-    return this.#known.survivors.get(keyOfRuns(this.cluster, count, this.requirements)) === true;
+    return this.#known.survivors.get(this.#known.keyOf(this.cluster, count, this.requirements)) === true;
   }
 
   /** Searches among ascending numbers of nodes, of which the one at the index `known` is enough or is beyond the end. */
@@ -195,7 +204,7 @@ export class NodeCounts {
   /** Like `search`, but also tries the current number: more nodes do not always place the groups better. */
   *fewestAmong(counts: readonly number[]): Generator<Progress, Fewest, undefined> {
     const today = this.cluster.nodes.all.length;
-    const key = `${keyOfRuns(this.cluster, today, this.requirements)} ${counts.join()}`;
+    const key = `${this.#known.keyOf(this.cluster, today, this.requirements)} ${counts.join()}`;
     const known = this.#known.searches.get(key);
     if (known) return known;
     let found = yield* this.search(counts);
@@ -209,14 +218,13 @@ export class NodeCounts {
   /** Verifies a number of nodes. Returns undefined if it survives. */
   *limitOf(count: number, node = this.requirements.node): Generator<Progress, CapacityLimit | undefined, undefined> {
     const { cluster, requirements } = this;
-    const key = keyOfRuns(cluster, count, { ...requirements, node });
+    const key = this.#known.keyOf(cluster, count, { ...requirements, node });
     if (this.#known.survivors.has(key)) return undefined;
-    const keepsToday =
-      requirements.kept?.some(({ isWanted }) => !isWanted) && isAsToday(cluster, count, { ...requirements, node });
-    const findLimit = keepsToday ? createLimitFinder({ ...requirements, kept: [] }) : this.#findLimit;
+    const isToday = keepsToday(cluster, count, { ...requirements, node });
+    const findLimit = isToday ? createLimitFinder({ ...requirements, kept: [] }) : this.#findLimit;
     const grown = new FailureSimulator(this.#grown.build(count, node));
     // Smaller virtual machines are placed differently, so the cluster is verified before its growth too.
-    const today = keepsToday ? undefined : this.#today;
+    const today = isToday ? undefined : this.#today;
     const limit = (yield* findLimit(grown.cluster, grown)) ?? (today && (yield* findLimit(today.build(count, node))));
     if (!limit) this.#known.survivors.set(key, grown.hasPreempted);
     return limit;

@@ -78,8 +78,10 @@ export class NodesPlanner {
       const work = findAlternatives(cluster, {});
       for (let next = work.next(); ; next = work.next()) {
         if (next.done) return next.value;
-        const { found, ...progress } = next.value;
-        yield found ? { ...progress, answer: alternativesView(rowsWith(found), selected.needed, progress) } : progress;
+        const { certain, ...progress } = next.value;
+        yield certain
+          ? { ...progress, answer: alternativesView(rowsWith(certain), selected.needed, progress) }
+          : progress;
       }
     });
     return alternativesView(rowsWith(usual), selected.needed);

@@ -54,9 +54,8 @@ export class CapacityPlanner {
 
   /** The capacity of the design as it is. */
   *capacity(values: CapacityValues): PlanWork<Capacity> {
-    const { documents } = this.design;
     const request = this.request(values);
-    return yield* this.#capacities(request, () => findCapacity(documents, request, this.#reader));
+    return yield* this.#capacities(request, () => findCapacity(this.design, request, this.#reader));
   }
 
   *more(values: CapacityValues): PlanWork<CapacityMore> {

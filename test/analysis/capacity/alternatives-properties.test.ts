@@ -53,7 +53,11 @@ describe('the alternatives of a random design', () => {
         const design = designOf(text);
         fc.pre(blockingFindings(design).length === 0);
         const { cluster } = design;
-        const usual = bestAlternatives(runToEnd(findAlternatives(cluster, { growth })));
+        const shown: HostsNeeded[] = [];
+        const usual = bestAlternatives(
+          runToEnd(findAlternatives(cluster, { growth }), ({ certain = [] }) => shown.push(...certain)),
+        );
+        expect(shown.filter((one) => !usual.includes(one)).map(purchaseOf), text).toEqual([]);
         const purchases = usual.flatMap((one) => purchaseOf(one) ?? []);
         for (const one of purchases) {
           const asGood = purchases.filter(

@@ -81,8 +81,8 @@ describe('what an answer keeps', () => {
     [undefined, 0],
     [['node'], 2],
   ] as const)('counts more virtual machines for the kinds %s', (kinds, more) => {
-    const { cluster, documents } = designOf(stretched([24, 24, 24, 24]));
-    expect(runToEnd(findCapacity(documents, capacityRequest(cluster, { kinds }))).more).toBe(more);
+    const design = designOf(stretched([24, 24, 24, 24]));
+    expect(runToEnd(findCapacity(design, capacityRequest(design.cluster, { kinds }))).more).toBe(more);
   });
 });
 

@@ -42,7 +42,7 @@ function designOf(hosts: number, memory: readonly number[], more = ''): readonly
 }
 
 function found(documents: readonly Document[], request: Partial<CapacityRequest>): Capacity {
-  return runToEnd(findCapacity(documents, { failures: 1, vmMemory: 4 * gb, ...request }));
+  return runToEnd(findCapacity(readDesign(documents), { failures: 1, vmMemory: 4 * gb, ...request }));
 }
 
 const local = 'virtual_machine "PRINT" { memory = 10GB  host = HV-02 }';

@@ -79,12 +79,21 @@ describe('the answers of Plan Capacity', () => {
     expect(cellsOf(runToEnd(new CapacityPlanner(designWith([24, 24, 24])).nodes.alternatives(values)))).toEqual(rows);
   });
 
-  it('shows the alternatives as they are found', () => {
-    const counts: number[] = [];
-    runToEnd(new CapacityPlanner(designWith([24, 24, 24])).nodes.alternatives({}), ({ answer }) => {
-      if (answer?.part === 'alternatives') counts.push(answer.rows.length);
+  it('shows alternatives before all are found, but none that a later one replaces', () => {
+    // 4 nodes of 768 GB are found before 3 nodes of 1 TB, which beat them.
+    const machines = Array.from(
+      { length: 8 },
+      (_, at) => `group V${at} { virtual_machine V${at} { memory = 230GB  processors = 32 } }`,
+    );
+    const design = designOf(
+      `cluster C { quorum { witness = "cloud" } }\nnode A { memory = 1TB }\nnode B { memory = 1TB }\n${machines.join('\n')}`,
+    );
+    const shown: (readonly string[])[] = [];
+    const all = runToEnd(new CapacityPlanner(design).nodes.alternatives({}), ({ answer }) => {
+      if (answer?.part === 'alternatives') shown.push(cellsOf(answer));
     });
-    expect(counts).toEqual([1, 2, 2]);
+    expect(cellsOf(all)).toEqual(expect.arrayContaining(shown.flat()));
+    expect(shown.at(-2)?.length).toBeGreaterThan(1);
   });
 
   it('writes the selected nodes once, and then says that the design has them', () => {
