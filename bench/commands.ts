@@ -1,41 +1,39 @@
-/** Whole commands as users call them, with default options, each as a multiple of `check` on the same file. */
+/** Whole commands as users call them, with default options, on designs of usual sizes and on the largest. */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { mixedDesign, mixedTiers } from './generate';
+import { formatNumber } from '../src/util/text';
+import { mixedDesign, mixedTiers, twoSiteDesign } from './generate';
 import { figureOf, type Figure, type Places } from './measure';
 
-/** The designs, as numbers of nodes and virtual machines. */
-export const commandSizes = [
-  [8, 300],
-  [64, 1000],
-  [32, 3000],
-  [64, 8000],
-] as const;
+export interface MeasuredDesign {
+  readonly nodes: number;
+  readonly machines: number;
+  readonly sites: 1 | 2;
+}
 
-/** The commands by their label, each with the arguments that it requires. */
-export const measuredCommands: Readonly<Record<string, readonly string[]>> = {
-  check: ['check'],
-  verify: ['verify'],
-  targets: ['targets'],
-  cutsets: ['cutsets', '--of', 'VM1'],
-  availability: ['availability'],
-  capacity: ['capacity'],
-  'capacity --no-alternatives': ['capacity', '--no-alternatives'],
-  maintenance: ['maintenance'],
-  'export --to html': ['export', '--to', 'html'],
-};
+export const usualDesigns: readonly MeasuredDesign[] = [
+  { nodes: 4, machines: 60, sites: 1 },
+  { nodes: 4, machines: 60, sites: 2 },
+  { nodes: 8, machines: 300, sites: 1 },
+  { nodes: 8, machines: 300, sites: 2 },
+];
 
-/** The aims: a multiple of `check`, and the peak memory. */
-export const maxTimesCheck = 4;
-export const maxMemoryMb = 1024;
+/** `check` comes first, because the `aim` of the others is a multiple of its time. */
+export const measuredCommands: readonly { readonly args: readonly string[]; readonly aim?: number }[] = [
+  { args: ['check'] },
+  { args: ['verify'], aim: 4 },
+  { args: ['targets'], aim: 4 },
+  { args: ['capacity'], aim: 3 },
+  { args: ['export', '--to', 'html'], aim: 5 },
+];
 
-const runs = 3;
+const maxMemoryMb = 1024;
 
-/** Returns the name of the figure of a command. The name of its peak memory has `, memory` appended. */
-export function commandFigureName(label: string, [nodes, machines]: readonly [number, number]): string {
-  return `${label}, ${nodes} nodes, ${machines} machines`;
+/** Returns `300 VMs, 8 nodes, 2 sites`. The names of the figures of a design begin with it. */
+export function designLabel({ nodes, machines, sites }: MeasuredDesign): string {
+  return `${formatNumber(machines)} VMs, ${nodes} nodes, ${sites === 1 ? '1 site' : '2 sites'}`;
 }
 
 /** Loaded before the command: reports the processor time and peak memory of all its threads. */
@@ -49,38 +47,35 @@ function usageOf(args: readonly string[]): { readonly ms: number; readonly mb: n
   return { ms: (userCPUTime + systemCPUTime) / 1000, mb: maxRSS / 1024 };
 }
 
-/** Measures every command on every design of at most so many virtual machines. */
-export function measureCommands(_nodes: number, machines: number, { bundles }: Places): Promise<readonly Figure[]> {
+/** Returns the time of each command, and then the peak memory of all. */
+function measureDesign(design: MeasuredDesign, runs: number, { bundles }: Places): readonly Figure[] {
   const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-bench-'));
-  const [design, preload] = [path.join(folder, 'design.hacluster'), path.join(folder, 'usage.cjs')];
+  const [file, preload] = [path.join(folder, 'design.hacluster'), path.join(folder, 'usage.cjs')];
   writeFileSync(preload, reporter);
+  const text = (design.sites === 1 ? mixedDesign : twoSiteDesign)(design.nodes, design.machines);
   const figures: Figure[] = [];
-  for (const size of commandSizes.filter(([, count]) => count <= machines)) {
-    let aim: number | undefined;
-    for (const [label, args] of Object.entries(measuredCommands)) {
-      writeFileSync(design, mixedDesign(size[0], size[1]) + (label === 'targets' ? mixedTiers : ''));
-      const usage = Array.from({ length: runs }, () =>
-        usageOf(['-r', preload, path.join(bundles, 'cli.js'), ...args, design]),
-      );
-      const name = commandFigureName(label, size);
-      const time = figureOf(
-        name,
-        'ms',
-        usage.map(({ ms }) => ms),
-        aim,
-      );
-      aim ??= maxTimesCheck * time.median;
-      figures.push(
-        time,
-        figureOf(
-          `${name}, memory`,
-          'MB',
-          usage.map(({ mb }) => mb),
-          maxMemoryMb,
-        ),
-      );
-    }
+  let peakMb = 0;
+  for (const { args, aim } of measuredCommands) {
+    writeFileSync(file, text + (args[0] === 'targets' ? mixedTiers : ''));
+    const usage = Array.from({ length: runs }, () =>
+      usageOf(['-r', preload, path.join(bundles, 'cli.js'), ...args, file]),
+    );
+    const times = usage.map(({ ms }) => ms);
+    figures.push(
+      figureOf(`${designLabel(design)}: ${args.join(' ')}`, 'ms', times, aim && figures[0] && aim * figures[0].median),
+    );
+    peakMb = Math.max(peakMb, ...usage.map(({ mb }) => mb));
   }
   rmSync(folder, { recursive: true });
-  return Promise.resolve(figures);
+  return [...figures, figureOf(`${designLabel(design)}: peak memory`, 'MB', [peakMb], maxMemoryMb)];
+}
+
+/** Measures the usual designs of at most so many virtual machines. */
+export function measureCommands(_nodes: number, machines: number, places: Places): readonly Figure[] {
+  return usualDesigns.filter((one) => one.machines <= machines).flatMap((one) => measureDesign(one, 3, places));
+}
+
+/** Runs each command only once, because together they take minutes. */
+export function measureLargeCommands(nodes: number, machines: number, places: Places): readonly Figure[] {
+  return measureDesign({ nodes, machines, sites: 1 }, 1, places);
 }

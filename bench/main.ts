@@ -1,7 +1,8 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { parseArgs } from 'node:util';
-import { measureCommands } from './commands';
+import { measureCapacityPage } from './capacity';
+import { measureCommands, measureLargeCommands } from './commands';
 import { damage } from './damage';
 import { measureDiagrams } from './diagrams';
 import { measureFaults } from './faults';
@@ -16,20 +17,24 @@ import { measureScram } from './rivals/scram';
 import { measureServing } from './serving';
 import { measureTolerance } from './tolerance';
 
-/** The parts of the benchmark, by the name that `--only` knows them by. */
-const parts: Readonly<Record<string, (nodes: number, machines: number, places: Places) => Promise<readonly Figure[]>>> =
-  {
-    server: measureServing,
-    properties: measureProperties,
-    table: measureMachineTable,
-    simulation: measureFaults,
-    commands: measureCommands,
-    diagrams: measureDiagrams,
-    tolerance: measureTolerance,
-    earlier: measureEarlier,
-    scram: measureScram,
-    pacemaker: measurePacemaker,
-  };
+type Part = (nodes: number, machines: number, places: Places) => readonly Figure[] | Promise<readonly Figure[]>;
+
+/** The parts that fill the page, by the name that `--only` knows them by. */
+const pageParts: Readonly<Record<string, Part>> = {
+  commands: measureCommands,
+  capacity: measureCapacityPage,
+  large: measureLargeCommands,
+  server: measureServing,
+  properties: measureProperties,
+  table: measureMachineTable,
+  simulation: measureFaults,
+  diagrams: measureDiagrams,
+  tolerance: measureTolerance,
+  pacemaker: measurePacemaker,
+};
+
+/** The further parts, like `fuzz`, only run if `--only` names them. */
+const parts: Readonly<Record<string, Part>> = { ...pageParts, earlier: measureEarlier, scram: measureScram };
 
 async function main(): Promise<void> {
   // Node.js reads these certificates at each start, which would count in the time of every measured process.
@@ -39,12 +44,11 @@ async function main(): Promise<void> {
       nodes: { type: 'string', default: '64' },
       vms: { type: 'string', default: '8000' },
       fuzz: { type: 'string', default: '100000' },
-      only: { type: 'string', default: [...Object.keys(parts), 'fuzz'].join(',') },
+      only: { type: 'string', default: Object.keys(pageParts).join(',') },
       examples: { type: 'string', default: 'examples' },
       target: { type: 'string', default: 'bench.json' },
       generator: { type: 'string' },
       earlier: { type: 'string' },
-      node: { type: 'string', multiple: true, default: [] },
       page: { type: 'string' },
     },
   });
@@ -55,13 +59,10 @@ async function main(): Promise<void> {
   const figures: Figure[] = [];
   for (const [name, measure] of Object.entries(parts)) {
     if (!wanted.has(name)) continue;
-    const own = await measure(nodes, machines, {
-      bundles: __dirname,
-      earlier: values.earlier,
-      runtimes: values.node,
-    });
+    const begun = performance.now();
+    const own = await measure(nodes, machines, { bundles: __dirname, earlier: values.earlier });
     figures.push(...own);
-    process.stdout.write(`\n${name}\n${tableOf(own)}\n`);
+    process.stdout.write(`\n${name}, ${Math.round((performance.now() - begun) / 1000)} s\n${tableOf(own)}\n`);
   }
   const fuzz = wanted.has('fuzz') ? damage(values.examples, Number(values.fuzz)) : undefined;
   if (fuzz) {

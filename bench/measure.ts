@@ -15,8 +15,6 @@ export interface Figure {
 export interface Places {
   /** The built language server and command. */
   readonly bundles: string;
-  /** Further Node.js programs for the comparison with Pacemaker. */
-  readonly runtimes: readonly string[];
   /** The `dist/cli.js` of an earlier release. */
   readonly earlier: string | undefined;
 }

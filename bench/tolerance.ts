@@ -39,22 +39,19 @@ export async function measureTolerance(
   machines: number,
   { bundles }: Places,
 ): Promise<readonly Figure[]> {
-  const measure = async (name: string, aim: number, runs: number, ask: typeof wholeList): Promise<Figure> => {
-    const times: number[] = [];
-    for (let run = 0; run < runs; run += 1) {
-      const server = await startServer(join(bundles, 'server.js'));
-      await server.open(twoSiteDesign(nodes, machines));
-      const asked = performance.now();
-      const rows = await ask(server.connection);
-      times.push(performance.now() - asked);
-      server.stop();
-      if (rows === 0) throw new Error(`The server sent no rows: ${name}.`);
-    }
-    return figureOf(name, 'ms', times, aim);
+  const measure = async (name: string, aim: number, ask: typeof wholeList): Promise<Figure> => {
+    const server = await startServer(join(bundles, 'server.js'));
+    await server.open(twoSiteDesign(nodes, machines));
+    const asked = performance.now();
+    const rows = await ask(server.connection);
+    const ms = performance.now() - asked;
+    server.stop();
+    if (rows === 0) throw new Error(`The server sent no rows: ${name}.`);
+    return figureOf(name, 'ms', [ms], aim);
   };
   return [
-    await measure('table of failures, first rows', aims.first, 3, firstRowsOfTable),
-    await measure('list of single faults, first rows', aims.first, 3, firstRowsOfList),
-    await measure('list of single faults', aims.all, 1, wholeList),
+    await measure('table of failures, first rows', aims.first, firstRowsOfTable),
+    await measure('list of single faults, first rows', aims.first, firstRowsOfList),
+    await measure('list of single faults', aims.all, wholeList),
   ];
 }

@@ -2,13 +2,12 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { commandFigureName } from '../commands';
 import { mixedDesign } from '../generate';
 import { figureOf, type Figure, type Places } from '../measure';
 import { processorTimeOf } from './processes';
 
 /** The commands, each with its numbers of nodes and virtual machines. */
-export const comparedCommands = [
+const comparedCommands = [
   ['check', [64, 1000]],
   ['check', [8, 300]],
   ['capacity', [8, 300]],
@@ -39,7 +38,7 @@ export function measureEarlier(
       before.push(timeOf(earlier));
       now.push(timeOf(join(bundles, 'cli.js')));
     }
-    const name = commandFigureName(command, size);
+    const name = `${command}, ${size[0]} nodes, ${size[1]} machines`;
     return [figureOf(`${name}: release ${version}`, 'ms', before), figureOf(`${name}: now`, 'ms', now)];
   });
   return Promise.resolve(figures);
