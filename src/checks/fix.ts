@@ -1,8 +1,9 @@
-/** Applies the preferred fixes of a design until none is left. */
+/** Applies edits to a document, and the preferred fixes of a design until none is left. */
 
-import type { Document } from '../language/document';
 import type { Edit, Finding, Fix } from '../language/declaration';
+import type { Document } from '../language/document';
 import { createDesignReader } from '../model/design';
+import { haveFixesWorked, isUnreadableText } from './fix-validation';
 import { createChecker } from './incremental/checker';
 
 /** One fix that was applied. */
@@ -11,40 +12,28 @@ export interface AppliedFix {
   readonly title: string;
 }
 
-/** The result of `fixAll`. */
-interface FixResult {
-  /** All documents in the same order. Unchanged ones remain the same objects. */
+/** The documents of a design, and their findings. */
+interface CheckedDocuments {
   readonly documents: readonly Document[];
-  /** The fixes, in the order in which they were applied. */
-  readonly applied: readonly AppliedFix[];
-  /** The findings that remain. */
   readonly findings: readonly Finding[];
 }
 
-/** Maximum number of rounds. Fixes that make others possible come in chains of a few. */
+/** The documents after `fixAll`, in their old order, and the remaining findings. Unchanged documents stay the same objects. */
+interface FixResult extends CheckedDocuments {
+  /** The fixes, in the order in which they were applied. */
+  readonly applied: readonly AppliedFix[];
+}
+
+/** A finding with its preferred fix. */
+interface Candidate {
+  readonly finding: Finding;
+  readonly fix: Fix;
+}
+
+type Check = (documents: readonly Document[]) => CheckedDocuments;
+
+/** Maximum number of times that the text changes. Fixes that make others possible come in chains of a few. */
 const maxRounds = 100;
-
-/**
- * Returns the text of a document after the edits. Edits of other documents are ignored, and so are edits that overlap an earlier one. Insertions
- * at the same position keep their order.
- */
-export function applyEdits(document: Document, edits: readonly Edit[]): string {
-  return editedDocument(document, edits).text();
-}
-
-interface PlacedEdit {
-  readonly start: number;
-  readonly end: number;
-  readonly newText: string;
-}
-
-/** Converts the edits of this document to offsets in its text. */
-function spansOf(document: Document, edits: readonly Edit[]): PlacedEdit[] {
-  return edits.flatMap(({ place, newText }) => {
-    const range = document.rangeOf(place);
-    return range ? [{ start: document.offsetAt(range.start), end: document.offsetAt(range.end), newText }] : [];
-  });
-}
 
 /**
  * Applies preferred fixes until none is left. `only` restricts them to one code, or to codes for which the function
@@ -53,176 +42,104 @@ function spansOf(document: Document, edits: readonly Edit[]): PlacedEdit[] {
  */
 export function fixAll(documents: readonly Document[], only?: string | ((code: string) => boolean)): FixResult {
   const isWanted = typeof only === 'string' ? (code: string): boolean => code === only : (only ?? (() => true));
-  const validate = createFixValidator();
-  const refused = new Set<string>();
-  let state = validate(documents);
+  const [reader, checker] = [createDesignReader(), createChecker()];
+  const check: Check = (edited) => ({ documents: edited, findings: checker.check(reader.read(edited)) });
   const applied: AppliedFix[] = [];
-  for (let changes = 0; changes < maxRounds;) {
-    const candidates = independentFixes(state.documents, candidatesOf(state.findings, isWanted, refused));
-    if (candidates.length === 0) break;
-    const next = applyAll(validate, state, candidates, refused);
-    if (next.taken.length === 0) continue;
-    // A fix that was refused before can succeed on the new text. Trying it again ensures that another run would change
-    // nothing.
-    refused.clear();
-    changes += 1;
-    for (const { finding, fix } of next.taken) applied.push({ code: finding.code, title: fix.title });
-    state = next.state;
+  let current = check(documents);
+  for (let count = 0; count < maxRounds; count += 1) {
+    const round = applyNextFixes(current, isWanted, check);
+    if (!round) break;
+    for (const { finding, fix } of round.batch) applied.push({ code: finding.code, title: fix.title });
+    current = round.after;
   }
-  return { ...state, applied };
-}
-
-interface State {
-  readonly documents: readonly Document[];
-  readonly findings: readonly Finding[];
-}
-
-interface Candidate {
-  readonly finding: Finding;
-  readonly fix: Fix;
-}
-
-type FixValidator = (documents: readonly Document[]) => State;
-
-/** Creates a function that checks documents. Parts that have not changed since the last call are not checked again. */
-function createFixValidator(): FixValidator {
-  const reader = createDesignReader();
-  const checker = createChecker();
-  return (documents) => ({ documents, findings: checker.check(reader.read(documents)) });
-}
-
-/** Identifies a fix by its texts, to recognize it if it was refused before. */
-function identityOf({ finding, fix }: Candidate): string {
-  return JSON.stringify([finding.code, finding.message, fix.title]);
+  return { ...current, applied };
 }
 
 /**
- * Codes of findings about text that could not be parsed. Fixing such text can reveal other findings, so such a fix is
- * only rejected for new errors of the language.
+ * Applies as many fixes at once as possible; undefined if none works. A batch that does not work is halved. A single fix
+ * that does not work is skipped until the next round, because it can work on a changed text.
  */
-const syntaxCodes: ReadonlySet<string> = new Set([
-  'language/syntax',
-  'language/unknown-block',
-  'language/unknown-attribute',
-  'language/wrong-type',
-]);
-
-/** Selects the next fixes. Syntax errors are fixed first, because they can hide other findings. */
-function candidatesOf(
-  findings: readonly Finding[],
+function applyNextFixes(
+  { documents, findings }: CheckedDocuments,
   isWanted: (code: string) => boolean,
-  refused: ReadonlySet<string>,
-): readonly Candidate[] {
-  const candidates = findings
-    .filter((finding) => isWanted(finding.code))
-    .flatMap((finding) => {
-      const fix = finding.fixes.find((one) => one.preferred && one.snippet !== true);
-      return fix ? [{ finding, fix }] : [];
-    })
-    .filter((candidate) => !refused.has(identityOf(candidate)));
-  const first = candidates.filter(({ finding }) => syntaxCodes.has(finding.code));
-  return first.length > 0 ? first : candidates;
+  check: Check,
+): { readonly batch: readonly Candidate[]; readonly after: CheckedDocuments } | undefined {
+  let candidates = preferredFixesOf(findings.filter(({ code }) => isWanted(code)));
+  let batch = nextBatch(documents, candidates);
+  while (batch[0]) {
+    const edits = batch.flatMap(({ fix }) => fix.edits);
+    const after = check(documents.map((document) => editedDocument(document, edits)));
+    const fixed = batch.map(({ finding }) => finding);
+    if (haveFixesWorked(fixed, findings, after.findings)) return { batch, after };
+    if (batch.length > 1) {
+      batch = batch.slice(0, Math.ceil(batch.length / 2));
+    } else {
+      candidates = withoutFix(candidates, batch[0]);
+      batch = nextBatch(documents, candidates);
+    }
+  }
+  return undefined;
 }
 
-/** Selects fixes that can be applied together because they change different lines. */
-function independentFixes(documents: readonly Document[], candidates: readonly Candidate[]): readonly Candidate[] {
-  const taken = documents.map(() => new Set<number>());
-  const lines = (document: Document, edits: readonly Edit[]): readonly number[] =>
-    edits.flatMap(({ place }) => {
-      const range = document.rangeOf(place);
-      if (!range) return [];
-      return Array.from({ length: range.end.line - range.start.line + 1 }, (_, index) => range.start.line + index);
-    });
-  return candidates.filter(({ fix }) => {
-    const touched = documents.map((document) => lines(document, fix.edits));
-    const isFree = touched.every((numbers, index) => numbers.every((line) => taken[index]?.has(line) !== true));
-    if (isFree) touched.forEach((numbers, index) => numbers.forEach((line) => taken[index]?.add(line)));
-    return isFree;
+function preferredFixesOf(findings: readonly Finding[]): readonly Candidate[] {
+  return findings.flatMap((finding) => {
+    const fix = finding.fixes.find((one) => one.preferred && one.snippet !== true);
+    return fix ? [{ finding, fix }] : [];
   });
 }
 
-interface Outcome {
-  readonly state: State;
-  readonly taken: readonly Candidate[];
+/** Also leaves out the same fix for the same message elsewhere, so that a repeated mistake is only tried once. */
+function withoutFix(candidates: readonly Candidate[], failed: Candidate): readonly Candidate[] {
+  const textsOf = ({ finding, fix }: Candidate): string => [finding.code, finding.message, fix.title].join('\n');
+  return candidates.filter((candidate) => textsOf(candidate) !== textsOf(failed));
 }
 
-/** Applies all candidates at once. If this causes errors, applies one half, and then tries the other half on the result. */
-function applyAll(
-  validate: FixValidator,
-  state: State,
-  candidates: readonly Candidate[],
-  refused: Set<string>,
-): Outcome {
-  const edits = candidates.flatMap(({ fix }) => fix.edits);
-  const next = validate(state.documents.map((document) => editedDocument(document, edits)));
-  if (isImprovement(state.findings, next.findings, candidates)) return { state: next, taken: candidates };
-  const [single] = candidates;
-  if (single && candidates.length === 1) {
-    refused.add(identityOf(single));
-    return { state, taken: [] };
-  }
-  const half = candidates.slice(0, Math.ceil(candidates.length / 2));
-  return applyAll(validate, state, half, refused);
+/** Selects fixes that change different lines. Text that cannot be read is fixed first, because it can hide other findings. */
+function nextBatch(documents: readonly Document[], candidates: readonly Candidate[]): readonly Candidate[] {
+  const ofUnreadableText = candidates.filter(({ finding }) => isUnreadableText(finding));
+  const changedLines = new Set<string>();
+  return (ofUnreadableText.length > 0 ? ofUnreadableText : candidates).filter(({ fix }) => {
+    const lines = documents.flatMap((document) => fix.edits.flatMap((edit) => linesOf(document, edit)));
+    if (lines.some((line) => changedLines.has(line))) return false;
+    for (const line of lines) changedLines.add(line);
+    return true;
+  });
+}
+
+/** Returns the lines that an edit changes in a document, as `FILE:LINE`. */
+function linesOf(document: Document, { place }: Edit): readonly string[] {
+  const range = document.rangeOf(place);
+  if (!range) return [];
+  const { start, end } = range;
+  return Array.from({ length: end.line - start.line + 1 }, (_, index) => `${document.file}:${start.line + index}`);
+}
+
+/** Returns the text of a document after the edits. */
+export function applyEdits(document: Document, edits: readonly Edit[]): string {
+  return editedDocument(document, edits).text();
 }
 
 /**
- * Applies edits to a document, starting with the last one, so that the positions of the others remain valid. Unchanged
- * declarations remain the same objects.
+ * Applies edits to a document. Edits of other documents are ignored, and so are edits that overlap an earlier one.
+ * Insertions at the same position keep their order. Unchanged declarations stay the same objects.
  */
 export function editedDocument(document: Document, edits: readonly Edit[]): Document {
-  const placed = spansOf(document, edits).sort((a, b) => a.start - b.start || a.end - b.end);
-  let at = 0;
-  const independentFixes = placed.filter(({ start, end }) => {
-    const isApart = start >= at;
-    if (isApart) at = end;
-    return isApart;
+  const inOrder = edits
+    .flatMap(({ place, newText }) => {
+      const range = document.rangeOf(place);
+      return range ? [{ start: document.offsetAt(range.start), end: document.offsetAt(range.end), newText }] : [];
+    })
+    .sort((one, other) => one.start - other.start || one.end - other.end);
+  let lastEnd = 0;
+  const withoutOverlaps = inOrder.filter(({ start, end }) => {
+    if (start < lastEnd) return false;
+    lastEnd = end;
+    return true;
   });
-  return independentFixes.reduceRight((before, { start, end, newText }) => {
-    const range = { start: before.positionAt(start), end: before.positionAt(end) };
-    return before.change(range, newText);
-  }, document);
-}
-
-/**
- * Checks that the number of findings has decreased by the number of fixes for each code, and that there are no new
- * errors.
- */
-function isImprovement(
-  before: readonly Finding[],
-  after: readonly Finding[],
-  candidates: readonly Candidate[],
-): boolean {
-  const revealsContent = candidates.every(({ finding }) => finding.code.startsWith('language/unknown-'));
-  const isBlocks = candidates.every(({ finding }) => finding.code === 'language/unknown-block');
-  const isLeft = (finding: Finding): boolean => !mayBeRevealed(finding, isBlocks);
-  if (revealsContent && !after.every(isLeft) && isImprovement(before, after.filter(isLeft), candidates)) return true;
-  const fixed = countByCode(candidates.map(({ finding }) => finding));
-  const old = countByCode(before);
-  const left = countByCode(after);
-  for (const [code, count] of fixed) {
-    if ((left.get(code) ?? 0) > (old.get(code) ?? 0) - count) return false;
-  }
-  const isError = ({ severity }: Finding): boolean => severity === 'error';
-  const oldErrors = countByCode(before.filter(isError));
-  const errors = countByCode(after.filter(isError));
-  const mayReveal = candidates.every(({ finding }) => syntaxCodes.has(finding.code));
-  return [...errors].every(
-    ([code, count]) => count <= (oldErrors.get(code) ?? 0) || (mayReveal && !code.startsWith('language/')),
+  // From the last to the first, so that the offsets of the others remain valid.
+  return withoutOverlaps.reduceRight(
+    (edited, { start, end, newText }) =>
+      edited.change({ start: edited.positionAt(start), end: edited.positionAt(end) }, newText),
+    document,
   );
-}
-
-/**
- * The content of an unknown block or attribute is not read, so its fix can reveal errors that were there before. In an
- * attribute, a value without any fix rather shows that another attribute was meant.
- */
-function mayBeRevealed({ code, fixes }: Finding, inBlock: boolean): boolean {
-  if (syntaxCodes.has(code) && fixes.some(({ preferred }) => preferred)) return true;
-  if (inBlock) return code.startsWith('language/') && code !== 'language/unknown-block' && code !== 'language/syntax';
-  return code === 'language/wrong-type' && fixes.length > 0;
-}
-
-function countByCode(findings: readonly Finding[]): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>();
-  for (const { code } of findings) counts.set(code, (counts.get(code) ?? 0) + 1);
-  return counts;
 }

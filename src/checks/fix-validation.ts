@@ -1,0 +1,73 @@
+/** Decides from the findings before and after some fixes whether these fixes have worked. */
+
+import type { Finding } from '../language/declaration';
+import { distinct } from '../util/arrays';
+
+const unknownWordCodes: readonly string[] = ['language/unknown-block', 'language/unknown-attribute'];
+
+const unreadableTextCodes: readonly string[] = [...unknownWordCodes, 'language/syntax', 'language/wrong-type'];
+
+/** Checks whether a finding is about text that cannot be read. Such text can hide other findings. */
+export function isUnreadableText({ code }: Finding): boolean {
+  return unreadableTextCodes.includes(code);
+}
+
+/** Checks that the findings in `fixed` are gone, and that their fixes have caused no new error. */
+export function haveFixesWorked(
+  fixed: readonly Finding[],
+  before: readonly Finding[],
+  after: readonly Finding[],
+): boolean {
+  const wasHidden = hiddenBy(fixed);
+  const remaining = after.filter((finding) => !wasHidden(finding));
+  const areGone = codesOf(fixed).every(
+    (code) => countWithCode(remaining, code) <= countWithCode(before, code) - countWithCode(fixed, code),
+  );
+  const [oldErrors, errors] = [before.filter(isError), remaining.filter(isError)];
+  const hasNewErrors = codesOf(errors).some((code) => countWithCode(errors, code) > countWithCode(oldErrors, code));
+  return areGone && !hasNewErrors;
+}
+
+/**
+ * Returns a test for the findings that the faulty text may have hidden. They only appear after the fixes, but the fixes
+ * are not to blame for them.
+ */
+function hiddenBy(fixed: readonly Finding[]): (finding: Finding) => boolean {
+  if (fixed.every(({ code }) => code === 'language/unknown-block')) return mayBeInUnknownBlock;
+  if (fixed.every(({ code }) => unknownWordCodes.includes(code))) return mayBeInUnknownAttribute;
+  if (fixed.every(isUnreadableText)) return isAboutCluster;
+  return () => false;
+}
+
+/** Rules about the cluster keep quiet while they may miss something in text that cannot be read. */
+function isAboutCluster({ code }: Finding): boolean {
+  return !code.startsWith('language/');
+}
+
+/** Nothing in an unknown block was checked, except its syntax and the keywords of its blocks. */
+function mayBeInUnknownBlock(finding: Finding): boolean {
+  const wasChecked = finding.code === 'language/syntax' || finding.code === 'language/unknown-block';
+  return !wasChecked || hasPreferredFix(finding);
+}
+
+/** The value of an unknown attribute was not checked. But if no fix makes it fit, another attribute was probably meant. */
+function mayBeInUnknownAttribute(finding: Finding): boolean {
+  if (finding.code === 'language/wrong-type') return finding.fixes.length > 0;
+  return isAboutCluster(finding) || (isUnreadableText(finding) && hasPreferredFix(finding));
+}
+
+function hasPreferredFix({ fixes }: Finding): boolean {
+  return fixes.some(({ preferred }) => preferred);
+}
+
+function isError({ severity }: Finding): boolean {
+  return severity === 'error';
+}
+
+function codesOf(findings: readonly Finding[]): readonly string[] {
+  return distinct(findings.map(({ code }) => code));
+}
+
+function countWithCode(findings: readonly Finding[], code: string): number {
+  return findings.filter((finding) => finding.code === code).length;
+}
