@@ -19,6 +19,15 @@ export function isSqlAgent(resource: Resource): boolean {
   return resource.kind === 'resource' && resource.values.type?.toLowerCase() === 'sql server agent';
 }
 
+/** Types of resources that clients reach through the network name of their role, in lower case. */
+const typesWithName: ReadonlySet<string> = new Set([
+  'virtual machine replication broker',
+  'iscsi target server',
+  'nfs server',
+  'dhcp service',
+  'wins service',
+]);
+
 /** Returns what a resource should depend on, as far as its role has it. */
 export function expectedProvidersOf(cluster: Cluster, group: Group, resource: Resource): readonly ExpectedProvider[] {
   const { resources } = group;
@@ -28,6 +37,8 @@ export function expectedProvidersOf(cluster: Cluster, group: Group, resource: Re
   const each = (disks: readonly Resource[]): ExpectedProvider[] =>
     [...new Set(disks)].map((disk) => ({ noun: 'disk', choices: [disk] }));
   if (resource.kind === 'availability_group') return anyOf('listener', isName);
+  if (resource.kind === 'resource' && typesWithName.has(resource.values.type?.toLowerCase() ?? ''))
+    return anyOf('network name', isName);
   if (isSqlAgent(resource)) return anyOf('SQL Server instance', isSqlServer);
   if (isSqlServer(resource)) return [...anyOf('network name', isName), ...disksOfInstance(cluster, group, resource)];
   if (resource.kind === 'file_server' && !resource.values.scale_out) {
@@ -50,15 +61,20 @@ function diskWithFolder(cluster: Cluster, group: Group, resource: Resource): rea
   return group.resources.filter((other) => isDiskResource(other) && other.disk.key === found.disk.key);
 }
 
-/** Returns the disk with its folder, and those that no other service uses. */
+/**
+ * Returns the disk with its folder, and those that have no other use. A disk can be used by another service, or be the
+ * root of a mount point. One whose failure must not move the role is left out on purpose.
+ */
 function disksOfInstance(cluster: Cluster, group: Group, instance: Resource): readonly ExpectedProvider[] {
   const usedByOthers = new Set(
     group.resources
-      .filter((other) => other !== instance && !isDiskResource(other) && !isSqlAgent(other))
+      .filter((other) => other !== instance && !isSqlAgent(other))
       .flatMap((other) => [...dependencyTermsOf(other.values.depends_on), ...diskWithFolder(cluster, group, other)])
       .map(({ key }) => key),
   );
-  const unused = group.resources.filter((other) => isDiskResource(other) && !usedByOthers.has(other.key));
+  const unused = group.resources
+    .filter(isDiskResource)
+    .filter(({ key, values }) => !usedByOthers.has(key) && values.restart_action === 'restart_and_fail_over');
   const withFolder = diskWithFolder(cluster, group, instance);
   return [...new Set([...withFolder, ...unused])].map((disk) => ({
     noun: 'disk',

@@ -164,7 +164,7 @@ export const setupsSection = `## Common setups
 | backup | a [\`backup\`](#backup), and \`protected_by\` on the roles | retention is not described |
 | single host with a replica | one \`node\` with \`local_volumes\`, virtual machines outside roles, and a \`replication\` | warnings say that nothing is highly available |
 | witness share on a virtual machine of the cluster | the name of that virtual machine as the server in \`witness\` | reported as an error, because it is lost with the cluster |
-| arrays mirrored synchronously between sites | one \`storage\` without \`site\` | it outlasts each site |
+| arrays mirrored synchronously between sites | one \`storage\` without \`site\` | it outlasts each site; hide \`storage/site-missing\`, which asks whether you meant this |
 | storage networks | \`role = cluster\` for SMB Direct (RDMA) between nodes, \`role = none\` for iSCSI | |
 | arrays mirrored within one site | one \`storage\` | it counts as one system that can fail |
 | Azure Local | \`version = "2025"\` and a \`storage\` with \`kind = storage_spaces_direct\` | its Azure services and own limits are not checked |

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../../src/language/declaration';
-import { twoSubnets } from '../../support/two-subnets';
 import { errorsOf, findingOf, findingsOf, fixed, textOf } from '../support';
 
 const cluster = String.raw`cluster C { version = "2022"  quorum { witness = "\\NAS\C" } }
@@ -191,8 +190,8 @@ it.each([
 
 describe('SQL Server that depends on a disk through another', () => {
   it('is told to depend on it directly', () => {
-    expect(findingOf(twoSubnets, 'dependency/incomplete').finding.message).toBe(
-      'Engine does not depend directly on its disk Root and disk Dump.',
+    expect(findingOf(instance.replace('and Data ', ''), 'dependency/incomplete').finding.message).toBe(
+      'Engine does not depend directly on its disk Data.',
     );
   });
 });

@@ -67,7 +67,7 @@ function missingProviders(cluster: Cluster, group: Group, resource: Resource): r
 function isMet(cluster: Cluster, resource: Resource, { noun, choices }: ExpectedProvider): boolean {
   const { depends_on } = resource.values;
   if (isAlwaysOneOf(depends_on, (ref) => choices.some(({ key }) => key === ref.key))) return true;
-  // SQL Server needs a direct dependency on each disk, also on the root of a mount point.
+  // SQL Server needs a direct dependency on each disk with its files.
   if (noun === 'disk' && isSqlServer(resource)) return false;
   return isAlwaysOneOf(depends_on, (ref) => choices.some(({ key }) => indirectProviders(cluster, [ref]).has(key)));
 }

@@ -50,7 +50,7 @@ export const domainInsideCluster: DesignRule = {
 };
 
 /** A virtual machine that is not clustered needs the cluster, too, if its files are on a disk or share of the cluster. */
-function needsCluster(cluster: Cluster, machine: VirtualMachine): boolean {
+export function needsCluster(cluster: Cluster, machine: VirtualMachine): boolean {
   const isClustered = (one: StorageProvider): boolean =>
     one.kind === 'group' || (one.kind === 'disk' && (one.values.shared_volume || !!cluster.diskResources.get(one.key)));
   return machine.group !== '' || providersOf(cluster, machine).some(isClustered);

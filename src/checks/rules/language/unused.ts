@@ -33,12 +33,15 @@ function faded(message: string, place: Place): Found {
   return { message, place, faded: true };
 }
 
+/** The volumes that Storage Spaces Direct and Azure Local create for their own data. */
+const systemVolumes = /\b(?:clusterperformancehistory|infrastructure_\d)\b/;
+
 function unusedDisks(bound: BoundDeclaration, { cluster, facts }: Checked): readonly Found[] {
   // The list of all uses takes long to collect, so the usual ones come first.
   const isUsed = (disk: Disk): boolean =>
     facts.storedOnDisk(disk.key).length > 0 || isWitness(cluster, disk) || facts.diskUses(disk.key).length > 0;
   return disksIn(bound)
-    .filter((disk) => !isUsed(disk))
+    .filter((disk) => !isUsed(disk) && !systemVolumes.test(disk.key))
     .map((disk) => faded(`Nothing uses disk ${disk.name}: no resource, no file and no witness.`, blockHeaderOf(disk)));
 }
 

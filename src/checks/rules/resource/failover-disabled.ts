@@ -1,9 +1,11 @@
 /** The rule `resource/failover-disabled`, explained in docs/rules/resource/failover-disabled.md. */
 
-import { isOtherRole, type Group, type Resource } from '../../../model/elements';
+import type { Cluster } from '../../../model/cluster';
+import { isOtherRole, isSqlServer, type Group, type Resource } from '../../../model/elements';
 import { availabilityResourcesOf } from '../../../model/replicas';
 import { ofEach } from '../../../util/arrays';
 import { setValueOf } from '../../edits/value-fixes';
+import { waitsFor } from '../../queries/dependencies';
 import { blockStating, allGroupsIn } from '../../queries/elements';
 import { isSqlAgent } from '../../queries/expected-providers';
 import { writtenValueOf } from '../../queries/syntax';
@@ -15,11 +17,11 @@ export const resourceFailoverDisabled: DeclarationRule = {
   severity: 'info',
   about: ['restart_action='],
   oncePerPlace: true,
-  check: (bound) =>
+  check: (bound, { cluster }) =>
     ofEach(allGroupsIn(bound).filter(isOtherRole), (group) =>
       ofEach(group.resources, (resource) => {
         const action = resource.values.restart_action;
-        const advised = advisedAction(group, resource);
+        const advised = advisedAction(cluster, group, resource);
         if (action === 'restart_and_fail_over' || action === advised) return [];
         const source = blockStating(bound, resource, 'restart_action') ?? resource;
         const effect = action === 'none' ? 'neither restarted nor failed over' : 'only restarted on the same node';
@@ -35,9 +37,13 @@ export const resourceFailoverDisabled: DeclarationRule = {
     ),
 };
 
-/** A failed agent or listener does not have to interrupt the databases. */
-function advisedAction(group: Group, resource: Resource): Resource['values']['restart_action'] {
+/** A failed listener, or something that SQL Server does not depend on, does not have to interrupt the databases. */
+function advisedAction(cluster: Cluster, group: Group, resource: Resource): Resource['values']['restart_action'] {
   const databases = availabilityResourcesOf(group);
-  const isAuxiliary = isSqlAgent(resource) || (databases.length > 0 && !databases.includes(resource));
+  const instances = group.resources.filter(isSqlServer);
+  const isAuxiliary =
+    isSqlAgent(resource) ||
+    (databases.length > 0 && !databases.includes(resource)) ||
+    (instances.length > 0 && !instances.some((instance) => waitsFor(cluster, instance, resource.key)));
   return isAuxiliary ? 'restart' : 'restart_and_fail_over';
 }

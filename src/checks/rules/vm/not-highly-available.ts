@@ -10,14 +10,24 @@ import { diskHomeOf } from '../../queries/disks';
 import { standaloneMachinesIn } from '../../queries/elements';
 import { hasSyntaxErrors, blockLabelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
+import { needsCluster } from '../domain/inside-cluster';
 
 /** Finds virtual machines outside groups. No cluster monitors them. */
 export const notHighlyAvailable: DeclarationRule = {
   code: 'vm/not-highly-available',
   severity: 'warning',
   about: ['virtual_machine'],
-  check: (bound, design) => standaloneMachinesIn(bound).map((machine) => unprotected(design, machine)),
+  check: (bound, design) =>
+    standaloneMachinesIn(bound)
+      .filter((machine) => !isIndependentDomainController(design, machine))
+      .map((machine) => unprotected(design, machine)),
 };
+
+/** A domain controller is kept out of the cluster on purpose, so that it can start before the cluster does. */
+function isIndependentDomainController({ cluster }: Checked, machine: VirtualMachine): boolean {
+  const listed = cluster.settings?.values.domain_controllers ?? [];
+  return listed.some(({ key }) => key === machine.key) && !needsCluster(cluster, machine);
+}
 
 function unprotected(design: Checked, machine: VirtualMachine): Found {
   const host = design.cluster.nodes.get(machine.values.host?.key)?.name;
