@@ -60,7 +60,7 @@ export function correctedSpelling(word: string, candidates: readonly string[]): 
 }
 
 /** Checks whether a candidate differs from `word` only in its numbers. HV2 is then another name than HV1, not a misspelling. */
-export function differsByNumber(word: string, candidates: readonly string[]): boolean {
+function differsByNumber(word: string, candidates: readonly string[]): boolean {
   const withoutNumbers = (name: string): string => name.toLowerCase().replaceAll(/[0-9]+/g, '0');
   const pattern = withoutNumbers(word);
   const numbersOf = (name: string): string | undefined =>
@@ -69,6 +69,22 @@ export function differsByNumber(word: string, candidates: readonly string[]): bo
       ?.map(Number)
       .join();
   return candidates.some((name) => withoutNumbers(name) === pattern && numbersOf(name) !== numbersOf(word));
+}
+
+/** Checks whether two names differ only in a number or letter at their end, as DR and DR2, or HostA and HostB do. */
+export function areSiblingNames(one: string, other: string): boolean {
+  const split = (name: string): readonly [stem: string, suffix: string] => {
+    const at = name.search(/[-_ ]?\d+$|[-_ ][A-Za-z]$|(?<=[a-z\d])[A-Z]$/);
+    const lower = name.toLowerCase();
+    return at < 0 ? [lower, ''] : [lower.slice(0, at), lower.slice(at).replace(/^[-_ ]?0*/, '#')];
+  };
+  const [[stem, suffix], [otherStem, otherSuffix]] = [split(one), split(other)];
+  return stem === otherStem && suffix !== otherSuffix;
+}
+
+/** Checks whether an undeclared name is a typing error for `meant`, and not the name of another element like it. */
+export function isMisspeltName(name: string, meant: string, declared: readonly string[]): boolean {
+  return !differsByNumber(name, declared) && !areSiblingNames(name, meant);
 }
 
 /** Joins words: `a`, `a and b`, `a, b and c`. */

@@ -212,7 +212,8 @@ const rows: readonly Row[] = [
     what: 'a list where one name is expected',
     text: 'group G { owner = «[A]» }',
     code: 'language/wrong-type',
-    says: 'the name of a node',
+    says: 'owner takes one value, not a list',
+    becomes: 'A',
   },
   {
     what: 'a number in a list of names',
@@ -237,7 +238,8 @@ const rows: readonly Row[] = [
     what: 'a list for a witness',
     text: 'cluster C { quorum { witness = «[D]» } }',
     code: 'language/wrong-type',
-    says: 'a disk',
+    says: 'witness takes one value',
+    becomes: 'D',
   },
 
   { what: 'too much', text: 'cluster C { tolerates = «64» }', code: 'language/out-of-range', says: '0 to 63' },

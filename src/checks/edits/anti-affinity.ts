@@ -35,7 +35,20 @@ export function putInOneClass(groups: readonly Group[], fresh: string): Fix {
   const name = sharedClass(groups) ?? fresh;
   const title = `Put ${formatList(groups.map((group) => group.name))} into anti-affinity class ${name}`;
   // Not preferred: the roles fail over to other nodes, where they can take the memory that another one needs.
-  return { title, preferred: false, edits: groups.flatMap((group) => addClass(group, name)) };
+  return { title, preferred: false, edits: groups.flatMap((group) => addClasses(group, [name])) };
+}
+
+/** Keeps each group of one set apart from each of another, but not from those of its own set. Each pair gets a class. */
+export function keepSetsApart(set: readonly Group[], otherSet: readonly Group[]): Fix {
+  const pairs = set.flatMap((group) => otherSet.map((other) => [group, other]));
+  const classesOf = (group: Group): readonly string[] =>
+    pairs.filter((pair) => pair.includes(group)).map((pair) => pair.map(({ name }) => name).join('-'));
+  const [names, otherNames] = [set, otherSet].map((groups) => formatList(groups.map(({ name }) => name)));
+  return {
+    title: `Keep ${names} apart from ${otherNames} with anti-affinity classes`,
+    preferred: false,
+    edits: [...set, ...otherSet].flatMap((group) => addClasses(group, classesOf(group))),
+  };
 }
 
 function sharedClass(groups: readonly Group[]): string | undefined {
@@ -43,13 +56,21 @@ function sharedClass(groups: readonly Group[]): string | undefined {
   return all.find((name, index) => all.findIndex((one) => one.toLowerCase() === name.toLowerCase()) < index);
 }
 
-/** Adds a class to a group. A group that inherits its classes from `defaults` gets a list of its own. */
-function addClass(group: Group, name: string): readonly Edit[] {
+/** Adds classes to a group. A group that inherits its classes from `defaults` gets a list of its own. */
+function addClasses(group: Group, names: readonly string[]): readonly Edit[] {
   const classes = antiAffinityClassesOf(group);
-  if (classes.some((one) => one.toLowerCase() === name.toLowerCase())) return [];
+  const added = names.filter((name) => !classKeysOf(group).includes(name.toLowerCase()));
+  if (added.length === 0) return [];
   const written = attributeIn(group.block, 'anti_affinity_class_names')?.value;
-  if (written?.kind === 'list') return [addToList(group.declaration, written, [writeString(name)])];
+  if (written?.kind === 'list')
+    return [
+      addToList(
+        group.declaration,
+        written,
+        added.map((name) => writeString(name)),
+      ),
+    ];
   const above = group.block.items.filter((item) => item.kind === 'attribute').at(-1);
-  const list = `[${[...classes, name].map((one) => writeString(one)).join(', ')}]`;
+  const list = `[${[...classes, ...added].map((one) => writeString(one)).join(', ')}]`;
   return [insertStatements(group, [attributeText(group, 'anti_affinity_class_names', list, above)], above)];
 }

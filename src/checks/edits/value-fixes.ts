@@ -7,6 +7,7 @@ import type { NumberValue } from '../../language/tree';
 import type { Cluster } from '../../model/cluster';
 import type { Network } from '../../model/elements';
 import type { PathValue } from '../../model/values';
+import { distinct } from '../../util/arrays';
 import { attributeIn, removeKeepingComments, setAttribute, type BlockAt } from './text';
 import { UnusedValues } from './unused-values';
 
@@ -50,7 +51,9 @@ export function writtenNumber({ block }: BlockAt, attribute: string): NumberValu
 /** Values that differ by this factor probably differ in their unit. */
 export const unitFactor = 30;
 
-/** Keeps the number, and takes the nearest other unit with which the value fits. */
+const minutesInHour = 60;
+
+/** Keeps the number, and takes the nearest other unit with which the value fits. `ms` can also stand for minutes. */
 export function changeUnit(source: BlockAt, attribute: string, fits: (value: number) => boolean): readonly Fix[] {
   const written = writtenNumber(source, attribute);
   if (!written) return [];
@@ -58,8 +61,10 @@ export function changeUnit(source: BlockAt, attribute: string, fits: (value: num
     const units = Object.entries<number>(table);
     const own = units.findIndex(([unit]) => unit.toLowerCase() === written.unit?.toLowerCase());
     const near = own < 0 ? [] : [-1, 1, -2, 2].map((step) => units[own + step]);
-    const meant = near.find((unit) => unit && fits(written.value * unit[1]));
-    return meant ? [setValue(source, attribute, `${written.value}${meant[0]}`)] : [];
+    const fitting = near.flatMap((unit) => (unit && fits(written.value * unit[1]) ? unit[0] : []));
+    const mayMeanMinutes = units[own]?.[0] === 'ms' && written.value < minutesInHour && fitting.includes('m');
+    const meant = distinct([...(mayMeanMinutes ? ['m'] : []), ...fitting.slice(0, 1)]);
+    return meant.map((unit) => setValue(source, attribute, `${written.value}${unit}`));
   });
 }
 

@@ -18,15 +18,19 @@ import {
 import type { Cluster } from '../../model/cluster';
 import {
   attributeIn,
+  commentsIn,
+  containsComment,
   editedText,
   insertion,
   insertStatements,
   lineBreakOf,
   removeKeepingComments,
   removeStatement,
+  replaceKeepingComments,
   setAttribute,
   type BlockAt,
 } from '../edits/text';
+import { removeValues } from '../edits/value-fixes';
 import { attributeMoves, witnessMoves, type Nesting } from './misplaced';
 import { statementFixes } from './statements';
 import { keepingWitnessKind } from './witness';
@@ -111,6 +115,24 @@ function headerFixes(cluster: Cluster, nesting: Nesting, { code, place, fixes }:
   return parent ? fixes : quorumMoves(cluster, own);
 }
 
+/** Removes an attribute whose value says that it has none, such as `address = dhcp` or `priority = default`. */
+function removeDefaultValue(at: BlockAt, { name, value }: Attribute): readonly Fix[] {
+  const word = value?.kind === 'name' ? value.text.toLowerCase() : '';
+  const isDhcp = name.text === 'address' && word === 'dhcp';
+  if (!isDhcp && !/^(?:default|auto|automatic|dynamic|null)$/.test(word)) return [];
+  return removeValues(at, [name.text]).map((fix) => ({ ...fix, preferred: isDhcp }));
+}
+
+/** A fix for a value of several lines writes it on one, and the comments from these lines after it. */
+function keepingComments(fix: Fix): Fix {
+  const edits = fix.edits.map((edit) => {
+    const { declaration, span } = edit.place;
+    const losesComments = commentsIn(declaration, span).some(({ text }) => !edit.newText.includes(text));
+    return losesComments ? replaceKeepingComments(declaration, span, edit.newText) : edit;
+  });
+  return { ...fix, edits };
+}
+
 const codesOfReading: ReadonlySet<string> = new Set([
   'language/syntax',
   'language/wrong-type',
@@ -141,6 +163,8 @@ export function withIntendedFixes(cluster: Cluster, findings: readonly Finding[]
     if (isUnreadScenario && place.span.start > top.header.end) return [];
     const item = block.items.findLast(({ span }) => spanTouches(span, place.span.start));
     if (item?.kind === 'at' || item?.kind === 'expect') {
+      // The `;` that is missing before the statement.
+      if (fixes.some(({ edits }) => edits.some((edit) => edit.place.span.start < item.span.start))) return fixes;
       const known = ofScenarios.get(block) ?? statementFixes(cluster, declaration, block);
       ofScenarios.set(block, known);
       const intended = known.get(item) ?? [];
@@ -148,6 +172,8 @@ export function withIntendedFixes(cluster: Cluster, findings: readonly Finding[]
       const isGuess = !intended.some(({ preferred }) => preferred);
       return isGuess && (fixes.length > 0 || code === 'language/unresolved-reference') ? fixes : intended;
     }
+    if (item?.kind === 'attribute' && code === 'language/wrong-type' && fixes.length === 0)
+      return removeDefaultValue(nesting[0], item);
     if (item?.kind === 'attribute' && code === 'language/unknown-attribute') {
       const clustering = unclustered.get(block.header);
       if (clustering && suggestRoleSetting(item.name.text) !== undefined)
@@ -158,6 +184,7 @@ export function withIntendedFixes(cluster: Cluster, findings: readonly Finding[]
       if (value?.kind !== 'string' && value?.kind !== 'name') return all;
       return keepingWitnessKind(cluster, name.text, { text: value.text, quoted: value.kind === 'string', place }, all);
     }
+    if (item?.kind === 'attribute' && containsComment(declaration, item.span)) return fixes.map(keepingComments);
     const isHeader = !item && (code === 'language/unknown-block' || place.span === block.label?.span);
     return isHeader ? headerFixes(cluster, nesting, finding) : fixes;
   };

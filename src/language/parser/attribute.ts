@@ -26,11 +26,11 @@ export function parseAttribute(cursor: Cursor, parent: string | undefined, key: 
   if (isNameWrong || isSignWrong) cursor.replaceReports(span);
   const isEmpty = startsNextAttribute(cursor);
   const type = typeOf(parent, name.text);
-  const isSingle = type !== undefined && !lists.has(type);
+  const takes = type === undefined ? undefined : lists.has(type) ? 'list' : 'single';
   const value =
     isEmpty || (type === 'dependency' && skipListWithOr(cursor))
       ? undefined
-      : (parseForeignList(cursor, isSingle) ?? withFurtherWords(cursor, parseValue(cursor, `${name.text} =`)));
+      : (parseForeignList(cursor, takes) ?? withFurtherWords(cursor, parseValue(cursor, `${name.text} =`)));
   if (isEmpty) cursor.report(`Expected a value after '${name.text} ='.`, span);
   else if (value !== undefined && (isNameWrong || isSignWrong)) {
     const meant = `${name.text}${keyWord ? ` ${writeName(keyWord.text)}` : ''} =`;
@@ -59,7 +59,11 @@ function typeOf(parent: string | undefined, name: string): string | undefined {
 /** Skips and reports `A, B or C`. It has no fix: with `and` for the comma, C alone would be enough. */
 function skipListWithOr(cursor: Cursor): boolean {
   const tokens: Token[] = [];
-  for (let token = cursor.peek(); onSameLine(token); token = cursor.peek(tokens.length)) {
+  for (
+    let token = cursor.peek();
+    onSameLine(token) || tokens.at(-1)?.kind === ',';
+    token = cursor.peek(tokens.length)
+  ) {
     if (isWord(token) ? startsNext(cursor, tokens.length) : !['(', ')', '[', ']', ','].includes(token.kind)) break;
     tokens.push(token);
   }

@@ -1,6 +1,6 @@
 /** Parses the `expect` statements of a scenario. */
 
-import { expectedStates, subjectKinds } from '../schema/actions';
+import { actionForms, expectedStates, subjectKinds } from '../schema/actions';
 import type { ExpectStatement, ExpectTerm, ExpectTime, SubjectPhrase } from '../tree';
 import { isWord, wordOfToken, type Cursor } from './cursor';
 import {
@@ -111,6 +111,10 @@ function isStateWord(text: string): boolean {
 }
 
 function parseTime(line: ParsedLine): ExpectTime | undefined {
+  // In `expect A online  at 5m fail node B`, the time belongs to the action.
+  const verb = line.tokens[line.at + 2]?.text;
+  if (peekInLine(line)?.text === 'at' && actionForms.some(({ pattern }) => pattern.split(' ')[0] === verb))
+    return undefined;
   if (takeWord(line, 'always')) return { kind: 'always' };
   for (const kind of ['within', 'at'] as const) {
     if (takeWord(line, kind)) {

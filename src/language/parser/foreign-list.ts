@@ -41,12 +41,13 @@ export function startsNext(cursor: Cursor, at: number): boolean {
   return isSign(next) || next.kind === '{' || (isWord(next) && isBlockName(cursor.peek(at).text));
 }
 
-/** Finds a list without brackets: `A, B`. */
-function bare(cursor: Cursor): Found | undefined {
+/** Finds a list without brackets: `A, B`. `canWrap`: it can continue on the line after a comma. */
+function bare(cursor: Cursor, canWrap: boolean): Found | undefined {
   const items: Token[] = [];
   for (let at = 0; ; at += 2) {
     const token = cursor.peek(at);
-    if (!isWord(token) || !onSameLine(token) || (at > 0 && startsNext(cursor, at))) break;
+    const isInList = onSameLine(token) || (canWrap && at > 0);
+    if (!isWord(token) || !isInList || (at > 0 && startsNext(cursor, at))) break;
     items.push(token);
     if (cursor.peek(at + 1).kind !== ',') break;
   }
@@ -70,15 +71,15 @@ function valueOf(token: Token): Value {
 }
 
 /**
- * Parses a list in the syntax of another language and reports it once; undefined if there is none. `isSingle`: the
- * attribute takes no list, so brackets would not help.
+ * Parses a list in the syntax of another language and reports it once; undefined if there is none. `takes`: what the
+ * attribute takes, if it is known. For a single value, brackets would not help.
  */
-export function parseForeignList(cursor: Cursor, isSingle: boolean): ListValue | undefined {
+export function parseForeignList(cursor: Cursor, takes: 'list' | 'single' | undefined): ListValue | undefined {
   // Nearly all values are one word or number on the line of the `=`.
   const next = cursor.peek();
   if ((isWord(next) || next.kind === 'number') && next.text !== '@' && onSameLine(next) && cursor.peek(1).kind !== ',')
     return undefined;
-  const found = bracketed(cursor) ?? bare(cursor) ?? dashed(cursor);
+  const found = bracketed(cursor) ?? bare(cursor, takes === 'list') ?? dashed(cursor);
   if (!found) return undefined;
   const before = cursor.lastEnd();
   const first = cursor.peek();
@@ -93,7 +94,7 @@ export function parseForeignList(cursor: Cursor, isSingle: boolean): ListValue |
     ? { span: { start: before, end: span.end }, newText: ` ${meant}` }
     : { span, newText: meant };
   cursor.replaceReports(span);
-  if (isSingle) cursor.report(`Expected one value, found '${written}'.`, span);
+  if (takes === 'single') cursor.report(`Expected one value, found '${written}'.`, span);
   else cursor.report(`Expected '${meant}', found '${written}'.`, span, { title: `Change to ${meant}`, ...fix });
   return { kind: 'list', span, items: found.items.map(valueOf) };
 }

@@ -13,6 +13,8 @@ export interface ParsedLine {
   readonly end: number;
   readonly report: Cursor['report'];
   readonly replaceReports: Cursor['replaceReports'];
+  /** Leaves the last tokens of the line to the next statement. */
+  readonly giveBack: (count: number) => void;
   failed: boolean;
 }
 
@@ -35,6 +37,7 @@ export function takeLine(cursor: Cursor, begin = false): ParsedLine {
     end: cursor.lastEnd(),
     report: cursor.report.bind(cursor),
     replaceReports: cursor.replaceReports.bind(cursor),
+    giveBack: (count) => cursor.skip(-count),
     failed: false,
   };
 }
@@ -117,13 +120,30 @@ function whyNoTime(value: number, unit: string | undefined): string {
   return value < 0 ? 'it must not be negative' : 'it is too long';
 }
 
+/** Checks whether another statement or an attribute begins at a token of the line. */
+function startsItemAt({ tokens }: ParsedLine, at: number): boolean {
+  const token = tokens[at];
+  return token?.kind === 'name' && (token.text === 'expect' || token.text === 'at' || tokens[at + 1]?.kind === '=');
+}
+
+/** Ends a statement that is followed by another without `;`, so that the other is read, too. Returns whether it did. */
+function endBeforeNextItem(line: ParsedLine): boolean {
+  const comma = peekInLine(line)?.kind === ',' ? peekInLine(line) : undefined;
+  const at = comma ? line.at + 1 : line.at;
+  const [last, next] = [line.tokens[line.at - 1], line.tokens[at]];
+  if (line.failed || !last || !next || !startsItemAt(line, at)) return false;
+  const span = comma ? spanOf(comma) : { start: last.end, end: last.end };
+  const fix = { title: `Put ';' before '${next.text}'`, span, newText: ';' };
+  line.report(`Unexpected '${next.text}'. Write it on a line of its own, or put ';' before it.`, spanOf(next), fix);
+  line.giveBack(line.tokens.length - at);
+  return true;
+}
+
 /** Reports the remaining tokens of a statement. After a name, they are often the rest of it: `Cluster Network 1`. */
 export function finishLine(line: ParsedLine): void {
   const [last, token] = [line.tokens[line.at - 1], peekInLine(line)];
-  if (!token) return;
+  if (!token || endBeforeNextItem(line)) return;
   const isRest = last?.kind === 'name' && (token.kind === 'number' || /^[A-Z]/.test(token.text));
-  const startsNext = token.text === 'expect' || token.text === 'at';
-  const rest = isRest ? ' Put a name with spaces in quotation marks.' : '';
-  const hint = startsNext ? ` Write it on a line of its own, or put ';' before it.` : rest;
+  const hint = isRest ? ' Put a name with spaces in quotation marks.' : '';
   reportLineProblem(line, `Unexpected ${describeCurrentToken(line)}.${hint}`);
 }

@@ -8,7 +8,7 @@ import { formatList } from '../../util/text';
 import type { Dependency, PathValue, Ref, WitnessValue } from '../values';
 import { readNumber } from './read-number';
 import { namespacesOfAttribute, type Reporter, type ReferenceUse } from './report';
-import { certainValue } from './suggestions';
+import { certainValue, similarValues } from './suggestions';
 
 interface ReadContext {
   readonly name: string;
@@ -33,6 +33,8 @@ type Result =
  * of range.
  */
 export function readValue(schema: AttributeSchema, value: Value, context: ReadContext): Result {
+  if (('items' in value || 'operands' in value) && !takeSeveral.has(schema.type))
+    return severalValues(schema, value, context);
   switch (schema.type) {
     case 'integer': {
       const truth = schema.max === 1 && value.kind === 'name' ? truths.get(value.text.toLowerCase()) : undefined;
@@ -50,6 +52,8 @@ export function readValue(schema: AttributeSchema, value: Value, context: ReadCo
     case 'keyword':
       return readKeyword(schema.words, value, context);
     case 'string':
+      if (schema.format === 'address' && value.kind === 'name')
+        return wrongType(context, value, 'an IP address in quotes. For DHCP, leave it out');
       return readText(schema.isLabel === true, value, context);
     case 'path':
       return readPath(value, context);
@@ -68,6 +72,31 @@ export function readValue(schema: AttributeSchema, value: Value, context: ReadCo
       return readWitness(value, context);
   }
 }
+
+const takeSeveral: ReadonlySet<AttributeSchema['type']> = new Set(['strings', 'references', 'dependency']);
+
+/** Reports a list or an expression in place of one value, and offers each of its values. */
+function severalValues(
+  schema: AttributeSchema,
+  value: Extract<Value, { items: unknown } | { operands: unknown }>,
+  context: ReadContext,
+): undefined {
+  const { name, reporter } = context;
+  const items = 'items' in value ? value.items : value.operands;
+  const fixes = items.slice(0, maxOffered).map(({ span }) => {
+    const text = reporter.declaration.text.slice(span.start, span.end);
+    return reporter.replacement(`Write ${text}`, value.span, text, items.length === 1);
+  });
+  const advice =
+    schema.format === 'subnet'
+      ? ' For IPv4 and IPv6, write the IPv4 subnet, and name the network in each IPv6 ip_address.'
+      : '';
+  reporter.report('language/wrong-type', `${name} takes one value, not a list.${advice}`, value.span, fixes);
+  return undefined;
+}
+
+/** Maximum number of values to offer in place of a wrong one. */
+const maxOffered = 3;
 
 function isWordValue(value: Value): value is Extract<Value, { kind: 'name' | 'string' }> {
   return value.kind === 'name' || value.kind === 'string';
@@ -122,9 +151,15 @@ function readKeyword(words: readonly string[], value: Value, context: ReadContex
     return wrongType(context, value, `written ${isBareName(text) ? 'without' : 'in'} quotes`, write(text));
   const expected = `one of ${formatList(words.map(write), 'or')}`;
   const meant = text === undefined ? undefined : certainValue(text, words);
-  if (meant === undefined && words.includes('cluster_and_client'))
-    return wrongNetworkRole(context, value, text ?? '', expected);
-  return wrongType(context, value, expected, meant === undefined ? undefined : write(meant));
+  if (meant !== undefined) return wrongType(context, value, expected, write(meant));
+  if (words.includes('cluster_and_client')) return wrongNetworkRole(context, value, text ?? '', expected);
+  const { name, reporter } = context;
+  const guesses = similarValues(text ?? '', words)
+    .slice(0, maxOffered)
+    .map(write);
+  const fixes = guesses.map((guess) => reporter.replacement(`Write ${guess}`, value.span, guess, false));
+  reporter.report('language/wrong-type', `${name} must be ${expected}.`, value.span, fixes);
+  return undefined;
 }
 
 function readText(isLabel: boolean, value: Value, context: ReadContext): string | undefined {

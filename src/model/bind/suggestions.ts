@@ -78,7 +78,6 @@ const attributeSynonyms: Synonyms = {
   interval: ['frequency', 'every', 'schedule'],
   restore_speed: ['speed', 'restorerate', 'throughput'],
   lag: ['rpo', 'asyncrpo', 'delay'],
-  resiliency_default_period: ['resiliencyperiod'],
   auto_failback: ['failback', 'allowfailback'],
   anti_affinity_class_names: ['antiaffinity'],
   node_weight: ['vote', 'votes', 'weight'],
@@ -136,11 +135,12 @@ export function suggestBlock(keyword: string, parent: string | undefined): strin
   return certainBlock(keyword, parent) ?? (blockSchema(keyword) ? undefined : nearest(keyword, blocksIn(parent)));
 }
 
-/** Returns the attribute of a block that has this name, Windows name or synonym. Attributes in `taken` are left out. */
+/** Returns the attribute of a block that has this name, Windows name, synonym or label. Attributes in `taken` are left out. */
 export function attributeNamed(name: string, block: BlockSchema, taken?: ReadonlySet<string>): string | undefined {
   const free = Object.entries(block.attributes).filter(([word]) => taken?.has(word) !== true);
   // PowerShell puts the unit in the name: MemoryStartupBytes, MemoryGB.
-  return findByName(normalize(name).replace(/(?<=.)(?:bytes|[mgt]b)$/, ''), free, attributeSynonyms);
+  const word = normalize(name).replace(/(?<=.)(?:bytes|[mgt]b)$/, '');
+  return findByName(word, free, attributeSynonyms) ?? free.find(([, { label }]) => normalize(label) === word)?.[0];
 }
 
 /** Returns the attribute of a block that was certainly meant. */
@@ -184,6 +184,13 @@ const valueSynonyms: Synonyms = {
   cluster_and_client: ['3'],
   fibre_channel: ['fc', 'fiberchannel'],
   storage_spaces_direct: ['s2d'],
+  ssd: ['nvme', 'flash', 'allflash'],
+  two_way_mirror: ['2waymirror'],
+  three_way_mirror: ['3waymirror'],
+  nested_two_way_mirror: ['nestedmirror', 'nested2waymirror'],
+  // With two servers, this is nested.
+  mirror_accelerated_parity: ['nestedparity', 'nestedmirroracceleratedparity'],
+  four_copies: ['fourwaymirror', '4waymirror'],
   automatic: ['auto'],
   synchronous: ['sync', 'synchronouscommit'],
   asynchronous: ['async', 'asynchronouscommit'],
@@ -196,6 +203,14 @@ export function certainValue(text: string, words: readonly string[]): string | u
   const name = normalize(text).replace(/^(?:windows|win|ws)?(?:server)?(20\d\d(?:r2)?)(?:standard|datacenter)?$/, '$1');
   const candidates = words.map((word) => [word, undefined] as const);
   return findByName(name, candidates, valueSynonyms) ?? correctedSpelling(text, words);
+}
+
+/** Guesses a value: returns the valid ones that have the most parts in common with a text, as `parity` and `dual_parity` do. */
+export function similarValues(text: string, words: readonly string[]): readonly string[] {
+  const parts = new Set(text.split(/[-_ ]|(?<=[a-z])(?=[A-Z])/).map(normalize));
+  const commonParts = (word: string): number => word.split('_').filter((part) => parts.has(part)).length;
+  const most = Math.max(1, ...words.map(commonParts));
+  return words.filter((word) => commonParts(word) === most);
 }
 
 /** Returns the keyword of the only block inside `block` that has this attribute. */

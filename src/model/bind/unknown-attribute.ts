@@ -29,7 +29,9 @@ function isCertain({ name, value }: Attribute, schema: BlockSchema, meant: strin
   if (!attribute || certainAttribute(name.text, schema) !== meant) return false;
   const reporter = createReporter(declaration);
   if (value) readValue(attribute, value, { name: meant, reporter, uses: [] });
-  return reporter.findings.every(({ fixes }) => fixes.length > 0);
+  // A list does not fit where one value is expected, although each of its values can be offered.
+  const isList = value?.kind === 'list';
+  return reporter.findings.every(({ fixes }) => fixes.some(({ preferred }) => preferred || !isList));
 }
 
 function otherName(item: Attribute, block: Block, schema: BlockSchema, meant: string, reporter: Reporter): Advice {

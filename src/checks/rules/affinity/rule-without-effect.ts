@@ -2,10 +2,13 @@
 
 import { blockHeaderOf } from '../../../language/declaration';
 import type { AffinityRule, Group } from '../../../model/elements';
+import { groupBy } from '../../../util/arrays';
 import { countOf, formatList } from '../../../util/text';
-import { classKeysOf, writtenClassOf } from '../../edits/anti-affinity';
+import { antiAffinityClassesOf, classKeysOf, writtenClassOf } from '../../edits/anti-affinity';
 import { removeKeepingComments } from '../../edits/text';
+import { setValueOf } from '../../edits/value-fixes';
 import type { Checked } from '../../facts/types';
+import { formatSomeNames } from '../../phrases';
 import { affinityPhrases, type AffinityKind } from '../../queries/affinity';
 import { elementsIn, groupsIn } from '../../queries/elements';
 import { writtenValueOf } from '../../queries/syntax';
@@ -30,7 +33,10 @@ export const ruleWithoutEffect: DeclarationRule = {
       if (!kind || !groups) return [];
       const keys = new Set(groups.map(({ key }) => key));
       return (
-        tooFewGroups(rule, keys) ?? tooFewPlaces(rule, kind, keys, design) ?? contradiction(rule, kind, keys, design)
+        tooFewGroups(rule, keys) ??
+        tooFewPlaces(rule, kind, keys, design) ??
+        contradictsClass(rule, kind, keys, design) ??
+        contradiction(rule, kind, keys, design)
       );
     }),
     ...groupsIn(declaration).flatMap((group) => rolesAsClasses(group, design)),
@@ -67,6 +73,28 @@ function tooFewPlaces(rule: AffinityRule, kind: AffinityKind, { size }: Keys, { 
   if (count >= needed) return undefined;
   const message = `${rule.name} needs ${countOf(needed, isAboutNodes ? 'node' : domains)}, but the design has ${count}.`;
   return { message, place: writtenValueOf(rule, 'kind') };
+}
+
+/** Reports a rule that wants roles on one node, although an anti-affinity class keeps them apart. */
+function contradictsClass(rule: AffinityRule, kind: AffinityKind, keys: Keys, { cluster }: Checked): Found | undefined {
+  if (kind !== 'same_node') return undefined;
+  const memberships = [...keys]
+    .flatMap((key) => cluster.groups.get(key) ?? [])
+    .flatMap((group) => classKeysOf(group).map((key) => ({ group, key })));
+  const shared = [...groupBy(memberships, ({ key }) => key).values()].find(({ length }) => length > 1);
+  if (!shared) return undefined;
+  const [{ group: first, key }] = shared;
+  const name = antiAffinityClassesOf(first).find((one) => one.toLowerCase() === key) ?? key;
+  return {
+    message: `${rule.name} wants ${formatSomeNames(shared.map(({ group }) => group))} on the same node, but their anti-affinity class ${name} keeps them apart.`,
+    detail: 'Change the rule, or take the roles out of the class.',
+    place: writtenValueOf(rule, 'kind'),
+    related: shared.map(({ group }) => ({
+      place: writtenClassOf(group, key)?.place ?? blockHeaderOf(group),
+      message: `${group.name} is in class ${name}.`,
+    })),
+    fixes: [setValueOf(rule, 'kind', 'different_node')],
+  };
 }
 
 /** Reports contradicting rules once, at the second one. */

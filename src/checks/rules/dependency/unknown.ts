@@ -5,7 +5,7 @@ import type { Cluster } from '../../../model/cluster';
 import { isDiskResource, type Resource } from '../../../model/elements';
 import type { Ref } from '../../../model/values';
 import { ofEach } from '../../../util/arrays';
-import { differsByNumber, nearest } from '../../../util/text';
+import { isMisspeltName, nearest } from '../../../util/text';
 import { removeTerm, writeTerm } from '../../edits/dependency';
 import { addDiskResources } from '../../edits/resources';
 import { otherRoleNamed, startOrderFix } from '../../edits/start-order';
@@ -137,7 +137,7 @@ function replacement(cluster: Cluster, resource: Resource, ref: Ref): readonly F
   const isThere = dependencyTermsOf(resource.values.depends_on).some((one) => one.key === meant.toLowerCase());
   if (!isThere) {
     const edits = [{ place: ref.place, newText: writeTerm(meant) }];
-    return [{ title: `Change to ${meant}`, preferred: !differsByNumber(ref.name, names), edits }];
+    return [{ title: `Change to ${meant}`, preferred: isMisspeltName(ref.name, meant, names), edits }];
   }
   const edit = removeTerm(resource, ref.place);
   return edit ? [{ title: `Remove ${ref.name}: ${meant} is already listed`, preferred: false, edits: [edit] }] : [];

@@ -1,13 +1,14 @@
 /** The rules `group/owner-not-possible` and `group/preferred-not-possible`, explained in docs/rules. */
 
 import type { Fix } from '../../../language/declaration';
+import { writeName } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
 import type { Group } from '../../../model/elements';
 import { ownerListsOf, type OwnerList } from '../../../model/owners';
 import type { Ref } from '../../../model/values';
 import { ofEach } from '../../../util/arrays';
 import { formatList } from '../../../util/text';
-import { attributeIn, removeFromList, removeKeepingComments } from '../../edits/text';
+import { addToList, attributeIn, removeFromList, removeKeepingComments } from '../../edits/text';
 import { allGroupsIn } from '../../queries/elements';
 import {
   connectedOwners,
@@ -61,14 +62,28 @@ export const preferredNotPossible: DeclarationRule = {
   oncePerPlace: true,
   check: (bound, { cluster }) =>
     ofEach(allGroupsIn(bound), (group) =>
-      impossible(
-        cluster,
-        group,
-        group.values.preferred_owners ?? [],
-        (owner) => `Role ${group.name} never moves to its preferred owner ${owner.name}`,
-      ).map((found) => ({ ...found, fixes: removePreferred(group, found) })),
+      ofEach(group.values.preferred_owners ?? [], (owner) =>
+        impossible(
+          cluster,
+          group,
+          [owner],
+          () => `Role ${group.name} never moves to its preferred owner ${owner.name}`,
+        ).map((found) => ({ ...found, fixes: [...makePossible(group, owner), ...removePreferred(group, found)] })),
+      ),
     ),
 };
+
+/** Adds a node to the lists of possible owners that lack it. No fix unless the resources state these lists themselves. */
+function makePossible(group: Group, owner: Ref): readonly Fix[] {
+  const lists = excluding(group, owner);
+  const edits = lists.flatMap(({ resources: [resource, alternative] }) => {
+    const list = resource && !alternative ? attributeIn(resource.block, 'possible_owners')?.value : undefined;
+    return list?.kind === 'list' ? addToList(group.declaration, list, [writeName(owner.name)]) : [];
+  });
+  if (edits.length === 0 || edits.length < lists.length) return [];
+  const title = `Make ${owner.name} a possible owner of ${formatList(lists.map(formatListResources))}`;
+  return [{ title, preferred: false, edits }];
+}
 
 /** Not preferred, because the list of possible owners can be the wrong one. No fix for a list in `defaults`. */
 function removePreferred({ block, declaration }: Group, { place }: Found): readonly Fix[] {

@@ -12,7 +12,7 @@ import type { Ref } from '../../../model/values';
 import { ofEach, concatenated } from '../../../util/arrays';
 import { memoize } from '../../../util/memoize';
 import { foreignParts } from './action-parts';
-import { differsByNumber, nearest, formatList } from '../../../util/text';
+import { isMisspeltName, nearest, formatList } from '../../../util/text';
 import { writeTerm } from '../../edits/dependency';
 import { insertAfter, writtenValue } from '../../edits/new-blocks';
 import { insertion, lineBreakOf } from '../../edits/text';
@@ -25,6 +25,7 @@ import { danglingIn, spellingsOf, type Reference } from '../../queries/names';
 import { attributeAt, hasSyntaxErrors } from '../../queries/syntax';
 import { mayBeUnread } from '../../queries/unparsed';
 import type { DeclarationRule, Found } from '../../rule';
+import { witnessNamedByKind } from '../quorum/witness-fixes';
 import { replicaNamingRole } from '../replica/cluster-instance';
 
 /** Finds references to undeclared elements, except in `depends_on`. */
@@ -50,6 +51,8 @@ function unresolved(bound: BoundDeclaration, design: Checked, reference: Referen
   if (onRole) return onRole;
   const shares = namespaces.includes('resource') ? sharesMeant(design, reference) : undefined;
   if (shares) return shares;
+  const asKind = attribute === 'witness' ? witnessNamedByKind(bound, design, ref) : undefined;
+  if (asKind) return asKind;
   const what = describeMissing(reference);
   const machine = namespaces.includes('group') ? design.cluster.virtualMachines.get(ref.key) : undefined;
   if (machine?.group === '') {
@@ -182,7 +185,8 @@ function suggestion(design: Checked, reference: Reference): Suggestion {
     .filter((one) => !used.has(one.key) && (attribute !== 'configuration' || one.kind === configurationKind))
     .filter((one) => !isDiskLabel(attribute) || isForGroups(design, one.key));
   const names = [...new Set(candidates.map((one) => one.name))];
-  return { meant: nearest(ref.name, names), isSure: !differsByNumber(ref.name, names) };
+  const meant = nearest(ref.name, names);
+  return meant === undefined ? none : { meant, isSure: isMisspeltName(ref.name, meant, names) };
 }
 
 /**

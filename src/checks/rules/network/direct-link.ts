@@ -60,13 +60,18 @@ function describeEnds(
   return [`it has ${others.length + 1} ends: ${ends} are on ${networks}`, 'use one network for each cable'];
 }
 
-/** Offers the switches that carry the adapter's networks, or all switches if none does. */
+/**
+ * Offers the switches that carry the adapter's networks, or all switches if none does. The adapters of a node take turns
+ * in which switch comes first, so that two redundant ones do not end up on the same.
+ */
 function switchesFor(cluster: Cluster, adapter: Adapter): readonly Fix[] {
   const peers = adaptersOf(cluster).filter((other) => haveCommonNetwork(adapter, other));
   const used = cluster.switches.all.filter(({ key }) => peers.some(({ values }) => values.switch?.key === key));
   const direct = peers.filter(({ values }) => !values.switch);
   const blocks = [...new Map(direct.map((one) => [one.block, one])).values()];
-  return (used.length > 0 ? used : cluster.switches.all).slice(0, maxShown).map(({ name }) => ({
+  const offered = used.length > 0 ? used : cluster.switches.all;
+  const first = (cluster.nodes.get(adapter.node)?.adapters.indexOf(adapter) ?? 0) % offered.length;
+  return [...offered.slice(first), ...offered.slice(0, first)].slice(0, maxShown).map(({ name }) => ({
     title: `Connect ${formatList([...new Set(blocks.map((one) => one.name))])} to ${name}`,
     preferred: false,
     edits: blocks.map((one) => setAttribute(one, 'switch', writeName(name))),

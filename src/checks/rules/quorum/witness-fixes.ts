@@ -2,12 +2,15 @@
 
 import type { Fix } from '../../../language/declaration';
 import { writeName, writeString } from '../../../language/tokens';
+import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Cluster } from '../../../model/cluster';
 import { modelForWitness } from '../../../model/quorum';
+import type { Ref } from '../../../model/values';
 import { setQuorum } from '../../edits/quorum';
 import type { Checked } from '../../facts/types';
-import type { QuorumScope } from '../../queries/quorum';
+import { quorumsIn, type QuorumScope } from '../../queries/quorum';
 import { freeWitnessDisks, witnessObstaclesOf } from '../../queries/witness-disk';
+import type { Found } from '../../rule';
 import { modelFor } from './advice';
 
 /** A fix that takes a written witness away says so. */
@@ -55,6 +58,25 @@ export function useShare(scope: QuorumScope): Fix {
     preferred: false,
     snippet: true,
     edits: setQuorum(scope, modelFor('share'), share),
+  };
+}
+
+/** Reports `witness = cloud` and other kinds of witness in place of its name; undefined for any other name. */
+export function witnessNamedByKind(bound: BoundDeclaration, design: Checked, { name, place }: Ref): Found | undefined {
+  const [, cloud, share] = /^(?:(cloud|azure)|((?:file[_-]?)?share|fsw))(?:[_-]?witness)?$/i.exec(name) ?? [];
+  const scope = quorumsIn(bound, design.cluster).find(({ quorum }) => quorum?.values.witness?.place === place);
+  if (!scope || (cloud ?? share) === undefined) return undefined;
+  if (share !== undefined)
+    return {
+      message: String.raw`Write the path of the file share as the witness, such as "\\SERVER\Share".`,
+      place,
+      fixes: [useShare(scope)],
+    };
+  const edits = setQuorum(scope, 'node_and_cloud_majority', '"${1:account}"');
+  return {
+    message: 'For a cloud witness, write the name of its storage account in quotes, such as "contosowitness".',
+    place,
+    fixes: [{ title: 'Write the name of a storage account', preferred: false, snippet: true, edits }],
   };
 }
 

@@ -3,6 +3,7 @@
 import { isAvailabilityGroup } from '../../../model/elements';
 import { present } from '../../../util/arrays';
 import { attributeIn, removeKeepingComments } from '../../edits/text';
+import { setValue } from '../../edits/value-fixes';
 import { disksIn, resourcesIn } from '../../queries/elements';
 import type { DeclarationRule } from '../../rule';
 
@@ -20,11 +21,14 @@ export const lagWithoutEffect: DeclarationRule = {
     ].flatMap(({ name, block, declaration, isSynchronous }) => {
       const lag = attributeIn(block, 'lag');
       if (!lag || !isSynchronous) return [];
+      const remove = { title: 'Remove lag', preferred: false, edits: [removeKeepingComments(declaration, lag.span)] };
+      const makeAsynchronous = setValue({ block, declaration }, 'mode', 'asynchronous');
       return {
         message: `The replica on ${name} is synchronous, so its lag has no effect.`,
         detail: 'If it can be behind, write mode = asynchronous.',
         place: { declaration, span: lag.span },
-        fixes: [{ title: 'Remove lag', preferred: false, edits: [removeKeepingComments(declaration, lag.span)] }],
+        // If the replica does not state its mode, the mode was probably forgotten.
+        fixes: attributeIn(block, 'mode') ? [remove, makeAsynchronous] : [makeAsynchronous, remove],
       };
     }),
 };

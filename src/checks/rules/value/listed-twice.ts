@@ -1,9 +1,15 @@
 /** The rule `value/listed-twice`, explained in docs/rules/value/listed-twice.md. */
 
+import { writeName } from '../../../language/tokens';
+import type { BoundDeclaration } from '../../../model/bind/declaration';
+import type { Cluster } from '../../../model/cluster';
 import type { Ref } from '../../../model/values';
-import { ofEach } from '../../../util/arrays';
+import { distinct, ofEach } from '../../../util/arrays';
+import { areSiblingNames } from '../../../util/text';
 import { removeFromList } from '../../edits/text';
+import { replaceValue } from '../../edits/value-fixes';
 import { ValueSelection } from '../../queries/constraints';
+import { spellingsOf } from '../../queries/names';
 import { attributeAt } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -16,18 +22,34 @@ export const listedTwice: DeclarationRule = {
   about: lists.about,
   oncePerPlace: true,
   runsOnPartialDesign: true,
-  check: (bound) =>
+  check: (bound, { cluster }) =>
     lists.find(bound, ({ value }) => {
-      const seen = new Set<string>();
-      return ofEach(value as readonly Ref[], (ref) => {
-        if (seen.has(ref.key)) return repeated(ref);
+      const [listed, seen] = [value as readonly Ref[], new Set<string>()];
+      return ofEach(listed, (ref) => {
+        if (seen.has(ref.key)) return repeated(ref, unlistedSiblings(bound, cluster, ref, listed));
         seen.add(ref.key);
         return [];
       });
     }),
 };
 
-function repeated({ name, place }: Ref): readonly Found[] {
+/** With more elements of a similar name, there is no telling which one was meant. */
+const maxSiblings = 3;
+
+/** Returns the elements with a similar name that the list lacks: HV2 for `[HV1, HV1]`. */
+function unlistedSiblings(
+  { uses }: BoundDeclaration,
+  cluster: Cluster,
+  ref: Ref,
+  listed: readonly Ref[],
+): readonly string[] {
+  const siblings = (uses.find((use) => use.ref === ref)?.namespaces ?? [])
+    .flatMap((namespace) => spellingsOf(cluster, namespace))
+    .filter(({ name, key }) => areSiblingNames(name, ref.name) && !listed.some((one) => one.key === key));
+  return siblings.length > maxSiblings ? [] : distinct(siblings.map(({ name }) => name));
+}
+
+function repeated({ name, place }: Ref, siblings: readonly string[]): readonly Found[] {
   const { declaration, span } = place;
   const attribute = attributeAt(declaration.blocks, span.start)?.attribute;
   if (attribute?.value?.kind !== 'list') return [];
@@ -38,7 +60,10 @@ function repeated({ name, place }: Ref): readonly Found[] {
       message: `${name} is listed twice in ${attribute.name.text}.`,
       detail: 'Replace it with the element that you meant, or remove it.',
       place,
-      fixes: edit ? [{ title: `Remove the second ${name}`, preferred: false, edits: [edit] }] : [],
+      fixes: [
+        ...siblings.map((sibling) => replaceValue(place, writeName(sibling))),
+        ...(edit ? [{ title: `Remove the second ${name}`, preferred: false, edits: [edit] }] : []),
+      ],
     },
   ];
 }
