@@ -117,6 +117,7 @@ group SQL {
     ['a domain controller on shared storage', withControllers + shared + controller('C:\\ClusterStorage\\V'), 'vm/not-highly-available', 'warning'],
     ['the performance history', `${base}storage P\ndisk ClusterPerformanceHistory { storage = P }`, 'language/unused', undefined],
     ['one network in a cloud', oneNetwork.replace(machines.join(''), ''), 'network/single-path', 'hint'],
+    ['one network beside a SAN', oneNetwork.replace(machines.join(''), 'storage S { kind = sas }'), 'network/single-path', 'warning'],
     ['one network of Hyper-V hosts', oneNetwork, 'network/single-path', 'warning'],
     ['the root of a mount point', instance(''), 'dependency/incomplete', undefined],
     ['a disk that may be forgotten', instance('physical_disk Dump'), 'dependency/incomplete', 'info'],

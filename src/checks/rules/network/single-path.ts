@@ -3,11 +3,12 @@
 import { blockHeaderOf } from '../../../language/declaration';
 import { adaptersOf, farEnd, hasAdapters } from '../../../model/cabling';
 import type { Cluster } from '../../../model/cluster';
-import type { Adapter, ClusterNode, Network } from '../../../model/elements';
+import type { Adapter, ClusterNode, Network, Storage } from '../../../model/elements';
 import { carriesHeartbeats, isConnected } from '../../../model/networks';
 import { quorumModelOf } from '../../../model/quorum';
 import { heartbeatPathsOf, isCablingValid, pairsSeparatedBy, wrongCable } from '../../../model/single-paths';
 import { areInDifferentSites } from '../../../model/sites';
+import { isStated } from '../../../model/stated';
 import { groupBy } from '../../../util/arrays';
 import { setValueOf } from '../../edits/value-fixes';
 import { formatSomeNames } from '../../phrases';
@@ -79,11 +80,14 @@ function singleNetworks(cluster: Cluster): readonly Found[] {
   });
 }
 
-/** Nodes with a cloud witness and without virtual machines may run in Azure, which makes their one network redundant. */
+/** Nodes with a cloud witness may run in Azure, which makes their one network redundant, unless something shows their hardware. */
 function mayRunInCloud(cluster: Cluster): boolean {
+  const isCabled = (storage: Storage): boolean =>
+    isStated(cluster, storage, 'kind') && (storage.values.kind === 'fibre_channel' || storage.values.kind === 'sas');
   return (
     quorumModelOf(cluster, cluster.quorum) === 'node_and_cloud_majority' &&
     cluster.switches.all.length === 0 &&
+    !cluster.storages.all.some(isCabled) &&
     spellingsOf(cluster, 'virtual_machine').length === 0
   );
 }
