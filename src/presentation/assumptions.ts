@@ -2,6 +2,7 @@
 import { assumptionsOf, evenlyDividedLinks, missingSites } from '../analysis/failures/assumptions';
 import { isCabledNetwork, isRedundant, type Fault } from '../analysis/failures/faults';
 import type { UntestedFaults } from '../analysis/failures/outcome';
+import { undeclaredKinds } from '../analysis/tolerance/required';
 import { startWarnings } from '../checks/start-warnings';
 import type { Finding } from '../language/declaration';
 import type { Cluster } from '../model/cluster';
@@ -49,6 +50,10 @@ const gaps: Readonly<Record<UntestedFaults['missing'], Gap>> = {
   database_storage: {
     why: (names) => `${names} can be on a disk that nothing else uses`,
     advice: 'Set path in a resource, or storage in a guest cluster. Keep replicas on different storages.',
+  },
+  cables: {
+    why: (names) => `nothing is connected to ${names}`,
+    advice: 'Give the nodes adapters, and set switch in these.',
   },
   site: { why: (names, verb) => `${names} ${verb} no site`, advice: 'Set site.' },
   rack: { why: (names, verb) => `${names} ${verb} no rack`, advice: 'Set rack.' },
@@ -296,6 +301,12 @@ export const kindsOfPlaces: readonly FaultKind[] = [...locationKinds, 'link'];
 export function skippedKinds(kinds: readonly FaultKind[], why: string): readonly Assumption[] {
   const names = formatList(kinds.map((kind) => elementKinds[kind].plural));
   return kinds.length === 0 ? [] : [assumed(`Failures of ${names} are left out: ${why}.`)];
+}
+
+/** Names those of some kinds of failures that were asked for, but that the design has no element for. */
+export function undeclaredFailures(cluster: Cluster, kinds: readonly FaultKind[]): readonly Assumption[] {
+  const undeclared = formatList(undeclaredKinds(cluster, kinds), 'or');
+  return undeclared === '' ? [] : [assumed(`The design declares no ${undeclared}, so that loss is not tested.`)];
 }
 
 /** Returns an assumption as a line of a report or a terminal. */

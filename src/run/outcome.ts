@@ -30,7 +30,7 @@ interface Claim {
   readonly describe: (state: ClusterState, time_ms: number) => string;
 }
 
-type Judgement = Pick<ExpectationVerdict, 'passed' | 'detail' | 'settled_ms' | 'lapsed' | 'firstDown'>;
+type Judgement = Pick<ExpectationVerdict, 'passed' | 'detail' | 'settled_ms' | 'lapsed' | 'firstDown' | 'neverServes'>;
 
 function sameName(left: unknown, right: string): boolean {
   return typeof left === 'string' && left.toLowerCase() === right.toLowerCase();
@@ -135,6 +135,14 @@ function timeReached(gaps: readonly { readonly from_ms: number; readonly length:
   return 0;
 }
 
+/** What is off in the design has no outage until an action has started it. */
+function neverServes({ cluster, log, initial }: RunRecord, subject: Subject): boolean {
+  const { kind, name } = machineSubject(cluster, subject) ?? subject;
+  if (kind !== 'virtual_machine' && kind !== 'workload') return false;
+  for (const { state } of log.periods(initial)) if (isAvailable(state.get(kind, name, 'state'))) return false;
+  return true;
+}
+
 function checkOutage(run: RunRecord, term: ExpectTerm, window: Window, cut: boolean): Judgement | undefined {
   if (term.kind !== 'outage' && term.kind !== 'no_outage') return undefined;
   const subject = findSubject(run.cluster, term.subject);
@@ -148,7 +156,8 @@ function checkOutage(run: RunRecord, term: ExpectTerm, window: Window, cut: bool
   const passed = term.kind === 'no_outage' ? total === 0 : total < bound;
   const detail = total === Infinity ? 'stays down' : `down for ${formatRounded(total)}`;
   const settled_ms = passed ? window.to_ms : timeReached(gaps, bound);
-  return { passed, detail: total === 0 ? 'no outage' : detail, settled_ms };
+  if (total > 0) return { passed, detail, settled_ms };
+  return { passed, detail: 'no outage', settled_ms, ...(neverServes(run, subject) && { neverServes: true }) };
 }
 
 /** Returns the claim that a subject is online or serving for its clients too, whatever the cluster still reports. */

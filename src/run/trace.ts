@@ -276,6 +276,8 @@ export interface ExpectationVerdict {
   readonly lapsed?: true;
   /** The first of those that fail an expectation about all services. */
   readonly firstDown?: Subject;
+  /** It limits the outages of something that never serves in the run, so it cannot fail. */
+  readonly neverServes?: true;
   /** Names an outage despite which it passed: one before the time from which it counts, or one that the cluster does not report. */
   readonly note?: string;
 }

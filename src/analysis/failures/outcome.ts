@@ -38,6 +38,7 @@ export interface UntestedFaults {
     | 'subnet_adapter'
     | 'files'
     | 'database_storage'
+    | 'cables'
     | 'site'
     | 'rack';
   /** What it does not say that about. */

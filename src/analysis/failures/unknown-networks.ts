@@ -1,5 +1,5 @@
 /** Finds the networks, switches and adapters that a service may need because the design does not say how it reaches something. */
-import { Connectivity, hasAdapters, losesSwitches, type CablingPart } from '../../model/cabling';
+import { adaptersOf, Connectivity, hasAdapters, losesSwitches, type CablingPart } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Network, Server, Storage } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
@@ -262,6 +262,21 @@ export function unknownAddressNodes(cluster: Cluster): readonly UntestedFaults[]
     return all.map((faults) => ({ ...need, faults }));
   });
   return joined(sets, ({ faults }) => faultsKey(faults));
+}
+
+/** Any service may need a switch to which no cable leads, directly or through other switches. */
+export function unknownCables(cluster: Cluster): readonly UntestedFaults[] {
+  const { switches, servers, storages } = cluster;
+  const ends = [
+    ...[...adaptersOf(cluster), ...servers.all].flatMap(({ values }) => values.switch ?? []),
+    ...storages.all.flatMap(({ values }) => values.switches ?? []),
+  ];
+  const cabled = new Set(ends.map(({ key }) => key));
+  // The loop also visits what it adds.
+  for (const key of cabled) for (const uplink of switches.get(key)?.values.uplinks ?? []) cabled.add(uplink.key);
+  return possibleFaults(cluster, ['switch'])
+    .filter(({ key }) => !cabled.has(key))
+    .map((fault) => ({ faults: [fault], missing: 'cables', elements: [fault], services: servicesOf(cluster) }));
 }
 
 /** Returns the sets of faults that take a network that a service may need. */

@@ -12,7 +12,7 @@ import type { UntestedFaults } from './outcome';
 import { servicesOf, storageUserOf, type Service } from './services';
 import { unknownDatabaseSites, unknownDatabases } from './unknown-databases';
 import { unknownFiles } from './unknown-files';
-import { unknownAddressNodes, unknownNetworks } from './unknown-networks';
+import { unknownAddressNodes, unknownCables, unknownNetworks } from './unknown-networks';
 
 /** A node without a site or rack can be in any, and so can a rack without a site. Their votes and memory matter to all services. */
 function unknownPlaces(cluster: Cluster): readonly UntestedFaults[] {
@@ -75,6 +75,7 @@ type Search = (cluster: Cluster, kinds: readonly FaultKind[]) => readonly Untest
 const searches: readonly (readonly [Search, readonly FaultKind[]])[] = [
   [unknownPlaces, ['site', 'rack', 'link']],
   [unknownNetworks, ['network', 'switch', 'adapter', 'site', 'rack']],
+  [unknownCables, ['switch']],
   [unknownAddressNodes, ['node', 'site', 'rack']],
   [unknownFiles, ['node']],
   [unknownFiles, ['disk', 'storage', 'server', 'switch', 'site', 'rack', 'link']],

@@ -1,6 +1,7 @@
 /** Verifies what a design says it must survive. */
 import type { Cluster } from '../../model/cluster';
 import { requiredKinds } from '../../model/must-survive';
+import { distinct } from '../../util/arrays';
 import { possibleFaults } from '../failures/faults';
 import { isFatal } from '../failures/outcome';
 import type { FailureSimulator } from '../failures/simulator';
@@ -12,9 +13,11 @@ interface VerifyChoices extends Pick<VerifyRequest, 'ordered'> {
   readonly kinds: VerifyRequest['kinds'] | undefined;
 }
 
-/** Returns the kinds in `must_survive` of which the design has no element. */
-export function undeclaredKinds(cluster: Cluster): VerifyRequest['kinds'] {
-  return (requiredKinds(cluster) ?? []).filter((kind) => possibleFaults(cluster, [kind]).length === 0);
+/** Returns the kinds in `must_survive`, and of those that were `chosen`, of which the design has no element. */
+export function undeclaredKinds(cluster: Cluster, chosen: VerifyRequest['kinds'] = []): VerifyRequest['kinds'] {
+  return distinct([...(requiredKinds(cluster) ?? []), ...chosen]).filter(
+    (kind) => possibleFaults(cluster, [kind]).length === 0,
+  );
 }
 
 /** Unless kinds are chosen, only nodes fail together, and each other element of `must_survive` fails alone. */

@@ -13,9 +13,10 @@ import {
 } from '../../interchange/junit';
 import { resultToJson, scenarioResult, type ExpectationResult, type ScenarioResult } from '../../interchange/run-json';
 import type { Cluster } from '../../model/cluster';
-import { describeErrors, describeWhyUntested } from '../../presentation/assumptions';
+import { describeErrors } from '../../presentation/assumptions';
 import { assumedOfDesign } from '../../presentation/result/assumptions';
 import { describeRefusal, describeResult } from '../../presentation/result/headline';
+import { describeUntestedScenario } from '../../presentation/result/untested';
 import type { Run } from '../../run/trace';
 import { countOf } from '../../util/text';
 import { printedOutcome, formatJson, usageErrorOutcome, type CommandOutcome, type TestCall } from '../call';
@@ -25,7 +26,7 @@ import { diagnosticLines } from './diagnostics';
 
 /** Adds to the result of a scenario what its verdict does not show. With `strict`, one that is not tested fails. */
 function withNotes(cluster: Cluster, run: Run, result: ScenarioResult, strict: boolean): ScenarioResult {
-  const untested = result.passed ? runResult(cluster, run).outcome.untested : undefined;
+  const untested = describeUntestedScenario(cluster, run);
   const notes = [
     ...runResult(cluster, run).refused.map(describeRefusal),
     ...(result.passed ? assumedOfDesign(cluster, run) : []),
@@ -33,7 +34,7 @@ function withNotes(cluster: Cluster, run: Run, result: ScenarioResult, strict: b
   ];
   return {
     ...result,
-    ...(untested && { passed: !strict, not_tested: describeWhyUntested(untested) }),
+    ...(untested !== undefined && { passed: !strict, not_tested: untested }),
     ...(notes.length > 0 && { notes }),
   };
 }

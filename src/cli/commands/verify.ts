@@ -9,7 +9,7 @@ import type { Verification } from '../../analysis/tolerance/verify';
 import { startWarnings } from '../../checks/start-warnings';
 import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
-import { describeErrors, designAssumptions } from '../../presentation/assumptions';
+import { describeErrors, designAssumptions, undeclaredFailures } from '../../presentation/assumptions';
 import { verificationText } from '../../presentation/tolerance/text';
 import { formatAction } from '../../presentation/verdict';
 import { printedOutcome, formatJson, type CommandOutcome, type OnProgress, type VerifyCall } from '../call';
@@ -43,7 +43,10 @@ function verificationJson(
     services: services.length,
     unprotected: unprotected.map((service) => ({ ...namedJson(service), why: service.unprotected })),
     not_tested: untested.map(untestedJson),
-    assumptions: [...describeErrors(findings), ...designAssumptions(cluster, kinds).map(({ text }) => text)],
+    assumptions: [
+      ...describeErrors(findings),
+      ...[...designAssumptions(cluster, kinds), ...undeclaredFailures(cluster, kinds)].map(({ text }) => text),
+    ],
     reserve: checkReserve(cluster, atRest.run.initial, failures),
     ...(moves && {
       moves: moves.map(({ group, to, why }) => ({
@@ -56,9 +59,9 @@ function verificationJson(
   };
 }
 
-function whyNotTested(cluster: Cluster, { checked, untested }: Verification, moves: number): string | undefined {
-  if (untested.length + undeclaredKinds(cluster).length > 0) return 'some failures are not tested';
+function whyNotTested(cluster: Cluster, { checked, untested, kinds }: Verification, moves: number): string | undefined {
   if (checked + moves === 0) return 'nothing was tested';
+  if (untested.length + undeclaredKinds(cluster, kinds).length > 0) return 'some failures are not tested';
   return startWarnings(cluster).length > 0 ? 'a role may be unable to start' : undefined;
 }
 

@@ -6,15 +6,16 @@ import { formatDuration } from '../../model/duration';
 import type { Scenario } from '../../model/elements';
 import { formatSome } from '../../util/text';
 import { describeResult } from '../result/headline';
+import { describeUntestedScenario } from '../result/untested';
 import type { ReportSection } from './document';
 
 export interface ReportedScenario {
   readonly name: string;
-  readonly result: 'passed' | 'failed' | 'no expectations';
+  readonly result: 'passed' | 'failed' | 'not tested' | 'no expectations';
   readonly headline: string;
   readonly actions: readonly string[];
   readonly expectations: readonly string[];
-  /** The expectations that did not hold, or why it cannot be run. */
+  /** The expectations that did not hold, or why it cannot be run or is not tested. */
   readonly problems: readonly string[];
 }
 
@@ -34,16 +35,17 @@ function reportedScenario(cluster: Cluster, scenario: Scenario): ReportedScenari
   const problems = verdicts.flatMap(({ passed, text, detail }) =>
     passed ? [] : `Expected ${text}, but found: ${detail}.`,
   );
+  const untested = describeUntestedScenario(cluster, attempt.run);
   const result = problems.length > 0 ? 'failed' : verdicts.length > 0 ? 'passed' : 'no expectations';
   return {
     name,
-    result,
+    result: untested === undefined ? result : 'not tested',
     headline: describeResult(cluster, attempt.run).headline,
     actions: input.actions.map(({ time_ms, text }) =>
       time_ms > 0 ? `after ${formatDuration(time_ms)}, ${text}` : text,
     ),
     expectations: verdicts.map(({ text }) => text),
-    problems,
+    problems: untested === undefined ? problems : [untested],
   };
 }
 

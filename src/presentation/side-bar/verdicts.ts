@@ -137,13 +137,16 @@ export interface ScenarioOutcome {
   readonly failed: readonly string[];
   /** The headline of its run, unless that is green. */
   readonly remark?: string;
+  /** Why its expectations prove nothing. */
+  readonly notTested?: string | undefined;
 }
 
 /** Returns the mark and the words for a scenario; `undefined`: it has not run. */
 export function scenarioVerdict(outcome: ScenarioOutcome | undefined): Omit<SideBarRow, 'key' | 'label'> {
   if (!outcome) return { ...marks.open, description: 'not run' };
-  const { expectations, failed, remark } = outcome;
+  const { expectations, failed, remark, notTested } = outcome;
   if (failed.length > 0) return { ...marks.bad, description: 'failed', detail: failed.join('\n') };
+  if (notTested !== undefined) return { ...marks.warning, description: 'not tested', detail: notTested };
   if (remark !== undefined) {
     const description = `${expectations === 0 ? 'no expectations' : 'passed'} · ${remark}`;
     return { ...marks.warning, description, detail: `${remark}.` };

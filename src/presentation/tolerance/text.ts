@@ -25,6 +25,7 @@ import {
   describeErrors,
   designAssumptions,
   redundantData,
+  undeclaredFailures,
   untestedFailures,
 } from '../assumptions';
 import { formatTolerated } from '../capacity/sentences';
@@ -195,6 +196,7 @@ export function verificationText(
         : []),
       ...describeUncountedMemory(cluster).map(assumed),
       ...untestedFailures(untested),
+      ...(isChecked ? undeclaredFailures(cluster, kinds) : []),
     ]),
   ]
     .join('\n')

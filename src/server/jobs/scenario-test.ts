@@ -15,7 +15,7 @@ import type { Design } from '../../model/design';
 import { formatRounded, formatTime } from '../../model/duration';
 import { labelOfKind } from '../../model/kinds';
 import { describeResult } from '../../presentation/result/headline';
-import { describeWhyUntested } from '../../presentation/assumptions';
+import { describeUntestedScenario } from '../../presentation/result/untested';
 import type {
   DeclaredElementName,
   TestedScenario,
@@ -69,12 +69,11 @@ function describeRun({ design, coverage }: ScenarioTestRequest, run: Run): Teste
     const behind = passed ? [] : causesOfVerdict(cluster, run, index).slice(0, maxCauses);
     return { text, uri, range, passed, detail, causes: behind.map(causeOf) };
   };
-  const isPassed = run.verdicts.every(({ passed }) => passed);
-  const untested = isPassed ? runResult(cluster, run).outcome.untested : undefined;
+  const notTested = describeUntestedScenario(cluster, run);
   return {
     kind: 'judged',
-    passed: isPassed,
-    ...(untested && { notTested: describeWhyUntested(untested) }),
+    passed: run.verdicts.every(({ passed }) => passed),
+    ...(notTested !== undefined && { notTested }),
     duration_ms: run.end_ms,
     simulated: formatRounded(run.end_ms),
     headline: describeResult(cluster, run).headline,

@@ -20,6 +20,8 @@ describe('--strict', () => {
     ['test -', '', 1, 'nothing was tested'],
     ['verify -', '', 0, 'survives'],
     ['verify - --kinds node,network', '', 1, 'some failures are not tested'],
+    ['verify - --kinds node,site', '', 1, 'declares no site'],
+    ['verify - --kinds node,switch', 'switch Core', 1, 'nothing is connected to Core'],
     ['verify - --kinds site', '', 1, 'nothing was tested'],
   ])('%s %s | %d', async (command, scenario, expected, text) => {
     const lenient = await run(command.split(' '), design + scenario);

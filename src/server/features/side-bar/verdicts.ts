@@ -6,6 +6,7 @@ import type { Cluster } from '../../../model/cluster';
 import type { Scenario } from '../../../model/elements';
 import { capacitySummary } from '../../../presentation/capacity/verdict';
 import { describeResult } from '../../../presentation/result/headline';
+import { describeUntestedScenario } from '../../../presentation/result/untested';
 import {
   calculatingVerdict,
   capacityVerdict,
@@ -25,6 +26,7 @@ function* outcomeOf(cluster: Cluster, scenario: Scenario): Generator<unknown, Sc
   const { mark, headline } = describeResult(cluster, result.run);
   return {
     ...(mark !== 'green' && { remark: headline }),
+    notTested: describeUntestedScenario(cluster, result.run),
     expectations: verdicts.length,
     failed: verdicts.filter(({ passed }) => !passed).map(({ text, detail }) => `Expected ${text}: ${detail}`),
   };

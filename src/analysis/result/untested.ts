@@ -1,0 +1,39 @@
+/** Finds out why the expectations of a scenario prove nothing, although they all hold. */
+import type { Cluster } from '../../model/cluster';
+import type { TimedExpectation } from '../../run/input';
+import { isAvailable } from '../../run/outages';
+import type { ExpectationVerdict, Run, TraceEvent } from '../../run/trace';
+import type { UntestedFaults } from '../failures/outcome';
+import { runResult } from './result';
+
+export type UntestedScenario =
+  | { readonly kind: 'faults'; readonly untested: UntestedFaults }
+  | { readonly kind: 'refused'; readonly verdict: ExpectationVerdict; readonly action: TraceEvent }
+  | { readonly kind: 'never_serves' | 'no_services'; readonly verdict: ExpectationVerdict };
+
+/** An expectation that names a node or another state can be meant to show that nothing happens. */
+function isAboutServing({ statement: { term } }: TimedExpectation): boolean {
+  if (term?.kind === 'state') return term.on === undefined && isAvailable(term.state.text);
+  return term?.kind === 'outage' || term?.kind === 'no_outage' || term?.kind === 'all_services';
+}
+
+function isSettledAfter({ statement: { time }, since_ms }: TimedExpectation, settled_ms: number, action: TraceEvent) {
+  return !time || settled_ms > action.time_ms || (time.kind !== 'at' && since_ms >= action.time_ms);
+}
+
+/** Returns why a scenario is not tested; undefined if it is, or if an expectation fails. */
+export function untestedScenario(cluster: Cluster, run: Run): UntestedScenario | undefined {
+  const { outcome, refused, services, failedExpectations } = runResult(cluster, run);
+  if (failedExpectations > 0) return undefined;
+  if (outcome.untested) return { kind: 'faults', untested: outcome.untested };
+  for (const [index, verdict] of run.verdicts.entries()) {
+    const expectation = run.input.expectations[index];
+    if (!expectation || !isAboutServing(expectation)) continue;
+    if (verdict.neverServes) return { kind: 'never_serves', verdict };
+    if (expectation.statement.term?.kind === 'all_services' && services.length === 0)
+      return { kind: 'no_services', verdict };
+    const earlier = refused.find(({ action }) => isSettledAfter(expectation, verdict.settled_ms, action));
+    if (earlier) return { kind: 'refused', verdict, action: earlier.action };
+  }
+  return undefined;
+}

@@ -1,0 +1,17 @@
+/** Why a scenario is not tested, in words. The command, the Testing view, the side bar and the report all show this. */
+import { untestedScenario } from '../../analysis/result/untested';
+import type { Cluster } from '../../model/cluster';
+import type { Run } from '../../run/trace';
+import { describeWhyUntested } from '../assumptions';
+
+/** Returns undefined if the scenario is tested, or if an expectation fails. */
+export function describeUntestedScenario(cluster: Cluster, run: Run): string | undefined {
+  const found = untestedScenario(cluster, run);
+  if (!found) return undefined;
+  if (found.kind === 'faults') return describeWhyUntested(found.untested);
+  const expectation = `“expect ${found.verdict.text}”`;
+  if (found.kind === 'refused') return `${expectation} does not test “${found.action.text}”, which was refused.`;
+  return found.kind === 'no_services'
+    ? `${expectation} cannot fail, because the design runs no virtual machine or role.`
+    : `${expectation} cannot fail, because what it names never runs. Start it in the design or in the scenario.`;
+}
