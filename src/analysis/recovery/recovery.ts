@@ -82,6 +82,11 @@ export function preferPlanned(order: Intervention): Intervention {
   return order.kind === 'force failover' && order.canBePlanned ? { ...order, kind: 'planned failover' } : order;
 }
 
+/** Checks whether an order would give up data that a running replica still has. It is never a step. */
+function givesUpCurrentData(order: Intervention): boolean {
+  return order.kind === 'force failover' && order.risk !== undefined && order.isCurrentReplicaRunning;
+}
+
 function keyOf(order: Intervention): string {
   return interventionAction(order, 0).text;
 }
@@ -167,6 +172,7 @@ interface SearchResult {
   /** The run with every step that might have helped, if a forced failover is among them. */
   readonly forced?: Run | undefined;
   readonly withoutPartner?: readonly string[];
+  readonly rejected?: readonly Failover[];
 }
 
 class RecoverySearch {
@@ -174,6 +180,7 @@ class RecoverySearch {
   readonly #start_ms: number;
   /** The targets of forced failovers on which an IP address has failed by the assumption `no-partner`. */
   readonly #withoutPartner = new Set<string>();
+  readonly #rejected = new Map<string, Failover>();
 
   constructor(
     readonly cluster: Cluster,
@@ -187,7 +194,7 @@ class RecoverySearch {
 
   *find(): Generator<undefined, SearchResult> {
     const first = yield* this.#attempt({ quorumOn: undefined, excluded: new Set() });
-    if (!first) return {};
+    if (!first) return { rejected: [...this.#rejected.values()] };
     let best = yield* this.#shorten(first);
     for (const quorumOn of first.otherSides) {
       const attempt = yield* this.#attempt({ quorumOn, excluded: new Set() });
@@ -200,6 +207,7 @@ class RecoverySearch {
       recovery: helps ? { steps, restores, staysDown, mayLoseData, run } : undefined,
       forced: first.steps.some(isFailover) ? first.run : undefined,
       withoutPartner: [...this.#withoutPartner],
+      rejected: [...this.#rejected.values()].filter((order) => this.#servicesFor(order, new Set(staysDown))?.length),
     };
   }
 
@@ -262,8 +270,10 @@ class RecoverySearch {
 
   /** Returns the orders of the first kind that has any for the services that stay down. */
   #openOrders(possible: readonly Intervention[], taken: ReadonlySet<string>): readonly Intervention[] {
+    for (const order of possible.filter(isFailover))
+      if (order.isDown && givesUpCurrentData(order)) this.#rejected.set(keyOf(order), order);
     // A virtual machine that names no network would count as restored on a node that nobody reaches.
-    const useful = possible.filter((order) => order.kind !== 'force quorum' || order.canServe);
+    const useful = possible.filter((one) => (one.kind === 'force quorum' ? one.canServe : !givesUpCurrentData(one)));
     for (const kind of sequence) {
       const open = useful.filter(
         (one) => one.kind === kind && !taken.has(keyOf(one)) && !taken.has(keyOfAnyTarget(one)),
@@ -352,6 +362,11 @@ export function lossesDespiteFailover(cluster: Cluster, run: Run): readonly Loss
 /** Returns the nodes on which a forced failover fails by the assumption `no-partner`. */
 export function targetsWithoutPartner(cluster: Cluster, run: Run): readonly string[] {
   return runToEnd(search(cluster, run)).withoutPartner ?? [];
+}
+
+/** Returns the forced failovers that are no step, because a running replica has data that their target may lack. */
+export function rejectedFailovers(cluster: Cluster, run: Run): readonly Failover[] {
+  return runToEnd(search(cluster, run)).rejected ?? [];
 }
 
 /** Like {@link findRecoveryInSlices}, with no step before a time. */

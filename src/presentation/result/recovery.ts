@@ -7,6 +7,7 @@ import {
   findRecoveryInSlices,
   lossesDespiteFailover,
   lossesIn,
+  rejectedFailovers,
   targetsWithoutPartner,
   type Recovery,
 } from '../../analysis/recovery/recovery';
@@ -19,6 +20,7 @@ import type { RecoveryView } from '../../protocol/result';
 import type { TimedAction } from '../../run/input';
 import { endState } from '../../run/state';
 import type { Run } from '../../run/trace';
+import { distinct } from '../../util/arrays';
 import { formatList, formatSome, paragraph } from '../../util/text';
 import { copyEstimates, describeNoCopy, membersWithoutCopy } from '../recovery/copies';
 import { describeGuestQuorumIn, describeLeftDown, describeMissingAddressesIn } from '../recovery/left-down';
@@ -58,6 +60,12 @@ function describeNoPartner(cluster: Cluster, run: Run): string {
   return `A forced failover to ${formatSome(targets)} is assumed not to help: the IP address fails there too, because no other node can confirm its connection. Two nodes in each site prevent this.`;
 }
 
+function describeRejectedFailovers(cluster: Cluster, run: Run): string {
+  const targets = distinct(rejectedFailovers(cluster, run).map(({ name, to }) => `${name} to ${to}`));
+  if (targets.length === 0) return '';
+  return `Do not force ${formatSome(targets)}: that can lose data which a running replica still has.`;
+}
+
 /** Names the way out that the search leaves out: giving up the side that has quorum. Empty if no replica waits on another. */
 function describeOtherSide(cluster: Cluster, run: Run): string {
   const state = endState(run);
@@ -70,7 +78,8 @@ function describeOtherSide(cluster: Cluster, run: Run): string {
 function describeWhatIsLeft(cluster: Cluster, run: Run, recovery?: Recovery, repairs?: Repairs): string {
   const what = repairs && describeRepairs(repairs);
   const futile = describeFutileFailover(lossesDespiteFailover(cluster, run));
-  if (recovery) return paragraph(describeLeftDown(cluster, recovery.run), futile, what);
+  const rejected = describeRejectedFailovers(cluster, run);
+  if (recovery) return paragraph(describeLeftDown(cluster, recovery.run), futile, rejected, what);
   const notTried = what && futile === '' && describeOtherSide(cluster, run);
   const addresses = describeMissingAddressesIn(cluster, run);
   const simulator = simulatorOf(cluster);
@@ -79,6 +88,7 @@ function describeWhatIsLeft(cluster: Cluster, run: Run, recovery?: Recovery, rep
     addresses,
     describeNoPartner(cluster, run),
     describeGuestQuorumIn(cluster, run) || notTried,
+    rejected,
     what,
   );
 }

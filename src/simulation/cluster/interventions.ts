@@ -5,7 +5,7 @@ import { staysOffline } from '../questions/groups';
 import { hasLink, inContact, reachesOutside } from '../questions/networks';
 import { isBooting, isUp, waitsToJoin } from '../questions/nodes';
 import { obstacleOf } from '../questions/obstacles';
-import { riskOfFailover, type DataRisk } from '../questions/replicas';
+import { nodesOfCopy, riskOfFailover, type DataRisk } from '../questions/replicas';
 import { lostLocalDisk } from '../questions/storage';
 import type { Engine } from '../state/engine';
 import type { ReplicaRun, ReplicaSet } from '../state/infrastructure';
@@ -44,6 +44,8 @@ export interface ForcedFailover {
   readonly primaryLost_ms: number | undefined;
   /** The secondaries that kept up for longer than the target, or as long and synchronously, whether they could take over or not. */
   readonly newer: readonly string[];
+  /** A replica with all data runs in the cluster, whether it could take over or not. */
+  readonly isCurrentReplicaRunning: boolean;
   /** The other replicas that could take over. */
   readonly alternatives: readonly string[];
   /** The disk has no source, or the availability group does not serve, and would not if it were brought online. */
@@ -142,6 +144,7 @@ function diskFailovers(engine: Engine): readonly ForcedFailover[] {
       to: set.destination.name,
       risk: riskOfFailover(set.source, set.destination),
       ...ageOf(set, set.destination),
+      isCurrentReplicaRunning: nodesOfCopy(engine, set, set.source).length > 0,
       alternatives: [],
       isDown: engine.faults.withoutSource.has(set.disk.key),
       canBePlanned: false,
@@ -156,10 +159,13 @@ function groupFailovers(engine: Engine): readonly ForcedFailover[] {
     const onlyAwaitsOrder =
       owner !== undefined && isUp(owner) && !set.needsForcedFailover && awaitsOrder(engine, group);
     const primary = set.replicas.find(({ state }) => state === 'primary');
-    const targets = set.replicas.filter(({ key }) => {
-      const node = engine.nodes.get(key);
-      return node !== undefined && isUp(node) && mayForceGroupFailover(engine, group, node);
+    const running = set.replicas.flatMap((replica) => {
+      const node = engine.nodes.get(replica.key);
+      return node && isUp(node) ? { replica, node } : [];
     });
+    const targets = running
+      .filter(({ node }) => mayForceGroupFailover(engine, group, node))
+      .map(({ replica }) => replica);
     return targets.map((replica): ForcedFailover => ({
       kind: 'force failover',
       of: 'availability_group',
@@ -169,6 +175,7 @@ function groupFailovers(engine: Engine): readonly ForcedFailover[] {
       to: replica.name,
       risk: riskOfGroupFailover(engine, group, replica),
       ...ageOf(set, replica),
+      isCurrentReplicaRunning: running.some((one) => !riskOfGroupFailover(engine, group, one.replica)),
       alternatives: targets.filter((one) => one !== replica).map(({ name }) => name),
       isDown: (group.state !== 'online' || isCutOff) && !onlyAwaitsOrder,
       canBePlanned: mayMove(engine, group, {

@@ -4,10 +4,10 @@
  */
 import { isConnected } from '../../model/networks';
 import { missingSwitch } from '../../model/virtual-switches';
-import type { Rejection } from '../../run/trace';
 import type { WaitReason } from '../../run/waits';
 import { newRivalOn } from '../placement/affinity';
 import { placeGroup, recordPlacement, rejectionOf, whyNoOtherNode, type Placement } from '../placement/placement';
+import { rejectionTexts } from '../placement/unplaced';
 import { drawbackOf, inContact } from '../questions/networks';
 import { hasLostAllContact, isUp, waitsToJoin } from '../questions/nodes';
 import { addressObstacle, liveObstacle, networkObstacle, suitsProcessors } from '../questions/obstacles';
@@ -33,25 +33,6 @@ export interface MoveOrder {
   /** How an availability group changes its primary; `automatic` by default. */
   readonly failoverMode?: FailoverMode;
 }
-
-const reasons: Readonly<Record<Rejection, string>> = {
-  down: 'it is down',
-  paused: 'it is paused',
-  isolated: 'it is isolated',
-  quarantined: 'it is quarantined',
-  not_possible_owner: 'it is not a possible owner of every resource in the role',
-  no_path: 'it has no path to a disk in the role',
-  no_network: 'it does not have a network that the role needs',
-  too_few_processors: 'it has fewer logical processors than a virtual machine of the role has virtual ones',
-  local_tpm: 'it does not have the certificates for the virtual TPM of a virtual machine in the role',
-  tied_by_device: 'an assigned device ties a virtual machine of the role to its node before Windows Server 2025',
-  no_device: 'it has no free device for a virtual machine of the role',
-  memory: 'it does not have enough free memory',
-  affinity: 'it runs a role of the same anti-affinity class',
-  already_tried: 'it is already the owner',
-  threshold: 'the role has reached its failover threshold',
-  ranked_lower: 'another node ranks higher',
-};
 
 /** Why a group cannot be moved: with the decision if nodes were considered, or with what its target lacks. */
 interface Refusal {
@@ -104,7 +85,7 @@ function whyNot(engine: Engine, group: GroupRun, placement: Placement, { target,
   const reason = rejectionOf(group, placement, target) ?? 'ranked_lower';
   if (reason === 'down' && waitsToJoin(target)) return `${target.subject.name} runs, but has not joined the cluster`;
   const missing = reason === 'no_network' ? unpluggedText(engine, group, target) : undefined;
-  const why = missing === undefined ? reasons[reason] : `it ${missing}`;
+  const why = missing === undefined ? rejectionTexts[reason] : `it ${missing}`;
   return `${target.subject.name} cannot run the role because ${why}`;
 }
 

@@ -1,25 +1,56 @@
 /** Why a placement has found no node for a group. */
+import type { Rejection } from '../../run/trace';
 import { placementReasons, type PlacementReason, type Reason } from '../../run/waits';
 import { neededMb } from '../questions/groups';
 import { availableMb } from '../questions/nodes';
-import { whyNoPartner, whyNotPrimary } from '../questions/replicas';
+import { reachesSource, whyNoPartner, whyNotPrimary } from '../questions/replicas';
 import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun } from '../state/records';
 import { rejectionOf, type Placement } from './placement';
 
+/** Why a node cannot take a role, to follow the name of the node. */
+export const rejectionTexts: Readonly<Record<Rejection, string>> = {
+  down: 'it is down',
+  paused: 'it is paused',
+  isolated: 'it is isolated',
+  quarantined: 'it is quarantined',
+  not_possible_owner: 'it is not a possible owner of every resource in the role',
+  no_path: 'it has no path to a disk in the role',
+  no_network: 'it does not have a network that the role needs',
+  too_few_processors: 'it has fewer logical processors than a virtual machine of the role has virtual ones',
+  local_tpm: 'it does not have the certificates for the virtual TPM of a virtual machine in the role',
+  tied_by_device: 'an assigned device ties a virtual machine of the role to its node before Windows Server 2025',
+  no_device: 'it has no free device for a virtual machine of the role',
+  memory: 'it does not have enough free memory',
+  affinity: 'it runs a role of the same anti-affinity class',
+  already_tried: 'it is already the owner',
+  threshold: 'the role has reached its failover threshold',
+  ranked_lower: 'another node ranks higher',
+};
+
 /** Only the failover threshold keeps a group from a node that is not rejected, unless the group would fail there. */
-function whyNotTaken(group: GroupRun, node: NodeRun): PlacementReason {
+function whyNotTaken(group: GroupRun, node: NodeRun): 'already_tried' | 'memory' | 'threshold' {
   if (group.failedOn.includes(node)) return 'already_tried';
   return neededMb(group) > availableMb(group, node) ? 'memory' : 'threshold';
 }
 
+/** Checks whether the replicas of a group let it fail over to a node by itself. */
+function isFailoverPartner(engine: Engine, group: GroupRun, node: NodeRun): boolean {
+  return (
+    node !== group.owner &&
+    whyNotPrimary(engine, group, node) === undefined &&
+    group.part.disks.every((disk) => reachesSource(engine, node, disk))
+  );
+}
+
 const noMemory: Reason = { why: 'memory' };
 
-/** Returns why a placement that was just made has found no node. */
+/** Returns why a placement that was just made has found no node. What keeps a failover partner out says more than other replicas. */
 export function whyUnplaced(engine: Engine, group: GroupRun, placement: Placement): Reason {
   if (placement.lackingMemory.length > 0) return noMemory;
   const { owners } = group.part;
   let [closest, detail]: [PlacementReason, string | undefined] = ['down', undefined];
+  let ofPartner: string | undefined;
   for (const node of engine.nodeList) {
     const rejection = rejectionOf(group, placement, node);
     if (rejection === 'down' || rejection === 'ranked_lower') continue;
@@ -28,8 +59,10 @@ export function whyUnplaced(engine: Engine, group: GroupRun, placement: Placemen
     const own = rejection ?? whyNotTaken(group, node);
     const why = !mayOwn ? 'not_possible_owner' : ofReplica === undefined ? own : 'no_replica';
     if (placementReasons.indexOf(why) < placementReasons.indexOf(closest)) [closest, detail] = [why, ofReplica];
+    if (group.part.hasReplicas && isFailoverPartner(engine, group, node))
+      ofPartner ??= `${node.subject.name} has all data, but ${rejectionTexts[mayOwn ? own : 'not_possible_owner']}`;
   }
-  return { why: closest, detail: detail && (whyNoPartner(engine, group) ?? detail) };
+  return { why: closest, detail: detail && (ofPartner ?? whyNoPartner(engine, group) ?? detail) };
 }
 
 /** Notes why a group has no node. One that was preempted keeps that reason while it finds no memory. */

@@ -26,6 +26,11 @@ const pair = (group = ''): string =>
 const twoSubnets = `${readFileSync('examples/sql-two-sites.hacluster', 'utf8').replace(/^scenario[^]*/m, '')}
 node DR2 { site = Leeds  networks = [Leeds-LAN, Leeds-Cluster]  node_weight = 0 }`;
 
+const withoutPartner = edited(sales, [
+  'availability_group',
+  'generic_service S { possible_owners = [DB1, DR] }  availability_group',
+]);
+
 const oneNetwork = `${replicatedDesign}network LAN`;
 const machineNetwork = `${oneNetwork}\nnetwork VMs { role = none  virtual_switches = ["Guests"] }`;
 
@@ -134,9 +139,17 @@ describe('the steps of a recovery', () => {
     ],
     [
       'one failover, to the replica that clients reach',
-      twoSubnets,
+      twoSubnets.replace('mode = asynchronous', 'failover_mode = manual'),
       'at 0s fail network London-LAN',
-      'force failover of Sales to DR! | Sales |',
+      'move group Sales to DR | Sales |',
+    ],
+    ['the primary runs, but clients do not reach it', twoSubnets, 'at 0s fail network London-LAN', 'none'],
+    ['the partner runs, but is no possible owner', withoutPartner, 'at 0s fail node DB1', 'none'],
+    [
+      'the partner that is no possible owner is lost too',
+      withoutPartner,
+      london,
+      'force quorum on node DR, force failover of AG to DR! | Sales |',
     ],
     ['a node that was shut down', sales, shutDown, 'start node DB1 | Sales |'],
     [

@@ -114,7 +114,12 @@ group Sales {
   });
 
   it.each([
-    [subnets, 'at 0s fail network A', 'A forced failover to DR is assumed not to help'],
+    [subnets, 'at 0s fail network A', 'Do not force AG to DR'],
+    [
+      subnets.replace('mode = asynchronous', 'failover_mode = manual'),
+      'at 0s fail network A',
+      'to DR is assumed not to help',
+    ],
     [onlyController, 'at 0s fail site London', 'Forcing quorum would not bring back Role: no domain controller'],
     [northWitness, `${link}; at 5m fail storage NorthSAN`, 'To recover in the other site'],
   ])('is named where no step is found (%#)', (design, statements, expected) => {
