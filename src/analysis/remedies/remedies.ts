@@ -1,10 +1,7 @@
 /** Finds changes of a design that would have prevented or shortened the outages of a run. The run is repeated with each. */
-import { checkDesign } from '../../checks/check';
-import { editedDocument } from '../../checks/fix';
 import type { Finding } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { Cluster } from '../../model/cluster';
-import { createDesignReader } from '../../model/design';
 import { problemsOfInput } from '../../run/input';
 import { subjectKey, type Run } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
@@ -12,7 +9,7 @@ import { placementSnapshot } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { runResult, type RunResult } from '../result/result';
 import { anotherNode, largerNodes, smallerMachines } from './capacity';
-import { HarmFinder } from './harm';
+import { ChangeTester } from './change-tester';
 import { affectedGroupsOf, type Remedy, type RemedyKind } from './remedy';
 import {
   addPossibleOwner,
@@ -108,12 +105,10 @@ export function* findRemedies(
   design: CheckedDesign,
   run: Run,
 ): Generator<Progress, readonly TestedRemedy[], undefined> {
-  const { documents, cluster, findings } = design;
+  const { documents, cluster } = design;
   const before = runResult(cluster, run);
   const remedies = remediesToTry(design, run, before);
-  const reader = createDesignReader();
-  const knownErrors = new Set(findings.filter(({ severity }) => severity === 'error').map(({ code }) => code));
-  const harms = new HarmFinder(cluster);
+  const tester = new ChangeTester({ documents, cluster, bound: cluster.bound });
   const found: TestedRemedy[] = [];
   for (const [done, remedy] of remedies.entries()) {
     const progress = { done, total: remedies.length };
@@ -121,14 +116,13 @@ export function* findRemedies(
     const smaller = found.findLast((one) => remedy.series !== undefined && one.remedy.series === remedy.series);
     const toBeat = (smaller?.result ?? before).down.length;
     if (smaller && toBeat === 0) continue;
-    const changed = reader.read(documents.map((document) => editedDocument(document, remedy.edits)));
+    const changed = tester.apply(remedy.edits);
     if (problemsOfInput(changed.cluster, run.input).length > 0) continue;
     const result = runResult(changed.cluster, simulate(changed.cluster, run.input));
     const shortened = before.down.length === 0 ? shortenedOutage(before, result) : undefined;
     const restoresCluster = result.down.length === 0 && result.isClusterRunning && !before.isClusterRunning;
     if (!(result.down.length < toBeat || shortened || restoresCluster) || hasDrawback(before, result)) continue;
-    if (checkDesign(changed).some(({ severity, code }) => severity === 'error' && !knownErrors.has(code))) continue;
-    if (yield* harms.isHarmful(changed.cluster, progress)) continue;
+    if (tester.hasNewErrors(changed) || (yield* tester.isHarmful(changed, progress))) continue;
     if (smaller) found.splice(found.indexOf(smaller), 1);
     found.push({ remedy, result, shortened, expectations: run.verdicts.length });
   }

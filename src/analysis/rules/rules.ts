@@ -37,10 +37,10 @@ export function* simulationFindings(
     ...unsatisfiableAfter(cluster, tolerance),
     ...(yield* ruleMissesPlacement(design, tolerance)),
     ...(yield* unexplainedFailures(design, tolerance, shown)),
-    ...(yield* missedRequirements(simulator)),
+    ...(yield* missedRequirements(design, simulator)),
     ...notVerified(cluster, tolerance),
     ...(yield* singlePointsOfFailure(design, simulator, tolerance)),
-    ...(yield* targetsNotMet(simulator)),
+    ...(yield* targetsNotMet(design, simulator)),
     ...sitesMissing(cluster),
     ...shareNeeds(cluster),
   ]);

@@ -1,7 +1,10 @@
 /** The results of targets as their readers need them: calculated once, ordered and grouped. */
+import { type Member, membersBehind } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import { tierHoldersOf } from '../../model/tiers';
 import { groupBy, present } from '../../util/arrays';
+import { serviceOfMember } from '../failures/applications';
+import type { Loss } from '../failures/losses';
 import type { FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
 import { type MissingFact, rankOf, targetStatuses } from '../recovery/option';
@@ -69,6 +72,19 @@ export function alikeResults(results: readonly TargetResult[]): readonly SomeRes
   return [...alike.values()].sort(
     ([left], [right]) => targetStatuses.indexOf(left.status) - targetStatuses.indexOf(right.status),
   );
+}
+
+/** Returns the services for which a holder waits until a repair, with the reasons. The loss of a storage needs no reason. */
+export function lossesUntilRepair(
+  cluster: Cluster,
+  holder: Member,
+  { option, fault, untilRepair }: WorstCase,
+): readonly Loss[] {
+  if (!untilRepair || fault?.kind === 'storage' || fault?.kind === 'disk') return [];
+  const behind = new Set(
+    [...membersBehind(cluster, option.waitsFor ?? holder)].map((one) => serviceOfMember(cluster, one)),
+  );
+  return untilRepair.lost.filter(({ service }) => behind.has(service));
 }
 
 /** Returns why a figure is not known to meet its target. */

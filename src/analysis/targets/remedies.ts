@@ -1,13 +1,11 @@
 /** Finds the changes that would meet a missed target. All targets are checked again with each. */
-import { errorFindings } from '../../checks/check';
-import { editedDocument } from '../../checks/fix';
 import type { Finding } from '../../language/declaration';
-import { createDesignReader, type Design } from '../../model/design';
+import type { Design } from '../../model/design';
 import { unique } from '../../util/arrays';
 import { FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
 import { rankOf, targetStatuses } from '../recovery/option';
-import { HarmFinder } from '../remedies/harm';
+import { ChangeTester } from '../remedies/change-tester';
 import { remediesToTry } from '../remedies/remedies';
 import type { Remedy } from '../remedies/remedy';
 import { fixesOfFindings } from '../remedies/settings';
@@ -55,9 +53,10 @@ function effectOf(results: SomeResults): TargetRemedy['effect'] {
   return results.every((result) => figureNames.every((figure) => isOpen(result, figure))) ? 'may_meet' : 'helps';
 }
 
-/** What costs nothing comes first, then a backup, then hardware. */
+/** What costs nothing comes first, then a backup, then hardware. A virtual machine gives up memory last. */
 function rankOfPrice({ cost, series }: Remedy): number {
   if (series === 'backup') return 1;
+  if (cost === 'smaller_guest') return 4;
   return cost === 'hardware' ? 3 : series === 'replication' ? 2 : 0;
 }
 
@@ -92,17 +91,15 @@ export function* findTargetRemedies(
   before: TargetsVerdict,
   missed: SomeResults,
 ): Generator<Progress, readonly TargetRemedy[], undefined> {
-  const reader = createDesignReader();
-  const harms = new HarmFinder(design.cluster);
-  const knownErrors = new Set(findings.filter(({ severity }) => severity === 'error').map(({ code }) => code));
+  const tester = new ChangeTester(design);
 
   function* resultsWith(
     { edits }: Remedy,
     progress: Progress,
   ): Generator<Progress, SomeResults | undefined, undefined> {
-    const changed = reader.read(design.documents.map((document) => editedDocument(document, edits)));
+    const changed = tester.apply(edits);
     yield progress;
-    if (errorFindings(changed).some(({ code }) => !knownErrors.has(code))) return undefined;
+    if (tester.hasNewErrors(changed)) return undefined;
     const work = checkTargets(new FailureSimulator(changed.cluster));
     let step = work.next();
     for (; !step.done; step = work.next()) yield progress;
@@ -112,7 +109,7 @@ export function* findTargetRemedies(
     const helps = missed.some(
       (result) => !staysDown(now(result)) && figureNames.some((figure) => gainOf(result, now(result), figure) > 0),
     );
-    if (!helps || (yield* harms.isHarmful(changed.cluster, progress))) return undefined;
+    if (!helps || (yield* tester.isHarmful(changed, progress))) return undefined;
     return [now(missed[0]), ...missed.slice(1).map(now)];
   }
 

@@ -16,10 +16,12 @@ import {
 import type { TimedAction } from '../../run/input';
 import { distinct } from '../../util/arrays';
 import { type Fault, isCabledNetwork, possibleFaults } from '../failures/faults';
+import { lossIn } from '../failures/losses';
+import { narrowOutcome, type Outcome } from '../failures/outcome';
 import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
 import { RecoveryPlan } from '../recovery/plan/plan';
-import type { Recovery } from '../recovery/recovery';
+import { servicesDownIn, type Recovery } from '../recovery/recovery';
 import { targetsOfHolder, scopeOf } from '../recovery/scope';
 import { SimulatedRecovery } from '../recovery/simulated';
 import { timedRecovery } from '../recovery/timed-runs';
@@ -47,6 +49,8 @@ export interface WorstCase {
   readonly doubt?: MissingFact | undefined;
   /** The actions of the failure alone. */
   readonly actions: readonly TimedAction[];
+  /** If the option is the repair: the outcome, with what stays down after all steps of an administrator as `lost`. */
+  readonly untilRepair?: Outcome | undefined;
 }
 
 /** How one service or application fares in one class of failures. */
@@ -156,7 +160,14 @@ class WorstCases {
     const { simulator, scope } = this;
     const plan = new RecoveryPlan(new SimulatedRecovery(simulator, outcome, recovery), { scope });
     for (const { kind } of outcome.faults) this.kinds.add(kind === 'disk' && scope === 'component' ? 'witness' : kind);
-    this.requires.add(plan, this.#add(plan, outcome.faults[0], outcome.actions));
+    const { run } = recovery ?? outcome;
+    let left: Outcome | undefined;
+    const untilRepair = (): Outcome =>
+      (left ??= {
+        ...narrowOutcome(outcome),
+        lost: servicesDownIn(simulator.cluster, run).map((service) => lossIn(run, service)),
+      });
+    this.requires.add(plan, this.#add(plan, outcome.faults[0], outcome.actions, untilRepair));
     const growth = simulator.cluster.settings?.values.growth ?? 0;
     if (growth === 0 || plan.restores.length === 0) return;
     const grown = new RecoveryPlan(plan.simulated, { scope, growth });
@@ -176,7 +187,12 @@ class WorstCases {
   }
 
   /** Returns the options that were held to a target. */
-  #add(plan: PlanTimes, fault: Fault | undefined, actions: readonly TimedAction[]): readonly RecoveryOption[] {
+  #add(
+    plan: PlanTimes,
+    fault: Fault | undefined,
+    actions: readonly TimedAction[],
+    untilRepair?: () => Outcome,
+  ): readonly RecoveryOption[] {
     const judged: RecoveryOption[] = [];
     for (const row of this.#rows) {
       const option = plan.of(row.holder);
@@ -186,7 +202,8 @@ class WorstCases {
         const { status, doubt } = judgeFigure(plan, row.holder, figure, row.targets);
         const next = { status, doubt, option, fault, actions };
         if (fault && row.tier && (status === 'missed' || status === 'unrecoverable')) this.missedAfter.add(fault);
-        if (isWorse(next, row[figure], figure)) row[figure] = next;
+        if (isWorse(next, row[figure], figure))
+          row[figure] = option.method === 'repair' ? { ...next, untilRepair: untilRepair?.() } : next;
       }
     }
     return judged;

@@ -1,12 +1,21 @@
 /** The results of targets in words. The warning, the command, the page and the report use these. */
 import type { Member } from '../../model/applications';
+import type { Copy } from '../../model/copies';
 import { formatAtLeast, formatRoundedUp } from '../../model/duration';
 import { elementKinds } from '../../model/kinds';
 import { formatMemory, bytesPerMb } from '../../model/memory';
 import type { Scope, TierHolder } from '../../model/tiers';
 import { distinct } from '../../util/arrays';
-import { formatCount, formatList, formatSome } from '../../util/text';
-import { formatFailed, formatServiceCount } from '../failures/wording';
+import { formatCount, formatList, formatSome, paragraph } from '../../util/text';
+import type { Loss } from '../failures/losses';
+import type { Service } from '../failures/services';
+import {
+  describeByReason,
+  describeState,
+  formatFailed,
+  formatServiceCount,
+  formatServiceNames,
+} from '../failures/wording';
 import type { MissingFact, TargetStatus, RecoveryOption } from '../recovery/option';
 import type { FigureName } from './misses';
 import type { TargetResult, WorstCase, UnjudgedResult } from './targets';
@@ -46,6 +55,20 @@ export function describeCopyObstacle({ copy, cannotStart, lackingMemory }: Recov
   if (lackingMemory)
     return `${host} has ${formatMemory(lackingMemory / bytesPerMb)} too little memory for all the replicas that start in the same turn`;
   return cannotStart && `${host} ${replicaObstacleTexts[cannotStart]}`;
+}
+
+/** Returns `Until a repair, DB stays down: no node has enough free memory.`; empty without losses. */
+export function describeUntilRepair(losses: readonly Loss[]): string {
+  const describe = (some: readonly Service[], why: string): string =>
+    `Until a repair, ${describeState('down', formatServiceNames(some), some.length)}: ${why}.`;
+  return paragraph(...describeByReason(losses, describe));
+}
+
+export function describeLostCopy(
+  { copy, place }: { readonly copy: Copy; readonly place: { readonly name: string } },
+  { fault }: WorstCase,
+): string {
+  return `The ${copy.kind === 'backup' ? 'backup' : 'replica'} on ${place.name} is lost${fault ? ` with ${formatFailed(fault)}` : ''}.`;
 }
 
 /** Returns the option that decides how much data is lost. */

@@ -1,7 +1,7 @@
 /** `hacluster targets`: holds everything that has a tier to its recovery targets. */
 
 import { FailureSimulator } from '../../analysis/failures/simulator';
-import { maxTestedMachines } from '../../analysis/rules/change-tester';
+import { maxTestedMachines } from '../../analysis/remedies/change-tester';
 import { type FigureName, resultKey } from '../../analysis/targets/misses';
 import { findTargetRemedies } from '../../analysis/targets/remedies';
 import { checkTargets, type TargetResult, type TargetsVerdict } from '../../analysis/targets/targets';

@@ -1,12 +1,13 @@
 /** The tables of the page *Targets*: a row for those that fare alike, with the sum of its downtime. */
 import { formatFailed } from '../../analysis/failures/wording';
 import type { DowntimePart, MissingFact, RecoveryOption } from '../../analysis/recovery/option';
-import { copiesLostWith } from '../../analysis/targets/lost-copies';
+import { copiesLostIn } from '../../analysis/targets/lost-copies';
 import {
   alikeResults,
   type FigureName,
   figureNames,
   largestOf,
+  lossesUntilRepair,
   resultKey,
   type SomeResults,
   factsOf,
@@ -14,7 +15,9 @@ import {
 import type { TargetsVerdict, WorstCase, UnjudgedResult } from '../../analysis/targets/targets';
 import {
   describeFailure,
+  describeLostCopy,
   describeMissing,
+  describeUntilRepair,
   formatFigure,
   formatHolders,
   targetOf,
@@ -22,9 +25,7 @@ import {
   describeCopyObstacle,
 } from '../../analysis/targets/wording';
 import { formatBytes } from '../../diagram/labels';
-import { type Member, membersBehind } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
-import { dataHoldersOf } from '../../model/copies';
 import { formatAtLeast, formatDuration, formatRoundedUp } from '../../model/duration';
 import { domainControllersOf } from '../../model/needs/needs';
 import type { TargetCase, TargetCell, TargetRow, TargetsView } from '../../protocol/targets';
@@ -99,16 +100,6 @@ function describeFact(cluster: Cluster, missing: MissingFact): string {
   );
 }
 
-function describeLostCopies(cluster: Cluster, holder: Member, { fault, option }: WorstCase): readonly string[] {
-  if (!fault || (option.method !== 'backup' && option.method !== 'unrecoverable')) return [];
-  const members = new Set(membersBehind(cluster, option.waitsFor ?? holder));
-  const holders = dataHoldersOf(cluster).filter((other) => members.has(other));
-  return copiesLostWith(cluster, fault, holders).map(
-    ({ copy, place }) =>
-      `The ${copy.kind === 'backup' ? 'backup' : 'replica'} on ${place.name} is lost with ${formatFailed(fault)}.`,
-  );
-}
-
 function caseOf(cluster: Cluster, { holder, scope }: UnjudgedResult, worst: WorstCase): TargetCase {
   const { option, actions } = worst;
   const facts = figureNames.flatMap((figure) => factsOf(worst, figure));
@@ -120,7 +111,8 @@ function caseOf(cluster: Cluster, { holder, scope }: UnjudgedResult, worst: Wors
     })),
     text: paragraph(
       option.method === 'none' && facts.length === 0 ? 'It is not interrupted.' : describeOption(option),
-      ...distinct(describeLostCopies(cluster, holder, worst)),
+      describeUntilRepair(lossesUntilRepair(cluster, holder, worst)),
+      ...distinct(copiesLostIn(cluster, holder, worst).map((lost) => describeLostCopy(lost, worst))),
       describeLoss(option),
       ...distinct(facts.map((fact) => describeFact(cluster, fact))),
     ),

@@ -1,6 +1,6 @@
 /** Calculates the page *Targets*, and what its buttons do. */
 import { FailureSimulator } from '../../analysis/failures/simulator';
-import { maxTestedMachines } from '../../analysis/rules/change-tester';
+import { maxTestedMachines } from '../../analysis/remedies/change-tester';
 import { resultKey, targetsOfDesign } from '../../analysis/targets/misses';
 import { findTargetRemedies, type TargetRemedy } from '../../analysis/targets/remedies';
 import type { TargetsVerdict } from '../../analysis/targets/targets';

@@ -125,7 +125,7 @@ law('page, warnings and report give one answer', 3, (text) => {
   const { status, results } = targetsVerdictOf(text);
   if (results.length === 0) return;
   const rows = runToEnd(new TargetsPlanner(design, []).view()).sections.flatMap((section) => section.rows);
-  const warnings = runToEnd(targetsNotMet(new FailureSimulator(clusterOf(text))));
+  const warnings = runToEnd(targetsNotMet(design, new FailureSimulator(clusterOf(text))));
   expect([
     worstStatus(rows.flatMap((row) => (row.status === 'not judged' ? [] : row.status))),
     warnings.length === 0,

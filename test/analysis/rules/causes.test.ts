@@ -17,6 +17,9 @@ const nodes = (second = 'memory = 64GB'): string => `${cluster}node A { memory =
 const role = (resources = 'generic_service S'): string => `group G { owner = A  ${resources} }\n`;
 const machine = role('virtual_machine V { memory = 40GB }');
 const replicas = (setting: string): string => role(`availability_group AG { replica A  replica B { ${setting} } }`);
+const withRecoverySite = (partner: string, setting = '', name = 'AG'): string =>
+  `group ${name}Role { owner = A  generic_service ${name}Listener { ${setting} }  availability_group ${name} { replica A  replica DR { mode = asynchronous }  replica B { ${partner} } } }\n`;
+const threeNodes = `${nodes()}node DR { memory = 64GB }\n`;
 
 describe('a node failure that is not survived', () => {
   const rows: readonly (readonly [text: string, fix: string | undefined])[] = [
@@ -38,6 +41,14 @@ describe('a node failure that is not survived', () => {
     [nodes() + role('generic_service S { online_time = «40m» }'), undefined],
     [nodes() + role('resource S { type = "SQL Server"  path = «"C:\\Data"» }'), undefined],
     [nodes().replace('"account"', '«"\\\\A\\Witness"»') + role(), undefined],
+    [threeNodes + withRecoverySite('', 'possible_owners = «[A, DR]»'), 'Allow B to own AGRole'],
+    [threeNodes + withRecoverySite('failover_mode = «manual»'), 'Set failover_mode of B to automatic'],
+    [
+      threeNodes +
+        withRecoverySite('', 'possible_owners = «[A, DR]»') +
+        withRecoverySite('failover_mode = manual', '', 'HR'),
+      'Allow B to own AGRole, and correct 1 more setting',
+    ],
     // The paused node has no replica, so it is not the cause.
     [
       `${nodes()}node P { memory = 64GB  state = paused }\n${replicas('failover_mode = «manual»')}`,
@@ -83,5 +94,68 @@ ${role()}`;
     expect(findings.flatMap(({ related }) => related.map(({ place }) => offsetsOf(document, place)))).toEqual(spans);
     const fix = findings[0]?.fixes[0];
     expect(fix && fixed(document, fix)).toBe(stretched);
+  });
+});
+
+describe('an element in the wrong place', () => {
+  const metro = String.raw`cluster C { version = "2022"  must_survive = [node, site]  quorum { witness = "account" } }
+site East
+site West
+rack RE { site = East }
+rack RW { site = West }
+switch SE { site = East }
+switch SW { site = West }
+network LAN
+defaults { node { memory = 64GB  adapter P { switch = SE  networks = [LAN] } } }
+node A { site = East  rack = RE }
+node B { site = East  rack = RE }
+node W1 { site = West  rack = RW  adapter P { switch = SW } }
+node W2 { site = West  rack = RW  adapter P { switch = SW } }
+${role()}`;
+  const required = (text: string) => {
+    const { document, findings } = simulated(text);
+    return { document, finding: findings.find(({ code }) => code === 'design/not-tolerant') };
+  };
+
+  it.each([
+    ['RW { site = West', 'RW { site = «East»'],
+    ['SW { site = West', 'SW { site = «East»'],
+    ['W2 { site = West  rack = RW', 'W2 { site = West  rack = «RE»'],
+    [
+      'W2 { site = West  rack = RW  adapter P { switch = SW }',
+      'W2 { site = West  rack = RW  adapter P { switch = «SE» }',
+    ],
+    ['node W2 { site = West  rack = RW  adapter P { switch = SW } }', '«node W2» { site = West  rack = RW }'],
+  ])('is the cause of a missed requirement, and the fix restores %s', (right, wrong) => {
+    const { text, spans } = unmark(metro.replace(right, wrong));
+    const { document, finding } = required(text);
+    expect(finding?.related.map(({ place }) => offsetsOf(document, place))).toEqual(spans);
+    const fix = finding?.fixes[0];
+    expect(fix && fixed(document, fix)).toBe(metro);
+  });
+});
+
+describe('a target that is missed', () => {
+  const design = (tier: string, machine = '', more = ''): string =>
+    `${nodes()}tier T { ${tier} }\n${more}\n${role(`tier = T  virtual_machine V { memory = 8GB  ${machine} }`)}`;
+  const backup = (values: string): string => `storage SAN { mttr = 1h }
+disk D { storage = SAN  size = 1TB  shared_volume = true  volume "C:/ClusterStorage/V" }
+server NAS
+defaults { group { protected_by = [Daily] } }
+backup Daily { ${values} }`;
+  const file = 'vhd "C:/ClusterStorage/V/v.vhdx" { size = 500GB }';
+  const disaster = 'rto = 1h  disaster_rto = 8h  disaster_rpo = 1d';
+
+  it.each([
+    design('rto = 15m', 'boot_time = «1h»'),
+    design('rto = 15m', 'possible_owners = «[A]»'),
+    design(disaster, file, backup('destination = NAS  restore_speed = «10Mbps»')),
+    design(disaster, file, backup('destination = NAS  restore_speed = 10Gbps  interval = «7d»')),
+    design(disaster, file, backup('destination = «SAN»  restore_speed = 10Gbps')),
+  ])('links to its cause: %s', (marked) => {
+    const { text, spans } = unmark(marked);
+    const { document, findings } = simulated(text);
+    const related = findings.filter(({ code }) => code === 'design/target-not-met').flatMap((one) => one.related);
+    expect(related.map(({ place }) => offsetsOf(document, place))).toEqual(spans);
   });
 });

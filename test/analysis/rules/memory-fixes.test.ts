@@ -52,7 +52,13 @@ describe('a design that lacks memory', () => {
       'it preempts smaller ones',
       smallDesign(2, ['8@H2', '56@H1']).replace('owner = H1', 'owner = H1  priority = high'),
       ['56GB'],
-      ['Reduce V2 to 53 GB', 'Give all nodes 96 GB', 'Add node H3', 'Set “Nodes that may fail” (tolerates) to 0'],
+      [
+        'Reduce V1 to 5 GB',
+        'Give all nodes 96 GB',
+        'Add node H3',
+        'Reduce V2 to 53 GB',
+        'Set “Nodes that may fail” (tolerates) to 0',
+      ],
     ],
     [
       'its demand is too large',

@@ -11,6 +11,11 @@ backup Daily { destination = Vault  restore_speed = 1Gbps }
 replication Mirror { destination = Spare }
 defaults { group { protected_by = [Mirror, Daily] } }
 `;
+const tooLarge = `cluster C { quorum { witness = "account" } }
+node A { memory = 192GB }
+node B { memory = 128GB }
+tier Gold { rto = 30m }
+group DB { owner = A  tier = Gold  virtual_machine DB { memory = 128GB } }`;
 const onlyBackup = edited(design, ['Mirror, ', ''], ['2h', '5d']);
 
 // prettier-ignore
@@ -19,6 +24,7 @@ it.each([
   ['moves a lost replica', edited(design, ['Spare { site = Annex', 'Spare { site = Main']), /replica on Spare is lost with site Main[^]*Put Spare in site Annex/],
   ['moves a lost backup', edited(onlyBackup, ['Vault { site = Annex', 'Vault { site = Main']), /backup on Vault is lost with site Main[^]*Put Vault in site Annex/],
   ['offers nothing that leaves it down', edited(onlyBackup, ['C:/ClusterStorage/Two/SQL', '//Vault/vms/SQL']), /^(?![^]*Then Records stays down)[^]*cannot be recovered/],
+  ['says why it waits for a repair, and shrinks a VM last', tooLarge, /Until a repair, DB stays down: no node has enough free memory[^]*Give all nodes[^]*DB: \d+ GB instead/],
   ['rounds a lower bound down', edited(design, ['Mirror, ', ''], ['restore_speed = 1Gbps', '']), /at least 1 d {2}/],
 ])('the answer %s', async (_, text, expected) => {
   expect((await run(['targets', '-'], text)).stdout).toMatch(expected);

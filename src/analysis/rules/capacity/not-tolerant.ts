@@ -15,11 +15,11 @@ import { isFatal, type Outcome } from '../../failures/outcome';
 import type { FailureSimulator } from '../../failures/simulator';
 import { describeCondition } from '../../failures/wording';
 import type { Progress } from '../../progress';
+import { ChangeTester } from '../../remedies/change-tester';
 import { checkNodeFailures } from '../../tolerance/node-failures';
 import { blockWithAttribute, findCause, placeAtCause, type Cause } from '../causes/cause';
-import { ChangeTester } from '../change-tester';
 import { toleratesPlace, describeOtherCombinations, type MemoryShortfall, type ToleranceFailures } from '../tolerance';
-import { withMemoryFixes } from './memory-fixes';
+import { hasMemory, withMemoryFixes } from './memory-fixes';
 
 type Work = Generator<Progress, readonly Finding[], undefined>;
 
@@ -55,7 +55,7 @@ export function* notTolerant(
   if (shownSimulationFindings(design, [withFixes]).length === 0) return [];
   const cause = yield* findCause(design, first.counterexample);
   const [fix] = cause?.fixes ?? [];
-  if (fix && (yield* new ChangeTester(design).hasMemory(fix.edits)))
+  if (fix && (yield* hasMemory(new ChangeTester(design), fix.edits)))
     return [placeAtCause({ ...finding, fixes: withFixes.fixes }, cause)];
   const isAtSetting =
     withFixes.place !== place || (cluster.settings && attributeIn(cluster.settings.block, 'tolerates'));

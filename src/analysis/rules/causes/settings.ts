@@ -1,91 +1,33 @@
-/** The settings that can lead to each reason that the engine records for an outage. */
-import { removeKeepingComments, setAttribute, attributeIn, type BlockAt } from '../../../checks/edits/text';
+/** The settings that can lead to each reason that the engine records for an outage, those nearest to a working design first. */
+import { addToList, attributeIn } from '../../../checks/edits/text';
 import type { Edit } from '../../../language/declaration';
 import { sizeUnits, writeDuration, writeSize } from '../../../language/schema/units';
 import { writeName } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
-import { folderOf, isAvailabilityGroup, type ClusterNode, type Group, type Resource } from '../../../model/elements';
-import { nodeMb, recommendedReserve } from '../../../model/memory';
-import { disksUsedBy, isShareHost, providersOfWitness } from '../../../model/needs/storage';
+import { folderOf, isAvailabilityGroup, type Replica } from '../../../model/elements';
+import { formatMemory, machineMb, memoryAttribute, nodeMb, recommendedReserve } from '../../../model/memory';
+import { failsWith } from '../../../model/needs/failures';
+import { disksUsedBy } from '../../../model/needs/storage';
+import { ownerListsOf, startingMachines } from '../../../model/owners';
 import { resolvePath } from '../../../model/paths';
-import { usableReplicaOf } from '../../../model/replicas';
+import { availabilityGroupOf, usableReplicaOf } from '../../../model/replicas';
 import { siteOf } from '../../../model/sites';
-import { isStated, type AnyElement } from '../../../model/stated';
+import { isStated } from '../../../model/stated';
 import type { WaitReason } from '../../../run/waits';
-import { distinct, present } from '../../../util/arrays';
-import type { Fault } from '../../failures/faults';
+import { distinct, present, unique } from '../../../util/arrays';
 import type { Outcome } from '../../failures/outcome';
-
-/** A setting that may keep services down. */
-export interface PossibleCause {
-  readonly element: AnyElement;
-  readonly attribute: string;
-  readonly message: string;
-  /** The correction, for the block that has the attribute. A cause without one follows from the reason alone. */
-  readonly change?: { readonly title: string; readonly edits: (at: BlockAt) => readonly Edit[] };
-}
-
-/** `groups` and `resources` are those of the services that stay down. */
-interface FailureContext {
-  readonly cluster: Cluster;
-  readonly faults: readonly Fault[];
-  readonly remainingNodes: readonly ClusterNode[];
-  readonly groups: readonly Group[];
-  readonly resources: readonly Resource[];
-}
-
-type CauseSource = (context: FailureContext) => readonly PossibleCause[];
-
-type NamedElement = AnyElement & { readonly name: string };
-
-function wrongValue(element: NamedElement, attribute: string, value: string, message: string): PossibleCause {
-  const title = `Set ${attribute} of ${element.name} to ${value}`;
-  return { element, attribute, message, change: { title, edits: (at) => [setAttribute(at, attribute, value)] } };
-}
-
-function restriction(element: NamedElement, attribute: string, message: string): PossibleCause {
-  const edits = ({ block, declaration }: BlockAt): readonly Edit[] =>
-    present(attributeIn(block, attribute)).map(({ span }) => removeKeepingComments(declaration, span));
-  return { element, attribute, message, change: { title: `Remove ${attribute} from ${element.name}`, edits } };
-}
+import { cables, domainControllers, nodeRacks, uplinks, witnessLocation, wrongSites } from './locations';
+import { restriction, wrongValue, type CauseSource, type FailureContext, type PossibleCause } from './possible-cause';
 
 const nodeStates: CauseSource = ({ remainingNodes }) =>
   remainingNodes
     .filter(({ values }) => values.state !== 'up')
     .map((node) => wrongValue(node, 'state', 'up', `${node.name} is ${node.values.state}.`));
 
-/** A node that only the storage of another site lists is probably in that site. */
-const nodeSites: CauseSource = ({ cluster }) =>
-  cluster.nodes.all.flatMap((node) => {
-    const storages = cluster.storages.all.filter(({ values }) => values.nodes?.some(({ key }) => key === node.key));
-    const [key, ...others] = distinct(storages.map((storage) => siteOf(cluster, storage)));
-    const [written, site] = [node.values.site, cluster.sites.get(key)];
-    if (!written || !site || others.length > 0 || site.key === written.key) return [];
-    const message = `${node.name} is in site ${written.name}, but its storage is in ${site.name}.`;
-    return wrongValue(node, 'site', writeName(site.name), message);
-  });
-
 const votes: CauseSource = ({ remainingNodes }) =>
   remainingNodes
     .filter(({ values }) => values.node_weight === 0)
     .map((node) => wrongValue(node, 'node_weight', '1', `${node.name} has no vote.`));
-
-const witnessLocation: CauseSource = ({ cluster, faults }) => {
-  const { quorum, settings, sites, nodes } = cluster;
-  const host = providersOfWitness(cluster, quorum).find(isShareHost);
-  if (!quorum || !settings) return [];
-  if (host && host.kind !== 'server') {
-    const message = `The witness is on ${host.name}, which is part of this cluster: move it to a computer outside.`;
-    return [{ element: quorum, attribute: 'witness', message }];
-  }
-  const [element, attribute, site] = host?.values.site
-    ? [host, 'site', host.values.site]
-    : [settings, 'witness_site', settings.values.witness_site];
-  if (!site || !faults.some(({ kind, key }) => kind === 'site' && key === site.key)) return [];
-  const message = `The witness is in site ${site.name}.`;
-  const third = sites.all.find(({ key }) => nodes.all.every((node) => siteOf(cluster, node) !== key));
-  return [third ? wrongValue(element, attribute, writeName(third.name), message) : { element, attribute, message }];
-};
 
 /** The only node that is smaller than the others, and reserves of more than a quarter of the memory. */
 const nodeMemory: CauseSource = ({ cluster, remainingNodes }) =>
@@ -104,17 +46,38 @@ const nodeMemory: CauseSource = ({ cluster, remainingNodes }) =>
     return wrongValue(node, 'memory_reserve', writeSize(recommendedReserve(memory)), message);
   });
 
-const replicaModes: CauseSource = ({ cluster, resources }) =>
-  [
+const largeMachines: CauseSource = ({ remainingNodes, groups }) =>
+  groups
+    .flatMap((group) => startingMachines(group))
+    .filter((machine) => remainingNodes.length > 0 && remainingNodes.every((node) => nodeMb(node) < machineMb(machine)))
+    .map((machine) => ({
+      element: machine,
+      attribute: memoryAttribute(machine),
+      message: `${machine.name} needs ${formatMemory(machineMb(machine))}, more than any remaining node has for virtual machines.`,
+    }));
+
+function replicasWithoutFailover({ cluster, resources }: FailureContext): readonly Replica[] {
+  return [
     ...resources.filter(isAvailabilityGroup).flatMap(({ replicas }) => replicas),
     ...cluster.disks.all.flatMap(({ replica }) => replica ?? []),
-  ]
-    .filter(({ isAutomatic }) => !isAutomatic)
-    .map((replica) =>
-      replica.isSynchronous
-        ? wrongValue(replica, 'failover_mode', 'automatic', `The replica on ${replica.name} has manual failover.`)
-        : wrongValue(replica, 'mode', 'synchronous', `The replica on ${replica.name} is asynchronous.`),
-    );
+  ].filter(({ isAutomatic }) => !isAutomatic);
+}
+
+const manualReplicas: CauseSource = (context) =>
+  replicasWithoutFailover(context)
+    .filter(({ isSynchronous }) => isSynchronous)
+    .map((one) => wrongValue(one, 'failover_mode', 'automatic', `The replica on ${one.name} has manual failover.`));
+
+/** One in the site of the failed node is more likely a mistake than one in a site for recovery. */
+const asynchronousReplicas: CauseSource = (context) => {
+  const { cluster, faults } = context;
+  const siteOfNode = (key: string) => present(cluster.nodes.get(key)).map((node) => siteOf(cluster, node))[0];
+  const isLocal = ({ key }: Replica): boolean => faults.some((fault) => siteOfNode(fault.key) === siteOfNode(key));
+  return replicasWithoutFailover(context)
+    .filter(({ isSynchronous }) => !isSynchronous)
+    .sort((one, other) => Number(isLocal(other)) - Number(isLocal(one)))
+    .map((one) => wrongValue(one, 'mode', 'synchronous', `The replica on ${one.name} is asynchronous.`));
+};
 
 /** A disk without a replica, on a storage whose other disks have one. */
 const missingReplicas: CauseSource = ({ cluster, resources }) => {
@@ -148,7 +111,34 @@ const localFolders: CauseSource = ({ cluster, resources }) =>
     return { element: resource, attribute: 'path', message: `${folder.text} is on a local drive.` };
   });
 
-const ownerLists: CauseSource = ({ resources }) =>
+/** Maximum number of nodes that are tried as a further owner of a role. */
+const maxNewOwners = 2;
+
+/** The correction adds a node to every list of the role that leaves it out. */
+const ownerLists: CauseSource = ({ groups, remainingNodes }) =>
+  groups.flatMap((group) => {
+    const [lists, replicas] = [ownerListsOf(group), availabilityGroupOf(group)?.replicas];
+    const nodes = remainingNodes.filter(({ key }) => replicas?.some((replica) => replica.key === key) ?? true);
+    const causes = nodes.flatMap(({ key, name }) => {
+      const excluding = lists
+        .filter(({ owners }) => owners.every((owner) => owner.key !== key))
+        .flatMap(({ resources }) => resources.filter(({ values }) => values.possible_owners));
+      const edits = (): readonly Edit[] =>
+        unique(excluding, ({ block }) => block).flatMap(({ block, declaration }) => {
+          const list = attributeIn(block, 'possible_owners')?.value;
+          return list?.kind === 'list' ? addToList(declaration, list, [writeName(name)]) : [];
+        });
+      return present(excluding[0]).map((element) => ({
+        element,
+        attribute: 'possible_owners',
+        message: `${name} is not a possible owner of ${element.name}.`,
+        change: { title: `Allow ${name} to own ${group.name}`, edits },
+      }));
+    });
+    return causes.slice(0, maxNewOwners);
+  });
+
+const ownerRestrictions: CauseSource = ({ resources }) =>
   resources
     .filter(({ values }) => values.possible_owners)
     .map((resource) => restriction(resource, 'possible_owners', `Only some nodes can own ${resource.name}.`));
@@ -157,12 +147,6 @@ const nodeNetworks: CauseSource = ({ remainingNodes }) =>
   remainingNodes
     .filter(({ values }) => values.networks)
     .map((node) => restriction(node, 'networks', `${node.name} is only connected to some networks.`));
-
-const uplinks: CauseSource = ({ cluster, faults }) =>
-  cluster.switches.all.flatMap((device) => {
-    const failed = faults.find(({ kind, key }) => kind === 'switch' && key === device.values.uplinks?.[0]?.key);
-    return failed ? restriction(device, 'uplinks', `${device.name} reaches the outside through ${failed.name}.`) : [];
-  });
 
 const thresholds: CauseSource = ({ groups }) =>
   groups.map((group) => restriction(group, 'failover_threshold', `${group.name} may not fail over often enough.`));
@@ -175,23 +159,16 @@ const devices: CauseSource = ({ resources }) =>
     .filter((resource) => resource.kind === 'virtual_machine' && resource.values.assigned_devices)
     .map((element) => ({ element, attribute: 'assigned_devices', message: `${element.name} needs a device.` }));
 
-const domainControllers: CauseSource = ({ cluster }) =>
-  present(cluster.settings).map((element) => ({
-    element,
-    attribute: 'domain_controllers',
-    message: 'None of these domain controllers remains available.',
-  }));
-
 const sourcesByReason: Readonly<Partial<Record<WaitReason, readonly CauseSource[]>>> = {
   quorum: [witnessLocation],
-  memory: [nodeMemory, ownerLists],
+  memory: [nodeMemory, ownerLists, ownerRestrictions, largeMachines],
   preempted: [nodeMemory],
-  no_replica: [replicaModes],
+  no_replica: [ownerLists, ownerRestrictions, nodeNetworks, manualReplicas, asynchronousReplicas],
   timeout: [timeouts],
   disk: [localFolders, missingReplicas],
   no_path: [missingReplicas],
-  down: [ownerLists],
-  not_possible_owner: [ownerLists],
+  down: [ownerLists, ownerRestrictions],
+  not_possible_owner: [ownerLists, ownerRestrictions],
   no_network: [nodeNetworks],
   no_partner: [nodeNetworks],
   threshold: [thresholds],
@@ -201,7 +178,7 @@ const sourcesByReason: Readonly<Partial<Record<WaitReason, readonly CauseSource[
 };
 
 /** A node, vote or switch that is missing where it is needed can lead to any reason. */
-const generalSources: readonly CauseSource[] = [nodeStates, nodeSites, votes, uplinks];
+const generalSources: readonly CauseSource[] = [nodeStates, wrongSites, nodeRacks, votes, uplinks, cables];
 
 /** Returns the settings that can explain the first loss of an outcome, the most likely first. */
 export function possibleCausesOf(cluster: Cluster, { faults, lost }: Outcome): readonly PossibleCause[] {
@@ -210,10 +187,15 @@ export function possibleCausesOf(cluster: Cluster, { faults, lost }: Outcome): r
   const { kind, name } = first.service;
   const guest = kind === 'guest_cluster' ? cluster.guestClusters.get(name.toLowerCase()) : undefined;
   const groups = guest?.groups ?? distinct(lost.flatMap(({ service }) => service.group ?? []));
-  const hasFailed = (node: ClusterNode): boolean =>
-    faults.some((fault) => fault.kind === 'node' && fault.key === node.key);
-  const remainingNodes = cluster.nodes.all.filter((node) => !hasFailed(node));
-  const context = { cluster, faults, remainingNodes, groups, resources: groups.flatMap((group) => group.resources) };
+  const failed = faults.map((fault) => failsWith(cluster, fault));
+  const context: FailureContext = {
+    cluster,
+    faults,
+    remainingNodes: cluster.nodes.all.filter((node) => !failed.some(({ nodes }) => nodes.includes(node))),
+    failedDevices: failed.flatMap(({ devices }) => devices),
+    groups,
+    resources: groups.flatMap((group) => group.resources),
+  };
   const sources = [...generalSources, ...(sourcesByReason[first.exactWhy] ?? [])];
   const nested = guest ?? (kind === 'nlb_cluster' ? cluster.nlbClusters.get(name.toLowerCase()) : undefined);
   const lacksMembers = first.why === 'guest_quorum' || first.why === 'too_few_hosts';

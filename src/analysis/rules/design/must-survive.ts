@@ -2,6 +2,7 @@
 import { analysisFinding } from '../../../checks/codes';
 import { writtenValueOf } from '../../../checks/queries/syntax';
 import type { Finding } from '../../../language/declaration';
+import type { Design } from '../../../model/design';
 import { requiredKinds } from '../../../model/must-survive';
 import { formatList } from '../../../util/text';
 import type { FailureSimulator } from '../../failures/simulator';
@@ -9,8 +10,12 @@ import { describeCondition, describeServices } from '../../failures/wording';
 import type { Progress } from '../../progress';
 import { undeclaredKinds } from '../../tolerance/required';
 import { verifyTolerance } from '../../tolerance/verify';
+import { findCause, withCause } from '../causes/cause';
 
-export function* missedRequirements(simulator: FailureSimulator): Generator<Progress, readonly Finding[], undefined> {
+export function* missedRequirements(
+  design: Design,
+  simulator: FailureSimulator,
+): Generator<Progress, readonly Finding[], undefined> {
   const { cluster, atRest } = simulator;
   const [{ settings }, kinds] = [cluster, requiredKinds(cluster)];
   if (!settings || !kinds || atRest.down.length > 0) return [];
@@ -23,5 +28,8 @@ export function* missedRequirements(simulator: FailureSimulator): Generator<Prog
   if (cluster.tolerates === 0 && settings.values.must_survive?.includes('node'))
     return report('With tolerates = 0, the loss of a node is not tested.');
   const [missed] = (yield* verifyTolerance(simulator, { failures: 1, kinds, ordered: false }, true)).counterexamples;
-  return missed ? report(`${describeCondition(missed)}, ${describeServices('down', missed.down)}.`) : [];
+  if (!missed) return [];
+  const cause = yield* findCause(design, missed);
+  const message = `${describeCondition(missed)}, ${describeServices('down', missed.down)}.`;
+  return report(message).map((finding) => withCause(finding, cause));
 }

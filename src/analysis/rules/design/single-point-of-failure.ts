@@ -26,7 +26,7 @@ import type { Progress } from '../../progress';
 import { lossesDespiteFailover } from '../../recovery/recovery';
 import { onlyLackHardware } from '../../tolerance/recoverable';
 import { listSingleFaults, type SingleFault } from '../../tolerance/single-faults';
-import { findCause, placeAtCause, type Cause } from '../causes/cause';
+import { findCause, placeAtCause, withCause, type Cause } from '../causes/cause';
 import { isTolerant, type ToleranceFailures } from '../tolerance';
 import { advisesWitness } from './not-tolerant';
 
@@ -131,14 +131,7 @@ function singlePointFinding(message: string, detail: string, place: Place, cause
   const comment = `${indentationOf(declaration.text, span.start)}# hacluster-disable-next-line ${singlePointCode}`;
   const edit = insertion(declaration, lineStartAt(declaration.text, span.start), comment + lineBreakOf(declaration));
   const accept = { title: 'Accept this single point of failure', preferred: false, edits: [edit] };
-  const related = cause ? [{ place: cause.place, message: cause.message }] : [];
-  return analysisFinding(singlePointCode, {
-    message,
-    detail,
-    place,
-    related,
-    fixes: [...(cause?.fixes ?? []), accept],
-  });
+  return withCause(analysisFinding(singlePointCode, { message, detail, place, fixes: [accept] }), cause);
 }
 
 function placeOfPoint(cluster: Cluster, fault: Fault): Place | undefined {
@@ -208,7 +201,8 @@ function adviceOn(cluster: Cluster, point: Point): string {
   const { fault, lost, recovery, dataAtRisk, despiteFailover, left } = point;
   const lacksQuorum = lost[0]?.why === 'quorum';
   const isForManualRecovery = lacksQuorum && findingsByKind[fault.kind] === 'location' && hasAllVotes(cluster, fault);
-  const advice = singlePointAdvice(cluster, fault, lost);
+  // General advice would lead away from a setting whose correction is known to be enough.
+  const advice = point.cause?.fixes.length ? undefined : singlePointAdvice(cluster, fault, lost);
   const domain = domainAdvice([fault], [...left, ...despiteFailover]);
   return paragraph(
     helpsOnlySome(point) ? describePartialHelp(point) : describeFutileFailover(despiteFailover),

@@ -2,6 +2,7 @@
 import { analysisFinding } from '../../../checks/codes';
 import { writtenValueOf } from '../../../checks/queries/syntax';
 import type { Finding } from '../../../language/declaration';
+import type { Design } from '../../../model/design';
 import { targetAttribute } from '../../../model/tiers';
 import { groupBy } from '../../../util/arrays';
 import { paragraph } from '../../../util/text';
@@ -12,12 +13,22 @@ import {
   type FigureName,
   figureNames,
   largestOf,
+  lossesUntilRepair,
   type SomeResults,
   targetNames,
   targetsOfDesign,
 } from '../../targets/misses';
 import type { TargetResult } from '../../targets/targets';
-import { describeFailure, describeFigure, describeMissing, describeStatus, formatHolders } from '../../targets/wording';
+import {
+  describeFailure,
+  describeFigure,
+  describeMissing,
+  describeStatus,
+  describeUntilRepair,
+  formatHolders,
+} from '../../targets/wording';
+import { findCause, withCause } from '../causes/cause';
+import { causeOfFigure } from '../causes/figures';
 
 /** What makes both figures unknown or unrecoverable is reported at the RTO. */
 function isReported(result: TargetResult, figure: FigureName): boolean {
@@ -26,26 +37,37 @@ function isReported(result: TargetResult, figure: FigureName): boolean {
   return figure === 'downtime' || status === 'missed' || causeKey(result, figure) !== causeKey(result, 'downtime');
 }
 
-function findingOf(results: SomeResults, figure: FigureName): Finding {
+function* findingOf(design: Design, results: SomeResults, figure: FigureName): Generator<Progress, Finding, undefined> {
   const worst = largestOf(results, figure);
   const { tier, scope, holder } = worst;
-  const { status, option, doubt } = worst[figure];
+  const { status, option, doubt, untilRepair } = worst[figure];
   const missing = doubt ?? option[figure].missing;
   const target = `the ${targetNames[figure].toUpperCase()} of ${tier.name}`;
   const who = `${formatHolders(results.map((result) => result.holder))} ${describeStatus(status, results.length, target)}`;
   const effect = status === 'unrecoverable' ? 'has no copy left' : describeFigure(worst, figure);
   const why = paragraph(results.length > 1 ? holder.name : 'it', effect, describeFailure(worst[figure], scope));
-  return analysisFinding('design/target-not-met', {
-    place: writtenValueOf(tier, targetAttribute(tier, scope, targetNames[figure])),
-    ...(status === 'unknown'
-      ? { message: paragraph(`${who}.`, missing && describeMissing(missing)) }
-      : { message: `${who}: ${why}.`, ...(missing && { detail: describeMissing(missing) }) }),
-  });
+  const [code, place] = [
+    'design/target-not-met' as const,
+    writtenValueOf(tier, targetAttribute(tier, scope, targetNames[figure])),
+  ];
+  const unknown = missing && describeMissing(missing);
+  if (status === 'unknown') return analysisFinding(code, { place, message: paragraph(`${who}.`, unknown) });
+  const lost = figure === 'downtime' ? lossesUntilRepair(design.cluster, holder, worst[figure]) : [];
+  const cause = untilRepair && (yield* findCause(design, { ...untilRepair, lost }));
+  const detail = paragraph(describeUntilRepair(lost), unknown);
+  return withCause(
+    analysisFinding(code, { place, message: `${who}: ${why}.`, ...(detail !== '' && { detail }) }),
+    cause ?? causeOfFigure(design, worst, figure),
+  );
 }
 
-export function* targetsNotMet(simulator: FailureSimulator): Generator<Progress, readonly Finding[], undefined> {
+export function* targetsNotMet(
+  design: Design,
+  simulator: FailureSimulator,
+): Generator<Progress, readonly Finding[], undefined> {
   const results = (yield* targetsOfDesign(simulator))?.results ?? [];
-  return figureNames.flatMap((figure) => {
+  const findings: Finding[] = [];
+  for (const figure of figureNames) {
     const byCause = groupBy(
       results.filter((result) => isReported(result, figure)),
       (result) =>
@@ -56,11 +78,12 @@ export function* targetsNotMet(simulator: FailureSimulator): Generator<Progress,
         ].join(),
     );
     // One target can hold for both scopes.
-    return [...byCause.values()].flatMap((alike) => {
+    for (const alike of byCause.values()) {
       const [first, ...others] = [...groupBy(alike, ({ holder }) => holder).values()].map((both) =>
         largestOf(both, figure),
       );
-      return first ? findingOf([first, ...others], figure) : [];
-    });
-  });
+      if (first) findings.push(yield* findingOf(design, [first, ...others], figure));
+    }
+  }
+  return findings;
 }

@@ -1,0 +1,42 @@
+/** Applies changes to a design, and rejects those that must not be offered. Each caller judges for itself whether a change helps. */
+import { errorFindings } from '../../checks/check';
+import { editedDocument } from '../../checks/fix';
+import type { Edit, Fix } from '../../language/declaration';
+import { createDesignReader, type Design } from '../../model/design';
+import type { Progress } from '../progress';
+import { HarmFinder } from './harm';
+
+/** With more virtual machines, a finding that tries many changes would come too late. */
+export const maxTestedMachines = 1000;
+
+function errorCodes(design: Design): ReadonlySet<string> {
+  return new Set(errorFindings(design).map(({ code }) => code));
+}
+
+/** Tries changes of one design. */
+export class ChangeTester {
+  readonly #reader = createDesignReader();
+  #errors: ReadonlySet<string> | undefined;
+  #harms: HarmFinder | undefined;
+
+  constructor(readonly design: Design) {}
+
+  apply(edits: readonly Edit[]): Design {
+    return this.#reader.read(this.design.documents.map((document) => editedDocument(document, edits)));
+  }
+
+  /** Checks whether a changed design has a kind of error that the original does not have. */
+  hasNewErrors(changed: Design): boolean {
+    return [...errorCodes(changed)].some((code) => !(this.#errors ??= errorCodes(this.design)).has(code));
+  }
+
+  /** Checks whether a changed design is less safe against a single failure. That simulates each of them. */
+  isHarmful({ cluster }: Design, progress: Progress): Generator<Progress, boolean, undefined> {
+    return (this.#harms ??= new HarmFinder(this.design.cluster)).isHarmful(cluster, progress);
+  }
+
+  /** Returns the fix if it causes no new kind of error. */
+  safeFix(title: string, edits: readonly Edit[]): readonly Fix[] {
+    return this.hasNewErrors(this.apply(edits)) ? [] : [{ title, preferred: false, edits }];
+  }
+}
