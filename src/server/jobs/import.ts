@@ -1,6 +1,7 @@
 /** The review of an import: what the files contain, what is missing, and which nodes are needed. */
 import { newNodesNeeded, proposeNodes } from '../../analysis/capacity/alternatives';
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import { sizeForCount } from '../../analysis/capacity/size-for-count';
 import { sizingRequest } from '../../analysis/capacity/sizing';
 import { toleranceOf } from '../../analysis/capacity/tolerance';
 import { isLoadKnown } from '../../analysis/capacity/uncounted';
@@ -101,7 +102,11 @@ function completeHosts(choice: HostChoice, importWith: (hosts: NewHosts | undefi
     const today = isLoadKnown(cluster) ? undefined : largestNodeIn(importWith(undefined));
     const memory = size.memory ?? today?.memory;
     const choices = { ...choice.sizing, ...size, cores: size.cores ?? today?.cores };
-    return runToEnd(memory === undefined ? proposeNodes(cluster, choices) : newNodesNeeded(cluster, choices, memory));
+    const fitting = choice.count === null || today ? undefined : runToEnd(sizeForCount(cluster, choices, choice.count));
+    return (
+      fitting ??
+      runToEnd(memory === undefined ? proposeNodes(cluster, choices) : newNodesNeeded(cluster, choices, memory))
+    );
   };
   const proposed = choice.count === null || choice.memory === null || choice.cores === null ? propose() : undefined;
   const memory = size.memory ?? proposed?.node.memory ?? placeholder.memory;

@@ -41,6 +41,7 @@ describe('the review of an import', () => {
     [null, 'online', /^You need \d nodes of \d+ GB and \d+ cores/, {}],
     [hosts(null, 48), 'online', /^You need 4 nodes of 48 GB/, { count: 4, memory: 48, reserve: 4 }],
     [hosts(3, 64), 'online', /^You need 3 nodes of 64 GB/, { count: 3, memory: 64, reserve: 6 }],
+    [hosts(2, null), 'online', /^You need 2 nodes of 128 GB/, { count: 2, memory: 128, cores: 16 }],
     [hosts(3, 48), 'failed', /^You need 4 nodes of 48 GB/, { count: 3, memory: 48 }],
     [hosts(null, 8), 'failed', /^No number of nodes of 8 GB/, { memory: 8 }],
   ])('proposes what the user has not chosen, and says whether it is enough: %o', (chosen, state, title, nodes) => {
