@@ -7,6 +7,7 @@ import { ruleWithoutEffect } from './rules/affinity/rule-without-effect';
 import { unsatisfiable } from './rules/affinity/unsatisfiable';
 import { alternativesTogether } from './rules/application/alternatives-together';
 import { applicationCycle } from './rules/application/cycle';
+import { unexpectedNeed } from './rules/application/unexpected-need';
 import { idleReserve } from './rules/capacity/idle-reserve';
 import { nodeOvercommitted } from './rules/capacity/node-overcommitted';
 import { tooManyVirtualProcessors } from './rules/capacity/processors';
@@ -25,12 +26,15 @@ import { dependencyIncomplete } from './rules/dependency/incomplete';
 import { redundantDependency } from './rules/dependency/redundant';
 import { requiredDependencyMissing } from './rules/dependency/required-missing';
 import { unknownDependency } from './rules/dependency/unknown';
+import { differsFromPeers } from './rules/design/differs-from-peers';
+import { placementConflict } from './rules/design/placement-conflict';
 import { domainInsideCluster } from './rules/domain/inside-cluster';
 import { failbackWindow } from './rules/group/failback-window';
 import { failbackWithoutEffect } from './rules/group/failback-without-effect';
 import { neverFailsOver } from './rules/group/never-fails-over';
 import { noPossibleOwner } from './rules/group/no-possible-owner';
 import { ownerNotPossible, preferredNotPossible } from './rules/group/owner-not-possible';
+import { priorityOrder } from './rules/group/priority-order';
 import { singlePossibleOwner } from './rules/group/single-possible-owner';
 import { startOrder } from './rules/group/start-order';
 import { waitsForOffline } from './rules/group/waits-for-offline';
@@ -89,9 +93,12 @@ import { resourceFailoverDisabled } from './rules/resource/failover-disabled';
 import { sqlUnsupported } from './rules/resource/sql-unsupported';
 import { timeouts } from './rules/resource/timeouts';
 import { typeMisspelled } from './rules/resource/type-misspelled';
+import { scenarioContradiction } from './rules/scenario/contradiction';
 import { impossibleState } from './rules/scenario/impossible-state';
 import { noExpectation } from './rules/scenario/no-expectation';
+import { unexpectedAction } from './rules/scenario/unexpected-action';
 import { unreachable } from './rules/scenario/unreachable';
+import { weakExpectation } from './rules/scenario/weak-expectation';
 import { differencingCycle } from './rules/storage/differencing-cycle';
 import { differencingMissingParent } from './rules/storage/differencing-missing-parent';
 import { differencingParent } from './rules/storage/differencing-parent';
@@ -113,6 +120,7 @@ import { passthroughHasVolume } from './rules/storage/passthrough-has-volume';
 import { passthroughNotClustered } from './rules/storage/passthrough-not-clustered';
 import { passthroughShared } from './rules/storage/passthrough-shared';
 import { pathNotClustered } from './rules/storage/path-not-clustered';
+import { pathsTeamed } from './rules/storage/paths-teamed';
 import { poolOverfull } from './rules/storage/pool-overfull';
 import { poolUnsupported } from './rules/storage/pool-unsupported';
 import { resiliencyUnsupported } from './rules/storage/resiliency-unsupported';
@@ -128,6 +136,8 @@ import { valueExceedsOther } from './rules/value/exceeds-other';
 import { implausibleValue } from './rules/value/implausible';
 import { listedTwice } from './rules/value/listed-twice';
 import { malformedValue } from './rules/value/malformed';
+import { unusualValue } from './rules/value/unusual';
+import { valueWithoutEffect } from './rules/value/without-effect';
 import { limit } from './rules/version/limit';
 import { notAvailable } from './rules/version/not-available';
 import { configurationDependencyMissing } from './rules/vm/configuration-dependency-missing';
@@ -164,7 +174,9 @@ export const allRules: readonly Rule[] = [
   duplicateValue,
   listedTwice,
   implausibleValue,
+  unusualValue,
   valueExceedsOther,
+  valueWithoutEffect,
   notAvailable,
   limit,
   featureMissing,
@@ -199,6 +211,7 @@ export const allRules: readonly Rule[] = [
   domainInsideCluster,
   notShared,
   storageSinglePath,
+  pathsTeamed,
   replicaUnsupported,
   replicaRoleName,
   replicaAddressMissing,
@@ -269,6 +282,8 @@ export const allRules: readonly Rule[] = [
   failbackWithoutEffect,
   startOrder,
   waitsForOffline,
+  placementConflict,
+  priorityOrder,
   failbackWindow,
   neverFailsOver,
   timeouts,
@@ -293,6 +308,7 @@ export const allRules: readonly Rule[] = [
   guestWitnessMissing,
   applicationCycle,
   alternativesTogether,
+  unexpectedNeed,
   copyOnSameStorage,
   ambiguousDestination,
   incompleteCopy,
@@ -300,7 +316,11 @@ export const allRules: readonly Rule[] = [
   replicationInterval,
   secondReplication,
   lagWithoutEffect,
+  differsFromPeers,
   unreachable,
   impossibleState,
+  scenarioContradiction,
   noExpectation,
+  weakExpectation,
+  unexpectedAction,
 ];

@@ -5,13 +5,14 @@
 
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import { roleOfOwner, whyNotCopied, type DataOwner, isHyperVReplica, isRoleWithData } from '../../model/copies';
+import type { VirtualMachine } from '../../model/elements';
 import { runningMemory } from '../../model/memory';
 import { shouldRun } from '../../model/owners';
 import { isRestricted } from '../../model/ties';
 import { distinct, ofEach, present } from '../../util/arrays';
 import { holderKey, soleHoldersOf } from '../queries/copies';
-import { allGroupsIn, machinesIn } from '../queries/elements';
-import { noFacts, type FactTable } from './fact';
+import { allGroupsIn, groupsIn, machinesIn } from '../queries/elements';
+import { noFacts, underAnyKey, type FactTable } from './fact';
 import type { Checked, CopyFacts } from './types';
 
 export function copyFactKey(copy: string, detail: string): string {
@@ -34,7 +35,28 @@ function protectionsIn(bound: BoundDeclaration, { cluster, facts }: Checked) {
   });
 }
 
+function runningMachinesIn(
+  bound: BoundDeclaration,
+  { cluster }: Checked,
+  hasBackup: boolean,
+): readonly VirtualMachine[] {
+  return machinesIn(bound).filter(({ values, group }) => {
+    const role = groupsIn(bound).find(({ key }) => key === group);
+    const names = values.protected_by ?? role?.values.protected_by ?? noFacts;
+    const isRunning = values.state === 'running' && (!role || shouldRun(role));
+    return isRunning && names.some(({ key }) => cluster.backups.spelling(key) !== undefined) === hasBackup;
+  });
+}
+
 export const copyFacts: FactTable<CopyFacts> = {
+  withBackup: {
+    about: ['protected_by='],
+    collect: (bound, design) => underAnyKey(runningMachinesIn(bound, design, true).map(() => true)),
+  },
+  withoutBackup: {
+    about: ['virtual_machine'],
+    collect: (bound, design) => underAnyKey(runningMachinesIn(bound, design, false).map(({ key }) => key)),
+  },
   protectedNames: {
     about: ['protected_by='],
     collect: (bound, design) =>

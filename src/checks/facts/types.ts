@@ -46,6 +46,9 @@ export interface CopyFacts {
   readonly replicaBytes: number;
   /** By replication key: the virtual machines whose list names another replication before it. */
   readonly replicatedTwice: string;
+  /** By `anyKey`: one entry for each running virtual machine with a backup, and the keys of the others. */
+  readonly withBackup: true;
+  readonly withoutBackup: string;
 }
 
 /** Facts about names: which are used, which are not declared, and which may be declared in text that could not be read. */

@@ -2,7 +2,7 @@
 
 import { sources } from '../sources';
 import { assumedAttribute } from './assumed';
-import { computerName, plausible } from './constraints';
+import { computerName, plausible, usual } from './constraints';
 import { documentationAttributes } from './description';
 import { rulesBlock } from './rules';
 import type { BlockSchema } from './types';
@@ -63,6 +63,7 @@ export const clusterBlocks = {
         label: 'Reaction time',
         section: 'Recovery',
         type: 'duration',
+        usual: usual.reactionTime,
         min: 0,
         plausible: plausible.period,
         default: 3_600_000,
@@ -82,6 +83,7 @@ export const clusterBlocks = {
         label: 'Growth in %',
         section: 'Capacity',
         type: 'number',
+        usual: usual.percentage,
         min: 0,
         max: 1000,
         default: 0,
@@ -91,6 +93,7 @@ export const clusterBlocks = {
         label: 'Free space in %',
         section: 'Capacity',
         type: 'number',
+        usual: usual.percentage,
         min: 0,
         max: 90,
         default: 20,
@@ -219,6 +222,7 @@ export const clusterBlocks = {
         label: 'Resiliency period',
         section: 'Resiliency',
         type: 'duration',
+        usual: usual.resiliencyPeriod,
         min: 0,
         plausible: plausible.wait,
         default: 240_000,

@@ -4,7 +4,7 @@ import type { Constraints } from './types';
 import { durationUnits, sizeUnits, speedUnits } from './units';
 
 const { MB, GB, TB } = sizeUnits;
-const { s, h, d } = durationUnits;
+const { s, m, h, d } = durationUnits;
 
 export const computerName = { format: 'computer name', unique: 'computer name' } as const satisfies Constraints;
 
@@ -23,3 +23,19 @@ export const plausible = {
   delay: { max: 2 * h },
   pollInterval: { min: 100 },
 } as const satisfies Readonly<Record<string, Constraints['plausible']>>;
+
+export const usual = {
+  percentage: { min: 1 },
+  reactionTime: { min: m, max: 7 * d },
+  timeToRepair: { min: 10 * m },
+  downtime: { min: 20 * s, max: 90 * d },
+  lag: { max: d },
+  backupInterval: { min: 5 * m },
+  restoreSpeed: { min: 50, max: 100 * speedUnits.Gbps },
+  data: { min: GB },
+  bootTime: { min: 10 * s, max: 30 * m },
+  startTime: { min: 100, max: 15 * m },
+  /** `resource/timeouts` reports a long one. */
+  resourceStartTime: { min: 100 },
+  resiliencyPeriod: { min: 10 * s, max: 30 * m },
+} as const satisfies Readonly<Record<string, Constraints['usual']>>;

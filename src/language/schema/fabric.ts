@@ -2,7 +2,7 @@
 
 import { sources } from '../sources';
 import { assumedAttribute } from './assumed';
-import { computerName, plausible } from './constraints';
+import { computerName, plausible, usual } from './constraints';
 import { descriptionAttribute } from './description';
 import type { BlockSchema } from './types';
 
@@ -21,6 +21,7 @@ export const reliabilityAttributes = {
     label: 'Time to repair',
     section: 'Availability',
     type: 'duration',
+    usual: usual.timeToRepair,
     min: 0,
     plausible: plausible.period,
     atMost: { attribute: 'mtbf', isOftenSwapped: true, reason: 'The element would be down most of the time.' },
@@ -238,6 +239,7 @@ export const fabricBlocks = {
       boot_time: {
         label: 'Boot time',
         type: 'duration',
+        usual: usual.bootTime,
         min: 0,
         plausible: plausible.wait,
         default: 0,

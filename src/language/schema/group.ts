@@ -2,7 +2,7 @@
 
 import { sources } from '../sources';
 import { assumedAttribute } from './assumed';
-import { plausible } from './constraints';
+import { plausible, usual } from './constraints';
 import { sharedAttributes } from './targets';
 import type { BlockSchema } from './types';
 
@@ -158,6 +158,7 @@ export const groupBlocks = {
         label: 'Resiliency period',
         section: 'Failover',
         type: 'duration',
+        usual: usual.resiliencyPeriod,
         min: 0,
         plausible: plausible.wait,
         since: '2016',

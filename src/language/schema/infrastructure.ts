@@ -1,7 +1,7 @@
 /** The blocks for the infrastructure of a cluster: switches, adapters, servers outside the cluster, and replicas. */
 import { sources } from '../sources';
 import { reliabilityAttributes } from './fabric';
-import { plausible } from './constraints';
+import { plausible, usual } from './constraints';
 import { dataSizeAttribute } from './targets';
 import type { BlockSchema } from './types';
 
@@ -26,6 +26,7 @@ export const infrastructureBlocks = {
       boot_time: {
         label: 'Boot time',
         type: 'duration',
+        usual: usual.bootTime,
         min: 0,
         plausible: plausible.wait,
         default: 180_000,
@@ -101,6 +102,7 @@ export const infrastructureBlocks = {
       boot_time: {
         label: 'Boot time',
         type: 'duration',
+        usual: usual.bootTime,
         min: 0,
         plausible: plausible.wait,
         default: 0,
@@ -180,6 +182,7 @@ export const infrastructureBlocks = {
         label: 'Lag',
         position: 4,
         type: 'duration',
+        usual: usual.lag,
         min: 1,
         plausible: plausible.period,
         unknownIfAbsent: 'figure',

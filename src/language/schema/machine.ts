@@ -2,7 +2,7 @@
 
 import { sources } from '../sources';
 import { commonResourceAttributes } from './resource';
-import { plausible } from './constraints';
+import { plausible, usual } from './constraints';
 import { sharedAttributes } from './targets';
 import type { BlockSchema } from './types';
 
@@ -210,6 +210,7 @@ export const machineBlocks = {
       online_time: {
         label: 'Time to come online',
         type: 'duration',
+        usual: usual.startTime,
         min: 0,
         plausible: plausible.delay,
         default: 20_000,
@@ -227,6 +228,7 @@ export const machineBlocks = {
       boot_time: {
         label: 'Boot time',
         type: 'duration',
+        usual: usual.bootTime,
         min: 0,
         plausible: plausible.wait,
         default: 60_000,
@@ -383,6 +385,7 @@ export const machineBlocks = {
       online_time: {
         label: 'Time to come online',
         type: 'duration',
+        usual: usual.startTime,
         min: 0,
         plausible: plausible.delay,
         default: 0,

@@ -2,7 +2,7 @@
 
 import { sources } from '../sources';
 import { assumedAttribute } from './assumed';
-import { computerName, plausible } from './constraints';
+import { computerName, plausible, usual } from './constraints';
 import { dataSizeAttribute } from './targets';
 import type { FieldSchema, BlockSchema } from './types';
 
@@ -144,6 +144,7 @@ function transitions<On extends number, Off extends number>(online: On, offline:
     online_time: {
       label: 'Time to come online',
       type: 'duration',
+      usual: usual.resourceStartTime,
       min: 0,
       plausible: plausible.delay,
       default: online,

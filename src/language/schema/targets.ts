@@ -1,7 +1,7 @@
 /** The blocks for what a design is for: applications, their recovery targets, and copies outside the cluster. */
 import { sources } from '../sources';
 import { assumedAttribute } from './assumed';
-import { plausible } from './constraints';
+import { plausible, usual } from './constraints';
 import { descriptionAttribute } from './description';
 import type { BlockSchema, FieldSchema } from './types';
 import { durationUnits } from './units';
@@ -35,6 +35,7 @@ export const dataSizeAttribute = {
   label: 'Data to restore',
   section: 'Recovery',
   type: 'size',
+  usual: usual.data,
   min: 0,
   unknownIfAbsent: 'figure',
   doc: 'How much data a restore has to copy.',
@@ -79,6 +80,7 @@ export const targetBlocks = {
         label: 'RTO',
         position: 1,
         required: true,
+        usual: usual.downtime,
         doc: 'Longest downtime after the failure of a component: a node, adapter, switch, server or witness.',
       },
       rpo: {
@@ -166,6 +168,7 @@ export const targetBlocks = {
         label: 'Interval',
         position: 2,
         type: 'duration',
+        usual: usual.backupInterval,
         min: durationUnits.s,
         default: durationUnits.d,
         doc: 'Time from one backup to the next.',
@@ -174,6 +177,7 @@ export const targetBlocks = {
         label: 'Restore speed',
         position: 3,
         type: 'speed',
+        usual: usual.restoreSpeed,
         min: 1,
         unknownIfAbsent: 'figure',
         doc: 'Rate that a restore really reaches. 200 MB/s are about 1600Mbps.',

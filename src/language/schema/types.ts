@@ -121,6 +121,8 @@ export interface Constraints {
   readonly unique?: UniqueKind;
   /** Outside this range, a value other than 0 probably has the wrong unit. `info`: such values are rare, but occur. */
   readonly plausible?: { readonly min?: number; readonly max?: number; readonly severity?: 'info' };
+  /** A narrower range. A value outside it can be right, so it only gets a hint. */
+  readonly usual?: { readonly min?: number; readonly max?: number };
   /** Another attribute of the block, which the value can exceed only by the fraction `margin`. */
   readonly atMost?: {
     readonly attribute: string;

@@ -38,7 +38,8 @@ function leadsTo(cluster: Cluster, first: Ref, key: string): boolean {
   return found.has(key);
 }
 
-function stopWaiting({ name, block, declaration }: Group, provider: Ref): readonly Fix[] {
+/** Returns the fix that removes a role from `starts_after`. */
+export function stopWaiting({ name, block, declaration }: Group, provider: Ref): readonly Fix[] {
   const written = attributeIn(block, 'starts_after');
   if (written?.value?.kind !== 'list') return [];
   const kept = written.value.items.filter(({ span }) => span.start !== provider.place.span.start);

@@ -29,6 +29,8 @@ function findTooFewMembers(guestCluster: GuestOrNlbCluster): readonly Found[] {
   const has = `${guestCluster.name} has ${countOf(members, memberNoun(guestCluster))}`;
   const place = membersPlace(guestCluster);
   if (members < needed) return [{ message: `${has} but needs ${needed}, so it is never available.`, place }];
+  if (members === needed && members > 1)
+    return [{ message: `${has} and needs all of them, so it is down if one fails.`, severity: 'hint', place }];
   if (members >= ruleThresholds.fewestMembers) return [];
   return [{ message: `${has}: if its virtual machine fails, nothing takes over.`, place }];
 }

@@ -8,7 +8,9 @@ import { availabilityGroupOf } from '../../../model/replicas';
 import { groupBy, ofEach } from '../../../util/arrays';
 import { dependencyTermsOf } from '../../queries/dependencies';
 import { allGroupsIn } from '../../queries/elements';
+import { isSqlAgent } from '../../queries/expected-providers';
 import { possibleCandidates } from '../../queries/owners';
+import { hasSyntaxErrors } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds roles that do not meet the prerequisites of SQL Server. */
@@ -20,6 +22,8 @@ export const sqlUnsupported: DeclarationRule = {
   check: (bound, { cluster }) =>
     ofEach(allGroupsIn(bound), (group) => [
       ...besideAvailabilityGroup(group),
+      ...secondInRole(group),
+      ...agentWithoutInstance(group),
       ...ofEach(group.resources.filter(isSqlServer), (instance) => [
         ...onDomainControllers(cluster, group),
         ...ofEach(providersIn(group, instance), (name) => addressesInOneSubnet(cluster, group, name)),
@@ -36,6 +40,37 @@ function besideAvailabilityGroup(group: Group): readonly Found[] {
       message: `${other.name} does not belong in the role of availability group ${database.name}.`,
       detail: 'Each replica has its own instance and disks, which do not move with the primary.',
       place: blockHeaderOf(other),
+    },
+  ];
+}
+
+/** Setup gives each instance a role of its own, with one agent. */
+function secondInRole({ name, resources }: Group): readonly Found[] {
+  return [isSqlServer, isSqlAgent].flatMap((isOfType) => {
+    const [first, second] = resources.filter(isOfType);
+    if (!first || !second || (isOfType === isSqlAgent && resources.filter(isSqlServer).length > 1)) return [];
+    return {
+      message: `Role ${name} already has ${first.name}, so ${second.name} needs a role of its own.`,
+      detail: 'Each SQL Server instance has its own role, network name, IP address, disks and agent.',
+      place: blockHeaderOf(second),
+      related: [{ place: blockHeaderOf(first), message: `${first.name} is here.` }],
+    };
+  });
+}
+
+/** A resource of an unknown type may be the instance. */
+function agentWithoutInstance({ name, resources, declaration }: Group): readonly Found[] {
+  const agent = resources.find(isSqlAgent);
+  if (
+    !agent ||
+    hasSyntaxErrors(declaration) ||
+    resources.some((other) => other.kind === 'resource' && !isSqlAgent(other))
+  )
+    return [];
+  return [
+    {
+      message: `${agent.name} belongs in the role of its SQL Server instance, but ${name} has none.`,
+      place: blockHeaderOf(agent),
     },
   ];
 }

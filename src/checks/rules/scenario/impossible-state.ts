@@ -1,10 +1,9 @@
 /** The rule `scenario/impossible-state`, explained in docs/rules/scenario/impossible-state.md. */
 
-import { subjectKinds } from '../../../language/schema/actions';
 import { stateWordFor } from '../../intended/expectation';
 import { elementsIn } from '../../queries/elements';
-import { spellingOf } from '../../queries/names';
 import type { DeclarationRule, Found } from '../../rule';
+import { kindOfSubject } from './steps';
 
 /** Finds expectations of a state that only other kinds of elements have, such as a role that is `up`. */
 export const impossibleState: DeclarationRule = {
@@ -20,12 +19,9 @@ export const impossibleState: DeclarationRule = {
         const { subject } = term;
         const [state, node] = term.kind === 'state' ? [term.state, term.on] : [undefined, term.by];
         const place = { declaration, span: (state ?? subject.name).span };
-        const ref = { name: subject.name.text, key: subject.name.text.toLowerCase(), place };
-        const kind = subjectKinds
-          .filter((one) => one === (subject.kind?.text ?? one))
-          .find((one) => spellingOf(design, { ref, namespaces: [one], attribute: undefined }) !== undefined);
+        const kind = kindOfSubject(design.cluster, subject);
         if (kind === 'application' && node) {
-          const message = `Application ${ref.name} is on no node. Expect this of one of its roles.`;
+          const message = `Application ${subject.name.text} is on no node. Expect this of one of its roles.`;
           return [{ message, place: { declaration, span: node.span } }];
         }
         if (!state) return [];
@@ -33,7 +29,7 @@ export const impossibleState: DeclarationRule = {
         if (meant === state.text) return [];
         return [
           {
-            message: `${ref.name} never has the state ${state.text}: did you mean ${meant}?`,
+            message: `${subject.name.text} never has the state ${state.text}: did you mean ${meant}?`,
             place,
             fixes: [
               {

@@ -1,0 +1,166 @@
+/** The rule `value/without-effect`, explained in docs/rules/value/without-effect.md. */
+
+import type { BlockName } from '../../../language/schema/schema';
+import { writeName } from '../../../language/tokens';
+import type { SchemaWord } from '../../../model/bind/written-words';
+import type { Cluster } from '../../../model/cluster';
+import type { Element, Group } from '../../../model/elements';
+import { machinesOf } from '../../../model/owners';
+import { isSharePath } from '../../../model/quorum';
+import { ofEach, present } from '../../../util/arrays';
+import { attributeIn } from '../../edits/text';
+import { removeValues, setValueOf } from '../../edits/value-fixes';
+import { formatSomeNames } from '../../phrases';
+import { elementsIn, groupsIn, machinesIn, resourcesIn } from '../../queries/elements';
+import { hasSyntaxErrors, writtenValueOf, type Written } from '../../queries/syntax';
+import type { DeclarationRule, Found } from '../../rule';
+
+/** Attributes that have no effect under a condition. `remedy` is the setting that gives them one. */
+interface Condition<T> {
+  readonly attributes: readonly string[];
+  readonly applies: (element: T, cluster: Cluster) => boolean;
+  readonly reason: string;
+  readonly remedy?: readonly [attribute: string, value: string];
+}
+
+type Conditions<B extends BlockName> = readonly Condition<Element<B>>[];
+
+const hasShareWitness = ({ quorum }: Cluster): boolean => isSharePath(quorum?.values.witness?.text ?? '');
+
+const ofCluster: Conditions<'cluster'> = [
+  {
+    attributes: ['auto_balancer_level'],
+    applies: ({ values }) => values.auto_balancer_mode === 'off',
+    reason: 'auto_balancer_mode is off',
+  },
+  {
+    attributes: ['processor_ratio'],
+    applies: ({ values }) => values.processors_per_core !== undefined,
+    reason: 'processors_per_core replaces it',
+  },
+  {
+    attributes: ['lower_quorum_priority_node'],
+    applies: ({ values }) => !values.dynamic_quorum,
+    reason: 'dynamic_quorum is false',
+  },
+  {
+    attributes: ['cross_site_delay', 'cross_site_threshold'],
+    applies: (_, { sites }) => sites.all.length < 2,
+    reason: 'the design does not have two sites',
+  },
+];
+
+const ofQuorum: Conditions<'quorum'> = [
+  {
+    attributes: ['local_account'],
+    applies: ({ values }, cluster) => values.local_account && !hasShareWitness(cluster),
+    reason: 'the witness is not a file share',
+  },
+];
+
+const ofRole: readonly Condition<Group>[] = [
+  {
+    attributes: ['failback_window_start', 'failback_window_end'],
+    applies: ({ values }) => !values.auto_failback,
+    reason: 'auto_failback is false',
+    remedy: ['auto_failback', 'true'],
+  },
+  {
+    attributes: ['resiliency_period'],
+    applies: (role) => machinesOf(role).length === 0,
+    reason: 'the role has no virtual machine',
+  },
+];
+
+const ofMachine: readonly Condition<{ readonly group: string }>[] = [
+  {
+    attributes: ['host'],
+    applies: ({ group }) => group !== '',
+    reason: 'the virtual machine starts on the owner of its role',
+  },
+];
+
+const ofResource: readonly Condition<{ readonly values: { readonly restart_action: string } }>[] = [
+  {
+    attributes: ['restart_threshold', 'restart_delay'],
+    applies: ({ values }) => values.restart_action === 'none',
+    reason: 'restart_action is none',
+  },
+];
+
+const conditional = [ofCluster, ofQuorum, ofRole, ofMachine, ofResource].flat().flatMap(({ attributes }) => attributes);
+
+/** Finds settings that another setting cancels. One in `defaults` is meant for other blocks. */
+export const valueWithoutEffect: DeclarationRule = {
+  code: 'value/without-effect',
+  severity: 'hint',
+  // The cast is safe, because the words are those of the schema.
+  about: [...conditional, 'protected_by', 'tier'].map((attribute) => `${attribute}=` as SchemaWord),
+  check: (bound, { cluster }) => {
+    // A value that cannot be read may be the one that gives the setting its effect.
+    if (hasSyntaxErrors(bound.declaration) || bound.findings.length > 0) return [];
+    const find = <T extends Written>(elements: readonly T[], conditions: readonly Condition<T>[]): readonly Found[] =>
+      ofEach(elements, (element) => ofEach(conditions, (condition) => canceled(cluster, element, condition)));
+    const settings = elementsIn(bound, 'cluster');
+    return [
+      ...find(settings, ofCluster),
+      ...find(
+        ofEach(settings, ({ quorum }) => present(quorum)),
+        ofQuorum,
+      ),
+      ...find(groupsIn(bound), ofRole),
+      ...find(machinesIn(bound), ofMachine),
+      ...find(resourcesIn(bound), ofResource),
+      ...ofEach(groupsIn(bound), replacedByMachines),
+    ];
+  },
+};
+
+function canceled<T extends Written>(
+  cluster: Cluster,
+  element: T,
+  { attributes, applies, reason, remedy }: Condition<T>,
+): readonly Found[] {
+  const written = ofEach(attributes, (name) => present(attributeIn(element.block, name)));
+  const [first] = written;
+  if (!first || !applies(element, cluster)) return [];
+  return [
+    {
+      message: `${first.name.text} has no effect: ${reason}.`,
+      place: { declaration: element.declaration, span: first.span },
+      fixes: [
+        ...(remedy ? [setValueOf(element, ...remedy)] : []),
+        ...removeValues(
+          element,
+          written.map(({ name }) => name.text),
+        ),
+      ],
+    },
+  ];
+}
+
+/** The tier and the copies of a role only count for its virtual machines without their own. */
+function replacedByMachines(role: Group): readonly Found[] {
+  const machines = machinesOf(role);
+  const [first, second] = machines;
+  if (!first) return [];
+  return ofEach(['protected_by', 'tier'] as const, (attribute) => {
+    const [own, ...lists] = [role, ...machines].map(({ values }) => values[attribute] && [values[attribute]].flat());
+    const lost = (own ?? []).filter(({ key }) => lists.every((list) => list?.every((other) => other.key !== key)));
+    if (lost.length === 0 || !attributeIn(role.block, attribute)) return [];
+    const all = [...(lists[0] ?? []), ...lost].map(({ name }) => writeName(name));
+    const canJoin = attribute === 'protected_by' && !second;
+    return [
+      {
+        message: `${formatSomeNames(lost)} does not apply to ${formatSomeNames(machines)}: ${attribute} of a virtual machine replaces that of its role.`,
+        severity: 'info',
+        place: writtenValueOf(first, attribute),
+        related: [{ place: writtenValueOf(role, attribute), message: 'The role sets it here.' }],
+        fixes: [
+          ...(canJoin ? [setValueOf(first, attribute, `[${all.join(', ')}]`)] : []),
+          ...removeValues(first, [attribute]),
+        ],
+      },
+    ];
+  });
+}
