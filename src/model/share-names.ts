@@ -19,6 +19,12 @@ export function unqualifiedName({ kind, name, block }: Resource): string {
   return kind === 'file_share' ? (block.label?.text ?? name) : name;
 }
 
+/** Returns the name of a resource for `depends_on`. A share only needs its role if another of `inRole` has its name. */
+export function nameInRole(resource: Resource, inRole: readonly Resource[]): string {
+  const name = unqualifiedName(resource);
+  return name !== resource.name && inRole.some(({ key }) => key === name.toLowerCase()) ? resource.name : name;
+}
+
 /** Finds a share by the key of `ROLE\share`, even if the model does not have to call it so. */
 export function findQualifiedShare({ resources }: Cluster, key: string): Resource | undefined {
   const share = resources.get(key.slice(key.lastIndexOf('\\') + 1));

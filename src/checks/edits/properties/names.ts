@@ -6,6 +6,7 @@ import { namespacesOfAttribute } from '../../../model/bind/report';
 import type { Cluster } from '../../../model/cluster';
 import { findGroup, membersOf, allGroups } from '../../../model/guest-clusters';
 import { collectionOfKind } from '../../../model/kinds';
+import { nameInRole } from '../../../model/share-names';
 import { unique } from '../../../util/arrays';
 import { diskHomeOf, isWitness } from '../../queries/disks';
 import { enclosingBlock, type FormAttribute, type FormBlock } from './blocks';
@@ -20,7 +21,13 @@ interface Named {
 function elementsOf(cluster: Cluster, kind: RefKind, block: FormBlock | undefined): readonly Named[] {
   const keyOf = (keyword: string): string | undefined => enclosingBlock(block, keyword)?.label.toLowerCase();
   const guest = cluster.guestClusters.get(keyOf('guest_cluster'));
-  if (kind === 'resource') return findGroup(cluster, keyOf('group'))?.resources ?? [];
+  if (kind === 'resource') {
+    const resources = findGroup(cluster, keyOf('group'))?.resources ?? [];
+    return resources.map((resource) => {
+      const name = nameInRole(resource, resources);
+      return { ...resource, name, key: name.toLowerCase() };
+    });
+  }
   if (guest && kind === 'node') return membersOf(cluster, guest);
   return guest && kind === 'group' ? guest.groups : collectionOfKind(cluster, kind).all;
 }

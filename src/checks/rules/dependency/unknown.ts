@@ -3,6 +3,7 @@
 import type { Fix } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import { isDiskResource, type Resource } from '../../../model/elements';
+import { nameInRole } from '../../../model/share-names';
 import type { Ref } from '../../../model/values';
 import { ofEach } from '../../../util/arrays';
 import { isMisspeltName, nearest } from '../../../util/text';
@@ -129,7 +130,7 @@ function otherTerms(
 function replacement(cluster: Cluster, resource: Resource, ref: Ref): readonly Fix[] {
   const resources = cluster.groups.get(resource.group)?.resources ?? [];
   const canonical = (one: Resource): string =>
-    (isDiskResource(one) ? cluster.disks.get(one.disk.key)?.name : undefined) ?? one.name;
+    (isDiskResource(one) ? cluster.disks.get(one.disk.key)?.name : undefined) ?? nameInRole(one, resources);
   const candidates = resources.filter((one) => one !== resource && !waitsFor(cluster, one, resource.key));
   const names = candidates.map(canonical);
   const meant = nearest(ref.name, names);
