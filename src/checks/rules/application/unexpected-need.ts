@@ -118,7 +118,8 @@ function withoutItsPartners(
   const { cluster, facts } = design;
   const { place } = ref;
   if (member.kind === 'workload') return undefined;
-  const [machine, second] = member.kind === 'group' ? machinesOf(member) : [member];
+  const machines: readonly Member[] = member.kind === 'group' ? machinesOf(member) : [member];
+  const [machine, second] = machines;
   const [parent] = machine && !second ? [...facts.guestClusterOf(machine.key), ...facts.nlbClusterOf(machine.key)] : [];
   if (parent !== undefined) {
     const roles = cluster.guestClusters.get(parent.toLowerCase())?.groups ?? [];
