@@ -2,6 +2,7 @@
 //   --port N   listen on this port instead of a free one
 //   --no-open  only print the address
 import { parseArgs } from 'node:util';
+import { serverNode } from './workbench/node.mjs';
 import { startInstalledWorkbench } from './lib/installed-workbench.mjs';
 import { openAddress } from './lib/open-address.mjs';
 import { buildProject, installProject, installWorkbench, prepareDesigns } from './lib/prepare.mjs';
@@ -26,6 +27,7 @@ const interrupted = () =>
 
 await runMain(async () => {
   const { port, open } = options();
+  serverNode();
   installProject();
   installWorkbench();
   buildProject();

@@ -1,7 +1,6 @@
 // Installs packages, builds the project and creates the folder of designs, before other scripts run.
 import { existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { serverNode } from '../workbench/node.mjs';
 import { copyTree } from './file-tree.mjs';
 import { ensureInstalled } from './install.mjs';
 import { examplesFolder, inProject, root, workbenchFolder } from './project.mjs';
@@ -10,11 +9,8 @@ import { runScript } from './run.mjs';
 
 export const installProject = () => ensureInstalled(root, "the project's packages");
 
-/** Installs the VS Code server, and a Node.js for it if it needs one. */
-export function installWorkbench() {
-  serverNode();
+export const installWorkbench = () =>
   ensureInstalled(workbenchFolder, 'a VS Code workbench (300 MB, once; it takes a minute or two)');
-}
 
 /** @throws {PlainError} */
 export function buildProject() {
