@@ -73,8 +73,8 @@ export async function typeOver({ page, folder }, name, { after, old, text }) {
  */
 export const squiggles = (page, severity) => page.locator(`${editor} .squiggly-${severity}`);
 
-/** How long to wait for the menu of fixes before it is opened again, and how often to try. */
-const menu = { waitMs: 5000, tries: 6 };
+/** How long to wait for the menu of fixes before it is opened again, how long a click may take, and how often to try. */
+const menu = { waitMs: 5000, clickMs: 30_000, tries: 6 };
 
 /**
  * Applies a quick fix of the finding at the cursor. The editor closes its menu, or does not open it, when findings change at
@@ -87,7 +87,8 @@ export async function applyFix(page, title) {
   for (let tries = 1; ; tries += 1) {
     await page.keyboard.press('Control+.');
     try {
-      await row.click({ timeout: menu.waitMs });
+      await row.waitFor({ timeout: menu.waitMs });
+      await row.click({ timeout: menu.clickMs });
       return;
     } catch (error) {
       if (tries === menu.tries) throw error;
