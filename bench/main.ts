@@ -16,6 +16,7 @@ import { measurePacemaker } from './rivals/pacemaker';
 import { measureScram } from './rivals/scram';
 import { measureServing } from './serving';
 import { measureTolerance } from './tolerance';
+import { measureUpdate } from './update';
 
 type Part = (nodes: number, machines: number, places: Places) => readonly Figure[] | Promise<readonly Figure[]>;
 
@@ -27,6 +28,7 @@ const pageParts: Readonly<Record<string, Part>> = {
   server: measureServing,
   properties: measureProperties,
   table: measureMachineTable,
+  update: measureUpdate,
   simulation: measureFaults,
   diagrams: measureDiagrams,
   tolerance: measureTolerance,

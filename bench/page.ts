@@ -1,7 +1,8 @@
 /** Writes docs/speed.md from the figures of the benchmark. */
+import { formatNumber } from '../src/util/text';
 import { designLabel, measuredCommands, usualDesigns } from './commands';
 import type { Figure } from './measure';
-import { comparedLosses, lossLabel, pacemakerSizes } from './rivals/pacemaker';
+import { comparedLosses, lossLabel } from './rivals/pacemaker';
 
 /** The machine of a measurement, and the size of its design. */
 export interface Setting {
@@ -29,6 +30,7 @@ const largeHeadlines: Headlines = [
   ['table of virtual machines, first rows', 'table of virtual machines, until its rows are ready to be drawn'],
   ['table of virtual machines, sorting', 'sorting that table, without drawing'],
   ['table of virtual machines, pasted column', 'pasting a whole column, until the server has sent the new rows'],
+  ['preview of an update', '_Update from Inventory_, until the server has sent the preview'],
   ['keystroke to diagram, overview', 'keystroke, until the server has drawn the Overview'],
   ['keystroke to diagram, dependencies', 'keystroke, until the server has drawn Dependencies'],
   ['keystroke to diagram, storage', 'keystroke, until the server has drawn Storage'],
@@ -112,9 +114,7 @@ export function pageOf(
   const editorTable = (headlines: Headlines): string =>
     table(['in the editor', 'median', '95th percentile', 'aim'], headlineRows(headlines, figures));
   const aims = measuredCommands.flatMap(({ args, aim }) => (aim ? `${aim} × for \`${args[0] ?? ''}\`` : []));
-  const losses = comparedLosses.flatMap((loss) =>
-    pacemakerSizes.map((size) => lossRow(lossLabel(loss, size), figures)),
-  );
+  const losses = comparedLosses.map((loss) => lossRow(lossLabel(loss), figures));
   return [
     '# Speed',
     `This page shows how long you wait for an answer. It was measured on ${machine.processors} shared processors (${machine.model}) with Node.js ${machine.node}. **A figure in bold misses its aim.**`,
@@ -122,9 +122,9 @@ export function pageOf(
     'Each time is the processor time of a whole command with its default options, as the median of three runs. `export --to html` writes the report, which includes availability, capacity and maintenance.',
     commandTable(usualDesigns.map(designLabel)),
     `The figure in parentheses is the multiple of \`check\`. The aims are at most ${aims.join(', ')}, and 1 GB of memory.`,
-    'Two sites take longer, because the loss of each site and of each storage is simulated for every number of nodes, together with the steps of an administrator. `capacity --no-alternatives` skips the other sizes of nodes. In the editor, the main answer comes first. These times are for 300 virtual machines:',
+    'In two sites, `capacity` simulates the loss of each site and of each storage for every number of nodes that it tries, together with the steps of an administrator. `capacity --no-alternatives` skips the other sizes of nodes. In the editor, the main answer comes first. These times are for 300 virtual machines:',
     editorTable(usualHeadlines),
-    `## ${format(machines)} virtual machines`,
+    `## ${formatNumber(machines)} virtual machines`,
     `The design has ${nodes} nodes. Each command ran once.`,
     commandTable([designLabel({ nodes, machines, sites: 1 })]),
     editorTable(largeHeadlines),
@@ -132,7 +132,7 @@ export function pageOf(
     '## Beside Pacemaker',
     'Pacemaker is the cluster manager of Linux. Its `crm_simulate --run` and `hacluster` each read a cluster with the same nodes and virtual machines, and compute the loss of a node. Pacemaker gets one `VirtualDomain` resource for each virtual machine, and nothing else. It decides once where everything goes. `hacluster` also checks the design and follows the failover in time.',
     table(['loss of', '`crm_simulate`', '`hacluster`', 'times as fast'], losses),
-    'For one node, the command is `hacluster simulate`. For each node in turn, it is one call of `hacluster verify --kinds node --failures 1`. `crm_simulate` has to be called once for each node, so its figure is the sum of these calls. All other figures are the median processor time of five runs.',
+    'For one node, the command is `hacluster simulate`. For each node in turn, it is one call of `hacluster verify --kinds node --failures 1`. `crm_simulate` has to be called once for each node, so its figure is the sum of these calls. Each figure is the median processor time of three runs.',
     '## How it is measured',
     '`npm run bench -- --page docs/speed.md` measures again and updates this page. `--only` selects parts, which `scripts/bench.mjs` lists. No test asserts on time. Instead, `test/cli/work.test.ts` pins the number of runs and events that each command simulates.',
     'The designs come from `bench/generate.ts`. The commands get virtual machines of 1 to 32 GB on Cluster Shared Volumes, and `targets` also gets a tier and a backup. In one site, the virtual machines take 70 % of the memory that is left after a node has failed. In two sites, they take 70 % of the memory of one site. Every volume then has a replica in the other site, and some replicas are asynchronous.',

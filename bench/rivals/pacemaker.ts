@@ -11,20 +11,27 @@ import { figureOf, type Figure, type Places } from '../measure';
 import { cibOf } from './cib';
 import { processorTimeOf } from './processes';
 
-/** The clusters, as numbers of nodes and virtual machines. */
-export const pacemakerSizes = [
-  [8, 300],
-  [16, 1000],
-  [64, 1000],
-] as const;
+interface ComparedLoss {
+  /** Which of the nodes fail, one at a time. */
+  readonly failing: 'one' | 'each';
+  readonly nodes: number;
+  readonly machines: number;
+}
 
-export const comparedLosses = ['one', 'each'] as const;
+/** Each of 64 nodes would keep `crm_simulate` busy for minutes. */
+export const comparedLosses: readonly ComparedLoss[] = [
+  { failing: 'one', nodes: 8, machines: 300 },
+  { failing: 'one', nodes: 16, machines: 1000 },
+  { failing: 'one', nodes: 64, machines: 1000 },
+  { failing: 'each', nodes: 8, machines: 300 },
+  { failing: 'each', nodes: 16, machines: 1000 },
+];
 
-const runs = 5;
+const runs = 3;
 
 /** Returns `each of 8 nodes, 300 VMs`. The names of the two figures of a comparison begin with it. */
-export function lossLabel(loss: (typeof comparedLosses)[number], [nodes, machines]: readonly [number, number]): string {
-  return `${loss} of ${nodes} nodes, ${formatNumber(machines)} VMs`;
+export function lossLabel({ failing, nodes, machines }: ComparedLoss): string {
+  return `${failing} of ${nodes} nodes, ${formatNumber(machines)} VMs`;
 }
 
 function timeOf(program: string, ...args: readonly string[]): number {
@@ -33,46 +40,37 @@ function timeOf(program: string, ...args: readonly string[]): number {
   return ms;
 }
 
-function compare(size: readonly [number, number], bundles: string): readonly Figure[] {
+function compare(loss: ComparedLoss, bundles: string): readonly Figure[] {
   const folder = join(bundles, 'designs');
   mkdirSync(folder, { recursive: true });
   const [design, cib] = [join(folder, 'loss.hacluster'), join(folder, 'loss.xml')];
-  const text = mixedDesign(...size);
+  const text = mixedDesign(loss.nodes, loss.machines);
   const { cluster } = readDesign([createDocument(design, text)]);
   writeFileSync(design, text);
   writeFileSync(cib, cibOf(cluster));
-  const nodes = cluster.nodes.all.map(({ name }) => name);
-  const [first = ''] = nodes;
-  // `--run` only decides what has to be done. Carrying that out with `--simulate` takes minutes.
-  const theirs = (node: string): number => timeOf('crm_simulate', '--run', '--xml-file', cib, '--node-fail', node);
-  const ours = (...args: readonly string[]): number =>
-    timeOf(process.execPath, join(bundles, 'cli.js'), ...args, design);
-  const repeated = (measure: () => number): readonly number[] => Array.from({ length: runs }, measure);
-  const [one, each] = [lossLabel('one', size), lossLabel('each', size)];
+  const failing = cluster.nodes.all.map(({ name }) => name).slice(0, loss.failing === 'one' ? 1 : undefined);
+  const command =
+    loss.failing === 'one'
+      ? ['simulate', '--at', `0s fail node ${failing.join()}`]
+      : ['verify', '--kinds', 'node', '--failures', '1'];
+  const theirs: number[] = [];
+  const ours: number[] = [];
+  // They take turns, so that other work on the computer slows both alike.
+  for (let run = 0; run < runs; run += 1) {
+    // `--run` only decides what has to be done. Carrying that out with `--simulate` takes minutes.
+    theirs.push(sumBy(failing, (node) => timeOf('crm_simulate', '--run', '--xml-file', cib, '--node-fail', node)));
+    ours.push(timeOf(process.execPath, join(bundles, 'cli.js'), ...command, design));
+  }
   return [
-    figureOf(
-      `${one}: crm_simulate`,
-      'ms',
-      repeated(() => theirs(first)),
-    ),
-    figureOf(
-      `${one}: simulate`,
-      'ms',
-      repeated(() => ours('simulate', '--at', `0s fail node ${first}`)),
-    ),
-    figureOf(`${each}: crm_simulate`, 'ms', [sumBy(nodes, theirs)]),
-    figureOf(
-      `${each}: verify`,
-      'ms',
-      repeated(() => ours('verify', '--kinds', 'node', '--failures', '1')),
-    ),
+    figureOf(`${lossLabel(loss)}: crm_simulate`, 'ms', theirs),
+    figureOf(`${lossLabel(loss)}: hacluster`, 'ms', ours),
   ];
 }
 
 /** Compares the clusters of at most so many virtual machines. */
 export function measurePacemaker(_nodes: number, machines: number, { bundles }: Places): readonly Figure[] {
   if (spawnSync('crm_simulate', ['--version']).status === 0)
-    return pacemakerSizes.filter(([, count]) => count <= machines).flatMap((size) => compare(size, bundles));
+    return comparedLosses.filter((one) => one.machines <= machines).flatMap((one) => compare(one, bundles));
   process.stdout.write('\nLeft out: crm_simulate, which is not installed: apt-get install pacemaker-cli-utils\n');
   return [];
 }
