@@ -119,7 +119,7 @@ class KnownRuns {
   }
 }
 
-const knownRunsOf = memoize((_: Cluster) => new KnownRuns());
+const knownRunsOf = memoize<Cluster, KnownRuns>(() => new KnownRuns());
 
 /** The clusters of equal nodes for one design and its requirements, with their virtual machines after growth. */
 export class NodeCounts {
