@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { runCommand } from './driver/commands.mjs';
 import { showDiagram } from './driver/diagram.mjs';
-import { openFile } from './driver/editor.mjs';
+import { focusEditor, openFile } from './driver/editor.mjs';
 import { panel } from './driver/panel.mjs';
 import { screenshot } from './driver/screenshot.mjs';
 import { fromContextMenu } from './driver/side-bar.mjs';
@@ -78,5 +78,29 @@ describe('the table of virtual machines', () => {
     await screenshot(page, 'dragging to a volume');
     await page.mouse.up();
     await hasText(design.replaceAll('V1\\', 'V2\\'));
+  });
+
+  it('previews a pasted sheet that adds a virtual machine, and applies it in one step', async () => {
+    const { page } = window();
+    const moved = design.replaceAll('V1\\', 'V2\\');
+    await openFile(page, name);
+    await runCommand(page, 'HA Cluster: Show Table of Virtual Machines');
+    await cell(0, 0).click();
+    await page.evaluate(() => navigator.clipboard.writeText('VM\tRAM\r\nweb1\t2\r\nWEB2\t16\r\nNEW\t4\r\n'));
+    await page.keyboard.press('Control+v');
+    await panel(page).getByRole('heading', { name: '1 VM is new, 2 have changed, 1 is missing' }).waitFor();
+    await panel(page).getByRole('checkbox', { name: 'DB', exact: true }).check();
+    await panel(page).getByText('This removes DB.').waitFor();
+    await screenshot(page, 'update from a sheet');
+    await panel(page).getByRole('button', { name: 'Apply 3 Changes' }).click();
+    await until(
+      'the updated text',
+      () => readFileSync(path.join(window().folder, name), 'utf8'),
+      (text) => /WEB1 \{ memory = 3GB.*\ngroup WEB2 .*16GB.*\ngroup NEW/.test(text),
+    );
+    await panel(page).getByRole('button', { name: 'Undo' }).waitFor();
+    await focusEditor(page, name);
+    await page.keyboard.press('Control+z');
+    await hasText(moved);
   });
 });

@@ -41,7 +41,7 @@ const sections: Readonly<Record<UpdateChange['kind'] | 'problem', Section>> = {
   },
   missing: {
     heading: 'Not in the inventory: select to remove',
-    titles: ['Needed by'],
+    titles: ['Applications'],
     cellsOf: ({ note }) => [warning(note)],
   },
   problem: {

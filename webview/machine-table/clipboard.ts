@@ -115,9 +115,12 @@ function pasteLines(
 export function pasteCells(state: TableState, clipboard: string): void {
   const { rows } = state;
   const lines = readClipboard(clipboard);
-  const [first = [], ...others] = lines;
+  const [first = []] = lines;
+  // A sheet can have a heading and empty rows above its titles.
+  const titlesAt = lines.findIndex((line) => line.filter((text) => text.trim() !== '').length > 1);
+  const others = lines.slice(titlesAt + 1);
   const [shown, selected] = [rows.ids.slice(0, -1), rows.selectedIds()];
-  const titled = columnsByTitle(first, rows.table.allColumns);
+  const titled = columnsByTitle(lines[titlesAt] ?? [], rows.table.allColumns);
   if (titled) {
     const nameAt = titled.findIndex(({ head }) => head?.key === 'name');
     const byName = new Map<string | undefined, string>(

@@ -91,6 +91,9 @@ export function compareWithList(
   };
 }
 
+/** With more roles, the preview would wait for up to half a minute of simulations. */
+const maxSimulatedRoles = 1000;
+
 function nextStep({ write, all }: ImportCall, applied: number, others: number): string {
   const rest = others > 0 && !all && `Add --all for the ${formatCount(others, 'change')} without a mark.`;
   if (write)
@@ -120,16 +123,20 @@ export function updateCommand(
   const isSelected = ({ isPreselected, problem }: UpdateChange): boolean =>
     call.all ? problem === undefined : isPreselected;
   const selected = differences.filter(isSelected);
-  const updated = applyDifferences(design, selected);
+  const isLarge = design.cluster.groups.all.length > maxSimulatedRoles;
+  const updated = applyDifferences(design, isLarge && !call.write ? [] : selected);
   if ('refused' in updated) throw new UsageError(`cannot update ${into}: ${updated.refused}`);
-  const texts = new Map(updated.draft.design.documents.map((document) => [document.file, document.text()]));
   const changed = sources
-    .map((one) => ({ source: one, text: texts.get(one.name) ?? one.text }))
+    .map((one) => ({ source: one, text: updated.draft.textOf(one.name) ?? one.text }))
     .filter((one) => one.text !== one.source.text);
   const writes = call.write ? encodeSources(changed) : [];
-  const verdict =
-    selected.length > 0 ? runWithProgress(verdictAfterUpdate(updated), 'failures checked', onProgress) : undefined;
-  const afterwards = verdict && paragraph(`${verdict.title}.`, verdict.detail);
+  const describeVerdict = (): string => {
+    if (isLarge)
+      return paragraph(updated.removed, "To see what this large design survives afterwards, run 'hacluster verify'.");
+    const { title, detail } = runWithProgress(verdictAfterUpdate(updated), 'failures checked', onProgress);
+    return paragraph(`${title}.`, detail);
+  };
+  const afterwards = selected.length > 0 ? describeVerdict() : undefined;
   const { changes, same, notes, assumptions } = preview;
   const report = {
     version: 1,

@@ -50,6 +50,11 @@ export class DesignDraft {
     return (this.#design = this.#reader.read(documents));
   }
 
+  /** Undefined for a file that no step has changed. */
+  textOf(file: string): string | undefined {
+    return this.#texts.get(file);
+  }
+
   apply(edits: readonly PlacedEdit[]): void {
     if (edits.length === 0) return;
     const byFile = groupBy(edits, ({ uri }) => uri);

@@ -28,6 +28,7 @@ describe('pasting into the table of virtual machines', () => {
     [0, 'priority', 'no auto start', 'No auto start|Medium|Medium|'],
     [0, 'volume', 'csv2\n\\\\NAS\\VMs', 'CSV2|\\\\NAS\\VMs|CSV1|'],
     [4, 'name', "'=1+1\nNEW\n\n", 'DB|WEB10|WEB9|LAB|=1+1|NEW'],
+    [0, 'state', 'Servers\t\n\t\nVM\tState\nLAB\toff', 'Running|Running|Running|Off'],
     [0, 'state', 'VM\tPowerstate\nLAB\tpoweredOff', 'Running|Running|Running|Off'],
     [0, 'memory', 'RAM (MB)\tVM\n512\tlab\n768\tNEW', '64 GB|8 GB|4 GB|0.5 GB|0.75 GB'],
   ])('row %i, %s: %j', (row, key, text, expected) => {
