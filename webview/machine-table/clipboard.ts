@@ -96,6 +96,7 @@ function pasteLines(
     if (id === known && row['name']?.toLowerCase() === state.cell(id, 'name').text.toLowerCase()) delete row['name'];
     const name = row['name']?.trim() ?? '';
     if (sumName.test(name) || subtotalName.test(name)) skipped.add(`the row ${name}`);
+    else if (hasTitles && name === '' && id !== known) skipped.add('rows without a name');
     else texts.set(id, row);
   }
   if (!columns.some(({ head }) => head?.key === 'name') && texts.size > ids.length) {

@@ -102,6 +102,9 @@ export function readMachineList(
     tables.length > 0
       ? undefined
       : readInventory(withTargetColumns(sheets, { ...columns, preselects: true }), unread, report);
+  // An import numbers such rows.
+  if (report.subjectsOf('assumed').includes('names'))
+    throw new ImportError('The virtual machines have no names, so they cannot be matched. Add a column "Name".');
   const found = convertChosen((wanted): readonly FoundMachine[] => {
     if (inventory) return chooseClusters(inventory, wanted, true, report).machines;
     const { name, tables: own } = chooseCluster(tables, wanted[0]);

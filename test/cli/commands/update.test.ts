@@ -56,6 +56,8 @@ Nothing was changed. Add --write to apply 2 changes. Add --all for the 2 changes
     ['', text, /empty/],
     ['Name,RAM (GB)\n', text, /no virtual machines/],
     ['\0\u0001\u0002', text, /bad\.csv/],
+    ['vCPU,RAM (GB)\n2,8', text, /no names/],
+    ['Name,vCPU,RAM (GB)\n,2,8\n,4,8', text, /no names/],
     ['Name,RAM (GB)\nA,8\nB,8\nC,8\na,16', text, /more than one row for A/],
     ['Name,RAM (GB)\nA,8', `${text}group {`, /Not updated/],
   ])('refuses %j', async (csv, before, message) => {

@@ -99,11 +99,8 @@ describe('the review of an import', () => {
     const result = review([six], { exclude: 'VM0' });
     if ('refused' in result) throw new Error(result.refused);
     const { cluster, documents } = designOf(result.text);
-    expect(runToEnd(compareDesign(cluster, documents, { files: [six], other: null }))).toMatchObject({
-      comparison: {
-        b: 'According to the files',
-        verdict: { detail: expect.stringContaining('The files have no nodes, so') as string },
-      },
+    expect(runToEnd(compareDesign(cluster, documents, { files: [six], other: null }))).toEqual({
+      isPlainList: true,
     });
   });
 
