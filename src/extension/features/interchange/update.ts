@@ -2,7 +2,7 @@
 
 import * as vscode from 'vscode';
 import { outdatedText } from '../../../protocol/files';
-import { isStringList } from '../../../protocol/parse';
+import { isRecord, isStringList } from '../../../protocol/parse';
 import {
   updateEditsRequest,
   updatePreviewRequest,
@@ -179,8 +179,11 @@ export function showUpdate(
   return new UpdatePanel(services, uri, source, column).preview();
 }
 
-/** Asks for the files, unless they are given, and opens the page. */
+const isPasted = (given: unknown): given is MachineList => isRecord(given) && Array.isArray(given['machines']);
+
+/** Asks for the files, unless they are given, and opens the page. A pasted sheet is shown in place of its table. */
 export async function updateFromInventory(services: Services, uri: vscode.Uri, given: unknown): Promise<void> {
+  if (isPasted(given)) return showUpdate(services, uri, given, vscode.ViewColumn.Active);
   const files = await chooseFiles(title, given);
   if (files) await showUpdate(services, uri, { files, cluster: null });
 }

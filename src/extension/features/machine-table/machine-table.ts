@@ -15,6 +15,7 @@ import {
 } from '../../../protocol/machine-table';
 import { isRecord } from '../../../protocol/parse';
 import { formChangeRequest } from '../../../protocol/properties';
+import type { MachineList } from '../../../protocol/update';
 import { latestOnly } from '../../shared/async';
 import { commands, registerCommand } from '../../shared/commands';
 import { sameUri } from '../../shared/designs';
@@ -23,7 +24,6 @@ import { fileNameOfUri } from '../../shared/files';
 import { columnOfPages, pageOptions, PagePanel } from '../../shared/page-panel';
 import { saveBeside } from '../../shared/save';
 import type { Feature, Services } from '../../shared/services';
-import { showUpdate } from '../interchange/update';
 import { parseFromMachineTable, parseTableView } from './messages';
 
 const panelType = 'hacluster.machineTable';
@@ -94,7 +94,8 @@ class MachineTablePanel extends PagePanel<ToMachineTable> {
         run: ({ rows, note }) => {
           const machines = rows.map(({ texts: { name = '', ...texts } }) => ({ name: name.trim(), texts }));
           const remarks = note === '' ? [] : [{ kind: 'left_out', text: note }];
-          return showUpdate(services, uri, { machines, leftOut: [], remarks }, tab.viewColumn);
+          const list: MachineList = { machines, leftOut: [], remarks };
+          return vscode.commands.executeCommand(commands.updateFromInventory, uri, list);
         },
       },
       view: { task: 'arrange the table', run: (message) => this.#arrange(message.view) },
