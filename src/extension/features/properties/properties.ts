@@ -150,7 +150,7 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
     if (opening.type === 'new') {
       const { uri, kind } = opening;
       const selected = this.services.selection.current;
-      // From the Command Palette or a + button, an application takes the selection.
+      // From a + button, an application takes the selection.
       const takesSelection =
         kind === 'application' && opening.elements.length === 0 && selected && sameUri(selected.uri, uri);
       const { elements } = takesSelection ? selected : opening;
