@@ -46,7 +46,8 @@ describe.skipIf(!hasBrowser)('the page with the table of virtual machines', () =
     ['Control+Down N Tab Tab 8 Enter', 'new name,N,memory,8'],
     ['Down Right Right Control+. Enter', 'fix'],
     ['Control+z', 'undo'],
-    ['Control+y Control+Shift+Z', 'redo|redo'],
+    ['Control+y', 'redo'],
+    ['Control+Shift+Z', 'redo'],
   ])('takes the keys %s', async (keys, expected) => {
     await open('light');
     await press(keys);
@@ -66,7 +67,7 @@ describe.skipIf(!hasBrowser)('the page with the table of virtual machines', () =
     const many = Array.from({ length: 99 }, (_, index) => `virtual_machine V${index} { }`).join('\n');
     await send({ type: 'table', table: presentMachineTable(designOf(many)), canUndo: false });
     await page.getByText('99 VMs').waitFor();
-    await press('Right Right Control+Space');
+    await press('Right Control+Space');
     await page.getByText('V98').waitFor();
     await page.keyboard.type('128\n');
     expect(JSON.stringify(await page.evaluate(() => window.sent)).match(/"memory":"128"/g)).toHaveLength(99);

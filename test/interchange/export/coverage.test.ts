@@ -94,6 +94,15 @@ describe('a build script', () => {
   });
 
   it.each([
+    ['2TB', 1],
+    ['6TB', 2],
+  ])('gives a new boot disk of %s generation %i', (size, generation) => {
+    const machine = `virtual_machine V { memory = 1GB  vhd "C:\\a.vhdx" { size = ${size} } }`;
+    const { text } = buildScript(designOf(`cluster C\nnode A\ngroup G { ${machine} }`));
+    expect(text).toContain(`$generation = ${generation}`);
+  });
+
+  it.each([
     ['2022', 'guest_os = "Ubuntu 24.04"  generation = 2', '-SecureBootTemplate'],
     ['2022', 'guest_os = "Ubuntu 24.04"', '-SecureBootTemplate'],
     ['2012R2', 'guest_os = "Ubuntu 14.04"  generation = 2', '-EnableSecureBoot'],

@@ -135,15 +135,6 @@ describe('a build script', () => {
       ],
     ],
     [
-      'generation 2 for a new boot disk above 2 TB',
-      'memory = 1GB  vhd "C:\\a.vhdx" { size = 6TB }',
-      [
-        '$generation = 2',
-        "if (-not (Get-VHD -ComputerName 'A' -Path 'C:\\a.vhdx' -ErrorAction SilentlyContinue)) { New-VHD -ComputerName 'A' -Path 'C:\\a.vhdx' -SizeBytes 6TB -Fixed } else { $generation = Read-Host 'Generation of VM for its existing disk (1 for BIOS, 2 for UEFI)' }",
-        "$vm = New-VM -ComputerName 'A' -Name 'VM' -Path 'C:\\' -Generation $generation -MemoryStartupBytes 1GB -VHDPath 'C:\\a.vhdx'",
-      ],
-    ],
-    [
       'generation 1 for the old format of disks',
       'memory = 1GB  vhd "C:\\a.vhd" { size = 1GB }',
       [
