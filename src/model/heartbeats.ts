@@ -2,6 +2,7 @@
 
 import { clusterBlocks } from '../language/schema/cluster';
 import { atVersion, isAtLeast } from '../language/schema/version';
+import { memoize } from '../util/memoize';
 import type { Cluster } from './cluster';
 import { isVirtualMachine, attributeItemsOf, type ClusterNode, type Network } from './elements';
 import { carriesClients, carriesHeartbeats, isConnected } from './networks';
@@ -28,18 +29,15 @@ function attachmentsOf(cluster: Cluster, node: ClusterNode): Attachments {
   return { heartbeats: keysOf(all.filter(carriesHeartbeats)), witness: keysOf(clients.length > 0 ? clients : all) };
 }
 
-const known = new WeakMap<Cluster, ReadonlyMap<string, Attachments>>();
+const attachmentsByNode = memoize(
+  (cluster: Cluster) => new Map(cluster.nodes.all.map((node) => [node.key, attachmentsOf(cluster, node)])),
+);
 
 const none: Attachments = { heartbeats: [], witness: [] };
 
 /** Returns the keys of a node's networks, by their traffic. */
 export function attachments(cluster: Cluster, node: ClusterNode): Attachments {
-  let table = known.get(cluster);
-  if (!table) {
-    table = new Map(cluster.nodes.all.map((one) => [one.key, attachmentsOf(cluster, one)]));
-    known.set(cluster, table);
-  }
-  return table.get(node.key) ?? none;
+  return attachmentsByNode(cluster).get(node.key) ?? none;
 }
 
 /** Returns the keys of the networks that carry the heartbeats of a node by design. */

@@ -17,6 +17,7 @@ import { lostResourcesOfPartialRole } from '../run/partial-roles';
 import { endState, type ClusterState } from '../run/state';
 import { eventOf, type Outage, type Run, type Subject, type TraceEvent } from '../run/trace';
 import { groupBy } from '../util/arrays';
+import { memoize, memoizeSlices } from '../util/memoize';
 import { runToEnd } from '../util/slices';
 
 /** Whether every group names an owner that is up, so that the design alone says what runs where. */
@@ -27,13 +28,7 @@ function namesOwners({ groups, nodes }: Cluster): boolean {
 /** A longer start would delay the diagram after a keystroke. */
 const maxEventsOfStart = 5000;
 
-const starts = new WeakMap<Cluster, ClusterState>();
-
-function* startOf(cluster: Cluster): Generator<unknown, ClusterState, undefined> {
-  const state = starts.get(cluster) ?? (yield* simulateStart(cluster, maxEventsOfStart));
-  starts.set(cluster, state);
-  return state;
-}
+const startOf = memoizeSlices((cluster: Cluster) => simulateStart(cluster, maxEventsOfStart));
 
 const none: Collection<never> = { all: [], names: {}, get: () => undefined, spelling: () => undefined };
 
@@ -126,9 +121,7 @@ interface RunFacts extends Pick<DiagramRun, 'initial' | 'final' | 'changing'> {
   readonly outages: ReadonlyMap<string, readonly Outage[]>;
 }
 
-const runs = new WeakMap<Run, RunFacts>();
-
-function factsOf(run: Run): RunFacts {
+const factsOf = memoize((run: Run): RunFacts => {
   const changing = new Set<string>();
   for (const { changes } of run.events)
     for (const change of changes) if (change.property !== 'votes') changing.add(change.subject.name.toLowerCase());
@@ -153,7 +146,7 @@ function factsOf(run: Run): RunFacts {
     outages,
     withoutPartner,
   };
-}
+});
 
 /** A run after `step` events, which lead to `state`; by default its end. */
 export function sourceInRun(
@@ -162,8 +155,7 @@ export function sourceInRun(
   run: Run,
   at?: { readonly state: ClusterState; readonly step: number },
 ): DiagramSource {
-  const facts = runs.get(run) ?? factsOf(run);
-  runs.set(run, facts);
+  const facts = factsOf(run);
   const step = at?.step ?? run.events.length;
   const now = eventOf(run.events, step)?.time_ms ?? -1;
   const actions = run.input.actions

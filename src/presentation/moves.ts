@@ -10,7 +10,8 @@ import { possibleOwners, startingMachines } from '../model/owners';
 import type { MoveDetails, MoveProgress, MoveTable, MoveTableRow, MoveVerdict } from '../protocol/moves';
 import { verdictLetter } from '../protocol/pages';
 import { candidatesOf } from '../run/placements';
-import type { Run, TraceEvent } from '../run/trace';
+import { rejectionTexts } from '../run/rejections';
+import type { Rejection, Run, TraceEvent } from '../run/trace';
 import { formatList } from '../util/text';
 import { linksTo, type LineOf } from './links';
 
@@ -186,9 +187,43 @@ export function emptyMoveTable(cluster: Cluster, id: number): MoveTable {
 /** The result of the move in a cell. */
 type MoveResult = 'starts' | 'here' | 'barred' | MoveFailure;
 
-function fails(word: string, reason: string): MoveVerdict {
-  return { tone: 'fails', word, sentence: `It does not start there: ${reason}.` };
+function ofNode(reason: Rejection): string {
+  return `the node ${rejectionTexts[reason][0]}`;
 }
+
+/** Why a role does not start on the node that it is moved to. */
+export const moveFailureTexts: Readonly<Record<MoveFailure, readonly [word: string, reason: string]>> = {
+  memory: ['no memory', ofNode('memory')],
+  affinity: ['anti-affinity', ofNode('affinity')],
+  no_path: ['no path', ofNode('no_path')],
+  no_network: ['no network', ofNode('no_network')],
+  too_few_processors: ['processors', ofNode('too_few_processors')],
+  local_tpm: ['TPM', ofNode('local_tpm')],
+  tied_by_device: ['device', 'an assigned device ties it to its node before Windows Server 2025'],
+  no_device: ['no device', ofNode('no_device')],
+  not_possible_owner: ['not allowed', ofNode('not_possible_owner')],
+  down: ['node down', ofNode('down')],
+  paused: ['paused', ofNode('paused')],
+  isolated: ['isolated', ofNode('isolated')],
+  quarantined: ['quarantine', ofNode('quarantined')],
+  threshold: ['threshold', 'the role has reached its failover threshold'],
+  already_tried: ['failed', 'it failed on every node that could own it'],
+  ranked_lower: ['not placed', 'the cluster chose another node'],
+  quorum: ['no quorum', 'the cluster has no quorum'],
+  disk: ['no disk', 'a disk or file it needs is unavailable'],
+  dependency: ['cannot start', 'a resource it depends on does not come online'],
+  no_auto_start: ['not started', 'its priority is no_auto_start'],
+  cut_off: ['cut off', 'clients cannot reach it there'],
+  no_replica: ['replica', 'a planned failover needs two synchronous replicas that are up to date'],
+  no_domain: ['no domain', 'no domain controller is available'],
+  other_processors: ['processors', 'the node has processors of another manufacturer or generation'],
+  refused: ['refused', 'the cluster refuses the live migration'],
+};
+
+const failures = Object.entries(moveFailureTexts).map(([why, [word, reason]]) => [
+  why,
+  { tone: 'fails', word, sentence: `It does not start there: ${reason}.` },
+]);
 
 /** The texts for each result of a move, in the order of their letters. */
 const table: Readonly<Record<MoveResult, MoveVerdict>> = {
@@ -199,31 +234,7 @@ const table: Readonly<Record<MoveResult, MoveVerdict>> = {
     word: 'not allowed',
     sentence: 'The node is not a possible owner. This move was not simulated.',
   },
-  memory: fails('no memory', 'the node does not have enough free memory'),
-  affinity: fails('anti-affinity', 'the node has a role of the same anti-affinity class'),
-  no_path: fails('no path', 'the node has no path to a disk it needs'),
-  no_network: fails('no network', 'the node does not have its network or virtual switch'),
-  too_few_processors: fails('processors', 'the node has too few logical processors'),
-  local_tpm: fails('TPM', 'the node does not have the certificates of its virtual TPM'),
-  tied_by_device: fails('device', 'an assigned device ties it to its node before Windows Server 2025'),
-  no_device: fails('no device', 'the node has no free device for it'),
-  not_possible_owner: fails('not allowed', 'the node is not a possible owner'),
-  down: fails('node down', 'the node is down'),
-  paused: fails('paused', 'the node is paused'),
-  isolated: fails('isolated', 'the node is isolated'),
-  quarantined: fails('quarantine', 'the node is in quarantine'),
-  threshold: fails('threshold', 'the role has reached its failover threshold'),
-  already_tried: fails('failed', 'it failed on every node that could own it'),
-  ranked_lower: fails('not placed', 'the cluster chose another node'),
-  quorum: fails('no quorum', 'the cluster has no quorum'),
-  disk: fails('no disk', 'a disk or file it needs is unavailable'),
-  dependency: fails('cannot start', 'a resource it depends on does not come online'),
-  no_auto_start: fails('not started', 'its priority is no_auto_start'),
-  cut_off: fails('cut off', 'clients cannot reach it there'),
-  no_replica: fails('replica', 'a planned failover needs two synchronous replicas that are up to date'),
-  no_domain: fails('no domain', 'no domain controller is available'),
-  other_processors: fails('processors', 'the node has processors of another manufacturer or generation'),
-  refused: fails('refused', 'the cluster refuses the live migration'),
+  ...(Object.fromEntries(failures) as Record<MoveFailure, MoveVerdict>),
 };
 
 const kinds: readonly string[] = Object.keys(table);

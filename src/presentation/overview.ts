@@ -11,6 +11,7 @@ import type { MachineOutages } from '../protocol/machine-table';
 import type { SingleFaultRow, SingleFaultsView } from '../protocol/overview';
 import type { VerdictRow } from '../protocol/side-bar';
 import { unique } from '../util/arrays';
+import { mapProgress } from '../util/slices';
 import { machineOutageCells } from './machine-table/outages';
 import { designVerdictRow, failureVerdicts } from './side-bar/verdicts';
 import { assumptionsOfTargets, describeDesignErrors, leadingVerdict } from './targets/verdict';
@@ -44,13 +45,12 @@ function* failuresWithRows(simulator: FailureSimulator): Steps<DesignFailures> {
   const results: SingleFault[] = [];
   const work = designFailures(simulator, (result) => results.push(result));
   let reported = 0;
-  for (let step = work.next(); ; step = work.next()) {
-    if (step.done) return step.value;
+  return yield* mapProgress(work, () => {
     const isNewKind = results.at(-1)?.fault.kind !== results[reported - 1]?.fault.kind;
     const isDue = simulator.services.length > fewServices && (isNewKind || results.length > reported * growth);
     if (isDue) reported = results.length;
-    yield isDue ? singleFaultRows(cluster, { results }) : undefined;
-  }
+    return isDue ? singleFaultRows(cluster, { results }) : undefined;
+  });
 }
 
 /** The background job: simulates each single fault. */
@@ -58,10 +58,7 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
   const { cluster } = design;
   const simulator = new FailureSimulator(cluster);
   const found = yield* failuresWithRows(simulator);
-  const work = targetsOfDesign(simulator);
-  let step = work.next();
-  for (; !step.done; step = work.next()) yield;
-  const targets = step.value;
+  const targets = yield* mapProgress(targetsOfDesign(simulator), () => undefined);
   const leading = targets && leadingVerdict(cluster, found, targets, describeDesignErrors(errorFindings(design)));
   const verdict = verdictOnFailures(cluster, found);
   // What is not tested is never folded: a failure has its own row, and a skipped kind a note.

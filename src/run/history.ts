@@ -1,5 +1,7 @@
 /** The history of a run: looks up the state at any step without replaying its events. */
 
+import { memoizeSlices, memoizePairs } from '../util/memoize';
+import { runToEnd } from '../util/slices';
 import { countWhile } from './columns';
 import { isSameAction } from './input';
 import type { ClusterState } from './state';
@@ -94,8 +96,6 @@ const eventsApart = 2000;
 
 type Indexed = Pick<Run, 'events' | 'initial'> & Partial<Pick<Run, 'outages'>>;
 
-const histories = new WeakMap<Indexed, History>();
-
 /** Returns the subjects that changed between two steps, or undefined if there are too many events. */
 function subjectsBetween(events: Indexed['events'], one: number, other: number): readonly Subject[] | undefined {
   const [from, to] = one < other ? [one, other] : [other, one];
@@ -144,9 +144,7 @@ function historyIn(index: Index, run: Indexed): History {
  * Indexes a run in slices and yields the number of events processed so far. Time and memory are proportional to the
  * number of state changes.
  */
-export function* historyInSlices(run: Indexed): Generator<number, History, undefined> {
-  const found = histories.get(run);
-  if (found) return found;
+export const historyInSlices = memoizeSlices(function* (run: Indexed): Generator<number, History, undefined> {
   const index = createIndex();
   for (const { id, changes } of run.events) {
     for (const { subject, property, after } of changes) {
@@ -158,18 +156,12 @@ export function* historyInSlices(run: Indexed): Generator<number, History, undef
     }
     if (id % eventsInSlice === 0) yield id;
   }
-  const history = historyIn(index, run);
-  histories.set(run, history);
-  return history;
-}
+  return historyIn(index, run);
+});
 
 /** Returns the index of a run. If it does not exist yet, it is created without interruption. */
 export function historyOf(run: Indexed): History {
-  const slices = historyInSlices(run);
-  for (;;) {
-    const slice = slices.next();
-    if (slice.done === true) return slice.value;
-  }
+  return runToEnd(historyInSlices(run));
 }
 
 /** Checks whether two events are equal, whatever their wording. */
@@ -188,17 +180,10 @@ function isSame(one: TraceEvent | undefined, other: TraceEvent | undefined): boo
   );
 }
 
-const shares = new WeakMap<Run, WeakMap<Run, number>>();
-
 /** Returns the number of equal events at the beginning of two runs. Cached; takes time proportional to the result. */
-export function sharedSteps(one: Run, other: Run): number {
-  const before = shares.get(one)?.get(other);
-  if (before !== undefined) return before;
+export const sharedSteps = memoizePairs((one: Run, other: Run): number => {
   const maxShared = Math.min(one.events.length, other.events.length);
   let shared = one === other ? maxShared : 0;
   while (shared < maxShared && isSame(one.events[shared], other.events[shared])) shared += 1;
-  const own = shares.get(one) ?? new WeakMap<Run, number>();
-  own.set(other, shared);
-  shares.set(one, own);
   return shared;
-}
+});

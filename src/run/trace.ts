@@ -66,8 +66,8 @@ export function subjectOf(kind: SubjectKind, name: string): Subject {
   return { kind, name };
 }
 
-/** Returns a key for maps of subjects. */
-export function subjectKey({ kind, name }: Subject): string {
+/** Returns a key for maps of subjects, services or faults. */
+export function subjectKey({ kind, name }: { readonly kind: string; readonly name: string }): string {
   return `${kind} ${name}`;
 }
 

@@ -7,7 +7,7 @@ import { checkExpectations } from '../run/outcome';
 import type { ClusterState } from '../run/state';
 import type { Run, TraceEvent } from '../run/trace';
 import { work } from '../run/work';
-import { runToEnd } from '../util/slices';
+import { mapProgress, runToEnd } from '../util/slices';
 import { planActions } from './actions';
 import { possibleInterventions, type Intervention } from './cluster/interventions';
 import { nextMoveForMemory, type MoveForMemory } from './cluster/memory-moves';
@@ -60,11 +60,7 @@ function* runTasks(
 }
 
 function* startWithProgress(cluster: Cluster): Generator<RunProgress, StartedRun> {
-  for (const slices = startInSlices(cluster); ;) {
-    const slice = slices.next();
-    if (slice.done) return slice.value;
-    yield { time_ms: 0, events: 0 };
-  }
+  return yield* mapProgress(startInSlices(cluster), () => ({ time_ms: 0, events: 0 }));
 }
 
 /**

@@ -1,10 +1,27 @@
-/** Returns a function that computes its result once for each object, and keeps it as long as that object lives. */
-export function memoize<Key extends object, Value>(compute: (key: Key) => Value): (key: Key) => Value {
+/**
+ * Returns a function that computes its result once for each object, and keeps it as long as that object lives. Further
+ * arguments are not compared, so they must follow from the first.
+ */
+export function memoize<Key extends object, Value, Rest extends unknown[] = []>(
+  compute: (key: Key, ...rest: Rest) => Value,
+): (key: Key, ...rest: Rest) => Value {
   const cache = new WeakMap<Key, Value>();
-  return (key) => {
+  return (key, ...rest) => {
     const cached = cache.get(key);
-    if (cached !== undefined) return cached;
-    const value = compute(key);
+    if (cached !== undefined || cache.has(key)) return cached as Value;
+    const value = compute(key, ...rest);
+    cache.set(key, value);
+    return value;
+  };
+}
+
+/** The same for work in slices. Nothing is kept of work that was canceled. */
+export function memoizeSlices<Key extends object, Slice, Value extends object, Rest extends unknown[] = []>(
+  compute: (key: Key, ...rest: Rest) => Generator<Slice, Value, undefined>,
+): (key: Key, ...rest: Rest) => Generator<Slice, Value, undefined> {
+  const cache = new WeakMap<Key, Value>();
+  return function* (key, ...rest) {
+    const value = cache.get(key) ?? (yield* compute(key, ...rest));
     cache.set(key, value);
     return value;
   };

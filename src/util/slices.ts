@@ -8,3 +8,12 @@ export function runToEnd<S, T>(work: Iterator<S, T>, onProgress?: (slice: S) => 
     onProgress?.(slice.value);
   }
 }
+
+/** Runs the slices of `work` as a part of other work, and yields what `progressOf` makes of each. */
+export function* mapProgress<S, P, T>(work: Iterator<S, T>, progressOf: (slice: S) => P): Generator<P, T, undefined> {
+  for (;;) {
+    const slice = work.next();
+    if (slice.done === true) return slice.value;
+    yield progressOf(slice.value);
+  }
+}

@@ -2,6 +2,7 @@
 import { faultKinds, type FaultKind } from '../../model/kinds';
 import type { Subject } from '../../run/trace';
 import { distinct } from '../../util/arrays';
+import { mapProgress } from '../../util/slices';
 import { isCabledNetwork, isRedundant, possibleFaults, type Fault } from '../failures/faults';
 import type { UntestedFaults } from '../failures/outcome';
 import type { FailureSimulator } from '../failures/simulator';
@@ -92,8 +93,7 @@ export function* estimateAvailability(
       yield progress;
       yield* estimate.addSingle(one, progress);
     }
-    for (const first of rated)
-      for (const pairs = estimate.addPairs(first, rated); !pairs.next().done;) yield { done: done++, total };
+    for (const first of rated) yield* mapProgress(estimate.addPairs(first, rated), () => ({ done: done++, total }));
   }
   const worstOf = (subject: Subject): ExpectedDowntime =>
     estimates

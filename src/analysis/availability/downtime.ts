@@ -5,6 +5,7 @@ import { reactionTimeOf } from '../../model/tiers';
 import { memberOfSubject } from '../../run/applications';
 import type { TimedAction } from '../../run/input';
 import type { Run, Subject } from '../../run/trace';
+import { subjectKey } from '../../run/trace';
 import { structureOf } from '../../simulation/structure/structure';
 import { faultAction, repairAction, type Fault } from '../failures/faults';
 import { SurvivalProof } from '../failures/proof';
@@ -36,20 +37,19 @@ export interface ExpectedDowntime {
   readonly contributions: readonly DowntimeContribution[];
 }
 
-function keyOf({ kind, name }: Subject | Fault): string {
-  return `${kind} ${name}`;
-}
-
 /** Returns the keys of the subjects that are down at the end of a run. */
 function downAtEnd({ outages }: Run): ReadonlySet<string> {
-  return new Set(outages.filter(({ to_ms }) => to_ms === null).map(({ subject }) => keyOf(subject)));
+  return new Set(outages.filter(({ to_ms }) => to_ms === null).map(({ subject }) => subjectKey(subject)));
 }
 
 /** Returns the total outage of each subject in ms, by its key. An outage that does not end counts until `end_ms`. */
 function outageLengths({ outages }: Run, end_ms: number): ReadonlyMap<string, number> {
   const lengths = new Map<string, number>();
   for (const { subject, from_ms, to_ms } of outages)
-    lengths.set(keyOf(subject), (lengths.get(keyOf(subject)) ?? 0) + Math.max(0, (to_ms ?? end_ms) - from_ms));
+    lengths.set(
+      subjectKey(subject),
+      (lengths.get(subjectKey(subject)) ?? 0) + Math.max(0, (to_ms ?? end_ms) - from_ms),
+    );
   return lengths;
 }
 
@@ -91,7 +91,7 @@ export class DowntimeEstimate {
     readonly start_ms: number,
   ) {
     this.#reaction_ms = reactionTimeOf(simulator.cluster);
-    this.#downAnyway = new Set([...downAtEnd(simulator.atRest.run), ...simulator.atRest.down.map(keyOf)]);
+    this.#downAnyway = new Set([...downAtEnd(simulator.atRest.run), ...simulator.atRest.down.map(subjectKey)]);
     this.#lengthsAtRest = outageLengths(simulator.atRest.run, 0);
     for (const key of this.#downAnyway)
       this.#add(key, { faults: [], downtime_ms: year_ms, times: 0, needsAdministrator: false });
@@ -144,7 +144,7 @@ export class DowntimeEstimate {
     const hasMoves = found?.steps.some(({ kind }) => kind === 'move group');
     const { run, steps } =
       found && isRecovered && !hasMoves && mttr_ms > this.#reaction_ms ? found : { run: outcome.run, steps: [] };
-    this.#alone.set(keyOf(fault), {
+    this.#alone.set(subjectKey(fault), {
       steps: steps.map(({ action }) => ({ ...action, time_ms: action.time_ms - start_ms })),
       settled_ms: timeAfter(run),
       down: downAtEnd(run),
@@ -167,7 +167,7 @@ export class DowntimeEstimate {
       if (!member) continue;
       const { method, downtime } = plan.of(member);
       if (method !== 'replication' || downtime.missing || downtime.ms === Infinity) continue;
-      lengths.set(keyOf(subject), downtime.ms - timeAheadOfWorkloads(cluster, member));
+      lengths.set(subjectKey(subject), downtime.ms - timeAheadOfWorkloads(cluster, member));
       if (member.kind === 'virtual_machine') this.dataAtRisk.add(member.name);
     }
     return lengths;
@@ -189,7 +189,7 @@ export class DowntimeEstimate {
 
   /** Checks whether a fault alone keeps a subject down until its repair. */
   keepsDown(fault: Fault, subject: Subject): boolean {
-    return this.#alone.get(keyOf(fault))?.down.has(keyOf(subject)) === true;
+    return this.#alone.get(subjectKey(fault))?.down.has(subjectKey(subject)) === true;
   }
 
   #stopsAll({ fault }: RatedFault): boolean {
@@ -198,7 +198,7 @@ export class DowntimeEstimate {
 
   /** Returns a fault at some time, and the steps that recover from it alone. */
   #withSteps({ fault }: RatedFault, time_ms: number): readonly TimedAction[] {
-    const steps = this.#alone.get(keyOf(fault))?.steps ?? [];
+    const steps = this.#alone.get(subjectKey(fault))?.steps ?? [];
     return [faultAction(fault, time_ms), ...steps.map((step) => ({ ...step, time_ms: time_ms + step.time_ms }))];
   }
 
@@ -208,13 +208,13 @@ export class DowntimeEstimate {
    */
   *addPairs(first: RatedFault, all: readonly RatedFault[]): Generator<undefined, void, undefined> {
     const { simulator, start_ms } = this;
-    const alone = this.#stopsAll(first) ? undefined : this.#alone.get(keyOf(first.fault));
+    const alone = this.#stopsAll(first) ? undefined : this.#alone.get(subjectKey(first.fault));
     const second_ms = Math.min(alone?.settled_ms ?? 0, start_ms + first.mttr_ms);
     const isSettled = alone?.steps.length === 0 && second_ms === alone.settled_ms;
     const proof = isSettled ? SurvivalProof.after(simulator, simulator.failAt([first.fault], start_ms)) : undefined;
     for (const second of all) {
       if (second === first) continue;
-      const needsRun = [first, second].every(({ fault }) => this.#alone.get(keyOf(fault))?.mayTakeAlternative);
+      const needsRun = [first, second].every(({ fault }) => this.#alone.get(subjectKey(fault))?.mayTakeAlternative);
       if (alone && !this.#stopsAll(second) && (needsRun || !proof?.addsNoLoss([second.fault])))
         this.#addPair(first, second, second_ms);
       yield;
@@ -226,7 +226,7 @@ export class DowntimeEstimate {
     const faults = [first.fault, second.fault];
     const failures = [...this.#withSteps(first, start_ms), ...this.#withSteps(second, second_ms)];
     const keys = [...downAtEnd(simulator.run(failures))].filter(
-      (key) => !faults.some((fault) => this.#alone.get(keyOf(fault))?.down.has(key)),
+      (key) => !faults.some((fault) => this.#alone.get(subjectKey(fault))?.down.has(key)),
     );
     if (keys.length === 0) return;
     const repairs = [first, second].map(({ fault, mttr_ms }) => repairAction(fault, second_ms + mttr_ms));
@@ -274,13 +274,15 @@ export class DowntimeEstimate {
     const lasting = run.outages.filter(
       ({ from_ms, to_ms }) => from_ms >= second_ms && to_ms !== null && to_ms > end_ms,
     );
-    const lengths = new Map(lasting.map(({ subject, from_ms, to_ms }) => [keyOf(subject), (to_ms ?? 0) - from_ms]));
+    const lengths = new Map(
+      lasting.map(({ subject, from_ms, to_ms }) => [subjectKey(subject), (to_ms ?? 0) - from_ms]),
+    );
     return { window_ms: ends_ms - start_ms, lengths };
   }
 
   /** Returns the result for a subject. */
   resultOf(subject: Subject): ExpectedDowntime {
-    const own = this.#contributions.get(keyOf(subject)) ?? [];
+    const own = this.#contributions.get(subjectKey(subject)) ?? [];
     const total = own.reduce((sum, { downtime_ms }) => sum + downtime_ms, 0);
     const contributions = own.toSorted((one, other) => other.downtime_ms - one.downtime_ms);
     return { subject, downtime_ms: Math.min(total, year_ms), contributions };

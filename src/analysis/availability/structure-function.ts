@@ -5,6 +5,7 @@ import { membersOf } from '../../model/guest-clusters';
 import { attachments } from '../../model/heartbeats';
 import { storageKeysOf } from '../../model/needs/storage';
 import type { Subject } from '../../run/trace';
+import { subjectKey } from '../../run/trace';
 import { preemptionBounds } from '../../simulation/rules';
 import type { Fault } from '../failures/faults';
 import type { GroupTraits } from '../failures/group-traits';
@@ -41,7 +42,7 @@ function fromState(proof: SurvivalProof, of: Subject, own: readonly GroupTraits[
     of.kind === 'guest_cluster' || of.kind === 'nlb_cluster' || own.some(({ needsMb }) => needsMb === 0);
   const needsRun = ({ disks: failed, degrades, networks }: FaultImpact): boolean =>
     [...failed].some((disk) => disks.has(disk)) ||
-    degrades.has(`${of.kind} ${of.name}`) ||
+    degrades.has(subjectKey(of)) ||
     (networks.length > 0 && usesNetworks);
   const displaces = ({ nodes }: FaultImpact, group: GroupTraits): boolean =>
     nodes.some(({ groups }) => groups.includes(group));

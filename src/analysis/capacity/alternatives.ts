@@ -4,6 +4,7 @@ import type { Cluster } from '../../model/cluster';
 import { bytesPerMb, machineMb, serverMemoryGb } from '../../model/memory';
 import { coresOf, logicalProcessorsOf } from '../../model/processors';
 import { sumBy } from '../../util/arrays';
+import { mapProgress } from '../../util/slices';
 import { initiallyRunningMachines, servicesOf } from '../failures/services';
 import type { Progress } from '../progress';
 import { hostsNeeded, limitingFactorOf, type HostsNeeded, type SizingRequest } from './hosts-needed';
@@ -161,14 +162,6 @@ interface AlternativesProgress extends Progress {
   readonly certain?: readonly HostsNeeded[];
 }
 
-/** Reports the same progress for every slice of some work. */
-function* reporting<T>(work: Generator<Progress, T, undefined>, progress: Progress): Generator<Progress, T, undefined> {
-  for (let next = work.next(); ; next = work.next()) {
-    if (next.done) return next.value;
-    yield progress;
-  }
-}
-
 /** What the loss of a site or rack demands of an answer that gives nothing up. */
 interface Spread {
   /** The number of sites or racks of which any one may be lost; Infinity if none may. */
@@ -280,15 +273,15 @@ export function* findAlternatives(
   for (const [done, { memory }] of queue.entries()) {
     if (memory > maxMemory || !bounds.cores.some((cores) => bounds.hasChance(found, memory, cores))) continue;
     const progress = { done, total: queue.length };
-    const most = yield* reporting(
+    const most = yield* mapProgress(
       newNodesNeeded(cluster, { ...open, cores: Math.max(...bounds.cores) }, memory),
-      progress,
+      () => progress,
     );
-    const needed = yield* reporting(withFewestCores(cluster, open, most), progress);
+    const needed = yield* mapProgress(withFewestCores(cluster, open, most), () => progress);
     found.push(needed);
     const cores = bounds.cores.findLast((one) => one < (coresOf(needed.node) ?? 0));
     if (needed.count !== undefined && cores !== undefined && bounds.hasChance(found, memory, cores))
-      found.push(yield* reporting(newNodesNeeded(cluster, { ...open, cores }, memory), progress));
+      found.push(yield* mapProgress(newNodesNeeded(cluster, { ...open, cores }, memory), () => progress));
     // Larger nodes do not help against quorum, rules or the size of a pool.
     const factor = limitingFactorOf(keepsAll(most) ? most : needed);
     if (factor !== 'memory' && factor !== 'processors') maxMemory = memory;

@@ -6,6 +6,7 @@ import type { Cluster } from '../../model/cluster';
 import { createDesignReader, readDesign, type Design } from '../../model/design';
 import type { ClusterNode, VirtualMachine } from '../../model/elements';
 import { shouldRun } from '../../model/owners';
+import { memoize } from '../../util/memoize';
 import { initiallyRunningMachines, stoppedMachines } from '../failures/services';
 import type { Progress } from '../progress';
 import { newNodesNeeded, proposeNodes } from './alternatives';
@@ -38,18 +39,13 @@ export function canProposeNodes(cluster: Cluster): boolean {
 
 const standIns = '\nnode "HV-01" { memory = 512GB }\nnode "HV-02" { memory = 512GB }\n';
 
-const withNodesByDesign = new WeakMap<Design, Design>();
-
 /** Returns a design that has nodes. A mere list of virtual machines gets two, which an answer can resize and copy. */
-export function withNodes(design: Design): Design {
+export const withNodes = memoize((design: Design): Design => {
   const [first, ...included] = design.documents;
   if (!first || design.cluster.nodes.all.length > 0) return design;
   const end = first.positionAt(first.length);
-  const extended =
-    withNodesByDesign.get(design) ?? readDesign([first.change({ start: end, end }, standIns), ...included]);
-  withNodesByDesign.set(design, extended);
-  return extended;
-}
+  return readDesign([first.change({ start: end, end }, standIns), ...included]);
+});
 
 /** Answers which nodes and storage a design needs. If it has no nodes, new ones are proposed. */
 export function* answerSizing(design: Design, choices: SizingChoices): Generator<Progress, ExplainedSizing, undefined> {

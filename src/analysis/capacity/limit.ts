@@ -6,6 +6,7 @@ import { nodesThatCanTake } from '../../model/owners';
 import { createMissingSwitchFinder } from '../../model/virtual-switches';
 import type { TimedAction } from '../../run/input';
 import { endState } from '../../run/state';
+import { mapProgress } from '../../util/slices';
 import { faultsKey, possibleFaults, type Fault } from '../failures/faults';
 import type { Outcome } from '../failures/outcome';
 import type { DownReason } from '../failures/reasons';
@@ -105,14 +106,12 @@ export function createLimitFinder(tolerance: Tolerance): LimitFinder {
       if (limit) return { ...limit, today: worse.today };
     }
     const before = done;
-    const work = firstCounterexample(simulator, tolerance);
-    let step = work.next();
-    for (; !step.done; step = work.next()) {
-      done = Math.max(done, before + step.value.done);
-      yield { done, total: Math.max(done, before + step.value.total) };
-    }
-    if (!step.value) return undefined;
-    suspect = step.value.faults;
-    return limitOf(cluster, simulator.evaluate(simulator.run(step.value.actions), suspect));
+    const found = yield* mapProgress(firstCounterexample(simulator, tolerance), (own) => {
+      done = Math.max(done, before + own.done);
+      return { done, total: Math.max(done, before + own.total) };
+    });
+    if (!found) return undefined;
+    suspect = found.faults;
+    return limitOf(cluster, simulator.evaluate(simulator.run(found.actions), suspect));
   };
 }

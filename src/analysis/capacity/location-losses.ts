@@ -1,6 +1,7 @@
 /** What the loss of a site, a rack or a device that several nodes share leaves running today, by itself or after an administrator's steps, and what other nodes would lose of that. */
 import type { Cluster } from '../../model/cluster';
 import type { FaultKind } from '../../model/kinds';
+import { subjectKey } from '../../run/trace';
 import { possibleFaults, type Fault } from '../failures/faults';
 import { type Outcome, allDown, narrowOutcome } from '../failures/outcome';
 import { servicesOf, type Service } from '../failures/services';
@@ -20,11 +21,7 @@ export interface LocationLoss {
 }
 
 function keysOf(services: readonly Service[]): ReadonlySet<string> {
-  return new Set(services.map(keyOf));
-}
-
-function keyOf({ kind, name }: Pick<Service, 'kind' | 'name'>): string {
-  return `${kind} ${name}`;
+  return new Set(services.map(subjectKey));
 }
 
 const unknownProgress: Progress = { done: 0, total: 1 };
@@ -61,7 +58,7 @@ export function* lossesToday(
       const outcome = simulator.fail([fault]);
       const running = keysOf(upIn(outcome));
       const recovered = yield* afterRecovery(simulator, outcome, unknownProgress);
-      const restored = keysOf(upIn(recovered).filter((service) => !running.has(keyOf(service))));
+      const restored = keysOf(upIn(recovered).filter((service) => !running.has(subjectKey(service))));
       if (running.size + restored.size > 0) losses.push({ fault, running, restored });
     }
     known.set(kind, losses);
@@ -77,7 +74,8 @@ export function fullRecoveries(cluster: Cluster, kinds: readonly FaultKind[]): r
 
 /** Checks whether every protected service comes back after a loss. */
 export function isFullyRecovered(cluster: Cluster, { running, restored }: LocationLoss): boolean {
-  const comesBack = (service: Service): boolean => running.has(keyOf(service)) || restored.has(keyOf(service));
+  const comesBack = (service: Service): boolean =>
+    running.has(subjectKey(service)) || restored.has(subjectKey(service));
   return servicesOf(cluster).every((service) => service.unprotected !== undefined || comesBack(service));
 }
 
@@ -85,7 +83,7 @@ export function isFullyRecovered(cluster: Cluster, { running, restored }: Locati
 export function withFurtherMachines(cluster: Cluster, loss: LocationLoss, names: readonly string[]): LocationLoss {
   const { running, restored } = loss;
   if (!isFullyRecovered(cluster, loss)) return loss;
-  const further = names.map((name) => keyOf({ kind: 'virtual_machine', name }));
+  const further = names.map((name) => subjectKey({ kind: 'virtual_machine', name }));
   return restored.size > 0
     ? { ...loss, restored: new Set([...restored, ...further]) }
     : { ...loss, running: new Set([...running, ...further]) };
@@ -115,7 +113,7 @@ function* compareOutcome(
   progress: Progress,
 ): Generator<Progress, WorseLoss | undefined, undefined> {
   const among = (outcome: FailureOutcome, keys: ReadonlySet<string>): FailureOutcome | undefined => {
-    const isAmong = (service: Service): boolean => keys.has(keyOf(service));
+    const isAmong = (service: Service): boolean => keys.has(subjectKey(service));
     return outcome.down.some(isAmong) ? { ...outcome, ...narrowOutcome(outcome, isAmong) } : undefined;
   };
   const stopped = among(simulated, running);

@@ -5,6 +5,7 @@ import { locationKinds, type FaultKind, type LocationKind } from '../../model/ki
 import { locationOfNode } from '../../model/locations';
 import { requiredKinds } from '../../model/must-survive';
 import { groupBy } from '../../util/arrays';
+import { memoizeSlices } from '../../util/memoize';
 import { possibleFaults } from '../failures/faults';
 import { FailureSimulator } from '../failures/simulator';
 import { untestedAmong } from '../failures/untested';
@@ -57,12 +58,10 @@ export function spreadKinds(cluster: Cluster): readonly LocationKind[] {
   return locationKinds.filter((kind) => locationsWithNodes(cluster, kind).length > 1);
 }
 
-const survivedByCluster = new WeakMap<Cluster, readonly LocationKind[]>();
-
 /** Returns the kinds of locations of which the design survives the loss of any one. */
-export function* survivedLocationKinds(cluster: Cluster): Generator<Progress, readonly LocationKind[], undefined> {
-  const known = survivedByCluster.get(cluster);
-  if (known) return known;
+export const survivedLocationKinds = memoizeSlices(function* (
+  cluster: Cluster,
+): Generator<Progress, readonly LocationKind[], undefined> {
   const survived: LocationKind[] = [];
   let simulator: FailureSimulator | undefined;
   for (const kind of spreadKinds(cluster)) {
@@ -70,9 +69,8 @@ export function* survivedLocationKinds(cluster: Cluster): Generator<Progress, re
     const { counterexamples } = yield* verifyTolerance(simulator, { failures: 1, kinds: [kind], ordered: false }, true);
     if (counterexamples.length === 0) survived.push(kind);
   }
-  survivedByCluster.set(cluster, survived);
   return survived;
-}
+});
 
 /** Returns the kinds of devices whose loss can move the roles of several nodes at once. A lost link moves no more than a lost site. */
 function movingKinds(cluster: Cluster): readonly FaultKind[] {

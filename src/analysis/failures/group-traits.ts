@@ -2,6 +2,7 @@
  * The properties of a design and its groups that a proof of survival (proof.ts) needs. They do not depend on the
  * faults.
  */
+import { subjectKey } from '../../run/trace';
 import { append } from '../../util/arrays';
 import { clusterBlocks } from '../../language/schema/cluster';
 import { isAtLeast } from '../../language/schema/version';
@@ -116,10 +117,10 @@ export function designTraits(cluster: Cluster, initial: ClusterState): DesignTra
   const nestedIn = new Map<string, string[]>();
   const guestsOf = new Map<string, string[]>();
   for (const one of [...guestClusters.all, ...nlbClusters.all])
-    for (const { group } of membersOf(cluster, one)) append(nestedIn, group, `${one.kind} ${one.name}`);
+    for (const { group } of membersOf(cluster, one)) append(nestedIn, group, subjectKey(one));
   for (const guest of guestClusters.all) {
     const keys = [...storageKeysOf(cluster, guest), ...providersOfWitness(cluster, guest.quorum).map(providerKey)];
-    for (const key of keys) append(guestsOf, key, `${guest.kind} ${guest.name}`);
+    for (const key of keys) append(guestsOf, key, subjectKey(guest));
   }
   const inFragileGuests = new Set(
     guestClusters.all

@@ -11,6 +11,7 @@ import { endState, type ClusterState } from '../../run/state';
 import type { Subject } from '../../run/trace';
 import type { DeviceElement } from '../../simulation/state/infrastructure';
 import { sumBy } from '../../util/arrays';
+import { memoize } from '../../util/memoize';
 import { ownerIn, unclusteredMb } from '../placement/snapshot';
 import { elementsFailedBy, type Fault } from './faults';
 import { designTraits, type DesignTraits, type GroupTraits } from './group-traits';
@@ -49,13 +50,7 @@ export interface FaultImpact {
   readonly degrades: ReadonlySet<string>;
 }
 
-const traitsBySimulator = new WeakMap<FailureSimulator, DesignTraits | undefined>();
-
-function traitsOf(simulator: FailureSimulator): DesignTraits | undefined {
-  if (!traitsBySimulator.has(simulator))
-    traitsBySimulator.set(simulator, designTraits(simulator.cluster, simulator.atRest.run.initial));
-  return traitsBySimulator.get(simulator);
-}
+const traitsOf = memoize(({ cluster, atRest }: FailureSimulator) => designTraits(cluster, atRest.run.initial));
 
 /** Proves that further faults are survived, starting from a state in which the cluster has settled. */
 export class SurvivalProof {

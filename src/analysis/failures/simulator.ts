@@ -9,6 +9,7 @@ import type { TimedAction } from '../../run/input';
 import { isAvailable } from '../../run/outages';
 import { endState, type ClusterState } from '../../run/state';
 import type { Outage, Run } from '../../run/trace';
+import { subjectKey } from '../../run/trace';
 import { timings } from '../../simulation/rules';
 import { simulate } from '../../simulation/simulate';
 import { distinct } from '../../util/arrays';
@@ -80,7 +81,7 @@ function ownersAtOutage(cluster: Cluster, { events, initial }: Run): ReadonlyMap
 }
 
 function outageKey({ subject, from_ms, to_ms }: Outage): string {
-  return `${subject.kind} ${subject.name} ${from_ms} ${to_ms ?? ''}`;
+  return `${subjectKey(subject)} ${from_ms} ${to_ms ?? ''}`;
 }
 
 /** A service that cannot start as designed counts as down at rest, even if a later attempt happens to succeed. */

@@ -10,6 +10,7 @@ import type { TimedAction } from '../../run/input';
 import { endState, type ClusterState } from '../../run/state';
 import type { Run } from '../../run/trace';
 import { StepwiseRun } from '../../simulation/simulate';
+import { mapProgress } from '../../util/slices';
 import { outageLengthsIn } from '../failures/applications';
 import type { Loss } from '../failures/losses';
 import { FailureSimulator, stateAtStart } from '../failures/simulator';
@@ -248,14 +249,12 @@ export function* planMaintenance(
   const steps: MaintenanceStep[] = [];
   for (const update of updates) {
     const work = secondFailures.risksOf(update, waitingFor(update, cluster, run, updates, breakdowns));
-    let next: ReturnType<typeof work.next>;
-    do {
-      yield { done: hosts.length + steps.length, total };
-      next = work.next();
-    } while (!next.done);
+    const progress = { done: hosts.length + steps.length, total };
+    yield progress;
+    const risks = yield* mapProgress(work, () => progress);
     steps.push({
       ...update,
-      ...next.value,
+      ...risks,
       savingInDrain: saveTimeBetween(saves, update.from_ms, update.drained_ms),
       savingInReturn: saveTimeBetween(saves, update.resumed_ms, update.returned_ms),
     });

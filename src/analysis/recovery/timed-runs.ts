@@ -6,6 +6,7 @@ import { dataLossIn } from '../../run/data-loss';
 import type { Run } from '../../run/trace';
 import { StepwiseRun } from '../../simulation/simulate';
 import { groupBy, isSameList } from '../../util/arrays';
+import { mapProgress } from '../../util/slices';
 import { elementToRate } from '../availability/rates';
 import { type Fault, repairAction } from '../failures/faults';
 import { allDown, type Outcome } from '../failures/outcome';
@@ -96,8 +97,5 @@ export function* timedRecovery<Progress>(
   progress: Progress,
 ): Generator<Progress, Recovery | undefined, undefined> {
   if (onlyLackHardware(cluster, outcome.faults, allDown(outcome).filter(runsAtRest), outcome.whyDown)) return undefined;
-  const search = recoveryAfterReaction(cluster, outcome.run);
-  let step = search.next();
-  for (; !step.done; step = search.next()) yield progress;
-  return step.value;
+  return yield* mapProgress(recoveryAfterReaction(cluster, outcome.run), () => progress);
 }

@@ -285,11 +285,9 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
   };
 }
 
-const known = new WeakMap<Run, RunResult>();
+const resultOf = memoize((run: Run, cluster: Cluster) => computeResult(cluster, run));
 
 /** Returns the result of a run of this cluster. It is computed once. */
 export function runResult(cluster: Cluster, run: Run): RunResult {
-  const result = known.get(run) ?? computeResult(cluster, run);
-  known.set(run, result);
-  return result;
+  return resultOf(run, cluster);
 }

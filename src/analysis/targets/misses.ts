@@ -3,6 +3,7 @@ import { type Member, membersBehind } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import { tierHoldersOf } from '../../model/tiers';
 import { groupBy, present } from '../../util/arrays';
+import { memoizeSlices } from '../../util/memoize';
 import { serviceOfMember } from '../failures/applications';
 import type { Loss } from '../failures/losses';
 import type { FailureSimulator } from '../failures/simulator';
@@ -17,17 +18,14 @@ export const targetNames = { downtime: 'rto', dataLoss: 'rpo' } as const;
 
 export type SomeResults = readonly [TargetResult, ...TargetResult[]];
 
-const known = new WeakMap<Cluster, TargetsVerdict>();
+const checkOnce = memoizeSlices((_: Cluster, simulator: FailureSimulator) => checkTargets(simulator));
 
 /** Checks the targets once for each design; undefined if nothing has a tier, or there are no nodes. */
 export function* targetsOfDesign(
   simulator: FailureSimulator,
 ): Generator<Progress, TargetsVerdict | undefined, undefined> {
   const { cluster } = simulator;
-  if (!hasTargets(cluster)) return undefined;
-  const verdict = known.get(cluster) ?? (yield* checkTargets(simulator));
-  known.set(cluster, verdict);
-  return verdict;
+  return hasTargets(cluster) ? yield* checkOnce(cluster, simulator) : undefined;
 }
 
 export function hasTargets(cluster: Cluster): boolean {

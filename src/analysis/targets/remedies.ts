@@ -2,6 +2,7 @@
 import type { Finding } from '../../language/declaration';
 import type { Design } from '../../model/design';
 import { unique } from '../../util/arrays';
+import { mapProgress } from '../../util/slices';
 import { FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
 import { rankOf, targetStatuses } from '../recovery/option';
@@ -100,10 +101,8 @@ export function* findTargetRemedies(
     const changed = tester.apply(edits);
     yield progress;
     if (tester.hasNewErrors(changed)) return undefined;
-    const work = checkTargets(new FailureSimulator(changed.cluster));
-    let step = work.next();
-    for (; !step.done; step = work.next()) yield progress;
-    const after = new Map(step.value.results.map((result) => [resultKey(result), result]));
+    const { results } = yield* mapProgress(checkTargets(new FailureSimulator(changed.cluster)), () => progress);
+    const after = new Map(results.map((result) => [resultKey(result), result]));
     if (before.results.some((result) => isWorse(result, after.get(resultKey(result))))) return undefined;
     const now = (result: TargetResult): TargetResult => after.get(resultKey(result)) ?? result;
     const helps = missed.some(

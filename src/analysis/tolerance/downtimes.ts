@@ -1,6 +1,7 @@
 /** The work behind the page of failure tolerance: the effects of the faults, then the downtime that they cause in a year. */
 import type { Cluster } from '../../model/cluster';
 import { faultKinds } from '../../model/kinds';
+import { mapProgress } from '../../util/slices';
 import { estimateAvailability, type Availability } from '../availability/availability';
 import { ratedFaults } from '../availability/rates';
 import { possibleFaults } from '../failures/faults';
@@ -24,14 +25,14 @@ export function* toleranceSteps(cluster: Cluster, request: EffectsRequest): Gene
     yield { downtimes: 'too many combinations' };
     return;
   }
-  const work = estimateAvailability(simulator, faultKinds);
-  let step = work.next();
-  for (; !step.done; step = work.next()) yield { downtimes: undefined };
+  const availability = yield* mapProgress(estimateAvailability(simulator, faultKinds), () => ({
+    downtimes: undefined,
+  }));
   // A thread cannot send parts of the model, and the page only needs their names.
-  const untested = step.value.untested.map((one) => ({
+  const untested = availability.untested.map((one) => ({
     ...one,
     elements: one.elements.map(({ kind, name }) => ({ kind, name })),
     services: [],
   }));
-  yield { downtimes: { ...step.value, untested } };
+  yield { downtimes: { ...availability, untested } };
 }

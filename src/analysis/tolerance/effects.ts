@@ -5,6 +5,7 @@ import type { Application } from '../../model/elements';
 import { mustSurvive } from '../../model/must-survive';
 import { memberOutagesIn } from '../../run/applications';
 import { present } from '../../util/arrays';
+import { mapProgress } from '../../util/slices';
 import { countOfSets, faultCombinations, someSubset } from '../failures/combinations';
 import type { FaultKind } from '../../model/kinds';
 import { faultsKey, isCabledNetwork, isRedundant, possibleFaults, type Fault } from '../failures/faults';
@@ -207,10 +208,8 @@ export function* failureEffects(
       yield { done: (done += 1), found };
     }
   if (request.failures >= simulator.cluster.tolerates || !request.kinds.includes('node')) return;
-  const search = findNotTolerated(simulator);
-  let step = search.next();
-  for (; !step.done; step = search.next()) yield { done, found: undefined };
-  const nodes = step.value?.faults ?? [];
+  const notTolerated = yield* mapProgress(findNotTolerated(simulator), () => ({ done, found: undefined }));
+  const nodes = notTolerated?.faults ?? [];
   const positions = nodes.map(({ key }) => faults.findIndex((one) => one.kind === 'node' && one.key === key));
   if (nodes.length > request.failures) yield { done, found: yield* report(positions) };
 }

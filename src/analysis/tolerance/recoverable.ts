@@ -1,6 +1,7 @@
 /** What an administrator can do about a failure that keeps services down. */
 import type { Cluster } from '../../model/cluster';
 import { distinct } from '../../util/arrays';
+import { mapProgress } from '../../util/slices';
 import { applicationEffects, servicesLosingData } from '../failures/applications';
 import { elementsFailedBy, type Fault } from '../failures/faults';
 import { type Outcome, allDown, narrowOutcome, worstFirst, worstOutcome } from '../failures/outcome';
@@ -24,10 +25,8 @@ export function* withRecovery<Progress>(
   const outcome = narrowOutcome(simulated, runsAtRest);
   const down = allDown(outcome);
   if (down.length === 0 || onlyLackHardware(cluster, outcome.faults, down, simulated.whyDown)) return outcome;
-  const search = findRecoveryInSlices(cluster, simulated.run);
-  let step = search.next();
-  for (; !step.done; step = search.next()) yield progress;
-  const { steps = [], restores: all = [], run = simulated.run } = step.value ?? {};
+  const recovery = yield* mapProgress(findRecoveryInSlices(cluster, simulated.run), () => progress);
+  const { steps = [], restores: all = [], run = simulated.run } = recovery ?? {};
   const restores = all.filter(runsAtRest);
   if (restores.length === 0) return outcome;
   const dataAtRisk = dataAtRiskAfter(outcome, steps);

@@ -8,6 +8,7 @@ import type { ClusterNode, Group } from '../../model/elements';
 import { machineMb, nodeMb } from '../../model/memory';
 import { nodesThatCanTake, startingMachines } from '../../model/owners';
 import { hasTies } from '../../model/ties';
+import { memoize } from '../../util/memoize';
 import { setAttribute } from '../edits/text';
 import type { Checked } from '../facts/types';
 import { hasSyntaxErrors } from './syntax';
@@ -28,16 +29,10 @@ export function loadMb({ facts }: Checked, { key }: Pick<ClusterNode, 'key'>): n
   return facts.loadMb(key)[0] ?? 0;
 }
 
-const taken = new WeakMap<Group, number>();
-
 /** Returns the memory in MB that the virtual machines of a group use at the start. */
-export function groupMbAtStart(group: Group): number {
-  const known = taken.get(group);
-  if (known !== undefined) return known;
-  const sum = startingMachines(group).reduce((total, machine) => total + machineMb(machine), 0);
-  taken.set(group, sum);
-  return sum;
-}
+export const groupMbAtStart = memoize((group: Group): number =>
+  startingMachines(group).reduce((total, machine) => total + machineMb(machine), 0),
+);
 
 /** Checks whether any virtual machine is on a node at the start. */
 export function hostsAnything({ facts }: Checked, { key }: Pick<ClusterNode, 'key'>): boolean {

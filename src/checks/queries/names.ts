@@ -11,6 +11,7 @@ import type { Group, GuestCluster, Quorum } from '../../model/elements';
 import { collectionOfKind, elementKinds, kindsBySlot, type Namespace } from '../../model/kinds';
 import { witnessDisk } from '../../model/quorum';
 import type { Ref } from '../../model/values';
+import { memoize } from '../../util/memoize';
 import { elementsIn } from './elements';
 import { blockLabelOf } from './syntax';
 
@@ -55,20 +56,19 @@ export function declaredNameOf({ disks }: Cluster, element: LabeledElement): Dec
 
 const diskKinds: ReadonlySet<string> = new Set(['physical_disk', 'storage_class']);
 
-const guestGroups = new WeakMap<readonly GuestCluster[], ReadonlyMap<string, Group>>();
+/** If a name is declared twice, the first group is used. */
+const groupsByKey = memoize(
+  (guests: readonly GuestCluster[]) =>
+    new Map(
+      guests
+        .flatMap(({ groups }) => groups)
+        .reverse()
+        .map((group) => [group.key, group]),
+    ),
+);
 
-/**
- * Returns the groups of guest clusters by key. If a name is declared twice, the first group is used. Cached until the
- * guest clusters change.
- */
 function guestGroupsOf(cluster: Cluster): ReadonlyMap<string, Group> {
-  const { all } = cluster.guestClusters;
-  const known = guestGroups.get(all);
-  if (known) return known;
-  const groups = all.flatMap((guest) => guest.groups);
-  const made = new Map(groups.toReversed().map((group) => [group.key, group]));
-  guestGroups.set(all, made);
-  return made;
+  return groupsByKey(cluster.guestClusters.all);
 }
 
 /**
@@ -154,14 +154,10 @@ export interface Reference {
   readonly attribute: string | undefined;
 }
 
-const known = new WeakMap<Design, readonly Reference[]>();
-
 /** Returns every reference of a design: in attributes, witnesses and scenarios. Cached for each design. */
-export function referencesOf(design: Design): readonly Reference[] {
-  const made = known.get(design) ?? design.bound.flatMap((bound) => referencesIn(bound, design));
-  known.set(design, made);
-  return made;
-}
+export const referencesOf = memoize((design: Design): readonly Reference[] =>
+  design.bound.flatMap((bound) => referencesIn(bound, design)),
+);
 
 /** Returns the name of the referenced element as declared; undefined if it is not declared. */
 export function spellingOf({ cluster }: Pick<Design, 'cluster'>, { namespaces, ref }: Reference): string | undefined {

@@ -10,6 +10,7 @@ import { observedState } from '../../run/observed';
 import type { ClusterState } from '../../run/state';
 import { freeMemory } from '../../run/subjects';
 import type { StateProperty, StateValue, Subject, SubjectKind } from '../../run/trace';
+import { memoize } from '../../util/memoize';
 import { formatState, nearest } from '../../util/text';
 import { subjectKindOf, type DeclarationIndex } from '../declarations';
 import { isStateWord, type ComparisonOperator, type Expression } from './parse';
@@ -300,13 +301,11 @@ export function valueText(value: ExpressionValue): string {
 }
 
 /** Cache for each state, because breakpoint conditions evaluate several expressions for the same one. */
-const known = new WeakMap<ClusterState, ReadonlyMap<string, number>>();
+const freeMemoryIn = memoize((state: ClusterState, cluster: Cluster) => freeMemory(cluster, state));
 
 /** Returns the free memory of a node in MB. */
 function freeMbOf(cluster: Cluster, state: ClusterState, node: ClusterNode): number {
-  const free = known.get(state) ?? freeMemory(cluster, state);
-  known.set(state, free);
-  return free.get(node.key) ?? 0;
+  return freeMemoryIn(state, cluster).get(node.key) ?? 0;
 }
 
 /** The data that an expression can access: a design and its state at a simulated time, in ms. */

@@ -7,6 +7,7 @@ import { elementsLacking, isNeedMet } from '../../model/needs/needs';
 import { tierOf } from '../../model/tiers';
 import { isOffByDesign, servingIn } from '../../run/applications';
 import { distinct } from '../../util/arrays';
+import { memoize } from '../../util/memoize';
 import { formatCount, shortListOf } from '../../util/text';
 import { ids } from '../ids';
 import { joinDetails } from '../labels';
@@ -33,26 +34,23 @@ function servingAsDeclared({ cluster, deviations }: DiagramSource): (member: Mem
   );
 }
 
-const servingBySource = new WeakMap<DiagramSource, (member: Member) => boolean>();
-
-function servingNow({ source, cluster }: ViewInput): (member: Member) => boolean {
-  const serves =
-    servingBySource.get(source) ?? (source.state ? servingIn(cluster, source.state) : servingAsDeclared(source));
-  servingBySource.set(source, serves);
-  return serves;
-}
+const servingInSource = memoize((source: DiagramSource) =>
+  source.state ? servingIn(source.cluster, source.state) : servingAsDeclared(source),
+);
 
 /** In a run, an application is down exactly during its outages. */
 export function applicationState(application: Application, input: ViewInput): string {
   const { run } = input.source;
-  if (!run) return servingNow(input)(application) ? 'online' : 'down';
+  if (!run) return servingInSource(input.source)(application) ? 'online' : 'down';
   return !run.isDown(application) ? 'online' : run.hasEnded ? 'stays_down' : 'down';
 }
 
 /** Returns the members for lack of which an application is down. */
 export function lackingMembers(application: Application, input: ViewInput): readonly Member[] {
   const need = needOfApplication(input.cluster, application);
-  return applicationState(application, input) === 'online' ? [] : distinct(elementsLacking(need, servingNow(input)));
+  return applicationState(application, input) === 'online'
+    ? []
+    : distinct(elementsLacking(need, servingInSource(input.source)));
 }
 
 export function applicationCard(application: Application, input: ViewInput): Card {

@@ -1,5 +1,6 @@
 /** The storage that resources and witnesses need: where their paths lead, and what they use without naming a path. */
 import { distinct, ofEach, present } from '../../util/arrays';
+import { memoizePairs } from '../../util/memoize';
 import type { Cluster } from '../cluster';
 import {
   isConfiguration,
@@ -248,13 +249,8 @@ export function providersBehind(cluster: Cluster, user: StorageUser): ReadonlySe
   return all;
 }
 
-const keysByCluster = new WeakMap<Cluster, Map<StorageUser, ReadonlySet<string>>>();
-
 /** Returns the keys of these providers ({@link providerKey}), computed once. */
-export function storageKeysOf(cluster: Cluster, user: StorageUser): ReadonlySet<string> {
-  const known = keysByCluster.get(cluster) ?? new Map<StorageUser, ReadonlySet<string>>();
-  keysByCluster.set(cluster, known);
-  const keys = known.get(user) ?? new Set([...providersBehind(cluster, user)].map(providerKey));
-  known.set(user, keys);
-  return keys;
-}
+export const storageKeysOf = memoizePairs(
+  (cluster: Cluster, user: StorageUser): ReadonlySet<string> =>
+    new Set([...providersBehind(cluster, user)].map(providerKey)),
+);

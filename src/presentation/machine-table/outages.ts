@@ -10,6 +10,7 @@ import { formatRounded } from '../../model/duration';
 import type { VirtualMachine } from '../../model/elements';
 import type { MachineCell, MachineOutages } from '../../protocol/machine-table';
 import { timings } from '../../simulation/rules';
+import { mapProgress } from '../../util/slices';
 
 /** Sorts after every outage that ends. JSON has no infinity. */
 const endless = Number.MAX_SAFE_INTEGER;
@@ -31,10 +32,7 @@ export function* machineOutageCells(
   cluster: Cluster,
   { atRest, results }: SingleFaults,
 ): Generator<undefined, MachineOutages['cells'], undefined> {
-  const start = simulateStart(cluster, timings.maximumEvents);
-  let step = start.next();
-  for (; !step.done; step = start.next()) yield;
-  const state = step.value;
+  const state = yield* mapProgress(simulateStart(cluster, timings.maximumEvents), () => undefined);
   const byNode = new Map(
     results.filter(({ fault }) => fault.kind === 'node').map((result) => [result.fault.key, result]),
   );

@@ -15,6 +15,7 @@ import type { TimedExpectation } from '../../run/input';
 import { lastStops } from '../../run/node-stops';
 import { isOfApplication } from '../../run/outages';
 import { candidatesOf } from '../../run/placements';
+import { rejectionTexts } from '../../run/rejections';
 import { findSubject } from '../../run/subjects';
 import {
   detailEntries,
@@ -97,26 +98,6 @@ export function eventDetails(
   };
 }
 
-/** Texts for the reasons why a node was rejected. */
-const rejections: Readonly<Record<Rejection, string>> = {
-  down: 'rejected: down',
-  paused: 'rejected: paused',
-  isolated: 'rejected: isolated',
-  quarantined: 'rejected: quarantined',
-  not_possible_owner: 'rejected: not a possible owner',
-  no_path: 'rejected: no path to its disks',
-  no_network: 'rejected: lacks a network that it needs',
-  too_few_processors: 'rejected: too few logical processors',
-  local_tpm: 'rejected: no certificates for the virtual TPM',
-  tied_by_device: 'rejected: a device ties the role to its node',
-  no_device: 'rejected: no free device',
-  memory: 'rejected: not enough memory',
-  affinity: 'rejected: anti-affinity with a role that runs there',
-  already_tried: 'rejected: already tried',
-  threshold: 'not considered: failover threshold reached',
-  ranked_lower: 'possible, ranked lower',
-};
-
 function ordinal(number: number): string {
   const isTeen = Math.floor(number / 10) % 10 === 1;
   return `${number}${(isTeen ? undefined : ['th', 'st', 'nd', 'rd'][number % 10]) ?? 'th'}`;
@@ -132,8 +113,12 @@ function preference(cluster: Cluster, { subject }: TraceEvent, node: string): nu
 function whyNot({ rejected_by, ranked_by, free_mb, needed_mb }: Candidate): string {
   if (ranked_by) return rankTexts[ranked_by];
   if (rejected_by === undefined) return '';
+  if (rejected_by === 'threshold') return 'not considered: failover threshold reached';
+  if (rejected_by === 'ranked_lower') return 'possible, ranked lower';
   const short = rejected_by === 'memory' ? (needed_mb ?? 0) - (free_mb ?? 0) : 0;
-  return short > 0 ? `rejected: memory, ${formatMemory(short)} short` : rejections[rejected_by];
+  return short > 0
+    ? `rejected: memory, ${formatMemory(short)} short`
+    : `rejected: it ${rejectionTexts[rejected_by][0]}`;
 }
 
 /** The cluster records a replica that is asynchronous, manual or outdated as no possible owner. */
@@ -317,26 +302,6 @@ export function expectationsAt(cluster: Cluster, run: Run, step: number, where: 
 
 type Question = NonNullable<EventDetails['question']>;
 
-/** Texts after the number of nodes that were rejected for a reason. */
-const reasons: Readonly<Record<Rejection, readonly [one: string, several: string]>> = {
-  down: ['is down', 'are down'],
-  paused: ['is paused', 'are paused'],
-  isolated: ['is isolated', 'are isolated'],
-  quarantined: ['is quarantined', 'are quarantined'],
-  not_possible_owner: ['is not a possible owner', 'are not possible owners'],
-  no_path: ['has no path to its disks', 'have no path to its disks'],
-  no_network: ['lacks a network that it needs', 'lack a network that it needs'],
-  too_few_processors: ['has too few logical processors', 'have too few logical processors'],
-  local_tpm: ['lacks the certificates of its virtual TPM', 'lack the certificates of its virtual TPM'],
-  tied_by_device: ['is not the node that its device ties it to', 'are not the node that its device ties it to'],
-  no_device: ['has no free device', 'have no free device'],
-  memory: ['does not have enough memory', 'do not have enough memory'],
-  affinity: ['has a role of the same anti-affinity class', 'have a role of the same anti-affinity class'],
-  already_tried: ['was already tried', 'were already tried'],
-  threshold: ['was not considered', 'were not considered'],
-  ranked_lower: ['ranks lower', 'rank lower'],
-};
-
 function whyNotChosen(candidates: readonly Candidate[]): string {
   const nodes = new Map<Rejection, string[]>();
   for (const { node, rejected_by } of candidates) {
@@ -344,7 +309,7 @@ function whyNotChosen(candidates: readonly Candidate[]): string {
   }
   const parts = [...nodes].map(([reason, names]) => {
     const who = names.length <= 2 ? formatList(names) : countOf(names.length, 'node');
-    return `${who} ${reasons[reason][names.length === 1 ? 0 : 1]}`;
+    return `${who} ${rejectionTexts[reason][names.length === 1 ? 0 : 1]}`;
   });
   return formatList(parts);
 }

@@ -2,6 +2,7 @@
 
 import type { EventPage, EventRow } from '../../protocol/timeline';
 import type { Run, TraceEvent } from '../../run/trace';
+import { memoizeSlices } from '../../util/memoize';
 import { runToEnd } from '../../util/slices';
 
 /** Returns the text that a filter searches: text, subject and kind of an event, in lower case. */
@@ -9,19 +10,16 @@ function searched({ text, subject, kind }: TraceEvent): string {
   return `${text}\n${subject.kind} ${subject.name} ${subject.cluster ?? ''}\n${kind}`.toLowerCase();
 }
 
-const searchedTexts = new WeakMap<Run, readonly string[]>();
-
 /** Returns the searchable texts of all events. They are created in slices when the user first enters a filter. */
-export function* searchTextsInSlices(run: Run): Generator<undefined, readonly string[], undefined> {
-  const known = searchedTexts.get(run);
-  if (known) return known;
+export const searchTextsInSlices = memoizeSlices(function* (
+  run: Run,
+): Generator<undefined, readonly string[], undefined> {
   const texts: string[] = [];
   yield* eventsInSlices(run, (event) => {
     texts.push(searched(event));
   });
-  searchedTexts.set(run, texts);
   return texts;
-}
+});
 
 /** The last filtered list of each run, because its pages are requested one after another. */
 const lastLists = new WeakMap<Run, { readonly words: string; readonly events: readonly TraceEvent[] }>();
@@ -84,8 +82,6 @@ function* eventsInSlices(
   }
 }
 
-const known = new WeakMap<Run, EventLinks>();
-
 function* computeLinks(run: Run): Generator<undefined, EventLinks, undefined> {
   const { events } = run;
   // The ids of all consequences are in one array, grouped by cause. `places` contains the index at which each group
@@ -114,11 +110,7 @@ function* computeLinks(run: Run): Generator<undefined, EventLinks, undefined> {
 }
 
 /** Computes the links of a run in slices, once for each run. Takes time proportional to the number of events. */
-export function* linksInSlices(run: Run): Generator<undefined, EventLinks, undefined> {
-  const links = known.get(run) ?? (yield* computeLinks(run));
-  known.set(run, links);
-  return links;
-}
+export const linksInSlices = memoizeSlices(computeLinks);
 
 /**
  * Returns the time in ms up to which all events have happened: that of the current event or, if more events at that

@@ -9,6 +9,7 @@ import { historyOf } from '../../run/history';
 import { observedState } from '../../run/observed';
 import { eventOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import { distinct, groupBy } from '../../util/arrays';
+import { memoize } from '../../util/memoize';
 import { formatCount, formatSome, paragraph } from '../../util/text';
 import { fittingHeadline } from '../headline-length';
 import { describeApplicationsAt } from '../result/applications';
@@ -103,14 +104,15 @@ function layersOfEpisode(cluster: Cluster, run: Run, phases: readonly [Phase, ..
   });
 }
 
-const known = new WeakMap<Run, readonly LayerView[]>();
+const layersOfRun = memoize((run: Run, cluster: Cluster) =>
+  [...groupBy(phasesOf(run), ({ episode }) => episode).values()].flatMap((phases) =>
+    layersOfEpisode(cluster, run, phases),
+  ),
+);
 
 /** Returns the stops of the layers in order. None of them is the stop of a phase. */
 export function layersOf(cluster: Cluster, run: Run): readonly LayerView[] {
-  const episodes = groupBy(phasesOf(run), ({ episode }) => episode);
-  const layers = known.get(run) ?? [...episodes.values()].flatMap((phases) => layersOfEpisode(cluster, run, phases));
-  known.set(run, layers);
-  return layers;
+  return layersOfRun(run, cluster);
 }
 
 /** Returns the stop of the next or previous layer, or that of a phase if it is nearer. */

@@ -1,6 +1,5 @@
 /** The result of `hacluster verify` as text: the verdict first, then the counterexamples. */
 import { isAnyApplicationDown, type Outcome } from '../../analysis/failures/outcome';
-import { downReasonTexts } from '../../analysis/failures/reasons';
 import type { FailureSimulator } from '../../analysis/failures/simulator';
 import {
   describeApplications,
@@ -11,7 +10,7 @@ import {
   describeServices,
   formatServiceNames,
 } from '../../analysis/failures/wording';
-import type { MoveFailure, MoveTest } from '../../analysis/moves/moves';
+import type { MoveTest } from '../../analysis/moves/moves';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
 import { worseAfterSettling, type Verification } from '../../analysis/tolerance/verify';
 import { possibleFaults } from '../../analysis/failures/faults';
@@ -29,27 +28,10 @@ import {
   untestedFailures,
 } from '../assumptions';
 import { formatTolerated } from '../capacity/sentences';
+import { moveFailureTexts } from '../moves';
 import { describeUncountedMemory, describeUnprotected, formatAction, formatFault } from '../verdict';
 import { designVerdict } from './design-verdict';
 import { describeChecked } from './verdict';
-
-/** Reasons why a group does not start on the node it is moved to. */
-const reasonsOfMove: Readonly<Record<MoveFailure, string>> = {
-  ...downReasonTexts,
-  other_processors: 'the node has processors of another manufacturer or generation',
-  refused: 'the cluster refuses the live migration',
-  memory: 'the node has too little free memory',
-  affinity: 'a role of the same anti-affinity class runs there',
-  no_path: 'the node has no path to the disk',
-  no_network: 'the node does not have its network or virtual switch',
-  too_few_processors: 'the node has too few logical processors',
-  no_device: 'the node has no free device for it',
-  not_possible_owner: 'the node is not a possible owner',
-  down: 'the node is down',
-  paused: 'the node is paused',
-  isolated: 'the node is isolated',
-  quarantined: 'the node is quarantined',
-};
 
 /** Maximum number of counterexamples or moves in a list, and of services that are named for one reason. */
 const maxShown = 20;
@@ -116,7 +98,7 @@ function counterexampleLines(
 
 function moveLines(moves: readonly MoveTest[]): readonly string[] {
   const lines = moves.flatMap(({ group, to, why }) =>
-    why ? [`  ${group.name} on ${to.name}: ${reasonsOfMove[why]}`] : [],
+    why ? [`  ${group.name} on ${to.name}: ${moveFailureTexts[why][1]}`] : [],
   );
   const sum = `${formatCount(moves.length, 'move')} tested, ${formatNumber(lines.length)} failed.`;
   const failed = ['', 'Moves that fail:', ...lines.slice(0, maxShown), ...describeRest(lines, 'move')];

@@ -7,7 +7,7 @@ import { missingSwitch } from '../../model/virtual-switches';
 import type { WaitReason } from '../../run/waits';
 import { newRivalOn } from '../placement/affinity';
 import { placeGroup, recordPlacement, rejectionOf, whyNoOtherNode, type Placement } from '../placement/placement';
-import { rejectionTexts } from '../placement/unplaced';
+import { describeRejection } from '../placement/unplaced';
 import { drawbackOf, inContact } from '../questions/networks';
 import { hasLostAllContact, isUp, waitsToJoin } from '../questions/nodes';
 import { addressObstacle, liveObstacle, networkObstacle, suitsProcessors } from '../questions/obstacles';
@@ -85,7 +85,7 @@ function whyNot(engine: Engine, group: GroupRun, placement: Placement, { target,
   const reason = rejectionOf(group, placement, target) ?? 'ranked_lower';
   if (reason === 'down' && waitsToJoin(target)) return `${target.subject.name} runs, but has not joined the cluster`;
   const missing = reason === 'no_network' ? unpluggedText(engine, group, target) : undefined;
-  const why = missing === undefined ? rejectionTexts[reason] : `it ${missing}`;
+  const why = missing === undefined ? describeRejection(reason) : `it ${missing}`;
   return `${target.subject.name} cannot run the role because ${why}`;
 }
 

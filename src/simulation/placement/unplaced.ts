@@ -1,4 +1,5 @@
 /** Why a placement has found no node for a group. */
+import { rejectionTexts } from '../../run/rejections';
 import type { Rejection } from '../../run/trace';
 import { placementReasons, type PlacementReason, type Reason } from '../../run/waits';
 import { neededMb } from '../questions/groups';
@@ -9,24 +10,10 @@ import type { GroupRun, NodeRun } from '../state/records';
 import { rejectionOf, type Placement } from './placement';
 
 /** Why a node cannot take a role, to follow the name of the node. */
-export const rejectionTexts: Readonly<Record<Rejection, string>> = {
-  down: 'it is down',
-  paused: 'it is paused',
-  isolated: 'it is isolated',
-  quarantined: 'it is quarantined',
-  not_possible_owner: 'it is not a possible owner of every resource in the role',
-  no_path: 'it has no path to a disk in the role',
-  no_network: 'it does not have a network that the role needs',
-  too_few_processors: 'it has fewer logical processors than a virtual machine of the role has virtual ones',
-  local_tpm: 'it does not have the certificates for the virtual TPM of a virtual machine in the role',
-  tied_by_device: 'an assigned device ties a virtual machine of the role to its node before Windows Server 2025',
-  no_device: 'it has no free device for a virtual machine of the role',
-  memory: 'it does not have enough free memory',
-  affinity: 'it runs a role of the same anti-affinity class',
-  already_tried: 'it is already the owner',
-  threshold: 'the role has reached its failover threshold',
-  ranked_lower: 'another node ranks higher',
-};
+export function describeRejection(reason: Rejection): string {
+  if (reason === 'already_tried') return 'it is already the owner';
+  return reason === 'threshold' ? 'the role has reached its failover threshold' : `it ${rejectionTexts[reason][0]}`;
+}
 
 /** Only the failover threshold keeps a group from a node that is not rejected, unless the group would fail there. */
 function whyNotTaken(group: GroupRun, node: NodeRun): 'already_tried' | 'memory' | 'threshold' {
@@ -60,7 +47,7 @@ export function whyUnplaced(engine: Engine, group: GroupRun, placement: Placemen
     const why = !mayOwn ? 'not_possible_owner' : ofReplica === undefined ? own : 'no_replica';
     if (placementReasons.indexOf(why) < placementReasons.indexOf(closest)) [closest, detail] = [why, ofReplica];
     if (group.part.hasReplicas && isFailoverPartner(engine, group, node))
-      ofPartner ??= `${node.subject.name} has all data, but ${rejectionTexts[mayOwn ? own : 'not_possible_owner']}`;
+      ofPartner ??= `${node.subject.name} has all data, but ${describeRejection(mayOwn ? own : 'not_possible_owner')}`;
   }
   return { why: closest, detail: detail && (ofPartner ?? whyNoPartner(engine, group) ?? detail) };
 }
