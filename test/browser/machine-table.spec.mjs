@@ -99,6 +99,9 @@ describe('the table of virtual machines', () => {
       (text) => /WEB1 \{ memory = 3GB.*\ngroup WEB2 .*16GB.*\ngroup NEW/.test(text),
     );
     await panel(page).getByRole('button', { name: 'Undo' }).waitFor();
+    // The table has taken the whole width.
+    await page.locator('.tab', { hasText: 'Update from Inventory' }).click({ button: 'middle' });
+    await page.locator('.tab', { hasText: 'Virtual Machines:' }).click({ button: 'middle' });
     await focusEditor(page, name);
     await page.keyboard.press('Control+z');
     await hasText(moved);
