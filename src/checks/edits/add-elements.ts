@@ -120,7 +120,10 @@ export function templateFor(
 ): Template | Refusal {
   const { cluster } = design;
   const [noun, template] = kinds[kind];
-  if (!cluster.settings) return { refused: 'This file has no cluster block. Start with New Design.' };
+  if (!cluster.settings)
+    return {
+      refused: 'This file has no cluster block. Type “cluster” in it and press Enter, or start with New Design.',
+    };
   const fits =
     mayContain(parent?.block.keyword.text, kind) || (!parent && (kind === 'quorum' || roleKinds.includes(kind)));
   if (!fits) return { refused: `A new ${noun} cannot be added here.` };

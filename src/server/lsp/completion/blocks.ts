@@ -112,8 +112,15 @@ scenario "\${4:NODE1} fails" {
 }
 `;
 
+/** Every role needs the cluster first, so their words lead to it. */
 function clusterProposal({ document }: NamedSubject, typed: TypedWord): Proposal {
-  const shared = { label: 'cluster', kind: CompletionItemKind.Snippet, snippet: true, rank: 0 } as const;
+  const shared = {
+    label: 'cluster',
+    filter: 'cluster role vm sql dtc file_server',
+    kind: CompletionItemKind.Snippet,
+    snippet: true,
+    rank: 0,
+  } as const;
   const others = document.declarations.flatMap(({ blocks }) => blocks).filter(({ label }) => label);
   return others.length === 0 && typed.kind !== 'string'
     ? { ...shared, text: smallCluster, detail: 'A small cluster: two nodes, networks, a SAN and a witness' }
