@@ -1,7 +1,7 @@
 /** Runs every `$ hacluster` sample of the manual, and compares what it prints. `…` in a sample stands for any text. */
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { put, run, temporaryFolder } from '../cli/run';
 import { collected, importCollected, machineResources } from '../interchange/import/collected';
 import { workbook } from '../interchange/import/workbooks';
@@ -22,11 +22,18 @@ const files = {
   'unrated.hacluster': lab.replace(/^ {2}storage \{ mtbf.*\n/m, ''),
   'smaller.hacluster': lab.replaceAll('= 64GB', '= 32GB'),
   'RVTools_export_all.xlsx': workbook({ vInfo: inventory }),
+  'april.csv': [
+    'VM,Memory GB,vCPU,Storage GB',
+    ...['WEB-01,16,4,60', 'WEB-02,4,4,60', 'WEB-03,8,4,60', 'SQL-01,24,8,700'],
+  ].join('\n'),
   'prod.hacluster': importCollected(collected()).text,
   'collected.json': JSON.stringify(collected({ Resources: machineResources('SQL', { PossibleOwners: ['HV01'] }) })),
 };
 for (const name of readdirSync(path.join(root, 'examples'))) put(folder, name, read('examples', name));
-for (const [name, content] of Object.entries(files)) put(folder, name, content);
+// A sample can change these files.
+beforeEach(() => {
+  for (const [name, content] of Object.entries(files)) put(folder, name, content);
+});
 
 interface Command {
   readonly line: string;

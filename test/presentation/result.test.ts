@@ -285,7 +285,7 @@ describe('the result of a run', () => {
     const { wait } = resultView(...simulated, 'r', () => null);
     expect([wait?.title, ...(wait?.candidates.map(({ node, rule }) => `${node} ${rule}`) ?? [])]).toEqual([
       'Nodes rejected for ERP at 16 s',
-      'HV-01 rejected: down',
+      'HV-01 rejected: it is down',
       'HV-02 rejected: memory, 6.1 GB short',
     ]);
   });

@@ -85,7 +85,7 @@ application Shop { needs = V1 and V2 }`;
   });
 
   it('is named in the headline and in the cell of a switch that only keeps it down', () => {
-    const switches = `${plain}\nswitch Idle\nswitch Edge`;
+    const switches = `${plain}\nswitch Edge\nserver Printer { switch = Edge }`;
     const comparison = compare(needing(switches, 'Lic'), `${needing(switches, 'Lic')} { switch = Edge }`);
     expect(designsVerdict(comparison, names).title).toBe('B leaves Shop down after more failures');
     expect(designsView(comparison, names).rows.find(({ label }) => label === 'Any one switch')?.b).toEqual({

@@ -67,15 +67,15 @@ describe('the details of an event', () => {
       {
         node: 'APP-HV1',
         chosen: false,
-        rule: 'rejected: anti-affinity with a role that runs there',
+        rule: 'rejected: it has a role of the same anti-affinity class',
         free: '59.9 GB',
         needs: '32.1 GB',
       },
-      { node: 'APP-HV2', chosen: false, rule: 'rejected: down', free: null, needs: null },
+      { node: 'APP-HV2', chosen: false, rule: 'rejected: it is down', free: null, needs: null },
     ]);
     expect(detailsAt(twoNodes, 16).candidates).toMatchObject([
       { node: 'HostB', rule: 'chosen, 2nd preferred', free: null },
-      { node: 'HostA', rule: 'rejected: down' },
+      { node: 'HostA', rule: 'rejected: it is down' },
     ]);
   });
 
