@@ -1,6 +1,7 @@
 /** Decides from the findings before and after some fixes whether these fixes have worked. */
 
 import type { Finding } from '../language/declaration';
+import { isWordForBlock } from '../model/bind/suggestions';
 import { distinct } from '../util/arrays';
 
 const unknownWordCodes: readonly string[] = ['language/unknown-block', 'language/unknown-attribute'];
@@ -44,10 +45,15 @@ function isAboutCluster({ code }: Finding): boolean {
   return !code.startsWith('language/');
 }
 
-/** Nothing in an unknown block was checked, except its syntax and the keywords of its blocks. */
+/**
+ * Nothing in an unknown block was checked, except its syntax. An inner block that belongs elsewhere shows that another
+ * keyword was meant, but one that is unknown everywhere does not.
+ */
 function mayBeInUnknownBlock(finding: Finding): boolean {
-  const wasChecked = finding.code === 'language/syntax' || finding.code === 'language/unknown-block';
-  return !wasChecked || hasPreferredFix(finding);
+  const { declaration, span } = finding.place;
+  const isMisplaced =
+    finding.code === 'language/unknown-block' && isWordForBlock(declaration.text.slice(span.start, span.end));
+  return (finding.code !== 'language/syntax' && !isMisplaced) || hasPreferredFix(finding);
 }
 
 /** The value of an unknown attribute was not checked. But if no fix makes it fit, another attribute was probably meant. */

@@ -6,11 +6,12 @@
 import type { Edit, Finding, Fix, Place } from '../../language/declaration';
 import { blockSchema } from '../../language/schema/schema';
 import { spanTouches } from '../../language/span';
-import { writeName } from '../../language/tokens';
+import { writeName, writeString } from '../../language/tokens';
 import type { Attribute, Block, Item } from '../../language/tree';
 import {
   certainBlock,
   impliedAttribute,
+  kindOfRole,
   suggestAttribute,
   suggestBlock,
   suggestRoleSetting,
@@ -56,6 +57,21 @@ function withImpliedAttribute(at: BlockAt, fix: Fix): Fix {
   const text = `${implied.name} = ${implied.value}`;
   const edits = [...fix.edits, insertStatements(at, [text], attributes.at(-1))];
   return { ...fix, title: `${fix.title} with ${text}`, edits };
+}
+
+/** Makes `sql X` a group with its main resource. Not preferred, because the role still needs a name, address and disk. */
+function asGroup(at: BlockAt): readonly Fix[] {
+  const { block, declaration } = at;
+  const role = kindOfRole(block.keyword.text);
+  if (!role || !block.label || block.keyword.text === role.keyword) return [];
+  const type = role.keyword === 'resource' ? ` { type = ${writeString(role.name)} }` : '';
+  const resource = `${role.keyword} ${writeName(`${block.label.text} ${role.name}`)}${type}`;
+  const hasResource = block.items.some((item) => item.kind === 'block' && item.keyword.text === role.keyword);
+  const edits = [
+    { place: { declaration, span: block.keyword.span }, newText: 'group' },
+    ...(hasResource ? [] : [insertStatements(at, [resource], block.items.at(-1))]),
+  ];
+  return [{ title: `Change to a group with a ${role.name} resource`, preferred: false, edits }];
 }
 
 /** Returns the edits that make `type = fileshare  path = …` a `witness`, whose kind follows from its value. */
@@ -108,6 +124,7 @@ function headerFixes(cluster: Cluster, nesting: Nesting, { code, place, fixes }:
   const { keyword, label, body } = own.block;
   if (code === 'language/unknown-block' && !parent && impliedAttribute(keyword.text))
     return fixes.map((fix) => withImpliedAttribute(own, fix));
+  if (code === 'language/unknown-block' && !parent && kindOfRole(keyword.text)) return asGroup(own);
   if (certainBlock(keyword.text, 'cluster') !== 'quorum' || (code === 'language/syntax' && !label)) return fixes;
   // The label is the witness, which the usual fix would remove.
   if (label && !attributeIn(own.block, 'witness'))

@@ -6,7 +6,7 @@ import { coveringSpan } from '../span';
 import { writeName, writeString, type Token } from '../tokens';
 import type { Attribute, Value, Word } from '../tree';
 import { isSign, isWord, onSameLine, spanOf, wordOfToken, type Cursor } from './cursor';
-import { parseForeignList, startsNext } from './foreign-list';
+import { parseForeignList, startsNext, type Takes } from './foreign-list';
 import { isOperator, parseValue, startsItem } from './values';
 
 /**
@@ -26,7 +26,7 @@ export function parseAttribute(cursor: Cursor, parent: string | undefined, key: 
   if (isNameWrong || isSignWrong) cursor.replaceReports(span);
   const isEmpty = startsNextAttribute(cursor);
   const type = typeOf(parent, name.text);
-  const takes = type === undefined ? undefined : lists.has(type) ? 'list' : 'single';
+  const takes = type === undefined ? undefined : (several[type] ?? 'single');
   const value =
     isEmpty || (type === 'dependency' && skipListWithOr(cursor))
       ? undefined
@@ -49,7 +49,11 @@ export function parseAttribute(cursor: Cursor, parent: string | undefined, key: 
 
 const numeric: ReadonlySet<string> = new Set(['integer', 'number', 'size', 'duration', 'speed', 'percentage']);
 
-const lists: ReadonlySet<string> = new Set(['strings', 'references', 'dependency']);
+const several: Readonly<Partial<Record<string, Takes>>> = {
+  strings: 'list',
+  references: 'list',
+  dependency: 'expression',
+};
 
 function typeOf(parent: string | undefined, name: string): string | undefined {
   const schema = parent === undefined ? undefined : blockSchema(parent);

@@ -3,7 +3,7 @@
 import { isBlockName } from '../schema/schema';
 import { coveringSpan } from '../span';
 import { writeName, writeString, type Token } from '../tokens';
-import type { ListValue, Value } from '../tree';
+import type { Value } from '../tree';
 import { isSign, isWord, onSameLine, spanOf, type Cursor } from './cursor';
 
 /** The brackets of lists in other languages. */
@@ -70,16 +70,19 @@ function valueOf(token: Token): Value {
   return { kind: token.kind === 'string' ? 'string' : 'name', span: spanOf(token), text: token.text };
 }
 
+/** What an attribute takes: a list, names joined by `and` and `or`, or one value. */
+export type Takes = 'list' | 'expression' | 'single';
+
 /**
  * Parses a list in the syntax of another language and reports it once; undefined if there is none. `takes`: what the
  * attribute takes, if it is known. For a single value, brackets would not help.
  */
-export function parseForeignList(cursor: Cursor, takes: 'list' | 'single' | undefined): ListValue | undefined {
+export function parseForeignList(cursor: Cursor, takes: Takes | undefined): Value | undefined {
   // Nearly all values are one word or number on the line of the `=`.
   const next = cursor.peek();
   if ((isWord(next) || next.kind === 'number') && next.text !== '@' && onSameLine(next) && cursor.peek(1).kind !== ',')
     return undefined;
-  const found = bracketed(cursor) ?? bare(cursor, takes === 'list') ?? dashed(cursor);
+  const found = bracketed(cursor) ?? bare(cursor, takes === 'list' || takes === 'expression') ?? dashed(cursor);
   if (!found) return undefined;
   const before = cursor.lastEnd();
   const first = cursor.peek();
@@ -87,7 +90,7 @@ export function parseForeignList(cursor: Cursor, takes: 'list' | 'single' | unde
   cursor.skip(found.length);
   const span = coveringSpan(spanOf(first), spanOf(last));
   const items = found.items.map(({ kind, text }) => (kind === 'string' ? writeString(text) : writeName(text)));
-  const meant = `[${items.join(', ')}]`;
+  const meant = takes === 'expression' ? items.join(' and ') : `[${items.join(', ')}]`;
   const written = cursor.text.slice(span.start, span.end).replaceAll(/\s+/g, ' ');
   // Items on separate lines are moved to the line of the `=`.
   const fix = first.startsLine
@@ -96,5 +99,7 @@ export function parseForeignList(cursor: Cursor, takes: 'list' | 'single' | unde
   cursor.replaceReports(span);
   if (takes === 'single') cursor.report(`Expected one value, found '${written}'.`, span);
   else cursor.report(`Expected '${meant}', found '${written}'.`, span, { title: `Change to ${meant}`, ...fix });
-  return { kind: 'list', span, items: found.items.map(valueOf) };
+  const values = found.items.map(valueOf);
+  if (takes === 'expression') return { kind: 'and', span, operands: values, parenthesized: false };
+  return { kind: 'list', span, items: values };
 }

@@ -4,7 +4,7 @@ import type { Span } from '../../language/span';
 import type { Block } from '../../language/tree';
 import { capitalised, formatList, withArticle } from '../../util/text';
 import type { Reporter } from './report';
-import { certainBlock, suggestBlock } from './suggestions';
+import { certainBlock, kindOfRole, suggestBlock } from './suggestions';
 
 /**
  * Checks that a block and its inner blocks are known, allowed in their place, and have the required label. Attributes
@@ -55,12 +55,16 @@ function reportUnknownBlock(block: Block, parent: Block | undefined, reporter: R
     return;
   }
   const where = parent ? `inside ${withArticle(parent.keyword.text)}` : 'at the top of a file';
-  const meant = suggestBlock(keyword, parent?.keyword.text);
+  const role = parent ? undefined : kindOfRole(keyword);
+  const meant = role ? undefined : suggestBlock(keyword, parent?.keyword.text);
   const known = blockSchema(keyword) !== undefined;
   const what = known
     ? `${capitalised(withArticle(keyword))} block is not allowed ${where}.`
     : `'${keyword}' is not a valid block ${where}.`;
-  const hint = meant === undefined ? placeOf(keyword) : ` Did you mean ${meant}?`;
+  const advice = role
+    ? ` A role is written as a group. For a complete one, type ${role.completion} on an empty line and accept the completion.`
+    : placeOf(keyword);
+  const hint = meant === undefined ? advice : ` Did you mean ${meant}?`;
   const fits = !block.label || blockSchema(meant ?? '')?.label !== 'none';
   const preferred = fits && certainBlock(keyword, parent?.keyword.text) !== undefined;
   const fixes =

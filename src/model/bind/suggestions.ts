@@ -26,7 +26,7 @@ const blockSynonyms: Synonyms = {
   adapter: ['nic', 'hba', 'netadapter', 'networkadapter'],
   quorum: ['witness', 'filesharewitness', 'diskwitness', 'cloudwitness'],
   ip_address: ['ip', 'address'],
-  network_name: ['listener', 'clientaccesspoint'],
+  network_name: ['listener', 'clientaccesspoint', 'netname'],
   file_share: ['share', 'smbshare'],
   generic_service: ['service'],
   generic_application: ['application', 'app'],
@@ -132,7 +132,35 @@ export function certainBlock(keyword: string, parent: string | undefined): strin
 
 /** Like {@link certainBlock}, but also guesses. */
 export function suggestBlock(keyword: string, parent: string | undefined): string | undefined {
-  return certainBlock(keyword, parent) ?? (blockSchema(keyword) ? undefined : nearest(keyword, blocksIn(parent)));
+  const certain = certainBlock(keyword, parent);
+  if (certain !== undefined || blockSchema(keyword)) return certain;
+  const [longer, second] = blocksIn(parent).filter((word) => word.endsWith(`_${keyword}`));
+  return nearest(keyword, blocksIn(parent)) ?? (second === undefined ? longer : undefined);
+}
+
+/** Checks whether a word is a keyword, or certainly stands for one, in any place. */
+export function isWordForBlock(keyword: string): boolean {
+  return [undefined, ...Object.keys(blocks)].some((parent) => certainBlock(keyword, parent) !== undefined);
+}
+
+/** A role that is written as a `group`, but known by the name of its main resource. */
+interface KindOfRole {
+  readonly words: readonly string[];
+  /** The word under which completion offers the whole role. */
+  readonly completion: string;
+  readonly name: string;
+  readonly keyword: 'resource' | 'file_server';
+}
+
+const kindsOfRoles: readonly KindOfRole[] = [
+  { words: ['sql', 'sqlserver', 'mssql', 'fci', 'sqlfci'], completion: 'sql', name: 'SQL Server', keyword: 'resource' },
+  { words: ['dtc', 'msdtc'], completion: 'dtc', name: 'Distributed Transaction Coordinator', keyword: 'resource' },
+  { words: ['fileserver'], completion: 'file_server', name: 'File Server', keyword: 'file_server' },
+];
+
+/** Returns the kind of role that a word at the top of a file stands for. */
+export function kindOfRole(keyword: string): KindOfRole | undefined {
+  return kindsOfRoles.find(({ words }) => words.includes(normalize(keyword)));
 }
 
 /** Returns the attribute of a block that has this name, Windows name, synonym or label. Attributes in `taken` are left out. */

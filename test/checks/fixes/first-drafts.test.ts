@@ -19,6 +19,7 @@ describe('fixing all', () => {
     ['storage P { kind = storage_spaces_direct  drive_type = NVMe }', 'storage P { kind = storage_spaces_direct  drive_type = ssd }'],
     ['defaults { disk { resiliency = nested_mirror_accelerated_parity } }', 'defaults { disk { resiliency = mirror_accelerated_parity } }'],
     ['network X { subnet = ["10.0.0.0/24"] }', 'network X { subnet = "10.0.0.0/24" }'],
+    ['role G { ip I { network = LAN } }', 'group G { ip_address I { network = LAN } }'],
     ['network X { used_for = none }', 'network X { role = none }'],
     ['application A {\n  needs = M1,\n    M2\n}', 'application A {\n  needs = M1 and M2\n}'],
     ['application A {\n  needs = M1, # first\n    M2\n}', 'application A {\n  needs = M1 and M2 # first\n}'],
@@ -29,7 +30,13 @@ describe('fixing all', () => {
     expect(errorsOf(base + meant)).toEqual([]);
   });
 
+  it('changes a keyword although an inner block stays unknown', () => {
+    expect(fixText(`${base}role G { name N }`).text).toBe(`${base}group G { name N }`);
+  });
+
   it.each([
+    'guest G { role R }',
+    'sql S { owner = N1 }',
     'server DR\nbackup B { destination = DR2 }',
     'server Backup-1\nbackup B { destination = Backup }',
     'server StoreA\nbackup B { destination = StoreB }',
@@ -46,6 +53,11 @@ describe('the first fix', () => {
 
   // prettier-ignore
   it.each([
+    ['language/syntax', 'application A { needs = M1, M2 }', 'M1, M2', 'M1 and M2'],
+    ['language/syntax', 'group G { resource A  resource B  resource R { depends_on = A, B } }', 'A, B', 'A and B'],
+    ['language/unknown-block', 'group G { script S }', 'script', 'generic_script'],
+    ['language/unknown-block', 'fileserver F { owner = N1 }', 'fileserver F { owner = N1', 'group F { owner = N1  file_server "F File Server"'],
+    ['language/unknown-block', 'sql S', 'sql S', 'group S { resource "S SQL Server" { type = "SQL Server" } }'],
     ['language/wrong-type', 'defaults { disk { resiliency = ThreeWay } }', 'ThreeWay', 'three_way_mirror'],
     ['language/wrong-type', 'network X { subnet = ["10.0.0.0/24", "fd00::/64"] }', '["10.0.0.0/24", "fd00::/64"]', '"10.0.0.0/24"'],
     ['language/wrong-type', 'group G { owner = N1  priority = default }', '  priority = default', ''],

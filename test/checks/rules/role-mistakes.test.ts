@@ -89,6 +89,16 @@ const tables = [
     physical_disk Docs | &  generic_script Run { script_file_path = "C:\run.vbs" } | -
     SQL Server Agent | SQL Sever Agent | resource/type-misspelled | "SQL Sever Agent" | "SQL Server Agent"
     "SQL Server" | "MS SQLServer 2019" | resource/type-misspelled | "MS SQLServer 2019" | "SQL Server"
+    "SQL Server" | "MSSQL" | resource/type-misspelled | "MSSQL" | "SQL Server"
+    "SQL Server" | "SQL" | resource/type-misspelled | "SQL" | "SQL Server"
+    SQL Server Agent | SQL Agent | resource/type-misspelled | "SQL Agent" | "SQL Server Agent"
+    "SQL Server" | "DTC" | resource/type-misspelled | "DTC" | "Distributed Transaction Coordinator"
+    "SQL Server" | "MSDTC" | resource/type-misspelled | "MSDTC" | "Distributed Transaction Coordinator"
+    "SQL Server" | "MySQL" | -
+    group Files { | group Two { resource E2 { type = "SQL Server" } }  & | resource/sql-unsupported | resource E2 | depends_on = Spare
+    group Files { | group Two { resource E2 { type = "SQL Server"  path = "\\NAS\DB" } }  & | -
+    group Files { | group Two { resource V { type = "DataKeeper Volume" }  resource E2 { type = "SQL Server" } }  & | -
+    group Files { | group Two { disk Spare  resource E2 { type = "SQL Server" } }  & | language/unknown-block | disk
     "SQL Server" | "MySQL Server" | -
     "SQL Server" | "sql server" | -
     Engine { | & restart_action = restart | resource/failover-disabled | restart | restart_and_fail_over
@@ -136,6 +146,7 @@ const tables = [
     String.raw`
     25Gbps | 1Gbps | network/too-slow | 1Gbps | 10Gbps
     25Gbps | 10Gbps | -
+    group G1 { | group Two { resource E2 { type = "SQL Server" } }  & | -
     speed = 25Gbps |  | -
     LAN { | & speed = 1Gbps | -
     Gbps  role = cluster | Gbps  role = none | network/role-mismatch | none | Gbps  role = cluster

@@ -1,16 +1,22 @@
 /** The rule `resource/sql-unsupported`, explained in docs/rules/resource/sql-unsupported.md. */
 
-import { blockHeaderOf } from '../../../language/declaration';
+import { blockHeaderOf, type Fix } from '../../../language/declaration';
+import { mayContain } from '../../../language/schema/schema';
 import type { Cluster } from '../../../model/cluster';
-import { isDiskResource, isSqlServer, type Group, type Resource } from '../../../model/elements';
+import { folderOf, isDiskResource, isSqlServer, type Group, type Resource } from '../../../model/elements';
+import { sharedPlacesOf } from '../../../model/needs/unnamed-files';
 import { networkOfAddress } from '../../../model/networks';
 import { availabilityGroupOf } from '../../../model/replicas';
 import { groupBy, ofEach } from '../../../util/arrays';
+import { requireAll } from '../../edits/dependency';
+import { addDiskResources } from '../../edits/resources';
+import type { Checked } from '../../facts/types';
 import { dependencyTermsOf } from '../../queries/dependencies';
-import { allGroupsIn } from '../../queries/elements';
+import { diskHomeOf } from '../../queries/disks';
+import { allGroupsIn, groupsIn } from '../../queries/elements';
 import { isSqlAgent } from '../../queries/expected-providers';
 import { possibleCandidates } from '../../queries/owners';
-import { hasSyntaxErrors } from '../../queries/syntax';
+import { hasSyntaxErrors, isUnreadable } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
 /** Finds roles that do not meet the prerequisites of SQL Server. */
@@ -19,14 +25,15 @@ export const sqlUnsupported: DeclarationRule = {
   severity: 'warning',
   about: ['resource', 'availability_group'],
   oncePerPlace: true,
-  check: (bound, { cluster }) =>
+  check: (bound, design) =>
     ofEach(allGroupsIn(bound), (group) => [
       ...besideAvailabilityGroup(group),
       ...secondInRole(group),
       ...agentWithoutInstance(group),
       ...ofEach(group.resources.filter(isSqlServer), (instance) => [
-        ...onDomainControllers(cluster, group),
-        ...ofEach(providersIn(group, instance), (name) => addressesInOneSubnet(cluster, group, name)),
+        ...(groupsIn(bound).includes(group) ? withoutStorage(design, group, instance) : []),
+        ...onDomainControllers(design.cluster, group),
+        ...ofEach(providersIn(group, instance), (name) => addressesInOneSubnet(design.cluster, group, name)),
       ]),
     ]),
 };
@@ -73,6 +80,54 @@ function agentWithoutInstance({ name, resources, declaration }: Group): readonly
       place: blockHeaderOf(agent),
     },
   ];
+}
+
+/**
+ * A resource of another type can be a third-party volume, a name outside the role a Cluster Shared Volume, and text
+ * that cannot be read a disk.
+ */
+function mayNameStorage({ resources, declaration, block }: Group, instance: Resource): boolean {
+  const isOutside = (name: string): boolean => !resources.some(({ key }) => key === name);
+  return (
+    resources.some((one) => isDiskResource(one) || (one.kind === 'resource' && one !== instance && !isSqlAgent(one))) ||
+    resources.some(({ values }) => dependencyTermsOf(values.depends_on).some(({ key }) => isOutside(key))) ||
+    folderOf(instance) !== undefined ||
+    isUnreadable(instance, 'path') ||
+    isUnreadable(instance, 'depends_on') ||
+    hasSyntaxErrors(declaration) ||
+    block.items.some((item) => item.kind === 'block' && !mayContain('group', item.keyword.text))
+  );
+}
+
+/** The databases can be on a Cluster Shared Volume or a share. If there is only one place, they count as there. */
+function withoutStorage(design: Checked, group: Group, instance: Resource): readonly Found[] {
+  if (availabilityGroupOf(group) || mayNameStorage(group, instance)) return [];
+  const { all, only } = sharedPlacesOf(design.cluster);
+  if (only) return [];
+  return [
+    {
+      message: `${instance.name} needs shared storage, but has no path, and role ${group.name} has no disk.`,
+      detail: 'Add a disk to the role and depend on it, or set path to a folder on a Cluster Shared Volume or share.',
+      severity: all.length > 0 ? 'hint' : 'warning',
+      place: blockHeaderOf(instance),
+      fixes: addFreeDisk(design, group, instance),
+    },
+  ];
+}
+
+const maxDisks = 5;
+
+/** Not preferred, because only the user knows which disks have the databases. */
+function addFreeDisk({ cluster, facts }: Checked, group: Group, instance: Resource): readonly Fix[] {
+  return cluster.disks.all
+    .filter((disk) => diskHomeOf(cluster, disk).kind === 'available')
+    .filter(({ key }) => facts.diskUses(key).length === 0 && !cluster.resources.get(key))
+    .slice(0, maxDisks)
+    .map((disk) => ({
+      title: `Add disk ${disk.name} to role ${group.name} and make ${instance.name} depend on it`,
+      preferred: false,
+      edits: [addDiskResources(cluster, group, [disk]), ...requireAll(instance, [disk.name])],
+    }));
 }
 
 function onDomainControllers(cluster: Cluster, group: Group): readonly Found[] {

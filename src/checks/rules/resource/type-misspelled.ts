@@ -22,6 +22,16 @@ function essentialLetters(type: string): string {
 
 const typesByLetters = new Map(knownTypes.map((type) => [essentialLetters(type), type]));
 
+/** By their essential letters, so `MSSQL` is `sql`. They are too short to correct their spelling. */
+const abbreviations: ReadonlyMap<string, (typeof otherResourceTypes)[number]> = new Map([
+  ['sql', 'SQL Server'],
+  ['sqlfci', 'SQL Server'],
+  ['sqlagent', 'SQL Server Agent'],
+  ['dtc', 'Distributed Transaction Coordinator'],
+  ['dnn', 'Distributed Network Name'],
+  ['sofs', 'Scale Out File Server'],
+]);
+
 /** Finds resource types that are nearly a known one. Any other type can be that of third-party software. */
 export const typeMisspelled: DeclarationRule = {
   code: 'resource/type-misspelled',
@@ -34,7 +44,9 @@ export const typeMisspelled: DeclarationRule = {
       if (type === undefined) return [];
       const letters = essentialLetters(type);
       const meant =
-        typesByLetters.get(letters) ?? typesByLetters.get(correctedSpelling(letters, [...typesByLetters.keys()]) ?? '');
+        typesByLetters.get(letters) ??
+        abbreviations.get(letters) ??
+        typesByLetters.get(correctedSpelling(letters, [...typesByLetters.keys()]) ?? '');
       if (meant === undefined || meant.toLowerCase() === type.toLowerCase()) return [];
       const source = blockStating(bound, resource, 'type') ?? resource;
       return [
