@@ -11,6 +11,8 @@ export interface ListedMachine {
   readonly texts: Readonly<Record<string, string>>;
   /** Texts that are not compared, and only fill in a new virtual machine. */
   readonly ifNew?: Readonly<Record<string, string>>;
+  /** Why the row may not be a virtual machine. As a new one, it is not selected at first. */
+  readonly doubt?: string | undefined;
   /** The sizes of its virtual hard disks, if it has several. `path` is empty unless it is known. */
   readonly disks?: readonly { readonly path: string; readonly size: string }[] | undefined;
 }
@@ -19,6 +21,8 @@ export interface MachineList {
   readonly machines: readonly ListedMachine[];
   /** The names in rows that were left out. These virtual machines are not missing. */
   readonly leftOut: readonly string[];
+  /** Whether a row or a size could not be used. */
+  readonly isPartial?: boolean;
   /** How the input was read. */
   readonly remarks: readonly { readonly kind: string; readonly text: string }[];
 }
@@ -33,7 +37,9 @@ export interface UpdateChange {
   readonly setting: string;
   readonly inDesign: string;
   readonly inList: string;
-  /** Where a new one goes, what needs a missing one, or `smaller`. */
+  /** Is shown in place of the two values: `joins Billing`. */
+  readonly action?: string | undefined;
+  /** Where a new one goes, what needs a missing one, or why it is not selected, such as `smaller`. */
   readonly note: string;
   /** Whether it is selected at first. */
   readonly isPreselected: boolean;
@@ -47,6 +53,8 @@ export interface UpdatePreview {
   readonly changes: readonly UpdateChange[];
   /** The number of virtual machines without a difference. */
   readonly same: number;
+  /** False if a row, a size or a virtual machine of the design is not compared. */
+  readonly isComplete: boolean;
   /** What the user has to know before applying, such as rows that were left out. */
   readonly notes: readonly string[];
   readonly assumptions: readonly string[];

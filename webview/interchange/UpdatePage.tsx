@@ -33,11 +33,18 @@ interface Section {
 const warning = (note: string): VNode => <span class="caution">{note}</span>;
 
 const sections: Readonly<Record<UpdateChange['kind'] | 'problem', Section>> = {
-  new: { heading: 'New', titles: ['Size', 'Goes to'], cellsOf: ({ inList, note }) => [inList, note] },
+  new: {
+    heading: 'New',
+    titles: ['Size', 'Goes to'],
+    cellsOf: ({ inList, note, isPreselected }) => [inList, isPreselected ? note : warning(note)],
+  },
   changed: {
     heading: 'Changed',
     titles: ['Setting', 'In the design', 'In the inventory'],
-    cellsOf: ({ setting, inDesign, inList, note }) => [setting, inDesign || '–', [`${inList || '–'} `, warning(note)]],
+    cellsOf: ({ setting, inDesign, inList, action, note, isPreselected }) =>
+      action
+        ? [setting, '', isPreselected ? action : warning(action)]
+        : [setting, inDesign || '–', [`${inList || '–'} `, warning(note)]],
   },
   missing: {
     heading: 'Not in the inventory: select to remove',
@@ -47,7 +54,10 @@ const sections: Readonly<Record<UpdateChange['kind'] | 'problem', Section>> = {
   problem: {
     heading: 'Cannot be applied',
     titles: ['In the inventory', 'Why'],
-    cellsOf: ({ setting, inList, problem }) => [`${setting} ${inList}`.trim() || 'missing', problem],
+    cellsOf: ({ setting, inList, action, problem }) => [
+      action ?? (`${setting} ${inList}`.trim() || 'missing'),
+      problem,
+    ],
   },
 };
 
@@ -94,7 +104,7 @@ function ChangeTable({ section: { heading, titles, cellsOf }, changes, selected,
         <tbody>
           {(showsAll ? changes : changes.slice(0, firstRows)).map((change, index) => (
             <tr key={change.id}>
-              {box([change], [change.name, change.setting, change.inList].join(' ').trim())}
+              {box([change], [change.name, change.setting, change.action ?? change.inList].join(' ').trim())}
               <th scope="row">
                 <span class={changes[index - 1]?.name === change.name ? 'unseen' : undefined}>{change.name}</span>
               </th>

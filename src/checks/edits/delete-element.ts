@@ -18,7 +18,7 @@ import { formatList, formatSome } from '../../util/text';
 import { groupMbAtStart } from '../queries/load';
 import { nameIndexOf, referencesOf, resolveReference } from '../queries/names';
 import { classKeysOf } from './anti-affinity';
-import { nodesByFreeMemory, type DesignEdit } from './change-element';
+import { nodesByFreeMemory } from './change-element';
 import { removeNeeds } from './dependency';
 import { resourcesAndMachines } from './machine-folder';
 import {
@@ -41,6 +41,19 @@ interface Mention {
   /** Where the elements that it names are declared. */
   readonly declared: Place[];
 }
+
+/** What a deletion takes out of a design, by name. */
+export interface Deleted {
+  readonly chosen: readonly string[];
+  /** The blocks that go with them, such as scenarios. */
+  readonly dependents: readonly string[];
+  /** The `expect` lines of scenarios that stay. */
+  readonly expectations: readonly { readonly scenario: string; readonly text: string }[];
+}
+
+export type Deletion =
+  | { readonly summary: string; readonly edits: readonly Edit[]; readonly deleted: Deleted }
+  | { readonly refused: string };
 
 /** Attributes that only state a preference or a location, so that the element works without them. */
 const dispensable: ReadonlySet<string> = new Set([
@@ -269,7 +282,7 @@ export function withoutOverlaps(edits: readonly Edit[]): readonly Edit[] {
  * expectations about them. A scenario that acts on them is deleted too, as is an affinity rule that is left with one role.
  * Refuses if another element needs one of them.
  */
-export function deleteElements(design: Design, elements: readonly BlockAt[]): DesignEdit {
+export function deleteElements(design: Design, elements: readonly BlockAt[]): Deletion {
   const { cluster } = design;
   const isChosen = insideOf(elements);
   const mentions = mentionsOf(design, isChosen);
@@ -321,5 +334,10 @@ export function deleteElements(design: Design, elements: readonly BlockAt[]): De
   }
   const also = distinct(dependents.map(({ block }) => nameOf(block)));
   const summary = `Deleted ${formatList([formatSome(chosen), ...(also.length > 0 ? [formatSome(also)] : [])])}.`;
-  return { summary, edits: withoutOverlaps(edits) };
+  const expectations = mentions.flatMap(({ item: { kind, span }, blocks: [top], declaration }) =>
+    kind === 'expect' && top && !isDeleted({ declaration, span })
+      ? { scenario: nameOf(top), text: declaration.text.slice(span.start, span.end) }
+      : [],
+  );
+  return { summary, edits: withoutOverlaps(edits), deleted: { chosen, dependents: also, expectations } };
 }

@@ -127,6 +127,7 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
   if (listed) {
     const { same, differences } = comparison;
     const nothingSimulated = {
+      simulated: false,
       state: [],
       consequences: [],
       interruptions: [],
@@ -137,7 +138,7 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
       version: 1,
       safer: null,
       same,
-      complete: true,
+      complete: listed.isComplete,
       differences: differences.map(differenceJson),
       ...nothingSimulated,
     };

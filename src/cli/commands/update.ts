@@ -48,6 +48,12 @@ function readDifferences(design: Design, files: readonly InputFile[], options: L
   return { differences, preview: presentUpdate(design, list, differences, formatSome(files.map(({ name }) => name))) };
 }
 
+/** A list says too little about the cluster for a command that adds or removes a virtual machine. */
+const byHand: Readonly<Partial<Record<Difference['kind'], string>>> = {
+  new: '# Only in the list. Update the design from it.',
+  missing: '# Only in the design. Create what is missing by hand, or update the design from the list.',
+};
+
 /** `hacluster compare` for a design and a plain list of virtual machines, which is the side `listAt`. Of `settings`, only those that the list states are kept. */
 export function compareWithList(
   design: Design,
@@ -55,7 +61,7 @@ export function compareWithList(
   listAt: number,
   settings: Comparison,
   stdin: Uint8Array,
-): { readonly comparison: Comparison; readonly text: string } {
+): { readonly comparison: Comparison; readonly isComplete: boolean; readonly text: string } {
   const [list = '', file = ''] = listAt === 0 ? call.files : call.files.toReversed();
   const { differences, preview } = readDifferences(design, readInputs([list], stdin), {
     cluster: present(call.cluster),
@@ -66,7 +72,7 @@ export function compareWithList(
   );
   const settingOf = ({ kind, name, machine, setting, inDesign, inList }: Difference): SettingDifference => {
     const [same] = known.get(`${setting} ${name.toLowerCase()}`) ?? [];
-    if (same) return same;
+    if (same && kind === 'changed') return same;
     const values = kind === 'changed' ? [inDesign || null, inList || null] : [kind === 'missing', kind === 'new'];
     const [a = null, b = null] = listAt === 0 ? values.toReversed() : values;
     const role = design.cluster.groups.get(machine?.group)?.name ?? name;
@@ -78,8 +84,8 @@ export function compareWithList(
       b,
       verdict: a && b ? 'different' : a ? 'only_a' : 'only_b',
       places: { a: undefined, b: undefined },
-      fix: undefined,
-      fixKind: undefined,
+      fix: byHand[kind],
+      fixKind: byHand[kind] === undefined ? undefined : 'manual',
       check: undefined,
       adoption: undefined,
     };
@@ -87,6 +93,7 @@ export function compareWithList(
   const offer = differences.length > 0 ? ['', `To update the design: hacluster import "${list}" --into "${file}"`] : [];
   return {
     comparison: { same: preview.same, differences: differences.map(settingOf), state: [] },
+    isComplete: preview.isComplete,
     text: [...updateLines(preview), ...offer, ''].join('\n'),
   };
 }

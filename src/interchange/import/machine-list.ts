@@ -1,6 +1,6 @@
 /** Reads only the virtual machines of an import, with what the files state about them, to update a design. */
 import { sizeUnits, writeSize } from '../../language/schema/units';
-import { sumBy, unique } from '../../util/arrays';
+import { present, sumBy, unique } from '../../util/arrays';
 import { chooseCluster, newestSnapshots } from './cluster/choice';
 import { clusterDrafts } from './cluster/cluster';
 import { plainText, type Draft } from './draft';
@@ -13,7 +13,7 @@ import { machineNotes } from './inventory/machines';
 import { withTargetColumns } from './inventory/targets';
 import { InputReader, type InputFile } from './read/inputs';
 import { ImportError, ImportReport } from './remark';
-import { withoutUnusable } from './unusable';
+import { flawIn, withoutUnusable, type Flaw } from './unusable';
 
 /** Sizes are in bytes. */
 interface FoundMachine
@@ -62,7 +62,13 @@ function standIns({ notes = [], unlistedStorage }: FoundMachine): {
   };
 }
 
-function listedMachine(machine: FoundMachine) {
+/** An empty cell for the memory is no reason to leave out the others. */
+function flawOf({ flaw, processors, disks }: FoundMachine): Flaw | undefined {
+  if (flaw !== 'noMemory') return flaw;
+  return flawIn({ processors: present(processors), storage: disks.flatMap(({ size }) => present(size)) }, false);
+}
+
+function listedMachine(machine: FoundMachine, sums: ReadonlySet<string>) {
   const { name, processors, disks, state, tier = '', application = '', unlistedStorage } = machine;
   const isSized = disks.every(({ size }) => size !== undefined);
   const memory = sizeText(machine.memory);
@@ -78,12 +84,14 @@ function listedMachine(machine: FoundMachine) {
       application,
     },
     ifNew: { memory, storage, state: state === 'running' ? '' : state },
+    doubt: sums.has(name) ? 'may be a total' : machine.flaw && 'has no memory',
     disks:
       isSized && disks.length > 1 ? disks.map(({ path = '', size }) => ({ path, size: sizeText(size) })) : undefined,
   };
 }
 
 const notCompared = {
+  noMemory: (names: string) => `The inventory has no memory for ${names}, so only the other cells are compared.`,
   memory: (names: string) => `The memory of ${names} is not compared: the input only has the memory in use.`,
   storage: (names: string) =>
     `The storage of ${names} is not compared: the input does not have the sizes of the disks. In RVTools, they are in the sheet vDisk.`,
@@ -113,21 +121,26 @@ export function readMachineList(
   const names = unique([...found.map(({ name }) => name), ...designed], (name) => name.toLowerCase());
   const wanted = new Set(withoutExcluded(names, (name) => name, exclude, report).map((name) => name.toLowerCase()));
   const kept = found.filter(({ name }) => wanted.has(name.toLowerCase()));
-  const usable = withoutUnusable(kept, 'Virtual machines', ({ name, flaw }) => ({ name, flaw }), report);
-  if (usable.some(({ flaw }) => flaw))
+  const usable = withoutUnusable(kept, 'Virtual machines', (one) => ({ name: one.name, flaw: flawOf(one) }), report);
+  if (usable.some(flawOf))
     throw new ImportError(
       'No row has a possible memory, storage and number of processors. Check the columns and their units.',
     );
   for (const machine of usable) {
-    const { name, notes = [] } = machine;
+    const { name, flaw, notes = [] } = machine;
+    if (flaw) report.collect('left_out', name, notCompared.noMemory);
     for (const figure of ['memory', 'storage'] as const)
       if (standIns(machine)[figure]) report.collect('left_out', name, notCompared[figure]);
     for (const note of notes)
       if (note !== machineNotes.noState && note !== machineNotes.oneDisk) report.collect(note[0], name, note[1]);
   }
+  const [sums, leftOut] = [new Set(report.possibleSums()), report.subjectsOf('left_out')];
+  const hasGap = (one: FoundMachine): boolean => one.flaw !== undefined || Object.values(standIns(one)).includes(true);
   return {
-    machines: usable.map(listedMachine),
-    leftOut: report.subjectsOf('left_out').map(plainText),
+    machines: usable.map((machine) => listedMachine(machine, sums)),
+    leftOut: leftOut.map(plainText),
+    // Rows without a name are reported under this subject.
+    isPartial: kept.some(hasGap) || leftOut.includes('rows'),
     remarks: report.remarks().map(({ kind, details }) => ({ kind, text: details.withoutOption })),
   };
 }

@@ -18,6 +18,8 @@ interface RemarkDetails {
   readonly option?: string | undefined;
   /** It is about patterns of `--exclude` that match nothing. */
   readonly isUnmatched?: true;
+  /** It is about rows that count, but may be totals. */
+  readonly mayBeSum?: true;
 }
 
 /** An input that cannot be imported. The message names the cause, the place and what to do. */
@@ -81,6 +83,10 @@ export class ImportReport {
 
   subjectsOf(kind: Remark['kind']): readonly string[] {
     return this.#entries.flatMap((one) => (one.kind === kind ? one.subjects : []));
+  }
+
+  possibleSums(): readonly string[] {
+    return this.#entries.flatMap((one) => (one.mayBeSum ? one.subjects : []));
   }
 
   /** Returns the comments for the cluster block. */

@@ -4,14 +4,15 @@ import { FailureSimulator } from '../../analysis/failures/simulator';
 import type { Progress } from '../../analysis/progress';
 import { targetsOfDesign } from '../../analysis/targets/misses';
 import { designFailures } from '../../analysis/tolerance/single-faults';
-import { errorFindings } from '../../checks/check';
+import { checkDesign } from '../../checks/check';
 import { blocksSimulation } from '../../checks/codes';
+import type { Deleted } from '../../checks/edits/delete-element';
 import { addBlocks, inLineBreaksOf, withValues } from '../../checks/edits/new-blocks';
 import { placedEdits } from '../../checks/edits/placed-edits';
 import { joinedEdits, removeAssumption } from '../../checks/edits/properties/attributes';
 import { machineId } from '../../diagram/ids';
 import { assumedTargets } from '../../interchange/import/inventory/targets';
-import type { Edit } from '../../language/declaration';
+import type { Edit, Finding } from '../../language/declaration';
 import { writeDuration } from '../../language/schema/units';
 import { writeString } from '../../language/tokens';
 import type { Design } from '../../model/design';
@@ -19,7 +20,7 @@ import type { RefusedInput } from '../../protocol/interchange';
 import type { RowChange } from '../../protocol/machine-table';
 import type { PageVerdictView } from '../../protocol/pages';
 import { groupBy, present, unique } from '../../util/arrays';
-import { paragraph } from '../../util/text';
+import { formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { changeCells } from '../machine-table/changes';
 import { DesignDraft } from '../machine-table/draft';
 import { describeDesignErrors, leadingVerdict } from '../targets/verdict';
@@ -29,6 +30,7 @@ import { removeMachines } from './removals';
 
 /** `removed` names all that goes with the removed virtual machines. */
 export interface UpdatedDesign {
+  readonly before: Design;
   readonly draft: DesignDraft;
   readonly removed: string;
 }
@@ -77,6 +79,15 @@ function rowChanges({ cluster }: Design, differences: readonly Difference[]): re
   });
 }
 
+function describeDeleted({ chosen, dependents, expectations }: Deleted): string {
+  return paragraph(
+    `This removes ${formatSome(chosen)}.`,
+    dependents.length > 0 && `It also removes ${formatSome(dependents)}.`,
+    expectations.length > 0 &&
+      `It removes ${formatCount(expectations.length, 'expectation')}: ${formatSome(expectations.map(({ scenario, text }) => `“${text}” in ${scenario}`))}.`,
+  );
+}
+
 /** Makes the edits for all differences, or for none. Removals come last, so that a new virtual machine can take the place of an old one. */
 export function applyDifferences(design: Design, differences: readonly Difference[]): UpdatedDesign | RefusedInput {
   const draft = new DesignDraft(design);
@@ -99,7 +110,7 @@ export function applyDifferences(design: Design, differences: readonly Differenc
     apply(change.edits);
   }
   const missing = differences.filter(({ kind }) => kind === 'missing');
-  if (missing.length === 0) return { draft, removed: '' };
+  if (missing.length === 0) return { before: design, draft, removed: '' };
   const { virtualMachines } = draft.design.cluster;
   const removal = removeMachines(
     draft.design,
@@ -107,15 +118,27 @@ export function applyDifferences(design: Design, differences: readonly Differenc
   );
   if ('refused' in removal) return removal;
   apply(removal.edits);
-  return { draft, removed: removal.summary.replace(/^Deleted/, 'This removes') };
+  return { before: design, draft, removed: describeDeleted(removal.deleted) };
 }
 
+/** Returns the errors and warnings that the design did not have before, errors first. */
+function addedFindings(before: Design, after: readonly Finding[]): readonly Finding[] {
+  const serious = ['error', 'warning'].flatMap((wanted) => after.filter(({ severity }) => severity === wanted));
+  if (serious.length === 0) return [];
+  const keyOf = ({ code, severity, message }: Finding): string => `${code} ${severity} ${message}`;
+  const old = groupBy(checkDesign(before), keyOf);
+  return [...groupBy(serious, keyOf)].flatMap(([key, own]) => own.slice(old.get(key)?.length ?? 0));
+}
+
+const maxNamedFindings = 3;
+
 export function* verdictAfterUpdate({
+  before,
   draft: { design },
   removed,
 }: UpdatedDesign): Generator<Progress, PageVerdictView, undefined> {
-  const findings = errorFindings(design);
-  const blocking = findings.find(({ code }) => blocksSimulation(code));
+  const findings = checkDesign(design);
+  const blocking = findings.find(({ code, severity }) => severity === 'error' && blocksSimulation(code));
   if (blocking)
     return {
       state: 'pending',
@@ -124,12 +147,27 @@ export function* verdictAfterUpdate({
     };
   const simulator = new FailureSimulator(design.cluster);
   const failures = yield* designFailures(simulator);
-  const errors = describeDesignErrors(findings);
+  const added = addedFindings(before, findings);
+  const hasNewError = added[0]?.severity === 'error';
+  const errors = hasNewError ? [] : describeDesignErrors(findings);
   const verdict = leadingVerdict(design.cluster, failures, yield* targetsOfDesign(simulator), []);
-  const isGood = verdict.mark === 'green' && errors.length === 0;
+  const counts = [...groupBy(added, ({ severity }) => severity)].map(([severity, { length }]) =>
+    formatCount(length, `new ${severity}`),
+  );
+  const claims = [...(added.length > 0 ? [`has ${formatList(counts)}`] : []), verdict.predicate];
+  const [title, other] = verdict.mark === 'red' ? claims.toReversed() : claims;
+  const named = added.slice(0, maxNamedFindings).map(({ message }) => message);
+  const sentence = verdict.mark !== 'green' && verdict.sentence;
+  const isGood = verdict.mark === 'green' && errors.length + added.length === 0;
   return {
-    state: verdict.mark === 'red' ? 'failed' : isGood ? 'online' : 'pending',
-    title: `Afterwards the design ${verdict.predicate}`,
-    detail: paragraph(verdict.mark !== 'green' && verdict.sentence, ...errors, removed),
+    state: verdict.mark === 'red' || hasNewError ? 'failed' : isGood ? 'online' : 'pending',
+    title: `Afterwards the design ${title ?? ''}`,
+    detail: paragraph(
+      ...(verdict.mark === 'red'
+        ? [sentence, other && `It ${other}.`, ...named]
+        : [...named, other && `It ${other}.`, sentence]),
+      ...errors,
+      removed,
+    ),
   };
 }

@@ -9,6 +9,7 @@ import { nameIn } from '../../interchange/import/inventory/targets';
 import { sizeUnits } from '../../language/schema/units';
 import type { Design } from '../../model/design';
 import type { VirtualMachine } from '../../model/elements';
+import { scopes, targetsOf, tierOf } from '../../model/tiers';
 import type { RowChange } from '../../protocol/machine-table';
 import type { ListedMachine, MachineList, UpdateChange } from '../../protocol/update';
 import { groupBy } from '../../util/arrays';
@@ -85,7 +86,43 @@ function resized(from: number | undefined, to: number, format: (amount: number) 
   };
 }
 
-/** Pairs several disks by their paths, or else in their order. Undefined if the list has other disks than the design. */
+interface Disk {
+  readonly path: string;
+  readonly mb: number;
+}
+
+const fileOf = (path: string): string => path.replace(/^.*[\\/\]]/, '');
+
+/** An import turns `.vmdk` into `.vhdx`, so the extension does not count. */
+const diskKeys: readonly ((disk: Disk) => string)[] = [
+  ({ path }) => keyOf(path),
+  ({ path }) => keyOf(fileOf(path)).replace(/\.\w+$/, ''),
+  ({ mb }) => `${mb}`,
+];
+
+/** Pairs disks by path, then by file name, then by size. Undefined if more than one remains on each side. */
+function pairDisks<T extends Disk>(designed: readonly Disk[], listed: readonly T[]): ReadonlyMap<Disk, T> | undefined {
+  const pairs = new Map<Disk, T>();
+  const unpaired = (): readonly [readonly Disk[], readonly T[]] => {
+    const taken = new Set(pairs.values());
+    return [designed.filter((disk) => !pairs.has(disk)), listed.filter((disk) => !taken.has(disk))];
+  };
+  for (const key of diskKeys) {
+    const [own, others] = unpaired();
+    const byKey = groupBy(others, key);
+    for (const [text, disks] of groupBy(own, key)) {
+      const [first, ...rest] = byKey.get(text) ?? [];
+      if (!first || rest.length + 1 !== disks.length) continue;
+      // Disks with the same key can only be exchanged if they have one size.
+      if (rest.every(({ mb }) => mb === first.mb)) disks.forEach((disk, at) => pairs.set(disk, rest[at - 1] ?? first));
+    }
+  }
+  const [[last, another], [partner]] = unpaired();
+  if (last && partner) pairs.set(last, partner);
+  return another ? undefined : pairs;
+}
+
+/** Undefined if the disks in the list cannot be paired with those in the design. */
 function diskDifferences(
   design: Design,
   machine: VirtualMachine,
@@ -93,17 +130,33 @@ function diskDifferences(
 ): readonly Details[] | undefined {
   const { vhds, passthroughDisks } = machine;
   if (vhds.length < 2 || disks.length !== vhds.length || passthroughDisks.length > 0) return undefined;
-  const named = vhds.flatMap(({ path }) => disks.find((disk) => keyOf(disk.path) === keyOf(path.text)) ?? []);
-  return vhds.flatMap(({ path, values }, index) => {
-    const size = (named.length === vhds.length ? named : disks)[index]?.size ?? '';
-    const bytes = bytesOfCell(design, 'storage', size);
-    if (roundedMb(bytes) === roundedMb(values.size ?? NaN)) return [];
+  const designed = vhds.map(({ path, values: { size } }) => ({ path: path.text, size, mb: roundedMb(size ?? NaN) }));
+  const pairs = pairDisks(
+    designed,
+    disks.map((disk) => ({ ...disk, mb: roundedMb(bytesOfCell(design, 'storage', disk.size)) })),
+  );
+  if (!pairs) return undefined;
+  return designed.flatMap((disk, index) => {
+    const listed = pairs.get(disk);
+    if (!listed || listed.mb === disk.mb) return [];
     return {
-      setting: path.text.replace(/^.*\\/, ''),
-      disk: { index, size },
-      ...resized(values.size, bytes, formatSize),
+      setting: fileOf(disk.path),
+      disk: { index, size: listed.size },
+      ...resized(disk.size, bytesOfCell(design, 'storage', listed.size), formatSize),
     };
   });
+}
+
+/** A tier that can hide a missed target is treated like a smaller size. */
+function tierCaution({ cluster }: Design, machine: VirtualMachine, name: string): Details {
+  const [from, to] = [tierOf(cluster, machine), cluster.tiers.get(keyOf(name))];
+  if (!from) return {};
+  if (!to) return { note: 'made-up targets', isPreselected: false };
+  const isWeaker = scopes.some((scope) => {
+    const [before, after] = [targetsOf(from, scope), targetsOf(to, scope)];
+    return after.rto_ms > before.rto_ms || after.rpo_ms > before.rpo_ms;
+  });
+  return isWeaker ? { note: 'weaker', isPreselected: false } : {};
 }
 
 function cellDifferences(
@@ -129,6 +182,7 @@ function cellDifferences(
       setting: label.toLowerCase(),
       texts: { [key]: text },
       ...(amount > 0 ? resized(cell.amount, amount, format) : { inDesign: cell.text, inList: text }),
+      ...(key === 'tier' && tierCaution(design, row.machine, text)),
       problem:
         refused && key === 'storage'
           ? `It has ${disks === 1 ? 'a pass-through disk' : formatCount(disks, 'disk')} in the design. Change its disks in the Properties view.`
@@ -143,6 +197,7 @@ function membershipDetails(membership: Membership): Details {
   return {
     setting: 'application',
     [joins ? 'inList' : 'inDesign']: application,
+    action: `${joins ? 'joins' : 'leaves'} ${application}`,
     memberships: [membership],
     isPreselected: joins,
   };
@@ -198,7 +253,7 @@ function changedMachines(
 function newMachines(design: Design, listed: readonly ListedMachine[]): readonly Difference[] {
   const placeFor = spreadOverPlaces(design.cluster);
   const volumes = new Map(volumeChoices(design.cluster).map(({ name, path }) => [keyOf(path), name]));
-  return listed.map(({ name, texts, ifNew }) => {
+  return listed.map(({ name, texts, ifNew, doubt }) => {
     const { application, ...stated } = { ...statedIn(ifNew), ...statedIn(texts) };
     const [memory, storage] = ['memory', 'storage'].map((key) => bytesOfCell(design, key, stated[key]));
     const volume = stated['volume'] ?? volumes.get(keyOf(textsIn(placeFor(storage ?? 0))[0] ?? ''));
@@ -207,7 +262,8 @@ function newMachines(design: Design, listed: readonly ListedMachine[]): readonly
       stated['processors'] && `${stated['processors']} processor${stated['processors'] === '1' ? '' : 's'}`;
     return difference('new', name, {
       inList: [memory && formatSize(memory), processors, storage && formatSize(storage)].filter(Boolean).join(', '),
-      note: [volume, stated['tier'], ...applications].filter(Boolean).join(', '),
+      note: [doubt, volume, stated['tier'], ...applications].filter(Boolean).join(', '),
+      isPreselected: doubt === undefined,
       texts: { name, ...stated, ...(volume && { volume }) },
       memberships: applications.map((one) => ({ machine: keyOf(name), application: one, joins: true })),
       problem:

@@ -46,25 +46,30 @@ export function presentUpdate(
   ] as const;
   const remarks = (isLeftOut: boolean): readonly string[] =>
     list.remarks.filter(({ kind }) => (kind !== 'assumed') === isLeftOut).map(({ text }) => text);
+  const listed = new Set(list.machines.map(({ name }) => name.toLowerCase()));
+  const isSkipped = (key: string): boolean => !listed.has(key) && !!design.cluster.virtualMachines.get(key);
+  const isComplete = !list.isPartial && !list.leftOut.some((name) => isSkipped(name.toLowerCase()));
   return {
     headline:
       counts
         .filter(([count]) => count > 0)
         .map(([count, verbs], index) => clause(count, verbs, index === 0))
-        .join(', ') || 'The design is up to date',
+        .join(', ') || (isComplete ? 'The design is up to date' : 'No differences, but not everything is compared'),
     sentence: `${title}, compared with ${design.cluster.name}. ${clause(same, ['is the same', 'are the same'], true)}.`,
-    changes: differences.map(({ id, kind, name, setting, inDesign, inList, note, isPreselected, problem }) => ({
+    changes: differences.map(({ id, kind, name, setting, inDesign, inList, action, note, isPreselected, problem }) => ({
       id,
       kind,
       name,
       setting,
       inDesign,
       inList,
+      action,
       note,
       isPreselected,
       problem,
     })),
     same,
+    isComplete,
     notes: [...describeMadeUp(design, differences), ...remarks(true)],
     assumptions: [
       ...remarks(false),
@@ -84,10 +89,14 @@ export function updateLines(
   isSelected?: (change: UpdateChange) => boolean,
 ): readonly string[] {
   const cellsOf = (change: UpdateChange): readonly string[] => {
-    const { kind, name, setting, inDesign, inList, note, problem } = change;
+    const { kind, name, setting, inDesign, inList, action, note, problem } = change;
     const box = isSelected && problem === undefined ? `[${isSelected(change) ? 'x' : ' '}] ` : '';
     const values =
-      kind === 'changed' ? [setting, `${inDesign || 'none'} → ${inList || 'none'}`] : kind === 'new' ? [inList] : [];
+      kind === 'changed'
+        ? [setting, action ?? `${inDesign || 'none'} → ${inList || 'none'}`]
+        : kind === 'new'
+          ? [inList]
+          : [];
     return problem === undefined
       ? [box + name, ...values, note]
       : [name, `${values.join(' ') || 'not in the inventory'}. ${problem}`];

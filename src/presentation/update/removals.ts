@@ -1,14 +1,13 @@
 /** Removes virtual machines from a design, with the roles and applications that consist only of them. */
 
-import type { DesignEdit } from '../../checks/edits/change-element';
-import { deleteElements } from '../../checks/edits/delete-element';
+import { deleteElements, type Deletion } from '../../checks/edits/delete-element';
 import { applicationsInOrder, needOfApplication, type Member } from '../../model/applications';
 import type { Design } from '../../model/design';
 import { isConfiguration, isDiskResource, type VirtualMachine } from '../../model/elements';
 import { elementsIn } from '../../model/needs/needs';
 import { distinct, present } from '../../util/arrays';
 
-export function removeMachines(design: Design, machines: readonly VirtualMachine[]): DesignEdit {
+export function removeMachines(design: Design, machines: readonly VirtualMachine[]): Deletion {
   const { cluster } = design;
   const gone = new Set<unknown>(machines.flatMap((machine) => [machine, ...machine.workloads]));
   const roles = distinct(machines.flatMap(({ group }) => present(cluster.groups.get(group)))).filter(({ resources }) =>

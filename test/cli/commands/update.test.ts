@@ -52,6 +52,17 @@ Nothing was changed. Add --write to apply 2 changes. Add --all for the 2 changes
     ]);
   });
 
+  it('leads with a warning that the update adds', async () => {
+    const design = put(folder, 'full.hacluster', text.replace('lun = 1', 'lun = 1  size = 1TB'));
+    const { stdout } = await run([
+      'import',
+      put(folder, 'full.csv', 'Name,RAM (GB),Disk (GB)\nA,8,5000'),
+      '--into',
+      design,
+    ]);
+    expect(stdout).toMatch(/Afterwards the design has 1 new warning\. The virtual hard disks on disk CSV1 need/);
+  });
+
   it.each<[string, string, RegExp]>([
     ['', text, /empty/],
     ['Name,RAM (GB)\n', text, /no virtual machines/],
@@ -82,6 +93,8 @@ describe('hacluster compare with a plain list', () => {
     const { status, stdout } = await run(['compare', design, list, '--format', 'json']);
     expect(status).toBe(1);
     expect(JSON.parse(stdout)).toMatchObject({
+      complete: true,
+      simulated: false,
       consequences: [],
       differences: [
         { subject: { name: 'NEW' }, verdict: 'only_b' },
@@ -90,6 +103,13 @@ describe('hacluster compare with a plain list', () => {
         { subject: { name: 'OLD' }, verdict: 'only_a' },
       ],
     });
+  });
+
+  it('says what is not compared, and takes no fix from a made-up cluster', async () => {
+    const partial = put(folder, 'partial.csv', 'Name,vCPU,RAM (GB)\nA,1,8\nB,1,');
+    const { stdout } = await run(['compare', design, partial, '--format', 'json']);
+    expect(JSON.parse(stdout)).toMatchObject({ complete: false, differences: [{ subject: { name: 'OLD' } }] });
+    expect(stdout).toContain('"fix":"# Only in the design.');
   });
 
   it('offers the update, and removes nothing', async () => {

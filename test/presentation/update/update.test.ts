@@ -1,10 +1,16 @@
 import { describe, expect, it } from 'vitest';
+import { applyDifferences, verdictAfterUpdate } from '../../../src/presentation/update/apply';
+import { presentUpdate } from '../../../src/presentation/update/preview';
+import { runToEnd } from '../../../src/util/slices';
 import { collected } from '../../interchange/import/collected';
 import { hardware } from '../../server/features/machine-table/table-user';
 import { designOf } from '../../support/design';
 import { differencesOf, listIn, updated } from '../../support/update';
 
 const text = String.raw`${hardware.replace('lun = 1', 'size = 1TB').replace('lun = 2', 'size = 4TB')}tier Gold { rto = 1h }
+tier Top { rto = 5m }
+tier Slow { rto = 4h }
+tier Lossy { rto = 5m  disaster_rpo = 1h }
 application Shop { needs = DB and (WEB1 or WEB2) }
 application Mail { needs = MAIL  tier = Gold }
 group DB {
@@ -25,8 +31,10 @@ const titles = 'Name,RAM (GB),vCPU,Disk (GB),Tier,Application';
 function shown(csv: string, file?: string): string {
   return differencesOf(design, listIn(csv, file))
     .filter(({ kind }) => kind !== 'missing')
-    .map(({ isPreselected, problem, name, setting, inDesign, inList, note }) =>
-      [problem ? '!' : isPreselected ? 'x' : '-', name, setting, inDesign, inList, note].filter(Boolean).join(' '),
+    .map(({ isPreselected, problem, name, setting, inDesign, inList, action, note }) =>
+      [problem ? '!' : isPreselected ? 'x' : '-', name, ...(action ? [action] : [setting, inDesign, inList]), note]
+        .filter(Boolean)
+        .join(' '),
     )
     .join('; ');
 }
@@ -38,9 +46,16 @@ describe('the differences between an inventory and a design', () => {
     ['DB,96,4,,,', 'x DB memory 64 GB 96 GB; x DB processors 1 4'],
     ['WEB1,4,,50,,', '- WEB1 memory 8 GB 4 GB smaller; - WEB1 storage 60 GB 50 GB smaller'],
     ['DB,64,,2500,,', '! DB storage 2,100 GB 2,500 GB'],
-    ['DB,64,,,Silver,', 'x DB tier Gold Silver'],
-    ['WEB1,8,,,,Mail', 'x WEB1 application Mail; - WEB1 application Shop'],
-    ['MAIL,8,,,,Shop', 'x MAIL application Shop; ! MAIL application Mail'],
+    ['DB,64,,,Top,', 'x DB tier Gold Top'],
+    ['DB,64,,,Slow,', '- DB tier Gold Slow weaker'],
+    ['DB,64,,,Lossy,', '- DB tier Gold Lossy weaker'],
+    ['DB,64,,,Silver,', '- DB tier Gold Silver made-up targets'],
+    ['WEB1,8,,,Silver,', 'x WEB1 tier Silver'],
+    ['WEB1,8,,,,Mail', 'x WEB1 joins Mail; - WEB1 leaves Shop'],
+    ['MAIL,8,,,,Shop', 'x MAIL joins Shop; ! MAIL leaves Mail'],
+    ['DB,64,,,,\nWEB1,,4,,,\nWEB2,,,90,,', 'x WEB1 processors 1 4; x WEB2 storage 60 GB 90 GB'],
+    ['DB,64,,,,\nA,,4,,,', '- A 4 processors has no memory, CSV2'],
+    ['DB,64,,,,\nWEB1,8,,,,\nWEB2,8,,,,\nAll servers,80,,,,', '- All servers 80 GB may be a total, CSV2'],
     [
       'A,8,2,1500,Gold,Shop\nB,8,1,10,,',
       'x A 8 GB, 2 processors, 1,500 GB CSV2, Gold, Shop; x B 8 GB, 1 processor, 10 GB CSV1',
@@ -51,14 +66,42 @@ describe('the differences between an inventory and a design', () => {
 
   it.each([
     ['Name,RAM (GB),Disk 1 (GB),Disk 2 (GB)\nDB,64,100,2400', 'x DB data.vhdx 2,000 GB 2,400 GB'],
+    ['Name,RAM (GB),Disk 1 (GB),Disk 2 (GB)\nDB,64,2000,150', 'x DB os.vhdx 100 GB 150 GB'],
+    ['Name,RAM (GB),Disk 1 (GB),Disk 2 (GB)\nDB,64,2400,150', '! DB storage 2,100 GB 2,550 GB'],
     ['VM,Powerstate,Memory,Provisioned MiB\nWEB1,poweredOn,8192,90000', ''],
     ['Name,RAM (GB),Used Space (GB)\nWEB1,8,20', ''],
   ])('compares only sizes of disks: %j', (csv, expected) => {
     expect(shown(csv, csv.startsWith('VM') ? 'RVTools_tabvInfo.csv' : undefined)).toBe(expected);
   });
 
+  it.each([
+    ['[DS] DB/data.vmdk', '[DS] DB/OS.vmdk', ['os.vhdx 150 GB', 'data.vhdx 2,400 GB']],
+    ['D:\\data.vhdx', 'D:\\boot.vhdx', ['os.vhdx 150 GB', 'data.vhdx 2,400 GB']],
+    ['D:\\a.vhdx', 'D:\\b.vhdx', ['storage 2,550 GB']],
+  ])('pairs the disks %s and %s by their file names', (large, small, expected) => {
+    const disks = [
+      { path: large, size: '2400GB' },
+      { path: small, size: '150GB' },
+    ];
+    const machines = [{ name: 'DB', texts: { storage: '2550GB' }, disks }];
+    const found = differencesOf(design, { machines, leftOut: ['WEB1', 'WEB2', 'MAIL'], remarks: [] });
+    expect(found.map(({ setting, inList }) => `${setting} ${inList}`)).toEqual(expected);
+  });
+
+  it.each([
+    ['MAIL,8', true],
+    ['MAIL,,1', false],
+    ['MAIL', false],
+    ['MAIL,8\nNEW,8,9999', false],
+    ['MAIL,8\n,8,2', false],
+  ])('with %j, everything is compared: %s', (rows, expected) => {
+    const list = listIn(`${titles}\nDB,64\nWEB1,8\nWEB2,8\n${rows}`);
+    const { isComplete, headline, changes } = presentUpdate(design, list, differencesOf(design, list), '');
+    expect([changes, isComplete, headline.includes('up to date')]).toEqual([[], expected, expected]);
+  });
+
   it('does not take a row that cannot be read for a missing virtual machine', () => {
-    const missing = differencesOf(design, listIn(`${titles}\nDB,64\nWEB1,,2\nWEB2,8`));
+    const missing = differencesOf(design, listIn(`${titles}\nDB,64\nWEB1,8,9999\nWEB2,8`));
     expect(missing.map(({ name, note }) => [name, note])).toEqual([['MAIL', 'Mail needs it']]);
   });
 
@@ -77,6 +120,21 @@ describe('an update', () => {
     [`${titles}\nDB,64\nWEB1,8\nWEB2,8`, 'a role and its application', /^\w+ Mail .*\n/gim, ''],
   ])('of %j changes only %s', (csv, _, old, replacement) => {
     expect(updated(design, listIn(csv), true)).toEqual([text.replace(old, replacement)]);
+  });
+
+  it.each([
+    ['WEB1,8,,5000\nWEB2,8', /has 1 new warning\. The virtual hard disks on disk CSV1 need 5 TB/],
+    [
+      'WEB1,8',
+      /This removes WEB2\. It also removes the scenario “Stop”\. It removes 1 expectation: “expect WEB2 online” in the scenario “Node”\./,
+    ],
+  ])('of %j says what it does to the design', (rows, expected) => {
+    const before = designOf(`${text}scenario "Node" {\n  expect WEB2 online\n}
+scenario "Stop" {\n  at 0s stop virtual_machine WEB2\n  expect WEB2 offline\n}\n`);
+    const result = applyDifferences(before, differencesOf(before, listIn(`${titles}\nDB,64\nMAIL,8\n${rows}`)));
+    if ('refused' in result) throw new Error(result.refused);
+    const verdict = runToEnd(verdictAfterUpdate(result));
+    expect(`${verdict.title} ${verdict.detail}`).toMatch(expected);
   });
 
   it('declares a new tier with assumed targets, and a new application', () => {

@@ -228,7 +228,10 @@ export class MachineReader {
       const machine = this.#machineOf(name, row, isRvtools);
       const hasValues =
         machine.memory !== undefined ||
-        ([...descriptive, 'memory', 'processors', 'cluster'] as const).some((field) => row.text(field) !== undefined);
+        machine.disks.length > 0 ||
+        ([...descriptive, 'memory', 'processors', 'cluster', 'tier', 'application'] as const).some(
+          (field) => row.text(field) !== undefined,
+        );
       if (!hasValues)
         report.collect(
           'left_out',

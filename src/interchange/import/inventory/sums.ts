@@ -139,6 +139,7 @@ export function withoutSums<
         row.name,
         (names) =>
           `These rows may be totals, by their name or their memory: ${names}. They count: if they are totals, delete them.`,
+        { mayBeSum: true },
       );
     else if (doubtful.has(row) && !countsInDoubt)
       report.collect(
@@ -161,6 +162,7 @@ export function withoutSums<
       'assumed',
       last.name,
       `The last row, ${last.name}, has the memory of all others together. It counts: if it is their sum, delete it.`,
+      { mayBeSum: true },
     );
   return kept.map(({ row }) => row);
 }
