@@ -82,7 +82,7 @@ describe('the form of a selection', () => {
 
   it('says at its line which expectation fails, and what was found', async () => {
     const user = await FormUser.open(
-      `${small}scenario X { at 0s fail node A; expect A up at 5m; expect A down at 5m }\n`,
+      `${small}scenario X { at 0s fail node A; expect A up at 5m; expect B up at 5m }\n`,
     );
     user.select(['scenario:X']);
     await expect
