@@ -9,6 +9,7 @@ import { checkDeclaration, designWithFacts } from './run-rules';
 import { shownSimulationFindings } from './suppressions';
 
 const codes: ReadonlySet<string> = new Set([
+  'network/address-outside-subnet',
   'network/address-unusable',
   'network/role-mismatch',
   'storage/file-attached-twice',

@@ -3,6 +3,8 @@
 import type { ExpectTerm, ExpectTime } from '../language/tree';
 import type { Cluster } from '../model/cluster';
 import { durationOf, formatRounded } from '../model/duration';
+import { isDiskResource } from '../model/elements';
+import { findGroup } from '../model/guest-clusters';
 import { machinesOf } from '../model/owners';
 import { formatState } from '../util/text';
 import { checkAllServices } from './all-services';
@@ -11,6 +13,7 @@ import { checkNoDataLoss } from './data-loss';
 import type { RunInput, TimedExpectation } from './input';
 import { observedState } from './observed';
 import { gapsOf, isAvailable, kindsWithOutages, outageReasons, outagesOf, type RunRecord } from './outages';
+import { isAccessPoint } from './partial-roles';
 import type { ClusterState } from './state';
 import {
   findSubject,
@@ -34,6 +37,15 @@ type Judgement = Pick<ExpectationVerdict, 'passed' | 'detail' | 'settled_ms' | '
 
 function sameName(left: unknown, right: string): boolean {
   return typeof left === 'string' && left.toLowerCase() === right.toLowerCase();
+}
+
+/** Returns the role that a subject only serves with: that of a network name, of an address, or of a disk with the role's name. */
+function roleBehind(cluster: Cluster, { kind, name }: Subject): Subject | undefined {
+  const resource = kind === 'resource' ? cluster.resources.get(name.toLowerCase()) : undefined;
+  const role = findGroup(cluster, resource?.group);
+  if (!resource || !role) return undefined;
+  const standsForRole = isAccessPoint(resource) || (isDiskResource(resource) && sameName(role.name, name));
+  return standsForRole ? subjectOf('group', role.name) : undefined;
 }
 
 function describerOf(cluster: Cluster, subject: Subject, expected: string): Claim['describe'] {
@@ -77,11 +89,21 @@ function claimOf(run: RunRecord, term: ExpectTerm): Claim | undefined {
   }
   const { on } = term;
   if (subject.kind === 'application' && !on) return claimOfApplication(run, subject, term.state.text);
-  return {
+  const own: Claim = {
     holds: (state) =>
       isInState(cluster, state, subject, term.state.text) &&
       (on === undefined || isOn(cluster, state, subject, on.text)),
     describe: describerOf(cluster, subject, term.state.text),
+  };
+  const role = term.state.text === 'serving' ? roleBehind(cluster, subject) : undefined;
+  if (!role) return own;
+  const describeRole = describerOf(cluster, role, 'serving');
+  return {
+    holds: (state, time_ms) => own.holds(state, time_ms) && isServing(cluster, state, role),
+    describe: (state, time_ms) =>
+      own.holds(state, time_ms) && !isServing(cluster, state, role)
+        ? `role ${role.name} is ${describeRole(state, time_ms)}`
+        : own.describe(state, time_ms),
   };
 }
 
@@ -119,9 +141,14 @@ function gapsFor(run: RunRecord, subject: Subject): readonly Window[] {
   const { cluster } = run;
   const machine = machineSubject(cluster, subject);
   const own = machine ?? (kindsWithOutages.has(subject.kind) ? subject : undefined);
+  const role = roleBehind(cluster, subject);
   const gaps = own
     ? allOutagesOf(run).outages.filter((outage) => outage.subject.kind === own.kind && outage.subject.name === own.name)
-    : gapsOf(run, [subject], (state) => isServing(cluster, state, subject));
+    : gapsOf(
+        run,
+        [role ?? subject],
+        (state) => isServing(cluster, state, subject) && (!role || isServing(cluster, state, role)),
+      );
   return gaps.map(({ from_ms, to_ms }) => ({ from_ms, to_ms: to_ms ?? Infinity }));
 }
 
@@ -242,7 +269,9 @@ function checkWithin(
 ): Judgement | undefined {
   const isAboutService = term.kind === 'state' && isAvailable(term.state.text);
   const subject = isAboutService ? findSubject(run.cluster, term.subject) : undefined;
-  const claim = subject ? claimInService(run, subject, reported) : reported;
+  const isAboutClients = term.kind === 'state' && term.state.text === 'serving';
+  const role = subject && isAboutClients ? roleBehind(run.cluster, subject) : undefined;
+  const claim = subject ? claimInService(run, role ?? subject, reported) : reported;
   const judgement = holdsBefore(run, reported, window.from_ms)
     ? checkLasting(run, claim, window, input)
     : look(run, claim, window, true);

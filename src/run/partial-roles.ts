@@ -10,7 +10,8 @@ import { observedState } from './observed';
 import { endState } from './state';
 import { eventOf, subjectOf, type Run, type Subject } from './trace';
 
-function isAccessPoint({ kind }: Resource): boolean {
+/** Checks whether a resource is a name or an address by which clients reach its role. */
+export function isAccessPoint({ kind }: Resource): boolean {
   return kind === 'ip_address' || kind === 'network_name';
 }
 

@@ -1,7 +1,10 @@
 /** Finds out why the expectations of a scenario prove nothing, although they all hold. */
+import { startWarnings } from '../../checks/start-warnings';
+import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import type { TimedExpectation } from '../../run/input';
 import { isAvailable } from '../../run/outages';
+import { declaredSubjects, findSubject } from '../../run/subjects';
 import type { ExpectationVerdict, Run, TraceEvent } from '../../run/trace';
 import type { UntestedFaults } from '../failures/outcome';
 import { runResult } from './result';
@@ -9,6 +12,7 @@ import { runResult } from './result';
 export type UntestedScenario =
   | { readonly kind: 'faults'; readonly untested: UntestedFaults }
   | { readonly kind: 'refused'; readonly verdict: ExpectationVerdict; readonly action: TraceEvent }
+  | { readonly kind: 'may_not_start'; readonly verdict: ExpectationVerdict; readonly warning: Finding }
   | { readonly kind: 'never_serves' | 'no_services'; readonly verdict: ExpectationVerdict };
 
 /** An expectation that names a node or another state can be meant to show that nothing happens. */
@@ -21,6 +25,17 @@ function isSettledAfter({ statement: { time }, since_ms }: TimedExpectation, set
   return !time || settled_ms > action.time_ms || (time.kind !== 'at' && since_ms >= action.time_ms);
 }
 
+/** Returns a warning that can keep from starting what an expectation wants to run. What spans several roles depends on any of them. */
+function startWarningOf(cluster: Cluster, expectation: TimedExpectation): Finding | undefined {
+  const { term } = expectation.statement;
+  if (!term || !(term.kind === 'state' ? isAvailable(term.state.text) : isAboutServing(expectation))) return undefined;
+  const subject = 'subject' in term ? findSubject(cluster, term.subject) : undefined;
+  const warnings = startWarnings(cluster);
+  if (!subject || ['application', 'guest_cluster', 'nlb_cluster'].includes(subject.kind)) return warnings[0];
+  const declaration = declaredSubjects[subject.kind](cluster).get(subject.name.toLowerCase())?.declaration;
+  return warnings.find(({ place }) => place.declaration === declaration);
+}
+
 /** Returns why a scenario is not tested; undefined if it is, or if an expectation fails. */
 export function untestedScenario(cluster: Cluster, run: Run): UntestedScenario | undefined {
   const { outcome, refused, services, failedExpectations } = runResult(cluster, run);
@@ -28,6 +43,8 @@ export function untestedScenario(cluster: Cluster, run: Run): UntestedScenario |
   if (outcome.untested) return { kind: 'faults', untested: outcome.untested };
   for (const [index, verdict] of run.verdicts.entries()) {
     const expectation = run.input.expectations[index];
+    const warning = expectation && startWarningOf(cluster, expectation);
+    if (warning) return { kind: 'may_not_start', verdict, warning };
     if (!expectation || !isAboutServing(expectation)) continue;
     if (verdict.neverServes) return { kind: 'never_serves', verdict };
     if (expectation.statement.term?.kind === 'all_services' && services.length === 0)

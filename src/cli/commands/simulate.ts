@@ -2,6 +2,7 @@
 
 import { findRecovery, type Recovery } from '../../analysis/recovery/recovery';
 import { runResult, type Affected } from '../../analysis/result/result';
+import { untestedScenario } from '../../analysis/result/untested';
 import { locatorOf, type Diagnostic } from '../../interchange/diagnostics';
 import { resultToJson, runToJson, type Locate } from '../../interchange/run-json';
 import type { Cluster } from '../../model/cluster';
@@ -13,6 +14,7 @@ import { runAssumptions } from '../../presentation/result/assumptions';
 import { describeResult } from '../../presentation/result/headline';
 import { describeOutageRow, formatOutageTotal } from '../../presentation/result/reasons';
 import { recoveryView } from '../../presentation/result/recovery';
+import { describeUntestedScenario } from '../../presentation/result/untested';
 import type { RunInput } from '../../run/input';
 import type { Run, TraceEvent } from '../../run/trace';
 import { simulate as run } from '../../simulation/simulate';
@@ -121,7 +123,10 @@ function runText(cluster: Cluster, run: Run): string {
     [...groupBy(all, (own) => describeOutages(own, describeOutageRow(run, own, reasonOf(own))))].map(
       ([text, alike]) => `  ${alike.map(({ subject }) => subject.name).join(', ')}: ${text}`,
     );
-  const met = verdicts.length > 0 && runResult(cluster, run).outcome.untested ? 'NOT TESTED' : 'passed';
+  const untested = untestedScenario(cluster, run);
+  const met = untested ? 'NOT TESTED' : 'passed';
+  // The result already names the failures that are not tested.
+  const why = untested?.kind === 'faults' ? undefined : describeUntestedScenario(cluster, run);
   const verdictLines = verdicts.flatMap(({ passed, text, detail, note }) => [
     `  ${passed ? met : 'FAILED'}: ${text} (${detail})`,
     ...(note === undefined ? [] : [`    ${note}`]),
@@ -141,7 +146,7 @@ function runText(cluster: Cluster, run: Run): string {
       'Repeats indefinitely:',
       waiting.map((text) => `  ${text}`),
     ),
-    ...section('Expected:', verdictLines),
+    ...section('Expected:', why === undefined ? verdictLines : [...verdictLines, `  ${why}`]),
     ...section(
       'Assumptions:',
       runAssumptions(cluster, run).map(({ text, page }) => `  ${text} See docs/${page}`),

@@ -24,9 +24,12 @@ import { readSource, readToRun, type SourceFile } from '../io/read';
 import { designErrors } from './common';
 import { diagnosticLines } from './diagnostics';
 
-/** Adds to the result of a scenario what its verdict does not show. With `strict`, one that is not tested fails. */
+/** Adds to the result of a scenario what its verdict does not show. With `strict`, one that is not tested or expects nothing fails. */
 function withNotes(cluster: Cluster, run: Run, result: ScenarioResult, strict: boolean): ScenarioResult {
-  const untested = describeUntestedScenario(cluster, run);
+  const expectsNothing = strict && run.verdicts.length === 0;
+  const untested = expectsNothing
+    ? "It has no 'expect' line, so it cannot fail."
+    : describeUntestedScenario(cluster, run);
   const notes = [
     ...runResult(cluster, run).refused.map(describeRefusal),
     ...(result.passed ? assumedOfDesign(cluster, run) : []),

@@ -1,5 +1,6 @@
 /** `hacluster verify`: lists the combinations of faults that a design does not survive, and the moves that fail. */
 
+import { servicesOf } from '../../analysis/failures/services';
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import { tryMoves, type MoveTest } from '../../analysis/moves/moves';
 import { undeclaredKinds, verifyRequired } from '../../analysis/tolerance/required';
@@ -61,6 +62,7 @@ function verificationJson(
 
 function whyNotTested(cluster: Cluster, { checked, untested, kinds }: Verification, moves: number): string | undefined {
   if (checked + moves === 0) return 'nothing was tested';
+  if (servicesOf(cluster).length === 0) return 'the design runs no virtual machine or role';
   if (untested.length + undeclaredKinds(cluster, kinds).length > 0) return 'some failures are not tested';
   return startWarnings(cluster).length > 0 ? 'a role may be unable to start' : undefined;
 }

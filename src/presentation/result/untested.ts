@@ -11,6 +11,8 @@ export function describeUntestedScenario(cluster: Cluster, run: Run): string | u
   if (found.kind === 'faults') return describeWhyUntested(found.untested);
   const expectation = `“expect ${found.verdict.text}”`;
   if (found.kind === 'refused') return `${expectation} does not test “${found.action.text}”, which was refused.`;
+  if (found.kind === 'may_not_start')
+    return `${expectation} only holds if all roles can start. ${found.warning.message}`;
   return found.kind === 'no_services'
     ? `${expectation} cannot fail, because the design runs no virtual machine or role.`
     : `${expectation} cannot fail, because what it names never runs. Start it in the design or in the scenario.`;

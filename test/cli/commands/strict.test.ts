@@ -9,6 +9,10 @@ node B { memory = 64GB }
 group DB { owner = A  virtual_machine DB { memory = 8GB } }
 `;
 
+const web = (address: string): string => `network Clients { subnet = "10.0.0.0/24" }
+group Web { owner = A  ip_address IP { address = "${address}"  network = Clients } }
+`;
+
 const failing = (element: string): string => `scenario S { at 0s fail ${element}; expect all services serving }`;
 
 describe('--strict', () => {
@@ -18,6 +22,10 @@ describe('--strict', () => {
     ['test - --format json', failing('network LAN'), 1, '"failed":1'],
     ['test - --reporter junit', failing('network LAN'), 1, '<failure message="Not tested'],
     ['test -', '', 1, 'nothing was tested'],
+    ['test -', `${failing('node A')}\nscenario T { at 0s fail node B }`, 1, 'NOT TESTED: T'],
+    ['test -', web('10.0.0.5') + failing('node A'), 0, 'passed: S'],
+    ['test -', web('10.9.0.5') + failing('node A'), 1, 'IP cannot come online'],
+    ['verify -', web('10.9.0.5'), 1, 'if all roles can start'],
     ['verify -', '', 0, 'survives'],
     ['verify - --kinds node,network', '', 1, 'some failures are not tested'],
     ['verify - --kinds node,site', '', 1, 'declares no site'],
@@ -29,4 +37,20 @@ describe('--strict', () => {
     expect([lenient.status, status]).toEqual([0, expected]);
     expect(stdout + stderr).toContain(text);
   });
+
+  it.each(['', 'group Empty { owner = A }'])('fails to verify a design that runs nothing: %s', async (roles) => {
+    const text = design.replace(/group DB.*/, roles);
+    const { status, stderr } = await run(['verify', '-', '--strict'], text);
+    expect([(await run(['verify', '-'], text)).status, status]).toEqual([0, 1]);
+    expect(stderr).toContain('runs no virtual machine or role');
+  });
+});
+
+it('simulate says like test that an expectation is not tested', async () => {
+  const off = `group Off { owner = A  virtual_machine Off { memory = 4GB  state = off } }
+scenario S { at 0s fail node A; expect no outage of Off }`;
+  const { status, stdout } = await run(['simulate', '-', '--scenario', 'S'], design + off);
+  expect(status).toBe(0);
+  expect(stdout).toContain('NOT TESTED: no outage of Off');
+  expect(stdout).toContain('what it names never runs');
 });

@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest';
+import { runOf } from '../support/result';
+
+const design = `cluster C { version = "2022"  quorum { witness = "account" } }
+node A { memory = 64GB }
+node B { memory = 64GB }
+storage SAN
+disk Data { storage = SAN  volume "G:" }
+disk Spool { storage = SAN  volume "H:" }
+group FS {
+  owner = A
+  physical_disk Data
+  ip_address IP { address = "10.0.0.5" }
+  network_name FS { depends_on = IP }
+  file_server Files { depends_on = FS and Data }
+}
+group Spool { owner = A  physical_disk Spool  resource Spooler { type = "Generic Service"  depends_on = Spool } }
+group VM { owner = A  virtual_machine VM { memory = 4GB } }`;
+
+it.each([
+  ['fail disk Data', 'FS serving within 10m', false],
+  ['fail disk Data', 'FS serving', false],
+  ['fail disk Data', 'IP serving', false],
+  ['fail disk Data', 'outage of FS below 5m', false],
+  ['fail disk Data', 'FS online', true],
+  ['fail disk Data', 'no outage of VM', true],
+  ['fail resource Files permanently', 'outage of IP below 5m', false],
+  ['fail resource Spooler permanently', 'Spool serving', false],
+  ['fail node A', 'FS serving on B within 5m', true],
+  ['fail node A', 'FS owned by B', true],
+  ['fail node A', 'outage of FS below 5m', true],
+  ['fail node A', 'VM serving within 10m', true],
+  ['fail node B', 'no outage of FS', true],
+])('a name of a role only serves with it: %s | %s | %s', (action, expectation, expected) => {
+  const [, run] = runOf(design, `at 0s ${action}; expect ${expectation}`);
+  expect(run.verdicts.map(({ passed }) => passed)).toEqual([expected]);
+});
