@@ -50,6 +50,9 @@ interface FilePlace {
   readonly free?: number | undefined;
 }
 
+/** Bytes by which files are about to grow, by their paths. */
+type FileGrowth = ReadonlyMap<string, number>;
+
 /** A volume without a size counts as full with so many files. */
 const filesOfFullVolume = 10_000;
 
@@ -58,7 +61,7 @@ function fullnessOf(size: number | undefined, files: number, bytes: number): num
 }
 
 /** Returns the Cluster Shared Volumes, and the shares that virtual machines use. */
-function filePlaces(cluster: Cluster): readonly FilePlace[] {
+function filePlaces(cluster: Cluster, growth: FileGrowth = new Map()): readonly FilePlace[] {
   const used = new Map<Disk, { files: number; bytes: number }>();
   const shares = new Set<string>();
   for (const { vhds } of cluster.virtualMachines.all) {
@@ -68,7 +71,10 @@ function filePlaces(cluster: Cluster): readonly FilePlace[] {
       if (share !== undefined) shares.add(share);
       if (found.kind !== 'volume') continue;
       const { files = 0, bytes = 0 } = used.get(found.disk) ?? {};
-      used.set(found.disk, { files: files + 1, bytes: bytes + (values.used_size ?? values.size ?? 0) });
+      used.set(found.disk, {
+        files: files + 1,
+        bytes: bytes + (values.used_size ?? values.size ?? 0) + (growth.get(path.text) ?? 0),
+      });
     }
   }
   const volumes = cluster.disks.all.flatMap((disk): readonly FilePlace[] => {
@@ -86,8 +92,8 @@ function filePlaces(cluster: Cluster): readonly FilePlace[] {
 }
 
 /** Returns a function that gives each of many new virtual machines the place with the most room by then, as the value of `place`. */
-export function spreadOverPlaces(cluster: Cluster): (bytes: number) => string | undefined {
-  const all = filePlaces(cluster);
+export function spreadOverPlaces(cluster: Cluster, growth?: FileGrowth): (bytes: number) => string | undefined {
+  const all = filePlaces(cluster, growth);
   const places = all
     .filter(({ nodes }) => all.every((other) => other.nodes.length <= nodes.length))
     .map(({ path, score, free = NaN }) => ({ path, score, free }));

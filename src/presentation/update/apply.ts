@@ -23,7 +23,8 @@ import { groupBy, present, unique } from '../../util/arrays';
 import { formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { changeCells } from '../machine-table/changes';
 import { DesignDraft } from '../machine-table/draft';
-import { describeDesignErrors, leadingVerdict } from '../targets/verdict';
+import { verdictOnTargets, describeDesignErrors, leadingVerdict } from '../targets/verdict';
+import { verdictOnFailures } from '../tolerance/single-faults';
 import { joinApplications, leaveApplications } from './applications';
 import type { Difference } from './differences';
 import { removeMachines } from './removals';
@@ -95,10 +96,12 @@ export function applyDifferences(design: Design, differences: readonly Differenc
     draft.apply(placedEdits(inLineBreaksOf(draft.design, edits), draft.design.documents) ?? []);
   apply([...resizeDisks(differences), ...addTiers(design, newTiersOf(design, differences))]);
   const rows = rowChanges(design, differences);
-  const refusal = changeCells(draft, rows);
-  if (refusal) {
+  // New virtual machines come second, so that they find their nodes after the others have grown.
+  for (const some of [rows.filter(({ machine }) => machine), rows.filter(({ machine }) => !machine)]) {
+    const refusal = some.length > 0 ? changeCells(draft, some) : undefined;
+    if (!refusal) continue;
     const { cell, refused } = refusal;
-    const { machine, texts } = rows[cell?.row ?? -1] ?? {};
+    const { machine, texts } = some[cell?.row ?? -1] ?? {};
     const name = texts?.['name'] ?? design.cluster.virtualMachines.all[machine?.position ?? -1]?.name;
     return { refused: cell && name ? `${name}, ${cell.column} “${texts?.[cell.column] ?? ''}”: ${refused}` : refused };
   }
@@ -150,7 +153,11 @@ export function* verdictAfterUpdate({
   const added = addedFindings(before, findings);
   const hasNewError = added[0]?.severity === 'error';
   const errors = hasNewError ? [] : describeDesignErrors(findings);
-  const verdict = leadingVerdict(design.cluster, failures, yield* targetsOfDesign(simulator), []);
+  const targets = yield* targetsOfDesign(simulator);
+  const verdict = leadingVerdict(design.cluster, failures, targets, []);
+  // Targets that were missed before must not hide that the design no longer survives a node.
+  const isMissed = targets !== undefined && verdictOnTargets(targets, []).mark === 'red';
+  const tolerance = isMissed && `It ${verdictOnFailures(design.cluster, failures).predicate}.`;
   const counts = [...groupBy(added, ({ severity }) => severity)].map(([severity, { length }]) =>
     formatCount(length, `new ${severity}`),
   );
@@ -164,7 +171,7 @@ export function* verdictAfterUpdate({
     title: `Afterwards the design ${title ?? ''}`,
     detail: paragraph(
       ...(verdict.mark === 'red'
-        ? [sentence, other && `It ${other}.`, ...named]
+        ? [tolerance, sentence, other && `It ${other}.`, ...named]
         : [...named, other && `It ${other}.`, sentence]),
       ...errors,
       removed,

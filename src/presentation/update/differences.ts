@@ -250,8 +250,23 @@ function changedMachines(
   return found.sort((a, b) => a.index - b.index).map(({ one }) => one);
 }
 
-function newMachines(design: Design, listed: readonly ListedMachine[]): readonly Difference[] {
-  const placeFor = spreadOverPlaces(design.cluster);
+/** Returns the bytes by which the changes that are selected at first enlarge each file. */
+function fileGrowthOf(design: Design, changed: readonly Difference[]): ReadonlyMap<string, number> {
+  return new Map(
+    changed.flatMap(({ machine, disk, texts, isPreselected }) => {
+      const [vhd, size] = [machine?.vhds[disk?.index ?? 0], disk?.size ?? texts?.['storage']];
+      if (!vhd || size === undefined || !isPreselected) return [];
+      return [[vhd.path.text, bytesOfCell(design, 'storage', size) - (vhd.values.size ?? 0)]];
+    }),
+  );
+}
+
+function newMachines(
+  design: Design,
+  listed: readonly ListedMachine[],
+  changed: readonly Difference[],
+): readonly Difference[] {
+  const placeFor = spreadOverPlaces(design.cluster, fileGrowthOf(design, changed));
   const volumes = new Map(volumeChoices(design.cluster).map(({ name, path }) => [keyOf(path), name]));
   return listed.map(({ name, texts, ifNew, doubt }) => {
     const { application, ...stated } = { ...statedIn(ifNew), ...statedIn(texts) };
@@ -290,7 +305,7 @@ function missingMachines(
   return rows.map((row) => {
     const { machine } = row;
     const users = applicationsIn(design.cluster, column?.cellOf(row).text);
-    const note = users.length > 0 ? `${formatSome(users)} ${users.length > 1 ? 'need' : 'needs'} it` : '';
+    const note = users.length > 0 ? `part of ${formatSome(users)}` : '';
     return difference('missing', machine.name, { machine, note, problem: refused.get(machine) });
   });
 }
@@ -316,9 +331,10 @@ export function findDifferences(
     };
   const columns = machineColumnsOf(design.cluster);
   const byPresence = groupBy(list.machines, ({ name }) => virtualMachines.get(keyOf(name)) !== undefined);
+  const changed = changedMachines(design, columns, byPresence.get(true) ?? []);
   return withEmptiedApplications(design, [
-    ...newMachines(design, byPresence.get(false) ?? []),
-    ...changedMachines(design, columns, byPresence.get(true) ?? []),
+    ...newMachines(design, byPresence.get(false) ?? [], changed),
+    ...changed,
     ...missingMachines(design, columns, list),
   ]);
 }

@@ -102,7 +102,7 @@ describe('the differences between an inventory and a design', () => {
 
   it('does not take a row that cannot be read for a missing virtual machine', () => {
     const missing = differencesOf(design, listIn(`${titles}\nDB,64\nWEB1,8,9999\nWEB2,8`));
-    expect(missing.map(({ name, note }) => [name, note])).toEqual([['MAIL', 'Mail needs it']]);
+    expect(missing.map(({ name, note }) => [name, note])).toEqual([['MAIL', 'part of Mail']]);
   });
 
   it('reads the files of a real cluster', () => {
@@ -123,6 +123,7 @@ describe('an update', () => {
   });
 
   it.each([
+    ['WEB1,200\nWEB2,200', /does not meet its targets.* It is not fully online/],
     ['WEB1,8,,5000\nWEB2,8', /has 1 new warning\. The virtual hard disks on disk CSV1 need 5 TB/],
     [
       'WEB1,8',
@@ -135,6 +136,14 @@ scenario "Stop" {\n  at 0s stop virtual_machine WEB2\n  expect WEB2 offline\n}\n
     if ('refused' in result) throw new Error(result.refused);
     const verdict = runToEnd(verdictAfterUpdate(result));
     expect(`${verdict.title} ${verdict.detail}`).toMatch(expected);
+  });
+
+  it.each([
+    ['', 'CSV2'],
+    ['DB,64,100,3900', 'CSV1'],
+  ])('puts a new virtual machine where there is most room after %j', (row, volume) => {
+    const list = listIn(`Name,RAM (GB),Disk 1 (GB),Disk 2 (GB)\nNEW,4,10,\n${row}`);
+    expect(differencesOf(design, list).find(({ kind }) => kind === 'new')?.note).toBe(volume);
   });
 
   it('declares a new tier with assumed targets, and a new application', () => {
