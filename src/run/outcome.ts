@@ -39,12 +39,14 @@ function sameName(left: unknown, right: string): boolean {
   return typeof left === 'string' && left.toLowerCase() === right.toLowerCase();
 }
 
-/** Returns the role that a subject only serves with: that of a network name, of an address, or of a disk with the role's name. */
+/** Returns the role that a subject only serves with: that of what clients connect to, or of a disk with the role's name. */
 function roleBehind(cluster: Cluster, { kind, name }: Subject): Subject | undefined {
   const resource = kind === 'resource' ? cluster.resources.get(name.toLowerCase()) : undefined;
   const role = findGroup(cluster, resource?.group);
   if (!resource || !role) return undefined;
-  const standsForRole = isAccessPoint(resource) || (isDiskResource(resource) && sameName(role.name, name));
+  const servesFiles = resource.kind === 'file_server' || resource.kind === 'file_share';
+  const standsForRole =
+    isAccessPoint(resource) || servesFiles || (isDiskResource(resource) && sameName(role.name, name));
   return standsForRole ? subjectOf('group', role.name) : undefined;
 }
 

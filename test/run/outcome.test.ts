@@ -13,6 +13,7 @@ group FS {
   ip_address IP { address = "10.0.0.5" }
   network_name FS { depends_on = IP }
   file_server Files { depends_on = FS and Data }
+  file_share Scans { path = "G:\\Scans" }
 }
 group Spool { owner = A  physical_disk Spool  resource Spooler { type = "Generic Service"  depends_on = Spool } }
 group VM { owner = A  virtual_machine VM { memory = 4GB } }`;
@@ -22,6 +23,9 @@ it.each([
   ['fail disk Data', 'FS serving', false],
   ['fail disk Data', 'IP serving', false],
   ['fail disk Data', 'outage of FS below 5m', false],
+  ['fail resource IP permanently', 'Scans serving', false],
+  ['fail resource IP permanently', 'outage of Scans below 1m', false],
+  ['fail node A', 'Scans serving within 5m', true],
   ['fail disk Data', 'FS online', true],
   ['fail disk Data', 'no outage of VM', true],
   ['fail resource Files permanently', 'outage of IP below 5m', false],

@@ -11,7 +11,8 @@ const ofServices = { up: 'serving', online: 'serving' };
 /** For each kind: states that it never has, with its own word for the same. */
 const ownStates: Readonly<Record<SubjectKind, Readonly<Record<string, string>>>> = {
   node: { online: 'up', serving: 'up', offline: 'down', failed: 'down' },
-  resource: ofRoles,
+  // A network name can be online while its role is down.
+  resource: { ...ofRoles, up: 'serving' },
   group: ofRoles,
   virtual_machine: ofRoles,
   disk: { up: 'online', down: 'failed' },
@@ -85,6 +86,7 @@ export function intendedExpectation(line: LooseLine): string | undefined {
     if (others === 'no' && !time) return `no outage of ${subject}`;
     return others === '' && time?.after === 'below' ? `outage of ${subject} below ${time.text}` : undefined;
   }
-  const term = stateTerm(subject, written ?? subjectKinds.find((kind) => name.kinds.includes(kind)), words, node);
+  const declared = (['virtual_machine', ...subjectKinds] as const).find((kind) => name.kinds.includes(kind));
+  const term = stateTerm(subject, written ?? declared, words, node);
   return term === undefined || period === undefined ? undefined : term + period;
 }

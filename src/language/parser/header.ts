@@ -115,12 +115,12 @@ interface Part extends Word {
   readonly isRight: boolean;
 }
 
-function partsOf(token: Token, source: string, isBlock: (word: string) => boolean): readonly Part[] {
+function partsOf(token: Token, source: string, isBlock: (word: string) => boolean, isPath: boolean): readonly Part[] {
   const { kind, start, end } = token;
   const written = source.slice(start, end);
   if (!(isWord(token) || kind === 'number') || token.text === '' || parameter.test(written)) return [];
   const quoted = written.startsWith('"');
-  const text = quoted ? token.text : token.text.replace(/:$/, '');
+  const text = quoted || isPath ? token.text : token.text.replace(/:$/, '');
   const [, before = '', sign = '', name = ''] = quoted ? [] : (joined.exec(text) ?? []);
   if (!isBlock(before)) {
     const isRight = written === text ? kind === 'name' : kind === 'string' && quoted;
@@ -140,7 +140,9 @@ export function foreignHeader(cursor: Cursor, parent: string | undefined): Forei
   const last = tokens.at(-1);
   if (!last) return undefined;
   const isBlock = (word: string | undefined): boolean => word !== undefined && mayContain(parent, word.toLowerCase());
-  const parts = tokens.flatMap((token) => partsOf(token, cursor.text, isBlock));
+  // The colon of a drive letter belongs to the label.
+  const isPath = blockSchema(cursor.peek().text)?.label.includes('path') === true;
+  const parts = tokens.flatMap((token) => partsOf(token, cursor.text, isBlock, isPath));
   // In `resource "node" "HV-01"`, the second word is the kind.
   const [kind, ...names] = parts.length > 2 && isBlock(parts[1]?.text) ? parts.slice(1) : parts;
   const hasBrace = last.kind === '{' || last.kind === '}';

@@ -63,6 +63,13 @@ describe('lines of a scenario', () => {
     expectMeant(withScenario(typed), withScenario(meant));
   });
 
+  it('expect of a network name that it serves, because it can be online without its role', () => {
+    const role = 'group FS { ip_address IP { address = "10.0.0.5" }  network_name Files { depends_on = IP } }';
+    const more = (state: string): string => `${role}\nscenario T { at 0s fail node HV2; expect Files ${state} }`;
+    for (const typed of ['is running', 'up'])
+      expectMeant(design({ more: more(typed) }), design({ more: more('serving') }));
+  });
+
   it('are fixed in a scenario on one line', () => {
     const meant = 'scenario T { at 0s fail node HV2; expect SQL online }';
     expectMeant(design({ more: 'scenario T { fail HV2; expect SQL running }' }), design({ more: meant }));
@@ -376,4 +383,9 @@ describe('the witness', () => {
   ])('stays as it is written, %s', (_, typed) => {
     expectMeant(design(typed), design(typed));
   });
+});
+
+it('keeps the colon of a drive letter without quotes', () => {
+  const more = (path: string): string => `disk Files { storage = SAN  volume ${path} }`;
+  expectMeant(design({ more: more('F:') }), design({ more: more('"F:"') }));
 });

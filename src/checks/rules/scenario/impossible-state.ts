@@ -25,7 +25,8 @@ export const impossibleState: DeclarationRule = {
           return [{ message, place: { declaration, span: node.span } }];
         }
         if (!state) return [];
-        const meant = stateWordFor(kind, state.text);
+        const isMachine = kind === 'resource' && design.cluster.virtualMachines.get(subject.name.text.toLowerCase());
+        const meant = stateWordFor(isMachine ? 'virtual_machine' : kind, state.text);
         if (meant === state.text) return [];
         return [
           {

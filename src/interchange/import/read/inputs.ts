@@ -242,7 +242,8 @@ export class InputReader {
   #addValue(value: InputValue, file: string): string | undefined {
     const tables = findTables(value);
     if (tables.size > 0) {
-      const records = (tables.size === 1 && tables.get('VMs')) || (isList(value) ? value : [value]).filter(isFields);
+      const records =
+        (tables.size === 1 ? tables.get('VMs') : undefined) ?? (isList(value) ? value : [value]).filter(isFields);
       return this.#addEither(value, records, () => sheetOfRecords(records, file), file);
     }
     const lists = sheetsOfLists(value, file);
