@@ -39,14 +39,19 @@ function sameName(left: unknown, right: string): boolean {
   return typeof left === 'string' && left.toLowerCase() === right.toLowerCase();
 }
 
-/** Returns the role that a subject only serves with: that of what clients connect to, or of a disk with the role's name. */
-function roleBehind(cluster: Cluster, { kind, name }: Subject): Subject | undefined {
+/**
+ * Returns what a subject only serves with. For a file server or share, that is the network name of its role. For a
+ * network name, an address, or a disk with the name of its role, it is the role.
+ */
+function subjectBehind(cluster: Cluster, { kind, name }: Subject): Subject | undefined {
   const resource = kind === 'resource' ? cluster.resources.get(name.toLowerCase()) : undefined;
   const role = findGroup(cluster, resource?.group);
   if (!resource || !role) return undefined;
-  const servesFiles = resource.kind === 'file_server' || resource.kind === 'file_share';
-  const standsForRole =
-    isAccessPoint(resource) || servesFiles || (isDiskResource(resource) && sameName(role.name, name));
+  if (resource.kind === 'file_server' || resource.kind === 'file_share') {
+    const networkName = role.resources.find((one) => one.kind === 'network_name');
+    return networkName && subjectOf('resource', networkName.name);
+  }
+  const standsForRole = isAccessPoint(resource) || (isDiskResource(resource) && sameName(role.name, name));
   return standsForRole ? subjectOf('group', role.name) : undefined;
 }
 
@@ -97,14 +102,14 @@ function claimOf(run: RunRecord, term: ExpectTerm): Claim | undefined {
       (on === undefined || isOn(cluster, state, subject, on.text)),
     describe: describerOf(cluster, subject, term.state.text),
   };
-  const role = term.state.text === 'serving' ? roleBehind(cluster, subject) : undefined;
-  if (!role) return own;
-  const describeRole = describerOf(cluster, role, 'serving');
+  const needed = term.state.text === 'serving' ? subjectBehind(cluster, subject) : undefined;
+  if (!needed) return own;
+  const describeNeeded = describerOf(cluster, needed, 'serving');
   return {
-    holds: (state, time_ms) => own.holds(state, time_ms) && isServing(cluster, state, role),
+    holds: (state, time_ms) => own.holds(state, time_ms) && isServing(cluster, state, needed),
     describe: (state, time_ms) =>
-      own.holds(state, time_ms) && !isServing(cluster, state, role)
-        ? `role ${role.name} is ${describeRole(state, time_ms)}`
+      own.holds(state, time_ms) && !isServing(cluster, state, needed)
+        ? `${needed.kind === 'group' ? 'role' : 'network name'} ${needed.name} is ${describeNeeded(state, time_ms)}`
         : own.describe(state, time_ms),
   };
 }
@@ -143,13 +148,13 @@ function gapsFor(run: RunRecord, subject: Subject): readonly Window[] {
   const { cluster } = run;
   const machine = machineSubject(cluster, subject);
   const own = machine ?? (kindsWithOutages.has(subject.kind) ? subject : undefined);
-  const role = roleBehind(cluster, subject);
+  const needed = subjectBehind(cluster, subject);
   const gaps = own
     ? allOutagesOf(run).outages.filter((outage) => outage.subject.kind === own.kind && outage.subject.name === own.name)
     : gapsOf(
         run,
-        [role ?? subject],
-        (state) => isServing(cluster, state, subject) && (!role || isServing(cluster, state, role)),
+        [needed ?? subject],
+        (state) => isServing(cluster, state, subject) && (!needed || isServing(cluster, state, needed)),
       );
   return gaps.map(({ from_ms, to_ms }) => ({ from_ms, to_ms: to_ms ?? Infinity }));
 }
@@ -272,8 +277,8 @@ function checkWithin(
   const isAboutService = term.kind === 'state' && isAvailable(term.state.text);
   const subject = isAboutService ? findSubject(run.cluster, term.subject) : undefined;
   const isAboutClients = term.kind === 'state' && term.state.text === 'serving';
-  const role = subject && isAboutClients ? roleBehind(run.cluster, subject) : undefined;
-  const claim = subject ? claimInService(run, role ?? subject, reported) : reported;
+  const needed = subject && isAboutClients ? subjectBehind(run.cluster, subject) : undefined;
+  const claim = subject ? claimInService(run, needed?.kind === 'group' ? needed : subject, reported) : reported;
   const judgement = holdsBefore(run, reported, window.from_ms)
     ? checkLasting(run, claim, window, input)
     : look(run, claim, window, true);

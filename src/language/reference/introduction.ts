@@ -201,7 +201,7 @@ A \`scenario\` contains lines \`at TIME ACTION\` and \`expect RESULT [TIME]\`.
 
 Results:
 
-- \`NAME STATE [on NODE]\`, where STATE is one of ${codeList(expectedStates)}. \`serving\` means that clients can use it: the guest operating system or workload has started. A network name, IP address, file server or share only serves while its role does, which also counts for its outages. An application is \`serving\` or \`down\`.
+- \`NAME STATE [on NODE]\`, where STATE is one of ${codeList(expectedStates)}. \`serving\` means that clients can use it: the guest operating system or workload has started. A network name or IP address only serves while its role does, and a file server or share only with the network name of its role. The same counts for their outages. An application is \`serving\` or \`down\`.
 - \`all services serving\`: every virtual machine, workload, role, guest cluster and NLB cluster that should run, protected or not.
 - \`NAME owned by NODE\`
 - \`outage of NAME below DURATION\`, \`no outage of NAME\`
