@@ -364,7 +364,7 @@ export function targetsWithoutPartner(cluster: Cluster, run: Run): readonly stri
   return runToEnd(search(cluster, run)).withoutPartner ?? [];
 }
 
-/** Returns the forced failovers that are no step, because a running replica has data that their target may lack. */
+/** Returns the forced failovers that are left out, because a running replica has data that their target may lack. */
 export function rejectedFailovers(cluster: Cluster, run: Run): readonly Failover[] {
   return runToEnd(search(cluster, run)).rejected ?? [];
 }

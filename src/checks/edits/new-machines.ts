@@ -91,7 +91,7 @@ function filePlaces(cluster: Cluster, growth: FileGrowth = new Map()): readonly 
   return [...volumes, ...[...shares].map((path) => ({ path, label: path, nodes: cluster.nodes.all, score: 1 }))];
 }
 
-/** Returns a function that gives each of many new virtual machines the place with the most room by then, as the value of `place`. */
+/** Returns a function that gives each of many new virtual machines the place with the most free space, as the value of `place`. */
 export function spreadOverPlaces(cluster: Cluster, growth?: FileGrowth): (bytes: number) => string | undefined {
   const all = filePlaces(cluster, growth);
   const places = all

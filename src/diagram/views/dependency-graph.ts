@@ -97,7 +97,7 @@ export class DependencyGraph {
   /** The roles of the host cluster. */
   readonly roles: readonly (Group | VirtualMachine)[];
   readonly guestRoles: readonly (Group | VirtualMachine)[];
-  /** The roles that use each shared volume or share. */
+  /** The roles that use each Cluster Shared Volume or share. */
   readonly volumes = new Map<DependencyElement, DependencyElement[]>();
   /** For each storage and network, the number of `roles` that have no alternative to it. */
   readonly roleCounts = new Map<DependencyElement, number>();

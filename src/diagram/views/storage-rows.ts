@@ -1,4 +1,4 @@
-/** The rows of the Storage view, which go across all nodes: shared volumes, shares, and what is outside the cluster. */
+/** The rows of the Storage view, which go across all nodes: Cluster Shared Volumes, shares, and what is outside the cluster. */
 
 import { formatCount } from '../../util/text';
 import { locationKey } from '../files';

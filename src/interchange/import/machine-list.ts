@@ -48,7 +48,7 @@ function machinesIn(drafts: readonly Draft[]): readonly FoundMachine[] {
 const sizeText = (bytes: number | undefined): string =>
   bytes ? writeSize(Math.max(1, Math.round(bytes / sizeUnits.MB)) * sizeUnits.MB) : '';
 
-/** These notes say that a figure only stands in for the one that a design has. It fills in a new virtual machine, but is not compared. */
+/** These notes say that a figure is only an estimate of the one that a design has. It fills in a new virtual machine, but is not compared. */
 function standIns({ notes = [], unlistedStorage }: FoundMachine): {
   readonly memory: boolean;
   readonly storage: boolean;

@@ -68,7 +68,7 @@ function mayMeet(design: Checked, { name, role, nodes }: Hosted, other: Hosted):
 /** Every pair is compared, and more alternatives than this do not end up on one node. */
 const maxMembers = 200;
 
-/** Returns the members of each alternative. One that all of them need is no alternative, wherever it runs. */
+/** Returns the members of each alternative. One that all of them need is not an alternative, wherever it runs. */
 function alternativesOf(cluster: Cluster, { operands }: Choice): readonly (readonly Hosted[])[] {
   const all = operands.map((operand) => unique(essentialMembers(cluster, operand, new Set()), ({ name }) => name));
   if (all.flat().length > maxMembers) return [];
