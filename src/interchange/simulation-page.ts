@@ -38,7 +38,7 @@ const figures: Readonly<Record<ManualSection, readonly Figure[]>> = {
     setting('cluster', 'cross_site_threshold', 'missed heartbeats, other site, from 2016'),
     setting('cluster', 'regroup_time', 'agreement on the new membership'),
     setting('cluster', 'resiliency_default_period', 'resiliency period, from 2016'),
-    setting('cluster', 'quarantine_threshold', 'departures within an hour that lead to quarantine'),
+    setting('cluster', 'quarantine_threshold', 'failures of a node within an hour before it is quarantined'),
     setting('cluster', 'quarantine_duration', 'length of the quarantine'),
     setting('node', 'boot_time', 'start of a node'),
     {
@@ -50,12 +50,12 @@ const figures: Readonly<Record<ManualSection, readonly Figure[]>> = {
   Quorum: [
     { what: 'restart of a cluster service that has lost quorum', value: formatDuration(timings.serviceRestart) },
     {
-      what: 'wait for the witness after the loss of its owner, from 2012',
+      what: 'delay before another node takes over the witness, from 2012',
       value: formatDuration(latest.witnessArbitrationDelay),
       source: sources.clusterProperties,
     },
     {
-      what: 'interval of restarts of a failed witness',
+      what: 'time between attempts to restart a failed witness',
       value: `${formatDuration(profileFor('2008').witnessRestartInterval)}; from 2012: ${formatDuration(latest.witnessRestartInterval)}`,
       source: sources.clusterProperties,
     },
@@ -66,7 +66,7 @@ const figures: Readonly<Record<ManualSection, readonly Figure[]>> = {
   ],
   'Failover and failback': [
     setting('group', 'failover_threshold', 'failovers before a role stays failed'),
-    setting('group', 'failover_period', 'period in which they are counted'),
+    setting('group', 'failover_period', 'period in which failovers are counted'),
     {
       what: 'wait for the preferred owner when the cluster starts, from 2012',
       value: formatDuration(latest.groupWaitDelay),
@@ -75,29 +75,29 @@ const figures: Readonly<Record<ManualSection, readonly Figure[]>> = {
   ],
   Networks: [setting('switch', 'boot_time', 'start of a switch')],
   Resources: [
-    setting('physical_disk', 'looks_alive_poll_interval', 'quick health check'),
-    setting('physical_disk', 'is_alive_poll_interval', 'thorough health check'),
+    setting('physical_disk', 'looks_alive_poll_interval', 'interval of the basic health check'),
+    setting('physical_disk', 'is_alive_poll_interval', 'interval of the thorough health check'),
     setting('physical_disk', 'restart_threshold', 'restarts before the role fails over'),
-    setting('physical_disk', 'restart_period', 'period in which they are counted'),
+    setting('physical_disk', 'restart_period', 'period in which restarts are counted'),
     setting('physical_disk', 'restart_delay', 'delay before a restart'),
-    setting('physical_disk', 'retry_period_on_failure', 'retry of a failed resource'),
+    setting('physical_disk', 'retry_period_on_failure', 'delay before a failed resource is tried again'),
     setting('physical_disk', 'online_time', 'a disk comes online'),
     setting('physical_disk', 'offline_time', 'a disk goes offline'),
     {
-      what: 'wait of the clients of a scale-out file server',
+      what: 'time that clients wait for a scale-out file server',
       value: formatDuration(timings.smbTimeout),
       source: sources.scaleOutFileServer,
     },
   ],
   'Virtual machines': [
-    setting('virtual_machine', 'online_time', 'start, until the cluster reports it online'),
+    setting('virtual_machine', 'online_time', 'start of a virtual machine, until it is online'),
     setting(
       'virtual_machine',
       'automatic_critical_error_action_timeout',
-      'pause without storage before it is turned off, from 2016',
+      'longest pause of a virtual machine without storage, from 2016',
     ),
-    setting('virtual_machine', 'boot_time', 'guest operating system, once the virtual machine is online'),
-    setting('workload', 'online_time', 'workload, once the guest operating system runs'),
+    setting('virtual_machine', 'boot_time', 'boot of the guest operating system'),
+    setting('workload', 'online_time', 'start of a workload, after the guest has booted'),
     {
       what: 'shutdown of a guest',
       value: formatDuration(timings.shutDown),
@@ -105,12 +105,12 @@ const figures: Readonly<Record<ManualSection, readonly Figure[]>> = {
     },
     {
       what: 'saving or restoring the memory',
-      value: `${formatDuration(timings.saveBase)}, and 1 s for each ${timings.saveRate} MB`,
+      value: `${formatDuration(timings.saveBase)}, plus 1 s for each ${timings.saveRate} MB`,
       change: '`offline_time` in `virtual_machine` (saving)',
     },
     setting('cluster', 'auto_balancer_mode', 'load balancing between nodes, from 2016'),
     {
-      what: 'use of memory above which virtual machines leave a node',
+      what: 'memory use above which the load balancer moves virtual machines',
       value: `${100 * balancing.thresholds[0]} %`,
       change: '`auto_balancer_level` in `cluster`',
       source: sources.loadBalancing,
@@ -119,7 +119,7 @@ const figures: Readonly<Record<ManualSection, readonly Figure[]>> = {
     {
       what: 'live migration, on a network of 1 Gb/s',
       change: '`speed` in `network`',
-      value: `1 s for each ${timings.liveRate} MB, and ${timings.liveRecopyShare * 100} % for memory that changes`,
+      value: `1 s for each ${timings.liveRate} MB, plus ${timings.liveRecopyShare * 100} % for memory that changes`,
     },
     {
       what: 'virtual machines that start at the same time on a node',
@@ -130,7 +130,7 @@ const figures: Readonly<Record<ManualSection, readonly Figure[]>> = {
   Storage: [
     setting('storage', 'repair_time', 'repair of a Storage Spaces Direct server after it returns'),
     {
-      what: 'I/O is held without a path',
+      what: 'time that a node holds I/O without a path',
       value: '20 s; 60 s for SMB, and for iSCSI with one path',
       change: '`path_timeout` in `storage`',
       source: sources.multipath,
