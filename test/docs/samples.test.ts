@@ -4,24 +4,19 @@ import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { put, run, temporaryFolder } from '../cli/run';
 import { collected, importCollected, machineResources } from '../interchange/import/collected';
-import { workbook } from '../interchange/import/workbooks';
 
 const root = path.resolve(import.meta.dirname, '../..');
 const read = (...file: readonly string[]): string => readFileSync(path.join(root, ...file), 'utf8');
 const folder = temporaryFolder();
 
 const lab = read('examples', 'three-node-lab.hacluster');
-const inventory = [
-  ['VM', 'Powerstate', 'CPUs', 'Memory', 'Provisioned MiB'],
-  ...['vcenter01', 'WEB', 'SQL'].map((name) => [name, 'poweredOn', 4, 16384, 102400]),
-];
 
 /** The files that samples name beside the examples, as the manual describes them. */
 const files = {
   'lab.hacluster': lab,
   'unrated.hacluster': lab.replace(/^ {2}storage \{ mtbf.*\n/m, ''),
   'smaller.hacluster': lab.replaceAll('= 64GB', '= 32GB'),
-  'RVTools_export_all.xlsx': workbook({ vInfo: inventory }),
+  'vms.csv': /^```csv\n([^]*?)^```/m.exec(read('docs', 'import.md'))?.[1] ?? '',
   'april.csv': [
     'VM,Memory GB,vCPU,Storage GB',
     ...['WEB-01,16,4,60', 'WEB-02,4,4,60', 'WEB-03,8,4,60', 'SQL-01,24,8,700'],
@@ -72,7 +67,7 @@ describe('the samples of the manual', () => {
     for (const { line, output } of commands) {
       const { status, stdout, stderr } = await run(argumentsOf(line));
       expect(status, stderr).toBeLessThan(2);
-      const printed = stdout.replaceAll(folder + path.sep, '');
+      const printed = (stdout || stderr).replaceAll(folder + path.sep, '');
       if (output !== '') expect(printed, printed).toMatch(patternOf(output));
     }
   });
