@@ -200,8 +200,8 @@ export interface ComparisonEdit {
 /** `script`: the fixes of all settings of a real cluster as a PowerShell script. `edits`: those that the rows name. */
 export type CompareResult =
   | { readonly comparison: ComparisonView; readonly script: string; readonly edits: readonly ComparisonEdit[] }
-  /** The files only list virtual machines. *Update from Inventory* compares those. */
-  | { readonly isPlainList: true }
+  /** The files are an inventory. *Update from Inventory* compares its virtual machines. */
+  | { readonly isInventory: true }
   | RefusedInput;
 
 /** A design for other programs or people. */

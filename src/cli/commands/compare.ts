@@ -115,7 +115,7 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
   const [a, b, ...others] = sides;
   if (!a || !b || others.length > 0) throw new UsageError('compare needs two designs: name two files or folders.');
   const settings = compareSettings(a, b);
-  const listAt = sides.findIndex(({ isPlainList }) => isPlainList);
+  const listAt = sides.findIndex(({ isInventory }) => isInventory);
   const listed = designed && listAt >= 0 ? compareWithList(designed, call, listAt, settings, stdin) : undefined;
   const comparison = listed?.comparison ?? settings;
   const isSame = comparison.differences.every(({ verdict }) => verdict === 'unknown');
@@ -142,7 +142,9 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
       differences: differences.map(differenceJson),
       ...nothingSimulated,
     };
-    return write(call.format === 'text' ? listed.text : formatJson(report));
+    const hosts = differenceSections(namesOf(call.files, [a, b]), [a, b], listed.ofHosts);
+    const text = [...hosts, ...(hosts.length > 0 ? ['Virtual machines:'] : []), listed.text].join('\n');
+    return write(call.format === 'text' ? text : formatJson(report));
   }
   const [first, second] = [a.simulated(b.cluster), b.simulated(a.cluster)];
   const incomplete = [...new Set([first, second].flatMap(withoutMemory))];
@@ -290,6 +292,35 @@ function designsText(safety: SafetyComparison, names: SideNames): OutcomeText {
   return { lines, assumptions };
 }
 
+function section(
+  heading: string,
+  all: readonly SettingDifference[],
+  [a, b]: readonly [ComparedSide, ComparedSide],
+): readonly string[] {
+  return all.length > 0 ? [`${heading}:`, ...linesOf(all, isAsBuilt([b, a])), ''] : [];
+}
+
+function differenceSections(
+  sideNames: SideNames,
+  sides: readonly [ComparedSide, ComparedSide],
+  differences: readonly SettingDifference[],
+): readonly string[] {
+  const names = sidesOf(sideNames, sides);
+  const headings: readonly (readonly [DifferenceKind, string])[] = [
+    ['different', `Different (${names.a} → ${names.b})`],
+    ['only_a', isAsBuilt(sides) ? 'Only designed' : `Only ${names.a}`],
+    ['only_b', isAsBuilt(sides) ? 'Only real' : `Only ${names.b}`],
+    ['unknown', 'Not in the snapshot'],
+  ];
+  return headings.flatMap(([verdict, heading]) =>
+    section(
+      heading,
+      differences.filter((one) => one.verdict === verdict),
+      sides,
+    ),
+  );
+}
+
 /** Formats a comparison: the failures first, then the settings by verdict, then differences of the current state. */
 function compareText(
   sideNames: SideNames,
@@ -298,14 +329,6 @@ function compareText(
   { lines, assumptions }: OutcomeText,
 ): string {
   const names = sidesOf(sideNames, sides);
-  const headings: readonly (readonly [DifferenceKind, string])[] = [
-    ['different', `Different (${names.a} → ${names.b})`],
-    ['only_a', isAsBuilt(sides) ? 'Only designed' : `Only ${names.a}`],
-    ['only_b', isAsBuilt(sides) ? 'Only real' : `Only ${names.b}`],
-    ['unknown', 'Not in the snapshot'],
-  ];
-  const section = (heading: string, all: readonly SettingDifference[]): readonly string[] =>
-    all.length > 0 ? [`${heading}:`, ...linesOf(all, isAsBuilt([sides[1], sides[0]])), ''] : [];
   const unknown = differences.filter(({ verdict }) => verdict === 'unknown').length;
   const count = differences.length - unknown;
   const counts = [
@@ -317,15 +340,11 @@ function compareText(
   return [
     ...(madeUp !== undefined && (lines.length > 0 || count > 0) ? [madeUp, ''] : []),
     ...(lines.length > 0 ? [...lines, ''] : []),
-    ...headings.flatMap(([verdict, heading]) =>
-      section(
-        heading,
-        differences.filter((one) => one.verdict === verdict),
-      ),
-    ),
+    ...differenceSections(sideNames, sides, differences),
     ...section(
       `${sides.some(({ snapshot }) => snapshot) ? 'At the moment' : 'Placement and state'} (${names.a} → ${names.b})`,
       state,
+      sides,
     ),
     `Settings: ${counts.join(', ')}.${unknown > 0 ? ` ${mayDiffer}` : ''}`,
     ...assumptionLines(assumptions),

@@ -54,22 +54,26 @@ const byHand: Readonly<Partial<Record<Difference['kind'], string>>> = {
   missing: '# Only in the design. Create what is missing by hand, or update the design from the list.',
 };
 
-/** `hacluster compare` for a design and a plain list of virtual machines, which is the side `listAt`. Of `settings`, only those that the list states are kept. */
+/** `hacluster compare` for a design and an inventory, which is the side `listAt`. Of `settings`, only those that the inventory states are kept. */
 export function compareWithList(
   design: Design,
   call: CompareCall,
   listAt: number,
   settings: Comparison,
   stdin: Uint8Array,
-): { readonly comparison: Comparison; readonly isComplete: boolean; readonly text: string } {
+): {
+  readonly comparison: Comparison;
+  readonly ofHosts: readonly SettingDifference[];
+  readonly isComplete: boolean;
+  readonly text: string;
+} {
   const [list = '', file = ''] = listAt === 0 ? call.files : call.files.toReversed();
   const { differences, preview } = readDifferences(design, readInputs([list], stdin), {
     cluster: present(call.cluster),
   });
-  const known = groupBy(
-    settings.differences.filter(({ verdict }) => verdict !== 'unknown'),
-    ({ subject, part = subject, setting = '' }) => `${setting} ${part.name.toLowerCase()}`,
-  );
+  const stated = settings.differences.filter(({ verdict }) => verdict !== 'unknown');
+  const ofHosts = stated.filter(({ subject }) => subject.kind === 'node');
+  const known = groupBy(stated, ({ subject, part = subject, setting = '' }) => `${setting} ${part.name.toLowerCase()}`);
   const settingOf = ({ kind, name, machine, setting, inDesign, inList }: Difference): SettingDifference => {
     const [same] = known.get(`${setting} ${name.toLowerCase()}`) ?? [];
     if (same && kind === 'changed') return same;
@@ -92,7 +96,8 @@ export function compareWithList(
   };
   const offer = differences.length > 0 ? ['', `To update the design: hacluster import "${list}" --into "${file}"`] : [];
   return {
-    comparison: { same: preview.same, differences: differences.map(settingOf), state: [] },
+    comparison: { same: preview.same, differences: [...ofHosts, ...differences.map(settingOf)], state: [] },
+    ofHosts,
     isComplete: preview.isComplete,
     text: [...updateLines(preview), ...offer, ''].join('\n'),
   };
@@ -101,8 +106,13 @@ export function compareWithList(
 /** With more roles, the preview would wait for up to half a minute of simulations. */
 const maxSimulatedRoles = 1000;
 
+/** A new row that is not selected at first may not be a virtual machine. */
+function isMarkedByAll({ kind, isPreselected, problem }: UpdateChange): boolean {
+  return kind === 'new' ? isPreselected : problem === undefined;
+}
+
 function nextStep({ write, all }: ImportCall, applied: number, others: number): string {
-  const rest = others > 0 && !all && `Add --all for the ${formatCount(others, 'change')} without a mark.`;
+  const rest = others > 0 && !all && `Add --all for ${formatCount(others, 'change')} without a mark.`;
   if (write)
     return paragraph(applied > 0 ? `Applied ${formatCount(applied, 'change')}.` : 'Nothing was changed.', rest);
   return paragraph(
@@ -127,8 +137,7 @@ export function updateCommand(
   if (!design.cluster.settings || errors.some(({ code }) => code !== 'language/missing-attribute'))
     return notRunOutcome(call.format, into, errors, 'Not updated');
   const { differences, preview } = readDifferences(design, files, call);
-  const isSelected = ({ isPreselected, problem }: UpdateChange): boolean =>
-    call.all ? problem === undefined : isPreselected;
+  const isSelected = (change: UpdateChange): boolean => (call.all ? isMarkedByAll(change) : change.isPreselected);
   const selected = differences.filter(isSelected);
   const isLarge = design.cluster.groups.all.length > maxSimulatedRoles;
   const updated = applyDifferences(design, isLarge && !call.write ? [] : selected);
@@ -162,7 +171,7 @@ export function updateCommand(
     written: writes.map(({ file }) => file),
   };
   if (call.format === 'json') return { ...printedOutcome(formatJson(report), true), writes };
-  const others = changes.filter((one) => one.problem === undefined && !isSelected(one)).length;
+  const others = changes.filter((one) => isMarkedByAll(one) && !isSelected(one)).length;
   const lines = [
     ...updateLines(preview, isSelected),
     '',

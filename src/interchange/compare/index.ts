@@ -17,8 +17,8 @@ export type { ShownValue } from './setting';
 export interface ComparedSide extends ComparisonSide {
   /** Returns the cluster to simulate. An import is completed with values of the `other` cluster. */
   readonly simulated: (other: Cluster) => Cluster;
-  /** Set for a table of virtual machines without hosts. It says nothing about a cluster, so only its rows are compared with a design. */
-  readonly isPlainList?: boolean;
+  /** An inventory has no volumes, networks or quorum of a cluster, so only its rows are compared with a design. */
+  readonly isInventory?: boolean;
   /** Only for an import without nodes: says what the comparison makes up. */
   readonly madeUp?: string | undefined;
 }
@@ -39,7 +39,7 @@ export function importedSide(blocks: ImportedBlocks): ComparedSide {
   return {
     cluster,
     snapshot: importSnapshot(drafts),
-    isPlainList: blocks.hosts === 0 && blocks.columns.length > 0,
+    isInventory: blocks.columns.length > 0,
     madeUp:
       cluster.nodes.all.length === 0
         ? 'The files have no nodes, so failures are simulated on the nodes of the design.'

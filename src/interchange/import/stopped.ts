@@ -21,7 +21,7 @@ export function withStoppedMemory(drafts: readonly Draft[], report: ImportReport
       'assumed',
       label,
       (names) =>
-        `1 GB stands in for the missing memory of virtual machines that do not run: ${names}. It does not count. Correct it before you start one.`,
+        `1 GB is written for the missing memory of virtual machines that do not run: ${names}. It does not count. Correct it before you start one.`,
     );
     return { ...draft, values: { ...values, memory: placeholder }, assumed: [...assumed, 'memory'] };
   };

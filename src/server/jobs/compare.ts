@@ -248,7 +248,7 @@ export function* compareDesign(
 ): Generator<Progress, CompareResult, undefined> {
   try {
     const { imported: b, clusters: available, chosen } = otherSide(compared, cluster);
-    if (b.isPlainList) return { isPlainList: true };
+    if (b.isInventory) return { isInventory: true };
     const a = designSide(cluster);
     const settings = compareSettings(a, b);
     const { same, differences, state } = settings;

@@ -29,7 +29,7 @@ Not in the inventory:
   [ ] OLD
 
 Afterwards the design survives any one node
-Nothing was changed. Add --write to apply 2 changes. Add --all for the 2 changes without a mark.
+Nothing was changed. Add --write to apply 2 changes. Add --all for 2 changes without a mark.
 `);
   });
 
@@ -50,6 +50,14 @@ Nothing was changed. Add --write to apply 2 changes. Add --all for the 2 changes
       main,
       utf16(roles).toString('utf16le'),
     ]);
+  });
+
+  it('does not add a row that may be a total, even with --all', async () => {
+    const design = put(folder, 'total.hacluster', text);
+    const csv = put(folder, 'total.csv', 'Name,vCPU,RAM (GB),Disk (GB)\nA,1,8,60\nB,1,8,60\nOLD,1,8,60\nProd,3,24,180');
+    const { stdout } = await run(['import', csv, '--into', design, '--write', '--all']);
+    expect(stdout).toMatch(/\[ \] Prod .*may be a total/);
+    expect(readFileSync(design, 'utf8')).toBe(text);
   });
 
   it('leads with a warning that the update adds', async () => {
@@ -86,8 +94,9 @@ Nothing was changed. Add --write to apply 2 changes. Add --all for the 2 changes
   });
 });
 
-describe('hacluster compare with a plain list', () => {
+describe('hacluster compare with an inventory', () => {
   const design = put(folder, 'compared.hacluster', text);
+  const withHosts = temporaryFolder();
 
   it('compares only what the list states', async () => {
     const { status, stdout } = await run(['compare', design, list, '--format', 'json']);
@@ -103,6 +112,18 @@ describe('hacluster compare with a plain list', () => {
         { subject: { name: 'OLD' }, verdict: 'only_a' },
       ],
     });
+  });
+
+  it('also compares hosts, and makes up no volumes or failures', async () => {
+    put(withHosts, 'vms.csv', 'Name,Host,vCPU,RAM (GB),Disk (GB)\nA,H2,1,8,60\nB,H2,1,8,60\nOLD,H2,1,8,60');
+    put(withHosts, 'hosts.csv', 'Name,Cores,RAM (GB)\nH1,8,256\nH2,8,128');
+    const { status, stdout } = await run(['compare', design, withHosts, '--format', 'json']);
+    expect(status).toBe(1);
+    expect(JSON.parse(stdout)).toMatchObject({
+      simulated: false,
+      differences: [{ subject: { name: 'H2' }, setting: 'memory', a: '256GB', b: '128GB' }],
+    });
+    expect((await run(['compare', design, withHosts])).stdout).toContain('memory of H2: 256GB → 128GB');
   });
 
   it('says what is not compared, and takes no fix from a made-up cluster', async () => {

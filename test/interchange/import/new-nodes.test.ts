@@ -87,8 +87,8 @@ describe('an import onto new nodes', () => {
   });
 
   it.each([
-    ['Name,State,RAM GB,Assigned Memory GB\nA,on,8,8\nB,off,,0', 'assumed: 1 GB stands in for the missing memory'],
-    ['Name,State,ProcessorCount,MemoryAssigned\nA,Running,1,8589934592\nB,Off,1,0', 'assumed: 1 GB stands in'],
+    ['Name,State,RAM GB,Assigned Memory GB\nA,on,8,8\nB,off,,0', 'assumed: 1 GB is written for the missing memory'],
+    ['Name,State,ProcessorCount,MemoryAssigned\nA,Running,1,8589934592\nB,Off,1,0', 'assumed: 1 GB is written'],
     ['Name,State,Connection state,RAM GB\nA,on,connected,8\nB,off,orphaned,0', 'Left out as inaccessible'],
   ])('is not blocked by a stopped virtual machine without memory: %j', (text, said) => {
     const result = imported([fileOf('list.csv', text)], { hosts });

@@ -100,7 +100,7 @@ describe('the review of an import', () => {
     if ('refused' in result) throw new Error(result.refused);
     const { cluster, documents } = designOf(result.text);
     expect(runToEnd(compareDesign(cluster, documents, { files: [six], other: null }))).toEqual({
-      isPlainList: true,
+      isInventory: true,
     });
   });
 

@@ -77,7 +77,7 @@ export async function showComparison(
       const params = { uri: uri.toString(), files: chosen, other: choices.cluster };
       const result = await server.request(compareRequest, params);
       if ('refused' in result) return { type: 'refused', message: result.refused };
-      if ('isPlainList' in result) {
+      if ('isInventory' in result) {
         // The new page opens first, so that the column stays.
         if (!page.isClosed) void showUpdate(services, uri, { files, cluster: choices.cluster });
         page.dispose();
