@@ -5,17 +5,17 @@ import type { LooseLine, Name } from './words';
 
 export type SubjectKind = (typeof subjectKinds)[number];
 
-const ofRoles = { up: 'online', down: 'offline' };
+const ofRoles = { up: 'online', down: ['offline', 'failed'] };
 const ofServices = { up: 'serving', online: 'serving' };
 
-/** For each kind: states that it never has, with its own word for the same. */
-const ownStates: Readonly<Record<SubjectKind, Readonly<Record<string, string>>>> = {
+/** For each kind: states that it never has, with its own words for the same. */
+const ownStates: Readonly<Record<SubjectKind, Readonly<Record<string, string | readonly string[]>>>> = {
   node: { online: 'up', serving: 'up', offline: 'down', failed: 'down' },
   // A network name can be online while its role is down.
   resource: { ...ofRoles, up: 'serving' },
   group: ofRoles,
   virtual_machine: ofRoles,
-  disk: { up: 'online', down: 'failed' },
+  disk: ofRoles,
   workload: ofServices,
   guest_cluster: ofServices,
   application: {
@@ -26,9 +26,9 @@ const ownStates: Readonly<Record<SubjectKind, Readonly<Record<string, string>>>>
   nlb_cluster: { ...ofServices, down: 'offline' },
 };
 
-/** Returns the word that a kind of element has for a state: a node is `up`, and a role `online`. */
-export function stateWordFor(kind: SubjectKind | undefined, state: string): string {
-  return (kind && ownStates[kind][state]) ?? state;
+/** Returns the words that a kind of element has for a state: a node is `up`, and a role `online`. */
+export function stateWordsFor(kind: SubjectKind | undefined, state: string): readonly string[] {
+  return [(kind && ownStates[kind][state]) ?? state].flat();
 }
 
 /** Checks whether a line is meant as an expectation rather than an action. */
@@ -52,7 +52,8 @@ function stateTerm(subject: string, kind: SubjectKind | undefined, words: readon
   const [state = node && 'online', ...others] = words.filter((word) => !(node && leadingToNode.has(word)));
   if (state === undefined || others.length > 0 || !expectedStates.includes(state)) return undefined;
   if (node && !words.some((word) => leadingToNode.has(word))) return undefined;
-  return `${subject} ${stateWordFor(kind, state)}${node ? ` on ${node.written}` : ''}`;
+  const [own, other] = stateWordsFor(kind, state);
+  return `${subject} ${own && !other ? own : state}${node ? ` on ${node.written}` : ''}`;
 }
 
 /** Returns the end of an expectation that says when it is checked; undefined if that is not clear. */

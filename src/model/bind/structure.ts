@@ -4,7 +4,7 @@ import type { Span } from '../../language/span';
 import type { Block } from '../../language/tree';
 import { capitalised, formatList, withArticle } from '../../util/text';
 import type { Reporter } from './report';
-import { certainBlock, kindOfRole, suggestBlock } from './suggestions';
+import { certainBlock, kindOfRole, suggestBlock, type KindOfRole } from './suggestions';
 
 /**
  * Checks that a block and its inner blocks are known, allowed in their place, and have the required label. Attributes
@@ -55,21 +55,26 @@ function reportUnknownBlock(block: Block, parent: Block | undefined, reporter: R
     return;
   }
   const where = parent ? `inside ${withArticle(parent.keyword.text)}` : 'at the top of a file';
-  const role = parent ? undefined : kindOfRole(keyword);
+  const mayBeRole = !parent || (parent.keyword.text === 'group' && !certainBlock(keyword, 'group'));
+  const role = mayBeRole ? kindOfRole(keyword) : undefined;
   const meant = role ? undefined : suggestBlock(keyword, parent?.keyword.text);
   const known = blockSchema(keyword) !== undefined;
   const what = known
     ? `${capitalised(withArticle(keyword))} block is not allowed ${where}.`
     : `'${keyword}' is not a valid block ${where}.`;
-  const advice = role
-    ? ` A role is written as a group. For a complete one, type ${role.completion} on an empty line and accept the completion.`
-    : placeOf(keyword);
+  const advice = role ? howToWrite(role, parent) : placeOf(keyword);
   const hint = meant === undefined ? advice : ` Did you mean ${meant}?`;
   const fits = !block.label || blockSchema(meant ?? '')?.label !== 'none';
   const preferred = fits && certainBlock(keyword, parent?.keyword.text) !== undefined;
   const fixes =
     meant === undefined ? [] : [reporter.replacement(`Change to ${meant}`, block.keyword.span, meant, preferred)];
   reporter.report('language/unknown-block', `${what}${hint}`, block.keyword.span, fixes);
+}
+
+function howToWrite({ name, completion }: KindOfRole, group: Block | undefined): string {
+  return group
+    ? ` Write a resource with type = "${name}".`
+    : ` A role is written as a group. For a complete one, type ${completion} on an empty line and accept the completion.`;
 }
 
 /** Describes where a block is allowed. `defaults` is left out, because it only describes blocks that are elsewhere. */

@@ -144,7 +144,7 @@ export function isWordForBlock(keyword: string): boolean {
 }
 
 /** A role that is written as a `group`, but known by the name of its main resource. */
-interface KindOfRole {
+export interface KindOfRole {
   readonly words: readonly string[];
   /** The word under which completion offers the whole role. */
   readonly completion: string;
@@ -158,7 +158,7 @@ const kindsOfRoles: readonly KindOfRole[] = [
   { words: ['fileserver'], completion: 'file_server', name: 'File Server', keyword: 'file_server' },
 ];
 
-/** Returns the kind of role that a word at the top of a file stands for. */
+/** Returns the kind of role that a word stands for. */
 export function kindOfRole(keyword: string): KindOfRole | undefined {
   return kindsOfRoles.find(({ words }) => words.includes(normalize(keyword)));
 }

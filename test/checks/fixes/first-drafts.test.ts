@@ -37,6 +37,7 @@ describe('fixing all', () => {
   it.each([
     'guest G { role R }',
     'sql S { owner = N1 }',
+    'scenario S { at 0s fail node N1; expect M1 down }',
     'server DR\nbackup B { destination = DR2 }',
     'server Backup-1\nbackup B { destination = Backup }',
     'server StoreA\nbackup B { destination = StoreB }',
@@ -44,6 +45,20 @@ describe('fixing all', () => {
   ])('does not guess in %j', (draft) => {
     expect(fixText(base + draft).text).toBe(base + draft);
   });
+});
+
+it.each([
+  ['group G { sql_server S }', 'language/unknown-block', 'a resource with type = "SQL Server"', []],
+  [
+    'scenario S { expect M1 down }',
+    'scenario/impossible-state',
+    'offline or failed?',
+    ['Change to offline', 'Change to failed'],
+  ],
+])('says how to write %j', (draft, code, message, titles) => {
+  const { finding } = findingOf(base + draft, code);
+  expect(finding.message).toContain(message);
+  expect(finding.fixes.map(({ title }) => title)).toEqual(titles);
 });
 
 describe('the first fix', () => {
@@ -128,9 +143,7 @@ group SQL {
     ['a local domain controller', withControllers + controller('C:\\VMs'), 'vm/not-highly-available', undefined],
     ['a domain controller on shared storage', withControllers + shared + controller('C:\\ClusterStorage\\V'), 'vm/not-highly-available', 'warning'],
     ['the performance history', `${base}storage P\ndisk ClusterPerformanceHistory { storage = P }`, 'language/unused', undefined],
-    ['one network in a cloud', oneNetwork.replace(machines.join(''), ''), 'network/single-path', 'hint'],
-    ['one network beside a SAN', oneNetwork.replace(machines.join(''), 'storage S { kind = sas }'), 'network/single-path', 'warning'],
-    ['one network of Hyper-V hosts', oneNetwork, 'network/single-path', 'warning'],
+    ['one network and a cloud witness', oneNetwork.replace(machines.join(''), ''), 'network/single-path', 'warning'],
     ['the root of a mount point', instance(''), 'dependency/incomplete', undefined],
     ['a disk that may be forgotten', instance('physical_disk Dump'), 'dependency/incomplete', 'info'],
     ['a disk for backups', instance('physical_disk Dump { restart_action = restart }'), 'dependency/incomplete', undefined],

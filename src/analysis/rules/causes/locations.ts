@@ -79,19 +79,16 @@ export const witnessLocation: CauseSource = ({ cluster, faults }) => {
   return [third ? wrongValue(element, attribute, writeName(third.name), message) : { element, attribute, message }];
 };
 
-/** Of several domain controllers that fail with one site, the last may be meant for a site that remains. */
+/** Of several domain controllers that fail with one site, any can move to a site that remains. The fix takes the last. */
 export const domainControllers: CauseSource = ({ cluster, failedDevices, remainingNodes }) => {
   const servers = domainControllersOf(cluster).filter((one): one is Server => one.kind === 'server');
-  const last = servers
-    .filter((one) => failedDevices.includes(one) && one.values.site)
-    .slice(1)
-    .at(-1);
+  const failed = servers.filter((one) => failedDevices.includes(one) && one.values.site);
+  const last = failed.slice(1).at(-1);
   const site = cluster.sites.get(remainingNodes[0] && siteOf(cluster, remainingNodes[0]));
+  const together = `The domain controllers ${formatSome(failed.map(({ name }) => name))} fail together.`;
   const message = 'None of these domain controllers remains available.';
   return [
-    ...(last && site
-      ? [wrongValue(last, 'site', writeName(site.name), `${last.name} fails with the other domain controllers.`)]
-      : []),
+    ...(last && site ? [wrongValue(last, 'site', writeName(site.name), together)] : []),
     ...present(cluster.settings).map((element) => ({ element, attribute: 'domain_controllers', message })),
   ];
 };

@@ -54,7 +54,7 @@ function missingProviders(cluster: Cluster, group: Group, resource: Resource): r
         : `${resource.name} does not depend ${isIndirect ? 'directly ' : ''}on its ${what}.`,
       detail:
         isSqlServer(resource) && missing.some(({ noun }) => noun === 'disk')
-          ? 'SQL Server only uses the disks that it depends on directly.'
+          ? 'SQL Server can only keep databases on disks that it depends on directly.'
           : 'The cluster can start and stop them in the wrong order.',
       severity: !isOptional && missing.every(({ isUncertain }) => isUncertain) ? 'info' : 'warning',
       place: blockHeaderOf(resource),

@@ -3,16 +3,13 @@
 import { blockHeaderOf } from '../../../language/declaration';
 import { adaptersOf, farEnd, hasAdapters } from '../../../model/cabling';
 import type { Cluster } from '../../../model/cluster';
-import type { Adapter, ClusterNode, Network, Storage } from '../../../model/elements';
+import type { Adapter, ClusterNode, Network } from '../../../model/elements';
 import { carriesHeartbeats, isConnected } from '../../../model/networks';
-import { quorumModelOf } from '../../../model/quorum';
 import { heartbeatPathsOf, isCablingValid, pairsSeparatedBy, wrongCable } from '../../../model/single-paths';
 import { areInDifferentSites } from '../../../model/sites';
-import { isStated } from '../../../model/stated';
 import { groupBy } from '../../../util/arrays';
 import { setValueOf } from '../../edits/value-fixes';
 import { formatSomeNames } from '../../phrases';
-import { spellingsOf } from '../../queries/names';
 import { blockStorageOn } from '../../queries/network-uses';
 import { networkLinksOf } from '../../queries/nodes';
 import type { DesignRule, Found } from '../../rule';
@@ -61,11 +58,9 @@ function singleNetworks(cluster: Cluster): readonly Found[] {
     const nodes = path.flatMap((network) => [...(cut.get(network) ?? [])]);
     const subject =
       others.length > 0 ? `${formatSomeNames(path)} are the only path` : `${first.name} is the only network`;
-    const mayBeVirtual = mayRunInCloud(cluster);
     return {
       message: `${subject} for heartbeats between ${formatNodes(nodes)}.`,
-      detail: `If it fails, ${partitioned}. Add a second cluster network${mayBeVirtual ? ', unless the nodes run in Azure, where one is enough' : ''}.`,
-      severity: mayBeVirtual ? 'hint' : 'warning',
+      detail: `If it fails, ${partitioned}. Add a second cluster network, or declare the redundant adapters and switches that carry it.`,
       place: blockHeaderOf(first),
       related: others.map((network) => ({
         place: blockHeaderOf(network),
@@ -78,18 +73,6 @@ function singleNetworks(cluster: Cluster): readonly Found[] {
         .map((network) => setValueOf(network, 'role', 'cluster')),
     };
   });
-}
-
-/** Nodes with a cloud witness may run in Azure, which makes their one network redundant, unless something shows their hardware. */
-function mayRunInCloud(cluster: Cluster): boolean {
-  const isCabled = (storage: Storage): boolean =>
-    isStated(cluster, storage, 'kind') && (storage.values.kind === 'fibre_channel' || storage.values.kind === 'sas');
-  return (
-    quorumModelOf(cluster, cluster.quorum) === 'node_and_cloud_majority' &&
-    cluster.switches.all.length === 0 &&
-    !cluster.storages.all.some(isCabled) &&
-    spellingsOf(cluster, 'virtual_machine').length === 0
-  );
 }
 
 /** Reports wrong cables, then single adapters, then single switches. Later steps leave out the nodes of earlier ones. */

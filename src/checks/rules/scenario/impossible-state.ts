@@ -1,6 +1,7 @@
 /** The rule `scenario/impossible-state`, explained in docs/rules/scenario/impossible-state.md. */
 
-import { stateWordFor } from '../../intended/expectation';
+import { formatList } from '../../../util/text';
+import { stateWordsFor } from '../../intended/expectation';
 import { elementsIn } from '../../queries/elements';
 import type { DeclarationRule, Found } from '../../rule';
 import { kindOfSubject } from './steps';
@@ -26,19 +27,18 @@ export const impossibleState: DeclarationRule = {
         }
         if (!state) return [];
         const isMachine = kind === 'resource' && design.cluster.virtualMachines.get(subject.name.text.toLowerCase());
-        const meant = stateWordFor(isMachine ? 'virtual_machine' : kind, state.text);
-        if (meant === state.text) return [];
+        const meant = stateWordsFor(isMachine ? 'virtual_machine' : kind, state.text);
+        if (meant.includes(state.text)) return [];
+        const isCertain = meant.length === 1 && (kind !== 'application' || !/pending|partial/.test(state.text));
         return [
           {
-            message: `${subject.name.text} never has the state ${state.text}: did you mean ${meant}?`,
+            message: `${subject.name.text} never has the state ${state.text}: did you mean ${formatList(meant, 'or')}?`,
             place,
-            fixes: [
-              {
-                title: `Change to ${meant}`,
-                preferred: kind !== 'application' || !/pending|partial/.test(state.text),
-                edits: [{ place, newText: meant }],
-              },
-            ],
+            fixes: meant.map((word) => ({
+              title: `Change to ${word}`,
+              preferred: isCertain,
+              edits: [{ place, newText: word }],
+            })),
           },
         ];
       }),
