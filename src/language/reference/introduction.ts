@@ -43,7 +43,7 @@ group SQL {
   resource SQL-Server { type = "SQL Server"  depends_on = SQL-Name and Data  online_time = 1m }
 }
 `,
-  'Two virtual machines on a file share (scale-out file server) that are a guest cluster and share a VHD Set:': String.raw`cluster HV { version = "2022"  quorum { witness = "\\FILES\Witness" } }
+  'A guest cluster of two virtual machines that share a VHD Set. Their files are on a scale-out file server:': String.raw`cluster HV { version = "2022"  quorum { witness = "\\FILES\Witness" } }
 network LAN { role = cluster_and_client }
 network Heartbeat { role = cluster }
 node HV-01 { memory = 64GB }
@@ -96,14 +96,14 @@ scenario "A switch is updated" {
   expect cluster running always
 }
 `,
-    text: `All of this is optional. Without adapters, each network counts as an independent path.
+    text: `Switches and adapters are optional. If you declare no adapters, each network is assumed to have its own cables and switches.
 
-- A node inherits the adapters in \`defaults\`. To describe a node that is cabled differently, repeat the name and the one attribute: \`node HV-03 { adapter NIC2 { switch = ToR1 } }\`.
-- A network that an adapter lists exists on exactly the nodes with such an adapter.
-- An adapter without \`switch\` is a direct cable to the one other node, or to the storage, on its network.
-- A switch without \`uplinks\` is connected to the _outside_, which never fails: clients, the witness, servers without \`switch\`, and other such switches. A switch with \`uplinks\` reaches the outside only through them.
-- A node has one path to a storage for each adapter on one of its \`networks\`. A Fibre Channel fabric is a network with \`role = none\`, and a host bus adapter is an \`adapter\`.
-- \`domain_controllers\` names servers or virtual machines. A witness share on a declared \`server\` fails with it.
+- A node inherits the adapters in \`defaults\`. If a node is cabled differently, repeat the name of the adapter with the attribute that differs: \`node HV-03 { adapter NIC2 { switch = ToR1 } }\`.
+- If any adapter lists a network, only the nodes with such an adapter are connected to that network.
+- An adapter without \`switch\` has a direct cable. The cable leads to the only other node on its network, or to the storage.
+- A switch without \`uplinks\` is connected to the _outside_, which is the rest of your network and never fails. The outside connects such switches with each other, with clients, with the witness, and with servers that have no \`switch\`. A switch with \`uplinks\` reaches the outside only through them.
+- Each adapter on one of the \`networks\` of a storage gives its node one path to that storage. A Fibre Channel fabric is a network with \`role = none\`, and a host bus adapter is an \`adapter\`.
+- \`domain_controllers\` names servers or virtual machines. If the witness share is on a declared \`server\`, the witness fails when that server fails.
 
 [The simulation](simulation.md#networks) describes what happens when these parts fail.
 `,
@@ -139,10 +139,10 @@ scenario "North fails" {
   expect group Sales online on S-01 within 1m
 }
 `,
-    text: `A \`replica\` in a disk is Storage Replica, and names the destination storage. In an \`availability_group\` it names a node; the \`owner\` of the role has the primary.
+    text: `A \`replica\` in a disk is Storage Replica, and names the destination storage. A \`replica\` in an \`availability_group\` names a node. The primary replica is on the \`owner\` of the role.
 
-- A synchronous replica takes over by itself if it is up to date. An asynchronous one, or one with \`failover_mode = manual\`, waits for \`force failover\`.
-- Do not write possible or preferred owners for an availability group: they follow from its replicas. Its listener is an \`ip_address\` and a \`network_name\` on which it depends.
+- A synchronous replica takes over by itself if it is up to date. A replica that is asynchronous, or has \`failover_mode = manual\`, waits for \`force failover\`.
+- Do not write possible or preferred owners for an availability group: they follow from its replicas. For a listener, add an \`ip_address\` and a \`network_name\` to the role, and let the availability group depend on the name.
 - For Storage Spaces Direct in two sites, declare two storages, each with its \`site\` and \`nodes\`.
 
 [The simulation](simulation.md#replicas) describes when a replica is up to date.
@@ -155,8 +155,8 @@ export const setupsSection = `## Common setups
 | in your cluster | in the design | limit |
 | --- | --- | --- |
 | file server, DHCP or another role | a \`group\` with its disk, address and name, and a \`file_server\`, or a \`resource\` of its \`type\` | |
-| SQL Server on a Cluster Shared Volume | a \`resource\` with \`type = "SQL Server"\` and the \`path\` of its data | one folder: name further volumes in \`depends_on\` |
-| SQL Server availability group | an \`availability_group\` with its [replicas](#replicas) | lost data is the \`lag\` that you state |
+| SQL Server on a Cluster Shared Volume | a \`resource\` with \`type = "SQL Server"\` and the \`path\` of its data | \`path\` takes only one folder, so list further volumes in \`depends_on\` |
+| SQL Server availability group | an \`availability_group\` with its [replicas](#replicas) | the loss of data is not simulated, but taken from the \`lag\` that you state |
 | availability group with a replica in a failover cluster instance | the instance as a role, and a \`replica\` with \`failover_mode = manual\` on its owner | the replica neither moves with the instance nor needs its disks, so [some verdicts are wrong](rules/replica/cluster-instance.md) |
 | scale-out file server as a role | a \`file_server\` with \`scale_out = true\`, and a \`file_share\` on a Cluster Shared Volume | |
 | Storage Replica between sites | a \`storage\` in each site, and a [replica](#replicas) in each disk | log volumes are not declared |
@@ -164,14 +164,14 @@ export const setupsSection = `## Common setups
 | backup | a [\`backup\`](#backup), and \`protected_by\` on the roles | retention is not described |
 | single host with a replica | one \`node\` with \`local_volumes\`, virtual machines outside roles, and a \`replication\` | warnings say that nothing is highly available |
 | witness share on a virtual machine of the cluster | the name of that virtual machine as the server in \`witness\` | reported as an error, because it is lost with the cluster |
-| arrays mirrored synchronously between sites | one \`storage\` without \`site\` | it outlasts each site; hide \`storage/site-missing\`, which asks whether you meant this |
+| arrays mirrored synchronously between sites | one \`storage\` without \`site\` | the storage is assumed to survive the loss of any site; turn off the rule \`storage/site-missing\`, which asks whether you meant this |
 | storage networks | \`role = cluster\` for SMB Direct (RDMA) between nodes, \`role = none\` for iSCSI | |
 | arrays mirrored within one site | one \`storage\` | it counts as one system that can fail |
 | Azure Local | \`version = "2025"\` and a \`storage\` with \`kind = storage_spaces_direct\` | its Azure services and own limits are not checked |
 | Azure Stack HCI up to 23H2 | the same with \`version = "2022"\`, the closest release | as above |
 | converged network: several VLANs on one team (SET) | one \`network\` for each VLAN, listed by each [adapter](#switches-adapters-and-storage-paths) of the team | VLAN IDs and bandwidth are not described |
 | workgroup cluster | like any other, without \`domain_controllers\` | accounts and certificates are not described or checked |
-| cluster set, several clusters | one design for each cluster | nothing moves between them |
+| cluster set, several clusters | one design for each cluster | failovers between clusters are not simulated |
 | GPU or another device that a virtual machine has to itself (Discrete Device Assignment) | \`devices\` on each node, and \`assigned_devices\` on the virtual machine | it [never migrates live](simulation.md#a-tpm-or-a-device); GPU partitions are not described |
 | virtual TPM, as Windows 11 needs one | \`virtual_tpm = local\`, or \`shared\` if every node has [its certificates](rules/vm/tpm-local.md) | a Host Guardian Service is not described: use \`shared\` |
 | anything without a block or attribute on this page, such as encryption or shielding | leave it out; restrict \`possible_owners\` to the nodes that have it | it is neither checked nor simulated |
@@ -179,11 +179,11 @@ export const setupsSection = `## Common setups
 
 export const syntaxSection = `## Syntax
 
-- A design consists of blocks: \`keyword NAME { attribute = value }\`. Put each attribute on a line of its own, or separate attributes
+- A design consists of blocks: \`keyword NAME { attribute = value }\`. A role is a \`group\` block. Put each attribute on a line of its own, or separate attributes
   with a space or \`;\`.
-- A name of letters, digits, \`_\` and \`-\` needs no quotation marks. Any other text does: \`"Cluster Disk 1"\`. In quotation marks, \`\\\` has no
-  special meaning, and \`""\` is a quotation mark. In a path, doubled backslashes and slashes mean the same as single backslashes.
-- Names ignore case.
+- Put a name in quotation marks unless it has only letters, digits, \`_\` and \`-\`: \`"Cluster Disk 1"\`. In quotation marks, \`\\\` has no
+  special meaning, and \`""\` stands for one quotation mark. In a path, doubled backslashes and slashes mean the same as single backslashes.
+- Names are not case-sensitive.
 - Several roles can each have a file share of the same name, and a share can have the name of a disk or another resource. A scenario then
   names the share together with its role: \`"PR1\\sapmnt"\`.
 - Lists are in brackets: \`[HostA, HostB]\`.
@@ -191,7 +191,7 @@ export const syntaxSection = `## Syntax
 - Comments are \`# …\`, \`// …\` and \`/* … */\`.
 - \`version\` is one of ${versions.join(', ')}. The default is ${defaultVersion}, which also fits Azure Local.
 - There are no loops: declare each virtual machine, or import them. \`defaults { virtual_machine { memory = 4GB } }\` sets what they have in common. Nested blocks are not inherited, except the adapters of a node.
-- Attributes are named after their Windows property: \`failover_threshold\` is _FailoverThreshold_. Other names are in parentheses.
+- Attributes are named after their Windows property: \`failover_threshold\` is _FailoverThreshold_. If Windows uses another name, the reference gives it in parentheses.
 `;
 
 /** The text before the table of actions. */
@@ -201,17 +201,20 @@ A \`scenario\` contains lines \`at TIME ACTION\` and \`expect RESULT [TIME]\`.
 
 Results:
 
-- \`NAME STATE [on NODE]\`, where STATE is one of ${codeList(expectedStates)}. \`serving\` means that clients can use it: the guest operating system or workload has started. A network name or IP address only serves while its role does, and a file server or share only with the network name of its role. The same counts for their outages. An application is \`serving\` or \`down\`.
-- \`all services serving\`: every virtual machine, workload, role, guest cluster and NLB cluster that should run, protected or not.
+- \`NAME STATE [on NODE]\`, where STATE is one of ${codeList(expectedStates)}. \`serving\` means that clients can use it: the guest operating system or workload has started. A network name or IP address only counts as serving while its role is serving. A file server or share only counts as serving while the network name of its role is serving. Outages are counted in the same way. An application is \`serving\` or \`down\`.
+- \`all services serving\`: every virtual machine, workload, role, guest cluster and NLB cluster that should run. This includes unprotected services.
 - \`NAME owned by NODE\`
 - \`outage of NAME below DURATION\`, \`no outage of NAME\`
-- \`no data loss\`, \`no data loss of NAME\`: for the whole run, without a time
+- \`no data loss\`, \`no data loss of NAME\`. These cover the whole run, and take no time.
 - \`cluster running\`, \`cluster stopped\`
 
-NAME is one of the following. If several have the name, put the kind first: ${codeList(subjectKinds)}.
+If several elements have the same name, write the kind before NAME. The kinds are ${codeList(subjectKinds)}.
 
-The time of a result is \`within DURATION\` (after the last \`at\` line), \`at TIME\` (since the start), or \`always\` (from the last \`at\` line
-to the end). Without a time, the result is checked at the end.
+TIME says when the result must hold. If you leave it out, the result is checked at the end of the run.
+
+- \`within DURATION\`: at the latest this long after the \`at\` line above the expectation.
+- \`at TIME\`: at this time, counted from the start.
+- \`always\`: from the \`at\` line above the expectation until the end.
 
 Actions:
 `;

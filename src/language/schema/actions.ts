@@ -28,17 +28,17 @@ const forms = [
   {
     id: 'start node',
     pattern: 'start node NODE',
-    doc: 'The cluster service is started again, and the node itself if it was shut down. This ends a quarantine.',
+    doc: 'The cluster service starts again. If the node was shut down, it boots first. This also ends a quarantine.',
   },
   {
     id: 'shutdown node',
     pattern: 'shutdown node NODE',
-    doc: 'The node is shut down. From 2012R2 on it is drained first; before, virtual machines are saved and moved.',
+    doc: 'The node is shut down. From 2012R2 on, it is drained first. In earlier releases, its virtual machines are saved and moved.',
   },
   {
     id: 'restart node',
     pattern: 'restart node NODE',
-    doc: 'The node is shut down in the same way and starts again.',
+    doc: 'The node is shut down, as with `shutdown node`, and starts again.',
   },
   { id: 'pause node', pattern: 'pause node NODE', doc: 'The node accepts no more roles.' },
   {
@@ -119,7 +119,7 @@ const forms = [
   {
     id: 'disconnect site',
     pattern: 'disconnect site SITE from site SITE',
-    doc: 'The link between two sites fails: heartbeats, replication and storage traffic between them stop. Both still reach their clients, and a witness in a third place. If either site could keep quorum, the one that is named first does.',
+    doc: 'The link between two sites fails. Heartbeats, replication and storage traffic between them stop. Both sites still reach their clients, and a witness in a third place. If both sites have an equal claim to quorum, the site that you name first keeps it.',
   },
   { id: 'connect site', pattern: 'connect site SITE to site SITE', doc: 'The link between two sites works again.' },
   {

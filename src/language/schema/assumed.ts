@@ -6,5 +6,5 @@ export const assumedAttribute = {
   type: 'strings',
   need: 'none',
   unknownIfAbsent: false,
-  doc: 'Attributes, or "name", that an import has made up because its input lacks them. Scripts do not apply them. Remove the entry when you have checked the value.',
+  doc: 'Attributes whose values an import has made up. The entry "name" stands for the name of the element. Exported scripts do not apply these values. Remove an entry when you have checked its value.',
 } as const satisfies FieldSchema;

@@ -43,7 +43,7 @@ export const clusterBlocks = {
         max: 63,
         defaultText: '1, or 0 with a single node',
         unknownIfAbsent: false,
-        doc: 'Number of nodes that may fail so that every virtual machine and role can still run on the others.',
+        doc: 'Number of nodes that may fail at the same time. Every virtual machine and role must then still run on the remaining nodes.',
         source: sources.achievingAvailability,
       },
       domain_controllers: {
@@ -67,7 +67,7 @@ export const clusterBlocks = {
         min: 0,
         plausible: plausible.period,
         default: 3_600_000,
-        doc: 'Time from a failure until an administrator acts, for recovery targets and availability. The default is an estimate.',
+        doc: 'Time from a failure until an administrator acts. Recovery targets and the availability estimate use it. The default is only a guess.',
       },
       must_survive: {
         label: 'Must survive',
@@ -75,9 +75,9 @@ export const clusterBlocks = {
         type: 'strings',
         words: ['node', 'disk', 'storage', 'network', 'witness', 'site', 'rack', 'switch', 'adapter', 'server', 'link'],
         need: 'none',
-        defaultText: 'nodes; capacity also keeps what is survived today',
+        defaultText: 'node; capacity planning also keeps what the design survives today',
         unknownIfAbsent: false,
-        doc: 'Kinds of elements of which any one may fail, such as [node, site]. For nodes, tolerates gives the number.',
+        doc: 'Kinds of failures that the design must survive. [node, site] means the loss of any one site, or of as many nodes as tolerates says.',
       },
       growth: {
         label: 'Growth in %',
@@ -87,7 +87,7 @@ export const clusterBlocks = {
         min: 0,
         max: 1000,
         default: 0,
-        doc: 'Per cent more memory, processors and storage to buy. It changes no simulation and no verdict.',
+        doc: 'Growth to plan for, in percent. Capacity planning adds it to the memory, processors and storage that you need. Simulations and verdicts ignore it.',
       },
       free_space: {
         label: 'Free space in %',
@@ -97,7 +97,7 @@ export const clusterBlocks = {
         min: 0,
         max: 90,
         default: 20,
-        doc: 'Per cent of each volume that stays empty when storage is sized. Hyper-V pauses virtual machines on a full volume.',
+        doc: 'Percentage of each volume that capacity planning keeps free. Hyper-V pauses virtual machines on a full volume.',
       },
       processors_per_core: {
         label: 'Virtual per core',
@@ -107,7 +107,7 @@ export const clusterBlocks = {
         max: 64,
         defaultText: 'as processor_ratio allows; 4 for new nodes',
         unknownIfAbsent: false,
-        doc: 'Number of virtual processors to plan for each core. It replaces processor_ratio, and never blocks a failover.',
+        doc: 'Number of virtual processors to plan for each core. If you set it, processor_ratio is ignored. Exceeding it never blocks a failover.',
       },
       processor_ratio: {
         label: 'Processor ratio',
@@ -117,7 +117,7 @@ export const clusterBlocks = {
         max: 64,
         defaultText: '8',
         unknownIfAbsent: false,
-        doc: 'Number of virtual processors to plan for each logical processor. It never blocks a failover.',
+        doc: 'Number of virtual processors to plan for each logical processor. Exceeding it never blocks a failover.',
       },
       same_subnet_delay: {
         label: 'Delay, same subnet',
@@ -149,7 +149,7 @@ export const clusterBlocks = {
         max: 4000,
         default: 1000,
         property: 'CrossSubnetDelay',
-        doc: 'Time between two heartbeats of nodes on different subnets. Between sites, cross_site_delay counts from 2016 on.',
+        doc: 'Time between two heartbeats of nodes on different subnets. From 2016 on, nodes in different sites use cross_site_delay instead.',
         source: sources.clusterProperties,
       },
       cross_subnet_threshold: {
@@ -160,7 +160,7 @@ export const clusterBlocks = {
         max: 120,
         default: { '2008': 5, '2012R2': 20 },
         property: 'CrossSubnetThreshold',
-        doc: 'Number of heartbeats that a node on another subnet can miss before it is declared down. Between sites, cross_site_threshold counts from 2016 on.',
+        doc: 'Number of heartbeats that a node on another subnet can miss before it is declared down. From 2016 on, nodes in different sites use cross_site_threshold instead.',
         source: sources.heartbeats,
       },
       cross_site_delay: {
@@ -228,7 +228,7 @@ export const clusterBlocks = {
         default: 240_000,
         since: '2016',
         property: 'ResiliencyDefaultPeriod',
-        doc: 'How long virtual machines stay on an isolated or failed node before they fail over; 0s: no wait.',
+        doc: 'How long virtual machines stay on an isolated or failed node before they fail over. With 0s, they fail over without this wait.',
         source: sources.computeResiliency,
       },
       resiliency_level: {
@@ -239,7 +239,7 @@ export const clusterBlocks = {
         default: 'always_isolate',
         since: '2016',
         property: 'ResiliencyLevel',
-        doc: 'When virtual machines wait for an isolated node. With isolate_on_special_heartbeat, Windows only waits for a node that still answers, and the simulation never waits.',
+        doc: 'Whether virtual machines wait for an isolated node before they fail over. With always_isolate, they wait. With isolate_on_special_heartbeat, Windows only waits if the node still answers; the simulation then never waits.',
         source: sources.computeResiliency,
       },
       quarantine_threshold: {
@@ -274,7 +274,7 @@ export const clusterBlocks = {
         since: '2016',
         property: 'PreferredSite',
         unknownIfAbsent: false,
-        doc: 'Site for roles that name none. Its nodes keep their votes.',
+        doc: 'Preferred site of all roles that have no preferred_site of their own. If dynamic quorum removes a vote, it prefers a node in another site.',
         source: sources.clusterProperties,
       },
       witness_site: {
@@ -284,7 +284,7 @@ export const clusterBlocks = {
         need: 'location',
         to: 'site',
         unknownIfAbsent: 'place',
-        doc: 'Site of the server with the file share witness: if the site fails, so does the witness.',
+        doc: 'Site of the server that holds the file share witness. If that site fails, the witness fails too.',
       },
       auto_balancer_mode: {
         label: 'Mode',
@@ -294,7 +294,7 @@ export const clusterBlocks = {
         default: 'always',
         since: '2016',
         property: 'AutoBalancerMode',
-        doc: 'When virtual machines move live from full nodes to others: never, when a node joins, or also every 30 minutes.',
+        doc: 'When the cluster live migrates virtual machines away from full nodes. off: never. on_join: when a node joins. always: when a node joins, and every 30 minutes.',
         source: sources.loadBalancing,
       },
       auto_balancer_level: {
@@ -306,7 +306,7 @@ export const clusterBlocks = {
         default: 1,
         since: '2016',
         property: 'AutoBalancerLevel',
-        doc: 'When a node counts as full: above 80 % (1), 70 % (2) or 60 % (3) of its memory.',
+        doc: 'When the load balancer counts a node as full: at level 1 if more than 80 % of its memory is used, at level 2 above 70 %, at level 3 above 60 %.',
         source: sources.loadBalancing,
       },
       maximum_parallel_migrations: {
@@ -356,7 +356,7 @@ export const clusterBlocks = {
         need: 'any',
         property: 'QuorumResource',
         unknownIfAbsent: false,
-        doc: 'The witness: a declared disk, a file share (`"\\\\server\\share"`) or a cloud account, as the model requires. Without a model, any other name in quotes is a cloud account, unless it is that of a declared computer.',
+        doc: 'The witness: a declared disk, a file share (`"\\\\server\\share"`) or the name of a cloud storage account in quotes. If you set no model, a name in quotes that is no share, declared disk or declared computer counts as a cloud account.',
         source: sources.quorum,
       },
       local_account: {

@@ -11,8 +11,16 @@ export const descriptionAttribute = {
 
 /** Those of the cluster. */
 export const documentationAttributes = {
-  customer: { ...freeText, label: 'Customer', doc: 'Who the design is for, on the first page of the report.' },
-  author: { ...freeText, label: 'Author', doc: 'Who has made the design, on the first page of the report.' },
+  customer: {
+    ...freeText,
+    label: 'Customer',
+    doc: 'Who the design is for. The name is shown on the first page of the report.',
+  },
+  author: {
+    ...freeText,
+    label: 'Author',
+    doc: 'Who made the design. The name is shown on the first page of the report.',
+  },
   description: descriptionAttribute,
 } as const satisfies Readonly<Record<string, FieldSchema>>;
 

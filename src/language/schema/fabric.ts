@@ -72,7 +72,7 @@ export const fabricBlocks = {
         type: 'strings',
         need: 'none',
         unknownIfAbsent: 'cabling',
-        doc: 'Virtual switches that are connected to the network, by name. Virtual machines on them leave a node that loses the network (from 2012R2 on).',
+        doc: 'Names of the virtual switches that are connected to the network. From 2012R2 on, virtual machines on these switches move away from a node that loses the network.',
         source: sources.networkAdapter,
       },
       ...reliabilityAttributes,
@@ -113,7 +113,7 @@ export const fabricBlocks = {
         min: 1,
         max: 2048,
         unknownIfAbsent: false,
-        doc: 'Logical processors of the node. A node that only states its cores has two for each.',
+        doc: 'Logical processors of the node. If you only set cores, the node has two logical processors for each core.',
       },
       cores: {
         label: 'Cores',
@@ -140,7 +140,7 @@ export const fabricBlocks = {
         type: 'string',
         isLabel: true,
         unknownIfAbsent: false,
-        doc: 'Generation of the processors, by any name. Between different ones, only virtual machines with processor_compatibility move live.',
+        doc: 'Generation of the processors. You can use any name. A live migration to a node of another generation needs processor_compatibility on the virtual machine.',
         source: sources.processorCompatibility,
       },
       devices: {
@@ -151,7 +151,7 @@ export const fabricBlocks = {
         since: '2016',
         property: 'Get-VMHostAssignableDevice',
         unknownIfAbsent: false,
-        doc: 'Devices that can be assigned to a virtual machine, one entry for each, named as their pool: ["GPU", "GPU"].',
+        doc: 'Devices that can be assigned to a virtual machine. Write the name of the resource pool once for each device: ["GPU", "GPU"] means two GPUs.',
         source: sources.assignedDevices,
       },
       networks: {
@@ -162,7 +162,7 @@ export const fabricBlocks = {
         to: 'network',
         defaultText: 'every network',
         unknownIfAbsent: false,
-        doc: 'Networks that the node is connected to. For a network that an adapter lists, the adapters decide.',
+        doc: 'Networks that the node is connected to. If any adapter lists a network, only the nodes with such an adapter are connected to that network.',
       },
       features: {
         label: 'Features',

@@ -39,7 +39,7 @@ export const fileBlocks = {
     noun: 'included file',
     label: 'file',
     top: true,
-    doc: 'Includes another file in the design; the path starts from the folder of this file.',
+    doc: 'Includes another file in the design. The path is relative to the folder of this file.',
     attributes: {},
   },
 } as const satisfies Readonly<Record<string, BlockSchema>>;

@@ -63,7 +63,7 @@ export const groupBlocks = {
         to: 'node',
         property: 'Preferred owners (Set-ClusterOwnerNode -Group)',
         unknownIfAbsent: false,
-        doc: 'Nodes to try first, in this order; a failover stays in its site if it can. Other nodes can still own the role.',
+        doc: 'Nodes that the cluster tries first, in this order. Other nodes can still own the role. In a failover, staying in the same site matters more than this list.',
         source: sources.failoverWithThreeOrMoreNodes,
       },
       failover_threshold: {
@@ -75,7 +75,7 @@ export const groupBlocks = {
         defaultText: 'number of nodes minus one',
         property: 'FailoverThreshold',
         unknownIfAbsent: false,
-        doc: 'Number of failovers after failures of resources allowed within failover_period. At the next one in that period, the role stays failed. The loss of a node does not count, but 0 prevents that failover, too.',
+        doc: 'How often the role may fail over within failover_period because a resource has failed. After one more failure, the role stays failed. A failover after the loss of a node is not counted. With 0, the role does not even fail over after the loss of a node.',
         source: sources.groupProperties,
       },
       failover_period: {
@@ -141,7 +141,7 @@ export const groupBlocks = {
         since: '2016',
         property: 'Add-ClusterGroupSetDependency',
         unknownIfAbsent: false,
-        doc: 'Roles that must be online before this one starts; it waits at most 10 minutes. A role that is already partly online does not wait.',
+        doc: 'Roles that must be online before this role starts. This role waits for them for at most 10 minutes. It does not wait if it is already partly online.',
         source: sources.groupSets,
       },
       anti_affinity_class_names: {
@@ -151,7 +151,7 @@ export const groupBlocks = {
         need: 'none',
         property: 'AntiAffinityClassNames',
         unknownIfAbsent: false,
-        doc: 'Roles that have one of these names in common are kept on different nodes if possible.',
+        doc: 'Names of anti-affinity classes. The cluster keeps roles of the same class on different nodes if it can.',
         source: sources.groupProperties,
       },
       resiliency_period: {

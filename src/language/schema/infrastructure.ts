@@ -21,7 +21,7 @@ export const infrastructureBlocks = {
         to: 'switch',
         defaultText: 'connected to the outside: clients, the witness and other such switches',
         unknownIfAbsent: false,
-        doc: 'Switches that this one is connected to, in both directions. It reaches the outside only through them.',
+        doc: 'Switches that this switch is cabled to. Write each cable on only one of its two switches. A switch with uplinks reaches clients and the witness only through them.',
       },
       boot_time: {
         label: 'Boot time',
@@ -57,7 +57,7 @@ export const infrastructureBlocks = {
     noun: 'adapter',
     section: 'Adapters',
     label: 'name',
-    doc: 'A network adapter or host bus adapter of a node, with its cable. Adapters that share a network are a team. A node inherits the adapters in defaults; its own adapter of the same name overrides single attributes.',
+    doc: 'A network adapter or host bus adapter of a node, with its cable. Adapters that share a network are a team. A node inherits the adapters in defaults. To change an inherited adapter, repeat its name in the node with the attributes that differ.',
     source: sources.hostNetwork,
     attributes: {
       networks: {
@@ -125,7 +125,7 @@ export const infrastructureBlocks = {
         need: 'none',
         to: 'backup',
         unknownIfAbsent: 'figure',
-        doc: 'Backups that restore its data if it is lost with its site or rack.',
+        doc: 'Backups of the server. They restore its data if the site or rack of the server is destroyed.',
       },
       data_size: { ...dataSizeAttribute, doc: `${dataSizeAttribute.doc} 0GB says that the server holds no data.` },
       site: {
@@ -154,7 +154,7 @@ export const infrastructureBlocks = {
     section: 'Replicas',
     label: 'storage or node',
     need: 'any',
-    doc: 'A copy that can take over. In a disk it names the destination storage of Storage Replica (one, from 2016 on). In an availability group it names a node, the primary included.',
+    doc: 'A copy that can take over. In a disk, it names the destination storage of Storage Replica (from 2016 on), and a disk can have only one. In an availability group, write one replica for each node, also for the primary.',
     source: sources.failoverModes,
     attributes: {
       mode: {

@@ -14,7 +14,7 @@ export const machineBlocks = {
     section: 'Resources',
     label: 'name',
     top: true,
-    doc: 'A virtual machine: in a role it is a clustered resource, outside any role it is not clustered. In a role, without configuration and depends_on, it gets what the High Availability Wizard creates: a configuration resource in the folder of its first disk file, and dependencies on this resource and on the clustered disks with its files.',
+    doc: 'A virtual machine. It is clustered if you declare it inside a role. Normally, leave out configuration and depends_on: a clustered virtual machine then gets what the High Availability Wizard creates. That is a configuration resource in the folder of its first virtual hard disk, and dependencies on that resource and on the clustered disks that hold its files.',
     source: sources.virtualMachine,
     property: 'Virtual Machine',
     blocks: ['vhd', 'passthrough_disk', 'workload'],
@@ -63,7 +63,7 @@ export const machineBlocks = {
         since: '2008R2',
         property: 'MemoryDemand',
         unknownIfAbsent: false,
-        doc: 'Memory that the guest uses, with dynamic memory. After its start, the virtual machine takes 120 % of this, within its minimum and maximum. That much is then placed, migrated and saved.',
+        doc: 'Memory that the guest really uses, with dynamic memory. Once it runs, the virtual machine takes 120 % of this value, within its minimum and maximum. Placement, live migration and saving then use that amount.',
         source: sources.dynamicMemory,
       },
       processors: {
@@ -86,7 +86,7 @@ export const machineBlocks = {
         default: 1,
         valuesSince: { '2': '2012R2' },
         property: 'Generation',
-        doc: 'Generation of the virtual machine (2 from 2012 R2 on).',
+        doc: 'Generation of the virtual machine. Generation 2 needs 2012 R2 or later.',
         source: sources.hyperVLimits,
       },
       guest_os: {
@@ -123,7 +123,7 @@ export const machineBlocks = {
         since: '2016',
         property: 'Get-VMAssignableDevice',
         unknownIfAbsent: false,
-        doc: 'Devices of its node that it has to itself, such as a GPU, one entry for each. It starts only on a node where they are free, and is neither live migrated nor saved. Before 2025 it is tied to its node. GPU partitions are not meant.',
+        doc: 'Devices that are passed through to the virtual machine, such as a whole GPU, but not a GPU partition. Write one entry for each device. The virtual machine only starts on a node where these devices are free, and cannot be live migrated or saved. Before 2025, it cannot leave its node at all.',
         source: sources.assignedDevices,
       },
       virtual_tpm: {
@@ -134,7 +134,7 @@ export const machineBlocks = {
         default: 'off',
         valuesSince: { local: '2016', shared: '2016' },
         property: 'TpmEnabled',
-        doc: 'Its virtual TPM (from 2016 on), by where the certificates are. With local they are only on its first owner, so it starts nowhere else. With shared every node has them.',
+        doc: 'Whether the virtual machine has a virtual TPM (from 2016 on), and where its certificates are. With local, only its first owner has the certificates, so it cannot start on another node. With shared, every node has them.',
         source: sources.machineSecurity,
       },
       static_mac_address: {
@@ -251,7 +251,7 @@ export const machineBlocks = {
         need: 'all',
         to: 'node',
         unknownIfAbsent: false,
-        doc: 'Outside any role: node that the virtual machine is on.',
+        doc: 'Node of a virtual machine that is not clustered.',
       },
       configuration_path: {
         label: 'Configuration path',
@@ -261,7 +261,7 @@ export const machineBlocks = {
         defaultText: 'the folder of its first virtual hard disk',
         property: 'ConfigurationLocation',
         unknownIfAbsent: 'files',
-        doc: 'Outside any role: path of its configuration file.',
+        doc: 'Path of the configuration file of a virtual machine that is not clustered.',
       },
     },
   },

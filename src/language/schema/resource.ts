@@ -18,7 +18,7 @@ export const commonResourceAttributes = {
     to: 'resource',
     property: 'Dependencies (Set-ClusterResourceDependency)',
     unknownIfAbsent: false,
-    doc: 'Resources that have to be online before this one: names with and, or and parentheses.',
+    doc: 'Resources that must be online before this resource starts. Example: Disk and (Address1 or Address2).',
     source: sources.resourceDependencies,
   },
   possible_owners: {
@@ -30,7 +30,7 @@ export const commonResourceAttributes = {
     defaultText: 'every node',
     property: 'Possible owners (Set-ClusterOwnerNode -Resource)',
     unknownIfAbsent: false,
-    doc: 'Nodes that can own the resource. Its role moves to no other node, unless `or` offers an alternative to the resource: then only the resource stays offline there.',
+    doc: 'Nodes that can own the resource. Its role normally cannot move to any other node. The exception is a resource that is only one side of an `or` dependency: the role can then move to another node, where this resource stays offline.',
     source: sources.ownerNodes,
   },
   restart_action: {
@@ -86,7 +86,7 @@ export const commonResourceAttributes = {
     max: forever,
     default: { '2008': 3_600_000, '2022': 600_000 },
     property: 'RetryPeriodOnFailure',
-    doc: 'Time after which a failed resource is retried. A simulation uses 1s in place of 0.',
+    doc: 'Time after which a failed resource is retried. If you set 0, the simulation uses 1s.',
     source: sources.resourceProperties,
   },
   pending_timeout: {
@@ -213,7 +213,7 @@ export const resourceBlocks = {
         unique: 'address',
         property: 'Address',
         unknownIfAbsent: 'cabling',
-        doc: 'The IPv4 or IPv6 address. Without one, a script creates the resource with DHCP.',
+        doc: 'The IPv4 or IPv6 address. If you leave it out, the build script creates the resource with DHCP.',
         source: sources.resourceDependencies,
       },
       prefix_length: {
@@ -224,7 +224,7 @@ export const resourceBlocks = {
         defaultText: 'that of the subnet of its network',
         property: 'SubnetMask, PrefixLength',
         unknownIfAbsent: false,
-        doc: 'Length of the prefix of the address, for scripts: 32 is the mask 255.255.255.255.',
+        doc: 'Prefix length of the address, which exported scripts use. For example, 32 is the mask 255.255.255.255.',
       },
       network: {
         label: 'Network',
@@ -259,7 +259,7 @@ export const resourceBlocks = {
         property: 'Name',
         defaultText: 'the name of the resource',
         unknownIfAbsent: false,
-        doc: 'The name on the network, for scripts. That of a SQL Server listener differs from the name of its resource.',
+        doc: 'The name on the network, which exported scripts use. Set it if it differs from the name of the resource, as it does for a SQL Server listener.',
       },
     },
   },
@@ -393,7 +393,7 @@ export const resourceBlocks = {
         type: 'path',
         need: 'all',
         unknownIfAbsent: 'files',
-        doc: 'Folder of its data, such as that of a SQL Server instance on a Cluster Shared Volume. It fails without that storage.',
+        doc: 'Folder with the data of the resource, for example of a SQL Server instance on a Cluster Shared Volume. The resource fails if it loses that storage.',
       },
     },
   },

@@ -41,7 +41,7 @@ export const storageBlocks = {
         to: 'network',
         defaultText: 'unknown, so the loss of a network is not tested',
         unknownIfAbsent: 'cabling',
-        doc: 'Networks that lead to the storage. A node has one path for each adapter on one of them.',
+        doc: 'Networks that lead to the storage. Each adapter on one of these networks gives its node one path to the storage.',
         source: sources.multipath,
       },
       switches: {
@@ -50,7 +50,7 @@ export const storageBlocks = {
         type: 'references',
         need: 'any',
         to: 'switch',
-        defaultText: 'the switches of its site that carry its networks; without these, every switch that does',
+        defaultText: 'the switches that carry its networks; if some are in its site, only those',
         unknownIfAbsent: 'cabling',
         doc: 'Switches that the storage is connected to. A path only works while it leads to one of them.',
       },
@@ -73,7 +73,7 @@ export const storageBlocks = {
         need: 'location',
         to: 'site',
         unknownIfAbsent: 'place',
-        doc: 'Site of the storage. Without one, it counts as mirrored to the sites of all its nodes.',
+        doc: 'Site of the storage. A storage without a site is assumed to be mirrored to the sites of all its nodes.',
       },
       rack: {
         label: 'Rack',
@@ -92,7 +92,7 @@ export const storageBlocks = {
         plausible: plausible.period,
         default: 1_800_000,
         since: '2016',
-        doc: 'Storage Spaces Direct: time until the data on a server that returns is up to date. Until then the server does not count for the volumes.',
+        doc: 'Storage Spaces Direct: time to resynchronize a server after it returns. Until then, the volumes still count that server as failed.',
         source: sources.poolMaintenance,
       },
       drives: {
@@ -175,7 +175,7 @@ export const storageBlocks = {
         min: 0,
         plausible: plausible.disk,
         unknownIfAbsent: 'figure',
-        doc: 'Usable capacity. In Storage Spaces Direct, its copies need more in the pool.',
+        doc: 'Usable capacity. With Storage Spaces Direct, the volume takes more space than this in the pool, because of its resiliency.',
       },
       clustered: {
         label: 'In the cluster',
@@ -206,7 +206,7 @@ export const storageBlocks = {
           'four_copies',
         ],
         defaultText:
-          'two_way_mirror with two servers, otherwise three_way_mirror; four_copies in two racks with two servers or more each',
+          'two_way_mirror with two servers; four_copies with two racks that each have at least two servers; otherwise three_way_mirror',
         since: '2016',
         valuesSince: { nested_two_way_mirror: '2019', four_copies: '2025' },
         property: 'ResiliencySettingName',

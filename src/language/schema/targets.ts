@@ -14,7 +14,7 @@ export const recoveryAttributes = {
     need: 'none',
     to: 'tier',
     unknownIfAbsent: false,
-    doc: 'Tier with its recovery targets. A virtual machine without one has that of its role.',
+    doc: 'Tier with the recovery targets. A virtual machine without a tier gets the tier of its role.',
   },
   protected_by: {
     label: 'Protected by',
@@ -24,7 +24,7 @@ export const recoveryAttributes = {
     to: 'replication',
     orTo: ['backup'],
     unknownIfAbsent: false,
-    doc: 'Replications and backups that copy its data. A virtual machine without a list has that of its role.',
+    doc: 'Replications and backups that copy its data. A virtual machine without protected_by gets the list of its role.',
   },
 } as const satisfies Readonly<Record<string, FieldSchema>>;
 
@@ -48,7 +48,7 @@ export const targetBlocks = {
     noun: 'application',
     label: 'name',
     top: true,
-    doc: 'What users work with, such as a shop. It is down while its needs are not met. The cluster does not know it.',
+    doc: 'Something that users work with, such as a shop. It is down while a service that it needs is down. It exists only in the design, not in the real cluster.',
     attributes: {
       needs: {
         label: 'Needs',
@@ -58,12 +58,12 @@ export const targetBlocks = {
         to: 'virtual_machine',
         orTo: ['group', 'workload', 'guest_cluster', 'nlb_cluster', 'server', 'application'],
         required: true,
-        doc: 'Virtual machines, roles, workloads, guest clusters, NLB clusters, servers and other applications that have to serve: names with and, or and parentheses.',
+        doc: 'What must be working for the application to work. Example: (WEB-01 or WEB-02) and SQL-01. You can name virtual machines, roles, workloads, guest clusters, NLB clusters, servers and other applications.',
       },
       tier: {
         ...recoveryAttributes.tier,
         position: 2,
-        doc: 'Tier with its recovery targets. Its members do not inherit it.',
+        doc: 'Tier with the recovery targets of the application. The services that the application needs do not inherit this tier.',
       },
       description: descriptionAttribute,
       assumed: assumedAttribute,
@@ -88,7 +88,7 @@ export const targetBlocks = {
         label: 'RPO',
         position: 2,
         default: 0,
-        doc: 'Longest period whose data may be lost with a component.',
+        doc: 'How much of the latest data may be lost when a component fails, as a time.',
       },
       disaster_rto: {
         ...target,
@@ -104,7 +104,7 @@ export const targetBlocks = {
         position: 4,
         defaultText: 'the same as rpo',
         unknownIfAbsent: false,
-        doc: 'Longest period whose data may be lost in a disaster.',
+        doc: 'How much of the latest data may be lost in a disaster, as a time.',
       },
       description: descriptionAttribute,
       assumed: assumedAttribute,
@@ -144,7 +144,7 @@ export const targetBlocks = {
         type: 'keyword',
         words: ['hyper_v_replica', 'other'],
         default: 'hyper_v_replica',
-        doc: 'Product that replicates. Another one, such as Azure Site Recovery, can have any interval; the build script and the runbook have no commands for it.',
+        doc: 'Product that replicates. Use other for a product such as Azure Site Recovery. It can then have any interval, but the build script and the runbook have no commands for it.',
       },
     },
   },
