@@ -38,7 +38,7 @@ ${roles}`),
 });
 
 it.each([
-  ['', /computer account[^]*needs one in each of East and West/, true],
+  ['', /computer account/, true],
   ['method = other  interval = 1h', /set it up in your replication product. A failover starts V/, false],
 ])('says what is left to do for a replication with "%s"', (attributes, note, hasCommands) => {
   const { text, missing } = buildScript(
@@ -53,6 +53,7 @@ ${role('Near')}`),
   );
   expect(missing.join('\n')).toMatch(note);
   expect(text.includes('Enable-VMReplication')).toBe(hasCommands);
+  expect(text.includes(`${broker} -InEachSubnet`)).toBe(hasCommands);
 });
 
 it('lists protected servers apart from the backups', () => {

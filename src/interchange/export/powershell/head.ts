@@ -43,9 +43,9 @@ function parameterLines(cluster: Cluster, code: string): readonly string[] {
     '    [hashtable] $Disk = @{},',
     ...(/^function Add-Broker\b/m.test(code)
       ? [
-          '    # Computer name and IPv4 address of the Replica Broker. Without an address, it uses DHCP.',
+          '    # Computer name of the Replica Broker, and its IPv4 address in each subnet. Without an address, it uses DHCP.',
           `    [string] $BrokerName = ${literal(defaultBrokerName(cluster))},`,
-          '    [ipaddress] $BrokerAddress,',
+          '    [ipaddress[]] $BrokerAddress,',
         ]
       : []),
     ...(/^function Add-Replication\b/m.test(code)

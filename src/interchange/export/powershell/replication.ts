@@ -11,7 +11,7 @@ import {
   namedCopiesOf,
   isHyperVReplica,
 } from '../../../model/copies';
-import type { Group } from '../../../model/elements';
+import type { Group, Network } from '../../../model/elements';
 import { carriesClients, isConnected } from '../../../model/networks';
 import { isAssumed } from '../../../model/stated';
 import { distinct, groupBy } from '../../../util/arrays';
@@ -57,23 +57,29 @@ export function replicationFunctions(version: Version): string {
     : ['', '-EnableWriteOrderPreservationAcrossDisks $true'];
   return `
 # Adds the Replica Broker, unless the cluster has one under another name.
-function Add-Broker([string] $Name, [string] $Address) {
+function Add-Broker([string] $Name, [string[]] $Addresses, [switch] $InEachSubnet) {
     $type = '${brokerType}'
     $other = try { Get-ClusterResource | Where-Object { [string] $_.ResourceType -eq $type -and $_.Name -ne "Replica Broker $Name" } } catch { }
     if ($other) { return }
-    $network = $(try { Get-ClusterNetwork } catch { }) | Where-Object { $_.Address -and '3', 'ClusterAndClient' -contains [string] $_.Role } |
-        Where-Object { -not $Address -or (([ipaddress] $Address).Address -band ([ipaddress] $_.AddressMask).Address) -eq ([ipaddress] $_.Address).Address } |
-        Select-Object -First 1
-    if (-not $network -and -not $isPlan) { Stop-Run 'no IPv4 network for clients fits the Replica Broker. Correct -BrokerAddress, or add the role yourself' }
+    $networks = @($(try { Get-ClusterNetwork } catch { }) | Where-Object { $_.Address -and '3', 'ClusterAndClient' -contains [string] $_.Role })
+    $all = @(foreach ($address in $Addresses) {
+        $network = $networks | Where-Object { (([ipaddress] $address).Address -band ([ipaddress] $_.AddressMask).Address) -eq ([ipaddress] $_.Address).Address } | Select-Object -First 1
+        @{ Address = $address; SubnetMask = $network.AddressMask; Network = $network.Name }
+    })
+    if (-not $all) { $all = @(@{ EnableDhcp = 1; Network = ($networks | Select-Object -First 1).Name }) }
+    if (-not $isPlan -and ($all | Where-Object { -not $_.Network })) { Stop-Run 'no IPv4 network for clients fits the Replica Broker. Correct -BrokerAddress, or add the role yourself' }
+    foreach ($network in $networks) {
+        if ($InEachSubnet -and $all.Network -notcontains $network.Name) { $all += @{ EnableDhcp = 1; Network = $network.Name } }
+    }
     $own = "IP Address $Name", "Network Name $Name", "Replica Broker $Name"
     $group = try { Find Group $Name } catch { }
     if ($group -and -not (Find Resource $own[0]) -and ($group | Get-ClusterResource)) { Stop-Run "group $Name is another role. Choose another -BrokerName" }
-    $values = if ($Address) { @{ Address = $Address; SubnetMask = $network.AddressMask } } else { @{ EnableDhcp = 1 } }
     Add-Group $Name${groupType}
-    Add-Resource $own[0] -Type 'IP Address' -Group $Name ($values + @{ Network = $network.Name })
+    $ips = @(1..$all.Count | ForEach-Object { if ($_ -eq 1) { $own[0] } else { "$($own[0]) $_" } })
+    for ($index = 0; $index -lt $all.Count; $index++) { Add-Resource $ips[$index] -Type 'IP Address' -Group $Name $all[$index] }
     Add-Resource $own[1] -Type 'Network Name' -Group $Name @{ Name = $Name; DnsName = $Name }
     Add-Resource $own[2] -Type $type -Group $Name
-    Set-Dependency $own[1] "([$($own[0])])"
+    Set-Dependency $own[1] "([$($ips -join '] or [')])"
     Set-Dependency $own[2] "([$($own[1])])"
     Start-Group $Name
 }
@@ -101,15 +107,10 @@ function Add-Replication([string] $Server, [int] $Seconds, [string[]] $Names) {
 /** A note counts further virtual machines: the design has their names. */
 const maxNames = 30;
 
-/** The script gives the broker one address, which only comes online on the nodes of its network. */
-function brokerSubnetNotes({ networks, nodes }: Cluster): readonly string[] {
-  const partial = networks.all.filter(
-    (network) => carriesClients(network) && !nodes.all.every((node) => isConnected(node, network)),
-  );
-  if (partial.length < 2) return [];
-  return [
-    `The Replica Broker gets one IP address, but needs one in each of ${formatList(partial.map(({ name }) => name))}. Add the others, and let its network name depend on them with "or". Otherwise replication can stop when the broker moves.`,
-  ];
+/** An address only comes online on the nodes of its network, so the broker of such a cluster needs several. */
+function hasSeveralSubnets({ networks, nodes }: Cluster): boolean {
+  const isPartial = (network: Network): boolean => !nodes.all.every((node) => isConnected(node, network));
+  return networks.all.filter(carriesClients).filter(isPartial).length > 1;
 }
 
 /** Returns the steps for each replication that holds a virtual machine. */
@@ -144,8 +145,9 @@ export function replicationParts({ cluster, missing }: ScriptContext): readonly 
       );
     if (machines.size === 0 || server === undefined) return [];
     const isClustered = [...machines].some((machine) => machine.kind === 'virtual_machine' && machine.group !== '');
-    const broker = isClustered && lacksBroker ? ['Add-Broker $BrokerName $BrokerAddress'] : [];
-    if (broker.length > 0) missing.push(brokerAccountNote, ...brokerSubnetNotes(cluster));
+    const option = hasSeveralSubnets(cluster) ? ' -InEachSubnet' : '';
+    const broker = isClustered && lacksBroker ? [`Add-Broker $BrokerName $BrokerAddress${option}`] : [];
+    if (broker.length > 0) missing.push(brokerAccountNote);
     lacksBroker &&= !isClustered;
     servers.push(server);
     const names = wrappedLiterals([...machines].map(({ name }) => name));
