@@ -277,7 +277,7 @@ export const assumptionRules = {
   },
   'replica-takeover': {
     section: 'Replicas',
-    text: 'The replica of a disk takes over in 30 s, and needs no domain controller for that. An asynchronous replica is always behind, so by default it waits for an administrator. During a forced failover that may lose data, the disk is unavailable even if its source still works. If the disk is not a Cluster Shared Volume, its role can only move to the other storage by reversing the replication. That needs a synchronous replica that is not outdated.',
+    text: 'The replica of a disk takes over in 30 s, and needs no domain controller for that. An asynchronous replica is always behind, so by default it waits for an administrator. During a forced failover, the disk is unavailable even if its source still works. If the disk is not a Cluster Shared Volume, its role can only move to the other storage by reversing the replication. That needs a synchronous replica that is not outdated.',
     source: sources.storageReplica,
   },
   'follows-volume': {

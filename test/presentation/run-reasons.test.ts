@@ -69,9 +69,9 @@ describe('a node that could have taken a role', () => {
   });
 });
 
-describe('a forced failover of an asynchronous disk whose source works', () => {
+describe.each(['asynchronous', 'synchronous'])('a forced failover of a disk whose source works (%s)', (mode) => {
   const cluster = clusterOf(`${head}storage Far { }
-    disk CSV { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\Volume1"  replica Far { mode = asynchronous } }
+    disk CSV { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\Volume1"  replica Far { mode = ${mode} } }
     group V { owner = HV-01  virtual_machine V { memory = 4GB  vhd "C:\\ClusterStorage\\Volume1\\V.vhdx" } }`);
   it.each([
     ['1h force failover of CSV to SAN', [30_000, 30_000]],

@@ -53,7 +53,7 @@ const designs = {
       'generic_service Broker',
       'availability_group AG { replica FE1  replica FE2 { mode = asynchronous } }',
     ),
-  remote: `${harbor}server Left { site = Dock }\nserver Right { site = Hill }\napplication L { needs = Left }\napplication R { needs = Right }`,
+  remote: `${harbor}server Left { site = Dock }\nserver Right { site = Hill }\napplication L { needs = Left }\napplication R { needs = Left and Right }\napplication Alone { needs = Right }`,
   third: `${harbor}site Town\nserver Pay { site = Town }\napplication Till { needs = GATE and Pay }`,
   nested: `${harbor}site Town\nserver Pay { site = Town }\napplication Card { needs = Pay }\napplication Till { needs = GATE and Card }`,
   guestRole: `${harbor}site Town\nserver Pay { site = Town }\napplication Till { needs = Queue and Pay }
@@ -77,6 +77,7 @@ it.each<readonly [keyof typeof designs, string, string, boolean]>([
   ['clinic', 'at 0s fail node C', 'no data loss of node A', false],
   ['remote', cut, 'no outage of L', true],
   ['remote', cut, 'R serving at 10m', false],
+  ['remote', cut, 'no outage of Alone', true],
   ['remote', `${cut}; at 5m connect site Dock to site Hill`, 'R serving at 10m', true],
   ['remote', 'at 0s partition [D1, D2] from [H1, H2]', 'R serving at 10m', false],
   ['remote', 'at 0s partition [D1, D2, H1] from [H2]', 'no outage of R', true],

@@ -32,3 +32,18 @@ it.each([
   const { applications } = new FailureSimulator(cluster).failAt([...faultsNamed(cluster, others), ...link], 0);
   expect(applications.map(({ name }) => name).join(' ')).toBe(expected);
 });
+
+it.each([
+  ['Keys', false],
+  ['Keys and Web', true],
+  ['Keys and A', true],
+  ['Keys and Print', false],
+])('without any link to Third, an application that needs %s is down: %s', (needs, isDown) => {
+  const cluster = clusterOf(`${design}
+    server Web { site = North }
+    server Print { site = Third }
+    application Office { needs = ${needs} }`);
+  const links = possibleFaults(cluster, ['link']).filter(({ sites }) => sites?.includes('Third'));
+  const { applications } = new FailureSimulator(cluster).failAt(links, 0);
+  expect(applications.some(({ name }) => name === 'Office')).toBe(isDown);
+});

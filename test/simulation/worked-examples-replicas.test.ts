@@ -1,5 +1,6 @@
-import { describe, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { edited } from '../support/infrastructure';
+import { runOf } from '../support/result';
 import { checkCase, sql, stretched, type Case } from './infrastructure-designs';
 
 const twoPools = stretched.replaceAll('SAN { site', 'SAN { kind = storage_spaces_direct  site');
@@ -165,3 +166,15 @@ const databases: readonly Case[] = [
 describe('Storage Replica', () => it.each(disks)('$says', checkCase));
 
 describe('availability groups', () => it.each(databases)('$says', checkCase));
+
+it.each([
+  ['"D:"', true],
+  ['"E:"', false],
+])('a database on D: fails over to a replica whose node has drive %s: %s', (drive, isBack) => {
+  const design = `cluster C { version = "2022"  quorum { witness = "account" } }
+    node N1 { memory = 64GB  local_volumes = ["D:"] }
+    node N2 { memory = 64GB  local_volumes = [${drive}] }
+    group Sales { owner = N1  resource Data { path = "D:/Data" }  availability_group AG { replica N1  replica N2 } }`;
+  const [, { outages }] = runOf(design, 'at 0s fail node N1');
+  expect(outages.map(({ to_ms }) => to_ms !== null)).toEqual([isBack]);
+});

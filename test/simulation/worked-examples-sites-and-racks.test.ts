@@ -84,7 +84,7 @@ describe('virtual machines on a replicated Cluster Shared Volume', () => {
       says: '',
       design: stretched,
       actions: [reverse],
-      outages: {},
+      outages: { ERP: [[0, 30]] },
       events: [
         '630s, follows_volume, disk CSV1: Virtual machines follow disk CSV1 to South',
         '630s, placed, group ERP, on S1',

@@ -14,6 +14,7 @@ import { subjectOf } from '../../run/trace';
 import { present } from '../../util/arrays';
 import { formatSome } from '../../util/text';
 import { reachesServer } from '../questions/domain';
+import { lackSiteLink } from '../questions/links';
 import { hasNetworkFaults, arePartitioned, reachesOutside } from '../questions/networks';
 import { hostOf, isUp } from '../questions/nodes';
 import { record, type Engine } from '../state/engine';
@@ -31,6 +32,10 @@ function isBeyondPartition(engine: Engine, node: NodeRun, server: Server): boole
   return neighbors?.every((other) => arePartitioned(engine, node, other)) === true;
 }
 
+function isInReach(engine: Engine, node: NodeRun, server: Server): boolean {
+  return reachesServer(engine, node, server) && !isBeyondPartition(engine, node, server);
+}
+
 /** Returns the node on which a role or virtual machine runs. A role of a guest cluster runs in the virtual machine that owns it. */
 function nodeOfMember(engine: Engine, member: Member): NodeRun | undefined {
   if (member.kind !== 'group' && member.kind !== 'virtual_machine') return undefined;
@@ -40,18 +45,24 @@ function nodeOfMember(engine: Engine, member: Member): NodeRun | undefined {
   return machine && hostOf(engine, machine);
 }
 
-/** Returns the applications that can still use a server from which some nodes are cut off. */
+/** Returns the applications that can still use a server from which the nodes `apart`, among the `serving` ones, are cut off. */
 function applicationsInReach(
   engine: Engine,
+  server: Server,
   users: readonly Application[],
+  serving: readonly NodeRun[],
   apart: readonly NodeRun[],
 ): readonly Application[] {
   const { cluster } = engine;
   const serves = servingIn(cluster, engine.recorder.state);
-  const isApart = (member: Member): boolean =>
-    present(nodeOfMember(engine, member)).some((node) => apart.includes(node));
+  const isApart = (member: Member): boolean => {
+    if (member.kind !== 'server') return present(nodeOfMember(engine, member)).some((node) => apart.includes(node));
+    // Another server is on the side of the nodes that reach it.
+    const side = serving.filter((node) => isInReach(engine, node, member));
+    return lackSiteLink(engine, member, server) || (side.length > 0 && side.every((node) => apart.includes(node)));
+  };
   const servesElsewhere = cachedByMember(cluster, (member): boolean => {
-    if (member.kind === 'server') return true;
+    if (member.kind === 'server') return !isApart(member);
     if (member.kind === 'group' || member.kind === 'virtual_machine') return serves(member) && !isApart(member);
     return isNeedMet(needOfMember(cluster, member), servesElsewhere);
   });
@@ -76,11 +87,13 @@ export function reviewServerAccess(engine: Engine, isStart = false): void {
   const serving = engine.nodeList.filter((node) => isUp(node) && reachesOutside(engine, node));
   for (const [server, users] of serving.length > 0 ? servers : []) {
     if (engine.infrastructure.devicesDown.has(server)) continue;
-    const apart = serving.filter(
-      (node) => !reachesServer(engine, node, server) || isBeyondPartition(engine, node, server),
-    );
-    const inReach =
-      apart.length === serving.length ? [] : apart.length > 0 ? applicationsInReach(engine, users, apart) : users;
+    const apart = serving.filter((node) => !isInReach(engine, node, server));
+    const isAlone = apart.length === serving.length && !engine.infrastructure.connectivity.isServerConnected(server);
+    const inReach = isAlone
+      ? []
+      : apart.length > 0
+        ? applicationsInReach(engine, server, users, serving, apart)
+        : users;
     const isCutOff = inReach.length < users.length;
     const spared = isCutOff && inReach.length > 0 ? inReach.map(({ name }) => name).join('\n') : null;
     if (isCutOff === wasCutOff(server) && spared === (engine.recorder.state.get('server', server.name, 'on') ?? null))

@@ -23,7 +23,7 @@ import { startsByItself } from '../questions/groups';
 import { areAllMembersFrozen, hasPendingMembershipChange, isFailedMember, isUp } from '../questions/nodes';
 import { tallyOf, wouldBreakQuorum } from '../questions/quorum';
 import { describeDisk, isDiskWorking } from '../questions/storage';
-import { lostStorageOf } from '../questions/waits';
+import { lostStorageOf, whyNoMemberServes } from '../questions/waits';
 import { atNextHealthCheck } from '../resources/health';
 import { failResource, resumeResource } from '../resources/resource';
 import { checkResource } from '../resources/storage-loss';
@@ -292,7 +292,8 @@ function isAbout({ kind, name, cluster }: Subject, guest: string): boolean {
 }
 
 /** Reports whether a guest cluster is available, if that has changed. */
-export function reportAvailability(host: Engine, { guest, subject, members, engine }: GuestRun): void {
+export function reportAvailability(host: Engine, run: GuestRun): void {
+  const { guest, subject, members, engine } = run;
   const { state, log } = host.recorder;
   for (const stall of engine.infrastructure.stalls.splice(0)) {
     stall.subjects = [subject, ...stall.subjects];
@@ -301,7 +302,7 @@ export function reportAvailability(host: Engine, { guest, subject, members, engi
   const from = state.get('guest_cluster', guest.name, 'state');
   const storage = lostStorageOf(host, guest, engine);
   const byGroups = guestClusterState(guest, state);
-  const to = storage && byGroups === 'serving' ? 'running' : byGroups;
+  const to = byGroups === 'serving' && (storage ?? whyNoMemberServes(host, run)) ? 'running' : byGroups;
   if (from === to) return;
   const missing = missingGroups(guest, state);
   const isOnline = missing.every((name) => state.get('group', name, 'state') === 'online');
@@ -312,9 +313,13 @@ export function reportAvailability(host: Engine, { guest, subject, members, engi
     cluster === undefined && kind === 'group' && groups.includes(name);
   const why = storage
     ? `it cannot use its ${describeDisk(storage)}`
-    : `${missing.join(', ')} ${missing.length === 1 ? 'is' : 'are'} not ${isOnline ? 'within reach of clients' : 'online'}`;
+    : missing.length === 0
+      ? 'clients can use none of its members'
+      : `${missing.join(', ')} ${missing.length === 1 ? 'is' : 'are'} not ${isOnline ? 'within reach of clients' : 'online'}`;
   const isCause = (about: Subject): boolean =>
-    isAbout(about, guest.name) || (isReachNew && isOfMember(about)) || (about.kind === 'storage' && to !== byGroups);
+    isAbout(about, guest.name) ||
+    (isReachNew && isOfMember(about)) ||
+    (about.kind === 'storage' && storage !== undefined && to !== byGroups);
   const text =
     to === 'serving'
       ? `Guest cluster ${guest.name} is available: it has quorum and all its roles are online`

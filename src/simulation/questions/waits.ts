@@ -265,8 +265,18 @@ export function lostStorageOf(host: Engine, guest: GuestCluster, engine: Engine)
     .find((part) => !engine.nodeList.some((node) => canUse(engine, node, part)));
 }
 
+/** Returns a reason if clients can use no member of a running guest cluster. Without roles, nothing else shows that. */
+export function whyNoMemberServes(host: Engine, { engine, members }: GuestRun): Reason | undefined {
+  if (areAllMembersFrozen(engine)) return { why: 'too_few_hosts' };
+  if (host.cutOffMachines.size === 0) return undefined;
+  const running = members.filter(({ node }) => isUp(node));
+  const isCutOff = running.length > 0 && running.every(({ machine }) => host.cutOffMachines.has(machine));
+  return isCutOff ? { why: 'cut_off' } : undefined;
+}
+
 /** Returns why a guest cluster is unavailable: its storage, its quorum, or the reason of a role. One that lasts comes first. */
-export function whyGuestIsDown(host: Engine, { guest, engine, members }: GuestRun): Reason | undefined {
+export function whyGuestIsDown(host: Engine, run: GuestRun): Reason | undefined {
+  const { guest, engine, members } = run;
   const roles = guest.groups.filter(shouldRun).flatMap(({ key }) => engine.groups.get(key) ?? []);
   const storage = lostStorageOf(host, guest, engine);
   const noStorage = storage
@@ -283,11 +293,12 @@ export function whyGuestIsDown(host: Engine, { guest, engine, members }: GuestRu
     const names = witness !== undefined && isUnreachable ? [witness] : undefined;
     return { why: 'guest_quorum', names, event: engine.stoppedIn };
   }
-  if (areAllMembersFrozen(engine)) return { why: 'too_few_hosts' };
+  const ofMembers = whyNoMemberServes(host, run);
+  if (ofMembers?.why === 'too_few_hosts') return ofMembers;
   const isCutOff = ({ owner }: GroupRun): boolean =>
     members.some(({ node, machine }) => node === owner && host.cutOffMachines.has(machine));
   const reasons = roles.flatMap<Reason>(
     (role) => whyRoleIsDown(host, engine, role) ?? (isCutOff(role) ? { why: 'cut_off' } : []),
   );
-  return reasons.find(({ why }) => !isTemporary(why)) ?? reasons[0];
+  return reasons.find(({ why }) => !isTemporary(why)) ?? reasons[0] ?? ofMembers;
 }

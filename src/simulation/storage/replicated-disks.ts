@@ -22,8 +22,8 @@ export function updateSources(engine: Engine): boolean {
   for (const [key, set] of engine.infrastructure.replicatedDisks) {
     const { source } = set;
     const hasCopy = engine.running ? nodesOfCopy(engine, set, source).length > 0 : isCopyWorking(engine, set, source);
-    // Open files cannot continue on a copy that lacks data, so a forced failover to it dismounts the source.
-    const works = hasCopy && !(set.takeover?.isForced && mayLackData(source, set.destination));
+    // A forced failover dismounts the source before it mounts the destination.
+    const works = hasCopy && !set.takeover?.isForced;
     hasChanged ||= works === withoutSource.has(key);
     if (works) withoutSource.delete(key);
     else withoutSource.add(key);

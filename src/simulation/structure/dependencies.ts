@@ -8,6 +8,7 @@ import { folderOf, isConfiguration, isDiskResource, isVirtualMachine, type Resou
 import { enforcedDependencyOf, sharedVolumesIn } from '../../model/needs/shared-volumes';
 import { filePathsOf, onlyPlaceOf, providersOf } from '../../model/needs/storage';
 import { disksAbove, hiddenFrom, hostVolumeOf, resolveInGroup, sharedVolumePath } from '../../model/paths';
+import { availabilityGroupOf } from '../../model/replicas';
 import { requiredProvidersOf, provides } from '../../model/required-providers';
 import { providersOfShare } from '../../model/shares';
 import type { Dependency } from '../../model/values';
@@ -61,7 +62,12 @@ const none: readonly never[] = [];
  */
 function tiesToNode(cluster: Cluster, resource: Resource, place: FilePlace): boolean {
   if (place.kind === 'missing') return !cluster.host;
-  if (place.kind === 'drive') return folderOf(resource) !== undefined && !cluster.host;
+  if (place.kind === 'drive') {
+    // Each replica of an availability group has its own copy of the databases.
+    const role = resource.kind === 'resource' ? cluster.groups.get(resource.group) : undefined;
+    const isCopied = role && availabilityGroupOf(role)?.replicas.every(({ key }) => place.nodes.includes(key));
+    return folderOf(resource) !== undefined && !cluster.host && !isCopied;
+  }
   return place.kind === 'volume' && !place.disk.isCsv && !place.disk.isShare && place.disk.group !== resource.group;
 }
 
