@@ -11,7 +11,7 @@ import { runResult } from './result';
 
 export type UntestedScenario =
   | { readonly kind: 'faults'; readonly untested: UntestedFaults }
-  | { readonly kind: 'refused'; readonly verdict: ExpectationVerdict; readonly action: TraceEvent }
+  | { readonly kind: 'refused' | 'too_early'; readonly verdict: ExpectationVerdict; readonly action: TraceEvent }
   | { readonly kind: 'may_not_start'; readonly verdict: ExpectationVerdict; readonly warning: Finding }
   | { readonly kind: 'never_serves' | 'no_services'; readonly verdict: ExpectationVerdict };
 
@@ -22,7 +22,8 @@ function isAboutServing({ statement: { term } }: TimedExpectation): boolean {
 }
 
 function isSettledAfter({ statement: { time }, since_ms }: TimedExpectation, settled_ms: number, action: TraceEvent) {
-  return !time || settled_ms > action.time_ms || (time.kind !== 'at' && since_ms >= action.time_ms);
+  if (!time || time.kind === 'always') return true;
+  return settled_ms > action.time_ms || (time.kind !== 'at' && since_ms >= action.time_ms);
 }
 
 /** Returns a warning that can keep from starting what an expectation wants to run. What spans several roles depends on any of them. */
@@ -52,5 +53,10 @@ export function untestedScenario(cluster: Cluster, run: Run): UntestedScenario |
     const earlier = refused.find(({ action }) => isSettledAfter(expectation, verdict.settled_ms, action));
     if (earlier) return { kind: 'refused', verdict, action: earlier.action };
   }
-  return undefined;
+  const [action, [verdict]] = [run.events.find(({ kind }) => kind === 'action'), run.verdicts];
+  if (!action || !verdict) return undefined;
+  const isTested = run.input.expectations.some((expectation, index) =>
+    isSettledAfter(expectation, run.verdicts[index]?.settled_ms ?? 0, action),
+  );
+  return isTested ? undefined : { kind: 'too_early', verdict, action };
 }

@@ -21,7 +21,10 @@ it.each([
   ['at 0s drain node A; expect ERP serving within 5m', 'refused'],
   ['at 0s drain node A; expect all services serving always', 'refused'],
   ['at 0s drain node A; expect ERP online on A; expect cluster running', undefined],
-  ['at 1h drain node A; expect ERP serving at 10m', undefined],
+  ['at 1h drain node A; expect ERP serving at 10m', 'too_early'],
+  ['expect ERP online within 10m; at 5m fail node A', 'too_early'],
+  ['expect ERP online within 10m; at 5m fail node B; expect no outage of ERP', undefined],
+  ['expect ERP online always; at 5m pause node B', undefined],
 ])('%s | %s', (statements, expected) => {
   const [cluster, run] = runOf(design, statements);
   expect(run.verdicts.filter(({ passed }) => !passed)).toEqual([]);
