@@ -4,24 +4,33 @@ import type { Cluster } from '../../model/cluster';
 import type { Group } from '../../model/elements';
 import { allGroups } from '../../model/guest-clusters';
 import { historyOf } from '../../run/history';
-import { subjectOf, type Run } from '../../run/trace';
+import { causesOf, eventOf, subjectOf, type Run, type TraceEvent } from '../../run/trace';
+import type { RuleId } from '../../simulation/rules';
+import { present } from '../../util/arrays';
 
 export interface MovedRole {
   readonly role: Group;
-  /** Its owner at the end of the run. */
+  /** Its owner after the last of these moves. */
   readonly owner: string;
   /** Whether that is the node that it had left. */
   readonly hasReturned: boolean;
 }
 
-/** Returns the roles that got another owner after the first action, and have one at the end. */
+/** Whether an event follows from the regular check of the load balancer, and not from an action. */
+export function isRebalancing({ events }: Pick<Run, 'events'>, event: TraceEvent): boolean {
+  return causesOf(events, event).at(-1)?.details?.rule === ('load-balancing' satisfies RuleId);
+}
+
+/** Returns the roles that got another owner after the first action, other than by the load balancer, and have one at the end. */
 export function movedRoles(cluster: Cluster, run: Run): readonly MovedRole[] {
   const history = historyOf(run);
   const start = (run.events.find(({ kind }) => kind === 'action')?.id ?? 1) - 1;
   return allGroups(cluster).flatMap((role) => {
-    const steps = history.changesOf(subjectOf('group', role.name), 'owner').filter((step) => step > start);
-    if (steps.length === 0) return [];
-    const [first, ...later] = [start, ...steps].map((step) => history.at(step).get('group', role.name, 'owner'));
+    const steps = history
+      .changesOf(subjectOf('group', role.name), 'owner')
+      .filter((step) => step > start && !present(eventOf(run.events, step)).some((one) => isRebalancing(run, one)));
+    if (steps[0] === undefined) return [];
+    const [first, ...later] = [steps[0] - 1, ...steps].map((step) => history.at(step).get('group', role.name, 'owner'));
     const owner = later.at(-1);
     const hasMoved = first !== null && later.some((one) => one !== null && one !== first);
     return hasMoved && typeof owner === 'string' ? { role, owner, hasReturned: owner === first } : [];

@@ -3,10 +3,11 @@
  * available again. Each further action starts this sequence again. `story.ts` puts the phases into words.
  */
 
+import { isRebalancing } from '../../analysis/result/moved';
 import type { RunPosition } from '../../protocol/timeline';
 import { countWhile } from '../../run/columns';
 import { isAvailable } from '../../run/outages';
-import { causesOf, type Run, type TraceEvent } from '../../run/trace';
+import type { Run, TraceEvent } from '../../run/trace';
 import type { RuleId } from '../../simulation/rules';
 import { memoize } from '../../util/memoize';
 
@@ -37,11 +38,6 @@ const maxPhases = 5;
 
 /** A shorter time without events is not a phase of its own. */
 const minWait_ms = 20_000;
-
-/** Whether an event follows from the regular check of the load balancer, and not from an action. */
-export function isRebalancing({ events }: Pick<Run, 'events'>, event: TraceEvent): boolean {
-  return causesOf(events, event).at(-1)?.details?.rule === ('load-balancing' satisfies RuleId);
-}
 
 /**
  * Actions at the same time belong together, unless the user has added one later. Events before the first action belong

@@ -1,5 +1,6 @@
 /** Puts the phases of a run into words: a label for the stepper, a headline and one sentence. */
 
+import { isRebalancing } from '../../analysis/result/moved';
 import { runResult, type RunResult } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
@@ -23,15 +24,7 @@ import {
   subjectsIn,
   type PhaseWords,
 } from './outcome';
-import {
-  isClusterStop,
-  isNewPrimary,
-  isOwnerChange,
-  isRebalancing,
-  phasesOf,
-  type Phase,
-  type PhaseKind,
-} from './phases';
+import { isClusterStop, isNewPrimary, isOwnerChange, phasesOf, type Phase, type PhaseKind } from './phases';
 
 /** Returns `HostA and HostB fail`, or lists actions of different kinds. */
 function describeAll(actions: readonly TraceEvent[], { refused }: RunResult): string {
@@ -336,7 +329,7 @@ function formatTimeOfPhase({ cluster, run, phase, events, previous }: Context, {
   }
   if (label === 'Stops') return formatRounded(events.findLast(isClusterStop)?.time_ms ?? stop_ms);
   const first_ms = events.find(isOwnerChange)?.time_ms ?? stop_ms;
-  if (phase.kind === 'moves' && stop_ms - first_ms >= 60_000) return `from ${formatRounded(first_ms)}`;
+  if (phase.kind === 'moves' && stop_ms - first_ms >= 10_000) return `from ${formatRounded(first_ms)}`;
   if (label !== 'Available') return formatRounded(stop_ms);
   const back_ms = run.outages.reduce(
     (last, { to_ms }) => (to_ms !== null && to_ms <= stop_ms ? Math.max(last, to_ms) : last),
