@@ -247,7 +247,9 @@ export function describeWhyUntested(untested: UntestedFaults): string {
 export function untestedFailures(untested: readonly UntestedFaults[]): readonly Assumption[] {
   return [...groupBy(untested, describeGap)].map(([why, all]) => {
     const [{ missing, elements }] = all;
-    const named = all.slice(0, maxNamed).map(({ faults }) => formatList(faults.map(formatFault)));
+    const named = all
+      .slice(0, maxNamed)
+      .map(({ faults }) => formatList(faults.map(formatFault)) + (faults.length > 1 ? ' together' : ''));
     const more = all.length > named.length ? ` (and ${formatCount(all.length - named.length, 'other failure')})` : '';
     return {
       text: `The loss of ${named.join(' or of ')}${more} is not tested: ${why}.`,

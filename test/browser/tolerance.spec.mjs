@@ -35,7 +35,7 @@ describe('finding single points of failure', () => {
     await runCommand(page, 'HA Cluster: Find Single Points of Failure');
     const frame = panel(page);
     await frame.getByRole('heading', { name: '2 single points of failure' }).waitFor();
-    await frame.getByText(/^After the loss of storage SAN1 with its 3 disks, .* is down: disk CSV/).waitFor();
+    await frame.getByText(/^After the loss of storage SAN1 with its 3 disks, .* stays down: disk CSV/).waitFor();
     await cellOf(frame, 'WARD-1', '1 min').first().click();
     await frame.getByText('Why so long').click();
     await frame.getByRole('list', { name: 'Why so long' }).getByText('has booted').waitFor();

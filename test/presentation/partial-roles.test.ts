@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { FailureSimulator } from '../../src/analysis/failures/simulator';
+import { outcomeCell, outcomeHeadline, outcomeRow } from '../../src/analysis/failures/wording';
 import { describeResult } from '../../src/presentation/result/headline';
 import { describePhases } from '../../src/presentation/timeline/story';
 import { failureOutcome } from '../../src/server/features/diagram/failure-outcome';
@@ -6,8 +8,18 @@ import { runToEnd } from '../../src/util/slices';
 import { diagramAfter, shapeOf } from '../diagram/draw';
 import { exampleText } from '../diagram/examples';
 import { clusterOf } from '../support/design';
+import { faultsNamed } from '../support/plan';
 import { runOf } from '../support/result';
 import { twoSubnets } from '../support/two-subnets';
+
+const guestWithRoles = `cluster C { version = "2022"  quorum { witness = "account" } }
+node N1 { memory = 64GB }
+node N2 { memory = 64GB }
+storage SAN
+disk Data { storage = SAN  clustered = false }
+group V1 { owner = N1  virtual_machine V1 { memory = 4GB } }
+group V2 { owner = N2  virtual_machine V2 { memory = 4GB } }
+guest_cluster Guest { members = [V1, V2]  group Share { physical_disk Data }  group Print { generic_service Spooler } }`;
 
 describe('a role that has lost resources', () => {
   it.each([
@@ -55,4 +67,15 @@ describe('the rest of a partially online role', () => {
     const diagram = await diagramAfter(twoSubnets, ['0s fail disk Scans'], { view: 'dependencies' });
     expect(shapeOf(diagram, `resource:${name}`).state).toBe(state);
   });
+});
+
+it.each([
+  [['disk Dump'], 'Sales is only partially online', twoSubnets],
+  [['disk Dump', 'disk Home', 'disk Scans'], 'Files stays down, and Sales is only partially online', twoSubnets],
+  [['disk Data'], 'Share stays down', guestWithRoles],
+])('the verdict on %j says what is left: %s', (names, expected, text) => {
+  const cluster = clusterOf(text);
+  const outcome = new FailureSimulator(cluster).fail(faultsNamed(cluster, names));
+  expect([outcomeCell(outcome), outcomeRow(outcome)]).toEqual([expected, expected]);
+  expect(outcomeHeadline(outcome)).toContain(expected);
 });

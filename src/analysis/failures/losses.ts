@@ -1,4 +1,6 @@
 /** A service that stays down, with the last reason that the engine has recorded for it. */
+import type { Cluster } from '../../model/cluster';
+import { downSubjectsOf, lostResourcesOfPartialRole } from '../../run/partial-roles';
 import { subjectKey, type Outage, type Run } from '../../run/trace';
 import { isTemporary, type Wait, type WaitReason } from '../../run/waits';
 import { distinct, groupBy } from '../../util/arrays';
@@ -15,6 +17,8 @@ export interface Loss {
   readonly exactWhy?: WaitReason | undefined;
   /** With the reason `disk`: what it lacks, such as `disk LUN1`. */
   readonly missing?: readonly string[] | undefined;
+  /** What is down of a service that still runs in part: roles of a guest cluster, or the role itself. */
+  readonly parts?: readonly { readonly name: string; readonly isPartial: boolean }[] | undefined;
 }
 
 const openOutagesOf = memoize(
@@ -45,6 +49,18 @@ export function lossIn(run: Run, service: Service, obstacle?: Wait): Loss {
     exactWhy: wait.why,
     missing: wait.why === 'disk' ? wait.names : undefined,
   };
+}
+
+/** Adds to a loss which roles are down, if its service still runs in part at the end of the run. */
+export function withParts(cluster: Cluster, run: Run, loss: Loss): Loss {
+  const { service } = loss;
+  if (service.machine) return loss;
+  const subjects = downSubjectsOf(cluster, run, service);
+  const parts = subjects.map((subject) => ({
+    name: subject.name,
+    isPartial: lostResourcesOfPartialRole(cluster, run, subject).length > 0,
+  }));
+  return subjects[0] === service && !parts[0]?.isPartial ? loss : { ...loss, parts };
 }
 
 /** The texts of {@link downReasonTexts} that differ for several services. */

@@ -24,7 +24,7 @@ import {
   type FailedElements,
   type Fault,
 } from './faults';
-import { lossIn, obstacleDuring, type Loss } from './losses';
+import { lossIn, obstacleDuring, withParts, type Loss } from './losses';
 import { worstOutcome, type Outcome } from './outcome';
 import { disksLostInRun, needsAnyDisk, type DownReason } from './reasons';
 import { exemptServices, findService, servicesOf, type Service } from './services';
@@ -94,7 +94,7 @@ function withFailedStarts(cluster: Cluster, atRest: FailureOutcome): FailureOutc
   if (late.length === interrupted.length) return atRest;
   const stayingDown = new Set(atRest.down);
   const down = servicesOf(cluster).filter((service) => obstacles.has(service) || stayingDown.has(service));
-  const lossOf = (service: Service): Loss => lossIn(run, service, obstacles.get(service));
+  const lossOf = (service: Service): Loss => withParts(cluster, run, lossIn(run, service, obstacles.get(service)));
   return { ...atRest, interrupted: late, down, lost: down.map(lossOf), lossOf, whyDown: (one) => lossOf(one).why };
 }
 
@@ -231,7 +231,7 @@ export class FailureSimulator {
     const stopped = affected.filter(({ outage_ms }) => outage_ms === Infinity).map(({ service }) => service);
     const failed = elementsFailedBy(cluster, faults);
     const unprotected = new Set(this.#downWithTheirNodes(stopped, run, failed));
-    const lossOf = (service: Service): Loss => lossIn(run, service);
+    const lossOf = (service: Service): Loss => withParts(cluster, run, lossIn(run, service));
     const { actions } = run.input;
     const down = stopped.filter((service) => !unprotected.has(service));
     const mayHaveReplicas = this.#mayHaveReplicas;

@@ -1,7 +1,7 @@
 /** An outcome in words, in three lengths: a cell, a row and a headline. Findings, commands, pages and reports use these. */
 import { formatRounded } from '../../model/duration';
 import { elementKinds, locationKinds, type FaultKind } from '../../model/kinds';
-import { distinct, groupBy } from '../../util/arrays';
+import { distinct, groupBy, present } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber, formatSome } from '../../util/text';
 import type { Fault } from './faults';
 import { describeReason, type Loss } from './losses';
@@ -106,6 +106,29 @@ export function describeServices(
   return describeState(state, who, services.length);
 }
 
+/**
+ * Returns `SQL stays down` or `3 VMs stay down, and Sales is only partially online`. `lost` says what is left of the
+ * services. As in the result of a run, one or two roles are named in place of their guest cluster.
+ */
+export function describeDown(
+  services: readonly Service[],
+  lost: readonly Loss[],
+  format: (some: readonly Service[]) => string = formatServices,
+): string {
+  const partsOf = new Map(lost.filter(({ parts }) => parts).map(({ service, parts }) => [service, parts]));
+  const named = services.flatMap(
+    (service) =>
+      partsOf.get(service)?.map(({ name, isPartial }) => ({ ...service, kind: 'group' as const, name, isPartial })) ??
+      service,
+  );
+  const isPartial = (one: Service & { readonly isPartial?: boolean }): boolean =>
+    one.isPartial ?? partsOf.get(one)?.every((part) => part.isPartial) ?? false;
+  const byState = groupBy(named.length <= 2 ? named : services, (one) => (isPartial(one) ? 'partial' : 'down'));
+  return (['down', 'partial'] as const)
+    .flatMap((state) => present(byState.get(state)).map((some) => describeState(state, format(some), some.length)))
+    .join(', and ');
+}
+
 /** Returns `SQL stays down` for an endless outage, or `12 VMs are back within 5 min 41 s`. */
 export function describeOutage(services: readonly Service[], longest_ms: number): string {
   if (longest_ms === Infinity) return describeServices('down', services);
@@ -118,6 +141,14 @@ export function describeEffect(who: string, count: number, { level, outage_ms }:
   if (level !== 'interrupted') return describeState(level, who, count);
   if (outage_ms === 0) return describeState('running', who, count);
   return `${describeState(level, who, count)} ${count === 1 ? 'after' : 'within'} ${formatRounded(outage_ms)}`;
+}
+
+/** Names what is down of some services: a guest cluster that still runs is named by its roles. */
+export function formatLost(losses: readonly Loss[], max?: number): string {
+  return formatServiceNames(
+    losses.flatMap<Pick<Service, 'name'>>(({ service, parts }) => parts ?? service),
+    max,
+  );
 }
 
 /** Returns one text for each reason of some losses. `describe` gets its services and the reason in words. */
@@ -190,9 +221,13 @@ interface DescribedOutcome extends Outcome {
 export function outcomeCell(outcome: DescribedOutcome): string {
   const { down, unprotected, recovery, untested, notTested, preempted = [] } = outcome;
   const data = describeDataLoss(outcome, ',');
-  const state = recovery && needingRepair(outcome).length === 0 ? 'administrator' : 'down';
-  if (down.length > 0)
-    return `${describeServices(state, allDown(outcome))}${notTested.length > 0 ? ', maybe more' : ''}${data}`;
+  if (down.length > 0) {
+    const isRecoverable = recovery && needingRepair(outcome).length === 0;
+    const state = isRecoverable
+      ? describeServices('administrator', allDown(outcome))
+      : describeDown(allDown(outcome), outcome.lost);
+    return `${state}${notTested.length > 0 ? ', maybe more' : ''}${data}`;
+  }
   const applications = describeApplications(lostApplications(outcome));
   if (applications) return `${applications}${untested ? ', maybe more' : ''}${data}`;
   if (untested) return 'not tested';
@@ -206,23 +241,23 @@ export function outcomeCell(outcome: DescribedOutcome): string {
 export function outcomeRow(outcome: DescribedOutcome, total?: number): string {
   const { down, interrupted, untested, notTested, preempted = [] } = outcome;
   const [stopped, end] = [allDown(outcome), describeStepsAndData(outcome, ': ')];
-  const services = stopped.length > 0 ? stopped : interrupted.map(({ service }) => service);
+  const services = interrupted.map(({ service }) => service);
   const applications = describeApplications(outcome.applications);
   const lead = applications && `${applications}; `;
-  const isAmbiguous = services.length === 1 && outcome.applications.some(({ name }) => name === services[0]?.name);
-  const who = isAmbiguous
-    ? formatServiceCount(services, 'VM')
-    : formatServices(services, stopped.length > 0 ? total : undefined);
+  const format = (some: readonly Service[], all?: number): string =>
+    some.length === 1 && outcome.applications.some(({ name }) => name === some[0]?.name)
+      ? formatServiceCount(some, 'VM')
+      : formatServices(some, all);
   if (stopped.length > 0) {
     const remark = down.length === 0 ? ' (not protected)' : notTested.length > 0 ? ', maybe more' : '';
-    return (
-      lead + describeState('down', stopped.length > 1 && !lead ? capitalised(who) : who, stopped.length) + remark + end
-    );
+    const who = (some: readonly Service[]): string =>
+      some.length > 1 && !lead ? capitalised(format(some, total)) : format(some, total);
+    return lead + describeDown(stopped, outcome.lost, who) + remark + end;
   }
   if (untested)
     return isAnyApplicationDown(outcome) ? `${applications}, maybe more` : capitalised(outcomeCell(outcome));
   if (interrupted.length === 0) return applications ? applications + end : capitalised(outcomeCell(outcome));
-  const time = formatRounded(longestInterruption(outcome));
+  const [who, time] = [format(services), formatRounded(longestInterruption(outcome))];
   if (preempted.length > 0)
     return `${lead}${who} ${services.length === 1 ? 'is' : 'are'} down for up to ${time}; ${describeServices('preempted', preempted, 2)}${end}`;
   const isSame = interrupted.every(({ outage_ms }) => formatRounded(outage_ms) === time);
@@ -236,7 +271,7 @@ export function outcomeHeadline(outcome: Outcome, total?: number): string {
   if (!first) return '';
   if (faults.length === 0) return `${first.service.name} is down because ${describeReason([first])}`;
   const isSame = lost.every(({ why }) => why === first.why);
-  const example = isSame ? '' : `, ${first.service.name} for example`;
-  const who = describeState('down', formatServices(down, total), down.length);
+  const example = isSame ? '' : `, ${formatLost([first])} for example`;
+  const who = describeDown(down, lost, (some) => formatServices(some, total));
   return `${describeCondition(outcome)}, ${who}${example} because ${describeReason(isSame ? lost : [first])}${describeStepsAndData(outcome, '; ')}`;
 }

@@ -4,7 +4,13 @@ import { describeReason } from '../../analysis/failures/losses';
 import { type Outcome, allDown, outageOf, worstEffectFirst, type Effect } from '../../analysis/failures/outcome';
 import type { Service } from '../../analysis/failures/services';
 import { FailureSimulator, type FailureOutcome } from '../../analysis/failures/simulator';
-import { afterSettling, describeEffect, describeStepsAndData, serviceNoun } from '../../analysis/failures/wording';
+import {
+  describeDown,
+  afterSettling,
+  describeEffect,
+  describeStepsAndData,
+  serviceNoun,
+} from '../../analysis/failures/wording';
 import { awaitedMembers } from '../../analysis/result/applications';
 import { allEffectsOf, smallestSetsOf, type TableOutcome } from '../../analysis/tolerance/effects';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
@@ -157,8 +163,12 @@ export function toleranceDetails(
       ? ['It may lose data, because a replica takes over that can lack the last writes.']
       : [];
   const outage = run.outages.findLast(({ subject }) => subject.kind === service.kind && subject.name === service.name);
+  const result =
+    effect?.level === 'down' && !isApplication
+      ? describeDown([service], outcome.lost)
+      : effect && describeEffect(service.name, 1, effect);
   return {
-    title: `${what}${outcome.isAfterSettling ? ` ${afterSettling}` : ''}: ${effect ? describeEffect(service.name, 1, effect) : unaffected}`,
+    title: `${what}${outcome.isAfterSettling ? ` ${afterSettling}` : ''}: ${result ?? unaffected}`,
     sentences: untested
       ? [describeWhyUntested(untested)]
       : [

@@ -2,7 +2,7 @@
 import type { Fault } from '../../analysis/failures/faults';
 import { describeReason } from '../../analysis/failures/losses';
 import { worstFirst } from '../../analysis/failures/outcome';
-import { outcomeRow } from '../../analysis/failures/wording';
+import { describeDown, outcomeRow } from '../../analysis/failures/wording';
 import { singlePointAdvice } from '../../analysis/rules/design/single-point-of-failure';
 import { allEffectsOf, servicesDown, type TableOutcome } from '../../analysis/tolerance/effects';
 import { partsOfPoints, singlePointsAmong } from '../../analysis/tolerance/single-faults';
@@ -45,7 +45,7 @@ function pointFact(results: ToleranceResults, { columns }: TableGrouping, point:
     text: `${outcomeRow(point, plan.services.length)}${isAccepted ? ' · accepted' : ''}`,
     causes: first
       ? [
-          `After the loss of ${formatFault(fault)}${parts && ` ${parts}`}, ${first.service.name} is down: ${describeReason([first])}.`,
+          `After the loss of ${formatFault(fault)}${parts && ` ${parts}`}, ${describeDown([first.service], lost)}: ${describeReason([first])}.`,
           ...present(advice),
         ]
       : present(advice),

@@ -15,6 +15,7 @@ import {
   formatServiceNames,
   formatServices,
   afterSettling,
+  describeDown,
   describeEffect,
   formatServiceCount,
   outcomeRow,
@@ -58,7 +59,12 @@ function describeFromCopies(effects: readonly Effect[]): string {
 }
 
 /** A cell shows the worst of the effects on the services of its column, which are given in that order. */
-function cellOf(results: ToleranceResults, column: number, effects: readonly [Effect, ...Effect[]]): ToleranceCell {
+function cellOf(
+  results: ToleranceResults,
+  { lost }: Outcome,
+  column: number,
+  effects: readonly [Effect, ...Effect[]],
+): ToleranceCell {
   const [{ level, outage_ms }] = effects;
   const worst = effects.filter((effect) => effect.level === level);
   const subjectsOf = (some: readonly Effect[]) => {
@@ -77,7 +83,9 @@ function cellOf(results: ToleranceResults, column: number, effects: readonly [Ef
     outage: isBack ? formatRounded(outage_ms) : '',
     names: outage_ms < Infinity ? [] : [...applications, ...services].slice(0, maxNames).map(({ name }) => name),
     sentence:
-      describeEffect(who, worst.length, effects[0]) +
+      (level === 'down' && services.length > 0
+        ? describeDown(services, lost)
+        : describeEffect(who, worst.length, effects[0])) +
       (worst.every((one) => one.isAfterSettling) ? `, ${afterSettling}` : '') +
       describeFromCopies(worst),
     ...(late.length > 0 && {
@@ -129,7 +137,7 @@ function rowsOf(results: ToleranceResults, { rows, columns }: TableGrouping): re
       down: isUntested ? null : first.effects.filter(({ level }) => level !== 'interrupted').length,
       recovery: first.recovery ? outcomeRow(first) : '',
       cells: [...byColumn].flatMap(([column, effects]) =>
-        column === undefined ? [] : cellOf(results, column, effects),
+        column === undefined ? [] : cellOf(results, first, column, effects),
       ),
     };
   });

@@ -1,5 +1,6 @@
 /** The result of `hacluster verify` as text: the verdict first, then the counterexamples. */
 import { isAnyApplicationDown, type Outcome } from '../../analysis/failures/outcome';
+import type { Service } from '../../analysis/failures/services';
 import type { FailureSimulator } from '../../analysis/failures/simulator';
 import {
   describeApplications,
@@ -7,6 +8,7 @@ import {
   namesLosingData,
   afterSettling,
   describeByReason,
+  describeDown,
   describeServices,
   formatServiceNames,
 } from '../../analysis/failures/wording';
@@ -81,7 +83,12 @@ function counterexampleLines(
   const start = one.isAfterSettling ? afterSettling : 'from the placement as written';
   const heading =
     faults.length === 0 ? 'Without any failure' : simulator.starts.length > 1 ? `${loss}, ${start}` : loss;
-  const lost = describeByReason(one.lost, (services, why) => `${formatServiceNames(services, maxNames)}: ${why}`);
+  const names = (services: readonly Service[]): string => formatServiceNames(services, maxNames);
+  const isAnyPartial = one.lost.some(({ parts }) => parts);
+  const lost = describeByReason(
+    one.lost,
+    (services, why) => `${isAnyPartial ? describeDown(services, one.lost, names) : names(services)}: ${why}`,
+  );
   const worse = worseAfterSettling(simulator, one, ordered);
   const losing = namesLosingData(one);
   const details = [

@@ -98,9 +98,9 @@ describe('the table of failures', () => {
     ]);
     expect(table.singlePoints.facts.map(({ causes }) => causes.join(' '))).toEqual([
       expect.stringMatching(
-        /^After the loss of storage SAN with its 5 disks, .* is down: disk Big disk is unavailable\. Mirror its data/,
+        /^After the loss of storage SAN with its 5 disks, .* stays down: disk Big disk is unavailable\. Mirror its data/,
       ),
-      'After the loss of node HV-01, Big is down: no node has enough free memory.',
+      'After the loss of node HV-01, Big stays down: no node has enough free memory.',
     ]);
     expect(table.singlePoints.facts.map(({ fix }) => fix?.action)).toEqual(['acceptPoint', 'fixCapacity']);
     expect(table.downtimes.rows.map(({ members }) => members).join()).toContain('Big');
