@@ -1,7 +1,7 @@
 /** The expected downtime in words. The page and the command show the same view. */
 import type { Availability } from '../analysis/availability/availability';
 import type { DowntimeContribution, ExpectedDowntime } from '../analysis/availability/downtime';
-import { availabilityAssumptions, elementToRate } from '../analysis/availability/rates';
+import { availabilityAssumptions, elementToRate, ratedFaults } from '../analysis/availability/rates';
 import { faultsKey, type Fault } from '../analysis/failures/faults';
 import { servicesOf } from '../analysis/failures/services';
 import { describeState, formatFailed, formatServices } from '../analysis/failures/wording';
@@ -187,6 +187,11 @@ function estimateAssumptions(cluster: Cluster, availability: Availability): read
     waits && `An administrator reacts after ${formatDuration(reactionTimeOf(cluster))}${loss}.`,
     withoutMttr.length > 0 &&
       `Without mttr, a repair of ${formatByKind(withoutMttr)} takes ${formatDuration(mttr_ms)}.`,
+    ...ratedFaults(cluster, rated).map(
+      ({ fault, mttr_ms: taken_ms }) =>
+        taken_ms > (elementToRate(cluster, fault)?.values.mttr ?? Infinity) &&
+        `${capitalised(formatFault(fault))} is back after ${formatDuration(taken_ms)}, the longest mttr of what is in it.`,
+    ),
     unrated.length > 0 && `Without mtbf, ${formatByKind(unrated)} never ${unrated.length === 1 ? 'fails' : 'fail'}.`,
   ];
   return [

@@ -34,6 +34,15 @@ function viewOf(text: string): AvailabilityView {
   return availabilityView(cluster, runToEnd(estimateAvailability(new FailureSimulator(cluster), faultKinds)));
 }
 
+it('counts a site until all that is in it is back, as targets do', () => {
+  const more = 'site Main { mtbf = 365d  mttr = 2h }';
+  const { verdict, assumptions } = viewOf(shop({ node: 'site = Main', storage: 'site = Main  mttr = 3d', more }));
+  expect(verdict.title).toMatch(/^Down about 3 d a year/);
+  expect(assumptions.map(({ text }) => text)).toContain(
+    'Site Main is back after 3 d, the longest mttr of what is in it.',
+  );
+});
+
 describe('the view of an estimate', () => {
   it.each<readonly [string, string, string, string, readonly string[]]>([
     [

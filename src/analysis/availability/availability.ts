@@ -9,7 +9,7 @@ import type { FailureSimulator } from '../failures/simulator';
 import { untestedAmong } from '../failures/untested';
 import type { Progress } from '../progress';
 import { DowntimeEstimate, type ExpectedDowntime } from './downtime';
-import { availabilityAssumptions, elementToRate, ratedFaults } from './rates';
+import { availabilityAssumptions, elementToRepair, ratedFaults } from './rates';
 
 /** A single point of failure without a failure rate. */
 export interface UncountedPoint {
@@ -107,7 +107,7 @@ export function* estimateAvailability(
   return {
     subjects: subjects.map(worstOf),
     rated: failing,
-    withoutMttr: failing.filter((fault) => elementToRate(cluster, fault)?.values.mttr === undefined),
+    withoutMttr: failing.filter((fault) => elementToRepair(cluster, fault)?.values.mttr === undefined),
     unrated,
     notCounted,
     skipped: faultKinds.filter((kind) => !kinds.includes(kind) && possibleFaults(cluster, [kind]).length > 0),

@@ -5,6 +5,7 @@ import type { FaultKind } from '../../model/kinds';
 import { failsWith } from '../../model/needs/failures';
 import { timings } from '../../simulation/rules';
 import type { Fault } from '../failures/faults';
+import { type Figure, largestFigure } from '../recovery/option';
 
 /** The assumptions of the calculation. */
 export const availabilityAssumptions = {
@@ -36,10 +37,37 @@ export function elementToRate(
   return kind === 'witness' || kind === 'link' ? undefined : elements[kind].get(key);
 }
 
+/** Returns the element whose `mttr` counts for a fault. A disk without one has that of its storage. */
+export function elementToRepair(cluster: Cluster, fault: Fault): ReturnType<typeof elementToRate> {
+  const own = elementToRate(cluster, fault);
+  const disk = fault.kind === 'disk' && own?.values.mttr === undefined ? cluster.disks.get(fault.key) : undefined;
+  return cluster.storages.get(disk?.values.storage?.key) ?? own;
+}
+
+/** Returns the stated `mttr` of the slowest of some faults. A site or rack is not back before what is in it. */
+export function repairTimeOf(cluster: Cluster, faults: readonly Fault[]): Figure {
+  return largestFigure(
+    faults.map((fault): Figure => {
+      const element = elementToRepair(cluster, fault);
+      const ms = element?.values.mttr;
+      if (ms === undefined) return { ms: Infinity, missing: element && { kind: 'mttr', element } };
+      if (fault.kind !== 'site' && fault.kind !== 'rack') return { ms };
+      const { nodes, devices, storages } = failsWith(cluster, fault);
+      const racks = cluster.racks.all.filter(({ values }) => fault.kind === 'site' && values.site?.key === fault.key);
+      return {
+        ms: Math.max(ms, ...[...nodes, ...devices, ...storages, ...racks].map(({ values }) => values.mttr ?? 0)),
+      };
+    }),
+  );
+}
+
 /** Returns the faults of elements with an `mtbf`. */
 export function ratedFaults(cluster: Cluster, faults: readonly Fault[]): readonly RatedFault[] {
   return faults.flatMap((fault) => {
-    const { mtbf = 0, mttr = availabilityAssumptions.mttr_ms } = elementToRate(cluster, fault)?.values ?? {};
-    return mtbf > 0 ? [{ fault, mtbf_ms: Math.max(mtbf, mttr), mttr_ms: mttr }] : [];
+    const mtbf = elementToRate(cluster, fault)?.values.mtbf ?? 0;
+    if (mtbf <= 0) return [];
+    const { ms, missing } = repairTimeOf(cluster, [fault]);
+    const mttr_ms = missing ? availabilityAssumptions.mttr_ms : ms;
+    return { fault, mtbf_ms: Math.max(mtbf, mttr_ms), mttr_ms };
   });
 }

@@ -14,8 +14,9 @@ import { groupBy, sumBy, present } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
 import { faultAction, possibleFaults } from '../failures/faults';
 import { simulatorOf } from '../result/result';
+import { asReplica } from './plan/methods';
 import { RecoveryPlan } from './plan/plan';
-import { type Turns, findTurns } from './plan/turns';
+import { type Turns, findTurns, startReplicas } from './plan/turns';
 import { waitsOf } from './plan/waits';
 import type { Recovery } from './recovery';
 import { failuresInEffect, keyOfAction } from './repairs';
@@ -110,4 +111,15 @@ export function turnsOfCopies(cluster: Cluster, copies: readonly [Copy, ...Copy[
   return findTurns(cluster, needs, strictestTargets(cluster).disaster)
     .map((turn) => turn.filter(isHeld).sort((left, right) => countNeeds(left) - countNeeds(right)))
     .filter((turn) => turn.length > 0);
+}
+
+/** Returns the replicas of some replications that cannot start if all of them are needed, each with its obstacle. */
+export function blockedReplicasOf(
+  cluster: Cluster,
+  copies: readonly [Copy, ...Copy[]],
+): ReadonlyMap<DataHolder, RecoveryOption> {
+  const { ready } = startReplicas(cluster, turnsOfCopies(cluster, copies), (holder) =>
+    copiesOf(cluster, holder).flatMap((copy) => (copies.includes(copy) ? asReplica(cluster, holder, { copy }) : [])),
+  );
+  return new Map([...ready].flatMap(([holder, [option]]) => (option?.cannotStart ? [[holder, option] as const] : [])));
 }

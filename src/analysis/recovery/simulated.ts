@@ -13,6 +13,7 @@ import { type Run, type TraceEvent, type Outage, subjectKey } from '../../run/tr
 import type { WaitReason } from '../../run/waits';
 import { present, groupBy, sumBy } from '../../util/arrays';
 import { runToEnd } from '../../util/slices';
+import { repairTimeOf } from '../availability/rates';
 import { outageLengthsIn } from '../failures/applications';
 import { findService } from '../failures/services';
 import type { FailureSimulator, FailureOutcome } from '../failures/simulator';
@@ -28,7 +29,7 @@ import {
   neverBack,
 } from './option';
 import type { Recovery } from './recovery';
-import { repairTimeOf, runWithRepair, recoveryAfterReaction } from './timed-runs';
+import { runWithRepair, recoveryAfterReaction } from './timed-runs';
 
 /** A run, and what it does to each member. */
 interface ReadRun {

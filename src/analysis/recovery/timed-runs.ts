@@ -1,44 +1,17 @@
 /** The runs that give a downtime: with the steps of an administrator after the reaction time, and with the repair. */
 import type { Cluster } from '../../model/cluster';
-import { failsWith } from '../../model/needs/failures';
 import { reactionTimeOf } from '../../model/tiers';
 import { dataLossIn } from '../../run/data-loss';
 import type { Run } from '../../run/trace';
 import { StepwiseRun } from '../../simulation/simulate';
 import { groupBy, isSameList } from '../../util/arrays';
 import { mapProgress } from '../../util/slices';
-import { elementToRate } from '../availability/rates';
-import { type Fault, repairAction } from '../failures/faults';
+import { repairAction } from '../failures/faults';
 import { allDown, type Outcome } from '../failures/outcome';
 import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
 import { onlyLackHardware } from '../tolerance/recoverable';
 import { findRecoveryFrom, preferPlanned, type Recovery, servicesDownIn } from './recovery';
 import { interventionAction } from './steps';
-import { type Figure, largestFigure } from './option';
-
-/** Returns the element whose `mttr` counts for a fault. A disk without one has that of its storage. */
-export function elementToRepair(cluster: Cluster, fault: Fault): ReturnType<typeof elementToRate> {
-  const own = elementToRate(cluster, fault);
-  const disk = fault.kind === 'disk' && own?.values.mttr === undefined ? cluster.disks.get(fault.key) : undefined;
-  return cluster.storages.get(disk?.values.storage?.key) ?? own;
-}
-
-/** Returns the stated `mttr` of the slowest of some faults. A site or rack is not back before what is in it. */
-export function repairTimeOf(cluster: Cluster, faults: readonly Fault[]): Figure {
-  return largestFigure(
-    faults.map((fault): Figure => {
-      const element = elementToRepair(cluster, fault);
-      const ms = element?.values.mttr;
-      if (ms === undefined) return { ms: Infinity, missing: element && { kind: 'mttr', element } };
-      if (fault.kind !== 'site' && fault.kind !== 'rack') return { ms };
-      const { nodes, devices, storages } = failsWith(cluster, fault);
-      const racks = cluster.racks.all.filter(({ values }) => fault.kind === 'site' && values.site?.key === fault.key);
-      return {
-        ms: Math.max(ms, ...[...nodes, ...devices, ...storages, ...racks].map(({ values }) => values.mttr ?? 0)),
-      };
-    }),
-  );
-}
 
 /** Returns the run in which the faults of an outcome are repaired after some time. */
 export function runWithRepair(simulator: FailureSimulator, { faults, actions }: Outcome, after_ms: number): Run {

@@ -1,9 +1,9 @@
 /** What the recovery plans of a design rely on, and what therefore has to be bought or agreed. */
 import { type Copy, destinationOf } from '../../model/copies';
 import type { Server } from '../../model/elements';
+import { elementToRepair } from '../availability/rates';
 import type { RecoveryOption } from '../recovery/option';
 import type { RecoveryPlan } from '../recovery/plan/plan';
-import { elementToRepair } from '../recovery/timed-runs';
 
 export class PlanRequirements {
   /** The time in ms within which each element is repaired or replaced. */

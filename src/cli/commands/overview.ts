@@ -4,7 +4,7 @@ import { FailureSimulator } from '../../analysis/failures/simulator';
 import { targetsOfDesign } from '../../analysis/targets/misses';
 import { designFailures } from '../../analysis/tolerance/single-faults';
 import { assumptionLines, describeErrors } from '../../presentation/assumptions';
-import { leadingVerdict } from '../../presentation/targets/verdict';
+import { leadingVerdict, statusWith } from '../../presentation/targets/verdict';
 import { assumptionsOfFailures, singleFaultRows } from '../../presentation/tolerance/single-faults';
 import { paragraph } from '../../util/text';
 import { printedOutcome, type CommandOutcome, type OnProgress, type OverviewCall } from '../call';
@@ -18,13 +18,15 @@ export function overviewCommand({ file }: OverviewCall, stdin: Uint8Array, onPro
   const simulator = new FailureSimulator(cluster);
   const targets = runWithProgress(targetsOfDesign(simulator), 'failures held to targets', onProgress);
   const failures = runWithProgress(designFailures(simulator), 'failures checked', onProgress);
-  const { mark, predicate, sentence } = leadingVerdict(cluster, failures, targets, []);
+  const notes = describeErrors(designErrors(design));
+  const judged = targets && { ...targets, status: statusWith(targets.status, notes) };
+  const { mark, predicate, sentence } = leadingVerdict(cluster, failures, judged, []);
   const rows = singleFaultRows(cluster, failures).map(
     ({ label, text, detail, action }) => `  ${paragraph(`${label}: ${text}.`, detail, `[${action}]`)}`,
   );
   const lines = [
     paragraph(`${cluster.name} ${predicate}.`, sentence),
-    ...describeErrors(designErrors(design)),
+    ...notes,
     ...(rows.length > 0 ? ['', 'If it fails [the action to simulate]:', ...rows] : []),
     ...assumptionLines(assumptionsOfFailures(cluster, failures)),
   ];

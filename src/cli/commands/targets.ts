@@ -14,7 +14,7 @@ import { describeErrors } from '../../presentation/assumptions';
 import { offerOf } from '../../presentation/targets/offers';
 import { targetsView, resultsByRow } from '../../presentation/targets/table';
 import { targetsText } from '../../presentation/targets/text';
-import { assumptionsOfTargets, describeRequirements } from '../../presentation/targets/verdict';
+import { assumptionsOfTargets, describeRequirements, statusWith } from '../../presentation/targets/verdict';
 import type { TargetOffer } from '../../protocol/targets';
 import {
   type CommandOutcome,
@@ -42,12 +42,12 @@ function figureJson(result: TargetResult, figure: FigureName): unknown {
 function targetsJson(cluster: Cluster, found: TargetsVerdict, errors: readonly string[]): unknown {
   return {
     version: 1,
-    status: found.status,
+    status: statusWith(found.status, errors),
     results: found.results.map((result) => ({
       ...namedJson(result.holder),
       tier: result.tier.name,
       scope: result.scope,
-      status: result.status,
+      status: statusWith(result.status, errors),
       downtime: figureJson(result, 'downtime'),
       data_loss: figureJson(result, 'dataLoss'),
     })),
@@ -99,5 +99,5 @@ export function targetsCommand(
     format === 'json'
       ? formatJson(targetsJson(cluster, found, errors))
       : targetsText(targetsView(cluster, found, errors), offersByRow(design, found, onProgress));
-  return printedOutcome(output, found.status === 'met');
+  return printedOutcome(output, statusWith(found.status, errors) === 'met');
 }

@@ -40,10 +40,10 @@ export function describeCopyUse({ members, option }: CopyUse): string {
   if (obstacle) return `${namesWithVerb(names, 'does', 'do')} not start: ${obstacle}.`;
   const isApplication = members.some(({ kind }) => kind === 'application');
   const terms = parts
-    .filter(({ ms, missing }) => ms > 0 && ms < Infinity && !missing)
+    .filter(({ kind, ms, missing }) => ms > 0 && ms < Infinity && (!missing || kind === 'waiting'))
     .map(
-      ({ kind, ms }) =>
-        `${formatRoundedUp(ms)} ${partNames[kind] ?? paragraph('to wait', delayedBy && `for ${delayedBy.name}`)}`,
+      ({ kind, ms, missing }) =>
+        `${missing ? formatAtLeast(ms) : formatRoundedUp(ms)} ${partNames[kind] ?? paragraph('to wait', delayedBy && `for ${delayedBy.name}`)}`,
     );
   const time =
     downtime.ms === Infinity
@@ -68,7 +68,7 @@ export function describeCopyAssumptions(cluster: Cluster, uses: readonly CopyUse
     uses.flatMap(({ option: { copy } }) => (copy?.kind === 'replication' ? present(destinationOf(cluster, copy)) : [])),
   );
   const assumed = [
-    'the last copy succeeded',
+    'the last copy is at most one interval old',
     ...(reaction && !(settings && isStated(cluster, settings, 'reaction_time'))
       ? [`reaction_time is ${formatRoundedUp(reaction.ms)}`]
       : []),

@@ -1,16 +1,18 @@
 /** The instructions for Hyper-V Replica: the test, the failover, and the way back (Microsoft, Fail over a replicated virtual machine). */
+import type { RecoveryOption } from '../../analysis/recovery/option';
 import { awaitedBy } from '../../analysis/recovery/plan/waits';
+import { describeCopyObstacle } from '../../analysis/targets/wording';
 import { receiverCommands, brokerAccountNote } from '../../interchange/export/powershell/replication';
 import { literal, wrappedLiterals } from '../../interchange/export/powershell/text';
 import { sources } from '../../language/sources';
 import type { Cluster } from '../../model/cluster';
-import { roleOfOwner } from '../../model/copies';
+import { type DataHolder, roleOfOwner } from '../../model/copies';
 import type { VirtualMachine } from '../../model/elements';
 import { machinesOf } from '../../model/owners';
 import type { Instruction } from '../../protocol/result';
 import { isOffByDesign } from '../../run/applications';
-import { distinct, isSameList } from '../../util/arrays';
-import { formatSome, paragraph } from '../../util/text';
+import { distinct, groupBy, isSameList } from '../../util/arrays';
+import { formatList, formatSome, paragraph } from '../../util/text';
 import type { AwaitedRestores } from './awaited-restores';
 import { describeStartOrder } from './copies';
 import { inPowerShell, instruction, maxNames } from './instruction';
@@ -20,6 +22,8 @@ export interface ReplicaSet {
   readonly cluster: Cluster;
   readonly server: string;
   readonly machines: readonly VirtualMachine[];
+  /** Those that cannot start if all are needed. */
+  readonly blocked: ReadonlyMap<DataHolder, RecoveryOption>;
 }
 
 /** `-VMName` would take a name for a pattern. */
@@ -134,14 +138,31 @@ function keepOriginalsOff(set: ReplicaSet): Instruction {
   });
 }
 
+function describeLeftOut({ server, machines, blocked }: ReplicaSet): string {
+  const byObstacle = groupBy(machines, (machine) => {
+    const option = blocked.get(machine);
+    return option && describeCopyObstacle({ ...option, lackingMemory: 0 });
+  });
+  return paragraph(
+    ...[...byObstacle].map(
+      ([obstacle, same]) => obstacle && `The list leaves out ${formatList(namesOf(same))}, because ${obstacle}.`,
+    ),
+    blocked.size > 0 && `Add a name only if it is down and ${server} can start it.`,
+  );
+}
+
 export function replicaFailoverInstructions(set: ReplicaSet, restores: AwaitedRestores): readonly Instruction[] {
-  const { server, machines } = set;
+  const { server, machines, blocked } = set;
+  const starting = machines.filter((machine) => !blocked.has(machine));
   return [
     instruction({
       title: 'List what is really down',
-      text: `From ${server}, a broken link looks the same: ask someone at the hosts. Remove every name that still serves clients, or that ${server} has no memory for. The names are in the order in which they start.`,
+      text: paragraph(
+        `From ${server}, a broken link looks the same: ask someone at the hosts. Remove every name that still serves clients, or that ${server} has no memory for. The names are in the order in which they start.`,
+        describeLeftOut(set),
+      ),
       where: 'In each window of Windows PowerShell that you use below:',
-      commands: [...assignment('$names', namesOf(machines)), ...(needsRoleList(set) ? roleTable(set) : [])],
+      commands: [...assignment('$names', namesOf(starting)), ...(needsRoleList(set) ? roleTable(set) : [])],
       expect: 'no client reaches any of these.',
     }),
     keepOriginalsOff(set),

@@ -1,5 +1,5 @@
 /** The sections of the runbook for copies outside the cluster: one for each replica server, and one for each backup. */
-import { turnsOfCopies } from '../../analysis/recovery/copy-uses';
+import { blockedReplicasOf, turnsOfCopies } from '../../analysis/recovery/copy-uses';
 import { dataItemsOf } from '../../analysis/recovery/plan/damage';
 import type { Turns, RestoreTurn } from '../../analysis/recovery/plan/turns';
 import type { CopyCase } from '../../analysis/runbook';
@@ -148,7 +148,12 @@ function replicaChapter(cluster: Cluster, copies: readonly [Copy, ...Copy[]], ca
   const machines = turnsOfCopies(cluster, copies)
     .flat()
     .filter((owner) => owner.kind === 'virtual_machine');
-  const set: ReplicaSet = { cluster, server: destinationName(cluster, copies[0]), machines };
+  const set: ReplicaSet = {
+    cluster,
+    server: destinationName(cluster, copies[0]),
+    machines,
+    blocked: blockedReplicasOf(cluster, copies),
+  };
   const steps = replicaFailoverInstructions(set, awaitedRestores(cluster, machines, cases));
   const wayBack = reportSection('The way back', {
     lead: 'Begin after the repair. Start unplugged hosts without access to the clients, and repeat step 2.',

@@ -35,7 +35,7 @@ import { describeWhyUntested } from '../assumptions';
 import { verdictView } from '../tolerance/verdict';
 import { formatAction } from '../verdict';
 import { isAttributeFact } from './offers';
-import { assumptionsOfTargets, verdictOnTargets, describeRequirements } from './verdict';
+import { assumptionsOfTargets, verdictOnTargets, describeRequirements, statusWith } from './verdict';
 
 const scopeTitles = { component: 'A component fails', disaster: 'Disaster' } as const;
 
@@ -139,7 +139,7 @@ function cellOf(results: SomeResults, figure: FigureName): TargetCell {
   };
 }
 
-function rowOf(cluster: Cluster, results: SomeResults): TargetRow {
+function rowOf(cluster: Cluster, results: SomeResults, errors: readonly string[]): TargetRow {
   const [slowest, losing] = [largestOf(results, 'downtime'), largestOf(results, 'dataLoss')];
   const [loss, shownLoss] = [losing.dataLoss.option.dataLoss, slowest.downtime.option.dataLoss];
   const isLossShown =
@@ -157,7 +157,7 @@ function rowOf(cluster: Cluster, results: SomeResults): TargetRow {
     label,
     names: names === label ? '' : names,
     tier: slowest.tier.name,
-    status: slowest.status,
+    status: statusWith(slowest.status, errors),
     downtime: cellOf(results, 'downtime'),
     dataLoss: cellOf(results, 'dataLoss'),
     cases: slowest.downtime.status === slowest.status ? cases : cases.toReversed(),
@@ -200,7 +200,7 @@ export function targetsView(cluster: Cluster, found: TargetsVerdict, errors: rea
       title: scopeTitles[scope],
       remark: found.kinds[scope].length > 0 ? `the worst ${formatList(found.kinds[scope], 'or')}` : '',
       rows: [
-        ...rows.map((row) => rowOf(cluster, row)),
+        ...rows.map((row) => rowOf(cluster, row, errors)),
         ...found.notJudged.filter((result) => result.scope === scope).map((result) => unjudgedRowOf(cluster, result)),
       ],
     })),

@@ -1,5 +1,5 @@
 /** The page *Targets* as text, for a terminal and a report. */
-import type { TargetCase, TargetRow, TargetsView, TargetOffer } from '../../protocol/targets';
+import type { TargetCase, TargetCell, TargetRow, TargetsView, TargetOffer } from '../../protocol/targets';
 import { paragraph } from '../../util/text';
 import { assumptionLines } from '../assumptions';
 import { columnLines } from '../columns';
@@ -11,7 +11,8 @@ export function targetCells({ label, tier, downtime, dataLoss, status }: TargetR
 }
 
 export function missedCases(rows: readonly TargetRow[]): readonly TargetCase[] {
-  return rows.filter(({ status }) => status !== 'met' && status !== 'not judged').flatMap(({ cases }) => cases);
+  const isMissed = ({ status }: TargetCell): boolean => status !== 'met' && status !== 'not judged';
+  return rows.flatMap(({ downtime, dataLoss, cases }) => (isMissed(downtime) || isMissed(dataLoss) ? cases : []));
 }
 
 export function formatSum({ parts }: TargetCase): string {

@@ -1,6 +1,7 @@
 /** The verdict on the targets of a design, and what it assumes. */
 import { isFatal, isUntested } from '../../analysis/failures/outcome';
 import { formatFailed } from '../../analysis/failures/wording';
+import { type TargetStatus, worstStatus } from '../../analysis/recovery/option';
 import { decidingFigure, missingFactsOf } from '../../analysis/targets/misses';
 import type { TargetResult, TargetsVerdict } from '../../analysis/targets/targets';
 import {
@@ -94,24 +95,34 @@ export function describeRequirements(cluster: Cluster, { requires }: TargetsVerd
   ];
 }
 
+/** Nothing is known to be met while the design has errors, because the cluster may not work as simulated. */
+export function statusWith(status: TargetStatus, errors: readonly string[]): TargetStatus {
+  return status === 'met' && errors.length > 0 ? 'unknown' : status;
+}
+
 /** Returns the verdict on the targets alone. `errors`: sentences about those of the design. */
 export function verdictOnTargets(found: TargetsVerdict, errors: readonly string[] = []): DesignVerdict {
-  const { status, results } = found;
-  const worst = results.filter((result) => result.status === status);
+  const { results } = found;
+  const [status, simulated] = [statusWith(found.status, errors), worstStatus(results.map((result) => result.status))];
+  const worst = results.filter((result) => result.status === simulated);
   const holders = holdersOf(worst);
   const [mark, verb] = [marks[status], describeStatus(status, holders.length)];
   const ofDesign = describeStatus(mark === 'red' ? 'missed' : status, 1);
   const failure = mark === 'red' && describeFailures(worst);
   const [named, counted] = [formatHolders(holders), formatHolderCount(holders)];
-  const full = paragraph(named, verb, failure);
+  const [full, who] = [paragraph(named, verb, failure), holders.length > 3 ? counted : named];
   const [missing] = status === 'unknown' ? missingFactsOf(worst) : [];
-  const others = results.filter((result) => result.status !== status);
+  const others = results.filter((result) => result.status !== simulated);
   const unjudged = [...found.notJudged.map(({ holder }) => holder), ...found.withoutTarget];
-  const areOthersMet = others.length > 0 && others.every((result) => result.status === 'met');
+  const areOthersMet = others.length > 0 && others.every((result) => statusWith(result.status, errors) === 'met');
   return {
-    mark: mark === 'green' && errors.length > 0 ? 'amber' : mark,
+    mark,
     headline: fittingHeadline(full, paragraph(counted, verb, failure), paragraph(counted, verb)),
-    predicate: mark === 'red' ? `does not meet its targets: ${full}` : `${ofDesign} for ${named}`,
+    predicate: {
+      red: `does not meet its targets: ${paragraph(who, verb, failure)}`,
+      amber: `${ofDesign} for ${who}`,
+      green: ofDesign,
+    }[mark],
     brief: [capitalised(ofDesign), paragraph('for', named, failure)],
     sentence: paragraph(
       ...errors,
@@ -145,7 +156,7 @@ export function leadingVerdict(
     (result) => result.fault.kind === 'node' && (isFatal(result) || isUntested(result)),
   );
   if (targets.mark === 'red' || (tolerance.mark !== 'red' && !losesNode)) return targets;
-  const [[label], joint] = [targets.brief, found.status === 'met' ? 'but' : 'and'];
+  const [[label], joint] = [targets.brief, targets.mark === 'green' ? 'but' : 'and'];
   const rest = `${joint} ${tolerance.predicate}`;
   return {
     ...tolerance,
@@ -175,7 +186,11 @@ export function assumptionsOfTargets(cluster: Cluster, found: TargetsVerdict): r
   return [
     ...(assumesReactionTime ? [settable(reaction, 'reaction_time', 'cluster', cluster.name)] : []),
     ...(copies.length > 0
-      ? [assumed(`The last copy of ${formatList(copies.map(({ name }) => name))} succeeded.`)]
+      ? [
+          assumed(
+            `The last copy of ${formatList(copies.map(({ name }) => name))} succeeded. The time to send it is not counted, and adds to the data loss.`,
+          ),
+        ]
       : []),
     ...(withTpm.length > 0
       ? [assumed(`The certificates for the virtual TPM of ${formatHolders(withTpm)} are kept with the copies.`)]

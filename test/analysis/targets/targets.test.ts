@@ -47,6 +47,7 @@ const cases: readonly (readonly [title: string, design: string, row: `${string} 
   ['the used size', edited(backup, ['100GB', '1TB  used_size = 100GB']), 'SQL disaster', 'met backup Array 22719 86400'],
   ['a differencing disk', edited(backup, ['100GB', '100GB  used_size = 1GB  parent = "C:/ClusterStorage/Two/base.vhdx"']), 'SQL disaster', 'met backup Array 22719 86400'],
   ['a quick repair', edited(backup, ['6h', '1m']), 'SQL disaster', 'met backup Array 4719 86400'],
+  ['no mttr before a restore', edited(backup, ['mttr = 6h', '']), 'SQL disaster', 'unknown backup Array mttr? 86400'],
   ['no speed', edited(backup, ['restore_speed = 1Gbps', '']), 'SQL disaster', 'unknown backup Array restore_speed? 86400'],
   ['no speed could be enough', edited(backup, ['restore_speed = 1Gbps', ''], ['12h', '5h']), 'SQL disaster', 'missed backup Array restore_speed? 86400'],
   ['no size of a higher priority', edited(backup, ['SQL.vhdx" { size = 100GB', 'SQL.vhdx" {']), 'FE1 disaster', 'unknown backup Array size? 86400'],

@@ -95,6 +95,14 @@ describe('hacluster targets', () => {
     const text = `${tieredDesign()}group X { virtual_machine X { memory = 1GB  vhd "C:/ClusterStorage/None/x.vhdx" { size = 1GB } } }`;
     expect((await run(['targets', '-', '--format', format], text)).stdout).toContain('The design has 1 error');
   });
+
+  it.each(['text', 'json'])('calls nothing met in %s while the design has an error', async (format) => {
+    const text = `${tieredDesign()}group X { virtual_machine X { memory = 1GB  state = off  vhd "C:/ClusterStorage/None/x.vhdx" } }`;
+    const { stdout, status } = await run(['targets', '-', '--format', format], text);
+    expect(stdout).toContain('The design has 1 error');
+    expect(stdout).not.toMatch(/\bme(?:t|ets)\b/);
+    expect(status).toBe(1);
+  });
 });
 
 it('met targets are not green if a node is not survived', () => {

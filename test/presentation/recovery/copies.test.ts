@@ -35,7 +35,7 @@ describe('the result of a run', () => {
     ],
     ['replicas before the repair', office, array, /Fail over to the replicas without waiting for the repair\. Repair/],
     ['no speed', office.replace('restore_speed = 500Mbps', ''), array, /at least 1 d .*how fast Nightly/],
-    ['no repair time', office.replace('mttr = 1d', ''), array, /after the repair and the restore .*repair of Array/],
+    ['no repair time', office.replace('mttr = 1d', ''), array, /FILES is back after at least 4 h.*repair of Array/],
     ['a small server', office.replace('64GB', '40GB'), array, /Restore backup [^]*ERP is back[^]*FILES is back/],
     ['a lost backup', office, `${array}; 0s fail server NAS`, /no copy left of FILES and PRINT\./],
     ['assumptions', singleHost, '0s fail node A', /30 s of data[^]*reaction_time is 1 h and B has enough memory/],
@@ -79,6 +79,11 @@ describe('the runbook', () => {
       'says which replica does not fit',
       office.replace('64GB', '40GB'),
       /ERP does not start: STANDBY has \d+ GB too little/,
+    ],
+    [
+      'leaves a replica that does not fit out of the commands',
+      office.replace('64GB', '40GB'),
+      /leaves out ERP, because STANDBY has too little memory[^#]*\$names = @\('SQL'\)/,
     ],
     [
       'lists a server that an application needs',

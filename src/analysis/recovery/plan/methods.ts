@@ -62,7 +62,7 @@ function whatIsLeft(destroyed: DestroyedData, copy: Copy): CopyLeft | undefined 
   };
 }
 
-function asReplica(cluster: Cluster, holder: DataHolder, left: CopyLeft): CopyLeft {
+export function asReplica(cluster: Cluster, holder: DataHolder, left: CopyLeft): CopyLeft {
   const { copy } = left;
   if (isHyperVReplica(copy) && copy !== replicationOf(cluster, holder))
     left = { ...left, missing: { kind: 'second_replication', element: copy } };

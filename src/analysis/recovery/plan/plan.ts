@@ -118,10 +118,13 @@ export class RecoveryPlan {
       return findServingTimes(new Map(candidates), outside, targets);
     };
     const reaction_ms = reactionTimeOf(cluster);
+    // Without an mttr, the copy is still there, and only the time of its restore is unknown.
+    const replacement = repairTime.missing ? { ...repairTime, ms: reaction_ms } : repairTime;
     const backups = queueRestores(cluster, turnsWith(starts), {
       backupsOf,
       timesWith,
-      before: repairTime.ms >= reaction_ms ? { kind: 'repair', ...repairTime } : { kind: 'reaction', ms: reaction_ms },
+      before:
+        replacement.ms >= reaction_ms ? { kind: 'repair', ...replacement } : { kind: 'reaction', ms: reaction_ms },
       scale: 1 + growth / 100,
       targets,
     });
