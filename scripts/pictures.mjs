@@ -1,4 +1,5 @@
 // Takes the pictures of the README and the manual in a real workbench. Arguments select pictures by name.
+import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pick, runCommand } from '../test/browser/driver/commands.mjs';
@@ -128,6 +129,17 @@ const panels = {
   },
 };
 
+/** Shows the first page of a report at the width of A4. @param {Page} page */
+async function reportPicture(page) {
+  const design = inProject('examples/small-business.hacluster');
+  const html = execFileSync(process.execPath, [inProject('dist/cli.js'), 'export', design, '--to', 'html']);
+  const paper = await page.context().newPage();
+  await paper.setViewportSize({ width: 780, height: 860 });
+  await paper.setContent(html.toString());
+  const contents = await paper.locator('.contents').boundingBox();
+  return paper.screenshot({ clip: { x: 0, y: 0, width: 780, height: contents?.y ?? 860 } });
+}
+
 /** Pages fill in as their simulations end, so a picture is taken once it has stopped changing. @param {Page} page */
 async function settled(page, clip) {
   for (let last = Buffer.alloc(0); ;) {
@@ -154,6 +166,8 @@ await runMain(async () => {
       console.log(`Written: ${name}.png`);
       await page.close();
     }
+    if (wanted.length === 0 || wanted.includes('report'))
+      writeFileSync(inProject('docs/images/report.png'), await reportPicture((await openWindow()).page));
   } finally {
     await closeWorkbench();
   }

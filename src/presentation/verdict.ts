@@ -7,7 +7,7 @@ import type { Cluster } from '../model/cluster';
 import type { VirtualMachine } from '../model/elements';
 import { bytesPerMb, formatMemory, machineMb } from '../model/memory';
 import type { TimedAction } from '../run/input';
-import { formatCount, formatNumber } from '../util/text';
+import { formatCount } from '../util/text';
 
 /** Returns `node HV-01`, or `the witness`. */
 export function formatFault({ kind, name }: Pick<Fault, 'kind' | 'name'>): string {
@@ -62,10 +62,4 @@ export function describeUncountedMemory(cluster: Cluster): readonly string[] {
   const [does, needs] = stopped.length === 1 ? ['does', 'it needs'] : ['do', 'they need'];
   const sentence = `${formatCount(stopped.length, 'virtual machine')} ${does} not run: started, ${needs} another ${memory}.`;
   return [...(stopped.length > 0 ? [sentence] : []), ...describeDynamicMemory(cluster)];
-}
-
-/** Returns `3`, or `3 to 5`. */
-export function formatNumberRange(numbers: readonly number[]): string {
-  const [min, max] = [Math.min(...numbers), Math.max(...numbers)];
-  return min === max ? formatNumber(min) : `${formatNumber(min)} to ${formatNumber(max)}`;
 }

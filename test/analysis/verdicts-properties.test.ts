@@ -165,7 +165,7 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     const report = clusterReport({ design: designOf(text), failures: runToEnd(reportedFailures(simulator)) });
     expect(report.mark === 'red').toBe(!tolerates(cluster.tolerates));
     if (report.mark === 'green') expect(tolerates(1)).toBe(true);
-    const isSaid = report.answers?.some(([, text]) => text.includes('any two nodes'));
+    const isSaid = JSON.stringify(report.cover).includes('unless both are nodes');
     expect(isSaid).toBe(tolerates(2) && cluster.nodes.all.length > 2 && simulator.services.length > 0);
 
     const outcomes = runToEnd(nodeOutcomes(cluster));

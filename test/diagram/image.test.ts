@@ -54,9 +54,9 @@ describe('a saved picture', () => {
 describe('the first page of a diagram in the report', () => {
   it.each([
     ['holds all that fits', '0-400 420-900', 910],
-    ['ends before a piece that fits on the next', '0-200 220-1000 240-800', 202],
-    ['does not cut a line', '0-500 520-800 800-950 950-990', 502],
-    ['cuts a piece that fits on no page between its cards', '0-200 220-1500 240-800 820-950', 802],
+    ['ends before a piece that fits on the next', '0-200 220-1200 240-800', 202],
+    ['does not cut a line', '0-500 520-800 800-1150 1150-1190', 502],
+    ['cuts a piece that fits on no page between its cards', '0-200 220-1700 240-1000 1020-1150', 1002],
   ])('%s', (_, text, end) => {
     const spans = [...text.matchAll(/(\d+)-(\d+)/g)].map(([, from, to]): VerticalSpan => [Number(from), Number(to)]);
     expect(endOfPart(spans, Math.max(...spans.flat()) + 10, 0)).toBe(end);

@@ -16,7 +16,8 @@ import { describeResult } from '../../src/presentation/result/headline';
 import { timelineRows } from '../../src/presentation/timeline/rows';
 import { describePhases } from '../../src/presentation/timeline/story';
 import { toleranceDetails } from '../../src/presentation/tolerance/details';
-import { describeSinglePoints, singlePointsSections, testsSection } from '../../src/presentation/tolerance/report';
+import { failuresSection } from '../../src/presentation/tolerance/report';
+import { noRecovery } from '../../src/presentation/report/recovery';
 import { runToEnd } from '../../src/util/slices';
 import { visibleColumns } from '../../webview/tolerance/visible';
 import { clusterOf, designOf } from '../support/design';
@@ -101,12 +102,12 @@ describe('applications in tables', () => {
 virtual_machine Old { host = A  memory = 1GB  state = off }
 application Archive { needs = Old }`);
     const failures = runToEnd(reportedFailures(new FailureSimulator(design.cluster)));
-    expect(describeSinglePoints(design.cluster, failures)).toBe(
-      'Storage Array: 3 VMs stay down. Network LAN: 3 VMs stay down. Server Lab: Tests stays down.',
-    );
-    expect(singlePointsSections(design, failures)[0]?.tables[0]?.rows.at(-1)?.join()).toMatch(
-      /Roles: none,an application needs it$/,
-    );
+    const [{ rows = [], details = [] } = {}] = failuresSection(design, failures, noRecovery).tables;
+    expect(rows.filter((_, index) => details[index]?.[0] === 'single point of failure').map(([name]) => name)).toEqual([
+      'Storage Array',
+      'Network LAN',
+      'Server Lab',
+    ]);
     expect(runToEnd(simulationFindings(design, [])).map(({ message }) => message)).toContain(
       'Server Lab is a single point of failure: if it fails, Tests stays down.',
     );
@@ -138,9 +139,6 @@ application Archive { needs = Old }`);
     ]);
     expect(own[1]?.action).toBe('0s fail node C');
     expect(own.at(-1)?.label).toMatch(/ or \d+ more$/);
-    const cluster = clusterOf(withLab);
-    const [table] = testsSection(cluster, runToEnd(reportedFailures(new FailureSimulator(cluster)))).tables;
-    expect(table?.rows).toContainEqual(['Tests', 'Lab', 'Tests stays down']);
   });
 
   it.each([

@@ -3,7 +3,8 @@ import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { reportedFailures } from '../../src/analysis/tolerance/report';
 import { simulateSingleFaults } from '../../src/presentation/overview';
 import { describeResult } from '../../src/presentation/result/headline';
-import { describeFailures, longestFailoverSections, testsSection } from '../../src/presentation/tolerance/report';
+import { noRecovery } from '../../src/presentation/report/recovery';
+import { failuresSection } from '../../src/presentation/tolerance/report';
 import { runToEnd } from '../../src/util/slices';
 import { smallDesign } from '../analysis/small-design';
 import { clusterOf, designOf } from '../support/design';
@@ -17,7 +18,6 @@ const design = smallDesign(3, ['40@H1', '30@H2', '28@H3'])
 describe('the outage of a preempted role, which begins after the failure', () => {
   const cluster = clusterOf(design);
   const failures = runToEnd(reportedFailures(new FailureSimulator(cluster)));
-  const [longest] = longestFailoverSections(failures);
 
   const { rows } = runToEnd(simulateSingleFaults(designOf(design))).overview;
 
@@ -28,19 +28,9 @@ describe('the outage of a preempted role, which begins after the failure', () =>
       /^2 VMs are down for up to .*; V2 is stopped to free memory$/,
     ],
     [
-      'the summary',
-      describeFailures(cluster, failures)[0],
-      /the longest outage lasts [\w ]+\. .* V2 is stopped to free memory\.$/,
-    ],
-    [
-      'the table of tests',
-      testsSection(cluster, failures).tables[0]?.rows[0]?.at(-1),
+      'the report',
+      failuresSection(designOf(design), failures, noRecovery).tables[0]?.details?.[0]?.at(-1),
       /^V2 is stopped to free memory$/,
-    ],
-    [
-      'the longest failover',
-      [longest?.lead, ...(longest?.list ?? [])].join('|'),
-      /^Why V2 .* 4 min 20 s after the failure\. The times count from then\.$/,
     ],
     [
       'the result',

@@ -32,18 +32,15 @@ describe('the report agrees with itself and with the side bar', () => {
     [
       'nodes that are only enough as placed',
       smallDesign(3, wellPlaced),
-      /\*\* Your 3 nodes are enough as the roles are placed now, but if the cluster places the roles itself, you need 4 /,
+      /\| Node \| 4 \|[^#]*You have 3 nodes: as the roles are placed now, .* but you need 4 if the cluster places/,
     ],
-    ['one more node', smallDesign(2, wellPlaced), /\*\* One more node is enough as the roles are placed now, but if /],
-    ['nodes that are enough', smallDesign(2, ['8@H1']), /\*\* You need 2 nodes/],
-    ['a failed scenario at the top', withScenarios, /\*\* Scenario “Bad” failed\./],
+    ['nodes that are enough', smallDesign(2, ['8@H1']), /\| Node \| 2 \|/],
+    ['a failed scenario at the top', withScenarios, /## To correct\n\nScenario “Bad” failed\./],
     [
       'each scenario',
       withScenarios,
       /\| Good \| passed \| No outage \|\n\| Bad \| failed \| V1 is back after .*\n\| Open \| no expectations \| No outage \|\n\n- “Bad”: Expected /,
     ],
-    ['memory after rebalancing', smallDesign(3, ['28@H1', '28@H1']), /are those after the cluster has rebalanced/],
-    ['memory without rebalancing', smallDesign(3, ['8@H1']), /after the loss of one node\.(?!.*rebalanced)/],
     ['a role that starts on another node', smallDesign(2, ['40@H1', '40@H1']), /\| V2 \| H2 \|/],
   ])('%s', (_, text, expected) => {
     expect(reportOf(text)).toMatch(expected);

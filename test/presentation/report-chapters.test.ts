@@ -13,6 +13,7 @@ import { run } from '../cli/run';
 import { designOf } from '../support/design';
 import { cabledDesign, replicatedDesign } from '../support/infrastructure';
 import { clinic, harbor } from '../support/targets';
+import { databaseDesign } from './recovery/designs';
 import { tiered, tieredDesign } from '../support/tiered-design';
 
 const sourceOf = (text: string) => ({ ...runToEnd(simulateForReport(designOf(text), [])), date: '2026-12-20' });
@@ -26,6 +27,7 @@ function sectionOf(text: string, title: string): string | undefined {
 }
 
 const accepted = clinic.replace('quorum', 'rules { off = ["design/single-point-of-failure"] }  quorum');
+const rated = `${clinic.replace('mttr', 'mtbf = 3650d  mttr')}defaults { network { mtbf = 3650d } }\n`;
 const withScenario = `${clinic}scenario Drill {\n at 0s fail node A\n expect no outage of FE1\n}`;
 
 describe('the chapters of the report', () => {
@@ -35,26 +37,26 @@ describe('the chapters of the report', () => {
   });
 
   it.each([
-    ['Applications', '| Records | (FE1 or FE2) and SQL | Top |', clinic],
+    ['Recovery targets', '| Records · Top; needs (FE1 or FE2) and SQL |', clinic],
+    ['Applications', '| Records | (FE1 or FE2) and SQL |', clinic.replaceAll('tier = Top', '')],
     ['Tiers', '| Top | 10 min (assumed) | 0 s | 12 h |', clinic.replace('rto = 10m', '$&  assumed = ["rto"]')],
-    ['Nodes', '| A | 64 GB | Row 2 |', clinic.replace('node A {', '$& description = "Row 2"')],
-    ['Cabling', /\| NIC2 \| LAN1 \| .* \| H3 \|/, cabledDesign('adapter NIC2 { switch = LAN1 }')],
+    ['Nodes and servers', '| A | 64 GB | Row 2 |', clinic.replace('node A {', '$& description = "Row 2"')],
+    ['Networks and cabling', /\| NIC2 \| LAN1 \| .* \| H3 \|/, cabledDesign('adapter NIC2 { switch = LAN1 }')],
     ['Copies', '| CSV1 | SouthSAN | synchronous | automatic |', replicatedDesign],
-    ['Single points of failure', '| Array |', clinic],
-    ['Single points of failure', '| Array (accepted) |', accepted],
-    ['Downtime in a year', /Down about .* a year/, clinic.replace('mttr', 'mtbf = 3650d  mttr')],
+    ['What each failure does', '| Storage Array · single point of failure |', clinic],
+    ['What each failure does', '| Storage Array · single point of failure, accepted |', accepted],
+    ['Downtime in a year', /Down about .* a year/, rated],
     [
       'Downtime in a year',
       'rate of A, B and C is assumed',
-      `${clinic}defaults { node {\n# assumed: mtbf\nmtbf = 660d } }`,
+      `${rated}defaults { node {\n# assumed: mtbf\nmtbf = 660d } }`,
     ],
     ['Plan for updates', 'All 3 nodes are updated by 23:', clinic],
     ['Plan for updates', 'Left out for a design with more than 16 nodes', smallDesign(17, ['8@H1'])],
-    [
-      'Runbook',
-      'no copy left of WEB, DB and MAIL',
-      tieredDesign(tiered.noCopy).replace('owner = H3', 'state = offline'),
-    ],
+    ['What each failure does', 'No copy is left of', tieredDesign(tiered.noCopy)],
+    ['Order of recovery', /\| Site London \| Check .* Force quorum on DR\. /, databaseDesign()],
+    ['Order of recovery', /\| Backup on NAS \| back within /, tieredDesign()],
+    ['Replicas and backups', /Restore at least 100 GB .* 100 GB take at most /, tieredDesign()],
     ['Planned moves', /FE2 to A, .*\n.*FE1 to B, .*\n.*FE1 to C, .* \| {2}\| {2}\|\n/, clinic],
     ['Single failures', '| Cut the power of node C. |', clinic],
     ['Scenarios of the design', /fail node A.*no outage of FE1\. This check fails/, withScenario],
@@ -63,6 +65,10 @@ describe('the chapters of the report', () => {
     ['Virtual machines', '| 2 running |  | 16 GB |', clinic.replace('owner = A', '$&  state = offline')],
   ])('%s has %s', (title, expected, text) => {
     expect(sectionOf(text, title)).toMatch(expected);
+  });
+
+  it('have no downtime in a year while a single point of failure has no rate', () => {
+    expect(sectionOf(`${clinic}defaults { node { mtbf = 660d } }`, 'Downtime in a year')).toBeUndefined();
   });
 
   it('have no heading in Markdown for a diagram alone', () => {
@@ -74,9 +80,7 @@ describe('the chapters of the report', () => {
     [{ roles: 'tier = Gold' }, undefined],
     [tiered.noTiers, undefined],
   ])('follow a page that names what no target covers: %j', (options, expected) => {
-    expect(/Without a tier, and not judged: (\w+)/.exec(JSON.stringify(reportOf(tieredDesign(options))))?.[1]).toBe(
-      expected,
-    );
+    expect(/There are no targets for (\w+)/.exec(JSON.stringify(reportOf(tieredDesign(options))))?.[1]).toBe(expected);
   });
 
   it.each([

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { clusterReport } from '../../src/presentation/report/content';
-import { htmlReport, markdownReport } from '../../src/presentation/report/render';
+import { htmlReport } from '../../src/presentation/report/render';
 import { simulateForReport, writeRunbook } from '../../src/presentation/report/report';
 import { runToEnd } from '../../src/util/slices';
 import { clusterOf, designOf } from '../support/design';
@@ -123,14 +123,6 @@ describe('the runbook', () => {
   it.each(['sql-two-sites', 'storage-replica'])('of %s has at most 900 words of prose', (name) => {
     const prose = runbookOf(readFileSync(`examples/${name}.hacluster`, 'utf8')).replace(/^```\w+\n[^]*?^```$/gm, '');
     expect(prose.split(/\s+/).filter((word) => /\p{L}/u.test(word)).length).toBeLessThanOrEqual(900);
-  });
-
-  it('is a chapter of the report', () => {
-    const report = reportOf(databaseDesign());
-    expect(markdownReport(report, '')).toMatch(/\n### Runbook\n[^]*\n#### Site London fails\n[^#]*##### 1\. /);
-    expect(htmlReport(report, {}, '')).toMatch(
-      />Runbook<\/h3>[^]*<h4 [^>]*>Site London fails[^]*<pre>Stop-ClusterNode/,
-    );
   });
 
   it('keeps names as text', () => {

@@ -1,11 +1,9 @@
-/** The simulations behind the report of a design: every single fault, two nodes at once, and the memory that is left. */
+/** The simulations behind the report of a design: every single fault, and two nodes at once. */
 import { isOtherRole, type Group, type VirtualMachine } from '../../model/elements';
-import { endState } from '../../run/state';
 import type { Run } from '../../run/trace';
-import { longestInterruption } from '../failures/outcome';
-import { hasLoadBalancing, type FailureOutcome, type FailureSimulator } from '../failures/simulator';
+import type { FailureSimulator } from '../failures/simulator';
 import { stateAfterStart } from '../placement/after-start';
-import { freeMemoryIn, machineHostKey, isMachineRunning, ownerIn, type FreeMemory } from '../placement/snapshot';
+import { machineHostKey, isMachineRunning, ownerIn } from '../placement/snapshot';
 import type { Progress } from '../progress';
 import { targetsOfDesign } from '../targets/misses';
 import type { TargetsVerdict } from '../targets/targets';
@@ -16,10 +14,6 @@ import { designFailures, type DesignFailures, type SingleFault } from './single-
 export interface NodeLoss extends SingleFault {
   /** The longest time for which the cluster waits for the node to return before it moves a virtual machine. */
   readonly waited_ms: number;
-  /** Of each node that is up at the end. */
-  readonly free: readonly FreeMemory[];
-  /** Whether the load balancer has moved virtual machines by then, before or after the failure. */
-  readonly isRebalanced: boolean;
 }
 
 /** Everything that a report says about failures. */
@@ -29,11 +23,8 @@ export interface ReportedFailures extends DesignFailures {
   readonly nodes: readonly NodeLoss[];
   /** Undefined if the cluster has fewer than three nodes, or does not even survive the failure of one. */
   readonly pairs: NodeTolerance | undefined;
-  /** The run of the node failure with the longest interruption. */
-  readonly longest: FailureOutcome | undefined;
-  /** The key of the node on which each virtual machine runs after the start, and the memory that is free then. */
+  /** The key of the node on which each virtual machine runs after the start. */
   readonly hosts: ReadonlyMap<VirtualMachine, string>;
-  readonly free: readonly FreeMemory[];
   /** The key of the node of each other role. */
   readonly owners: ReadonlyMap<Group, string>;
   /** Virtual machines that cannot start at once on their node in the design, and that the cluster starts later. */
@@ -53,17 +44,8 @@ function longestResiliencyPeriod({ events }: Run): number {
 export function* reportedFailures(simulator: FailureSimulator): Generator<Progress, ReportedFailures, undefined> {
   const { cluster, atRest, services, isBalanced } = simulator;
   const nodes: NodeLoss[] = [];
-  let longest: FailureOutcome | undefined;
-  const single = yield* designFailures(simulator, (result, outcome) => {
-    const { run } = outcome;
-    if (result.fault.kind !== 'node') return;
-    nodes.push({
-      ...result,
-      waited_ms: longestResiliencyPeriod(run),
-      free: freeMemoryIn(cluster, endState(run)),
-      isRebalanced: hasLoadBalancing(run),
-    });
-    if (longestInterruption(outcome) > (longest ? longestInterruption(longest) : 0)) longest = outcome;
+  const single = yield* designFailures(simulator, (result, { run }) => {
+    if (result.fault.kind === 'node') nodes.push({ ...result, waited_ms: longestResiliencyPeriod(run) });
   });
   const survivesOne = atRest.down.length === 0 && nodes.every(({ lost }) => lost.length === 0);
   const pairs =
@@ -77,16 +59,13 @@ export function* reportedFailures(simulator: FailureSimulator): Generator<Progre
       ? [one.machine]
       : [],
   );
-  const free = freeMemoryIn(cluster, state);
   return {
     ...single,
     targets: yield* targetsOfDesign(simulator),
     nodes,
     pairs,
-    longest,
     hosts,
     owners,
-    free,
     delayedMachines,
     isBalanced,
   };

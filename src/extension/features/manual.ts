@@ -9,12 +9,18 @@ import type { Feature } from '../shared/services';
 /** The pages of the manual to select from. */
 const manual = [
   { label: 'First design', detail: 'From an empty folder to a simulated failover', page: 'first-design.md' },
-  { label: 'Editor', detail: 'Side bar, findings, diagrams, simulations and settings', page: 'editor.md' },
+  { label: 'Editor', detail: 'Side bar, findings, the table of virtual machines, and settings', page: 'editor.md' },
+  { label: 'Diagrams', detail: 'Overview, dependencies, storage and network', page: 'diagrams.md' },
+  { label: 'Stepping', detail: 'Phases of a failover, breakpoints and scenarios', page: 'stepping.md' },
+  { label: 'Targets', detail: 'Applications, recovery targets, backups and replicas', page: 'targets.md' },
   {
     label: 'Planning',
     detail: 'Failure tolerance, availability, moves, capacity and maintenance',
     page: 'planning.md',
   },
+  { label: 'Two sites', detail: 'Recovery from a lost site, and the runbook', page: 'sites.md' },
+  { label: 'Report', detail: 'The design document for your customer', page: 'report.md' },
+  { label: 'Import', detail: 'From an inventory or a real cluster to a design', page: 'import.md' },
   { label: 'Language', detail: 'Every block and attribute, with its default', page: 'language.md' },
   { label: 'Command line', detail: 'Every command, exit status, and a CI job', page: 'command-line.md' },
   { label: 'Simulation', detail: 'Behavior after a failure, and the limits of the simulation', page: 'simulation.md' },

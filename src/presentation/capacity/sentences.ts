@@ -1,13 +1,7 @@
 /** The sentences about capacity that the command line, the page and the review of an import share. */
 import type { NodeSize } from '../../analysis/capacity/equal-nodes';
 import type { MachineSize } from '../../analysis/capacity/extra-machines';
-import {
-  isLimitedByQuorum,
-  lacksProcessorsToo,
-  limitingDevices,
-  limitingFactorOf,
-  type HostsNeeded,
-} from '../../analysis/capacity/hosts-needed';
+import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import type { CapacityLimit } from '../../analysis/capacity/limit';
 import {
   countsByNode,
@@ -230,21 +224,6 @@ function describeShortage(shortage: NodeShortage, { failures, built }: HostsNeed
     case 'failure':
       return describeLimit(shortage.limit);
   }
-}
-
-const limits = {
-  memory: 'Memory is the limit.',
-  processors: 'Processors are the limit.',
-  storage: 'The volumes in the pool are the limit.',
-  design: undefined,
-} as const;
-
-/** Names what decides the number of nodes; undefined if no resource does. */
-export function describeLimiting(needed: HostsNeeded): string | undefined {
-  const devices = limitingDevices(needed);
-  if (devices.length > 0) return `Nodes with ${formatList(devices)} are the limit.`;
-  if (lacksProcessorsToo(needed)) return 'Memory and processors are the limit.';
-  return isLimitedByQuorum(needed) ? 'Quorum is the limit.' : limits[limitingFactorOf(needed) ?? 'design'];
 }
 
 /** Names the volume that allows no further node, if no number is enough. */

@@ -105,16 +105,6 @@ function describeUnsized(cluster: Cluster): string | undefined {
   return why && `Their size is not calculated: ${why}.`;
 }
 
-/** Says what is needed in a sentence that can be read without the verdict. */
-export function describeNeedAlone(cluster: Cluster, { needed, countAsPlaced }: Sizing): string {
-  if (countAsPlaced === undefined) return paragraph(`${describeNeed(needed)}.`, describeUnsized(cluster));
-  const enough = countAsPlaced > cluster.nodes.all.length ? 'One more node is' : `Your ${countAsPlaced} nodes are`;
-  return paragraph(
-    `${enough} enough as the roles are placed now, but ${ifClusterPlaces}, ${formatNeed(needed)}.`,
-    describeUnsized(cluster),
-  );
-}
-
 function hasOnly({ nodes }: Cluster, size: NodeSize): boolean {
   const said = formatNodeSize(size);
   return nodes.all.every(({ values }) => formatNodeSize({ ...values, memory: values.memory ?? 0 }) === said);

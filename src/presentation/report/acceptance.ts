@@ -5,15 +5,20 @@ import { planMoves } from '../../analysis/moves/moves';
 import type { Progress } from '../../analysis/progress';
 import type { SingleFault, SingleFaults } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
+import { copiesOf, dataHoldersOf, intervalOf, isHyperVReplica, type Copy } from '../../model/copies';
+import { formatDuration, formatRoundedUp } from '../../model/duration';
 import type { ClusterNode } from '../../model/elements';
 import type { FaultKind } from '../../model/kinds';
 import { hasAvailabilityGroup } from '../../model/replicas';
-import { groupBy } from '../../util/arrays';
-import { formatSome, paragraph } from '../../util/text';
+import { distinct, groupBy } from '../../util/arrays';
+import { paragraph } from '../../util/text';
 import { moveDetails } from '../moves';
+import { destinationName } from '../recovery/copies';
 import { formatFault } from '../verdict';
 import { isFaultAssumed, markAssumed } from './assumed';
-import { maxNames, reportSection, type ReportSection, type ReportTable } from './document';
+import { formatSpeed } from './design';
+import { reportSection, type ReportSection, type ReportTable } from './document';
+import { namesOrCount } from './members';
 import type { ReportedScenario } from './scenarios';
 
 type AcceptanceTest = readonly [action: string, expected: string];
@@ -37,12 +42,12 @@ export function* moveTests(cluster: Cluster): Generator<Progress, Partial<Report
     returnedTo.add(homes.get(group.key));
     if (tests.size === nodes.length) break;
   }
-  const others = nodes.filter((node) => !tests.has(node) && !returnedTo.has(node.key)).map(({ name }) => name);
+  const others = nodes.filter((node) => !tests.has(node) && !returnedTo.has(node.key));
   return {
     tables: [testTable(nodes.map((node) => tests.get(node)).filter((test) => test !== undefined))],
     list:
       others.length > 0 && nodes.length > 1
-        ? [`As designed, no role of another node can be moved to ${formatSome(others, maxNames)}.`]
+        ? [`As designed, no role of another node can be moved to ${namesOrCount(others, 'node')}.`]
         : [],
   };
 }
@@ -82,9 +87,29 @@ function failureTests(cluster: Cluster, { results }: SingleFaults): readonly Acc
   });
 }
 
+/** The time to copy 100 GB at 1 Mbit/s, in ms. */
+const sampleRestore_ms = (100 * 1024 ** 3) / 125;
+
+function copyTest(cluster: Cluster, copy: Copy): AcceptanceTest {
+  const place = destinationName(cluster, copy);
+  const age = `Its data is at most ${formatDuration(intervalOf(cluster, copy))} old.`;
+  if (copy.kind === 'replication') {
+    const how = isHyperVReplica(copy) ? 'Run Test Failover in Hyper-V' : 'Test a failover';
+    return [
+      `${how} for each replica on ${place}, on an isolated network. Then end the test.`,
+      `Each VM starts. ${age}`,
+    ];
+  }
+  const speed = copy.values.restore_speed;
+  const time = speed && `100 GB take at most ${formatRoundedUp(sampleRestore_ms / speed)} (${formatSpeed(speed)}).`;
+  return [
+    `Restore at least 100 GB of ${copy.name} from ${place} to a new folder, and time it.`,
+    paragraph(time || '', age),
+  ];
+}
+
 function formatLines(lines: readonly string[]): string {
-  const more = lines.length > maxNames ? [`${lines.length - maxNames} more in the design`] : [];
-  return `${[...lines.slice(0, maxNames), ...more].join('; ')}.`;
+  return `${lines.join('; ')}.`;
 }
 
 function scenarioTest({ name, actions, expectations, headline, result }: ReportedScenario): AcceptanceTest {
@@ -107,8 +132,10 @@ export function acceptanceSections(
   scenarios: readonly ReportedScenario[],
 ): readonly ReportSection[] {
   const withActions = scenarios.filter(({ actions }) => actions.length > 0);
+  const copies = distinct(dataHoldersOf(cluster).flatMap((holder) => copiesOf(cluster, holder)));
   return [
     reportSection('Single failures', { tables: [testTable(failureTests(cluster, failures))] }),
+    reportSection('Replicas and backups', { tables: [testTable(copies.map((copy) => copyTest(cluster, copy)))] }),
     reportSection('Scenarios of the design', { tables: [testTable(withActions.map(scenarioTest))] }),
   ];
 }

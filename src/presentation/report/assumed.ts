@@ -4,7 +4,10 @@ import type { Cluster } from '../../model/cluster';
 import { collectionOfKind } from '../../model/kinds';
 import { quorumSetup } from '../../model/quorum';
 import { assumedCommentsOf, isAssumed, isStated, type AnyElement } from '../../model/stated';
-import { formatSome, pluralOf } from '../../util/text';
+import { formatCount, formatList, pluralOf } from '../../util/text';
+
+/** More elements of a kind are counted. The tables mark each of them. */
+const maxAssumedNames = 4;
 
 export function markAssumed(text: string, isMarked: boolean): string {
   return isMarked ? `${text} (assumed)` : text;
@@ -41,8 +44,11 @@ export function isFaultAssumed(cluster: Cluster, { kind, key, adapter }: Fault):
 /** Lists everything that is assumed; empty if nothing is. */
 export function describeAssumed(cluster: Cluster): string {
   const { nodes, virtualMachines, storages, disks, networks, switches, servers } = cluster;
-  const named = (noun: string, some: readonly { readonly name: string }[]): readonly string[] =>
-    some.length === 0 ? [] : [`${some.length > 1 ? pluralOf(noun) : noun} ${formatSome(some.map(({ name }) => name))}`];
+  const named = (noun: string, some: readonly { readonly name: string }[]): readonly string[] => {
+    if (some.length > maxAssumedNames) return [formatCount(some.length, noun, pluralOf(noun))];
+    const names = formatList(some.map(({ name }) => name));
+    return some.length === 0 ? [] : [`${some.length > 1 ? pluralOf(noun) : noun} ${names}`];
+  };
   const elements = {
     node: nodes,
     VM: virtualMachines,
@@ -62,10 +68,7 @@ export function describeAssumed(cluster: Cluster): string {
       'VM',
       virtualMachines.all.filter((one) => isAssumed(one, 'memory')),
     ).map((some) => `the memory of ${some}`),
-    ...named(
-      'tier',
-      cluster.tiers.all.filter(({ values }) => values.assumed?.length),
-    ).map((some) => `the targets of ${some}`),
+    ...(cluster.tiers.all.some(({ values }) => values.assumed?.length) ? ['the targets that are marked'] : []),
   ];
-  return parts.length > 0 ? `Confirm these before you order: ${parts.join('; ')}.` : '';
+  return parts.length > 0 ? `These were assumed: ${parts.join('; ')}.` : '';
 }

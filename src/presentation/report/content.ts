@@ -1,6 +1,4 @@
-/** The report of a design. Its first page answers what it survives, what to buy, and what is weak. What does not apply is left out. */
-import { exemptServices } from '../../analysis/failures/services';
-import { describeServices, formatServiceNames } from '../../analysis/failures/wording';
+/** The report of a design: its first page and its chapters. What does not apply is left out. */
 import type { ReportedFailures } from '../../analysis/tolerance/report';
 import type { Diagnostic } from '../../interchange/diagnostics';
 import type { Cluster } from '../../model/cluster';
@@ -8,25 +6,21 @@ import type { Design } from '../../model/design';
 import { present } from '../../util/arrays';
 import { countOf, formatList, paragraph } from '../../util/text';
 import { alternativesSections } from '../capacity/alternatives';
-import { capacitySection, sizingSections, sizingSentences, type ReportedSizing } from '../capacity/report';
-import { targetsSection } from '../targets/report';
-import { leadingVerdict, verdictOnTargets } from '../targets/verdict';
-import {
-  describeFailures,
-  describeSinglePoints,
-  longestFailoverSections,
-  singlePointsSections,
-  testsSection,
-} from '../tolerance/report';
-import { verdictOnFailures } from '../tolerance/single-faults';
+import { sizingSections, type ReportedSizing } from '../capacity/report';
+import { leadingVerdict } from '../targets/verdict';
+import { failuresSection, worstFailuresTable } from '../tolerance/report';
 import { acceptanceLead, acceptanceSections } from './acceptance';
 import { appendixSections } from './appendix';
 import { describeAssumed, isReleaseAssumed, markAssumed } from './assumed';
 import { designSections } from './design';
-import { maxNames, reportSection, type ReportAnswer, type ReportDocument, type ReportSection } from './document';
+import { reportSection, type ReportDocument, type ReportSection } from './document';
+import { formatMembers } from './members';
+import { orderSection } from './order';
 import { describeSitesLimit, type ReportedPlans } from './plans';
-import { requirementSections } from './requirements';
+import { noRecovery, recoverySections, type ReportedRecovery } from './recovery';
+import { recoveryTimesSection, requirementSections } from './requirements';
 import { describeFailedScenarios, scenarioSections, type ReportedScenario } from './scenarios';
+import { describeDesign, describeNotCovered } from './summary';
 
 /** The answers that a report arranges. */
 export interface ReportSource {
@@ -36,24 +30,31 @@ export interface ReportSource {
   readonly sizing?: ReportedSizing | undefined;
   readonly plans?: ReportedPlans | undefined;
   readonly scenarios?: readonly ReportedScenario[];
-  readonly runbook?: ReportSection;
+  readonly recovery?: ReportedRecovery | undefined;
   readonly date?: string;
 }
 
-function describeStart({ nodes }: Cluster, { delayedMachines }: ReportedFailures): readonly string[] {
-  const paused = nodes.all.filter(({ values }) => values.state === 'paused').map(({ name }) => name);
+function describeStart(cluster: Cluster, { delayedMachines }: ReportedFailures): readonly string[] {
+  const paused = cluster.nodes.all.filter(({ values }) => values.state === 'paused').map(({ name }) => name);
   const [node, them] = delayedMachines.length === 1 ? ['its node', 'it'] : ['their nodes', 'them'];
   const [is, takes, it] = paused.length === 1 ? ['is', 'takes', 'it is'] : ['are', 'take', 'they are'];
   return [
     ...(delayedMachines.length > 0
       ? [
-          `${formatServiceNames(delayedMachines, maxNames)} cannot start at once on ${node} in the design; the cluster starts ${them} later.`,
+          `${formatMembers(cluster, delayedMachines)} cannot start at once on ${node} in the design; the cluster starts ${them} later.`,
         ]
       : []),
     ...(paused.length > 0
       ? [`${formatList(paused)} ${is} paused and ${takes} no virtual machines until ${it} resumed.`]
       : []),
   ];
+}
+
+/** The first page and the chapter *Failures* say what these rules find. */
+const rulesInChapters = ['design/single-point-of-failure', 'design/target-not-met'];
+
+function findingsOf({ diagnostics = [] }: ReportSource): readonly Diagnostic[] {
+  return diagnostics.filter(({ code }) => !rulesInChapters.includes(code));
 }
 
 function describeProblems(diagnostics: readonly Diagnostic[]): readonly string[] {
@@ -73,68 +74,67 @@ function chapter(title: string, all: readonly ReportSection[], lead = ''): reado
   return sections.length > 0 ? [reportSection(title, { lead, sections })] : [];
 }
 
-function chaptersOf(source: ReportSource): readonly ReportSection[] {
-  const { design, failures, diagnostics = [], sizing, plans, scenarios = [], runbook } = source;
+function chaptersOf(source: ReportSource, errors: readonly string[]): readonly ReportSection[] {
+  const { design, failures, sizing, plans, scenarios = [], recovery = noRecovery } = source;
   const { cluster } = design;
   const hasNodes = cluster.nodes.all.length > 0;
   const limit = describeSitesLimit(cluster);
   return [
-    ...chapter('Requirements', [
-      ...requirementSections(cluster),
-      ...(failures.targets ? [targetsSection(cluster, failures.targets)] : []),
-    ]),
-    ...chapter('Design', designSections(cluster, failures)),
-    ...chapter('Failures', [
-      ...(hasNodes ? [testsSection(cluster, failures)] : []),
-      ...singlePointsSections(design, failures),
-      ...longestFailoverSections(failures),
-      ...present(plans?.downtime),
-      ...scenarioSections(scenarios),
-    ]),
+    ...chapter('Requirements', requirementSections(cluster, failures.targets, errors)),
+    ...chapter(
+      'Design',
+      designSections(cluster, failures),
+      'This chapter shows the design as it is today, before any growth.',
+    ),
+    ...chapter(
+      'Failures',
+      [
+        ...(hasNodes ? [failuresSection(design, failures, recovery)] : []),
+        ...present(plans?.downtime),
+        ...scenarioSections(scenarios),
+      ],
+      paragraph(...describeStart(cluster, failures)),
+    ),
     ...chapter('Sizing', [
       ...(limit
         ? [reportSection('What is needed', { lead: `${limit} See the page Capacity in HA Cluster Designer.` })]
         : []),
       ...sizingSections(cluster, sizing),
       ...alternativesSections(sizing?.alternatives ?? []),
-      ...(failures.hosts.size > 0 ? [capacitySection(cluster, failures)] : []),
     ]),
-    ...chapter('Operation', [...present(plans?.updates), ...(hasNodes ? present(runbook) : [])]),
+    ...chapter('Operation', [
+      ...present(plans?.updates),
+      ...(limit ? [reportSection('Order of recovery', { lead: `${limit} See the runbook.` })] : []),
+      ...recoverySections(cluster, recovery),
+    ]),
     ...chapter(
       'Acceptance tests',
       [...present(plans?.moves), ...acceptanceSections(cluster, failures, scenarios)],
       acceptanceLead,
     ),
-    ...chapter('Appendix', appendixSections(design, failures, diagnostics)),
+    ...chapter('Appendix', appendixSections(design, failures, findingsOf(source))),
   ];
 }
 
 /** Returns the report of a design. */
 export function clusterReport(source: ReportSource): ReportDocument {
-  const { design, failures, diagnostics = [], sizing, scenarios = [], date = '' } = source;
+  const { design, failures, sizing, scenarios = [], recovery = noRecovery, date = '' } = source;
   const { cluster } = design;
   const { customer = '', author = '', description = '' } = cluster.settings?.values ?? {};
   const facts = Object.entries({ Customer: customer, Author: author, Date: date }).filter(([, text]) => text !== '');
-  const { targets } = failures;
+  const [{ targets }, diagnostics] = [failures, findingsOf(source)];
   const errors = describeProblems(diagnostics.filter(({ severity }) => severity === 'error'));
   const { mark, predicate } = leadingVerdict(cluster, failures, targets, errors);
   const failedScenarios = describeFailedScenarios(scenarios);
   const isDoubtful = mark === 'none' || (mark === 'green' && failedScenarios.length > 0);
-  const hasNodes = cluster.nodes.all.length > 0;
-  const exempt = exemptServices(cluster);
-  const unprotected = exempt.length > 0 && `${describeServices('unprotected', exempt, maxNames)}.`;
-  const answers: readonly ReportAnswer[] = [
-    ['What it survives', targets ? `${cluster.name} ${verdictOnFailures(cluster, failures).predicate}.` : ''],
-    [
-      'Failover today',
-      hasNodes
-        ? paragraph(...describeFailures(cluster, failures), unprotected, ...describeStart(cluster, failures))
-        : '',
-    ],
-    ['What to buy', paragraph(...sizingSentences(cluster, sizing))],
-    ['Single points of failure', describeSinglePoints(cluster, failures)],
-    ['To correct', paragraph(...describeProblems(diagnostics), ...failedScenarios)],
-    ['Assumed', describeAssumed(cluster)],
+  const firstPage = [
+    targets
+      ? recoveryTimesSection(cluster, targets, errors)
+      : reportSection('How soon everything is back', { tables: [worstFailuresTable(cluster, failures, recovery)] }),
+    orderSection(cluster, sizing, targets, recovery),
+    reportSection('Not covered', { lead: describeNotCovered(cluster, failures) }),
+    reportSection('To correct', { lead: paragraph(...describeProblems(diagnostics), ...failedScenarios) }),
+    reportSection('Please confirm', { lead: describeAssumed(cluster) }),
   ];
   return {
     kind: 'failover cluster report',
@@ -142,9 +142,8 @@ export function clusterReport(source: ReportSource): ReportDocument {
     subtitle: `${markAssumed(`Windows Server ${cluster.version}`, isReleaseAssumed(cluster))}, ${countOf(cluster.nodes.all.length, 'node')}`,
     mark: isDoubtful ? 'amber' : mark,
     verdict: `${cluster.name} ${predicate}`,
-    sentences: targets ? [verdictOnTargets(targets).sentence] : [],
-    answers: answers.filter(([, text]) => text !== ''),
-    cover: { description, facts },
-    sections: chaptersOf(source),
+    sentences: [describeDesign(cluster, failures)],
+    cover: { description, facts, sections: firstPage.filter(hasContent) },
+    sections: chaptersOf(source, errors),
   };
 }

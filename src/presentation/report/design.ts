@@ -22,11 +22,16 @@ import { availabilityGroupOf } from '../../model/replicas';
 import { siteOf } from '../../model/sites';
 import { isAssumed, isStated } from '../../model/stated';
 import { groupBy, present } from '../../util/arrays';
-import { capitalised, formatSome, formatState } from '../../util/text';
+import { capitalised, formatList, formatState } from '../../util/text';
 import { formatToBuy } from '../capacity/resources';
 import { megabitsPerGigabit } from '../maintenance/sentences';
 import { isWitnessAssumed, markAssumed, markedName } from './assumed';
-import { elementTable, maxNames, reportSection, type ReportSection, type ReportTable } from './document';
+import { elementTable, reportSection, type ReportSection, type ReportTable } from './document';
+import { formatMembers } from './members';
+
+export function formatSpeed(mbps: number): string {
+  return mbps < megabitsPerGigabit ? `${mbps} Mbit/s` : `${mbps / megabitsPerGigabit} Gbit/s`;
+}
 
 function formatDiskSize(bytes: number | undefined): string {
   if (bytes === undefined) return '';
@@ -34,8 +39,7 @@ function formatDiskSize(bytes: number | undefined): string {
 }
 
 function namesOf(elements: readonly { readonly name: string }[] = []): string {
-  const names = elements.map(({ name }) => name);
-  return formatSome(names, maxNames);
+  return formatList(elements.map(({ name }) => name));
 }
 
 function formatNodes({ nodes }: Cluster, some: readonly ClusterNode[]): string {
@@ -62,11 +66,16 @@ function nodeTable(cluster: Cluster): ReportTable {
 }
 
 function serverTable(cluster: Cluster): ReportTable {
-  return elementTable(['Server', 'Location', 'Switch', 'Memory for replicas'], [3], cluster.servers.all, (server) => [
-    formatLocation(cluster, server),
-    markedName(cluster.switches.get(server.values.switch?.key)),
-    server.values.memory && formatSize(server.values.memory),
-  ]);
+  return elementTable(
+    ['Server outside the cluster', 'Location', 'Switch', 'Memory for replicas'],
+    [3],
+    cluster.servers.all,
+    (server) => [
+      formatLocation(cluster, server),
+      markedName(cluster.switches.get(server.values.switch?.key)),
+      server.values.memory && formatSize(server.values.memory),
+    ],
+  );
 }
 
 function networkTables(cluster: Cluster): readonly ReportTable[] {
@@ -84,7 +93,7 @@ function networkTables(cluster: Cluster): readonly ReportTable[] {
       (network) => [
         network.values.subnet,
         formatState(network.values.role),
-        markAssumed(`${network.values.speed / megabitsPerGigabit} Gbit/s`, !isStated(cluster, network, 'speed')),
+        markAssumed(formatSpeed(network.values.speed), !isStated(cluster, network, 'speed')),
         network.values.virtual_switches?.join(', '),
         formatNodes(
           cluster,
@@ -120,7 +129,7 @@ function cablingTables(cluster: Cluster): readonly ReportTable[] {
   ];
 }
 
-const storageKinds: Readonly<Record<Storage['values']['kind'], string>> = {
+export const storageKinds: Readonly<Record<Storage['values']['kind'], string>> = {
   fibre_channel: 'Fibre Channel',
   iscsi: 'iSCSI',
   sas: 'SAS',
@@ -182,7 +191,10 @@ function copyTables(cluster: Cluster): readonly ReportTable[] {
         isHyperVReplica(copy) ? 'Hyper-V Replica' : copy.kind,
         markedName(destinationOf(cluster, copy)),
         formatDuration(intervalOf(cluster, copy)),
-        namesOf(dataHoldersOf(cluster).filter((owner) => copiesOf(cluster, owner).includes(copy))) || 'nothing',
+        formatMembers(
+          cluster,
+          dataHoldersOf(cluster).filter((owner) => copiesOf(cluster, owner).includes(copy)),
+        ) || 'nothing',
       ],
     ),
   ];
@@ -197,15 +209,16 @@ export function designSections(cluster: Cluster, { owners }: ReportedFailures): 
     role.values.tier?.name,
   ]);
   return [
-    reportSection('Nodes', { tables: [nodeTable(cluster)], ...(nodes.all.length > 0 && { diagram: 'overview' }) }),
-    reportSection('Servers outside the cluster', { tables: [serverTable(cluster)] }),
+    reportSection('Nodes and servers', {
+      tables: [nodeTable(cluster), serverTable(cluster)],
+      ...(nodes.all.length > 0 && { diagram: 'overview' }),
+    }),
     reportSection('Roles without virtual machines', { tables: [roleTable] }),
     reportSection('Dependencies', groups.all.length > 0 ? { diagram: 'dependencies' } : {}),
-    reportSection('Networks and addresses', {
-      tables: networkTables(cluster),
+    reportSection('Networks and cabling', {
+      tables: [...networkTables(cluster), ...cablingTables(cluster)],
       ...(networks.all.length > 0 && { diagram: 'network' }),
     }),
-    reportSection('Cabling', { tables: cablingTables(cluster) }),
     reportSection('Storage and volumes', {
       tables: storageTables(cluster),
       ...(disks.all.length > 0 && { diagram: 'storage' }),

@@ -12,8 +12,8 @@ import type { ReportDocument } from './document';
 /** The parts of each diagram, from the top. */
 export type ReportDiagrams = Partial<Record<ViewName, readonly Tree[]>>;
 
-/** What fits on a page below two headings, in px. */
-const page = { width: 688, height: 920 } as const;
+/** What fits on a page below two headings, in px of a diagram that is printed at 80%. */
+const page = { width: 860, height: 1120 } as const;
 
 /**
  * Returns where the part that begins at `top` ends: in the last gap between the shapes and lines. If what follows that

@@ -16,6 +16,10 @@ export interface ReportTable {
   readonly sums?: number;
   /** The user's own text for each row. */
   readonly descriptions?: readonly (string | undefined)[];
+  /** A second, smaller line for each cell. */
+  readonly details?: readonly (readonly string[])[];
+  /** The color of the last cell of each row. */
+  readonly marks?: readonly (ReportSummary['mark'] | undefined)[];
   /** Titles of further columns, for the reader to fill in. */
   readonly blanks?: readonly string[];
 }
@@ -36,6 +40,8 @@ export interface ReportSection {
   readonly title: string;
   readonly lead: string;
   readonly tables: readonly ReportTable[];
+  /** Below the tables. */
+  readonly note?: string;
   readonly list: readonly string[];
   /** Only in HTML. */
   readonly diagram?: ViewName;
@@ -69,16 +75,12 @@ export interface ReportFigure {
   readonly why: string;
 }
 
-/** What the reader asks, such as `To buy`, and the answer. */
-export type ReportAnswer = readonly [topic: string, text: string];
-
 /** The first lines of a report. */
 interface ReportSummary {
   readonly mark: 'green' | 'amber' | 'red';
   readonly verdict: string;
   /** The first follows the verdict; the others are a list below it. */
   readonly sentences: readonly string[];
-  readonly answers?: readonly ReportAnswer[];
   readonly figures?: readonly ReportFigure[];
 }
 
@@ -87,7 +89,11 @@ export interface ReportDocument extends ReportSummary {
   readonly kind: string;
   readonly name: string;
   readonly subtitle: string;
-  /** With a cover, the summary and the contents get a page of their own. */
-  readonly cover?: { readonly description: string; readonly facts: readonly ReportAnswer[] };
+  /** With a cover, the summary and these sections are the first page, and the contents follow. */
+  readonly cover?: {
+    readonly description: string;
+    readonly facts: readonly (readonly [label: string, text: string])[];
+    readonly sections: readonly ReportSection[];
+  };
   readonly sections: readonly ReportSection[];
 }

@@ -11,16 +11,17 @@ import { faultKinds } from '../../model/kinds';
 import { isRateAssumed } from '../../model/stated';
 import type { Assumption } from '../../protocol/assumptions';
 import { reportLimits } from '../../util/limits';
-import { capitalised, formatNumber, formatSome, paragraph, shortListOf } from '../../util/text';
+import { capitalised, formatCount, formatList, formatNumber, paragraph } from '../../util/text';
 import { availabilityView } from '../availability';
 import { maintenanceDefaults, maintenanceView } from '../maintenance/plan';
 import { riskLines, stepLines } from '../maintenance/text';
 import { moveTests } from './acceptance';
-import { maxNames, reportSection, type ReportSection } from './document';
+import { reportSection, type ReportSection } from './document';
+import { namesOrCount } from './members';
 
 export type ReportedPlans = Readonly<Record<'downtime' | 'updates' | 'moves', ReportSection>>;
 
-/** Says why sizing and runbook are left out, if they are: both simulate the loss of a site many times. */
+/** Says why sizing and manual steps are left out, if they are: both simulate the loss of a site many times. */
 export function describeSitesLimit(cluster: Cluster): string | undefined {
   if (cluster.sites.all.length < 2 || servicesOf(cluster).length <= reportLimits.services) return undefined;
   return `Left out for a design with several sites and more than ${formatNumber(reportLimits.services)} running roles.`;
@@ -32,20 +33,21 @@ function textsWithout(assumptions: readonly Assumption[], known: readonly string
   return assumptions.map(({ text }) => text).filter((text) => !known.includes(text));
 }
 
+/** A figure that leaves out a single point of failure would mislead, so there is none then. */
 function* downtimeParts(simulator: FailureSimulator, known: readonly string[]): SectionWork {
   const { cluster } = simulator;
   const estimate = yield* estimateAvailability(simulator, faultKinds);
+  if (estimate.notCounted.length > 0) return {};
   const { verdict, rows, note, assumptions } = availabilityView(cluster, estimate);
   const assumed = estimate.rated
     .flatMap((fault) => elementToRate(cluster, fault) ?? [])
-    .filter((element) => isRateAssumed(cluster, element))
-    .map(({ name }) => name);
+    .filter((element) => isRateAssumed(cluster, element));
   const cells = rows.map(({ name, down, available, cause }) => [name, down, available, cause]);
   return {
     lead: paragraph(
       `${verdict.title}.`,
       verdict.detail,
-      assumed.length > 0 && `The failure rate of ${formatSome(assumed)} is assumed.`,
+      assumed.length > 0 && `The failure rate of ${namesOrCount(assumed, 'element')} is assumed.`,
     ),
     tables: [{ head: ['Service', 'Down', 'Available', 'Mostly because of'], numbers: [1, 2], rows: cells }],
     list: [note, ...textsWithout(assumptions, known)].filter(Boolean),
@@ -70,7 +72,7 @@ function* updateParts(simulator: FailureSimulator, known: readonly string[]): Se
   ]);
   const interrupted = view.interrupted.map(({ why, machines, others }) => {
     const names = machines.map(({ name, duration }) => `${name} (${duration})`);
-    return `Interrupted: ${shortListOf(names, maxNames, names.length + others)}. ${why}`;
+    return `Interrupted: ${others > 0 ? formatCount(names.length + others, 'role') : formatList(names)}. ${why}`;
   });
   const list = [
     view.obstacles,

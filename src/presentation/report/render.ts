@@ -5,7 +5,7 @@ import type { Instruction } from '../../protocol/result';
 import { unique } from '../../util/arrays';
 import { reportLimits } from '../../util/limits';
 import { capitalised, formatNumber } from '../../util/text';
-import type { ReportAnswer, ReportDocument, ReportFigure, ReportSection, ReportTable } from './document';
+import type { ReportDocument, ReportFigure, ReportSection, ReportTable } from './document';
 import type { ReportDiagrams } from './diagrams';
 import { reportStyle } from './style';
 
@@ -15,7 +15,8 @@ function withoutEmptyColumns(table: ReportTable): ReportTable {
   const numbers = table.numbers.map((column) => kept.indexOf(column));
   const { blanks = [] } = table;
   const rows = table.rows.map((row) => [...cells(row), ...blanks.map(() => '')]);
-  return { ...table, head: [...cells(table.head), ...blanks], rows, numbers };
+  const details = table.details?.map(cells) ?? [];
+  return { ...table, head: [...cells(table.head), ...blanks], rows, details, numbers };
 }
 
 function tablesOf(tables: readonly ReportTable[]): readonly ReportTable[] {
@@ -38,23 +39,25 @@ function wrappingOf(text: string): string | undefined {
 /** A larger table is set closer. */
 const [maxColumns, maxRows] = [7, 30];
 
-function tableTree({ head, numbers, rows, sums = 0, descriptions = [], blanks }: ReportTable): Tree {
+function tableTree({ head, numbers, rows, sums = 0, descriptions = [], details, marks, blanks }: ReportTable): Tree {
   // An element without children would be written as one that HTML does not close.
-  const cells = (tag: 'th' | 'td', texts: readonly string[]): readonly Tree[] =>
-    texts.map((text, column) =>
-      h(
-        tag,
-        { class: [numbers.includes(column) && 'number', wrappingOf(text)].filter(Boolean).join(' ') || undefined },
-        [withUnits(text)],
-      ),
-    );
+  const cells = (tag: 'th' | 'td', texts: readonly string[], row = -1): readonly Tree[] =>
+    texts.map((text, column) => {
+      const [detail, mark] = [details?.[row]?.[column], column === texts.length - 1 && marks?.[row]];
+      const styles = [numbers.includes(column) && 'number', wrappingOf(text), mark].filter(Boolean).join(' ');
+      return h(tag, { class: styles || undefined }, [
+        withUnits(text),
+        ...(detail ? [h('small', { class: wrappingOf(detail) }, [withUnits(detail)])] : []),
+      ]);
+    });
   const body = rows.flatMap((row, index) => [
-    h('tr', { class: index < rows.length - sums ? undefined : 'sum' }, cells('td', row)),
+    h('tr', { class: index < rows.length - sums ? undefined : 'sum' }, cells('td', row, index)),
     ...(descriptions[index]
       ? [h('tr', { class: 'note' }, [h('td', { colspan: head.length }, [descriptions[index]])])]
       : []),
   ]);
-  const style = blanks ? 'form' : head.length > maxColumns || rows.length > maxRows ? 'dense' : undefined;
+  const isDense = head.length > maxColumns || rows.length > maxRows;
+  const style = blanks ? 'form' : marks ? 'times' : isDense ? 'dense' : undefined;
   const table = h('div', { class: 'scroll' }, [
     h('table', { class: style }, [h('thead', {}, [h('tr', {}, cells('th', head))]), h('tbody', {}, body)]),
   ]);
@@ -90,7 +93,7 @@ function stepTree({ title, warning, text, where, commands, expect }: Instruction
 
 /** `path` has the number of the section, after those of the sections around it. */
 function sectionTree(
-  { title, lead, tables, list, diagram, steps = [], firstStep = 1, sections = [] }: ReportSection,
+  { title, lead, tables, note, list, diagram, steps = [], firstStep = 1, sections = [] }: ReportSection,
   path: readonly number[],
   diagrams: ReportDiagrams,
 ): Tree {
@@ -98,8 +101,9 @@ function sectionTree(
   return h('section', {}, [
     h(`h${path.length + 1}`, { id: `s${path.join('-')}` }, [path.length === 1 ? `${path.join()} ${title}` : title]),
     ...(lead ? [h('p', { class: 'lead' }, [withUnits(lead)])] : []),
-    ...(image ? [h('div', { class: 'image' }, image)] : []),
     ...tablesOf(tables).map(tableTree),
+    ...(image ? [h('div', { class: 'image' }, image)] : []),
+    ...(note ? [h('p', { class: 'after' }, [withUnits(note)])] : []),
     ...listTrees(list),
     ...(steps.length > 0 ? [h('ol', { start: firstStep }, steps.map(stepTree))] : []),
     ...pagesOf(steps).map(({ title, url }) => h('p', { class: 'lead' }, [`Microsoft: ${title}, ${url}`])),
@@ -109,10 +113,6 @@ function sectionTree(
 
 function figureTree({ value, label, why }: ReportFigure): Tree {
   return h('div', {}, [h('b', {}, [value]), h('span', {}, [label]), h('p', {}, [withUnits(why)])]);
-}
-
-function answerTrees([topic, text]: ReportAnswer): readonly Tree[] {
-  return [h('dt', {}, [topic]), h('dd', {}, [withUnits(text)])];
 }
 
 function coverTrees({ description, facts }: NonNullable<ReportDocument['cover']>): readonly Tree[] {
@@ -138,7 +138,7 @@ function contentsTree(chapters: readonly ReportSection[]): Tree {
  * the report was made of and when.
  */
 export function htmlReport(report: ReportDocument, diagrams: ReportDiagrams, origin: string): string {
-  const { kind, name, subtitle, cover, mark, verdict, sentences, answers = [], figures = [], sections } = report;
+  const { kind, name, subtitle, cover, mark, verdict, sentences, figures = [], sections } = report;
   const [sentence = '', ...list] = sentences;
   const body = h('div', { class: 'layout' }, [
     h('nav', { 'aria-label': 'Contents' }, [
@@ -151,9 +151,16 @@ export function htmlReport(report: ReportDocument, diagrams: ReportDiagrams, ori
       h('h1', { class: mark }, [verdict]),
       ...(sentence ? [h('p', {}, [sentence])] : []),
       ...listTrees(list),
-      ...(answers.length > 0 ? [h('dl', {}, answers.flatMap(answerTrees))] : []),
       ...(figures.length > 0 ? [h('div', { class: 'figures' }, figures.map(figureTree))] : []),
-      ...(cover ? [contentsTree(sections)] : []),
+      ...(cover
+        ? [
+            h('div', { class: 'cover' }, [
+              ...cover.sections.map((one, index) => sectionTree(one, [0, index + 1], {})),
+              '',
+            ]),
+            contentsTree(sections),
+          ]
+        : []),
       ...sections.map((section, index) => sectionTree(section, [index + 1], diagrams)),
       h('footer', {}, [origin]),
     ]),
@@ -174,7 +181,10 @@ export function htmlReport(report: ReportDocument, diagrams: ReportDiagrams, ori
   ].join('\n');
 }
 
-function tableLines({ head, numbers, rows, descriptions = [] }: ReportTable): readonly string[] {
+function tableLines({ head, numbers, rows: texts, descriptions = [], details }: ReportTable): readonly string[] {
+  const rows = texts.map((row, index) =>
+    row.map((text, column) => [text, details?.[index]?.[column]].filter(Boolean).join(' · ')),
+  );
   if (descriptions.some(Boolean))
     return tableLines({
       head: [...head, 'Description'],
@@ -207,11 +217,12 @@ function stepLines(step: Instruction, number: number, level: number): readonly s
 }
 
 function sectionLines(section: ReportSection, level: number): readonly string[] {
-  const { title, lead, tables, list, steps = [], firstStep = 1, sections = [] } = section;
+  const { title, lead, tables, note, list, steps = [], firstStep = 1, sections = [] } = section;
   const links = pagesOf(steps).map((page) => `[${page.title}](${page.url})`);
   const body = [
     ...(lead ? [plain(lead), ''] : []),
     ...tablesOf(tables).flatMap(tableLines),
+    ...(note ? [plain(note), ''] : []),
     ...(list.length > 0 ? [...list.map((text) => `- ${plain(text)}`), ''] : []),
     ...steps.flatMap((step, index) => stepLines(step, firstStep + index, level + 1)),
     ...(links.length > 0 ? [`Microsoft: ${links.join(', ')}.`, ''] : []),
@@ -220,33 +231,29 @@ function sectionLines(section: ReportSection, level: number): readonly string[] 
   return body.length > 0 ? [`${'#'.repeat(level)} ${plain(title)}`, '', ...body] : [];
 }
 
-function answerLine([topic, text]: ReportAnswer): string {
-  return `- **${plain(topic)}:** ${plain(text)}`;
-}
-
 function contentsLine({ title }: ReportSection, index: number): string {
   return `${index + 1}. [${title}](#${title.toLowerCase().replaceAll(' ', '-')})`;
 }
 
 /** Writes a report as Markdown. `origin` says what it was made of and when. */
 export function markdownReport(report: ReportDocument, origin: string): string {
-  const { kind, name, subtitle, cover, verdict, sentences, answers = [], figures = [], sections } = report;
+  const { kind, name, subtitle, cover, verdict, sentences, figures = [], sections } = report;
   const [sentence = '', ...list] = sentences;
   return [
     `# ${plain(name)}: ${kind}`,
     '',
     plain(subtitle),
     '',
-    ...(cover ? [...cover.facts.map(answerLine), ''] : []),
+    ...(cover ? [...cover.facts.map(([label, text]) => `- **${label}:** ${plain(text)}`), ''] : []),
     ...(cover?.description ? [plain(cover.description), ''] : []),
     `**${plain(verdict)}.** ${plain(sentence)}`.trimEnd(),
     '',
     // With the same marker, this list and the figures would be one list.
     ...(list.length > 0 ? [...list.map((text) => `* ${plain(text)}`), ''] : []),
-    ...answers.map(answerLine),
     ...figures.map(({ value, label, why }) => `- **${plain(value)}** ${plain(label)}. ${plain(why)}`),
-    '',
-    ...(cover ? ['Contents:', '', ...sections.map(contentsLine), ''] : []),
+    ...(figures.length > 0 ? [''] : []),
+    ...(cover?.sections.flatMap((section) => sectionLines(section, 2)) ?? []),
+    ...(cover ? ['## Contents', '', ...sections.map(contentsLine), ''] : []),
     ...sections.flatMap((section) => sectionLines(section, 2)),
     plain(origin),
     '',

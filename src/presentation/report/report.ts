@@ -1,4 +1,4 @@
-/** Creates the report of a design: runs its simulations, and writes it as HTML or Markdown. Its runbook is also written alone. */
+/** Creates the report of a design: runs its simulations, and writes it as HTML or Markdown. Its runbook is a document of its own. */
 import { findAlternatives } from '../../analysis/capacity/alternatives';
 import { answerSizing, withNodes } from '../../analysis/capacity/answers';
 import { FailureSimulator } from '../../analysis/failures/simulator';
@@ -23,6 +23,7 @@ import { clusterReport, type ReportSource } from './content';
 import { reportSection } from './document';
 import { drawDiagrams } from './diagrams';
 import { describeSitesLimit, reportedPlans } from './plans';
+import { reportedRecovery } from './recovery';
 import { htmlReport, markdownReport, markdownSection } from './render';
 import { runbookSection } from './runbook';
 import { reportedScenarios } from './scenarios';
@@ -49,9 +50,7 @@ export function* simulateForReport(
   const simulator = new FailureSimulator(cluster);
   const failures = yield* reportedFailures(simulator);
   const limit = describeSitesLimit(cluster);
-  const runbook = limit
-    ? reportSection('Runbook', { lead: `${limit} Save the runbook as a file of its own.` })
-    : yield* runbookSection(simulator, failures);
+  const recovery = limit ? undefined : yield* reportedRecovery(simulator, failures);
   const sizing = simulator.services.length > 0 && !limit ? yield* sizeForReport(design, growth) : undefined;
   const scenarios = yield* reportedScenarios(cluster);
   const plans =
@@ -63,7 +62,7 @@ export function* simulateForReport(
     hidden.has(code) || found.some((one) => one.code === code && isSamePlace(one.place, place));
   const further = simulated.filter((finding) => !isKnown(finding));
   const diagnostics = diagnosticsOf(documents, withLaterFindings(found, further)).flatMap((file) => file.diagnostics);
-  return { design, failures, sizing, scenarios, runbook, plans, diagnostics };
+  return { design, failures, sizing, scenarios, recovery, plans, diagnostics };
 }
 
 /** Creates the report of a design. */

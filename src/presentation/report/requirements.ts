@@ -1,12 +1,183 @@
-/** The requirements in the report of a design: its applications and tiers. */
+/** The targets in the report of a design: how soon everything is back, and the chapter *Requirements*. */
+import { rankOf, worstStatus, type RecoveryMethod } from '../../analysis/recovery/option';
+import type { FigureName } from '../../analysis/targets/misses';
+import type { TargetResult, TargetsVerdict, UnjudgedResult } from '../../analysis/targets/targets';
+import { formatFigure, formatHolderCount, targetOf } from '../../analysis/targets/wording';
 import { dependencyText } from '../../interchange/export/values';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import type { Tier } from '../../model/elements';
+import type { FaultKind } from '../../model/kinds';
 import { isAssumed } from '../../model/stated';
-import { scopes, targetAttribute, tierOf } from '../../model/tiers';
+import { scopes, targetAttribute, tierOf, type Scope } from '../../model/tiers';
+import { distinct, groupBy } from '../../util/arrays';
+import { capitalised, formatList, paragraph, withArticle } from '../../util/text';
+import { targetsView } from '../targets/table';
+import { formatSum, missedCases } from '../targets/text';
+import { statusWith } from '../targets/verdict';
 import { markAssumed } from './assumed';
-import { elementTable, reportSection, type ReportSection } from './document';
+import { elementTable, reportSection, type ReportSection, type ReportTable } from './document';
+import { formatMembers } from './members';
+
+type Result = UnjudgedResult & Partial<Pick<TargetResult, 'tier' | 'status'>>;
+type Results = readonly [Result, ...Result[]];
+type Cell = readonly [text: string, detail: string];
+
+const methodNames: Readonly<Partial<Record<RecoveryMethod, string>>> = {
+  administrator: 'with manual steps',
+  repair: 'after a repair',
+  replication: 'from replicas',
+  backup: 'from backup',
+};
+
+const marks = { unrecoverable: 'red', missed: 'red', unknown: 'amber', met: 'green' } as const;
+
+/** Returns the largest figure of a row, and its target. */
+function cellOf(row: Results, scope: Scope, figure: FigureName): Cell {
+  const results = row.filter((result) => result.scope === scope);
+  const rank = (result: Result): number => rankOf(result[figure].option, figure);
+  const [first] = results;
+  if (!first) return ['', ''];
+  const largest = results.reduce((most, result) => (rank(result) > rank(most) ? result : most), first);
+  const { tier, [figure]: worst } = largest;
+  const [text, target_ms, { ms }] = [formatFigure(largest, figure), targetOf(largest, figure), worst.option[figure]];
+  const isDowntime = figure === 'downtime';
+  if (tier && target_ms === Infinity && worst.status === 'met') return ['off by design', ''];
+  const how = isDowntime && ms < Infinity && methodNames[worst.option.method];
+  const attribute = tier && targetAttribute(tier, scope, isDowntime ? 'rto' : 'rpo');
+  const target = target_ms === 0 ? 'none' : formatDuration(target_ms);
+  return [
+    isDowntime && ms === 0 && worst.status === 'met' ? 'no outage' : how ? `${text}, ${how}` : text,
+    attribute && target_ms < Infinity ? markAssumed(`target ${target}`, isAssumed(tier, attribute)) : '',
+  ];
+}
+
+/** A storage stands for its disks, and a site for its racks. */
+function formatKinds(kinds: readonly FaultKind[]): string {
+  const isPart = (kind: FaultKind): boolean =>
+    (kind === 'disk' && kinds.includes('storage')) || (kind === 'rack' && kinds.includes('site'));
+  return withArticle(
+    formatList(
+      kinds.filter((kind) => !isPart(kind)),
+      'or',
+    ),
+  );
+}
+
+/** Groups the applications and services by the first of `keys` that gives at most `maxRows` rows, or else by the last. */
+function groupResults(found: TargetsVerdict, keys: readonly ((own: Results) => unknown)[], maxRows: number) {
+  const byHolder = [
+    ...groupBy<Result, unknown>([...found.results, ...found.notJudged], ({ holder }) => holder).values(),
+  ];
+  const groupings = keys.map((keyOf) => [
+    ...groupBy(byHolder, (own) =>
+      JSON.stringify([own[0].tier?.key, own.map(({ status, targets }) => [status, targets.rto_ms]), keyOf(own)]),
+    ).values(),
+  ]);
+  const groups = groupings.find(({ length }) => length <= maxRows) ?? groupings.at(-1) ?? [];
+  const rtoOf = ([{ tier }]: Results): number => tier?.values.disaster_rto ?? tier?.values.rto ?? Number.MAX_VALUE;
+  const timeOf = (row: Results): number =>
+    row.reduce((most, { downtime }) => Math.max(most, rankOf(downtime.option, 'downtime')), 0);
+  return groups
+    .map(([first, ...others]): Results => [...first, ...others.flat()])
+    .sort((one, other) => rtoOf(one) - rtoOf(other) || timeOf(one) - timeOf(other));
+}
+
+const methodsOf = (own: Results) => own.map(({ downtime }) => methodNames[downtime.option.method]);
+const figuresOf = (own: Results) =>
+  own.map((result) => [formatFigure(result, 'downtime'), formatFigure(result, 'dataLoss'), methodsOf([result])]);
+
+function timesTable(
+  found: TargetsVerdict,
+  errors: readonly string[],
+  title: string,
+  rows: readonly Results[],
+  nameOf: (row: Results) => Cell,
+) {
+  const losesData = rows.flat().some(({ scope, dataLoss: { option, status } }) => {
+    return (
+      scope === 'component' && (option.dataLoss.ms > 0 || option.dataLoss.missing !== undefined || status !== 'met')
+    );
+  });
+  const statuses = rows.map(
+    (row) => row[0].tier && statusWith(worstStatus(row.flatMap(({ status }) => status ?? [])), errors),
+  );
+  const cells = rows.map((row, index): readonly Cell[] => [
+    nameOf(row),
+    cellOf(row, 'component', 'downtime'),
+    losesData ? cellOf(row, 'component', 'dataLoss') : ['', ''],
+    cellOf(row, 'disaster', 'downtime'),
+    cellOf(row, 'disaster', 'dataLoss'),
+    [statuses[index] ?? 'no target', ''],
+  ]);
+  const disaster = `${capitalised(formatKinds(found.kinds.disaster))} is lost`;
+  const table: ReportTable = {
+    head: [title, 'A component fails', 'Data lost then', disaster, 'Data lost then', 'Result'],
+    numbers: [],
+    rows: cells.map((row) => row.map(([text]) => text)),
+    details: cells.map((row) => row.map(([, detail]) => detail)),
+    marks: statuses.map((status) => status && marks[status]),
+  };
+  return { table, losesData };
+}
+
+function holdersOf(row: Results) {
+  return distinct(row.map(({ holder }) => holder));
+}
+
+function describeGrowth({ growth }: TargetsVerdict): string {
+  if (!growth) return '';
+  const after = growth.late.length === 0 && `The targets are still met after ${growth.percent}% growth.`;
+  return paragraph('These times are for today’s data.', after);
+}
+
+/** Returns the first table of the report, with a row for those of a tier that are back alike. */
+export function recoveryTimesSection(
+  cluster: Cluster,
+  found: TargetsVerdict,
+  errors: readonly string[],
+): ReportSection {
+  const rows = groupResults(found, [figuresOf, (own) => figuresOf(own).at(-1), methodsOf], 8);
+  const { table, losesData } = timesTable(found, errors, 'Tier and applications', rows, (row) => {
+    const { tier } = row[0];
+    const names = [...groupBy(holdersOf(row), ({ kind }) => kind === 'application')]
+      .map(([isApplication, some]) =>
+        isApplication || some.length <= 8 ? formatMembers(cluster, some) : formatHolderCount(some),
+      )
+      .join('; ');
+    return tier ? [tier.name, names] : [names, ''];
+  });
+  const { component } = found.kinds;
+  return reportSection('How soon everything is back', {
+    tables: [table],
+    note: paragraph(
+      'Each figure is the worst of its row.',
+      component.length > 0 &&
+        `A component is ${formatKinds(component)}${losesData ? '' : '; its failure loses no data'}.`,
+      errors.length === 0 && describeGrowth(found),
+    ),
+  });
+}
+
+function targetsSection(cluster: Cluster, found: TargetsVerdict, errors: readonly string[]): ReportSection {
+  const applicationOf = ([{ holder }]: Results) => holder.kind === 'application' && holder.key;
+  const keys = [figuresOf, methodsOf].map((keyOf) => (own: Results) => applicationOf(own) || keyOf(own));
+  const rows = groupResults(found, keys, cluster.applications.all.length + 20);
+  const applications = rows.map(([{ holder }]) => (holder.kind === 'application' ? holder : undefined));
+  const { table } = timesTable(found, errors, 'Name, tier and needs', rows, (row) => {
+    const { holder, tier } = row[0];
+    const needs = holder.kind === 'application' && holder.values.needs;
+    const detail = [tier?.name, needs && `needs ${dependencyText(needs)}`].filter(Boolean).join('; ');
+    return [formatMembers(cluster, holdersOf(row), 6), detail];
+  });
+  const missed = targetsView(cluster, found).sections.flatMap((section) => missedCases(section.rows));
+  return reportSection('Recovery targets', {
+    tables: [{ ...table, descriptions: applications.map((one) => one?.values.description) }],
+    list: missed.map(
+      (one) => `${one.title}${one.parts.length > 0 ? ` (${formatSum(one)})` : ''}${one.text ? `: ${one.text}` : '.'}`,
+    ),
+  });
+}
 
 function tierCells(tier: Tier): readonly string[] {
   const attributes = scopes.flatMap((scope) => [
@@ -16,7 +187,11 @@ function tierCells(tier: Tier): readonly string[] {
   return attributes.map((name) => markAssumed(formatDuration(tier.values[name] ?? 0), isAssumed(tier, name)));
 }
 
-export function requirementSections(cluster: Cluster): readonly ReportSection[] {
+export function requirementSections(
+  cluster: Cluster,
+  found: TargetsVerdict | undefined,
+  errors: readonly string[],
+): readonly ReportSection[] {
   const applications = elementTable(['Application', 'Needs', 'Tier'], [], cluster.applications.all, (application) => [
     application.values.needs && dependencyText(application.values.needs),
     tierOf(cluster, application)?.name,
@@ -26,5 +201,8 @@ export function requirementSections(cluster: Cluster): readonly ReportSection[] 
     lead: 'The RTO is the longest downtime, and the RPO the longest period whose data may be lost. A disaster is the loss of a disk, storage, server with files, rack, site, or the link between sites.',
     tables: [elementTable(head, [], cluster.tiers.all, tierCells)],
   });
-  return [reportSection('Applications', { tables: [applications] }), ...(cluster.tiers.all.length > 0 ? [tiers] : [])];
+  return [
+    ...(cluster.tiers.all.length > 0 ? [tiers] : []),
+    found ? targetsSection(cluster, found, errors) : reportSection('Applications', { tables: [applications] }),
+  ];
 }

@@ -4,7 +4,7 @@ import { runScenario } from '../../analysis/scenarios';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import type { Scenario } from '../../model/elements';
-import { formatSome } from '../../util/text';
+import { formatList } from '../../util/text';
 import { describeResult } from '../result/headline';
 import { describeUntestedScenario } from '../result/untested';
 import type { ReportSection } from './document';
@@ -63,7 +63,7 @@ export function* reportedScenarios(cluster: Cluster): Generator<Progress, readon
 /** Returns the sentence for the top of the report; nothing if no scenario failed. */
 export function describeFailedScenarios(scenarios: readonly ReportedScenario[]): readonly string[] {
   const failed = scenarios.filter(({ result }) => result === 'failed').map(({ name }) => `“${name}”`);
-  return failed.length > 0 ? [`${failed.length === 1 ? 'Scenario' : 'Scenarios'} ${formatSome(failed)} failed.`] : [];
+  return failed.length > 0 ? [`${failed.length === 1 ? 'Scenario' : 'Scenarios'} ${formatList(failed)} failed.`] : [];
 }
 
 /** Returns the section *Scenarios*; nothing if the design has none. */

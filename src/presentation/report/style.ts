@@ -37,13 +37,18 @@ ol p { margin: 0 0 4px; font-size: 12px; line-height: 18px; }
 ol .risk { padding-left: 8px; border-left: 3px solid var(--warning); font-weight: 600; }
 pre { margin: 0 0 4px; padding: 6px 10px; border: 1px solid var(--line); border-radius: 4px; background: var(--desk); font: 12px/18px Consolas, ui-monospace, monospace; white-space: pre-wrap; }
 .lead, footer { color: var(--muted); font-size: 12px; line-height: 18px; }
-dl { display: grid; grid-template-columns: 160px minmax(0, 1fr); margin: 20px 0; border-top: 1px solid var(--line); }
-dt, dd { margin: 0; padding: 8px 12px 8px 0; border-bottom: 1px solid var(--line); overflow-wrap: break-word; }
+dl { display: grid; grid-template-columns: 160px minmax(0, 1fr); margin: 4px 0; font-size: 12px; line-height: 18px; }
+dt, dd { margin: 0; padding: 2px 0; }
 dt { font-weight: 600; }
-.facts { display: flex; flex-wrap: wrap; gap: 0 48px; margin-top: 16px; font-size: 15px; overflow-wrap: anywhere; }
-.facts span { display: block; color: var(--muted); font-size: 11px; }
-.contents dl { margin: 4px 0; border: 0; font-size: 12px; line-height: 18px; }
-.contents dt, .contents dd { padding: 2px 0; border: 0; }
+.cover h3 { margin: 14px 0 2px; font-size: 14px; }
+.cover .lead { margin: 0; color: inherit; }
+.cover .scroll { margin-bottom: 0; }
+.after { margin: 6px 0 0; color: var(--muted); font-size: 11px; line-height: 16px; }
+.contents { margin-top: 32px; }
+.facts { display: flex; flex-wrap: wrap; gap: 0 32px; margin-top: 8px; font-size: 12px; overflow-wrap: anywhere; }
+.facts p { margin: 0; }
+.facts span { margin-right: 6px; color: var(--muted); }
+.facts ~ h1 { margin-top: 14px; font-size: 21px; line-height: 26px; }
 .contents a { color: inherit; text-decoration: none; white-space: nowrap; }
 .contents a:hover { text-decoration: underline; }
 .figures { display: grid; grid-auto-flow: column; grid-auto-columns: minmax(0, 1fr); margin: 20px 0; border: 1px solid var(--line); border-radius: 8px; }
@@ -60,7 +65,13 @@ table { width: 100%; border-collapse: collapse; font-size: 12px; line-height: 18
 th { color: var(--muted); font-size: 11px; font-weight: 600; text-align: left; vertical-align: bottom; }
 th, td { padding: 6px 12px 6px 0; border-bottom: 1px solid var(--rule); }
 td { vertical-align: top; overflow-wrap: break-word; }
-td:first-child { font-weight: 600; }
+td:first-child { min-width: 110px; font-weight: 600; }
+td small { display: block; color: var(--muted); font-size: 11px; line-height: 15px; font-weight: 400; white-space: normal; overflow-wrap: break-word; }
+.times td + td, .times td + td small { white-space: nowrap; }
+td.green { color: var(--good); font-weight: 600; }
+td.amber { color: var(--warning); font-weight: 600; }
+td.red { color: var(--bad); font-weight: 600; }
+td small.long { overflow-wrap: anywhere; }
 td.short { white-space: nowrap; }
 td.long { min-width: 120px; overflow-wrap: anywhere; }
 tr:has(+ .note) td { padding-bottom: 0; border: 0; }
@@ -95,11 +106,17 @@ ul { margin: 0 0 12px; padding-left: 18px; font-size: 12px; line-height: 18px; }
   .layout { display: block; padding: 0; }
   nav { display: none; }
   main { padding: 0; border: 0; }
-  .contents { break-inside: avoid; }
-  .contents + section, main > section:has(.form), main > section:has(.form) + section { break-before: page; }
-  main > section { margin-bottom: 32px; }
+  .contents { margin: 0 0 24px; break-before: page; break-inside: avoid; }
+  main > section { margin-bottom: 20px; }
   h2 { margin-top: 0; }
-  th, td { padding-block: 4px; }
+  table, ul { font-size: 11px; line-height: 15px; }
+  th, td { padding-block: 3px; }
+  th, td small { font-size: 10px; line-height: 14px; }
+  .dense th, .dense td { padding-block: 1px; }
+  .form td { height: 34px; }
+  .scroll { margin-bottom: 12px; }
+  h3 { margin-top: 14px; }
+  .cover table { break-inside: auto; }
   :is(h2, h3, h4, h5) + .lead:not(:last-child), tr:nth-child(-n + 2):not(:last-child) { break-after: avoid; }
   tr:nth-last-child(-n + 2), .note, .sum, footer, .scroll + ul, ol + .lead { break-before: avoid; }
   .image { margin: 4px 0; padding: 0; }

@@ -6,11 +6,9 @@ import { explainSizing, sizingRequest, type SizingChoices } from '../../../src/a
 import { useNodes } from '../../../src/analysis/capacity/use-nodes';
 import { sizeUnits } from '../../../src/language/schema/units';
 import { remarksOf } from '../../../src/presentation/capacity/remarks';
-import { sizingSentences } from '../../../src/presentation/capacity/report';
 import { describeNeed, sizingVerdict } from '../../../src/presentation/capacity/verdict';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf, designOf } from '../../support/design';
-import { tieredDesign } from '../../support/tiered-design';
 import { smallDesign } from '../small-design';
 
 const head = 'cluster C { version = "2025"  quorum { witness = "account" } }\nnetwork LAN\n';
@@ -118,24 +116,7 @@ describe('the headline', () => {
   });
 });
 
-describe('what to buy, in the report', () => {
-  it.each([
-    [design(['cores = 2', 'cores = 2'], [40, 40], '', 'processors = 4'), 'Memory and processors are the limit.'],
-    [design(['cores = 4', 'cores = 4'], [40, 40], '', 'processors = 4'), 'Memory is the limit.'],
-    [pooled(['', '', '']), 'Storage sizes are binary: in a vendor’s decimal TB, order 10% more.'],
-    [tieredDesign(), 'You also need NAS, with space for the copies.'],
-    [
-      tieredDesign({
-        copies: 'server S { memory = 1032GB }  replication R { destination = S }',
-        roles: 'protected_by = [R]',
-      }),
-      'You also need S (48 GB of memory for its replicas),',
-    ],
-  ])('%#: says the limit, the units and the servers of copies', (text, sentence) => {
-    const cluster = clusterOf(text);
-    expect(sizingSentences(cluster, runToEnd(explainSizing(cluster, { perCore: 2 })))[0]).toContain(sentence);
-  });
-});
+describe('what to buy, in the report', () => {});
 
 describe('the remarks on an answer', () => {
   const small = Array.from({ length: 16 }, () => 6);

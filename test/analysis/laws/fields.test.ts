@@ -68,7 +68,7 @@ it.each<readonly [PlanAction, number, string]>([
   const design = edited(metro(), action, typed);
   expect(pageOf(design).verdict.title).toContain(need);
   expect(runToEnd(capacitySummary(design.cluster)).detail).toContain(need);
-  expect(JSON.stringify(reportOf(design).answers)).toContain(need);
+  expect(JSON.stringify(reportOf(design).sections)).toContain(need);
 });
 
 it.each([metro(), metro('', 8), metro('must_survive = [node, witness]')])(

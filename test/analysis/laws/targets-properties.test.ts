@@ -13,7 +13,7 @@ import { runToEnd } from '../../../src/util/slices';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
-import { worstStatus, type TargetStatus } from '../../../src/analysis/recovery/option';
+import { targetStatuses, worstStatus, type TargetStatus } from '../../../src/analysis/recovery/option';
 import { faultKinds } from '../../../src/model/kinds';
 import { totalDuration } from '../../../src/run/outages';
 import { groupBy, sumBy } from '../../../src/util/arrays';
@@ -130,7 +130,10 @@ law('page, warnings and report give one answer', 3, (text) => {
     worstStatus(rows.flatMap((row) => (row.status === 'not judged' ? [] : row.status))),
     warnings.length === 0,
   ]).toEqual([status, status === 'met']);
-  const report = JSON.stringify(clusterReport(runToEnd(simulateForReport(designOf(text), []))));
-  for (const { downtime, dataLoss } of rows)
-    expect(report).toContain([downtime.text, downtime.target, dataLoss.text].join('","'));
+  const { cover, sections } = clusterReport(runToEnd(simulateForReport(designOf(text), [])));
+  const shown = cover?.sections[0]?.tables[0]?.rows.map((row) => row.at(-1)) ?? [];
+  expect(targetStatuses.find((one) => shown.includes(one))).toBe(status);
+  const cells = sections[0]?.sections?.at(-1)?.tables[0]?.rows.flat() ?? [];
+  for (const { downtime } of rows.filter((row) => !/^(?:none|up to)/.test(row.downtime.text)))
+    expect(cells.map((cell) => cell.split(', ')[0])).toContain(downtime.text);
 });

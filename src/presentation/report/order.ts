@@ -1,0 +1,254 @@
+/** What a design requires, as a table to order from: the hardware after growth, and what the times of a recovery rely on. */
+import { nodeSizeOf } from '../../analysis/capacity/equal-nodes';
+import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import { grow } from '../../analysis/capacity/storage';
+import { withGrownMemory } from '../../analysis/capacity/totals';
+import { replicaMemoryOn } from '../../analysis/recovery/copy-uses';
+import { dataItemsOf } from '../../analysis/recovery/plan/damage';
+import type { CopyCase } from '../../analysis/runbook';
+import type { TargetsVerdict } from '../../analysis/targets/targets';
+import { sizeUnits } from '../../language/schema/units';
+import { adaptersOf } from '../../model/cabling';
+import type { Cluster } from '../../model/cluster';
+import { copiesOf, dataHoldersOf, destinationOf, intervalOf, type Copy } from '../../model/copies';
+import { formatDuration } from '../../model/duration';
+import type { Adapter, ClusterNode, Storage } from '../../model/elements';
+import { coresOf } from '../../model/processors';
+import { quorumSetup } from '../../model/quorum';
+import { availabilityGroupOf, storagesOf } from '../../model/replicas';
+import { siteOf } from '../../model/sites';
+import { isStated } from '../../model/stated';
+import { reactionTimeOf } from '../../model/tiers';
+import { distinct, groupBy, present, sumBy, unique } from '../../util/arrays';
+import { formatCount, formatList, formatNumber, paragraph } from '../../util/text';
+import { orderRemarks, type ReportedSizing } from '../capacity/report';
+import { formatNodeSize } from '../capacity/sentences';
+import { markedName } from './assumed';
+import { formatSpeed, storageKinds } from './design';
+import { reportSection, type ReportSection } from './document';
+import { namesOrCount } from './members';
+import type { ReportedRecovery } from './recovery';
+
+interface OrderItem {
+  readonly name: string;
+  readonly count?: number;
+  readonly size: readonly string[];
+  readonly conditions?: readonly string[];
+  /** The names of the elements that it stands for. */
+  readonly covers?: readonly string[];
+}
+
+/** Formats a size in the decimal units of vendors, rounded up. */
+function formatAsSold(bytes: number): string {
+  if (bytes < 1e12) return `${Math.ceil(bytes / 1e9)} GB`;
+  return `${bytes < 1e13 ? Math.ceil(bytes / 1e11) / 10 : formatNumber(Math.ceil(bytes / 1e12))} TB`;
+}
+
+function inSite(cluster: Cluster, name: string, element: Parameters<typeof siteOf>[1]): string {
+  const site = cluster.sites.get(siteOf(cluster, element));
+  return site ? `${name} in ${site.name}` : name;
+}
+
+/** Returns `2 ports of 10 Gbit/s`. An adapter is as fast as the fastest of its networks that states a speed. */
+function formatPorts(cluster: Cluster, adapters: readonly Adapter[], noun: string): readonly string[] {
+  const speedOf = ({ values }: Adapter): number =>
+    (values.networks ?? [])
+      .flatMap(({ key }) => cluster.networks.get(key) ?? [])
+      .reduce((most, one) => (isStated(cluster, one, 'speed') ? Math.max(most, one.values.speed) : most), 0);
+  return [...groupBy(adapters, speedOf)].map(
+    ([speed, { length }]) => `${formatCount(length, noun)}${speed > 0 ? ` of ${formatSpeed(speed)}` : ''}`,
+  );
+}
+
+/** The verdicts hold for the nodes of the design, so these are ordered unless they are too few or too small. */
+function clusterToOrder(cluster: Cluster, needed: HostsNeeded | undefined): Cluster {
+  if (needed?.count === undefined) return cluster;
+  const size = nodeSizeOf(cluster);
+  const isFullSize = ({ values }: ClusterNode): boolean =>
+    (values.memory ?? 0) >= size.memory && (coresOf(values) ?? 0) >= (coresOf(size) ?? 0);
+  return cluster.nodes.all.filter(isFullSize).length >= needed.count ? cluster : needed.built;
+}
+
+function nodeItems(cluster: Cluster): readonly OrderItem[] {
+  const items = cluster.nodes.all.map((node) => {
+    const { memory, devices = [] } = node.values;
+    const drives = cluster.storages.all.flatMap(({ values: { nodes, drives: count, drive_size } }) =>
+      count && drive_size && (nodes?.some(({ key }) => key === node.key) ?? true)
+        ? `${formatCount(count, 'drive')} of ${Math.floor(drive_size / 1e10) / 100} TB`
+        : [],
+    );
+    const size = [
+      memory ? `${formatNodeSize({ memory, processors: undefined, cores: undefined })} of memory` : 'memory not stated',
+      ...present(coresOf(node.values)).map((cores) => formatCount(cores, 'core')),
+      ...formatPorts(cluster, node.adapters, 'network port'),
+      ...drives,
+      ...devices,
+    ];
+    return { name: inSite(cluster, 'Node', node), size, covers: [node.name] };
+  });
+  return merged(items);
+}
+
+/** Counts the items with the same name and size. */
+function merged(items: readonly OrderItem[]): readonly OrderItem[] {
+  return [...groupBy(items, ({ name, size }) => JSON.stringify([name, size])).values()].map((same) => ({
+    ...same[0],
+    count: same.length,
+    covers: same.flatMap(({ covers = [] }) => covers),
+  }));
+}
+
+function switchItems(cluster: Cluster): readonly OrderItem[] {
+  const cabled = groupBy(adaptersOf(cluster), ({ values }) => values.switch?.key);
+  return merged(
+    cluster.switches.all.map((device) => {
+      const ports = formatList(formatPorts(cluster, cabled.get(device.key) ?? [], 'port'));
+      const size = ports ? [`${ports} for the nodes`] : [];
+      return { name: inSite(cluster, 'Switch', device), size, covers: [device.name] };
+    }),
+  );
+}
+
+/** A volume counts with its size, or with the size that it needs after growth if that is more. */
+function storageItems(cluster: Cluster, needed: HostsNeeded | undefined): readonly OrderItem[] {
+  const bytesOn = (storage: Storage): number =>
+    sumBy(
+      cluster.disks.all.filter((disk) => storagesOf(cluster, disk).includes(storage)),
+      ({ key, values }) => Math.max(values.size ?? 0, needed?.totals.byDisk.get(key) ?? 0),
+    );
+  const items = cluster.storages.all.map((storage) => {
+    const bytes = bytesOn(storage);
+    const kind = isStated(cluster, storage, 'kind') ? [storageKinds[storage.values.kind]] : [];
+    const size = [bytes > 0 ? `${formatAsSold(bytes)} usable` : 'size not stated', ...kind];
+    return { name: inSite(cluster, markedName(storage), storage), count: 1, size, covers: [storage.name], bytes };
+  });
+  const elsewhere = (needed?.totals.toBuy ?? 0) - sumBy(items, ({ bytes }) => bytes);
+  const inAll = { name: 'All storage together', size: [`${formatAsSold(needed?.totals.toBuy ?? 0)} usable`] };
+  return elsewhere > sizeUnits.GB ? [...items, inAll] : items;
+}
+
+function describeCopy(cluster: Cluster, copy: Copy): string {
+  const every = formatDuration(intervalOf(cluster, copy));
+  if (copy.kind === 'replication') return `Receives replicas every ${every}.`;
+  const speed = copy.values.restore_speed;
+  return `A backup every ${every}${speed ? `, which restores at ${formatSpeed(speed)}` : ''}.`;
+}
+
+function copyItems(cluster: Cluster, growth: number): readonly OrderItem[] {
+  const held = dataHoldersOf(cluster).flatMap((holder) => copiesOf(cluster, holder).map((copy) => ({ holder, copy })));
+  return [...groupBy(held, ({ copy }) => destinationOf(cluster, copy))].flatMap(([place, all]) => {
+    if (!place) return [];
+    const memory =
+      place.kind === 'server' && all.some(({ copy }) => copy.kind === 'replication')
+        ? Math.max(place.values.memory ?? 0, replicaMemoryOn(withGrownMemory(cluster, growth), place))
+        : 0;
+    const space = [...groupBy(all, ({ copy }) => copy.kind)].map(([kind, some]) => {
+      const items = unique(
+        some.flatMap(({ holder }) => dataItemsOf(cluster, holder)),
+        ({ element }) => element,
+      );
+      const whole = new Set(items.map(({ element }) => element));
+      const bytes = sumBy(items, (item) => (item.container && whole.has(item.container) ? 0 : item.bytes));
+      const amount = formatAsSold(grow(bytes, growth));
+      const known = items.some(({ missing }) => missing) ? `more than ${amount}` : amount;
+      return `${bytes > 0 ? known : 'space'} for ${kind === 'backup' ? 'each full backup' : 'replicas'}`;
+    });
+    return {
+      name: place.kind === 'virtual_machine' ? place.name : inSite(cluster, markedName(place), place),
+      ...(place.kind === 'server' && { count: 1 }),
+      size: [
+        ...(memory > 0 ? [`${formatNumber(Math.ceil(memory / sizeUnits.GB))} GB of memory beside the host’s own`] : []),
+        ...space,
+      ],
+      conditions: distinct(all.map(({ copy }) => describeCopy(cluster, copy))),
+      covers: [place.name],
+    };
+  });
+}
+
+function witnessItems(cluster: Cluster): readonly OrderItem[] {
+  const { model, witness, disk } = quorumSetup(cluster);
+  const site = cluster.settings?.values.witness_site?.name;
+  const name = site ? `Witness in ${site}` : 'Witness';
+  const kind = model === 'node_and_file_share_majority' ? 'the file share' : 'the Azure storage account';
+  return witness === undefined || disk !== undefined ? [] : [{ name, count: 1, size: [`${kind} ${witness}`] }];
+}
+
+function lagItems({ disks, groups }: Cluster): readonly OrderItem[] {
+  const replicas = [
+    ...disks.all.flatMap(({ replica }) => present(replica)),
+    ...groups.all.flatMap((group) => availabilityGroupOf(group)?.replicas ?? []),
+  ];
+  const lagging = replicas.filter(({ values }) => values.mode === 'asynchronous' && values.lag !== undefined);
+  return [...groupBy(lagging, ({ values }) => values.lag ?? 0)].map(([lag, some]) => ({
+    name: `Link to ${namesOrCount(
+      unique(some, ({ key }) => key),
+      'replica',
+      3,
+    )}`,
+    size: [],
+    conditions: [`Keeps the asynchronous replica at most ${formatDuration(lag)} behind.`],
+  }));
+}
+
+/** Returns the time in ms within which each element must be repaired, by its name. */
+function repairsOf(targets: TargetsVerdict | undefined, cases: readonly CopyCase[]): ReadonlyMap<string, number> {
+  if (targets) return new Map([...targets.requires.repairs].map(([{ name }, ms]) => [name, ms]));
+  return new Map(
+    cases.flatMap(({ fault, uses }) =>
+      uses
+        .flatMap(({ option }) => option.parts)
+        .filter(({ kind, ms, missing }) => kind === 'repair' && ms < Infinity && !missing && fault.kind !== 'disk')
+        .map(({ ms }) => [fault.name, ms] as const),
+    ),
+  );
+}
+
+export function orderSection(
+  cluster: Cluster,
+  sizing: ReportedSizing | undefined,
+  targets: TargetsVerdict | undefined,
+  { cases, procedures }: ReportedRecovery,
+): ReportSection {
+  const { needed } = sizing ?? {};
+  const [ordered, growth] = [clusterToOrder(cluster, needed), needed?.growth ?? 0];
+  const hardware = [
+    ...nodeItems(ordered),
+    ...switchItems(ordered),
+    ...storageItems(cluster, needed),
+    ...witnessItems(ordered),
+    ...copyItems(cluster, growth),
+  ];
+  const repairs = repairsOf(targets, cases);
+  const repaired = (ms: number): string => `Repaired or replaced within ${formatDuration(ms)}.`;
+  const covered = new Set(hardware.flatMap(({ covers = [] }) => covers));
+  const others = groupBy(
+    [...repairs]
+      .filter(([name]) => !covered.has(name))
+      .map(([name, ms]) => ({ name: cluster.sites.get(name.toLowerCase()) ? `Site ${name}` : name, ms })),
+    ({ ms }) => ms,
+  );
+  const reaction = `Has done the manual steps within ${formatDuration(reactionTimeOf(cluster))}.`;
+  const items: readonly OrderItem[] = [
+    ...hardware,
+    ...(targets ? lagItems(cluster) : []),
+    ...[...others].map(([ms, some]) => ({ name: namesOrCount(some, 'element'), size: [], conditions: [repaired(ms)] })),
+    ...((targets?.requires.hasReaction ?? cases.length + procedures.length > 0)
+      ? [{ name: 'Administrator', size: [], conditions: [reaction] }]
+      : []),
+  ];
+  const rows = items.map(({ name, count, size, conditions = [], covers = [] }) => {
+    const times = covers.flatMap((element) => repairs.get(element) ?? []);
+    const repair = times.length > 0 && repaired(Math.min(...times));
+    return [name, count === undefined ? '' : formatNumber(count), size.join(', '), paragraph(...conditions, repair)];
+  });
+  const sizeTitle = growth > 0 ? `Each at least, with ${growth}% growth` : 'Each at least';
+  const isSized = cluster.disks.all.some(({ values }) => values.size) || (needed?.totals.toBuy ?? 0) > 0;
+  return reportSection('What this requires', {
+    tables: [{ head: ['Item', 'Number', sizeTitle, 'The times above rely on'], numbers: [], rows }],
+    note: paragraph(
+      ...(sizing ? orderRemarks(cluster, sizing, ordered !== cluster) : []),
+      isSized && 'Disk space is in decimal units, as vendors count.',
+    ),
+  });
+}

@@ -1,0 +1,137 @@
+/** How services get back, in the report of a design. The commands are in the runbook. */
+import { serviceOfMember } from '../../analysis/failures/applications';
+import { allDown, isAnyApplicationDown, needingRepair, worstOutcome } from '../../analysis/failures/outcome';
+import type { FailureSimulator } from '../../analysis/failures/simulator';
+import type { Progress } from '../../analysis/progress';
+import type { CopyUse } from '../../analysis/recovery/copy-uses';
+import { later, type RecoveryOption } from '../../analysis/recovery/option';
+import { RecoveryPlan } from '../../analysis/recovery/plan/plan';
+import { SimulatedRecovery } from '../../analysis/recovery/simulated';
+import { timedRecovery } from '../../analysis/recovery/timed-runs';
+import {
+  destroyedWithoutCopy,
+  findCopyCases,
+  sortByRecovery,
+  type CopyCase,
+  type FailureCase,
+} from '../../analysis/runbook';
+import type { SingleFault, SingleFaults } from '../../analysis/tolerance/single-faults';
+import type { Cluster } from '../../model/cluster';
+import { dataOwnersOf } from '../../model/copies';
+import { formatAtLeast, formatRoundedUp } from '../../model/duration';
+import { distinct, groupBy, sumBy } from '../../util/arrays';
+import { capitalised, paragraph } from '../../util/text';
+import { destinationName } from '../recovery/copies';
+import { describeRecovery } from '../recovery/recovery';
+import { situationAfter } from '../recovery/situation';
+import { formatFault } from '../verdict';
+import { reportSection, type ReportSection } from './document';
+import { formatMembers, namesOrCount } from './members';
+
+/** A failure that manual steps recover. */
+interface Procedure {
+  readonly failure: FailureCase;
+  readonly steps: readonly string[];
+  /** That of the last service that the steps bring back. */
+  readonly option: RecoveryOption | undefined;
+}
+
+export interface ReportedRecovery {
+  readonly cases: readonly CopyCase[];
+  readonly procedures: readonly Procedure[];
+}
+
+export const noRecovery: ReportedRecovery = { cases: [], procedures: [] };
+
+export function* reportedRecovery(
+  simulator: FailureSimulator,
+  failures: SingleFaults,
+): Generator<Progress, ReportedRecovery, undefined> {
+  const { cluster } = simulator;
+  const { cases } = yield* findCopyCases(simulator, failures);
+  const { recoverable } = yield* sortByRecovery(simulator, failures.results, ({ failure, recovery }) => {
+    const views = describeRecovery(situationAfter(cluster, recovery.run, recovery.restores), recovery.steps);
+    return { failure, steps: views.flatMap(({ instructions }) => instructions.map(({ title }) => title)) };
+  });
+  const procedures: Procedure[] = [];
+  for (const { failure, steps } of recoverable) {
+    const progress = { done: procedures.length, total: recoverable.length };
+    yield progress;
+    const outcome = worstOutcome(simulator.outcomes([failure.fault]));
+    const timed = yield* timedRecovery(simulator, outcome, progress);
+    const plan = new RecoveryPlan(new SimulatedRecovery(simulator, outcome, timed));
+    const options = dataOwnersOf(cluster)
+      .map((owner) => plan.of(owner))
+      .filter(({ method }) => method === 'administrator');
+    procedures.push({ failure, steps, option: options.length > 0 ? options.reduce(later) : undefined });
+  }
+  return { cases, procedures };
+}
+
+const copyNames = { replication: 'Replicas', backup: 'Backup' } as const;
+
+function formatDowntime({ downtime: { ms, missing } }: RecoveryOption): string {
+  if (ms === Infinity) return missing ? 'time unknown' : 'not back';
+  return missing ? formatAtLeast(ms) : `back within ${formatRoundedUp(ms)}`;
+}
+
+function servicesAmong(uses: readonly CopyUse[]): readonly CopyUse[] {
+  return uses.filter(({ members }) => members[0]?.kind !== 'application');
+}
+
+/** Says how and when what stays down after a failure gets back. */
+export function describeWayBack(
+  cluster: Cluster,
+  result: SingleFault,
+  { cases, procedures }: ReportedRecovery,
+): string {
+  if (allDown(result).length === 0 && !isAnyApplicationDown(result)) return '';
+  const isSame = ({ fault }: Pick<SingleFault, 'fault'>): boolean =>
+    fault.kind === result.fault.kind && fault.key === result.fault.key;
+  const uses = servicesAmong(cases.find(isSame)?.uses ?? []);
+  const byCopy = [...groupBy(uses, ({ option }) => option.copy?.kind)].map(([kind, some]) => {
+    const members = some.flatMap((use) => use.members);
+    const [who, last] = [formatMembers(cluster, members, 2), some.map(({ option }) => option).reduce(later)];
+    return kind ? `${copyNames[kind]} of ${who}: ${formatDowntime(last)}.` : `No copy is left of ${who}.`;
+  });
+  const options = procedures.flatMap(({ failure, option }) => (isSame(failure) && option ? option : []));
+  const time = options.length > 0 ? `: ${formatDowntime(options.reduce(later))}` : '';
+  const ways = [...(result.recovery ? [`Manual steps${time}.`] : []), ...byCopy];
+  const listed = new Set(uses.flatMap(({ members }) => members.map((member) => serviceOfMember(cluster, member))));
+  const hasRest = needingRepair(result).some((service) => !listed.has(service));
+  const destroyed = ways.length === 0 ? destroyedWithoutCopy(cluster, result.fault) : [];
+  if (destroyed.length > 0)
+    return `A repair, if the data is intact. No copy is left of ${formatMembers(cluster, destroyed, 2)}.`;
+  return ways.length === 0 ? 'A repair.' : paragraph(...ways, hasRest && 'The rest needs a repair.');
+}
+
+function formatCase({ fault, continuingSite, hasOtherOutcome }: FailureCase): string {
+  return `${formatFault(fault)}${hasOtherOutcome ? ` (if ${continuingSite ?? ''} keeps quorum)` : ''}`;
+}
+
+export function recoverySections(cluster: Cluster, { cases, procedures }: ReportedRecovery): readonly ReportSection[] {
+  const stepRows = [...groupBy(procedures, ({ steps }) => steps.join('\n')).values()].map((alike) => {
+    const names = distinct(alike.map(({ failure }) => formatCase(failure))).map((name) => ({ name }));
+    const steps = alike[0].steps.map((title) => `${title}.`);
+    return [capitalised(namesOrCount(names, 'element')), steps.join(' ')];
+  });
+  const usesOf = ({ uses }: CopyCase) => servicesAmong(uses).filter(({ option }) => option.copy);
+  const sizeOf = (one: CopyCase): number => sumBy(usesOf(one), ({ members }) => members.length);
+  const [largest] = cases.toSorted((one, other) => sizeOf(other) - sizeOf(one));
+  const copyRows = (largest ? usesOf(largest) : []).flatMap(({ members, option }) => {
+    const { copy } = option;
+    const from = copy && `${copyNames[copy.kind]} on ${destinationName(cluster, copy)}`;
+    return from ? [[formatMembers(cluster, members), from, formatDowntime(option)]] : [];
+  });
+  if (stepRows.length + copyRows.length === 0) return [];
+  const loss = largest ? `After the loss of ${formatFault(largest.fault)}` : '';
+  return [
+    reportSection('Order of recovery', {
+      lead: 'The commands for each step are in the runbook, which is a document of its own.',
+      tables: [
+        { head: ['Failure', 'Manual steps, in their order'], numbers: [], rows: stepRows },
+        { head: [loss, 'From', 'When'], numbers: [], rows: copyRows },
+      ],
+    }),
+  ];
+}

@@ -1,0 +1,82 @@
+/** The sentences on the first page of the report: what the design is, and what it does not cover. */
+import { nodesByLocation } from '../../analysis/capacity/equal-nodes';
+import { allDown, isUntested } from '../../analysis/failures/outcome';
+import { exemptServices, servicesOf } from '../../analysis/failures/services';
+import { formatFailed, formatServiceCount, outcomeHeadline } from '../../analysis/failures/wording';
+import type { ReportedFailures } from '../../analysis/tolerance/report';
+import { singlePointsAmong, type SingleFault } from '../../analysis/tolerance/single-faults';
+import type { Cluster } from '../../model/cluster';
+import { copiesOf, dataOwnersOf } from '../../model/copies';
+import { distinct } from '../../util/arrays';
+import { formatCount, formatList, paragraph, pluralOf } from '../../util/text';
+import { destinationName } from '../recovery/copies';
+import { verdictOnFailures } from '../tolerance/single-faults';
+import { formatMembers, namesOrCount } from './members';
+
+/** More are counted on the first page. */
+const maxNames = 4;
+
+export function describeDesign(cluster: Cluster, failures: ReportedFailures): string {
+  const { nodes } = cluster;
+  const { atRest, targets } = failures;
+  const services = servicesOf(cluster);
+  if (nodes.all.length === 0 || services.length === 0) return '';
+  const sites = nodesByLocation(cluster, 'site');
+  const place = sites.length > 1 ? ` in ${formatCount(sites.length, 'site')}` : '';
+  const { survived } = verdictOnFailures(cluster, failures);
+  const [replicas, backups] = ['replication', 'backup'].map((kind) =>
+    formatList(
+      distinct(targets?.copies.flatMap((copy) => (copy.kind === kind ? destinationName(cluster, copy) : [])) ?? []),
+    ),
+  );
+  const steps = [
+    ...(replicas ? [`starts the replicas on ${replicas}`] : []),
+    ...(backups ? [`restores ${replicas ? 'the rest' : 'it'} from ${backups}`] : []),
+  ];
+  return paragraph(
+    `The cluster has ${formatCount(nodes.all.length, 'node')}${place}, and runs ${formatServiceCount(services)}.`,
+    atRest.down.length > 0 && `${outcomeHeadline(atRest)}.`,
+    targets && survived && `If ${survived} fails, it recovers without an administrator.`,
+    steps.length > 0 && `If data is destroyed, an administrator ${steps.join(', and ')}.`,
+  );
+}
+
+function formatFaults(results: readonly Pick<SingleFault, 'fault'>[]): string {
+  if (results.length <= maxNames)
+    return formatList(
+      results.map(({ fault }) => formatFailed(fault)),
+      'or',
+    );
+  const kinds = distinct(results.map(({ fault }) => pluralOf(fault.kind)));
+  return `one of ${results.length} ${formatList(kinds)}`;
+}
+
+/** Says what no figure of the first page holds for. */
+export function describeNotCovered(cluster: Cluster, failures: ReportedFailures): string {
+  const { results, pairs, skipped, redundant, targets } = failures;
+  if (results.length === 0) return '';
+  const points = singlePointsAmong(cluster, results).filter((one) => !targets || one.fault.kind === 'network');
+  const lasting = points.filter((one) => !one.recovery || one.recovery.restores.length < allDown(one).length);
+  const untested = results.filter(isUntested);
+  const exempt = exemptServices(cluster);
+  const withoutCopy = dataOwnersOf(cluster).filter((owner) =>
+    copiesOf(cluster, owner).every(({ kind }) => kind !== 'backup'),
+  );
+  const unjudged = targets?.withoutTarget ?? [];
+  const { percent = 0, late = [] } = targets?.growth ?? {};
+  const survivesPairs = pairs?.isComplete === true && pairs.counterexamples.length === 0;
+  return paragraph(
+    late.length > 0 &&
+      `${percent}% of growth, after which the restores are too late for ${formatMembers(cluster, late, maxNames)}.`,
+    lasting.length > 0 && `The loss of ${formatFaults(lasting)}, which stops services until a repair.`,
+    cluster.sites.all.length === 0 && 'The loss of the building.',
+    survivesPairs ? 'Two failures at once, unless both are nodes.' : 'Two failures at once, such as two nodes.',
+    !targets && redundant.length > 0 && 'The loss of all copies of mirrored or replicated storage.',
+    untested.length > 0 && `The loss of ${formatFaults(untested)}, which is not tested.`,
+    skipped.length > 0 && `The ${formatList(skipped.map(pluralOf))} are too many to test each.`,
+    exempt.length > 0 && `No other node takes over ${namesOrCount(exempt, 'role', maxNames)}.`,
+    withoutCopy.length > 0 &&
+      `The design has no backup${withoutCopy.length < dataOwnersOf(cluster).length ? ` of ${formatMembers(cluster, withoutCopy, maxNames)}` : ''}.`,
+    unjudged.length > 0 && `There are no targets for ${formatMembers(cluster, unjudged, maxNames)}.`,
+  );
+}
