@@ -16,7 +16,7 @@ import {
 import type { TimedAction } from '../../run/input';
 import { distinct } from '../../util/arrays';
 import { type Fault, isCabledNetwork, possibleFaults } from '../failures/faults';
-import { lossIn } from '../failures/losses';
+import { lossIn, withParts } from '../failures/losses';
 import { narrowOutcome, type Outcome } from '../failures/outcome';
 import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
@@ -165,7 +165,9 @@ class WorstCases {
     const untilRepair = (): Outcome =>
       (left ??= {
         ...narrowOutcome(outcome),
-        lost: servicesDownIn(simulator.cluster, run).map((service) => lossIn(run, service)),
+        lost: servicesDownIn(simulator.cluster, run).map((service) =>
+          withParts(simulator.cluster, run, lossIn(run, service)),
+        ),
       });
     this.requires.add(plan, this.#add(plan, outcome.faults[0], outcome.actions, untilRepair));
     const growth = simulator.cluster.settings?.values.growth ?? 0;

@@ -11,7 +11,7 @@ import type { Loss } from '../failures/losses';
 import type { Service } from '../failures/services';
 import {
   describeByReason,
-  describeState,
+  describeDown,
   formatFailed,
   formatServiceCount,
   formatServiceNames,
@@ -60,7 +60,7 @@ export function describeCopyObstacle({ copy, cannotStart, lackingMemory }: Recov
 /** Returns `Until a repair, DB stays down: no node has enough free memory.`; empty without losses. */
 export function describeUntilRepair(losses: readonly Loss[]): string {
   const describe = (some: readonly Service[], why: string): string =>
-    `Until a repair, ${describeState('down', formatServiceNames(some), some.length)}: ${why}.`;
+    `Until a repair, ${describeDown(some, losses, formatServiceNames)}: ${why}.`;
   return paragraph(...describeByReason(losses, describe));
 }
 

@@ -3,7 +3,7 @@ import { elementsFailedBy, type Fault } from '../../analysis/failures/faults';
 import { describeFutileFailover } from '../../analysis/failures/losses';
 import { allDown, untestedFaultsIn } from '../../analysis/failures/outcome';
 import type { FailureSimulator } from '../../analysis/failures/simulator';
-import { describeByReason, describeServices } from '../../analysis/failures/wording';
+import { describeByReason, describeDown, describeServices, formatServiceNames } from '../../analysis/failures/wording';
 import { describeFutileQuorum, domainAdvice } from '../../analysis/obstacles';
 import type { Progress } from '../../analysis/progress';
 import type { Recovery } from '../../analysis/recovery/recovery';
@@ -49,11 +49,14 @@ interface Procedure {
 }
 
 /** Returns `A stays down: the cluster has lost quorum.`, once for each reason. */
-function describeDown(failure: SingleFault): readonly string[] {
+function describeLosses(failure: SingleFault): readonly string[] {
   const { lost, unprotected } = failure;
   if (allDown(failure).length === 0) return [`${namesWithVerb(applicationsDown(failure), 'stays', 'stay')} down.`];
   return [
-    ...describeByReason(lost, (services, why) => `${describeServices('down', services, maxNames)}: ${why}.`),
+    ...describeByReason(
+      lost,
+      (services, why) => `${describeDown(services, lost, (some) => formatServiceNames(some, maxNames))}: ${why}.`,
+    ),
     ...(unprotected.length > 0 ? [`${describeServices('down', unprotected, maxNames)} (not protected).`] : []),
   ];
 }
@@ -193,7 +196,7 @@ function repairSections(
   const described = failures.map((failure) => ({
     ...failure,
     happens: paragraph(
-      ...describeDown(failure),
+      ...describeLosses(failure),
       describeFutileFailover(failure.despiteFailover),
       describeFutileQuorum(failure.despiteQuorum ?? []),
     ),
