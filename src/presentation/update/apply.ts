@@ -23,7 +23,7 @@ import { groupBy, present, unique } from '../../util/arrays';
 import { formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { changeCells } from '../machine-table/changes';
 import { DesignDraft } from '../machine-table/draft';
-import { verdictOnTargets, describeDesignErrors, leadingVerdict } from '../targets/verdict';
+import { verdictOnTargets, describeDesignErrors, leadingVerdict, statusWith } from '../targets/verdict';
 import { verdictOnFailures } from '../tolerance/single-faults';
 import { joinApplications, leaveApplications } from './applications';
 import type { Difference } from './differences';
@@ -154,7 +154,8 @@ export function* verdictAfterUpdate({
   const hasNewError = added[0]?.severity === 'error';
   const errors = hasNewError ? [] : describeDesignErrors(findings);
   const targets = yield* targetsOfDesign(simulator);
-  const verdict = leadingVerdict(design.cluster, failures, targets, []);
+  const judged = targets && { ...targets, status: statusWith(targets.status, describeDesignErrors(findings)) };
+  const verdict = leadingVerdict(design.cluster, failures, judged, []);
   // Targets that were missed before must not hide that the design no longer survives a node.
   const isMissed = targets !== undefined && verdictOnTargets(targets, []).mark === 'red';
   const tolerance = isMissed && `It ${verdictOnFailures(design.cluster, failures).predicate}.`;

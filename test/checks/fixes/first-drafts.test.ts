@@ -144,6 +144,7 @@ group SQL {
     ['a domain controller on shared storage', withControllers + shared + controller('C:\\ClusterStorage\\V'), 'vm/not-highly-available', 'warning'],
     ['the performance history', `${base}storage P\ndisk ClusterPerformanceHistory { storage = P }`, 'language/unused', undefined],
     ['one network and a cloud witness', oneNetwork.replace(machines.join(''), ''), 'network/single-path', 'warning'],
+    ['databases on the drives of each replica', `${base}group G { availability_group AG { replica N1  replica N2 }  resource Data { path = "C:\\DB" } }`, 'storage/folder-unavailable', undefined],
     ['the root of a mount point', instance(''), 'dependency/incomplete', undefined],
     ['a disk that may be forgotten', instance('physical_disk Dump'), 'dependency/incomplete', 'info'],
     ['a disk for backups', instance('physical_disk Dump { restart_action = restart }'), 'dependency/incomplete', undefined],

@@ -6,7 +6,7 @@ import type { Design } from '../../../model/design';
 import { requiredKinds } from '../../../model/must-survive';
 import { formatList } from '../../../util/text';
 import type { FailureSimulator } from '../../failures/simulator';
-import { describeCondition, describeServices } from '../../failures/wording';
+import { describeCondition, describeDown } from '../../failures/wording';
 import type { Progress } from '../../progress';
 import { undeclaredKinds } from '../../tolerance/required';
 import { verifyTolerance } from '../../tolerance/verify';
@@ -30,6 +30,6 @@ export function* missedRequirements(
   const [missed] = (yield* verifyTolerance(simulator, { failures: 1, kinds, ordered: false }, true)).counterexamples;
   if (!missed) return [];
   const cause = yield* findCause(design, missed);
-  const message = `${describeCondition(missed)}, ${describeServices('down', missed.down)}.`;
+  const message = `${describeCondition(missed)}, ${describeDown(missed.down, missed.lost)}.`;
   return report(message).map((finding) => withCause(finding, cause));
 }

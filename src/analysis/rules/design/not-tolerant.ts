@@ -14,7 +14,7 @@ import { describeReason, type Loss } from '../../failures/losses';
 import type { Outcome } from '../../failures/outcome';
 import type { DownReason } from '../../failures/reasons';
 import { servicesOf, type Service, type Unprotected } from '../../failures/services';
-import { describeCondition, describeState } from '../../failures/wording';
+import { describeCondition, describeDown } from '../../failures/wording';
 import type { Progress } from '../../progress';
 import { findCause, placeAtCause, pointsTo, type Cause } from '../causes/cause';
 import { toleratesPlace, isTolerant, describeOtherCombinations, type ToleranceFailures } from '../tolerance';
@@ -107,7 +107,7 @@ function findingOf(cluster: Cluster, first: Unexplained, otherCount: number, cau
     (why === 'no_device' ? adviceOnTiedRole(cluster, services) : undefined) ??
     (cause && why === 'quorum' ? undefined : adviceFor[why]) ??
     (!cause && 'Simulate this failure to see what happens.');
-  const message = `${describeCondition(first)}, ${describeState('down', formatSomeNames(services), services.length)}: ${unprotected ? 'nothing in the design can fail over' : describeReason(losses)}.`;
+  const message = `${describeCondition(first)}, ${describeDown(services, losses, formatSomeNames)}: ${unprotected ? 'nothing in the design can fail over' : describeReason(losses)}.`;
   const detail = paragraph(unprotected, describeOtherCombinations(otherCount), advice);
   const code = why === 'quorum' ? 'quorum/not-tolerant' : 'design/not-tolerant';
   return [placeAtCause(analysisFinding(code, { message, detail, place }), cause)];

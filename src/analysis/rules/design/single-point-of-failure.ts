@@ -20,7 +20,7 @@ import { allDown, lostApplications, narrowOutcome, worstFirst } from '../../fail
 import type { DownReason } from '../../failures/reasons';
 import type { Service } from '../../failures/services';
 import type { FailureOutcome, FailureSimulator } from '../../failures/simulator';
-import { describeByReason, describeState } from '../../failures/wording';
+import { describeByReason, describeDown, describeState } from '../../failures/wording';
 import { describeFutileQuorum, domainAdvice, lossesAfterSteps, lossesDespiteQuorum } from '../../obstacles';
 import type { Progress } from '../../progress';
 import { lossesDespiteFailover } from '../../recovery/recovery';
@@ -85,11 +85,12 @@ function stayDown(services: readonly Pick<Service, 'name'>[]): string {
 /** Returns `Site East is a single point of failure: if it fails, A and B stay down.` */
 function describePoint(point: Point, link?: SiteLink, alike: readonly Point[] = []): string {
   const { fault } = point;
-  const down = point.down.length > 0 ? point.down : lostApplications(point);
+  const down =
+    point.down.length > 0 ? describeDown(point.down, point.lost, formatSomeNames) : stayDown(lostApplications(point));
   // An import names its storage "Storage".
   const subject = fault.key === fault.kind ? fault.name : `${capitalised(fault.kind)} ${fault.name}`;
   const like = alike.length === 0 ? '' : `, like ${formatSomeNames(alike.map((one) => one.fault))},`;
-  return `${link ? capitalised(describeLink(link)) : subject}${like} is a single point of failure: if it fails, ${stayDown(down)}.`;
+  return `${link ? capitalised(describeLink(link)) : subject}${like} is a single point of failure: if it fails, ${down}.`;
 }
 
 /** Says that an administrator can end the whole outage; empty if not. */

@@ -5,6 +5,7 @@ import { writeString } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
 import { folderOf, isDiskResource, type Group, type Resource } from '../../../model/elements';
 import { resolveInGroup, sharedVolumePath, type Resolution } from '../../../model/paths';
+import { availabilityGroupOf } from '../../../model/replicas';
 import type { PathValue } from '../../../model/values';
 import { ofEach } from '../../../util/arrays';
 import { requireAll } from '../../edits/dependency';
@@ -61,9 +62,11 @@ function misplaced(cluster: Cluster, group: Group, resource: Resource): readonly
 }
 
 function obstacleOf(cluster: Cluster, group: Group, resource: Resource, target: Resolution): Obstacle | undefined {
-  // Each node can have its own copy of a script.
-  if (target.kind === 'local' && resource.kind !== 'generic_script')
-    return { where: describeLocalDrive(cluster, target) };
+  // Each node can have its own copy of a script, and each replica has its own databases.
+  const hasCopies = (nodes: readonly string[]): boolean | undefined =>
+    resource.kind === 'generic_script' ||
+    (resource.kind === 'resource' && availabilityGroupOf(group)?.replicas.every(({ key }) => nodes.includes(key)));
+  if (target.kind === 'local' && !hasCopies(target.nodes)) return { where: describeLocalDrive(cluster, target) };
   if (target.kind !== 'volume' || isMountHalfClustered(cluster, target.volume)) return undefined;
   const { disk } = target;
   const home = diskHomeOf(cluster, disk);
