@@ -86,6 +86,6 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
       ...(leading ? [designVerdictRow('targets', leading)] : []),
       ...failureVerdicts(cluster, found, verdict, (fault) => isAcceptedPoint(design, fault)),
     ],
-    machines: yield* machineOutageCells(cluster, found),
+    machines: yield* machineOutageCells(simulator, found),
   };
 }

@@ -106,4 +106,26 @@ describe('the table of virtual machines', () => {
     await page.keyboard.press('Control+z');
     await hasText(moved);
   });
+
+  it('keeps one preview for a design, which does not offer to take back later work', async () => {
+    const { page } = window();
+    const previews = page.locator('.tab', { hasText: 'Update from Inventory' });
+    await runCommand(page, 'HA Cluster: Show Table of Virtual Machines');
+    for (const memory of [16, 32]) {
+      await page.locator('.tab', { hasText: 'Virtual Machines:' }).click();
+      await cell(0, 0).click();
+      await page.evaluate((gb) => navigator.clipboard.writeText(`VM\tRAM\tVolume\r\nWEB2\t${gb}\tCSV1\r\n`), memory);
+      await page.keyboard.press('Control+v');
+      await panel(page).getByRole('button', { name: 'Apply 1 Change' }).click();
+      await panel(page).getByText('Applied 1 change.').waitFor();
+      assert.equal(await previews.count(), 1);
+    }
+    await page.locator('.tab', { hasText: 'Virtual Machines:' }).click();
+    await cell(2, 2).getByText('32 GB').click();
+    await page.keyboard.press('8');
+    await page.keyboard.press('Enter');
+    await hasText(design.replaceAll('V1\\', 'V2\\'));
+    await previews.click();
+    await panel(page).getByRole('checkbox', { name: 'WEB2 memory 32 GB', checked: false }).waitFor();
+  });
 });

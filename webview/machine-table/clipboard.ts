@@ -72,7 +72,7 @@ function columnsByTitle(titles: readonly string[], heads: readonly ColumnHead[])
   return hasNames ? parsed.map((column) => ({ ...column, head: found.get(column) })) : undefined;
 }
 
-/** `ids` are the rows for the lines. A line without one becomes a virtual machine; in a sheet with titles, after a preview. */
+/** `ids` are the rows for the lines. A line without one becomes a virtual machine. A sheet with titles gets a preview. */
 function pasteLines(
   state: TableState,
   lines: TextRows,
@@ -104,7 +104,7 @@ function pasteLines(
     return;
   }
   const note = skipped.size > 0 ? `Not pasted: ${formatSome([...skipped])}.` : '';
-  if (hasTitles && [...texts.keys()].some((id) => id.startsWith(newRow))) {
+  if (hasTitles && texts.size > 0) {
     const rows = [...texts].map(([id, row]) => ({ texts: { name: state.cell(id, 'name').text, ...row } }));
     return state.send({ type: 'sheet', rows, note });
   }

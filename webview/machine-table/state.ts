@@ -30,6 +30,13 @@ export interface Typing {
 
 const changedMeanwhile = 'Nothing was changed. The virtual machine was renamed or deleted in the meantime.';
 
+/** The beginning of only one choice stands for that choice. In a list, it can be a new name. */
+function completed({ column, text }: Typing): string {
+  const [only, other] = column.choices.filter((choice) => choice.toLowerCase().includes(text.toLowerCase()));
+  const isStart = text !== '' && only?.toLowerCase().startsWith(text.toLowerCase());
+  return column.kind === 'text' && only && isStart && other === undefined ? only : text;
+}
+
 export class TableState {
   readonly rows = new TableRows();
   uri = '';
@@ -140,7 +147,8 @@ export class TableState {
   /** Gives the typed text to all selected cells of its column. */
   commit(): void {
     if (!this.typing) return;
-    const { id, column, names, text } = this.typing;
+    const { id, column, names } = this.typing;
+    const text = completed(this.typing);
     this.typing = undefined;
     if (id === newRow) {
       this.#rejected.delete(`${id} ${column.key}`);

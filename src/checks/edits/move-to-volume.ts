@@ -80,7 +80,7 @@ export function volumeChoices(cluster: Cluster): readonly FileRoot[] {
 }
 
 /** Returns a function that finds a volume by its name or path, or the first one of a disk. It accepts any share. */
-function volumeFinder(cluster: Cluster): (text: string) => FileRoot | { readonly refused: string } {
+export function volumeFinder(cluster: Cluster): (text: string) => FileRoot | { readonly refused: string } {
   const choices = volumeChoices(cluster).map((root) => ({ ...root, key: root.name.toLowerCase() }));
   const byKey = new Map(
     choices.flatMap((root) => [[root.path.toLowerCase(), root] as const, [root.key, root] as const]),

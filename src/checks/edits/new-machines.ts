@@ -91,15 +91,23 @@ function filePlaces(cluster: Cluster, growth: FileGrowth = new Map()): readonly 
   return [...volumes, ...[...shares].map((path) => ({ path, label: path, nodes: cluster.nodes.all, score: 1 }))];
 }
 
-/** Returns a function that gives each of many new virtual machines the place with the most free space, as the value of `place`. */
-export function spreadOverPlaces(cluster: Cluster, growth?: FileGrowth): (bytes: number) => string | undefined {
+/**
+ * Returns a function that gives each of many new virtual machines the place with the most free space, as the value of `place`.
+ * With a `path`, it takes the space there.
+ */
+export function spreadOverPlaces(
+  cluster: Cluster,
+  growth?: FileGrowth,
+): (bytes: number, path?: string) => string | undefined {
   const all = filePlaces(cluster, growth);
   const places = all
     .filter(({ nodes }) => all.every((other) => other.nodes.length <= nodes.length))
     .map(({ path, score, free = NaN }) => ({ path, score, free }));
   const areSized = places.every(({ free }) => !Number.isNaN(free));
-  return (bytes) => {
-    const best = lowest(places, ({ score, free }) => (areSized ? -free : score));
+  return (bytes, path) => {
+    const best = path
+      ? places.find((place) => place.path === path)
+      : lowest(places, ({ score, free }) => (areSized ? -free : score));
     if (!best) return undefined;
     best.free -= bytes;
     const found = resolvePath(cluster, best.path);

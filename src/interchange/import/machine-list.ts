@@ -1,6 +1,6 @@
 /** Reads only the virtual machines of an import, with what the files state about them, to update a design. */
 import { sizeUnits, writeSize } from '../../language/schema/units';
-import { present, sumBy, unique } from '../../util/arrays';
+import { distinct, present, sumBy, unique } from '../../util/arrays';
 import { chooseCluster, newestSnapshots } from './cluster/choice';
 import { clusterDrafts } from './cluster/cluster';
 import { plainText, type Draft } from './draft';
@@ -10,6 +10,7 @@ import { chooseClusters } from './inventory/choice';
 import type { InventoryMachine } from './inventory/elements';
 import { readInventory } from './inventory/inventory';
 import { machineNotes } from './inventory/machines';
+import { datastoreOf } from './inventory/storage';
 import { withTargetColumns } from './inventory/targets';
 import { InputReader, type InputFile } from './read/inputs';
 import { ImportError, ImportReport } from './remark';
@@ -19,7 +20,7 @@ import { flawIn, withoutUnusable, type Flaw } from './unusable';
 interface FoundMachine
   extends
     Pick<InventoryMachine, 'name' | 'memory' | 'processors'>,
-    Partial<Pick<InventoryMachine, 'tier' | 'application' | 'unlistedStorage' | 'flaw' | 'notes'>> {
+    Partial<Pick<InventoryMachine, 'host' | 'volume' | 'tier' | 'application' | 'unlistedStorage' | 'flaw' | 'notes'>> {
   readonly state: string;
   readonly disks: readonly { readonly size: number | undefined; readonly path: string | undefined }[];
 }
@@ -74,6 +75,7 @@ function listedMachine(machine: FoundMachine, sums: ReadonlySet<string>) {
   const memory = sizeText(machine.memory);
   const storage = sizeText(unlistedStorage ?? (isSized ? sumBy(disks, ({ size }) => size) : undefined));
   const standsIn = standIns(machine);
+  const volume = machine.volume ?? distinct(disks.flatMap((disk) => present(datastoreOf(disk)))).join(', ');
   return {
     name: plainText(name),
     texts: {
@@ -83,7 +85,7 @@ function listedMachine(machine: FoundMachine, sums: ReadonlySet<string>) {
       tier,
       application,
     },
-    ifNew: { memory, storage, state: state === 'running' ? '' : state },
+    ifNew: { memory, storage, volume, owner: machine.host ?? '', state: state === 'running' ? '' : state },
     doubt: sums.has(name) ? 'may be a total' : machine.flaw && 'has no memory',
     disks:
       isSized && disks.length > 1 ? disks.map(({ path = '', size }) => ({ path, size: sizeText(size) })) : undefined,

@@ -79,6 +79,20 @@ function newNameIn({ texts }: RowChange): string {
   return withoutQuotes(texts['name']?.trim() ?? '');
 }
 
+function templateIn(design: Design, unused: UnusedValues) {
+  const { cluster } = design;
+  const offered = new UnusedValues(cluster);
+  return machineTemplate({ design, cluster, parent: undefined, near: () => undefined, selected: [], offered, unused });
+}
+
+/** Returns the sizes of the usual virtual machine, by the keys of their columns. */
+export function usualSizes(design: Design): RowChange['texts'] {
+  const template = templateIn(design, new UnusedValues(design.cluster));
+  const valueOf = (field: string): string =>
+    ('fields' in template ? template.fields.find(({ name }) => name === field)?.value : undefined) ?? '';
+  return { memory: valueOf('memory'), processors: valueOf('processors'), storage: valueOf('disk_size') };
+}
+
 /** Adds the usual virtual machine for each new row. Its sizes are set at once, because they decide its owner and its volume. */
 function addMachines(design: Design, changes: readonly RowChange[]): TableEdits {
   if (changes.every(({ machine }) => machine)) return { edits: [] };
@@ -86,16 +100,8 @@ function addMachines(design: Design, changes: readonly RowChange[]): TableEdits 
   if (!cluster.settings) return { refused: 'This file has no cluster block. Start with New Design.' };
   if (documents.some(({ declarations }) => declarations.some(hasSyntaxErrors)))
     return { refused: 'The design has a syntax error. Fix it first.' };
-  const [offered, unused] = [new UnusedValues(cluster), new UnusedValues(cluster)];
-  const template = machineTemplate({
-    design,
-    cluster,
-    parent: undefined,
-    near: () => undefined,
-    selected: [],
-    offered,
-    unused,
-  });
+  const unused = new UnusedValues(cluster);
+  const template = templateIn(design, unused);
   if ('refused' in template) return template;
   const usual = Object.fromEntries(template.fields.map(({ name, value }) => [name, value]));
   const placeFor = spreadOverPlaces(cluster);

@@ -2,10 +2,11 @@
 
 import { allDown } from '../../analysis/failures/outcome';
 import { findService, type Service } from '../../analysis/failures/services';
+import type { FailureSimulator } from '../../analysis/failures/simulator';
 import { simulateStart } from '../../analysis/placement/after-start';
+import { plannedEffects } from '../../analysis/tolerance/planned-effects';
 import type { SingleFault, SingleFaults } from '../../analysis/tolerance/single-faults';
 import { machineId } from '../../diagram/ids';
-import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import type { VirtualMachine } from '../../model/elements';
 import type { MachineCell, MachineOutages } from '../../protocol/machine-table';
@@ -22,20 +23,31 @@ function outageCell(service: Service, result: SingleFault | undefined): MachineC
   if (!result || result.notTested.includes(service))
     return { text: 'not tested', state: 'pending', amount: endless - 2 };
   const [text, amount] = effect ? [formatRounded(effect.outage_ms), effect.outage_ms] : ['no outage', 0];
+  if (effect?.missedRto_ms !== undefined) return { text: `${text}, misses its RTO`, state: 'failed', amount };
   return result.losingData.includes(service)
     ? { text: `${text}, data may be lost`, state: 'pending', amount }
     : { text, state: 'online', amount };
 }
 
+/** Gives the effects the times and the missed RTOs that the table of failure tolerance shows. */
+function* withTargets(simulator: FailureSimulator, result: SingleFault): Generator<undefined, SingleFault, undefined> {
+  const { tiers, workloads } = simulator.cluster;
+  if (tiers.all.length + workloads.all.length === 0) return result;
+  yield;
+  const planned = yield* plannedEffects(simulator, result.fault, simulator.outcomes([result.fault]), undefined);
+  return { ...result, effects: result.effects.map(planned) };
+}
+
 /** The node of a virtual machine is the one on which it runs once the cluster has started. */
 export function* machineOutageCells(
-  cluster: Cluster,
+  simulator: FailureSimulator,
   { atRest, results }: SingleFaults,
 ): Generator<undefined, MachineOutages['cells'], undefined> {
+  const { cluster } = simulator;
   const state = yield* mapProgress(simulateStart(cluster, timings.maximumEvents), () => undefined);
-  const byNode = new Map(
-    results.filter(({ fault }) => fault.kind === 'node').map((result) => [result.fault.key, result]),
-  );
+  const byNode = new Map<string, SingleFault>();
+  for (const result of results.filter(({ fault }) => fault.kind === 'node'))
+    byNode.set(result.fault.key, yield* withTargets(simulator, result));
   const downAtRest = new Set(allDown(atRest));
   const cellOf = (machine: VirtualMachine): MachineCell => {
     const service = findService(cluster, machine);

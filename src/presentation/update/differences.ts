@@ -1,10 +1,11 @@
 /** Compares a list of virtual machines with the cells of the table. Only what the list states is compared. */
 
 import { newNameProblem } from '../../checks/edits/add-elements';
-import { volumeChoices } from '../../checks/edits/move-to-volume';
+import { volumeChoices, volumeFinder } from '../../checks/edits/move-to-volume';
 import { spreadOverPlaces } from '../../checks/edits/new-machines';
 import { bytesIn, textsIn } from '../../checks/edits/templates';
 import { machineId } from '../../diagram/ids';
+import { nodeKey } from '../../interchange/import/cluster/records';
 import { nameIn } from '../../interchange/import/inventory/targets';
 import { sizeUnits } from '../../language/schema/units';
 import type { Design } from '../../model/design';
@@ -15,7 +16,7 @@ import type { ListedMachine, MachineList, UpdateChange } from '../../protocol/up
 import { groupBy } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
 import { formatCount, formatList, formatNumber, formatSome } from '../../util/text';
-import { cellChanges, writtenSize } from '../machine-table/changes';
+import { cellChanges, usualSizes, writtenSize } from '../machine-table/changes';
 import {
   machineColumnsOf,
   machineRowsOf,
@@ -32,6 +33,8 @@ export interface Difference extends UpdateChange {
   readonly texts?: RowChange['texts'];
   readonly disk?: { readonly index: number; readonly size: string };
   readonly memberships?: readonly Membership[];
+  /** The columns of a new virtual machine that the update fills in: the usual size, or the volume or node that the design lacks. */
+  readonly madeUp?: readonly { readonly key: string; readonly value: string }[];
 }
 
 type Details = Partial<Difference>;
@@ -182,6 +185,7 @@ function cellDifferences(
       setting: label.toLowerCase(),
       texts: { [key]: text },
       ...(amount > 0 ? resized(cell.amount, amount, format) : { inDesign: cell.text, inList: text }),
+      ...((key === 'volume' || key === 'owner') && { note: 'moved', isPreselected: false }),
       ...(key === 'tier' && tierCaution(design, row.machine, text)),
       problem:
         refused && key === 'storage'
@@ -266,20 +270,38 @@ function newMachines(
   listed: readonly ListedMachine[],
   changed: readonly Difference[],
 ): readonly Difference[] {
-  const placeFor = spreadOverPlaces(design.cluster, fileGrowthOf(design, changed));
-  const volumes = new Map(volumeChoices(design.cluster).map(({ name, path }) => [keyOf(path), name]));
-  return listed.map(({ name, texts, ifNew, doubt }) => {
-    const { application, ...stated } = { ...statedIn(ifNew), ...statedIn(texts) };
+  if (listed.length === 0) return [];
+  const { cluster } = design;
+  const usual = usualSizes(design);
+  const findVolume = volumeFinder(cluster);
+  const placeFor = spreadOverPlaces(cluster, fileGrowthOf(design, changed));
+  const volumes = new Map(volumeChoices(cluster).map(({ name, path }) => [keyOf(path), name]));
+  const rows = listed.map((machine) => {
+    const { application, volume, owner, ...stated } = { ...statedIn(machine.ifNew), ...statedIn(machine.texts) };
+    const root = volume && [volume, `C:\\ClusterStorage\\${volume}`].map(findVolume).find((one) => 'path' in one);
+    const node = owner && (cluster.nodes.get(keyOf(owner)) ?? cluster.nodes.get(nodeKey(owner)));
+    const bytes = bytesOfCell(design, 'storage', stated['storage'] ?? usual['storage']);
+    // The volumes that are named fill up first.
+    if (root) placeFor(bytes, root.path);
+    const madeUp = Object.entries(usual).flatMap(([key, text]) =>
+      key in stated ? [] : { key, value: key === 'processors' ? text : formatSize(bytesIn(text)) },
+    );
+    if (volume && !root) madeUp.push({ key: 'volume', value: volume });
+    if (owner && !node) madeUp.push({ key: 'owner', value: owner });
+    return { ...machine, application, stated, bytes, madeUp, named: root && root.name, owner: node && node.name };
+  });
+  return rows.map(({ name, texts, ifNew, doubt, application, stated, bytes, madeUp, named, owner }) => {
     const [memory, storage] = ['memory', 'storage'].map((key) => bytesOfCell(design, key, stated[key]));
-    const volume = stated['volume'] ?? volumes.get(keyOf(textsIn(placeFor(storage ?? 0))[0] ?? ''));
+    const volume = named ?? volumes.get(keyOf(textsIn(placeFor(bytes))[0] ?? ''));
     const applications = ifNew?.['state'] || !application ? [] : applicationsIn(design.cluster, texts['application']);
     const processors =
       stated['processors'] && `${stated['processors']} processor${stated['processors'] === '1' ? '' : 's'}`;
     return difference('new', name, {
       inList: [memory && formatSize(memory), processors, storage && formatSize(storage)].filter(Boolean).join(', '),
-      note: [doubt, volume, stated['tier'], ...applications].filter(Boolean).join(', '),
+      note: [doubt, volume, owner, stated['tier'], ...applications].filter(Boolean).join(', '),
       isPreselected: doubt === undefined,
-      texts: { name, ...stated, ...(volume && { volume }) },
+      texts: { name, ...usual, ...stated, ...(volume && { volume }), ...(owner && { owner }) },
+      madeUp,
       memberships: applications.map((one) => ({ machine: keyOf(name), application: one, joins: true })),
       problem:
         newNameProblem(design, { kind: 'virtual_machine' }, { name }, name) &&

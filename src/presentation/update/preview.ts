@@ -2,24 +2,30 @@
 
 import type { Design } from '../../model/design';
 import type { MachineList, UpdateChange, UpdatePreview } from '../../protocol/update';
-import { distinct } from '../../util/arrays';
+import { distinct, groupBy } from '../../util/arrays';
 import { formatNumber, formatSome } from '../../util/text';
 import { columnLines } from '../columns';
 import { newTiersOf } from './apply';
 import type { Difference } from './differences';
 
-/** What the update fills in, because the list does not state it. */
+/** What the update fills in, because the list does not state it or the design lacks it. */
 function describeMadeUp(design: Design, differences: readonly Difference[]): readonly string[] {
-  const added = differences.filter(({ kind }) => kind === 'new');
   const tiers = newTiersOf(design, differences);
-  const usual = ['memory', 'processors', 'storage'].flatMap((key) => {
-    const names = added.filter(({ texts }) => texts?.[key] === undefined).map(({ name }) => name);
-    return names.length > 0
-      ? `The ${key} of ${formatSome(names)} will be as usual in this design, because the inventory has no value.`
-      : [];
-  });
+  const filled = differences.flatMap(({ name, madeUp = [] }) => madeUp.map((one) => ({ ...one, name })));
   return [
-    ...usual,
+    ...[...groupBy(filled, ({ key }) => key)].map(([key, own]) => {
+      const [names, values] = [formatSome(own.map(({ name }) => name)), distinct(own.map(({ value }) => value))];
+      const lacking = formatSome(
+        values.map((value) => `“${value}”`),
+        3,
+        'or',
+      );
+      if (key === 'volume')
+        return `The design has no volume ${lacking}, so ${names} will be on the volume with the most free space.`;
+      if (key === 'owner')
+        return `The design has no node ${lacking}, so ${names} will start on the node with the most free memory.`;
+      return `The inventory has no ${key} for ${names}. The update uses what is usual in this design: ${formatSome(values)}.`;
+    }),
     ...(tiers.length > 0
       ? [`The design has no ${formatSome(tiers, 3, 'or')} yet. A new tier gets made-up targets: enter your own.`]
       : []),
@@ -73,8 +79,15 @@ export function presentUpdate(
     notes: [...describeMadeUp(design, differences), ...remarks(true)],
     assumptions: [
       ...remarks(false),
+      ...(list.machines.some(({ ifNew }) => ifNew?.['volume'] || ifNew?.['owner'])
+        ? [
+            'The volumes and hosts in the inventory only count for new virtual machines. The others stay where they are.',
+          ]
+        : []),
       ...(added > 0
-        ? ['A new virtual machine gets one disk of its total size, and starts on the node with the most free memory.']
+        ? [
+            'A new virtual machine gets one disk of its total size. Unless the inventory names its node, it starts on the node with the most free memory.',
+          ]
         : []),
       ...(differences.some(({ memberships }) => memberships?.some(({ joins }) => joins))
         ? ['An application needs each virtual machine that joins it. Use "or" for those that replace each other.']

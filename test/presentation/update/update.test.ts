@@ -3,7 +3,7 @@ import { applyDifferences, verdictAfterUpdate } from '../../../src/presentation/
 import { presentUpdate } from '../../../src/presentation/update/preview';
 import { runToEnd } from '../../../src/util/slices';
 import { collected } from '../../interchange/import/collected';
-import { hardware } from '../../server/features/machine-table/table-user';
+import { hardware, TableUser } from '../../server/features/machine-table/table-user';
 import { designOf } from '../../support/design';
 import { differencesOf, listIn, updated } from '../../support/update';
 
@@ -144,6 +144,34 @@ scenario "Stop" {\n  at 0s stop virtual_machine WEB2\n  expect WEB2 offline\n}\n
   ])('puts a new virtual machine where there is most room after %j', (row, volume) => {
     const list = listIn(`Name,RAM (GB),Disk 1 (GB),Disk 2 (GB)\nNEW,4,10,\n${row}`);
     expect(differencesOf(design, list).find(({ kind }) => kind === 'new')?.note).toBe(volume);
+  });
+
+  it.each([
+    ['NEW,4,2,10,csv1,h2.example.com', 'CSV1', 'H2', /^$/],
+    ['NEW,4,2,10,V1,', 'CSV1', 'H1', /^$/],
+    ['NEW,4,2,10,SSD,ESX1', 'CSV2', 'H1', /no volume “SSD”, so NEW .* no node “ESX1”, so NEW/],
+    ['NEW,4,2,10,,\nBIG,4,2,1900,CSV2,', 'CSV1', 'H1', /^$/],
+    ['NEW,4,,,CSV1,H2', 'CSV1', 'H2', /no processors for NEW.*: 1\. .*no storage for NEW.*: 60 GB\./],
+  ])('places %j alike from a file and from a pasted sheet', (rows, volume, owner, notes) => {
+    const keys = ['memory', 'processors', 'storage', 'volume', 'owner'];
+    const lines = [...rows.split('\n'), 'WEB1,8,1,60,CSV2,H2'];
+    const machines = lines
+      .map((line) => line.split(','))
+      .map(([name = '', ...cells]) => ({
+        name,
+        texts: Object.fromEntries(keys.map((key, at) => [key, cells[at] ?? ''])),
+      }));
+    const pasted = { machines, leftOut: [], remarks: [] };
+    const file = listIn(['Name,RAM (GB),vCPU,Disk (GB),Volume,Host', ...lines].join('\n'));
+    const user = new TableUser(updated(design, file));
+    expect(updated(design, pasted)).toEqual(user.texts);
+    expect([user.column('volume')[1], user.column('volume')[4], user.column('owner')[4]]).toEqual([
+      'CSV1',
+      volume,
+      owner,
+    ]);
+    for (const list of [file, pasted])
+      expect(presentUpdate(design, list, differencesOf(design, list), '').notes.join(' ')).toMatch(notes);
   });
 
   it('declares a new tier with assumed targets, and a new application', () => {

@@ -12,7 +12,7 @@ import {
   type ToUpdatePage,
   type UpdatePreviewResult,
 } from '../../../protocol/update';
-import { isDesign } from '../../shared/designs';
+import { isDesign, sameUri } from '../../shared/designs';
 import { errorMessageOf, UserError } from '../../shared/errors';
 import { columnOfPages, PagePanel, type PageParser } from '../../shared/page-panel';
 import type { Services } from '../../shared/services';
@@ -36,6 +36,8 @@ class UpdatePanel extends PagePanel<ToUpdatePage> {
   #shown: Extract<UpdatePreviewResult, { readonly list: unknown }> | undefined;
   /** What the user has selected or cleared, by id. It outlasts a change of the design. */
   readonly #choices = new Map<string, boolean>();
+  /** The choices since _Apply_. Nothing else is selected then, because it would take back later work on the design. */
+  #laterChoices: Map<string, boolean> | undefined;
   /** The messages that follow the preview, or replace it. */
   #status: readonly ToUpdatePage[] = [];
   /** Counts the requests. An answer for an earlier one is dropped. */
@@ -47,7 +49,7 @@ class UpdatePanel extends PagePanel<ToUpdatePage> {
 
   constructor(
     private readonly services: Services,
-    private readonly uri: vscode.Uri,
+    readonly uri: vscode.Uri,
     private source: UpdateSource,
     viewColumn: vscode.ViewColumn,
   ) {
@@ -68,7 +70,13 @@ class UpdatePanel extends PagePanel<ToUpdatePage> {
         },
       },
       apply: { task: 'update the design', run: () => this.#apply() },
-      undo: { task: 'undo the update', run: () => services.history.undo() },
+      undo: {
+        task: 'undo the update',
+        run: () => {
+          this.#laterChoices = undefined;
+          return services.history.undo();
+        },
+      },
     });
     this.add(
       vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
@@ -84,8 +92,9 @@ class UpdatePanel extends PagePanel<ToUpdatePage> {
 
   get #selected(): readonly string[] {
     const changes = this.#shown?.preview.changes ?? [];
+    const later = this.#laterChoices;
     return changes.flatMap(({ id, isPreselected, problem }) =>
-      problem === undefined && (this.#choices.get(id) ?? isPreselected) ? id : [],
+      problem === undefined && (later ? later.get(id) : (this.#choices.get(id) ?? isPreselected)) ? id : [],
     );
   }
 
@@ -108,7 +117,10 @@ class UpdatePanel extends PagePanel<ToUpdatePage> {
   }
 
   preview(source = this.source): Promise<void> {
-    if (source !== this.source) this.#choices.clear();
+    if (source !== this.source) {
+      this.#choices.clear();
+      this.#laterChoices = undefined;
+    }
     [this.source, this.#isCurrent] = [source, false];
     clearTimeout(this.#timer);
     return this.#load(
@@ -148,7 +160,7 @@ class UpdatePanel extends PagePanel<ToUpdatePage> {
   #select(selected: ReadonlySet<string>): Promise<void> {
     const before = new Set(this.#selected);
     for (const { id } of this.#shown?.preview.changes ?? [])
-      if (selected.has(id) !== before.has(id)) this.#choices.set(id, selected.has(id));
+      if (selected.has(id) !== before.has(id)) (this.#laterChoices ?? this.#choices).set(id, selected.has(id));
     this.#status = [];
     return this.#simulate();
   }
@@ -164,19 +176,27 @@ class UpdatePanel extends PagePanel<ToUpdatePage> {
       if ('refused' in planned) throw new UserError(planned.refused);
       if (!(await history.apply(planned.files))) throw new UserError(outdatedText);
       this.#applied = planned.files.length > 0 ? selected.length : 0;
+      this.#laterChoices = new Map();
     } finally {
       void this.preview();
     }
   }
 }
 
+const panels = new Set<UpdatePanel>();
+
+/** Replaces the earlier preview of the design, because the server compares a design with one list at a time. */
 export function showUpdate(
   services: Services,
   uri: vscode.Uri,
   source: UpdateSource,
   column = columnOfPages(),
 ): Promise<void> {
-  return new UpdatePanel(services, uri, source, column).preview();
+  const panel = new UpdatePanel(services, uri, source, column);
+  for (const earlier of panels) if (sameUri(earlier.uri, uri)) earlier.dispose();
+  panels.add(panel);
+  panel.add({ dispose: () => panels.delete(panel) });
+  return panel.preview();
 }
 
 const isPasted = (given: unknown): given is MachineList => isRecord(given) && Array.isArray(given['machines']);

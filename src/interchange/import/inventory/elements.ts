@@ -38,6 +38,8 @@ export interface InventoryMachine extends InventoryLocation {
   readonly processors: number | undefined;
   readonly state: 'running' | 'off' | 'saved';
   readonly host: string | undefined;
+  /** The text in the column _Volume_. */
+  readonly volume: string | undefined;
   readonly tier: string | undefined;
   readonly application: string | undefined;
   /** The restart priority of VMware, in lower case. */

@@ -359,6 +359,7 @@ export class MachineReader {
       guestOs: row.text('guestOs') ?? copy?.text('guestOs'),
       generation: entryOf(generations, row.text('firmware')?.toLowerCase()),
       disks,
+      volume: row.text('volume'),
       unlistedStorage: hasOneDisk || listed.length > 0 ? undefined : provisioned,
       storageInUse: number('storageInUse'),
       leftOutAs: reasonToLeaveOut(row, memory),

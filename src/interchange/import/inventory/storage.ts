@@ -33,7 +33,7 @@ const onShare = /^\\\\[^\\?.][^\\]*\\[^\\]+\\./;
 const hasRealPath = ({ path = '' }: InventoryDisk): boolean => onSharedVolume.test(path) || onShare.test(path);
 
 /** Returns the datastore or Cluster Shared Volume in the path of a disk. */
-function datastoreOf({ path = '' }: InventoryDisk): string | undefined {
+export function datastoreOf({ path = '' }: Pick<InventoryDisk, 'path'>): string | undefined {
   return (/^\[([^\]]+)\]/.exec(path) ?? onSharedVolume.exec(path))?.[1];
 }
 

@@ -5,6 +5,7 @@ import { importFiles } from '../../../../src/interchange/import';
 import { machineCsv, presentCellFindings } from '../../../../src/presentation/machine-table/table';
 import { simulateSingleFaults } from '../../../../src/presentation/overview';
 import { runToEnd } from '../../../../src/util/slices';
+import { pasteCells } from '../../../../webview/machine-table/clipboard';
 import { designOf } from '../../../support/design';
 import { fourMachines, hardware, TableUser } from './table-user';
 
@@ -75,6 +76,12 @@ describe('pasting into the table of virtual machines', () => {
     expect(user.texts).toEqual([fourMachines]);
   });
 
+  it('asks for a preview of a sheet with titles, also without a new name', () => {
+    const user = open();
+    pasteCells(user.state, 'VM\tRAM\nWEB9\t1');
+    expect(user.sent.map(({ type }) => type)).toEqual(['sheet']);
+  });
+
   it('names the columns that it leaves out', () => {
     expect(open().paste('Name\tNotes\tvCPU\nDB\told\t2').state.notice).toBe('Not pasted: Notes.');
   });
@@ -108,6 +115,15 @@ describe('typing in the table', () => {
     expect(user.design.cluster.groups.all.map(({ values }) => values.tier?.name)).toEqual(['Gold', undefined]);
   });
 
+  it.each([
+    ['priority', 'hi', 'High'],
+    ['volume', 'CSV', 'CSV1'],
+    ['application', 'Sh', 'Sh'],
+  ])('completes only the beginning of a single choice: %s %s', (key, text, expected) => {
+    const user = new TableUser([`${fourMachines}application Shop { needs = DB }`]);
+    expect(user.select(1, key).type(text).settle().column(key)[1]).toBe(expected);
+  });
+
   it('follows a new name with references, and with the edits that were typed ahead', () => {
     const user = open().select(0, 'name').type('SQL').select(0, 'memory').type('32').settle();
     expect(user.texts).toEqual([fourMachines.replace(/(?<!\\)DB/g, 'SQL').replace('64GB', '32GB')]);
@@ -139,6 +155,15 @@ describe('the cells of the table', () => {
   ])('say what the loss of the node does, with %s as %s', (part, other, states) => {
     const { machines } = runToEnd(simulateSingleFaults(designOf(fourMachines.replace(part, other))));
     expect(Object.values(machines).map(({ state }) => state)).toEqual(states);
+  });
+
+  it.each([
+    ['3m', 'failed', true],
+    ['1h', 'online', false],
+  ])('hold the outage to an RTO of %s', (rto, state, isMissed) => {
+    const text = `${fourMachines.replace('owner = H1', 'owner = H1  tier = Gold')}tier Gold { rto = ${rto} }`;
+    const [own, other] = Object.values(runToEnd(simulateSingleFaults(designOf(text))).machines);
+    expect([own?.state, own?.text.endsWith('misses its RTO'), other?.state]).toEqual([state, isMissed, 'online']);
   });
 
   it('have the findings of their values', () => {

@@ -37,8 +37,8 @@ virtual_machine LAB { host = H1  memory = 2GB  processors = 1 }
 `;
 
 export class TableUser {
-  readonly #sent: FromMachineTable[] = [];
-  readonly state = new TableState((message) => this.#sent.push(message));
+  readonly sent: FromMachineTable[] = [];
+  readonly state = new TableState((message) => this.sent.push(message));
 
   /** `texts` are the files of the design. */
   constructor(
@@ -58,7 +58,7 @@ export class TableUser {
 
   /** Answers the edits of the page. */
   settle(): this {
-    for (let message = this.#sent.shift(); message; message = this.#sent.shift()) {
+    for (let message = this.sent.shift(); message; message = this.sent.shift()) {
       if (message.type === 'sheet') this.#applySheet(message.rows, message.note);
       if (message.type !== 'change') continue;
       const { design } = this;
