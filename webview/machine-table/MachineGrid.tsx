@@ -59,7 +59,9 @@ function widthOf({ key, label, cells }: MachineColumn, total: string): number {
   const width = Math.max(
     textWidth(label, { size: 11 }) + (key === 'outage' ? 20 : 12),
     textWidth(total, { size: 12, bold: true }),
-    key === 'name' ? Math.max(72, textWidth(longest, { size: 12, bold: true }) + 12) : textWidth(longest, { size: 12 }),
+    key === 'name'
+      ? Math.max(72, textWidth(longest, { size: 12, bold: true }) + 12)
+      : textWidth(longest, { size: 12 }) + (key === 'outage' ? 20 : 0),
   );
   return Math.min(280, Math.ceil((width + 16) / 4) * 4);
 }
@@ -72,7 +74,15 @@ export function MachineGrid({ state, act }: TableProps): VNode {
   const isDragging = useRef(false);
   const lines = useMemo(() => ids.map((_, row) => row), [ids]);
   const totals = useMemo(() => columns.map((column) => totalOf(rows, ids.slice(0, -1), column)), [table, ids]);
-  const widths = useMemo(() => columns.map((column, index) => widthOf(column, totals[index] ?? '')), [totals]);
+  // The last outages keep their column as wide while the next ones are simulated.
+  const outages = useRef(rows.outages);
+  outages.current = rows.outages ?? outages.current;
+  const widths = useMemo(() => {
+    const cells = Object.values(outages.current?.cells ?? {});
+    return columns.map((column, index) =>
+      widthOf(column.key === 'outage' ? { ...column, cells } : column, totals[index] ?? ''),
+    );
+  }, [totals, outages.current]);
 
   useLayoutEffect(() => {
     const focus = (): void => {
