@@ -42,7 +42,7 @@ describe.skipIf(!hasBrowser)('the page with the table of virtual machines', () =
     ['Right Right Down Control+d', '1 memory,64 GB'],
     ['Right F2 Down Down Enter', '0 owner,H2'],
     ['Right Right Alt+Up Delete', '3 memory,'],
-    ['Control+f w e b Enter End Left Control+Space l o w Enter', '1 priority,low|2 priority,low'],
+    ['Control+f w e b Enter End Left Control+Space l o w Enter', '1 priority,Low|2 priority,Low'],
     ['Control+Down N Tab Tab 8 Enter', 'new name,N,memory,8'],
     ['Down Right Right Control+. Enter', 'fix'],
     ['Control+z', 'undo'],
