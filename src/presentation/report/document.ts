@@ -18,8 +18,8 @@ export interface ReportTable {
   readonly descriptions?: readonly (string | undefined)[];
   /** A second, smaller line for each cell. */
   readonly details?: readonly (readonly string[])[];
-  /** The color of the last cell of each row. */
-  readonly marks?: readonly (ReportSummary['mark'] | undefined)[];
+  /** The color of each cell. */
+  readonly marks?: readonly (readonly (ReportSummary['mark'] | undefined)[])[];
   /** Titles of further columns, for the reader to fill in. */
   readonly blanks?: readonly string[];
 }

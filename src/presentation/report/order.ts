@@ -157,7 +157,11 @@ function copyItems(cluster: Cluster, growth: number): readonly OrderItem[] {
       name: place.kind === 'virtual_machine' ? place.name : inSite(cluster, markedName(place), place),
       ...(place.kind === 'server' && { count: 1 }),
       size: [
-        ...(memory > 0 ? [`${formatNumber(Math.ceil(memory / sizeUnits.GB))} GB of memory beside the host’s own`] : []),
+        ...(memory > 0
+          ? [
+              `${formatNumber(Math.ceil(Number((memory / sizeUnits.GB).toFixed(1))))} GB of memory beside the host’s own`,
+            ]
+          : []),
         ...space,
       ],
       conditions: distinct(all.map(({ copy }) => describeCopy(cluster, copy))),

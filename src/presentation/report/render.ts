@@ -16,7 +16,8 @@ function withoutEmptyColumns(table: ReportTable): ReportTable {
   const { blanks = [] } = table;
   const rows = table.rows.map((row) => [...cells(row), ...blanks.map(() => '')]);
   const details = table.details?.map(cells) ?? [];
-  return { ...table, head: [...cells(table.head), ...blanks], rows, details, numbers };
+  const marks = table.marks?.map((row) => kept.map((column) => row[column]));
+  return { ...table, head: [...cells(table.head), ...blanks], rows, details, numbers, ...(marks && { marks }) };
 }
 
 function tablesOf(tables: readonly ReportTable[]): readonly ReportTable[] {
@@ -43,7 +44,7 @@ function tableTree({ head, numbers, rows, sums = 0, descriptions = [], details, 
   // An element without children would be written as one that HTML does not close.
   const cells = (tag: 'th' | 'td', texts: readonly string[], row = -1): readonly Tree[] =>
     texts.map((text, column) => {
-      const [detail, mark] = [details?.[row]?.[column], column === texts.length - 1 && marks?.[row]];
+      const [detail, mark] = [details?.[row]?.[column], marks?.[row]?.[column]];
       const styles = [numbers.includes(column) && 'number', wrappingOf(text), mark].filter(Boolean).join(' ');
       return h(tag, { class: styles || undefined }, [
         withUnits(text),

@@ -1,5 +1,5 @@
 /** The targets in the report of a design: how soon everything is back, and the chapter *Requirements*. */
-import { rankOf, worstStatus, type RecoveryMethod } from '../../analysis/recovery/option';
+import { rankOf, worstStatus, type RecoveryMethod, type TargetStatus } from '../../analysis/recovery/option';
 import type { FigureName } from '../../analysis/targets/misses';
 import type { TargetResult, TargetsVerdict, UnjudgedResult } from '../../analysis/targets/targets';
 import { formatFigure, formatHolderCount, targetOf } from '../../analysis/targets/wording';
@@ -21,7 +21,7 @@ import { formatMembers } from './members';
 
 type Result = UnjudgedResult & Partial<Pick<TargetResult, 'tier' | 'status'>>;
 type Results = readonly [Result, ...Result[]];
-type Cell = readonly [text: string, detail: string];
+type Cell = readonly [text: string, detail: string, status?: TargetStatus | undefined];
 
 const methodNames: Readonly<Partial<Record<RecoveryMethod, string>>> = {
   administrator: 'with manual steps',
@@ -49,6 +49,7 @@ function cellOf(row: Results, scope: Scope, figure: FigureName): Cell {
   return [
     isDowntime && ms === 0 && worst.status === 'met' ? 'no outage' : how ? `${text}, ${how}` : text,
     attribute && target_ms < Infinity ? markAssumed(`target ${target}`, isAssumed(tier, attribute)) : '',
+    tier && worst.status !== 'met' ? worst.status : undefined,
   ];
 }
 
@@ -108,7 +109,7 @@ function timesTable(
     losesData ? cellOf(row, 'component', 'dataLoss') : ['', ''],
     cellOf(row, 'disaster', 'downtime'),
     cellOf(row, 'disaster', 'dataLoss'),
-    [statuses[index] ?? 'no target', ''],
+    [statuses[index] ?? 'no target', '', statuses[index]],
   ]);
   const disaster = `${capitalised(formatKinds(found.kinds.disaster))} is lost`;
   const table: ReportTable = {
@@ -116,7 +117,7 @@ function timesTable(
     numbers: [],
     rows: cells.map((row) => row.map(([text]) => text)),
     details: cells.map((row) => row.map(([, detail]) => detail)),
-    marks: statuses.map((status) => status && marks[status]),
+    marks: cells.map((row) => row.map(([, , status]) => status && marks[status])),
   };
   return { table, losesData };
 }
