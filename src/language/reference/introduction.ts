@@ -100,7 +100,7 @@ scenario "A switch is updated" {
 
 - A node inherits the adapters in \`defaults\`. If a node is cabled differently, repeat the name of the adapter with the attribute that differs: \`node HV-03 { adapter NIC2 { switch = ToR1 } }\`.
 - If any adapter lists a network, only the nodes with such an adapter are connected to that network.
-- An adapter without \`switch\` has a direct cable. The cable leads to the only other node on its network, or to the storage.
+- An adapter without \`switch\` has a direct cable. If its network connects just two nodes, the cable leads to the other node. On a storage network, the cable leads to the storage.
 - A switch without \`uplinks\` is connected to the _outside_, which is the rest of your network and never fails. The outside connects such switches with each other, with clients, with the witness, and with servers that have no \`switch\`. A switch with \`uplinks\` reaches the outside only through them.
 - Each adapter on one of the \`networks\` of a storage gives its node one path to that storage. A Fibre Channel fabric is a network with \`role = none\`, and a host bus adapter is an \`adapter\`.
 - \`domain_controllers\` names servers or virtual machines. If the witness share is on a declared \`server\`, the witness fails when that server fails.
@@ -190,7 +190,7 @@ export const syntaxSection = `## Syntax
 - Sizes have a unit (${Object.keys(sizeUnits).join(', ')}; 1KB is 1024 bytes), and so have durations (${Object.keys(durationUnits).join(', ')}) and speeds (${Object.keys(speedUnits).join(', ')}).
 - Comments are \`# …\`, \`// …\` and \`/* … */\`.
 - \`version\` is one of ${versions.join(', ')}. The default is ${defaultVersion}, which also fits Azure Local.
-- There are no loops: declare each virtual machine, or import them. \`defaults { virtual_machine { memory = 4GB } }\` sets what they have in common. Nested blocks are not inherited, except the adapters of a node.
+- There are no loops: declare each virtual machine, or import them. \`defaults { virtual_machine { memory = 4GB } }\` sets what they have in common. Only attributes are inherited from \`defaults\`: a \`vhd\` inside that block gives no virtual machine a disk. The exception is the adapters of a node, which are inherited.
 - Attributes are named after their Windows property: \`failover_threshold\` is _FailoverThreshold_. If Windows uses another name, the reference gives it in parentheses.
 `;
 
@@ -205,7 +205,7 @@ Results:
 - \`all services serving\`: every virtual machine, workload, role, guest cluster and NLB cluster that should run. This includes unprotected services.
 - \`NAME owned by NODE\`
 - \`outage of NAME below DURATION\`, \`no outage of NAME\`
-- \`no data loss\`, \`no data loss of NAME\`. These cover the whole run, and take no time.
+- \`no data loss\`, \`no data loss of NAME\`. These cover the whole run, so you cannot add \`within\`, \`at\` or \`always\`.
 - \`cluster running\`, \`cluster stopped\`
 
 If several elements have the same name, write the kind before NAME. The kinds are ${codeList(subjectKinds)}.

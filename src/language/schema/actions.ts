@@ -119,7 +119,7 @@ const forms = [
   {
     id: 'disconnect site',
     pattern: 'disconnect site SITE from site SITE',
-    doc: 'The link between two sites fails. Heartbeats, replication and storage traffic between them stop. Both sites still reach their clients, and a witness in a third place. If both sites have an equal claim to quorum, the site that you name first keeps it.',
+    doc: 'The link between two sites fails. Heartbeats, replication and storage traffic between them stop. Both sites still reach their clients, and a witness in a third place. If either site could keep quorum, the simulation gives it to the site that you name first.',
   },
   { id: 'connect site', pattern: 'connect site SITE to site SITE', doc: 'The link between two sites works again.' },
   {

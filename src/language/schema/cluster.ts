@@ -75,7 +75,7 @@ export const clusterBlocks = {
         type: 'strings',
         words: ['node', 'disk', 'storage', 'network', 'witness', 'site', 'rack', 'switch', 'adapter', 'server', 'link'],
         need: 'none',
-        defaultText: 'node; capacity planning also keeps what the design survives today',
+        defaultText: 'node; new nodes must also survive the failures that the design survives now',
         unknownIfAbsent: false,
         doc: 'Kinds of failures that the design must survive. [node, site] means the loss of any one site, or of as many nodes as tolerates says.',
       },
@@ -356,7 +356,7 @@ export const clusterBlocks = {
         need: 'any',
         property: 'QuorumResource',
         unknownIfAbsent: false,
-        doc: 'The witness: a declared disk, a file share (`"\\\\server\\share"`) or the name of a cloud storage account in quotes. If you set no model, a name in quotes that is no share, declared disk or declared computer counts as a cloud account.',
+        doc: 'The witness: a declared disk, a file share (`"\\\\server\\share"`) or the name of a cloud storage account in quotes. If you set no model, the witness decides the model. A name in quotes then counts as a cloud account, unless it is a share or the name of a disk or computer in the design.',
         source: sources.quorum,
       },
       local_account: {

@@ -42,7 +42,7 @@ export const guestBlocks = {
         need: 'all',
         to: 'storage',
         unknownIfAbsent: false,
-        doc: 'Shared storage that the virtual machines use. If no role of the guest cluster has a disk on a listed storage, all its roles are assumed to need that storage.',
+        doc: 'Shared storage that the virtual machines use. All roles of the guest cluster are assumed to need this storage. If some roles have a disk on this storage, only these roles need it.',
         source: sources.guestClustering,
       },
       same_subnet_delay: { ...heartbeat.same_subnet_delay },

@@ -50,7 +50,8 @@ export const storageBlocks = {
         type: 'references',
         need: 'any',
         to: 'switch',
-        defaultText: 'the switches that carry its networks; if some are in its site, only those',
+        defaultText:
+          'the switches in its site that carry its networks; if there are none, all switches that carry its networks',
         unknownIfAbsent: 'cabling',
         doc: 'Switches that the storage is connected to. A path only works while it leads to one of them.',
       },
