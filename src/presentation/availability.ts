@@ -184,7 +184,7 @@ function estimateAssumptions(cluster: Cluster, availability: Availability): read
   const loss = dataAtRisk.length > 0 ? `, and accepts that ${formatSome(dataAtRisk)} may lose data` : '';
   const sentences = [
     'Failures are independent, and at most two exist at the same time.',
-    waits && `An administrator reacts after ${formatDuration(reactionTimeOf(cluster))}${loss}.`,
+    waits && `An administrator has done the manual steps after ${formatDuration(reactionTimeOf(cluster))}${loss}.`,
     withoutMttr.length > 0 &&
       `Without mttr, a repair of ${formatByKind(withoutMttr)} takes ${formatDuration(mttr_ms)}.`,
     ...ratedFaults(cluster, rated).map(

@@ -126,6 +126,9 @@ export interface TraceDetails {
   readonly refused?: true;
   readonly drain?: 'in progress' | 'completed' | 'failed';
   readonly may_lose_data?: boolean;
+  /** How long the primary ran without reaching the replica that takes over, and whether that became outdated. */
+  readonly without_contact_ms?: number;
+  readonly outdated?: boolean;
   readonly waits_for_failover?: boolean;
   readonly lacks_file?: string;
   readonly noticed?: boolean;

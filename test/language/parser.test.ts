@@ -303,6 +303,7 @@ describe('parser: scenario statements', () => {
     ['expect‹›', /Expected the name of an element/],
     ['at 0s ‹explode› node A', /'explode' is not an action. Expected one of:/],
     ['at 0s fail ‹nod› A', /Expected one of 'node', 'disk'/],
+    ['at 0s fail ‹link› A to B', /For a link, write 'disconnect site A from site B'/],
     ['at 0s fail node‹›', /Expected the name of a node/],
     ['at 0s fail node A ‹B›', /Unexpected 'B'/],
     ['at 0s fail network Cluster ‹Network› 1', /Put a name with spaces in quotation marks/],

@@ -1,17 +1,13 @@
 /** The ways back that the engine simulates: by itself, with an administrator, and with the repair. They find all data intact. */
 import { type Member, applicationsByServer } from '../../model/applications';
-import type { Cluster } from '../../model/cluster';
 import { type DataOwner, isRoleWithData } from '../../model/copies';
-import type { Replica } from '../../model/elements';
-import { findGroup } from '../../model/guest-clusters';
 import { DestroyedData } from '../../model/needs/data';
-import { availabilityGroupOf } from '../../model/replicas';
 import { reactionTimeOf } from '../../model/tiers';
 import { isOffByDesign } from '../../run/applications';
 import { dataLossIn, failoversOf } from '../../run/data-loss';
-import { type Run, type TraceEvent, type Outage, subjectKey } from '../../run/trace';
+import { type Run, type Outage, subjectKey } from '../../run/trace';
 import type { WaitReason } from '../../run/waits';
-import { present, groupBy, sumBy } from '../../util/arrays';
+import { groupBy, sumBy } from '../../util/arrays';
 import { runToEnd } from '../../util/slices';
 import { repairTimeOf } from '../availability/rates';
 import { outageLengthsIn } from '../failures/applications';
@@ -29,6 +25,7 @@ import {
   neverBack,
 } from './option';
 import type { Recovery } from './recovery';
+import { lossByEvent, lossOfReplica } from './replica-loss';
 import { runWithRepair, recoveryAfterReaction } from './timed-runs';
 
 /** A run, and what it does to each member. */
@@ -42,36 +39,14 @@ export function isDataOwner(member: Member): member is DataOwner {
   return member.kind === 'virtual_machine' || (member.kind === 'group' && isRoleWithData(member));
 }
 
-/** An unknown lag is more than nothing. */
-const leastLag_ms = 1;
-
-function lagOf(element: Replica): Figure {
-  if (element.isSynchronous) return { ms: leastLag_ms, missing: { kind: 'outdated', element } };
-  const { lag } = element.values;
-  return lag === undefined ? { ms: leastLag_ms, missing: { kind: 'lag', element } } : { ms: lag };
-}
-
-/** Returns the replica whose lag a failover loses. All secondaries of an asynchronous primary lag behind it. */
-function replicaOfFailover(cluster: Cluster, { initial }: Run, { subject, node }: TraceEvent): Replica | undefined {
-  const key = subject.name.toLowerCase();
-  if (subject.kind === 'disk') return cluster.disks.get(key)?.replica;
-  const replicas = present(findGroup(cluster, key)).flatMap((role) => availabilityGroupOf(role)?.replicas ?? []);
-  const ends = [node, initial.get('group', key, 'owner')].flatMap((name) =>
-    replicas.filter((end) => end.key === String(name).toLowerCase()),
-  );
-  return ends.find(({ isSynchronous }) => !isSynchronous) ?? ends[0];
-}
-
 function readRun({ cluster, atRest }: FailureSimulator, run: Run): ReadRun {
   const failovers = dataLossIn(run);
-  const lossBy = (failover: TraceEvent): readonly Figure[] =>
-    present(replicaOfFailover(cluster, run, failover)).map(lagOf);
   return {
     run,
     outageOf: outageLengthsIn(cluster, run, atRest.run),
     lossOf: (member) =>
       failovers.length > 0 && isDataOwner(member)
-        ? largestFigure(failoversOf(cluster, member, failovers).flatMap(lossBy))
+        ? largestFigure(failoversOf(cluster, member, failovers).flatMap((one) => lossByEvent(cluster, run, one)))
         : zero,
   };
 }
@@ -149,6 +124,12 @@ export class SimulatedRecovery {
     return this.#recovered && this.#recovered.outageOf(member) < Infinity ? this.#recovered : undefined;
   }
 
+  /** Returns for how long a primary still wrote after it was cut off, which the `lag` of its replica has to cover. */
+  timeUntilPrimaryStops(): number {
+    const failovers = dataLossIn((this.#recovered ?? this.#failed).run).filter(({ details }) => !details?.outdated);
+    return failovers.reduce((most, { details }) => Math.max(most, details?.without_contact_ms ?? 0), 0);
+  }
+
   waitsForDomain(member: Member): boolean {
     return this.#outages.get(subjectKey(member))?.at(-1)?.waits.at(-1)?.why === 'no_domain';
   }
@@ -160,7 +141,7 @@ export class SimulatedRecovery {
   /** Returns what is lost by the failovers of a run, and with a source whose replica has not taken over. */
   #lossWithout(member: Member, read: ReadRun): Figure {
     const replicas = isDataOwner(member) ? this.destroyed.laggingReplicasOf(member) : [];
-    return largestFigure([read.lossOf(member), ...replicas.map(lagOf)]);
+    return largestFigure([read.lossOf(member), ...replicas.map((one) => lossOfReplica(one))]);
   }
 
   /** `needed`: the option of what the member consists of. */

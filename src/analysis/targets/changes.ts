@@ -85,23 +85,32 @@ function fasterReplicas(cluster: Cluster, owners: readonly DataOwner[]): readonl
       .map(({ name, replica }) => ({ name, replicas: present(replica) })),
     ...owners.flatMap((owner) => (owner.kind === 'group' ? present(availabilityGroupOf(owner)) : [])),
   ];
-  return [false, true].map((isAutomatic) => {
+  const variants = [
+    { isSynchronous: false, isAutomatic: true },
+    { isSynchronous: true, isAutomatic: false },
+    { isSynchronous: true, isAutomatic: true },
+  ];
+  return variants.map(({ isSynchronous, isAutomatic }) => {
     const changes = replicated.flatMap(({ name, replicas }) =>
-      replicas.map((replica) => ({
-        name,
-        edits: withValues(replica, {
-          ...(!replica.isSynchronous && { mode: 'synchronous', lag: undefined }),
-          ...(isAutomatic && replica.values.failover_mode === 'manual' && { failover_mode: 'automatic' }),
-        }),
-      })),
+      replicas
+        .filter((replica) => isSynchronous || replica.isSynchronous)
+        .map((replica) => ({
+          name,
+          edits: withValues(replica, {
+            ...(!replica.isSynchronous && { mode: 'synchronous', lag: undefined }),
+            ...(isAutomatic && replica.values.failover_mode === 'manual' && { failover_mode: 'automatic' }),
+          }),
+        })),
     );
     const price = paragraph(
-      'Every write waits for the replica, so the link must be fast.',
+      isSynchronous && 'Every write waits for the replica, so the link must be fast.',
       isAutomatic && 'Nobody is asked before a failover.',
     );
     const changeOf = (parts: typeof changes): TargetChange => {
       const names = formatSome(distinct(parts.map(({ name }) => name)));
-      const title = `Replicate ${names} synchronously${isAutomatic ? ', with automatic failover' : ''}`;
+      const title = isSynchronous
+        ? `Replicate ${names} synchronously${isAutomatic ? ', with automatic failover' : ''}`
+        : `Let ${names} fail over automatically`;
       return {
         ...remedy(
           title,

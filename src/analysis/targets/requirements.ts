@@ -12,6 +12,8 @@ export class PlanRequirements {
   /** The most bytes that replicas take on each server. */
   readonly memory = new Map<Server, number>();
   hasReaction = false;
+  /** The longest time for which a primary writes after it is cut off, which a stated `lag` has to cover. */
+  cutOff_ms = 0;
 
   /** `judged`: the options in the plan of all that have a tier and do not keep running. */
   add({ simulated, planned, memory, domainBack }: RecoveryPlan, judged: readonly RecoveryOption[]): void {
@@ -20,6 +22,8 @@ export class PlanRequirements {
       outcome,
       repairTime,
     } = simulated;
+    if (judged.some(({ copy, dataLoss }) => !copy && dataLoss.ms > 0 && !dataLoss.missing))
+      this.cutOff_ms = Math.max(this.cutOff_ms, simulated.timeUntilPrimaryStops());
     const isPlanUsed =
       domainBack !== undefined || judged.some(({ method, copy }) => copy !== undefined || method === 'repair');
     const used = (isPlanUsed ? [...judged, ...planned.values()] : judged).filter(({ cannotStart }) => !cannotStart);

@@ -32,7 +32,11 @@ export function parseActionPhrase(line: ParsedLine): ActionPhrase | undefined {
     );
   }
   const choice = expected.length > 2 ? `one of ${expected.join(', ')}` : expected.join(' or ');
-  return reportLineProblem(line, `Expected ${choice}, found ${describeCurrentToken(line)}.`);
+  const found = describeCurrentToken(line);
+  const hint = /^'link'$/i.test(found)
+    ? " For a link, write 'disconnect site A from site B' or 'connect site A to site B'."
+    : '';
+  return reportLineProblem(line, `Expected ${choice}, found ${found}.${hint}`);
 }
 
 function attempt(line: ParsedLine, form: string, pattern: readonly string[]): Attempt {

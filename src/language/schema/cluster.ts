@@ -67,7 +67,7 @@ export const clusterBlocks = {
         min: 0,
         plausible: plausible.period,
         default: 3_600_000,
-        doc: 'Time from a failure until an administrator acts. Recovery targets and the availability estimate use it. The default is only a guess.',
+        doc: 'Time from a failure until an administrator has done the steps of the runbook, including its checks. Recovery targets and the availability estimate use it. The default is only a guess.',
       },
       must_survive: {
         label: 'Must survive',

@@ -116,7 +116,7 @@ export const infrastructureBlocks = {
         plausible: plausible.nodeMemory,
         defaultText: 'assumed to be enough',
         unknownIfAbsent: 'figure',
-        doc: 'Memory that is free for the virtual machines that Hyper-V Replica copies to the server.',
+        doc: 'Memory that the replicas on the server can use, after the reserve of the host and the overhead of Hyper-V.',
       },
       protected_by: {
         label: 'Protected by',
@@ -186,7 +186,7 @@ export const infrastructureBlocks = {
         min: 1,
         plausible: plausible.period,
         unknownIfAbsent: 'figure',
-        doc: 'How far an asynchronous replica can be behind. A failover to it can lose the data of this period.',
+        doc: 'How far an asynchronous replica can be behind, including the seconds until the cluster notices a failed link. A failover to it can lose the data of this period.',
       },
       repair_time: {
         label: 'Time to catch up',

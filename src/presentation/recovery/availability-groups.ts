@@ -251,16 +251,21 @@ export function groupFailbackInstructions(groups: Groups, from: string, to: stri
     ...inSqlServer(from, ['USE master;', ...changes.flatMap(({ change }) => change)]),
     expect: 'no error.',
   });
+  const wait = instruction({
+    title: `Wait until ${to} is synchronized`,
+    ...inSqlServer(to, query(groups, states)),
+    expect: 'each database is SYNCHRONIZED. Repeat the query until then.',
+  });
   const failover = instruction({
     title: `Fail ${namesOf(groups)} back to ${to}`,
     text: `Only if clients can reach ${to}. They are disconnected briefly. If the failover is refused, do not force it.`,
-    ...inSqlServer(to, [
-      '-- Repeat this query until each database is SYNCHRONIZED.',
-      ...query(groups, states),
-      ...plannedFailover(groups),
-      ...changes.flatMap(({ undo }) => undo),
-    ]),
-    expect: 'PRIMARY, and no error.',
+    ...inSqlServer(to, plannedFailover(groups)),
+    expect: 'PRIMARY.',
   });
-  return raised.length > 0 ? [synchronize, failover] : [failover];
+  const restoreModes = instruction({
+    title: `Make ${namesOf(raised)} asynchronous again`,
+    ...inSqlServer(to, ['USE master;', ...changes.flatMap(({ undo }) => undo)]),
+    expect: 'no error.',
+  });
+  return raised.length > 0 ? [synchronize, wait, failover, restoreModes] : [wait, failover];
 }

@@ -1,9 +1,10 @@
 /** The steps of a recovery in words and commands, with their checks. The panel, `simulate`, the runbook and the report show these. */
+import { lossByStep } from '../../analysis/recovery/replica-loss';
 import { findByName } from '../../interchange/compare/command';
 import { commentText, literal } from '../../interchange/export/powershell/text';
 import { isAtLeast } from '../../language/schema/version';
 import type { Cluster } from '../../model/cluster';
-import { formatRounded } from '../../model/duration';
+import { formatAtLeast, formatRoundedUp } from '../../model/duration';
 import { findGroup, guestOf } from '../../model/guest-clusters';
 import type { Instruction, StepView } from '../../protocol/result';
 import {
@@ -219,20 +220,32 @@ function describeLoss(situation: Situation, steps: readonly Intervention[]): str
   );
 }
 
-function describeRisk({ from, to, risk, outdatedSince_ms = 0, primaryLost_ms = 0 }: Failover): string {
+/** Says how far the outdated target of some failovers is behind: `up to 1 min behind for Fast, and up to 3 min behind for Bulk`. */
+function describeBehind(cluster: Cluster, failovers: readonly Failover[]): string {
+  const byAge = groupBy(failovers, (step) => {
+    const loss = lossByStep(cluster, step);
+    if (!loss) return 'outdated';
+    return loss.missing ? `${formatAtLeast(loss.ms)} behind` : `up to ${formatRoundedUp(loss.ms)} behind`;
+  });
+  return [...byAge]
+    .map(([age, same]) => (byAge.size > 1 ? `${age} for ${formatSome(same.map(({ name }) => name))}` : age))
+    .join(', and ');
+}
+
+function describeRisk(cluster: Cluster, { from, to, risk }: Failover, alike: Alike): string {
   if (risk === undefined)
     return `Data is lost only if ${from === to ? 'another replica' : from} continued without ${to}.`;
-  const behind_ms = outdatedSince_ms > 0 ? primaryLost_ms - outdatedSince_ms : 0;
   const why = {
     asynchronous: `the replication to ${to} is asynchronous`,
     unconfirmed: `${to} was down when quorum was lost`,
-    outdated: `the replica on ${to} is ${behind_ms > 0 ? `${formatRounded(behind_ms)} behind` : 'outdated'}`,
+    outdated: `the replica on ${to} is ${describeBehind(cluster, alike.filter(isFailover))}`,
   }[risk];
   return `Data may be lost: ${why}.`;
 }
 
-function cautionOf(cluster: Cluster, step: Intervention): string {
-  if (step.kind === 'force failover') return describeRisk(step);
+function cautionOf(cluster: Cluster, alike: Alike): string {
+  const [step] = alike;
+  if (step.kind === 'force failover') return describeRisk(cluster, step, alike);
   if (step.kind === 'move group') return `Live, to free memory for ${step.waiting}.`;
   if (step.kind !== 'force quorum') return '';
   const missing = missingNodes(cluster, step);
@@ -275,7 +288,7 @@ export function describeRecovery(situation: Situation, steps: readonly Intervent
     return {
       number: String(index + 1),
       title: main.title,
-      caution: commentText(cautionOf(cluster, step)),
+      caution: commentText(cautionOf(cluster, alike)),
       mayLoseData: isFailover(step) && step.risk !== undefined,
       instructions:
         step === firstForced ? [...stopInstructions(situation, all), { ...first, warning }, ...rest] : [first, ...rest],

@@ -16,7 +16,7 @@ import { scenarioAt } from '../../checks/queries/syntax';
 import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import { copiesOf } from '../../model/copies';
-import { formatDuration } from '../../model/duration';
+import { formatDuration, formatRoundedUp } from '../../model/duration';
 import { formatMemory, bytesPerMb } from '../../model/memory';
 import { reactionTimeOf, type TierHolder } from '../../model/tiers';
 import { hasDevices } from '../../model/ties';
@@ -70,11 +70,20 @@ function describeGrowth({ growth }: TargetsVerdict): string {
   return `After ${growth.percent}% growth, the restores would ${effect}.`;
 }
 
+function describeReaction(cluster: Cluster): string {
+  return `An administrator has done the manual steps within ${formatDuration(reactionTimeOf(cluster))} of the failure.`;
+}
+
 /** Lists what has to be bought or agreed for the figures to hold. */
 export function describeRequirements(cluster: Cluster, { requires }: TargetsVerdict): readonly string[] {
-  const { hasReaction, repairs, copies, memory } = requires;
+  const { hasReaction, cutOff_ms, repairs, copies, memory } = requires;
   return [
-    ...(hasReaction ? [`An administrator acts within ${formatDuration(reactionTimeOf(cluster))}.`] : []),
+    ...(hasReaction ? [describeReaction(cluster)] : []),
+    ...(cutOff_ms > 0
+      ? [
+          `The lag of an asynchronous replica includes the ${formatRoundedUp(cutOff_ms)} for which its primary still writes after it is cut off.`,
+        ]
+      : []),
     ...[...groupBy(repairs, ([, ms]) => ms)].map(
       ([ms, same]) =>
         `${namesWithVerb(
@@ -182,9 +191,8 @@ export function assumptionsOfTargets(cluster: Cluster, found: TargetsVerdict): r
         (copy) => copies.includes(copy) && (copy.kind === 'backup' || !hasDevices(machine)),
       ),
   );
-  const reaction = `An administrator acts ${formatDuration(reactionTimeOf(cluster))} after a failure.`;
   return [
-    ...(assumesReactionTime ? [settable(reaction, 'reaction_time', 'cluster', cluster.name)] : []),
+    ...(assumesReactionTime ? [settable(describeReaction(cluster), 'reaction_time', 'cluster', cluster.name)] : []),
     ...(copies.length > 0
       ? [
           assumed(

@@ -336,7 +336,8 @@ function formatTimeOfPhase({ cluster, run, phase, events, previous }: Context, {
     0,
   );
   // If everything was back before the last action, the phase shows the end of what that action has started.
-  const time = formatRounded(back_ms < timeOf(run, phase.episode.first) ? stop_ms : Math.max(back_ms, start_ms));
+  const wasBack = run.outages.every(({ to_ms, ended }) => to_ms !== back_ms || (ended ?? 0) < phase.episode.first);
+  const time = formatRounded(wasBack ? stop_ms : Math.max(back_ms, start_ms));
   // After a later action, this time differs from the length of the outage in the headline.
   return run.input.actions.some(({ time_ms }) => time_ms > 0 && time_ms <= start_ms) ? `at ${time}` : time;
 }

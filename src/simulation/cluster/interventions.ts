@@ -11,6 +11,7 @@ import type { Engine } from '../state/engine';
 import type { ReplicaRun, ReplicaSet } from '../state/infrastructure';
 import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
 import { whyNotForced } from '../storage/replicated-disks';
+import { timeWithoutContact } from '../storage/replication';
 import type { MoveForMemory } from './memory-moves';
 
 export interface ForcedQuorum {
@@ -40,8 +41,8 @@ export interface ForcedFailover {
   readonly risk: DataRisk | undefined;
   /** Since when the target is outdated; undefined if it is not. */
   readonly outdatedSince_ms: number | undefined;
-  /** Since when the primary does not run; undefined if it does. */
-  readonly primaryLost_ms: number | undefined;
+  /** How long the primary ran without reaching the target; undefined if that is unknown, or the primary still runs. */
+  readonly withoutContact_ms: number | undefined;
   /** The secondaries that kept up for longer than the target, or as long and synchronously, whether they could take over or not. */
   readonly newer: readonly string[];
   /** A replica with all data runs in the cluster, whether it could take over or not. */
@@ -122,14 +123,19 @@ function forcedQuorums(engine: Engine): readonly ForcedQuorum[] {
 
 function ageOf(
   { replicas, primaryLost_ms }: ReplicaSet,
-  { outdatedSince_ms, settings }: ReplicaRun,
-): Pick<ForcedFailover, 'outdatedSince_ms' | 'primaryLost_ms' | 'newer'> {
+  target: ReplicaRun,
+): Pick<ForcedFailover, 'outdatedSince_ms' | 'withoutContact_ms' | 'newer'> {
+  const { outdatedSince_ms, settings } = target;
   const isNewer = (other: ReplicaRun): boolean =>
     other.outdatedSince_ms === outdatedSince_ms
       ? other.settings.isSynchronous && !settings.isSynchronous
       : (other.outdatedSince_ms ?? Infinity) > (outdatedSince_ms ?? Infinity);
   const newer = replicas.filter((one) => one.state !== 'primary' && isNewer(one));
-  return { outdatedSince_ms, primaryLost_ms, newer: newer.map(({ name }) => name) };
+  return {
+    outdatedSince_ms,
+    withoutContact_ms: timeWithoutContact(target, primaryLost_ms),
+    newer: newer.map(({ name }) => name),
+  };
 }
 
 function diskFailovers(engine: Engine): readonly ForcedFailover[] {

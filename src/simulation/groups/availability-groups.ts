@@ -8,7 +8,7 @@ import { needsForcedFailover, replicaOn, riskOfFailover, type DataRisk } from '.
 import { record, type Engine } from '../state/engine';
 import type { ReplicaRun } from '../state/infrastructure';
 import type { GroupRun, NodeRun } from '../state/records';
-import { promote, reviewSecondary } from '../storage/replication';
+import { lossDetails, promote, reviewSecondary } from '../storage/replication';
 import { mayMove, moveGroup, type MoveOrder } from './moves';
 import { restartOnOwner, stopWaiting } from './waiting';
 
@@ -70,7 +70,7 @@ export function forceGroupFailover(engine: Engine, group: GroupRun, target: Node
     node: next.name,
     cause,
     text: `${set.subject.name} is forced to fail over to ${next.name}: ${mayLoseData ? 'data may be' : 'no data is'} lost`,
-    details: { may_lose_data: mayLoseData },
+    details: lossDetails(engine, set, next, mayLoseData),
     sets: stays ? stopWaiting(group) : [],
   });
   set.needsForcedFailover = false;

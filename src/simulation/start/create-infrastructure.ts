@@ -15,7 +15,17 @@ function replicaRun(
 ): ReplicaRun {
   const state = isPrimary ? 'primary' : 'secondary';
   const subject = replicaSubject(replicated, name);
-  return { subject, name, key, settings, state, outdatedSince_ms: undefined, timer: undefined, isOverdue: false };
+  return {
+    subject,
+    name,
+    key,
+    settings,
+    state,
+    outdatedSince_ms: undefined,
+    contactLost_ms: undefined,
+    timer: undefined,
+    isOverdue: false,
+  };
 }
 
 function replicatedDiskRun({ disks }: Structure, { disk, own, other, replica }: ReplicatedDisk): ReplicatedDiskRun {

@@ -22,6 +22,8 @@ export interface ReplicaRun {
   state: ReplicaState;
   /** While it is outdated, since when. */
   outdatedSince_ms: number | undefined;
+  /** Since when it misses the writes of the primary; undefined if it gets them, or was missing at the start of the run. */
+  contactLost_ms: number | undefined;
   /** While it is a secondary without contact, when it becomes outdated; while it is outdated, when it has caught up. */
   timer: Task | undefined;
   /** It was without contact for too long, and becomes outdated once the primary is known to have quorum. */

@@ -13,7 +13,7 @@ import { record, recordRefusal, type Engine } from '../state/engine';
 import { mayLackData, type ReplicatedDiskRun } from '../state/infrastructure';
 import { cancel, schedule } from '../state/planning';
 import type { NodeRun } from '../state/records';
-import { promote, reviewSecondary } from './replication';
+import { lossDetails, promote, reviewSecondary } from './replication';
 
 /** Updates which replicated disks have no working source on a running node. Returns whether that has changed. */
 export function updateSources(engine: Engine): boolean {
@@ -95,7 +95,10 @@ function reviewTakeover(engine: Engine, set: ReplicatedDiskRun, cause: number): 
     const why = isLost ? `its source ${source.name} is lost` : 'its role has moved there';
     const mayLoseData = mayLackData(source, set.destination);
     const text = `${takeoverText(set)}: ${why}${mayLoseData ? ', and data may be lost' : ''}`;
-    const details = { ...(mayLoseData && { may_lose_data: true }), ...ruleDetails['replica-takeover'] };
+    const details = {
+      ...(mayLoseData && lossDetails(engine, set, set.destination, true)),
+      ...ruleDetails['replica-takeover'],
+    };
     beginTakeover(
       engine,
       set,
@@ -149,7 +152,7 @@ export function forceDiskFailover(engine: Engine, set: ReplicatedDiskRun, storag
     subject,
     cause,
     text: `${takeoverText(set)} by a forced failover: ${mayLoseData ? 'data may be' : 'no data is'} lost`,
-    details: { may_lose_data: mayLoseData, ...ruleDetails['replica-takeover'] },
+    details: { ...lossDetails(engine, set, destination, mayLoseData), ...ruleDetails['replica-takeover'] },
   });
   beginTakeover(engine, set, event, true);
   if (updateSources(engine)) engine.consequences.storageChanged(engine, event, true);

@@ -3,7 +3,7 @@
  * has lost contact with it, until it has had contact again for its repair time (rule `replica-outdated`).
  */
 import { formatDuration } from '../../model/duration';
-import type { ReplicaState } from '../../run/trace';
+import type { ReplicaState, TraceDetails } from '../../run/trace';
 import { hasLostSomeContact, haveLostContact } from '../questions/nodes';
 import { tallyOf, voters } from '../questions/quorum';
 import { ruleDetails, timings, type RuleId } from '../rules';
@@ -40,6 +40,7 @@ function recordReplica(
 function setState({ now }: Engine, replica: ReplicaRun, state: ReplicaState): void {
   stopTimer(replica);
   replica.isOverdue = false;
+  if (state !== replica.state && state !== 'outdated') replica.contactLost_ms = undefined;
   replica.state = state;
   replica.outdatedSince_ms = state === 'outdated' ? (replica.outdatedSince_ms ?? now) : undefined;
 }
@@ -53,10 +54,25 @@ export function promote(engine: Engine, set: ReplicaSet, next: ReplicaRun, cause
   for (const other of set.replicas) {
     if (other === next || (hasDiverged ? other.state === 'outdated' : other !== former)) continue;
     setState(engine, other, hasDiverged ? 'outdated' : 'secondary');
+    if (hasDiverged) other.contactLost_ms ??= engine.now;
     const what = hasDiverged ? 'is outdated: it differs from the new primary' : 'is now a secondary';
     recordReplica(engine, set, other, { cause: event, what, ...(hasDiverged ? { rule: 'replica-outdated' } : {}) });
   }
   return event;
+}
+
+/** Returns how long the primary ran without reaching a replica, until some time; undefined if either end is unknown. */
+export function timeWithoutContact({ contactLost_ms }: ReplicaRun, until_ms: number | undefined): number | undefined {
+  return contactLost_ms === undefined || until_ms === undefined ? undefined : Math.max(0, until_ms - contactLost_ms);
+}
+
+/** Returns the details of a failover to a replica, from which the loss of data is calculated. */
+export function lossDetails({ now }: Engine, set: ReplicaSet, next: ReplicaRun, mayLoseData: boolean): TraceDetails {
+  const without_contact_ms = mayLoseData && timeWithoutContact(next, set.primaryLost_ms ?? now);
+  return {
+    may_lose_data: mayLoseData,
+    ...(without_contact_ms ? { without_contact_ms, outdated: next.state === 'outdated' } : {}),
+  };
 }
 
 /** Checks whether a node is sure to keep quorum. In a partition that the witness decides, that is known only afterwards. */
@@ -98,6 +114,8 @@ export function reviewSecondary(
   let last = cause;
   // A replica that is missing at the start of the run counts as missing for a long time.
   if (cause === 0 && !hasContact && replica.state === 'secondary') replica.isOverdue = true;
+  if (replica.state === 'secondary' && !replica.isOverdue)
+    replica.contactLost_ms = hasContact ? undefined : (replica.contactLost_ms ?? engine.now);
   if (replica.isOverdue) {
     // Only a primary with quorum can continue without the secondary.
     if (!primaryNodes.some((node) => !withoutQuorum.has(node) && keepsQuorum(engine, node))) {

@@ -8,6 +8,7 @@ import { describePhases, describeRun } from '../../../src/presentation/timeline/
 import { historyOf } from '../../../src/run/history';
 import { observedState } from '../../../src/run/observed';
 import { simulate } from '../../../src/simulation/simulate';
+import { databaseDesign } from '../recovery/designs';
 import { example } from './support';
 import { exampleText } from '../../diagram/examples';
 import { actionOf, headOf, inputOf, machineGroup, runOf } from '../../simulation/support';
@@ -56,6 +57,13 @@ describe('the phases of a run', () => {
     const pair = clusterOf([headOf({ version: '2022', nodes: 2 }), machine, more].join('\n'));
     const phase = describePhases(pair, runOf(pair, ['0s fail node HV-01'])).find(({ label }) => label === 'Fails over');
     expect([phase?.headline, phase?.sentence]).toEqual([headline, sentence]);
+  });
+
+  it('end when the replicas have caught up, if a site is repaired just as its role is back', () => {
+    const sql = clusterOf(databaseDesign());
+    const steps = ['0s fail site London', '20m force quorum on node DR', '21m force failover of Sales to DR'];
+    const run = runOf(sql, [...steps, `${runOf(sql, steps).outages.at(-1)?.to_ms}ms repair site London`]);
+    expect(describePhases(sql, run).at(-1)?.when).toBe(`at ${formatRounded(run.events.at(-1)?.time_ms ?? 0)}`);
   });
 
   it('count the wait for the witness as part of the detection', () => {

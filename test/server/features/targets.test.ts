@@ -158,3 +158,14 @@ application Shop { needs = A and B  tier = Gold }`);
   expect(changed.match(/asynchronous/g)).toHaveLength(asynchronous);
   expect(pageOf(changed).view.verdict.title).toContain('meets');
 });
+
+it('offers automatic failover alone if a replica is synchronous already', () => {
+  const { planner, act } = pageOf(`cluster C { version = "2022" }
+defaults { node { memory = 64GB } }
+network LAN {}  node N1 {}  node N2 {}  node N3 {}
+tier Gold { rto = 2m }
+group A { owner = N1  tier = Gold  availability_group A { replica N1 {}  replica N2 { failover_mode = manual }  replica N3 { mode = asynchronous } } }`);
+  const changed = act('applyRemedy', runToEnd(planner.offers({})).row, 'Let A fail over automatically');
+  expect(changed).toContain('mode = asynchronous');
+  expect(pageOf(changed).view.verdict.title).toContain('meets');
+});

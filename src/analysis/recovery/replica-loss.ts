@@ -1,0 +1,59 @@
+/** The period whose data is lost when a replica takes over. The plan and the steps of a recovery both show this figure. */
+import type { Cluster } from '../../model/cluster';
+import type { Replica } from '../../model/elements';
+import { findGroup } from '../../model/guest-clusters';
+import { availabilityGroupOf } from '../../model/replicas';
+import type { Run, TraceEvent } from '../../run/trace';
+import type { Failover } from '../../simulation/cluster/interventions';
+import { present } from '../../util/arrays';
+import type { Figure } from './option';
+
+/** An unknown lag is more than nothing. */
+const leastLag_ms = 1;
+
+/**
+ * `withoutContact_ms`: how long the primary ran without reaching the replica. The `lag` has to cover the seconds until
+ * the cluster stops a primary that is cut off. If the primary goes on instead, the replica is outdated, and the time is added.
+ */
+export function lossOfReplica(element: Replica, withoutContact_ms = 0, isOutdated = false): Figure {
+  if (element.isSynchronous)
+    return isOutdated && withoutContact_ms > 0
+      ? { ms: withoutContact_ms }
+      : { ms: leastLag_ms, missing: { kind: 'outdated', element } };
+  const { lag } = element.values;
+  if (lag === undefined) return { ms: Math.max(leastLag_ms, withoutContact_ms), missing: { kind: 'lag', element } };
+  return { ms: isOutdated ? lag + withoutContact_ms : Math.max(lag, withoutContact_ms) };
+}
+
+/** Returns the replica whose lag a failover between two nodes loses. All secondaries of an asynchronous primary lag behind it. */
+function laggingEnd(cluster: Cluster, role: string, nodes: readonly unknown[]): Replica | undefined {
+  const replicas = present(findGroup(cluster, role.toLowerCase())).flatMap(
+    (group) => availabilityGroupOf(group)?.replicas ?? [],
+  );
+  const ends = nodes.flatMap((name) => replicas.filter(({ key }) => key === String(name).toLowerCase()));
+  return ends.find(({ isSynchronous }) => !isSynchronous) ?? ends[0];
+}
+
+/** Returns what a failover in a run loses; nothing if its replica is not declared. */
+export function lossByEvent(
+  cluster: Cluster,
+  { initial }: Run,
+  { subject, node, details }: TraceEvent,
+): readonly Figure[] {
+  const key = subject.name.toLowerCase();
+  const replica =
+    subject.kind === 'disk'
+      ? cluster.disks.get(key)?.replica
+      : laggingEnd(cluster, key, [node, initial.get('group', key, 'owner')]);
+  return present(replica).map((one) => lossOfReplica(one, details?.without_contact_ms, details?.outdated));
+}
+
+/** Returns what a proposed failover to an outdated replica would lose; undefined if it is unknown for how long that missed the writes. */
+export function lossByStep(
+  cluster: Cluster,
+  { name, role, from, to, withoutContact_ms }: Failover,
+): Figure | undefined {
+  const replica =
+    role === undefined ? cluster.disks.get(name.toLowerCase())?.replica : laggingEnd(cluster, role, [to, from]);
+  return replica && withoutContact_ms ? lossOfReplica(replica, withoutContact_ms, true) : undefined;
+}
