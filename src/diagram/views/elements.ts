@@ -131,7 +131,7 @@ export function ownedDisk(disk: Disk, input: ViewInput): OwnedDisk {
   const storage = stateView.sourceStorageOf(disk);
   const hasFailed = isWitness && input.observed('witness', disk.name) === 'failed';
   const own = hasFailed ? 'failed' : (input.observed('disk', disk.name) ?? stateView.diskState(disk));
-  const isLost = own === 'online' && input.failedDisks.has(disk.key);
+  const isLost = own === 'failed' || (own === 'online' && input.failedDisks.has(disk.key));
   const state = !isLost ? own : storage && storageState(storage, input) === 'unreachable' ? 'unreachable' : 'failed';
   return {
     id,
