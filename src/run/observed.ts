@@ -5,12 +5,12 @@
  */
 
 import type { Cluster } from '../model/cluster';
-import { isVirtualMachine, type Group, type GuestCluster, type VirtualMachine } from '../model/elements';
+import { isOtherRole, isVirtualMachine, type Group, type GuestCluster, type VirtualMachine } from '../model/elements';
 import { findGroup, guestOf, membersOf } from '../model/guest-clusters';
 import { shouldRun } from '../model/owners';
 import { servingIn } from './applications';
 import type { ClusterState } from './state';
-import { holderOfReplica, roleState } from './subjects';
+import { hasItsDisks, holderOfReplica, roleState } from './subjects';
 import type { Run, StateProperty, StateValue, Subject, SubjectKind } from './trace';
 
 function read(state: ClusterState, kind: SubjectKind, name: string, property: StateProperty): string | undefined {
@@ -84,7 +84,9 @@ function resourceState(cluster: Cluster, state: ClusterState, name: string): str
   const group = findGroup(cluster, resource?.group);
   if (!group || own === 'failed' || (own === 'offline' && !shouldRun(group))) return own;
   const forClients = stateForClients(state, group, own ?? null);
-  return forClients !== (own ?? null) ? String(forClients) : (ownerProblem(cluster, state, group) ?? own);
+  if (forClients !== (own ?? null)) return String(forClients);
+  const lacksDisk = own === 'online' && isOtherRole(group) && !hasItsDisks(cluster, state, { kind: 'resource', name });
+  return ownerProblem(cluster, state, group) ?? (lacksDisk ? 'down' : own);
 }
 
 function workloadState(cluster: Cluster, state: ClusterState, name: string): string | undefined {

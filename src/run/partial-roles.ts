@@ -3,7 +3,6 @@
 import type { Cluster } from '../model/cluster';
 import { isDiskResource, isOtherRole, type Resource } from '../model/elements';
 import { findGroup, guestOf, membersOf } from '../model/guest-clusters';
-import { disksUsedBy } from '../model/needs/storage';
 import { shouldRun } from '../model/owners';
 import { historyOf } from './history';
 import { observedState } from './observed';
@@ -29,9 +28,7 @@ export function lostResourcesOfPartialRole(cluster: Cluster, run: Run, { kind, n
   const lost = group.resources.filter(
     (one) => !isOnline(one) && isOnline(one, run.initial) && !(hasAddress && one.kind === 'ip_address'),
   );
-  const lostDisks = new Set(lost.filter(isDiskResource).map(({ disk }) => disk.key));
-  const isServing = (one: Resource): boolean =>
-    !isAccessPoint(one) && !isDiskResource(one) && !disksUsedBy(cluster, one).some(({ key }) => lostDisks.has(key));
+  const isServing = (one: Resource): boolean => !isAccessPoint(one) && !isDiskResource(one);
   return online.some(isServing) && !lost.some(isAccessPoint) ? lost.map((one) => one.name) : [];
 }
 
@@ -50,7 +47,8 @@ export function remainingServicesOf(cluster: Cluster, run: Run, role: Subject): 
   if (!group || lostResourcesOfPartialRole(cluster, run, role).length === 0) return [];
   const [history, guest] = [historyOf(run), guestOf(cluster, group)];
   const owners = [...cluster.nodes.all, ...(guest ? membersOf(cluster, guest) : [])];
-  const stepsOfRole = [role, ...owners].flatMap((one) => history.changesOf(one));
+  const disks = group.resources.filter(isDiskResource).map(({ name }) => subjectOf('resource', name));
+  const stepsOfRole = [role, ...owners, ...disks].flatMap((one) => history.changesOf(one));
   const services = group.resources.filter((one) => !isAccessPoint(one) && !isDiskResource(one));
   return services.flatMap(({ name }) => {
     const subject = subjectOf('resource', name);

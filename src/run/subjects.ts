@@ -220,7 +220,7 @@ export function reachabilityOf(cluster: Cluster, state: ClusterState, { kind, na
 }
 
 /** Checks whether the disk resources that hold the files of a resource are online. It need not depend on them. */
-function hasItsDisks(cluster: Cluster, state: ClusterState, { kind, name }: Subject): boolean {
+export function hasItsDisks(cluster: Cluster, state: ClusterState, { kind, name }: Subject): boolean {
   const resource = kind === 'resource' ? cluster.resources.get(name.toLowerCase()) : undefined;
   const disks = resource
     ? disksUsedBy(cluster, resource).flatMap(({ key }) => cluster.diskResources.get(key) ?? [])

@@ -2,7 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { outcomeCell, outcomeHeadline, outcomeRow } from '../../src/analysis/failures/wording';
 import { describeResult } from '../../src/presentation/result/headline';
+import { timelineRows } from '../../src/presentation/timeline/rows';
 import { describePhases } from '../../src/presentation/timeline/story';
+import { lostResourcesOfPartialRole } from '../../src/run/partial-roles';
 import { failureOutcome } from '../../src/server/features/diagram/failure-outcome';
 import { runToEnd } from '../../src/util/slices';
 import { diagramAfter, shapeOf } from '../diagram/draw';
@@ -78,4 +80,30 @@ it.each([
   const outcome = new FailureSimulator(cluster).fail(faultsNamed(cluster, names));
   expect([outcomeCell(outcome), outcomeRow(outcome)]).toEqual([expected, expected]);
   expect(outcomeHeadline(outcome)).toContain(expected);
+});
+
+describe('a share that does not depend on its disk', () => {
+  const design = `cluster C { version = "2022"  quorum { witness = "account" } }
+    node N1 { memory = 32GB }
+    node N2 { memory = 32GB }
+    storage SAN
+    disk Root { storage = SAN  volume "T:" }
+    disk Scans { storage = SAN  volume "U:" }
+    group Files {
+      physical_disk Root
+      physical_disk Scans
+      file_server Server { depends_on = Root }
+      file_share Inbox { path = "U:/Inbox"  depends_on = Server }
+    }`;
+  const [cluster, run] = runOf(design, 'at 0s fail disk Scans; expect Inbox online within 2m');
+
+  it('is not back without it', () => {
+    expect(run.verdicts).toMatchObject([{ passed: false }]);
+    expect(lostResourcesOfPartialRole(cluster, run, { kind: 'group', name: 'Files' })).toEqual(['Scans', 'Inbox']);
+  });
+
+  it('leaves the bar of its role partially online', () => {
+    const row = runToEnd(timelineRows(cluster, run)).find(({ name }) => name === 'Files');
+    expect(row?.bars.at(-1)?.state).toBe('partial_online');
+  });
 });

@@ -11,11 +11,12 @@ import { allGroups, findGroup } from '../../model/guest-clusters';
 import type { TimelineBar, TimelineRow } from '../../protocol/timeline';
 import { memberOfSubject } from '../../run/applications';
 import { losesDataIn } from '../../run/data-loss';
+import { countWhile } from '../../run/columns';
 import { historyOf, type History } from '../../run/history';
 import { lastStops, nodeStops, shownNodeState } from '../../run/node-stops';
 import { observedState } from '../../run/observed';
 import { totalDuration } from '../../run/outages';
-import { lostResourcesOfPartialRole } from '../../run/partial-roles';
+import { lostResourcesOfPartialRole, remainingServicesOf } from '../../run/partial-roles';
 import type { ClusterState } from '../../run/state';
 import { declaredSubjects, holderOfReplica } from '../../run/subjects';
 import { subjectKey, subjectOf, type Run, type Subject } from '../../run/trace';
@@ -268,11 +269,37 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
   const losesData = losesDataIn(cluster, run);
   const lossOf = (subject: Subject): Pick<Row, 'mayLoseData'> =>
     present(memberOfSubject(cluster, subject)).some(losesData) ? { mayLoseData: true } : {};
-  const rowOf = (kind: Row['kind'], subject: Subject, outage_ms: number | undefined): Row => {
-    const bars = barsOf(history, stepsOf(cluster, history, subject), (at) =>
-      readingOf(observedState(cluster, at, subject) ?? 'offline'),
-    );
+  const lastStepAt = (time_ms: number): number =>
+    countWhile(run.events.length, (index) => (run.events[index]?.time_ms ?? 0) <= time_ms);
+  const stalled = groupBy(
+    run.outages.filter(({ waits }) => waits[0]?.why === 'held_io'),
+    ({ subject }) => subjectKey(subject),
+  );
+  const rowOf = (
+    kind: Row['kind'],
+    subject: Subject,
+    outage_ms: number | undefined,
+    parts: readonly Subject[] = [],
+  ): Row => {
+    // While requests wait in vain, the outage has begun, but no state has changed yet.
+    const stalls = [subject, ...parts]
+      .flatMap((one) => stalled.get(subjectKey(one)) ?? [])
+      .map(({ from_ms, began }) => ({
+        first: lastStepAt(from_ms),
+        end: began ?? 0,
+      }));
     const isPartial = lostResourcesOfPartialRole(cluster, run, subject).length > 0;
+    const back = lastStepAt(Math.max(0, ...remainingServicesOf(cluster, run, subject).map(({ back_ms }) => back_ms)));
+    const steps = [
+      ...stepsOf(cluster, history, subject),
+      ...(isPartial ? [back] : []),
+      ...stalls.flatMap(({ first, end }) => [first, end]),
+    ];
+    const bars = barsOf(history, steps, (at, step) => {
+      const state = observedState(cluster, at, subject) ?? 'offline';
+      const isStalled = state === 'online' && stalls.some(({ first, end }) => first <= step && step < end);
+      return readingOf(isStalled ? 'down' : isPartial && state === 'failed' && step >= back ? 'partial_online' : state);
+    });
     return { kind, name: subject.name, bars, outage_ms, isPartial, ...lossOf(subject) };
   };
   const serviceRow = (kind: Row['kind'] & Subject['kind'], name: string): Row =>
@@ -284,6 +311,7 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
       machines.length > 0 ? 'virtual_machine' : 'group',
       subject,
       Math.max(...[subject, ...machines].map(totalOf)),
+      machines,
     );
     if (guestCluster !== undefined) return { ...row, outage_ms: timeNotOnline(run, row.bars) };
     const step = endingSteps.get(subjectKey(machines[0] ?? subject));
