@@ -80,7 +80,9 @@ describe('the chapters of the report', () => {
     [{ roles: 'tier = Gold' }, undefined],
     [tiered.noTiers, undefined],
   ])('follow a page that names what no target covers: %j', (options, expected) => {
-    expect(/There are no targets for (\w+)/.exec(JSON.stringify(reportOf(tieredDesign(options))))?.[1]).toBe(expected);
+    expect(/loss of data is calculated for (\w+)/.exec(JSON.stringify(reportOf(tieredDesign(options))))?.[1]).toBe(
+      expected,
+    );
   });
 
   it.each([

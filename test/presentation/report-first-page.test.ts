@@ -22,6 +22,17 @@ const withReplicas = tieredDesign({
   copies: 'server DR { memory = 48GB }\nreplication R { destination = DR }',
 });
 
+/** One virtual machine on each array. Each further array takes a day longer to replace. */
+function onArrays(count: number): string {
+  const arrays = Array.from(
+    { length: count },
+    (_, index) => `storage S${index} { mttr = ${24 * index + 2}h }
+disk D${index} { storage = S${index}  shared_volume = true  volume "C:/ClusterStorage/V${index}" }
+group G${index} { protected_by = [B]  virtual_machine G${index} { memory = 1GB  vhd "C:/ClusterStorage/V${index}/g.vhdx" { size = 200GB } } }`,
+  );
+  return `${smallDesign(2, [])}\nserver NAS\nbackup B { destination = NAS  restore_speed = 1Gbps }\n${arrays.join('\n')}`;
+}
+
 describe('the first page of the report', () => {
   it.each<readonly [string, string, string | RegExp]>([
     ['the verdict', tieredDesign(), '**C meets its targets.** The cluster has 3 nodes, and runs 3 virtual machines.'],
@@ -41,13 +52,15 @@ describe('the first page of the report', () => {
     [
       'the way back without tiers',
       tieredDesign(tiered.noTiers),
-      /Storage SAN .* Backup of all 3 VMs: back within 10 h/,
+      /Storage SAN .* Backup of all 3 VMs: back within 10 h.*, up to 1 d of data lost/,
     ],
     [
       'the time of manual steps',
       databaseDesign(),
-      /sites .* Manual steps: back within 1 h 1 min[^]*\| Administrator \|/,
+      /Site London .* Manual steps: back within 1 h 1 min[^]*\| Administrator \|/,
     ],
+    ['the storage that takes longest', onArrays(2), /Storage S1 .* back within 1 d 3 h/],
+    ['the longest of many', onArrays(4), /Any one of 4 storages .* longest: S3 .* back within 3 d 3 h/],
   ])('says how soon everything is back: %s', (_, text, expected) => {
     expect(firstPageOf(text)).toMatch(expected);
   });
@@ -55,7 +68,11 @@ describe('the first page of the report', () => {
   // 3 × (400 GB + 16 GB of saved memory) ÷ 0.8 are 1,560 GB or 1.68 TB of a vendor; 1,200 GB are 1.29 TB.
   it.each<readonly [string, string, string | RegExp]>([
     ['the nodes of the design, although fewer would do', tieredDesign(), '| Node | 3 | 64 GB of memory |'],
-    ['more nodes for the growth', grown(tieredDesign(), 100), /\| Node \| 4 \|[^]*Today you have 3 nodes/],
+    [
+      'more nodes for the growth',
+      grown(tieredDesign(), 100),
+      /\| Node \| 4 \|[^]*The design has 3 nodes, but needs .* after 100% growth/,
+    ],
     ['more nodes than the design has', smallDesign(2, ['40@H1', '40@H2']), '| Node | 3 |'],
     ['the repair time', tieredDesign(), '| SAN | 1 | 1.7 TB usable, SAS | Repaired or replaced within 8 h. |'],
     ['the repair time without tiers', tieredDesign(tiered.noTiers), 'Repaired or replaced within 8 h.'],
@@ -63,20 +80,41 @@ describe('the first page of the report', () => {
     [
       'the restore speed',
       tieredDesign(),
-      '| NAS | 1 | 1.3 TB for each full backup | A backup every 1 d, which restores at 1 Gbit/s. |',
+      '| NAS | 1 | 1.3 TB for each full backup | Backups at most 1 d apart, restored at 1 Gbit/s. |',
     ],
     ['replicas after growth', grown(withReplicas, 50), /\| DR \| 1 \| 72 GB of memory .*, 2 TB for replicas \|/],
     ['the administrator', withReplicas, /\| Administrator \|.* within 1 h\. \|/],
     ['the nodes of each site', databaseDesign(), /\| Node in London \| 2 \|.*\n\| Node in \w+ \| 1 \|/],
+    [
+      'a file server',
+      `${tieredDesign({ disk: 'size = 10TB' })}server FS\ngroup X { virtual_machine X { memory = 1GB  vhd "\\\\FS\\VMs\\x.vhdx" { size = 6TB } } }`,
+      '| FS | 1 | 8.3 TB usable',
+    ],
+    [
+      'the databases of an availability group',
+      databaseDesign().replace(/availability_group \S+ \{/, '$& data_size = 2TB '),
+      /\| Node in London \| 2 \|.* 2.2 TB for the databases/,
+    ],
+    [
+      'a storage without a site as mirrored',
+      `${tieredDesign().replace(/node H(\d)/g, '$& { site = S$1 }')}site S1\nsite S2\nsite S3`,
+      /\| SAN \|.* mirror it, with this size in each\./,
+    ],
+    [
+      'a storage that also holds backups',
+      tieredDesign({ copies: 'backup Nightly { destination = SAN }' }),
+      '| SAN | 1 | 1.7 TB usable, SAS, and in addition 1.3 TB for each full backup |',
+    ],
   ])('says what to order: %s', (_, text, expected) => {
     expect(firstPageOf(text)).toMatch(expected);
   });
 
   it.each<readonly [string, string]>([
     [tieredDesign(), 'The loss of the building.'],
-    [tieredDesign(), 'There are no targets for MAIL.'],
+    [tieredDesign(), 'no downtime or loss of data is calculated for MAIL.'],
     [withReplicas, 'The design has no backup.'],
-    [tieredDesign(tiered.noTiers), 'which stops services until a repair.'],
+    [tieredDesign({ copies: 'site B\nserver NAS { site = B }', roles: '' }), 'The loss of the building.'],
+    [tieredDesign({ ...tiered.noTiers, ...tiered.noCopy }), 'which stops services until a repair.'],
     [
       grown(tieredDesign({ gold: 'rto = 15m  disaster_rto = 11h  disaster_rpo = 1d' }), 100),
       '100% of growth, after which the restores are too late for Shop.',

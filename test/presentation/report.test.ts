@@ -84,9 +84,9 @@ group Files { owner = HV-01  physical_disk Data { ${more} }  generic_service Sha
     [
       'why a failover takes minutes',
       designOf(3, ['4GB', '4GB']),
-      /^Node HV-01 \| VM1 is back after 5 min \d+ s \[waits 4 min for the node, then starts elsewhere]$/m,
+      /^Any one of 3 nodes \[longest: HV-0\d] \| VM\d is back after 5 min \d+ s \[waits 4 min for the node, then starts elsewhere]$/m,
     ],
-    ['what has no effect', designOf(3, ['4GB', '4GB']), /^Node HV-03 \| No outage$/m],
+    ['what has no effect', designOf(3, []), /^Any one of 3 nodes \| No outage$/m],
     [
       'what stays down, and why',
       designOf(2, ['29GB', '4GB']),
@@ -104,11 +104,7 @@ group Files { owner = HV-01  physical_disk Data { ${more} }  generic_service Sha
       /^Two nodes at once \[such as HV-01 and HV-03] \| VM3 stays down/m,
     ],
     ['that two nodes can fail', designOf(4, ['4GB', '4GB']), /^Any two nodes at once \| No lasting outage$/m],
-    [
-      'what is down without a failure',
-      designOf(2, ['40GB', '4GB']),
-      /^Node HV-01 \| No further outage \[VM1 stays down]$/m,
-    ],
+    ['what is down without a failure', designOf(2, ['40GB', '4GB']), /^Any one of 2 nodes .* \[.*VM1 stays down]$/m],
     [
       'what is not protected',
       `${designOf(2, ['4GB'])}\n${fileServer('possible_owners = [HV-01]')}`,

@@ -38,6 +38,8 @@ export interface StorageTotals extends StoragePurchase {
   readonly sites: readonly (StoragePurchase & { readonly site: string })[];
   /** The size that each disk needs, by its key. */
   readonly byDisk: ReadonlyMap<string, number>;
+  /** The space to buy for files that are on no disk, by what holds them; undefined stands for the drives of the nodes. */
+  readonly byHolder: ReadonlyMap<StorageProvider | undefined, number>;
   /** Pass-through disks and the disks of other roles. Their size grows and gets no free space, because their contents are unknown. */
   readonly whole: readonly Disk[];
 }
@@ -163,6 +165,14 @@ export function storageTotals(cluster: Cluster, { growth, freeSpace }: Margins):
       ),
       ...wholeSizes.map(({ disk, size }) => [disk.key, grow(size, growth)] as const),
     ]),
+    byHolder: new Map(
+      [
+        ...groupBy(
+          onDisks.get(undefined) ?? [],
+          ({ machine, path }) => providersOfPath(cluster, path, machine.group)[0],
+        ),
+      ].map(([holder, some]) => [holder, withFreeSpace(grown(some), freeSpace)]),
+    ),
     whole,
   };
 }

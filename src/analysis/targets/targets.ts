@@ -4,6 +4,7 @@ import { type DataOwner, type Copy, destinationOf, roleOfOwner } from '../../mod
 import type { Server, Tier } from '../../model/elements';
 import { type FaultKind, faultKinds } from '../../model/kinds';
 import { shouldRun } from '../../model/owners';
+import { siteOf } from '../../model/sites';
 import { isStated } from '../../model/stated';
 import {
   ownersWithoutTarget,
@@ -76,7 +77,7 @@ export interface TargetsVerdict {
   readonly missedAfter: readonly Fault[];
   /** The kinds of the failures that were tried. */
   readonly kinds: Readonly<Record<Scope, readonly FaultKind[]>>;
-  /** Networks without adapters, and the building of a design without sites. */
+  /** Networks without adapters, and the building if no node has a site. */
   readonly notCounted: readonly { readonly kind: 'network' | 'building'; readonly name: string }[];
   /** What has no tier, and is needed by nothing that has one. */
   readonly withoutTarget: readonly DataOwner[];
@@ -250,7 +251,7 @@ export function* checkTargets(simulator: FailureSimulator): Generator<Progress, 
   const late = distinct(grown.flatMap(([holder, isInTime]) => (isInTime ? [] : holder)));
   const status = worstStatus(results.map((result) => result.status));
   const networks = possibleFaults(cluster, ['network']).filter((fault) => !isCabledNetwork(cluster, fault));
-  const { settings, servers, sites } = cluster;
+  const { settings, servers, nodes } = cluster;
   return {
     status,
     results,
@@ -270,7 +271,9 @@ export function* checkTargets(simulator: FailureSimulator): Generator<Progress, 
     kinds: { component: [...worst.component.kinds], disaster: [...worst.disaster.kinds] },
     notCounted: [
       ...networks.map(({ name }) => ({ kind: 'network' as const, name })),
-      ...(sites.all.length === 0 ? [{ kind: 'building' as const, name: cluster.name }] : []),
+      ...(nodes.all.every((node) => siteOf(cluster, node) === undefined)
+        ? [{ kind: 'building' as const, name: cluster.name }]
+        : []),
     ],
     assumesReactionTime: requires.hasReaction && !(settings && isStated(cluster, settings, 'reaction_time')),
     withoutTarget: ownersWithoutTarget(cluster),

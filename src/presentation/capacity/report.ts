@@ -1,8 +1,10 @@
 /** Capacity in the report of a design: what is needed, and why. */
+import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import type { ExplainedSizing } from '../../analysis/capacity/sizing';
 import { isLoadKnown, storageGaps, uncountedIn } from '../../analysis/capacity/uncounted';
 import { servicesOf } from '../../analysis/failures/services';
 import type { Cluster } from '../../model/cluster';
+import { formatCount } from '../../util/text';
 import type { ReportSection } from '../report/document';
 import { describeUncountedMemory } from '../verdict';
 import type { Alternative } from './alternatives';
@@ -17,14 +19,21 @@ export interface ReportedSizing extends ExplainedSizing {
   readonly alternatives: readonly Alternative[];
 }
 
+function describeEnlarged({ nodes }: Cluster, { growth }: HostsNeeded): string | false {
+  const why = `to survive its failures${growth > 0 ? ` after ${growth}% growth` : ''}`;
+  return (
+    nodes.all.length > 0 &&
+    `The design has ${formatCount(nodes.all.length, 'node')}, but needs the nodes above ${why}: see Sizing.`
+  );
+}
+
 /** Says what the table to order from does not show. `isEnlarged`: it has other nodes than the design. */
 export function orderRemarks(cluster: Cluster, sizing: ExplainedSizing, isEnlarged: boolean): readonly string[] {
   const { needed } = sizing;
   const { state, title, detail } = sizingVerdict(cluster, sizing);
   const isShort = needed.count === undefined || (state === 'failed' && !isEnlarged);
   return [
-    isShort && `${title}.`,
-    (isShort || isEnlarged) && detail,
+    isShort ? `${title}. ${detail}` : isEnlarged && describeEnlarged(cluster, needed),
     !isLoadKnown(cluster) && !isEnlarged && 'The size of the nodes is that of the design: their load is not known.',
     describeCorrections(needed),
     describeGivenUp(needed.givenUp),

@@ -47,6 +47,7 @@ export function describeAssumed(cluster: Cluster): string {
   const named = (noun: string, some: readonly { readonly name: string }[]): readonly string[] => {
     if (some.length > maxAssumedNames) return [formatCount(some.length, noun, pluralOf(noun))];
     const names = formatList(some.map(({ name }) => name));
+    if (names.toLowerCase() === noun) return [`the ${noun}`];
     return some.length === 0 ? [] : [`${some.length > 1 ? pluralOf(noun) : noun} ${names}`];
   };
   const elements = {

@@ -8,7 +8,7 @@ import { countOf, formatList, paragraph } from '../../util/text';
 import { alternativesSections } from '../capacity/alternatives';
 import { sizingSections, type ReportedSizing } from '../capacity/report';
 import { leadingVerdict } from '../targets/verdict';
-import { failuresSection, worstFailuresTable } from '../tolerance/report';
+import { failuresSection, failureTimesSection } from '../tolerance/report';
 import { acceptanceLead, acceptanceSections } from './acceptance';
 import { appendixSections } from './appendix';
 import { describeAssumed, isReleaseAssumed, markAssumed } from './assumed';
@@ -128,11 +128,9 @@ export function clusterReport(source: ReportSource): ReportDocument {
   const failedScenarios = describeFailedScenarios(scenarios);
   const isDoubtful = mark === 'none' || (mark === 'green' && failedScenarios.length > 0);
   const firstPage = [
-    targets
-      ? recoveryTimesSection(cluster, targets, errors)
-      : reportSection('How soon everything is back', { tables: [worstFailuresTable(cluster, failures, recovery)] }),
+    targets ? recoveryTimesSection(cluster, targets, errors) : failureTimesSection(design, failures, recovery),
     orderSection(cluster, sizing, targets, recovery),
-    reportSection('Not covered', { lead: describeNotCovered(cluster, failures) }),
+    reportSection('Not covered', { lead: describeNotCovered(cluster, failures, recovery) }),
     reportSection('To correct', { lead: paragraph(...describeProblems(diagnostics), ...failedScenarios) }),
     reportSection('Please confirm', { lead: describeAssumed(cluster) }),
   ];

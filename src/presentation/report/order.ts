@@ -1,5 +1,5 @@
 /** What a design requires, as a table to order from: the hardware after growth, and what the times of a recovery rely on. */
-import { nodeSizeOf } from '../../analysis/capacity/equal-nodes';
+import { nodesByLocation, nodeSizeOf } from '../../analysis/capacity/equal-nodes';
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { grow } from '../../analysis/capacity/storage';
 import { withGrownMemory } from '../../analysis/capacity/totals';
@@ -12,7 +12,8 @@ import { adaptersOf } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import { copiesOf, dataHoldersOf, destinationOf, intervalOf, type Copy } from '../../model/copies';
 import { formatDuration } from '../../model/duration';
-import type { Adapter, ClusterNode, Storage } from '../../model/elements';
+import type { Adapter, ClusterNode } from '../../model/elements';
+import { isPool } from '../../model/pools';
 import { coresOf } from '../../model/processors';
 import { quorumSetup } from '../../model/quorum';
 import { availabilityGroupOf, storagesOf } from '../../model/replicas';
@@ -69,7 +70,7 @@ function clusterToOrder(cluster: Cluster, needed: HostsNeeded | undefined): Clus
   return cluster.nodes.all.filter(isFullSize).length >= needed.count ? cluster : needed.built;
 }
 
-function nodeItems(cluster: Cluster): readonly OrderItem[] {
+function nodeItems(cluster: Cluster, growth: number): readonly OrderItem[] {
   const items = cluster.nodes.all.map((node) => {
     const { memory, devices = [] } = node.values;
     const drives = cluster.storages.all.flatMap(({ values: { nodes, drives: count, drive_size } }) =>
@@ -77,11 +78,20 @@ function nodeItems(cluster: Cluster): readonly OrderItem[] {
         ? `${formatCount(count, 'drive')} of ${Math.floor(drive_size / 1e10) / 100} TB`
         : [],
     );
+    const databases = cluster.groups.all
+      .flatMap((group) => availabilityGroupOf(group) ?? [])
+      .filter(({ replicas }) => replicas.some(({ target }) => target.key === node.key));
+    const bytes = grow(
+      sumBy(databases, ({ values }) => values.data_size ?? 0),
+      growth,
+    );
+    const space = databases.every(({ values }) => values.data_size) ? formatAsSold(bytes) : 'drives';
     const size = [
       memory ? `${formatNodeSize({ memory, processors: undefined, cores: undefined })} of memory` : 'memory not stated',
       ...present(coresOf(node.values)).map((cores) => formatCount(cores, 'core')),
       ...formatPorts(cluster, node.adapters, 'network port'),
       ...drives,
+      ...(databases.length > 0 ? [`${space} for the databases`] : []),
       ...devices,
     ];
     return { name: inSite(cluster, 'Node', node), size, covers: [node.name] };
@@ -98,6 +108,21 @@ function merged(items: readonly OrderItem[]): readonly OrderItem[] {
   }));
 }
 
+/** A storage or server that also holds copies has one row, whose sizes add up. */
+function joined(items: readonly OrderItem[]): readonly OrderItem[] {
+  return [
+    ...groupBy(items, (item) => (item.covers?.length === 1 ? `${item.name} ${item.covers.join()}` : item)).values(),
+  ].map(([first, other]) =>
+    other
+      ? {
+          ...first,
+          size: [...first.size, `and in addition ${other.size.join(', ')}`],
+          conditions: [...(first.conditions ?? []), ...(other.conditions ?? [])],
+        }
+      : first,
+  );
+}
+
 function switchItems(cluster: Cluster): readonly OrderItem[] {
   const cabled = groupBy(adaptersOf(cluster), ({ values }) => values.switch?.key);
   return merged(
@@ -111,27 +136,42 @@ function switchItems(cluster: Cluster): readonly OrderItem[] {
 
 /** A volume counts with its size, or with the size that it needs after growth if that is more. */
 function storageItems(cluster: Cluster, needed: HostsNeeded | undefined): readonly OrderItem[] {
-  const bytesOn = (storage: Storage): number =>
-    sumBy(
-      cluster.disks.all.filter((disk) => storagesOf(cluster, disk).includes(storage)),
-      ({ key, values }) => Math.max(values.size ?? 0, needed?.totals.byDisk.get(key) ?? 0),
-    );
-  const items = cluster.storages.all.map((storage) => {
-    const bytes = bytesOn(storage);
-    const kind = isStated(cluster, storage, 'kind') ? [storageKinds[storage.values.kind]] : [];
-    const size = [bytes > 0 ? `${formatAsSold(bytes)} usable` : 'size not stated', ...kind];
-    return { name: inSite(cluster, markedName(storage), storage), count: 1, size, covers: [storage.name], bytes };
+  const spaces = [
+    ...cluster.disks.all.flatMap((disk) => {
+      const bytes = Math.max(disk.values.size ?? 0, needed?.totals.byDisk.get(disk.key) ?? 0);
+      const storages = storagesOf(cluster, disk);
+      return (storages.length > 0 ? storages : [disk]).map((holder) => ({ holder, bytes }));
+    }),
+    ...[...(needed?.totals.byHolder ?? [])].map(([holder, bytes]) => ({ holder, bytes })),
+  ];
+  const byHolder = groupBy(spaces, ({ holder }) => (holder?.kind === 'disk' ? 'disks' : holder));
+  const usableOn = (holder: Parameters<typeof byHolder.get>[0]): string => {
+    const bytes = sumBy(byHolder.get(holder) ?? [], (space) => space.bytes);
+    return bytes > 0 ? `${formatAsSold(bytes)} usable` : 'size not stated';
+  };
+  const isInTwoSites = nodesByLocation(cluster, 'site').length > 1;
+  return distinct([...cluster.storages.all, ...byHolder.keys()]).map((holder): OrderItem => {
+    const size = [usableOn(holder)];
+    if (holder === undefined) return { name: 'Drives of the nodes, together', size };
+    if (holder === 'disks') return { name: 'Disks without a storage, together', size };
+    if (holder.kind !== 'storage' && holder.kind !== 'server') return { name: holder.name, size };
+    const isStorage = holder.kind === 'storage';
+    const isMirrored = isInTwoSites && siteOf(cluster, holder) === undefined && !(isStorage && isPool(holder));
+    return {
+      name: inSite(cluster, markedName(holder), holder),
+      count: 1,
+      size: [...size, ...(isStorage && isStated(cluster, holder, 'kind') ? [storageKinds[holder.values.kind]] : [])],
+      conditions: isMirrored ? ['Keeps running without any one site: mirror it, with this size in each.'] : [],
+      covers: [holder.name],
+    };
   });
-  const elsewhere = (needed?.totals.toBuy ?? 0) - sumBy(items, ({ bytes }) => bytes);
-  const inAll = { name: 'All storage together', size: [`${formatAsSold(needed?.totals.toBuy ?? 0)} usable`] };
-  return elsewhere > sizeUnits.GB ? [...items, inAll] : items;
 }
 
 function describeCopy(cluster: Cluster, copy: Copy): string {
   const every = formatDuration(intervalOf(cluster, copy));
   if (copy.kind === 'replication') return `Receives replicas every ${every}.`;
   const speed = copy.values.restore_speed;
-  return `A backup every ${every}${speed ? `, which restores at ${formatSpeed(speed)}` : ''}.`;
+  return `Backups at most ${every} apart${speed ? `, restored at ${formatSpeed(speed)}` : ''}.`;
 }
 
 function copyItems(cluster: Cluster, growth: number): readonly OrderItem[] {
@@ -142,6 +182,7 @@ function copyItems(cluster: Cluster, growth: number): readonly OrderItem[] {
       place.kind === 'server' && all.some(({ copy }) => copy.kind === 'replication')
         ? Math.max(place.values.memory ?? 0, replicaMemoryOn(withGrownMemory(cluster, growth), place))
         : 0;
+    const gb = Math.ceil(Number((memory / sizeUnits.GB).toFixed(1)));
     const space = [...groupBy(all, ({ copy }) => copy.kind)].map(([kind, some]) => {
       const items = unique(
         some.flatMap(({ holder }) => dataItemsOf(cluster, holder)),
@@ -156,14 +197,7 @@ function copyItems(cluster: Cluster, growth: number): readonly OrderItem[] {
     return {
       name: place.kind === 'virtual_machine' ? place.name : inSite(cluster, markedName(place), place),
       ...(place.kind === 'server' && { count: 1 }),
-      size: [
-        ...(memory > 0
-          ? [
-              `${formatNumber(Math.ceil(Number((memory / sizeUnits.GB).toFixed(1))))} GB of memory beside the host’s own`,
-            ]
-          : []),
-        ...space,
-      ],
+      size: [...(gb > 0 ? [`${formatNumber(gb)} GB of memory free for VMs`] : []), ...space],
       conditions: distinct(all.map(({ copy }) => describeCopy(cluster, copy))),
       covers: [place.name],
     };
@@ -216,13 +250,13 @@ export function orderSection(
 ): ReportSection {
   const { needed } = sizing ?? {};
   const [ordered, growth] = [clusterToOrder(cluster, needed), needed?.growth ?? 0];
-  const hardware = [
-    ...nodeItems(ordered),
+  const hardware = joined([
+    ...nodeItems(ordered, growth),
     ...switchItems(ordered),
     ...storageItems(cluster, needed),
     ...witnessItems(ordered),
     ...copyItems(cluster, growth),
-  ];
+  ]);
   const repairs = repairsOf(targets, cases);
   const repaired = (ms: number): string => `Repaired or replaced within ${formatDuration(ms)}.`;
   const covered = new Set(hardware.flatMap(({ covers = [] }) => covers));

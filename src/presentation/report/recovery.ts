@@ -4,7 +4,14 @@ import { allDown, isAnyApplicationDown, needingRepair, worstOutcome } from '../.
 import type { FailureSimulator } from '../../analysis/failures/simulator';
 import type { Progress } from '../../analysis/progress';
 import type { CopyUse } from '../../analysis/recovery/copy-uses';
-import { later, type RecoveryOption } from '../../analysis/recovery/option';
+import {
+  keepsRunning,
+  later,
+  neverBack,
+  rankOf,
+  unrecoverable,
+  type RecoveryOption,
+} from '../../analysis/recovery/option';
 import { RecoveryPlan } from '../../analysis/recovery/plan/plan';
 import { SimulatedRecovery } from '../../analysis/recovery/simulated';
 import { timedRecovery } from '../../analysis/recovery/timed-runs';
@@ -79,30 +86,42 @@ function servicesAmong(uses: readonly CopyUse[]): readonly CopyUse[] {
   return uses.filter(({ members }) => members[0]?.kind !== 'application');
 }
 
-/** Says how and when what stays down after a failure gets back. */
-export function describeWayBack(
+function describeOption(option: RecoveryOption): string {
+  const { ms, missing } = option.dataLoss;
+  const loss = missing ? 'data may be lost' : `up to ${formatRoundedUp(ms)} of data lost`;
+  return `${formatDowntime(option)}${ms === Infinity || (ms === 0 && !missing) ? '' : `, ${loss}`}`;
+}
+
+/** Says how and when what stays down after a failure gets back. A higher `rank` is a longer downtime. */
+export function wayBackOf(
   cluster: Cluster,
   result: SingleFault,
   { cases, procedures }: ReportedRecovery,
-): string {
-  if (allDown(result).length === 0 && !isAnyApplicationDown(result)) return '';
+): { readonly text: string; readonly rank: number; readonly needsRepair: boolean } {
+  if (allDown(result).length === 0 && !isAnyApplicationDown(result)) return { text: '', rank: 0, needsRepair: false };
   const isSame = ({ fault }: Pick<SingleFault, 'fault'>): boolean =>
     fault.kind === result.fault.kind && fault.key === result.fault.key;
   const uses = servicesAmong(cases.find(isSame)?.uses ?? []);
   const byCopy = [...groupBy(uses, ({ option }) => option.copy?.kind)].map(([kind, some]) => {
     const members = some.flatMap((use) => use.members);
     const [who, last] = [formatMembers(cluster, members, 2), some.map(({ option }) => option).reduce(later)];
-    return kind ? `${copyNames[kind]} of ${who}: ${formatDowntime(last)}.` : `No copy is left of ${who}.`;
+    return kind ? `${copyNames[kind]} of ${who}: ${describeOption(last)}.` : `No copy is left of ${who}.`;
   });
-  const options = procedures.flatMap(({ failure, option }) => (isSame(failure) && option ? option : []));
-  const time = options.length > 0 ? `: ${formatDowntime(options.reduce(later))}` : '';
+  const manual = procedures.flatMap(({ failure, option }) => (isSame(failure) && option ? option : []));
+  const time = manual.length > 0 ? `: ${describeOption(manual.reduce(later))}` : '';
   const ways = [...(result.recovery ? [`Manual steps${time}.`] : []), ...byCopy];
   const listed = new Set(uses.flatMap(({ members }) => members.map((member) => serviceOfMember(cluster, member))));
-  const hasRest = needingRepair(result).some((service) => !listed.has(service));
+  const needsRepair = ways.length === 0 || needingRepair(result).some((service) => !listed.has(service));
   const destroyed = ways.length === 0 ? destroyedWithoutCopy(cluster, result.fault) : [];
-  if (destroyed.length > 0)
-    return `A repair, if the data is intact. No copy is left of ${formatMembers(cluster, destroyed, 2)}.`;
-  return ways.length === 0 ? 'A repair.' : paragraph(...ways, hasRest && 'The rest needs a repair.');
+  const repair =
+    destroyed.length > 0
+      ? `A repair, if the data is intact. No copy is left of ${formatMembers(cluster, destroyed, 2)}.`
+      : ways.length > 0
+        ? 'The rest needs a repair.'
+        : 'A repair.';
+  const rest = destroyed.length > 0 ? unrecoverable : needsRepair ? neverBack : keepsRunning;
+  const last = [...manual, ...uses.map(({ option }) => option)].reduce(later, rest);
+  return { text: paragraph(...ways, needsRepair && repair), rank: rankOf(last, 'downtime'), needsRepair };
 }
 
 function formatCase({ fault, continuingSite, hasOtherOutcome }: FailureCase): string {

@@ -30,6 +30,9 @@ const methodNames: Readonly<Partial<Record<RecoveryMethod, string>>> = {
   backup: 'from backup',
 };
 
+/** With more rows, different figures share a row. */
+const maxRows = { firstPage: 8, services: 20 };
+
 const marks = { unrecoverable: 'red', missed: 'red', unknown: 'amber', met: 'green' } as const;
 
 /** Returns the largest figure of a row, and its target. */
@@ -39,8 +42,10 @@ function cellOf(row: Results, scope: Scope, figure: FigureName): Cell {
   const [first] = results;
   if (!first) return ['', ''];
   const largest = results.reduce((most, result) => (rank(result) > rank(most) ? result : most), first);
-  const { tier, [figure]: worst } = largest;
-  const [text, target_ms, { ms }] = [formatFigure(largest, figure), targetOf(largest, figure), worst.option[figure]];
+  const { tier } = largest;
+  const worst = largest[figure];
+  const { ms } = worst.option[figure];
+  const [text, target_ms] = [formatFigure(largest, figure), targetOf(largest, figure)];
   const isDowntime = figure === 'downtime';
   if (tier && target_ms === Infinity && worst.status === 'met') return ['off by design', ''];
   const how = isDowntime && ms < Infinity && methodNames[worst.option.method];
@@ -65,8 +70,8 @@ function formatKinds(kinds: readonly FaultKind[]): string {
   );
 }
 
-/** Groups the applications and services by the first of `keys` that gives at most `maxRows` rows, or else by the last. */
-function groupResults(found: TargetsVerdict, keys: readonly ((own: Results) => unknown)[], maxRows: number) {
+/** Groups the applications and services by the first of `keys` that gives at most `limit` rows, or else by the last. */
+function groupResults(found: TargetsVerdict, keys: readonly ((own: Results) => unknown)[], limit: number) {
   const byHolder = [
     ...groupBy<Result, unknown>([...found.results, ...found.notJudged], ({ holder }) => holder).values(),
   ];
@@ -75,7 +80,7 @@ function groupResults(found: TargetsVerdict, keys: readonly ((own: Results) => u
       JSON.stringify([own[0].tier?.key, own.map(({ status, targets }) => [status, targets.rto_ms]), keyOf(own)]),
     ).values(),
   ]);
-  const groups = groupings.find(({ length }) => length <= maxRows) ?? groupings.at(-1) ?? [];
+  const groups = groupings.find(({ length }) => length <= limit) ?? groupings.at(-1) ?? [];
   const rtoOf = ([{ tier }]: Results): number => tier?.values.disaster_rto ?? tier?.values.rto ?? Number.MAX_VALUE;
   const timeOf = (row: Results): number =>
     row.reduce((most, { downtime }) => Math.max(most, rankOf(downtime.option, 'downtime')), 0);
@@ -87,6 +92,7 @@ function groupResults(found: TargetsVerdict, keys: readonly ((own: Results) => u
 const methodsOf = (own: Results) => own.map(({ downtime }) => methodNames[downtime.option.method]);
 const figuresOf = (own: Results) =>
   own.map((result) => [formatFigure(result, 'downtime'), formatFigure(result, 'dataLoss'), methodsOf([result])]);
+const disasterFiguresOf = (own: Results) => figuresOf(own).filter((_, index) => own[index]?.scope === 'disaster');
 
 function timesTable(
   found: TargetsVerdict,
@@ -111,9 +117,10 @@ function timesTable(
     cellOf(row, 'disaster', 'dataLoss'),
     [statuses[index] ?? 'no target', '', statuses[index]],
   ]);
-  const disaster = `${capitalised(formatKinds(found.kinds.disaster))} is lost`;
+  const { disaster: kinds } = found.kinds;
+  const disaster = kinds.length > 0 ? `${capitalised(formatKinds(kinds))} is lost` : 'A disaster';
   const table: ReportTable = {
-    head: [title, 'A component fails', 'Data lost then', disaster, 'Data lost then', 'Result'],
+    head: [title, 'A component fails', 'Data loss', disaster, 'Data loss', 'Result'],
     numbers: [],
     rows: cells.map((row) => row.map(([text]) => text)),
     details: cells.map((row) => row.map(([, detail]) => detail)),
@@ -138,7 +145,7 @@ export function recoveryTimesSection(
   found: TargetsVerdict,
   errors: readonly string[],
 ): ReportSection {
-  const rows = groupResults(found, [figuresOf, (own) => figuresOf(own).at(-1), methodsOf], 8);
+  const rows = groupResults(found, [figuresOf, disasterFiguresOf, methodsOf], maxRows.firstPage);
   const { table, losesData } = timesTable(found, errors, 'Tier and applications', rows, (row) => {
     const { tier } = row[0];
     const names = [...groupBy(holdersOf(row), ({ kind }) => kind === 'application')]
@@ -154,7 +161,7 @@ export function recoveryTimesSection(
     note: paragraph(
       'Each figure is the worst of its row.',
       component.length > 0 &&
-        `A component is ${formatKinds(component)}${losesData ? '' : '; its failure loses no data'}.`,
+        `A component is ${formatKinds(component)}${losesData ? '' : '; in these rows, its failure loses no data'}.`,
       errors.length === 0 && describeGrowth(found),
     ),
   });
@@ -163,7 +170,7 @@ export function recoveryTimesSection(
 function targetsSection(cluster: Cluster, found: TargetsVerdict, errors: readonly string[]): ReportSection {
   const applicationOf = ([{ holder }]: Results) => holder.kind === 'application' && holder.key;
   const keys = [figuresOf, methodsOf].map((keyOf) => (own: Results) => applicationOf(own) || keyOf(own));
-  const rows = groupResults(found, keys, cluster.applications.all.length + 20);
+  const rows = groupResults(found, keys, cluster.applications.all.length + maxRows.services);
   const applications = rows.map(([{ holder }]) => (holder.kind === 'application' ? holder : undefined));
   const { table } = timesTable(found, errors, 'Name, tier and needs', rows, (row) => {
     const { holder, tier } = row[0];

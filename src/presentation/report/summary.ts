@@ -1,10 +1,11 @@
 /** The sentences on the first page of the report: what the design is, and what it does not cover. */
 import { nodesByLocation } from '../../analysis/capacity/equal-nodes';
-import { allDown, isUntested } from '../../analysis/failures/outcome';
+import { isUntested } from '../../analysis/failures/outcome';
 import { exemptServices, servicesOf } from '../../analysis/failures/services';
 import { formatFailed, formatServiceCount, outcomeHeadline } from '../../analysis/failures/wording';
 import type { ReportedFailures } from '../../analysis/tolerance/report';
 import { singlePointsAmong, type SingleFault } from '../../analysis/tolerance/single-faults';
+import { membersBehind } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import { copiesOf, dataOwnersOf } from '../../model/copies';
 import { distinct } from '../../util/arrays';
@@ -12,9 +13,10 @@ import { formatCount, formatList, paragraph, pluralOf } from '../../util/text';
 import { destinationName } from '../recovery/copies';
 import { verdictOnFailures } from '../tolerance/single-faults';
 import { formatMembers, namesOrCount } from './members';
+import { wayBackOf, type ReportedRecovery } from './recovery';
 
-/** More are counted on the first page. */
-const maxNames = 4;
+/** More names are counted. */
+const maxOnFirstPage = 4;
 
 export function describeDesign(cluster: Cluster, failures: ReportedFailures): string {
   const { nodes } = cluster;
@@ -31,18 +33,18 @@ export function describeDesign(cluster: Cluster, failures: ReportedFailures): st
   );
   const steps = [
     ...(replicas ? [`starts the replicas on ${replicas}`] : []),
-    ...(backups ? [`restores ${replicas ? 'the rest' : 'it'} from ${backups}`] : []),
+    ...(backups ? [`restores backups from ${backups}`] : []),
   ];
   return paragraph(
     `The cluster has ${formatCount(nodes.all.length, 'node')}${place}, and runs ${formatServiceCount(services)}.`,
     atRest.down.length > 0 && `${outcomeHeadline(atRest)}.`,
     targets && survived && `If ${survived} fails, it recovers without an administrator.`,
-    steps.length > 0 && `If data is destroyed, an administrator ${steps.join(', and ')}.`,
+    steps.length > 0 && `To bring back what has a tier after a disaster, an administrator ${steps.join(', and ')}.`,
   );
 }
 
 function formatFaults(results: readonly Pick<SingleFault, 'fault'>[]): string {
-  if (results.length <= maxNames)
+  if (results.length <= maxOnFirstPage)
     return formatList(
       results.map(({ fault }) => formatFailed(fault)),
       'or',
@@ -52,31 +54,33 @@ function formatFaults(results: readonly Pick<SingleFault, 'fault'>[]): string {
 }
 
 /** Says what no figure of the first page holds for. */
-export function describeNotCovered(cluster: Cluster, failures: ReportedFailures): string {
+export function describeNotCovered(cluster: Cluster, failures: ReportedFailures, recovery: ReportedRecovery): string {
   const { results, pairs, skipped, redundant, targets } = failures;
   if (results.length === 0) return '';
   const points = singlePointsAmong(cluster, results).filter((one) => !targets || one.fault.kind === 'network');
-  const lasting = points.filter((one) => !one.recovery || one.recovery.restores.length < allDown(one).length);
+  const lasting = points.filter((one) => wayBackOf(cluster, one, recovery).needsRepair);
   const untested = results.filter(isUntested);
   const exempt = exemptServices(cluster);
   const withoutCopy = dataOwnersOf(cluster).filter((owner) =>
     copiesOf(cluster, owner).every(({ kind }) => kind !== 'backup'),
   );
-  const unjudged = targets?.withoutTarget ?? [];
+  const inRows = new Set(cluster.applications.all.flatMap((one) => [...membersBehind(cluster, one)]));
+  const unjudged = targets?.withoutTarget.filter((owner) => !inRows.has(owner)) ?? [];
   const { percent = 0, late = [] } = targets?.growth ?? {};
   const survivesPairs = pairs?.isComplete === true && pairs.counterexamples.length === 0;
   return paragraph(
     late.length > 0 &&
-      `${percent}% of growth, after which the restores are too late for ${formatMembers(cluster, late, maxNames)}.`,
+      `${percent}% of growth, after which the restores are too late for ${formatMembers(cluster, late, maxOnFirstPage)}.`,
     lasting.length > 0 && `The loss of ${formatFaults(lasting)}, which stops services until a repair.`,
-    cluster.sites.all.length === 0 && 'The loss of the building.',
+    nodesByLocation(cluster, 'site').length === 0 && 'The loss of the building.',
     survivesPairs ? 'Two failures at once, unless both are nodes.' : 'Two failures at once, such as two nodes.',
     !targets && redundant.length > 0 && 'The loss of all copies of mirrored or replicated storage.',
     untested.length > 0 && `The loss of ${formatFaults(untested)}, which is not tested.`,
     skipped.length > 0 && `The ${formatList(skipped.map(pluralOf))} are too many to test each.`,
-    exempt.length > 0 && `No other node takes over ${namesOrCount(exempt, 'role', maxNames)}.`,
+    exempt.length > 0 && `No other node takes over ${namesOrCount(exempt, 'role', maxOnFirstPage)}.`,
     withoutCopy.length > 0 &&
-      `The design has no backup${withoutCopy.length < dataOwnersOf(cluster).length ? ` of ${formatMembers(cluster, withoutCopy, maxNames)}` : ''}.`,
-    unjudged.length > 0 && `There are no targets for ${formatMembers(cluster, unjudged, maxNames)}.`,
+      `The design has no backup${withoutCopy.length < dataOwnersOf(cluster).length ? ` of ${formatMembers(cluster, withoutCopy, maxOnFirstPage)}` : ''}.`,
+    unjudged.length > 0 &&
+      `Without a tier, no downtime or loss of data is calculated for ${formatMembers(cluster, unjudged, maxOnFirstPage)}.`,
   );
 }

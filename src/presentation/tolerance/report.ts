@@ -1,7 +1,7 @@
 /** Failures in the report of a design: what each does, and what brings its services back. */
 import { describeReason } from '../../analysis/failures/losses';
-import { allDown, isUntested, longestInterruption, worstFirst, worstOutcome } from '../../analysis/failures/outcome';
-import { afterSettling, describeServices, outcomeCell, outcomeRow } from '../../analysis/failures/wording';
+import { allDown, isUntested, longestInterruption, worstFirst } from '../../analysis/failures/outcome';
+import { afterSettling, describeServices, outcomeRow } from '../../analysis/failures/wording';
 import { isAcceptedPoint } from '../../analysis/rules/design/single-point-of-failure';
 import type { NodeLoss, ReportedFailures } from '../../analysis/tolerance/report';
 import { partsOfPoints, singlePointsAmong, type SingleFault } from '../../analysis/tolerance/single-faults';
@@ -9,15 +9,15 @@ import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import { formatRounded } from '../../model/duration';
 import { groupBy } from '../../util/arrays';
-import { capitalised, formatList, formatNumber, pluralOf } from '../../util/text';
+import { capitalised, formatCount, formatList, pluralOf } from '../../util/text';
 import { isFaultAssumed, markAssumed } from '../report/assumed';
 import { reportSection, type ReportSection, type ReportTable } from '../report/document';
-import { describeWayBack, type ReportedRecovery } from '../report/recovery';
+import { wayBackOf, type ReportedRecovery } from '../report/recovery';
 import { formatFault } from '../verdict';
 import { describeStillDown } from './single-faults';
 
-/** More failures of one kind share a row. */
-const maxRowsOfKind = 8;
+/** More single points of failure of one kind share a row. */
+const maxOwnRows = { firstPage: 3, chapter: 12 };
 
 /** Checks whether the longest interruption is that of a service on another node, which was stopped to free memory. */
 function isLongestPreempted(result: SingleFault): boolean {
@@ -44,83 +44,95 @@ function describeCause(result: SingleFault, { nodes }: ReportedFailures): string
   return `${wait}starts elsewhere${preempted.length > 0 ? `; ${describeServices('preempted', preempted, 2)}` : ''}${when}`;
 }
 
-/** Failures of one kind that share a row, with the worst of them. */
 interface FailureRow {
   readonly name: string;
-  readonly results: readonly SingleFault[];
-  readonly worst: SingleFault;
+  readonly remark: string;
+  readonly outcome: string;
+  readonly why: string;
+  readonly wayBack: string;
 }
 
-function failureRow(cluster: Cluster, results: readonly [SingleFault, ...SingleFault[]], total: number): FailureRow {
-  const [{ fault }] = results;
-  const several = `${results.length === total ? 'any one' : 'one'} of ${formatNumber(results.length)} ${pluralOf(fault.kind)}`;
-  const name = results.length > 1 ? several : formatFault(fault);
-  const isAssumed = results.every((one) => isFaultAssumed(cluster, one.fault));
-  return { name: markAssumed(capitalised(name), isAssumed), results, worst: worstOutcome(results) };
-}
-
-function describeWhy({ results, worst }: FailureRow, failures: ReportedFailures): string {
-  const isAffected = allDown(worst).length + worst.interrupted.length > 0;
-  const cause = isUntested(worst) ? 'see Assumptions' : isAffected ? describeCause(worst, failures) : '';
-  const which = results.some((one) => worstFirst(worst, one) !== 0) ? `worst is ${worst.fault.name}: ` : '';
-  return [which + cause, describeStillDown(worst)].filter(Boolean).join('; ');
-}
-
-function pairRows({ pairs }: ReportedFailures): readonly (readonly string[])[] {
-  const [first] = pairs?.counterexamples ?? [];
-  if (first) {
-    const names = formatList(first.faults.map(({ name }) => name));
-    return [['Two nodes at once', `such as ${names}`, capitalised(outcomeCell(first)), describeReason(first.lost), '']];
-  }
-  return pairs?.isComplete ? [['Any two nodes at once', '', 'No lasting outage', '', '']] : [];
-}
-
-/** Each row has the failure and its detail, the outcome and its reason, and the way back. */
-function failureTable(rows: readonly (readonly string[])[]): ReportTable {
+function failureTable(rows: readonly FailureRow[]): ReportTable {
   return {
     head: ['Failure', 'What happens', 'What brings it back'],
     numbers: [],
-    rows: rows.map(([name = '', , outcome = '', , wayBack = '']) => [name, outcome, wayBack]),
-    details: rows.map(([, remark = '', , why = '']) => [remark, why]),
+    rows: rows.map(({ name, outcome, wayBack }) => [name, outcome, wayBack]),
+    details: rows.map(({ remark, why }) => [remark, why]),
   };
 }
 
-/** Returns the table of the first page for a design without targets: the worst failure of each kind. */
-export function worstFailuresTable(cluster: Cluster, { results }: ReportedFailures, recovery: ReportedRecovery) {
-  const parts = partsOfPoints(cluster, results);
-  const kinds = groupBy(results, ({ fault }) => fault.kind);
-  const rows = [...kinds.values()]
-    .filter((own) => !own.every(({ fault }) => fault.kind === 'disk' && parts.has(fault)))
-    .map((own) => failureRow(cluster, own, own.length))
-    .map(({ name, results: own, worst }) => {
-      const which = own.some((one) => worstFirst(worst, one) !== 0) ? `worst is ${worst.fault.name}` : '';
-      return [name, which, outcomeRow(worst), describeStillDown(worst), describeWayBack(cluster, worst, recovery)];
-    });
-  return failureTable(rows);
-}
-
-/** Returns the section *What each failure does*. Failures of one kind share a row, unless a few of them keep something down. */
-export function failuresSection(design: Design, failures: ReportedFailures, recovery: ReportedRecovery): ReportSection {
+/** Failures of one kind share the row of the one that takes longest. Up to `maxOwn` that keep something down have their own. */
+function failureRows(
+  design: Design,
+  failures: ReportedFailures,
+  recovery: ReportedRecovery,
+  maxOwn: number,
+): readonly (FailureRow & { readonly isPart: boolean })[] {
   const { cluster } = design;
-  const { results, isBalanced } = failures;
+  const { results } = failures;
   const points = new Set(singlePointsAmong(cluster, results).map(({ fault }) => fault));
+  const parts = partsOfPoints(cluster, results);
   const remarkOf = ({ fault }: SingleFault): string =>
     points.has(fault) ? `single point of failure${isAcceptedPoint(design, fault) ? ', accepted' : ''}` : '';
-  const rows = [...groupBy(results, ({ fault }) => fault.kind)].flatMap(([kind, ofKind]) =>
-    [...groupBy(ofKind, (one) => [remarkOf(one), isUntested(one)].join()).values()].flatMap((alike) => {
-      const [first] = alike;
-      const isSplit = alike.length <= maxRowsOfKind && (kind === 'node' || kind === 'site' || points.has(first.fault));
-      return (isSplit ? alike.map((one) => [one] as const) : [alike]).map((own) => {
-        const row = failureRow(cluster, own, ofKind.length);
-        const { name, worst } = row;
-        const wayBack = describeWayBack(cluster, worst, recovery);
-        return [name, remarkOf(worst), outcomeRow(worst), describeWhy(row, failures), wayBack];
-      });
-    }),
+  const rowOf = (alike: readonly [SingleFault, ...SingleFault[]], total: number) => {
+    const ways = alike.map((result) => ({ result, ...wayBackOf(cluster, result, recovery) }));
+    const { result: worst, text: wayBack } = ways.reduce((one, other) =>
+      (other.rank - one.rank || worstFirst(one.result, other.result)) > 0 ? other : one,
+    );
+    const { fault } = worst;
+    const several = `${alike.length === total ? 'any one' : 'one'} of ${formatCount(alike.length, fault.kind, pluralOf(fault.kind))}`;
+    const isAssumed = alike.every((one) => isFaultAssumed(cluster, one.fault));
+    const isAffected = allDown(worst).length + worst.interrupted.length > 0;
+    const cause = isUntested(worst) ? 'see Assumptions' : isAffected ? describeCause(worst, failures) : '';
+    const differs = ways.some(({ result, text }) => text !== wayBack || worstFirst(worst, result) !== 0);
+    return {
+      name: markAssumed(capitalised(alike.length > 1 ? several : formatFault(fault)), isAssumed),
+      remark: [remarkOf(worst), differs && `longest: ${fault.name}`].filter(Boolean).join('; '),
+      outcome: outcomeRow(worst),
+      why: [cause, describeStillDown(worst)].filter(Boolean).join('; '),
+      wayBack,
+      isPart: fault.kind === 'disk' && parts.has(fault),
+    };
+  };
+  const keyOf = (one: SingleFault): string =>
+    [remarkOf(one), parts.has(one.fault), isUntested(one), allDown(one).length > 0].join();
+  return [...groupBy(results, ({ fault }) => fault.kind).values()].flatMap((ofKind) =>
+    [...groupBy(ofKind, keyOf).values()].flatMap((alike) =>
+      points.has(alike[0].fault) && alike.length <= maxOwn
+        ? alike.map((one) => rowOf([one], ofKind.length))
+        : rowOf(alike, ofKind.length),
+    ),
   );
-  const starts = isBalanced ? ' and from the one that the load balancer settles on' : '';
+}
+
+function pairRows({ pairs }: ReportedFailures): readonly FailureRow[] {
+  const [first] = pairs?.counterexamples ?? [];
+  const harmless = { name: 'Any two nodes at once', remark: '', outcome: 'No lasting outage', why: '', wayBack: '' };
+  if (!first) return pairs?.isComplete ? [harmless] : [];
+  const remark = `such as ${formatList(first.faults.map(({ name }) => name))}`;
+  return [
+    { name: 'Two nodes at once', remark, outcome: outcomeRow(first), why: describeReason(first.lost), wayBack: '' },
+  ];
+}
+
+function describeWorkloads({ workloads }: Cluster): string {
+  return workloads.all.length > 0 ? 'The time of a VM ends when it has booted, before its workloads have started.' : '';
+}
+
+/** Returns the first table of the report for a design without targets. A storage stands for its disks. */
+export function failureTimesSection(design: Design, failures: ReportedFailures, recovery: ReportedRecovery) {
+  const rows = failureRows(design, failures, recovery, maxOwnRows.firstPage).filter(({ isPart }) => !isPart);
+  return reportSection('How soon everything is back', {
+    tables: [failureTable(rows.map((row) => ({ ...row, why: '' })))],
+    note: describeWorkloads(design.cluster),
+  });
+}
+
+export function failuresSection(design: Design, failures: ReportedFailures, recovery: ReportedRecovery): ReportSection {
+  const starts = failures.isBalanced ? ' and from the one that the load balancer settles on' : '';
   return reportSection('What each failure does', {
     lead: `Each failure was simulated from today’s placement${starts}. The second column says what happens if nobody acts.`,
-    tables: [failureTable([...rows, ...pairRows(failures)])],
+    tables: [failureTable([...failureRows(design, failures, recovery, maxOwnRows.chapter), ...pairRows(failures)])],
+    note: describeWorkloads(design.cluster),
   });
 }
