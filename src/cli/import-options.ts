@@ -43,8 +43,8 @@ export function addImport(program: Command, onCall: (call: ImportCall) => void):
         'hosts',
       ]),
     )
-    .option('--write', 'with --into: apply the changes, except removals and smaller sizes')
-    .option('--all', 'with --into: also select removals and smaller sizes')
+    .option('--write', 'with --into: apply the changes, except removals, smaller sizes and weaker tiers')
+    .option('--all', 'with --into: also select removals, smaller sizes and weaker tiers')
     .action(
       (
         files: string[],

@@ -60,11 +60,10 @@ export function recommendedReserve(memory: number): number {
   return Math.ceil(Math.max(gb * 0.08, Math.min(4, gb / 4))) * mbPerGb * bytesPerMb;
 }
 
-/** Returns the memory of a host for virtual machines of some sizes, with their overhead and its own reserve. Bytes, in whole GB. */
-export function hostMemoryFor(sizes: readonly number[]): number {
+/** Returns the `memory` that a server needs for replicas of some sizes. Bytes, in whole GB. */
+export function replicaMemoryFor(sizes: readonly number[]): number {
   const gb = mbPerGb * bytesPerMb;
-  const bytes = sizes.reduce((total, size) => total + size + machineOverheadMb * bytesPerMb, 0);
-  return Math.ceil((bytes + recommendedReserve(bytes)) / gb) * gb;
+  return Math.ceil(sizes.reduce((total, size) => total + size, 0) / gb) * gb;
 }
 
 /** Memory that servers are sold with, GB. */

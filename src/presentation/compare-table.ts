@@ -2,6 +2,7 @@
 import { licensedCores } from '../analysis/capacity/alternatives';
 import { lostApplications, worstOutcome } from '../analysis/failures/outcome';
 import { formatServiceNames, outcomeCell } from '../analysis/failures/wording';
+import { worstStatus } from '../analysis/recovery/option';
 import type { TargetsVerdict } from '../analysis/targets/targets';
 import {
   doesHarm,
@@ -14,6 +15,8 @@ import {
 } from '../analysis/tolerance/safer';
 import { mainKinds, type KindVerdict, type Safety } from '../analysis/tolerance/safety';
 import { singlePointsAmong } from '../analysis/tolerance/single-faults';
+import { errorFindings } from '../checks/check';
+import type { Design } from '../model/design';
 import { bytesPerMb, formatMemory } from '../model/memory';
 import { coresOf } from '../model/processors';
 import { replicatedElements } from '../model/replicas';
@@ -24,7 +27,7 @@ import { capitalised, formatCount, formatList, formatNumber } from '../util/text
 import { assumed, designAssumptions, untestedFailures, wholeNetworks } from './assumptions';
 import type { SideNames } from './compare';
 import { describeLonger, formatKind } from './compare-designs';
-import { verdictOnTargets } from './targets/verdict';
+import { describeDesignErrors, statusWith, verdictOnTargets } from './targets/verdict';
 import { pluralOfKind } from './tolerance/verdict';
 import { formatAction, faultName } from './verdict';
 
@@ -32,10 +35,22 @@ function plainCell(text: string): ComparedCell {
   return { state: null, text };
 }
 
+/** Returns the comparison in which a design with errors is not known to meet its targets. */
+export function withErrorsOfDesigns(comparison: SafetyComparison, [a, b]: readonly Design[]): SafetyComparison {
+  const { targets } = comparison;
+  const judge = (found?: TargetsVerdict, design?: Design): TargetsVerdict | undefined =>
+    found && design
+      ? { ...found, status: statusWith(found.status, describeDesignErrors(errorFindings(design))) }
+      : found;
+  return targets ? { ...comparison, targets: { a: judge(targets.a, a), b: judge(targets.b, b) } } : comparison;
+}
+
 function targetsCell(found: TargetsVerdict | undefined): ComparedCell {
   if (!found) return plainCell('none declared');
   const states = { unrecoverable: 'failed', missed: 'failed', unknown: 'pending', met: 'online' } as const;
-  return { state: states[found.status], text: verdictOnTargets(found).headline };
+  const isAsSimulated = found.status === worstStatus(found.results.map(({ status }) => status));
+  const text = isAsSimulated ? verdictOnTargets(found).headline : 'not known: the design has errors';
+  return { state: states[found.status], text };
 }
 
 function verdictCell(verdict: KindVerdict): ComparedCell {
@@ -205,6 +220,15 @@ function interruptionView(
   return { kind: fault.kind, name: fault.name, state, text, side, actions: actions.map(formatAction) };
 }
 
+/** A failure has one row, with all its effects. */
+function joinedByFailure(views: readonly DifferentFailureView[]): readonly DifferentFailureView[] {
+  const byFailure = groupBy(views, ({ side, kind, name, actions }) => [side, kind, name, ...actions].join());
+  return Array.from(byFailure.values(), (same) => ({
+    ...(same.find(({ state }) => state === 'failed') ?? same[0]),
+    text: same.map(({ text }) => text).join('. '),
+  }));
+}
+
 /** What only one design assumes begins with its name. */
 function assumptionsOf(comparison: SafetyComparison, names: SideNames): readonly Assumption[] {
   const of = ({ cluster, verdicts, single }: Safety): readonly Assumption[] => [
@@ -241,12 +265,12 @@ export function designsView(comparison: SafetyComparison, names: SideNames): Des
       })),
       ...rowsOf(comparison),
     ],
-    failures: [
+    failures: joinedByFailure([
       ...comparison.failures.map((one) => failureView(one, names)),
       ...Array.from(groupBy(comparison.interruptions, interruptionKey).values(), (alike) =>
         interruptionView(alike, names),
       ),
-    ],
+    ]),
     assumptions: assumptionsOf(comparison, names),
   };
 }

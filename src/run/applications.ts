@@ -66,7 +66,7 @@ function isPartServing(cluster: Cluster, state: ClusterState, part: Member): boo
   return hasOwner && isServing(cluster, state, part);
 }
 
-/** Returns a function that tells whether a member or application serves in a state. */
+/** Returns a function that checks whether a member or application serves in a state. */
 export function servingIn(cluster: Cluster, state: ClusterState): (member: Member) => boolean {
   const serves = cachedByMember(cluster, (member): boolean =>
     member.kind === 'application'

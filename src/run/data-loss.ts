@@ -46,7 +46,7 @@ function dataOwnersIn(cluster: Cluster, run: RunOutages): (member: Member) => re
   return find;
 }
 
-/** Returns a function that tells whether a member may lose data by a failover of a run. */
+/** Returns a function that checks whether a member may lose data by a failover of a run. */
 export function losesDataIn(cluster: Cluster, run: Run): (member: Member) => boolean {
   const failovers = dataLossIn(run);
   if (failovers.length === 0) return () => false;
@@ -75,7 +75,7 @@ export function checkNoDataLoss(run: RunRecord, subject: Subject | undefined) {
   const { cluster, log, end_ms } = run;
   const member = subject && memberOfSubject(cluster, subject);
   const verdict = (passed: boolean, detail: string) => ({ passed, detail, settled_ms: end_ms });
-  if (subject && !member) return verdict(false, `${subject.name} is no virtual machine, role or application`);
+  if (subject && !member) return verdict(false, `${subject.name} is not a virtual machine, role or application`);
   const owners = member
     ? dataOwnersIn(cluster, allOutagesOf(run))(member)
     : distinct([...dataHoldersOf(cluster), ...allGroups(cluster)]);

@@ -23,7 +23,7 @@ describe.each(['overview', 'storage', 'network'] as const)('the view %s', (view)
     expect(fitProblems(await diagramOf(racks(2, 8), { view, isImage: true }))).toEqual([]);
   });
 
-  it.each([0, 1])('names a role that has moved before the others, with %i shared volumes', async (volumes) => {
+  it.each([0, 1])('names a role that has moved before the others, with %i CSVs', async (volumes) => {
     const text = clusterWith({ nodes: 2, machines: 30, volumes });
     const { shapes } = await diagramAfter(text, ['0s move group VM30 to HV1'], { view });
     expect(shapes.find(({ kind }) => kind === 'virtual_machine')?.name).toBe('VM30');

@@ -179,7 +179,7 @@ describe('disks for one node at a time', () => {
   });
 });
 
-describe('a shared volume in a run', () => {
+describe('a CSV in a run', () => {
   it('comes first and names its former owner if that changes', async () => {
     const text = clusterWith({ nodes: 5, machines: 30, volumes: 3 });
     const { shapes } = await diagramAfter(text, ['0s fail node HV3'], { view });

@@ -40,7 +40,7 @@ describe('activation', () => {
     await until('the page', () => titles().some((title) => title.includes('simulation.md')));
   });
 
-  it('tells the user what to do if no design is open', async () => {
+  it('shows the user what to do if no design is open', async () => {
     await closeAll();
     await vscode.commands.executeCommand('hacluster.showStorage');
     assert.deepEqual(

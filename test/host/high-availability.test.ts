@@ -139,7 +139,7 @@ describe('making a virtual machine highly available', () => {
     await wizard.end();
   });
 
-  it('tells the user if there is nothing to do', async () => {
+  it('notifies the user if there is nothing to do', async () => {
     const { document } = await showFile('nothing.hacluster', twoNodes);
     await vscode.commands.executeCommand(command, document.uri);
     await vscode.commands.executeCommand(command, document.uri, 'VM1');

@@ -35,7 +35,7 @@ describe('the storage that is needed with 30% growth', () => {
       volume('100GB') + sized,
       /and 163 GB of storage$/,
       'pending',
-      ['To have room for the growth, enlarge D to 163 GB.'],
+      ['To have space for the growth, enlarge D to 163 GB.'],
     ],
     ['that advice, followed', volume('163GB') + sized, /and 163 GB of storage$/, 'online', []],
     [
@@ -53,7 +53,7 @@ describe('the storage that is needed with 30% growth', () => {
       passthrough('size = 500GB'),
       /and 650 GB of storage$/,
       'pending',
-      ['To have room for the growth, enlarge P to 650 GB.'],
+      ['To have space for the growth, enlarge P to 650 GB.'],
     ],
     ['one without a size', passthrough(''), /8 cores$/, 'online', ['No storage is counted for disk P.']],
   ])('for %s', (_, blocks, title, state, notes) => {

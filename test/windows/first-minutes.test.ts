@@ -95,7 +95,7 @@ describe('npm run desktop', () => {
 });
 
 describe('npm start', () => {
-  /** Node.js 24 does not start under Wine 8, so the script is told that 22 is 24. The server sees the real version. */
+  /** Node.js 24 does not start under Wine 8, so the script sees 22 as 24. The server sees the real version. */
   const asNode24 = `--import=data:text/javascript,Object.defineProperty(process.versions,'node',{value:'24.0.0'})`;
 
   it('asks for Node.js 24', async () => {

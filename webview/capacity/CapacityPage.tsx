@@ -63,7 +63,7 @@ function Fields({ hosts, act }: PartProps & { readonly hosts: CapacityHosts }): 
   );
 }
 
-/** An answer without a size is no warning. */
+/** An answer without a size is not a warning. */
 function verdictOf({ verdict, isSized }: CapacityHosts) {
   return isSized || verdict.state === 'failed' ? verdict : { ...verdict, state: 'information' };
 }

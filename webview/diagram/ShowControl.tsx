@@ -29,7 +29,7 @@ interface ShowControlProps {
   readonly act: (action: PanelAction) => void;
 }
 
-/** A run has little room, so there it only appears as the way back from one application or role. */
+/** A run has little space, so there it only appears as the way back from one application or role. */
 export function ShowControl({ state: { diagram, run }, act }: ShowControlProps): VNode | null {
   const { shown, applications = [], roles = [] } = diagram?.show ?? {};
   if (shown === undefined && (run || applications.length + roles.length < 2)) return null;

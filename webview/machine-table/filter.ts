@@ -29,7 +29,7 @@ function rowsWithPhrase(columns: readonly FilteredColumn[], phrase: string): rea
   return (whole.length > 0 ? whole : found).map(({ row }) => row);
 }
 
-/** Returns the rows for each part of an alternative. Words that stand side by side in some cell are one phrase. */
+/** Returns the rows for each part of an alternative. Words that appear side by side in some cell are one phrase. */
 function rowsOfParts(columns: readonly FilteredColumn[], alternative: string): readonly ReadonlySet<number>[] {
   const words = alternative.split(/\s+/).filter((word) => word !== '');
   const parts: ReadonlySet<number>[] = [];

@@ -43,7 +43,7 @@ export class TableState {
   view: TableView = { shown: {}, filter: '', sortBy: '', isDescending: false };
   canUndo = false;
   typing: Typing | undefined;
-  /** What the user is told about the last action. */
+  /** The message about the last action. */
   notice: string | undefined;
   /** What was typed into the last row. It becomes a virtual machine when the user leaves the row. */
   #draft: Readonly<Record<string, string>> = {};

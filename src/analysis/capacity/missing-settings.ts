@@ -50,7 +50,7 @@ function refTo({ name, key, declaration, block }: ClusterNode | Network): Ref {
   return { name, key, place: { declaration, span: block.header } };
 }
 
-/** A network goes on the adapters that are cabled to its switches. */
+/** A network is added to the adapters that are cabled to its switches. */
 function correctedNode(cluster: Cluster, node: ClusterNode, settings: readonly MissingSetting[]): ClusterNode {
   const namesOf = (kind: MissingSetting['kind']): readonly string[] =>
     settings.flatMap((one) => (one.kind === kind && one.nodes.includes(node.name) ? one.name : []));

@@ -222,10 +222,12 @@ export function outcomeCell(outcome: DescribedOutcome): string {
   const { down, unprotected, recovery, untested, notTested, preempted = [] } = outcome;
   const data = describeDataLoss(outcome, ',');
   if (down.length > 0) {
-    const isRecoverable = recovery && needingRepair(outcome).length === 0;
-    const state = isRecoverable
-      ? describeServices('administrator', allDown(outcome))
-      : describeDown(allDown(outcome), outcome.lost);
+    const left = needingRepair(outcome);
+    const restored = allDown(outcome).filter((service) => recovery?.restores.includes(service));
+    const state = [
+      ...(left.length > 0 ? [describeDown(left, outcome.lost)] : []),
+      ...(restored.length > 0 ? [describeServices('administrator', restored)] : []),
+    ].join(', ');
     return `${state}${notTested.length > 0 ? ', maybe more' : ''}${data}`;
   }
   const applications = describeApplications(lostApplications(outcome));

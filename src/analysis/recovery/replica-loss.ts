@@ -13,7 +13,7 @@ const leastLag_ms = 1;
 
 /**
  * `withoutContact_ms`: how long the primary ran without reaching the replica. The `lag` has to cover the seconds until
- * the cluster stops a primary that is cut off. If the primary goes on instead, the replica is outdated, and the time is added.
+ * the cluster stops a primary that is cut off. If the primary continues instead, the replica is outdated, and the time is added.
  */
 export function lossOfReplica(element: Replica, withoutContact_ms = 0, isOutdated = false): Figure {
   if (element.isSynchronous)

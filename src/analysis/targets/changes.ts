@@ -22,7 +22,7 @@ import {
 import type { Design } from '../../model/design';
 import { formatDuration } from '../../model/duration';
 import type { Group } from '../../model/elements';
-import { hostMemoryFor, runningMemory } from '../../model/memory';
+import { replicaMemoryFor, runningMemory } from '../../model/memory';
 import { DestroyedData } from '../../model/needs/data';
 import { elementsLacking } from '../../model/needs/needs';
 import { storageKeysOf } from '../../model/needs/storage';
@@ -60,7 +60,7 @@ function remedy(title: string, price: string, edits: Remedy['edits']): Remedy {
 }
 
 function memoryFor(owners: readonly DataHolder[]): number {
-  return hostMemoryFor(owners.filter((owner) => owner.kind === 'virtual_machine').map(runningMemory));
+  return replicaMemoryFor(owners.filter((owner) => owner.kind === 'virtual_machine').map(runningMemory));
 }
 
 /** Returns the longest interval that meets an RPO. */
@@ -161,7 +161,7 @@ function extendedCopy(design: Design, copy: Copy, owners: readonly DataHolder[],
       .filter((owner) => !isRestricted(owner) && !isOffByDesign(cluster, owner));
     const [needed, memory] = [memoryFor(machines), destination.values.memory ?? Infinity];
     const lacking = sumBy(machines, runningMemory) > memory ? needed - memory : 0;
-    const title = `give ${destination.name} ${formatSize(needed)} of memory`;
+    const title = `give ${destination.name} ${formatSize(needed)} of memory for replicas`;
     // Replicas that are added have to fit.
     if (lacking > 0 && added.size > 0) variants.pop();
     if (lacking > 0)
@@ -210,7 +210,7 @@ function newCopy(design: Design, kind: Copy['kind'], needed: readonly DataHolder
       name: 'ToStandby',
       server: { name: unused.name('Standby'), site, memory: writeSize(memory) },
       title: `Protect ${who} with Hyper-V Replica`,
-      need: `another server with ${formatSize(memory)} of memory`,
+      need: `another server with ${formatSize(memory)} of memory for replicas`,
     },
   }[kind];
   const values = { interval: writeDuration(intervalFor(cluster, kind, Math.min(rpo_ms, usual)) ?? usual) };

@@ -32,7 +32,7 @@ export function* nodeOutcomes(cluster: Cluster): Generator<Progress, NodeOutcome
 
 /**
  * Returns the outages that the failure of a node adds, by {@link serviceKey}; undefined if the cluster has no such node.
- * They last for ever if a service stays down. The empty name stands for no failure.
+ * They last indefinitely if a service stays down. The empty name stands for no failure.
  */
 export function outagesAfter(
   { cluster, single: { atRest, results } }: NodeOutcomes,

@@ -20,7 +20,7 @@ import { addDiskResources } from './resources';
 /**
  * Returns the fix that merges groups into the first one, and adds the dependencies that become possible. Disks in
  * Available Storage that the group needs are added to it. No fix if one of the groups has syntax errors. Not preferred:
- * the files could move instead, and the merged group needs room on one node.
+ * the files could move instead, and the merged group needs enough free memory on one node.
  */
 export function mergeFix(
   design: Checked,

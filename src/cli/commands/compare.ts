@@ -32,7 +32,7 @@ import { assumptionLines } from '../../presentation/assumptions';
 import { columnLines } from '../../presentation/columns';
 import { describeConsequence, importNames, kindText, mayDiffer, type SideNames } from '../../presentation/compare';
 import { designNames, designsVerdict } from '../../presentation/compare-designs';
-import { designsView } from '../../presentation/compare-table';
+import { designsView, withErrorsOfDesigns } from '../../presentation/compare-table';
 import type { Assumption } from '../../protocol/assumptions';
 import { countOf, formatSome } from '../../util/text';
 import {
@@ -87,7 +87,7 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
   if (call.files.every((name) => name === standardInput))
     throw new UsageError('standard input can be only one of the two designs. Name a file for the other one.');
   const sides: ComparedSide[] = [];
-  let designed: Design | undefined;
+  const designs: Design[] = [];
   for (const name of call.files) {
     if (name !== standardInput && isImportInput(name)) {
       const options = { cluster: call.cluster, hosts: undefined, isCompared: true };
@@ -109,13 +109,14 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
         errors,
         'Not compared',
       );
-    designed = design;
+    designs.push(design);
     sides.push(designSide(cluster));
   }
   const [a, b, ...others] = sides;
   if (!a || !b || others.length > 0) throw new UsageError('compare needs two designs: name two files or folders.');
   const settings = compareSettings(a, b);
   const listAt = sides.findIndex(({ isInventory }) => isInventory);
+  const [designed] = designs;
   const listed = designed && listAt >= 0 ? compareWithList(designed, call, listAt, settings, stdin) : undefined;
   const comparison = listed?.comparison ?? settings;
   const isSame = comparison.differences.every(({ verdict }) => verdict === 'unknown');
@@ -161,7 +162,8 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
     const options: CompareOptions = areDesigns
       ? { differsOnlyInPlacement: differsOnlyInPlacement(comparison) }
       : { kinds: ['node'] };
-    return runWithProgress(compareSafety(first, second, options), 'failures simulated', onProgress);
+    const found = runWithProgress(compareSafety(first, second, options), 'failures simulated', onProgress);
+    return withErrorsOfDesigns(found, designs);
   };
   if (call.format === 'text') {
     const names = namesOf(call.files, [a, b]);

@@ -119,9 +119,15 @@ function runText(cluster: Cluster, run: Run): string {
   const { input, events, verdicts, waiting, end_ms, bounded } = run;
   const { headline, sentence, notes } = describeResult(cluster, run, findRecovery(cluster, run));
   const { applications, affected, reasonOf } = runResult(cluster, run);
+  const describe = (own: Affected, isOneOfSeveral = false): string => {
+    const reason = reasonOf(own);
+    // These reasons are predicates in the singular; the others are whole clauses.
+    const each = isOneOfSeveral && (reason.kind === 'interrupted' || reason.kind === 'members') ? 'each ' : '';
+    return describeOutages(own, each + describeOutageRow(run, own, reason));
+  };
   const outageLines = (all: readonly Affected[]): readonly string[] =>
-    [...groupBy(all, (own) => describeOutages(own, describeOutageRow(run, own, reasonOf(own))))].map(
-      ([text, alike]) => `  ${alike.map(({ subject }) => subject.name).join(', ')}: ${text}`,
+    [...groupBy(all, (own) => describe(own)).values()].map(
+      (alike) => `  ${alike.map(({ subject }) => subject.name).join(', ')}: ${describe(alike[0], alike.length > 1)}`,
     );
   const untested = untestedScenario(cluster, run);
   const met = untested ? 'NOT TESTED' : 'passed';
@@ -134,7 +140,7 @@ function runText(cluster: Cluster, run: Run): string {
   return [
     input.scenario,
     ...eventLines(events),
-    `${formatDuration(end_ms)}: ${bounded ? 'stopped after too many events' : 'the run ends'}.`,
+    `${formatInstant(end_ms)}: ${bounded ? 'stopped after too many events' : 'the run ends'}.`,
     ...section(
       `${headline}.`,
       [sentence, ...notes.map(({ text }) => text)].map((text) => `  ${text}`),

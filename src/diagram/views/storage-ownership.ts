@@ -81,7 +81,7 @@ export class Ownership {
   readonly roles: readonly Role[];
   readonly disks: readonly OwnedDisk[];
   readonly groups: DiskGroup[] = [];
-  /** The disks that are not for one node at a time: shared volumes, shares, and disks outside the host cluster. */
+  /** The disks that are not for one node at a time: CSVs, shares, and disks outside the host cluster. */
   readonly shared: readonly OwnedDisk[];
   /** Those that the run changes, or whose roles it changes. */
   readonly affectedShared: ReadonlySet<OwnedDisk>;

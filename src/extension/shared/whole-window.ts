@@ -12,7 +12,7 @@ type SideBar = (typeof sideBars)[number];
 /** The group that has the window, and the side bars that were closed for it. */
 let maximized: { readonly column: vscode.ViewColumn; readonly closed: readonly SideBar[] } | undefined;
 
-/** Closes a side bar, and returns whether it was open. VS Code only tells that by the sizes of the editors. */
+/** Closes a side bar, and returns whether it was open. VS Code only shows that by the sizes of the editors. */
 async function closeSideBar({ close }: SideBar): Promise<boolean> {
   const layout = async (): Promise<string> =>
     JSON.stringify(await vscode.commands.executeCommand('vscode.getEditorLayout'));

@@ -128,7 +128,7 @@ const elements: Readonly<Record<string, string>> = {
   resource: 'The design does not say what to add. Complete it there.',
 };
 
-/** What to do about an element that one side lacks, and that is no part of a cluster. */
+/** What to do about an element that one side lacks, and that is not part of a cluster. */
 export const outsideCluster: Readonly<Record<string, string>> = {
   application: planned,
   tier: planned,

@@ -63,7 +63,7 @@ function standIns({ notes = [], unlistedStorage }: FoundMachine): {
   };
 }
 
-/** An empty cell for the memory is no reason to leave out the others. */
+/** An empty cell for the memory is not a reason to leave out the others. */
 function flawOf({ flaw, processors, disks }: FoundMachine): Flaw | undefined {
   if (flaw !== 'noMemory') return flaw;
   return flawIn({ processors: present(processors), storage: disks.flatMap(({ size }) => present(size)) }, false);

@@ -1,4 +1,4 @@
-/** Cluster Shared Volumes in `depends_on`. They are no resources of a role, so they order no start: a resource only needs them. */
+/** Cluster Shared Volumes in `depends_on`. They are not resources of a role, so they order no start: a resource only needs them. */
 import { ofEach } from '../../util/arrays';
 import type { Cluster } from '../cluster';
 import type { Disk, Resource } from '../elements';

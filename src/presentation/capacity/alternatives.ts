@@ -65,6 +65,11 @@ function formatSize(bytes: number): string {
   return bytes < sizeUnits.TB ? formatMemory(bytes / bytesPerMb) : `${Number((bytes / sizeUnits.TB).toFixed(2))} TB`;
 }
 
+/** Returns `64 GB` or `64 GB to 1 TB`. */
+function formatRange(bytes: readonly number[]): string {
+  return distinct([Math.min(...bytes), Math.max(...bytes)].map(formatSize)).join(' to ');
+}
+
 const originLabels = { usual: '', typed: 'your size', design: 'today’s size' } as const;
 
 /** Returns the size of the nodes of an answer, in GB. */
@@ -98,15 +103,15 @@ export function describeAlternatives(alternatives: readonly Alternative[], shown
   const usual = alternatives.filter(({ origin }) => origin === 'usual').map(({ needed }) => needed);
   const [first] = usual;
   if (!first) return [];
-  const reserves = usual.map(({ node }) => node.reserve / bytesPerMb);
-  const [least, most] = [formatMemory(Math.min(...reserves)), formatMemory(Math.max(...reserves))];
+  const nodes = usual.map(({ node }) => node);
+  const [sizes, reserves] = [nodes.map(({ memory }) => memory), nodes.map(({ reserve }) => reserve)];
   const isShown = shown?.node.processors !== undefined && perCoreOf(shown) === perCoreOf(first);
   const matters = usual.some(
     (one) => limitingFactorOf(one) === 'processors' || (one.node.cores ?? 0) > minLicensedCores,
   );
   const limit = matters && !isShown ? `, and runs ${perCoreOf(first)} virtual processors on a core` : '';
   return [
-    `A new node keeps ${least === most ? least : `${least} to ${most}`} for itself${limit}.`,
+    `Among the alternatives, a node of ${formatRange(sizes)} keeps ${formatRange(reserves)} for itself${limit}.`,
     ...(usual.some(describeStopped) ? ['Some of these nodes are too small for a VM that is stopped.'] : []),
     `Windows Server is licensed for every core, and at least ${minLicensedCores} in a node.`,
   ];

@@ -70,7 +70,7 @@ export function describeStopped({ built, usableMb, count }: HostsNeeded): string
 export function describeSmallDisks({ built, totals, growth, freeSpace }: HostsNeeded): string | undefined {
   const disks = tooSmallDisks(built, totals).map(({ name, size }) => `${name} to ${formatSize(size)}`);
   if (disks.length === 0) return undefined;
-  return `${growth > 0 ? 'To have room for the growth' : `To keep ${freeSpace}% free`}, enlarge ${formatSome(disks)}.`;
+  return `${growth > 0 ? 'To have space for the growth' : `To keep ${freeSpace}% free`}, enlarge ${formatSome(disks)}.`;
 }
 
 /** Says what decides the number of nodes, and how many would do without it. */

@@ -17,7 +17,7 @@ export function addressInstructions(cluster: Cluster, roles: readonly Group[]): 
   return [
     instruction({
       title: 'Change the IP addresses of guests in another subnet',
-      text: `Check ${formatSome(names, maxNames)}. In the console of a guest with a fixed address, set an address and gateway of its present subnet. Then update its DNS record.`,
+      text: `Check ${formatSome(names, maxNames)}. In the console of a guest with a fixed address, set an address and gateway of its current subnet. Then update its DNS record.`,
       expect: 'a client reaches each guest by its name, once the old record has expired.',
     }),
   ];

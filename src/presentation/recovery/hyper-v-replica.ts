@@ -175,7 +175,7 @@ export function replicaFailoverInstructions(set: ReplicaSet, restores: AwaitedRe
     instruction({
       title: 'Start the replicas',
       warning:
-        'Data may be lost from here on: every change since the last replication. Go on only if the repair would take too long.',
+        'Data may be lost from here on: every change since the last replication. Continue only if the repair would take too long.',
       text: paragraph(restores.text, describeStartOrder(set.cluster, machines, 'replication')),
       ...inPowerShell(server, ['Start-VMFailover -VM $vms', ...startCommands(set, restores.waiting)]),
       expect: 'clients can work. If not, check virtual switches, addresses and DNS.',

@@ -11,7 +11,7 @@ import { replicaSubject } from '../../run/subjects';
 import { subjectOf, type Run } from '../../run/trace';
 import { distinct } from '../../util/arrays';
 
-/** An availability group with the nodes of its first and its present primary. */
+/** An availability group with the nodes of its first and its current primary. */
 export interface Primary {
   readonly group: AvailabilityGroup;
   readonly first: string;

@@ -78,7 +78,7 @@ function isOfNodes({ faults }: Outcome): boolean {
   return faults.every(({ kind }) => kind === 'node');
 }
 
-/** Returns `SAN or site North`, `any node`, `5 of 64 nodes` or `site North or 3 other elements`. */
+/** Returns `SAN or site North`, `any of the 3 nodes`, `5 of 64 nodes` or `site North or 3 other elements`. */
 function formatAlternatives(faults: readonly Fault[], all: readonly Fault[], name = formatFailed): string {
   const places = faults.filter(({ kind }) => isLocation(kind));
   const links = faults.filter(({ kind }) => kind === 'link');
@@ -86,7 +86,8 @@ function formatAlternatives(faults: readonly Fault[], all: readonly Fault[], nam
   const [first] = [...places, ...links, ...others];
   const isOneKind = faults.every(({ kind }) => kind === first?.kind);
   const count = all.filter(({ kind }) => kind === first?.kind).length;
-  if (first && isOneKind && faults.length === count && count > 2) return `any ${first.kind}`;
+  if (first && isOneKind && faults.length === count && count > 2)
+    return `any of the ${formatNumber(count)} ${elementKinds[first.kind].plural}`;
   if (!first || faults.length <= maxNamed) return formatList([...others, ...places, ...links].map(name), 'or');
   return isOneKind
     ? `${formatNumber(faults.length)} of ${formatNumber(count)} ${elementKinds[first.kind].plural}`

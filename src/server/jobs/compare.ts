@@ -30,11 +30,11 @@ import { importBlocks, ImportError } from '../../interchange/import';
 import { createDocument, type Document } from '../../language/document';
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
-import { readDesign } from '../../model/design';
+import { readDesign, type Design } from '../../model/design';
 import { includesOf } from '../../model/includes';
 import { describeConsequence, importNames, kindText, mayDiffer, type SideNames } from '../../presentation/compare';
 import { atStart, designNames, designsVerdict, unnamedDesigns } from '../../presentation/compare-designs';
-import { designsView } from '../../presentation/compare-table';
+import { designsView, withErrorsOfDesigns } from '../../presentation/compare-table';
 import type {
   CompareParams,
   CompareResult,
@@ -46,6 +46,7 @@ import type {
   SettingVerdict,
   PageVerdictView,
 } from '../../protocol/interchange';
+import { present } from '../../util/arrays';
 import { capitalised, countOf } from '../../util/text';
 import { decodeImportedText, importChosen, inputFiles, refusalOf, type ChosenImport } from './import';
 import { placedEdits, rangeIn } from '../lsp/edits';
@@ -54,7 +55,10 @@ import { fileNameOf } from '../../util/file-key';
 type Compared = Pick<CompareParams, 'files' | 'other'>;
 
 /** Reads the cluster or design to compare with. Throws `ImportError`. */
-function otherSide({ files, other }: Compared, { name }: Cluster): ChosenImport<ComparedSide> {
+function otherSide(
+  { files, other }: Compared,
+  { name }: Cluster,
+): ChosenImport<ComparedSide> & { readonly design?: Design } {
   const inputs = inputFiles(files);
   const [first] = inputs;
   if (inputs.length !== 1 || !first?.name.toLowerCase().endsWith('.hacluster'))
@@ -76,7 +80,7 @@ function otherSide({ files, other }: Compared, { name }: Cluster): ChosenImport<
     );
   const error = checkDesign(design).find(({ code }) => blocksSimulation(code) && code !== 'language/missing-attribute');
   if (error) throw new ImportError(`Fix the errors in ${first.name} first: ${error.message}`);
-  return { imported: designSide(design.cluster), clusters: [], chosen: undefined };
+  return { imported: designSide(design.cluster), clusters: [], chosen: undefined, design };
 }
 
 function valueText(value: ShownValue): string {
@@ -241,13 +245,10 @@ function namesOfDesigns(
 }
 
 /** Compares a design with chosen files, for the page *Compare*. */
-export function* compareDesign(
-  cluster: Cluster,
-  documents: readonly Document[],
-  compared: Compared,
-): Generator<Progress, CompareResult, undefined> {
+export function* compareDesign(design: Design, compared: Compared): Generator<Progress, CompareResult, undefined> {
+  const { cluster, documents } = design;
   try {
-    const { imported: b, clusters: available, chosen } = otherSide(compared, cluster);
+    const { imported: b, clusters: available, chosen, design: otherDesign } = otherSide(compared, cluster);
     if (b.isInventory) return { isInventory: true };
     const a = designSide(cluster);
     const settings = compareSettings(a, b);
@@ -263,7 +264,8 @@ export function* compareDesign(
     if (incomplete !== undefined) outcome = { ...noOutcome, verdict: notSimulated(count, incomplete) };
     else if (isImport) outcome = yield* outcomeAsBuilt(cluster, other, count, names);
     else {
-      const safety = yield* compareSafety(cluster, other, { differsOnlyInPlacement: differsOnlyInPlacement(settings) });
+      const found = yield* compareSafety(cluster, other, { differsOnlyInPlacement: differsOnlyInPlacement(settings) });
+      const safety = withErrorsOfDesigns(found, [design, ...present(otherDesign)]);
       outcome = { ...noOutcome, verdict: designsVerdict(safety, names), designs: designsView(safety, names) };
     }
     const { verdict, failures, designs, causes } = outcome;

@@ -30,7 +30,7 @@ const jobs = {
     return inOneStep(() => reviewImport(params));
   },
   compare: async ({ design, ...params }: OfDesign & CompareParams) =>
-    (await import('./compare')).compareDesign(design.cluster, design.documents, params),
+    (await import('./compare')).compareDesign(design, params),
   updatePreview: async ({ design, ...params }: OfDesign & UpdatePreviewParams) => {
     const { previewUpdate } = await import('./update');
     return inOneStep(() => previewUpdate(design, params));

@@ -1,4 +1,4 @@
-/** Why a role, a virtual machine or a guest cluster is down now. If several things keep it down, the most basic one counts. */
+/** Why a role, a virtual machine or a guest cluster is down now. If several causes keep it down, the most basic one counts. */
 import { isConfiguration, type GuestCluster } from '../../model/elements';
 import { wholeStoragesOf } from '../../model/needs/storage';
 import { shouldRun } from '../../model/owners';

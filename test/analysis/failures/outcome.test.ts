@@ -63,7 +63,7 @@ describe('an outcome in words', () => {
     ['A is not protected', 'A stays down (not protected)', unprotected],
     ['A stays down, maybe more', 'A stays down, maybe more', { ...down(1), untested, notTested: services.slice(1) }],
     ['A needs an administrator, data may be lost', 'A stays down: manual steps recover it, data may be lost', withDataLoss(down(1, 1))],
-    ['3 VMs stay down', 'All 3 VMs stay down: manual steps recover 1 of them', down(3, 1)],
+    ['2 VMs stay down, A needs an administrator', 'All 3 VMs stay down: manual steps recover 1 of them', down(3, 1)],
   ])('%s', (cell, row, outcome) => {
     expect([outcomeCell(outcome), outcomeRow(outcome, services.length)]).toEqual([cell, row]);
   });

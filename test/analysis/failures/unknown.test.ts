@@ -94,7 +94,7 @@ group G { ${role} }`;
     expect(found.map(({ faults }) => faults.map(({ name }) => name).join(' ')).sort()).toEqual(sets);
   });
 
-  it('is said once for each reason', () => {
+  it('is reported once for each reason', () => {
     expect(
       untestedFailures(untested(cabled('Fabric { role = none }', onStorage('')), ['switch', 'adapter'])).map(
         describeAssumption,

@@ -56,7 +56,7 @@ it('reordering changes no verdict while memory is not short', () => {
     if (checkDesign(designOf(text)).some(({ code }) => code === 'capacity/node-overcommitted')) return;
     const cluster = clusterOf(text);
     // The order gives the numbers of the nodes: they decide which has no vote, where a role without an owner starts, and
-    // which one coordinates a shared volume, which cannot move without the domain.
+    // which one coordinates a CSV, which cannot move without the domain.
     const isByNumber =
       quorumSetup(cluster).witness === undefined ||
       cluster.groups.all.some(({ values }) => !values.owner) ||

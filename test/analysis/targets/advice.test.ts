@@ -20,7 +20,7 @@ const onlyBackup = edited(design, ['Mirror, ', ''], ['2h', '5d']);
 
 // prettier-ignore
 it.each([
-  ['adds overhead and reserve', edited(design, ['24GB', '20GB']), /Give Spare 29 GB of memory/],
+  ['gives a server what its replicas need', edited(design, ['24GB', '20GB']), /Give Spare 24 GB of memory for replicas/],
   ['moves a lost replica', edited(design, ['Spare { site = Annex', 'Spare { site = Main']), /replica on Spare is lost with site Main[^]*Put Spare in site Annex/],
   ['moves a lost backup', edited(onlyBackup, ['Vault { site = Annex', 'Vault { site = Main']), /backup on Vault is lost with site Main[^]*Put Vault in site Annex/],
   ['offers nothing that leaves it down', edited(onlyBackup, ['C:/ClusterStorage/Two/SQL', '//Vault/vms/SQL']), /^(?![^]*Then Records stays down)[^]*cannot be recovered/],

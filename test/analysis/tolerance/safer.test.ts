@@ -49,7 +49,8 @@ describe('an application in two designs', () => {
   it('is compared after the same failure', () => {
     const [a, b] = [`${large}application Shop { needs = V1 }`, `${small('40GB')}application Shop { needs = V2 }`];
     const { failures } = designsView(compare(a, b), names);
-    expect(failures.map(({ text }) => text)).toContain('Shop stays down in B, not at all in A');
+    expect(failures.map(({ text }) => text).join('\n')).toMatch(/only\. Shop stays down in B, not at all in A$/m);
+    expect(new Set(failures.map(({ name }) => name)).size).toBe(failures.length);
   });
 
   it('shares the row of a failure with the application that needs it', () => {
@@ -174,7 +175,12 @@ describe('what makes no design safer', () => {
 
 describe('the safer of two designs', () => {
   it.each<readonly [what: string, safer: string, other: string, detail: string]>([
-    ['too little memory', base, small('40GB'), 'It does not survive the loss of any node; A survives any one node.'],
+    [
+      'too little memory',
+      base,
+      small('40GB'),
+      'It does not survive the loss of any of the 3 nodes; A survives any one node.',
+    ],
     [
       'a virtual machine that never starts',
       small('40GB'),
@@ -222,7 +228,7 @@ describe('the safer of two designs', () => {
       'too little memory, although it says more about its switches',
       base,
       cabled('S2', small('40GB')),
-      'It does not survive the loss of any node; A survives any one node.',
+      'It does not survive the loss of any of the 3 nodes; A survives any one node.',
     ],
     [
       'more that stay down',
@@ -263,7 +269,7 @@ describe('the safer of two designs', () => {
       {
         state: 'pending',
         title: 'Each design is safer in something',
-        detail: 'A does not survive the loss of S1; B does not survive the loss of any node.',
+        detail: 'A does not survive the loss of S1; B does not survive the loss of any of the 3 nodes.',
       },
     ]);
   });

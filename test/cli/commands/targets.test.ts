@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { simulationFindings } from '../../../src/analysis/rules/rules';
 import { compareSafety } from '../../../src/analysis/tolerance/safer';
 import { designsVerdict } from '../../../src/presentation/compare-designs';
-import { designsView } from '../../../src/presentation/compare-table';
+import { designsView, withErrorsOfDesigns } from '../../../src/presentation/compare-table';
 import { simulateSingleFaults } from '../../../src/presentation/overview';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf, designOf } from '../../support/design';
@@ -112,6 +112,14 @@ it('met targets are not green if a node is not survived', () => {
     state: 'failed',
     title: expect.stringMatching(/^Meets its targets, but does not survive/) as string,
   });
+});
+
+it('a comparison does not say that a design with errors meets its targets', () => {
+  const wrong = 'group X { virtual_machine X { memory = 1GB  state = off  vhd "C:/ClusterStorage/None/x.vhdx" } }';
+  const [a, b] = [designOf(tieredDesign() + wrong), designOf(tieredDesign())];
+  const comparison = withErrorsOfDesigns(runToEnd(compareSafety(a.cluster, b.cluster)), [a, b]);
+  expect([comparison.targets?.a?.status, comparison.targets?.b?.status]).toEqual(['unknown', 'met']);
+  expect(designsView(comparison, { a: 'A', b: 'B' }).rows[0]?.a.text).toBe('not known: the design has errors');
 });
 
 it('a comparison shows the targets of both designs', () => {

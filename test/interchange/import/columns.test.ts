@@ -238,7 +238,7 @@ describe('a sheet of disks that does not match the list', () => {
     ['GONE', 'Hard disk 1', 102_400],
   ];
   it.each([
-    ['Total disk capacity MiB', 'The single disks of SQL are not in the input'],
+    ['Total disk capacity MiB', 'The individual disks of SQL are not in the input'],
     ['Provisioned MiB', 'They do not count for the capacity.'],
   ])('is reported, with the column %s', (column, said) => {
     const vInfo: Rows = [

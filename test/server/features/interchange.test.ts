@@ -98,8 +98,7 @@ describe('the review of an import', () => {
   it('is not compared as a cluster that was built if the files have no nodes', () => {
     const result = review([six], { exclude: 'VM0' });
     if ('refused' in result) throw new Error(result.refused);
-    const { cluster, documents } = designOf(result.text);
-    expect(runToEnd(compareDesign(cluster, documents, { files: [six], other: null }))).toEqual({
+    expect(runToEnd(compareDesign(designOf(result.text), { files: [six], other: null }))).toEqual({
       isInventory: true,
     });
   });
@@ -214,7 +213,7 @@ describe('the review of an import', () => {
 });
 
 describe('the comparison for the page', () => {
-  const { cluster, documents } =
+  const design =
     designOf(`cluster "HVCL" { version = "2022"  quorum { model = node_and_disk_majority  witness = "Cluster Disk 1" } }
 node "HV01" { memory = 64GB }
 node "HV02" { memory = 64GB }
@@ -228,10 +227,10 @@ group "SQL" {
 `);
 
   const compare = (compared: Pick<CompareParams, 'files' | 'other'>): CompareResult =>
-    runToEnd(compareDesign(cluster, documents, compared));
+    runToEnd(compareDesign(design, compared));
 
   it('compares two designs by their verdicts, and offers no commands', () => {
-    const weaker = (documents[0]?.text() ?? '').replace('"HV02" { memory = 64GB', '"HV02" { memory = 3GB');
+    const weaker = (design.documents[0]?.text() ?? '').replace('"HV02" { memory = 64GB', '"HV02" { memory = 3GB');
     const result = compare({ files: [fileOf('small.hacluster', weaker)], other: null });
     expect(result).toMatchObject({
       comparison: {

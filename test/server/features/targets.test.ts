@@ -46,7 +46,11 @@ describe('the remedies of a missed target', () => {
     ['both targets', tiered.strict, [replica, 'Accept an RTO of 10 h and an RPO of 1 d']],
     ['an unused backup', tiered.notCopied, ['Add WEB and DB to Nightly', replica]],
     ['no copy', tiered.noCopy, ['Back up WEB, DB and MAIL', replica]],
-    ['a small replica server', tiered.smallStandby, ['Back up WEB, DB and MAIL', 'Give DR 53 GB of memory']],
+    [
+      'a small replica server',
+      tiered.smallStandby,
+      ['Back up WEB, DB and MAIL', 'Give DR 48 GB of memory for replicas'],
+    ],
     ['small nodes', tiered.smallNodes, ['Give all nodes 64 GB', 'Add node H4']],
     [
       'an asynchronous replica',

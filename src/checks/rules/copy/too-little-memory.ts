@@ -1,7 +1,7 @@
 /** The rule `copy/too-little-memory`, explained in docs/rules/copy/too-little-memory.md. */
 
 import { writeSize } from '../../../language/schema/units';
-import { bytesPerMb, formatMemory, hostMemoryFor } from '../../../model/memory';
+import { bytesPerMb, formatMemory, replicaMemoryFor } from '../../../model/memory';
 import { sum } from '../../../util/arrays';
 import { setAttribute } from '../../edits/text';
 import { formatSomeNames } from '../../phrases';
@@ -21,14 +21,14 @@ export const tooLittleReplicaMemory: DeclarationRule = {
       const sizes = replications.flatMap(({ key }) => facts.replicaBytes(key));
       const needed = sum(sizes);
       if (needed <= memory) return [];
-      const enough = hostMemoryFor(sizes);
+      const enough = replicaMemoryFor(sizes);
       const format = (bytes: number): string => formatMemory(bytes / bytesPerMb);
       const edits = [setAttribute(server, 'memory', writeSize(enough))];
       return {
         message: `The replicas of ${formatSomeNames(replications)} need ${format(needed)} of memory, but ${server.name} has ${format(memory)}.`,
         detail: 'Replicas start in turns, by priority and then by RTO. A turn only starts if all of it fits.',
         place: writtenValueOf(server, 'memory'),
-        fixes: [{ title: `Give ${server.name} ${format(enough)}`, preferred: false, edits }],
+        fixes: [{ title: `Give ${server.name} ${format(enough)} for replicas`, preferred: false, edits }],
       };
     }),
 };

@@ -159,7 +159,7 @@ const copies = [
   { kind: 'backup', name: 'Nightly', server: 'BACKUP', attributes: { interval: '1d', restore_speed: '1Gbps' } },
 ] as const;
 
-/** Leaves room for the overhead of Hyper-V. */
+/** Leaves memory for the overhead of Hyper-V. */
 const memoryMargin = 1.25;
 
 function chosenCopies({ protection }: NewDesignAnswers) {

@@ -36,7 +36,7 @@ const notes = {
   oneDisk: [
     'assumed',
     (names) =>
-      `The single disks of ${names} are not in the input: each virtual machine gets one disk of its total size.`,
+      `The individual disks of ${names} are not in the input: each virtual machine gets one disk of its total size.`,
   ],
   severalVolumes: [
     'assumed',
@@ -50,7 +50,8 @@ const notes = {
   ],
   restDisk: [
     'assumed',
-    (names) => `The storage of ${names} is more than the single disks together: each gets one more disk with the rest.`,
+    (names) =>
+      `The storage of ${names} is more than the individual disks together: each gets one more disk with the rest.`,
   ],
   moreInUse: [
     'left_out',

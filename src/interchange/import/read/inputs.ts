@@ -73,7 +73,7 @@ const anyFiles = /\.(?:json|xml|clixml|csv|tsv|xlsx|xlsm)$/i;
 export class InputReader {
   readonly #files: FileTables[] = [];
   readonly #sheets: InventorySheet[] = [];
-  /** The sheets and files that are no known table by themselves. */
+  /** The sheets and files that are not a known table by themselves. */
   #unread: Sheet[] = [];
   /** The files with only the output of Get-VM, as tables. */
   readonly #lists = new Map<FileTables, InventorySheet>();

@@ -72,7 +72,7 @@ function writeElement(design: Design, choice: TemplateChoice, parent: BlockAt | 
 const oftenChanged =
   'memory processors size owner address subnet witness kind interval rto disaster_rto disaster_rpo'.split(' ');
 
-/** Makes `name` the first placeholder, wherever it occurs. It stands in quotes, so that any name can be typed. */
+/** Makes `name` the first placeholder, wherever it occurs. It is in quotes, so that any name can be typed. */
 function toSnippet(text: string, name: string | undefined, placeholders: readonly string[]): string {
   const escaped = name?.replaceAll(/[^\w ]/g, '\\$&');
   const occurrence = escaped === undefined ? undefined : new RegExp(`(?<![A-Za-z0-9])${escaped}(?![A-Za-z0-9])`);
