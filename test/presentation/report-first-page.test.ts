@@ -6,6 +6,7 @@ import { simulateForReport } from '../../src/presentation/report/report';
 import { runToEnd } from '../../src/util/slices';
 import { smallDesign } from '../analysis/small-design';
 import { clusterOf, designOf } from '../support/design';
+import { replicatedDesign } from '../support/infrastructure';
 import { tiered, tieredDesign } from '../support/tiered-design';
 import { databaseDesign } from './recovery/designs';
 
@@ -80,7 +81,7 @@ describe('the first page of the report', () => {
     [
       'the restore speed',
       tieredDesign(),
-      '| NAS | 1 | 1.3 TB for each full backup | Backups at most 1 d apart, restored at 1 Gbit/s. |',
+      '| NAS | 1 | 1.3 TB for each full backup | The newest backup is at most 1 d old, and restores at 1 Gbit/s. |',
     ],
     ['replicas after growth', grown(withReplicas, 50), /\| DR \| 1 \| 72 GB of memory .*, 2 TB for replicas \|/],
     ['the administrator', withReplicas, /\| Administrator \|.* within 1 h\. \|/],
@@ -104,6 +105,16 @@ describe('the first page of the report', () => {
       'a storage that also holds backups',
       tieredDesign({ copies: 'backup Nightly { destination = SAN }' }),
       '| SAN | 1 | 1.7 TB usable, SAS, and in addition 1.3 TB for each full backup |',
+    ],
+    [
+      'processors and whole disks for replicas',
+      withReplicas.replaceAll('size = 400GB', '$&  used_size = 1GB').replace('memory = 16GB', '$&  processors = 12'),
+      '12 logical processors, 1.3 TB for replicas |',
+    ],
+    [
+      'the link, the logs and the place of the witness',
+      replicatedDesign.replace(/cluster Metro \{/, '$& quorum { witness = "\\\\FS\\W" } '),
+      /plus a log volume[^]*\| Link between North and South \|[^]*\| The witness \|.* In a third place/,
     ],
   ])('says what to order: %s', (_, text, expected) => {
     expect(firstPageOf(text)).toMatch(expected);

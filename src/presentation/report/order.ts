@@ -3,6 +3,7 @@ import { nodesByLocation, nodeSizeOf } from '../../analysis/capacity/equal-nodes
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { grow } from '../../analysis/capacity/storage';
 import { withGrownMemory } from '../../analysis/capacity/totals';
+import { missingSites } from '../../analysis/failures/assumptions';
 import { replicaMemoryOn } from '../../analysis/recovery/copy-uses';
 import { dataItemsOf } from '../../analysis/recovery/plan/damage';
 import type { CopyCase } from '../../analysis/runbook';
@@ -12,7 +13,8 @@ import { adaptersOf } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import { copiesOf, dataHoldersOf, destinationOf, intervalOf, type Copy } from '../../model/copies';
 import { formatDuration } from '../../model/duration';
-import type { Adapter, ClusterNode } from '../../model/elements';
+import type { Adapter, ClusterNode, VirtualMachine } from '../../model/elements';
+import { providersOfWitness } from '../../model/needs/storage';
 import { isPool } from '../../model/pools';
 import { coresOf } from '../../model/processors';
 import { quorumSetup } from '../../model/quorum';
@@ -38,6 +40,9 @@ interface OrderItem {
   /** The names of the elements that it stands for. */
   readonly covers?: readonly string[];
 }
+
+/** A size in whole GB can be a little below that on the label, such as 3.84 TB. */
+const driveRounding = 0.1;
 
 /** Formats a size in the decimal units of vendors, rounded up. */
 function formatAsSold(bytes: number): string {
@@ -75,7 +80,7 @@ function nodeItems(cluster: Cluster, growth: number): readonly OrderItem[] {
     const { memory, devices = [] } = node.values;
     const drives = cluster.storages.all.flatMap(({ values: { nodes, drives: count, drive_size } }) =>
       count && drive_size && (nodes?.some(({ key }) => key === node.key) ?? true)
-        ? `${formatCount(count, 'drive')} of ${Math.floor(drive_size / 1e10) / 100} TB`
+        ? `${formatCount(count, 'drive')} of ${Math.floor(drive_size / 1e10 + driveRounding) / 100} TB`
         : [],
     );
     const databases = cluster.groups.all
@@ -149,29 +154,41 @@ function storageItems(cluster: Cluster, needed: HostsNeeded | undefined): readon
     const bytes = sumBy(byHolder.get(holder) ?? [], (space) => space.bytes);
     return bytes > 0 ? `${formatAsSold(bytes)} usable` : 'size not stated';
   };
-  const isInTwoSites = nodesByLocation(cluster, 'site').length > 1;
+  const { storages: mirrored } = missingSites(cluster);
   return distinct([...cluster.storages.all, ...byHolder.keys()]).map((holder): OrderItem => {
     const size = [usableOn(holder)];
     if (holder === undefined) return { name: 'Drives of the nodes, together', size };
     if (holder === 'disks') return { name: 'Disks without a storage, together', size };
     if (holder.kind !== 'storage' && holder.kind !== 'server') return { name: holder.name, size };
-    const isStorage = holder.kind === 'storage';
-    const isMirrored = isInTwoSites && siteOf(cluster, holder) === undefined && !(isStorage && isPool(holder));
+    const item = { name: inSite(cluster, markedName(holder), holder), count: 1, size, covers: [holder.name] };
+    if (holder.kind === 'server') return item;
+    if (isPool(holder) && holder.values.drives)
+      return { name: item.name, size: ['the pool of the nodes’ drives'], covers: item.covers };
+    const hasLogs = cluster.disks.all.some((disk) => disk.replica && storagesOf(cluster, disk).includes(holder));
     return {
-      name: inSite(cluster, markedName(holder), holder),
-      count: 1,
-      size: [...size, ...(isStorage && isStated(cluster, holder, 'kind') ? [storageKinds[holder.values.kind]] : [])],
-      conditions: isMirrored ? ['Keeps running without any one site: mirror it, with this size in each.'] : [],
-      covers: [holder.name],
+      ...item,
+      size: [
+        ...size,
+        ...(isStated(cluster, holder, 'kind') ? [storageKinds[holder.values.kind]] : []),
+        ...(hasLogs ? ['plus a log volume for each replicated disk'] : []),
+      ],
+      conditions: mirrored.includes(holder)
+        ? ['Keeps running without any one site: mirror it, with this size in each.']
+        : [],
     };
   });
 }
 
 function describeCopy(cluster: Cluster, copy: Copy): string {
   const every = formatDuration(intervalOf(cluster, copy));
-  if (copy.kind === 'replication') return `Receives replicas every ${every}.`;
+  if (copy.kind === 'replication') return `The newest replica is at most ${every} old.`;
   const speed = copy.values.restore_speed;
-  return `Backups at most ${every} apart${speed ? `, restored at ${formatSpeed(speed)}` : ''}.`;
+  return `The newest backup is at most ${every} old${speed ? `, and restores at ${formatSpeed(speed)}` : ''}.`;
+}
+
+/** The disks of a replica can take their full size, however little is in use today. */
+function fullSizeOf({ vhds }: VirtualMachine): number {
+  return sumBy(vhds, ({ values }) => values.size ?? values.used_size ?? 0);
 }
 
 function copyItems(cluster: Cluster, growth: number): readonly OrderItem[] {
@@ -182,6 +199,12 @@ function copyItems(cluster: Cluster, growth: number): readonly OrderItem[] {
       place.kind === 'server' && all.some(({ copy }) => copy.kind === 'replication')
         ? Math.max(place.values.memory ?? 0, replicaMemoryOn(withGrownMemory(cluster, growth), place))
         : 0;
+    const replicas = distinct(
+      all.flatMap(({ holder, copy }) =>
+        copy.kind === 'replication' && holder.kind === 'virtual_machine' ? holder : [],
+      ),
+    );
+    const processors = replicas.reduce((most, { values }) => Math.max(most, values.processors), 0);
     const gb = Math.ceil(Number((memory / sizeUnits.GB).toFixed(1)));
     const space = [...groupBy(all, ({ copy }) => copy.kind)].map(([kind, some]) => {
       const items = unique(
@@ -189,7 +212,10 @@ function copyItems(cluster: Cluster, growth: number): readonly OrderItem[] {
         ({ element }) => element,
       );
       const whole = new Set(items.map(({ element }) => element));
-      const bytes = sumBy(items, (item) => (item.container && whole.has(item.container) ? 0 : item.bytes));
+      const bytes =
+        kind === 'backup'
+          ? sumBy(items, (item) => (item.container && whole.has(item.container) ? 0 : item.bytes))
+          : sumBy(replicas, fullSizeOf);
       const amount = formatAsSold(grow(bytes, growth));
       const known = items.some(({ missing }) => missing) ? `more than ${amount}` : amount;
       return `${bytes > 0 ? known : 'space'} for ${kind === 'backup' ? 'each full backup' : 'replicas'}`;
@@ -197,7 +223,11 @@ function copyItems(cluster: Cluster, growth: number): readonly OrderItem[] {
     return {
       name: place.kind === 'virtual_machine' ? place.name : inSite(cluster, markedName(place), place),
       ...(place.kind === 'server' && { count: 1 }),
-      size: [...(gb > 0 ? [`${formatNumber(gb)} GB of memory free for VMs`] : []), ...space],
+      size: [
+        ...(gb > 0 ? [`${formatNumber(gb)} GB of memory free for VMs`] : []),
+        ...(processors > 0 ? [formatCount(processors, 'logical processor')] : []),
+        ...space,
+      ],
       conditions: distinct(all.map(({ copy }) => describeCopy(cluster, copy))),
       covers: [place.name],
     };
@@ -206,10 +236,29 @@ function copyItems(cluster: Cluster, growth: number): readonly OrderItem[] {
 
 function witnessItems(cluster: Cluster): readonly OrderItem[] {
   const { model, witness, disk } = quorumSetup(cluster);
-  const site = cluster.settings?.values.witness_site?.name;
+  const [server] = providersOfWitness(cluster, cluster.quorum).filter((provider) => provider.kind === 'server');
+  const site =
+    cluster.settings?.values.witness_site?.name ?? cluster.sites.get(server && siteOf(cluster, server))?.name;
   const name = site ? `Witness in ${site}` : 'Witness';
   const kind = model === 'node_and_file_share_majority' ? 'the file share' : 'the Azure storage account';
   return witness === undefined || disk !== undefined ? [] : [{ name, count: 1, size: [`${kind} ${witness}`] }];
+}
+
+/** In a cluster with several sites, the times rely on their links, and on whatever has no site. */
+function siteItems(cluster: Cluster): readonly OrderItem[] {
+  const sites = nodesByLocation(cluster, 'site');
+  if (sites.length < 2) return [];
+  const { witness, devices } = missingSites(cluster);
+  const unplaced = [...(witness === undefined ? [] : [{ name: 'The witness' }]), ...devices];
+  const elsewhere = {
+    name: namesOrCount(unplaced, 'device', 6),
+    size: [],
+    conditions: ['In a third place, so that the loss of a site does not affect it.'],
+  };
+  return [
+    { name: `Link between ${namesOrCount(sites, 'site')}`, size: [] },
+    ...(unplaced.length > 0 ? [elsewhere] : []),
+  ];
 }
 
 function lagItems({ disks, groups }: Cluster): readonly OrderItem[] {
@@ -269,6 +318,7 @@ export function orderSection(
   const reaction = `Has done the manual steps within ${formatDuration(reactionTimeOf(cluster))}.`;
   const items: readonly OrderItem[] = [
     ...hardware,
+    ...siteItems(cluster),
     ...(targets ? lagItems(cluster) : []),
     ...[...others].map(([ms, some]) => ({ name: namesOrCount(some, 'element'), size: [], conditions: [repaired(ms)] })),
     ...((targets?.requires.hasReaction ?? cases.length + procedures.length > 0)
@@ -286,7 +336,7 @@ export function orderSection(
     tables: [{ head: ['Item', 'Number', sizeTitle, 'The times above rely on'], numbers: [], rows }],
     note: paragraph(
       ...(sizing ? orderRemarks(cluster, sizing, ordered !== cluster) : []),
-      isSized && 'Disk space is in decimal units, as vendors count.',
+      isSized && 'The table has disk space in decimal units, as vendors count.',
     ),
   });
 }

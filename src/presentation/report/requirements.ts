@@ -135,7 +135,8 @@ function holdersOf(row: Results) {
 
 function describeGrowth({ growth }: TargetsVerdict): string {
   if (!growth) return '';
-  const after = growth.late.length === 0 && `The targets are still met after ${growth.percent}% growth.`;
+  const after =
+    growth.late.length === 0 && `With the hardware below, the targets are still met after ${growth.percent}% growth.`;
   return paragraph('These times are for today’s data.', after);
 }
 
