@@ -127,11 +127,14 @@ export function clusterReport(source: ReportSource): ReportDocument {
   const { mark, predicate } = leadingVerdict(cluster, failures, targets, errors);
   const failedScenarios = describeFailedScenarios(scenarios);
   const isDoubtful = mark === 'none' || (mark === 'green' && failedScenarios.length > 0);
+  const problems = describeProblems(diagnostics);
   const firstPage = [
     targets ? recoveryTimesSection(cluster, targets, errors) : failureTimesSection(design, failures, recovery),
     orderSection(cluster, sizing, targets, recovery),
     reportSection('Not covered', { lead: describeNotCovered(cluster, failures, recovery) }),
-    reportSection('To correct', { lead: paragraph(...describeProblems(diagnostics), ...failedScenarios) }),
+    reportSection('To correct', {
+      lead: paragraph(...problems, problems.length > 0 && 'See Findings in the appendix.', ...failedScenarios),
+    }),
     reportSection('Please confirm', { lead: describeAssumed(cluster) }),
   ];
   return {

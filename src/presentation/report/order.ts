@@ -250,13 +250,16 @@ function siteItems(cluster: Cluster): readonly OrderItem[] {
   if (sites.length < 2) return [];
   const { witness, devices } = missingSites(cluster);
   const unplaced = [...(witness === undefined ? [] : [{ name: 'The witness' }]), ...devices];
+  // The limit is Microsoft's for Storage Replica.
+  const isSynchronous = cluster.disks.all.some(({ replica }) => replica?.isSynchronous);
+  const conditions = isSynchronous ? ['A round trip of about 5 ms or less, for synchronous replication.'] : [];
   const elsewhere = {
     name: namesOrCount(unplaced, 'device', 6),
     size: [],
     conditions: ['In a third place, so that the loss of a site does not affect it.'],
   };
   return [
-    { name: `Link between ${namesOrCount(sites, 'site')}`, size: [] },
+    { name: `Link between ${namesOrCount(sites, 'site')}`, size: [], conditions },
     ...(unplaced.length > 0 ? [elsewhere] : []),
   ];
 }

@@ -74,6 +74,9 @@ export function describeNotCovered(cluster: Cluster, failures: ReportedFailures,
     lasting.length > 0 && `The loss of ${formatFaults(lasting)}, which stops services until a repair.`,
     nodesByLocation(cluster, 'site').length === 0 && 'The loss of the building.',
     survivesPairs ? 'Two failures at once, unless both are nodes.' : 'Two failures at once, such as two nodes.',
+    results.some(({ fault }) => fault.kind === 'link') &&
+      nodesByLocation(cluster, 'site').length > 1 &&
+      'The loss of a site after its link has failed, which can lose more data.',
     !targets && redundant.length > 0 && 'The loss of all copies of mirrored or replicated storage.',
     (targets?.copies.length ?? 0) > 0 && 'The time that a copy takes to send, which adds to the data loss.',
     untested.length > 0 && `The loss of ${formatFaults(untested)}, which is not tested.`,
