@@ -102,12 +102,10 @@ describe('applications in tables', () => {
 virtual_machine Old { host = A  memory = 1GB  state = off }
 application Archive { needs = Old }`);
     const failures = runToEnd(reportedFailures(new FailureSimulator(design.cluster)));
-    const [{ rows = [], details = [] } = {}] = failuresSection(design, failures, noRecovery).tables;
-    expect(rows.filter((_, index) => details[index]?.[0] === 'single point of failure').map(([name]) => name)).toEqual([
-      'Storage Array',
-      'Network LAN',
-      'Server Lab',
-    ]);
+    const [table] = failuresSection(design, failures, noRecovery).tables;
+    expect(
+      table?.rows.filter((_, index) => table.details?.[index]?.[0] === 'single point of failure').map(([name]) => name),
+    ).toEqual(['Storage Array', 'Network LAN', 'Server Lab']);
     expect(runToEnd(simulationFindings(design, [])).map(({ message }) => message)).toContain(
       'Server Lab is a single point of failure: if it fails, Tests stays down.',
     );

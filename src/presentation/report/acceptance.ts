@@ -101,11 +101,11 @@ function copyTest(cluster: Cluster, copy: Copy): AcceptanceTest {
     ];
   }
   const speed = copy.values.restore_speed;
-  const time = speed && `100 GB take at most ${formatRoundedUp(sampleRestore_ms / speed)} (${formatSpeed(speed)}).`;
-  return [
-    `Restore at least 100 GB of ${copy.name} from ${place} to a new folder, and time it.`,
-    paragraph(time || '', age),
-  ];
+  const time =
+    speed !== undefined &&
+    speed > 0 &&
+    `100 GB take at most ${formatRoundedUp(sampleRestore_ms / speed)} (${formatSpeed(speed)}).`;
+  return [`Restore at least 100 GB of ${copy.name} from ${place} to a new folder, and time it.`, paragraph(time, age)];
 }
 
 function formatLines(lines: readonly string[]): string {

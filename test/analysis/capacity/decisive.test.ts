@@ -116,8 +116,6 @@ describe('the headline', () => {
   });
 });
 
-describe('what to buy, in the report', () => {});
-
 describe('the remarks on an answer', () => {
   const small = Array.from({ length: 16 }, () => 6);
   const apart = 'affinity_rule Apart { kind = different_node  groups = [V1, V2, V3] }';

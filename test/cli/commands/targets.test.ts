@@ -49,7 +49,9 @@ describe('hacluster targets', () => {
       expect([outcome.status, outcome.stdout.split('.')[0]]).toEqual([status, headline]);
       const { overview, sideBar } = runToEnd(simulateSingleFaults(designOf(text)));
       expect([overview.verdict?.title, sideBar[0]?.page, sideBar[0]?.tone]).toEqual([headline, 'targets', tone]);
-      expect((await run(['export', '-', '--to', 'markdown'], text)).stdout).toContain(headline);
+      const report = (await run(['export', '-', '--to', 'markdown'], text)).stdout;
+      const claims = { good: 'C meets its targets.', warning: 'C may miss its targets for Shop', bad: headline };
+      expect(report).toContain(claims[tone]);
       const found = runToEnd(simulationFindings(designOf(text))).filter(({ code }) => code === 'design/target-not-met');
       expect(
         found.map(
