@@ -112,7 +112,7 @@ function isMarkedByAll({ kind, isPreselected, problem }: UpdateChange): boolean 
 }
 
 function nextStep({ write, all }: ImportCall, applied: number, others: number): string {
-  const rest = others > 0 && !all && `Add --all for ${formatCount(others, 'change')} without a mark.`;
+  const rest = others > 0 && !all && `Add --all for ${formatCount(others, 'unselected change')}.`;
   if (write)
     return paragraph(applied > 0 ? `Applied ${formatCount(applied, 'change')}.` : 'Nothing was changed.', rest);
   return paragraph(

@@ -7,6 +7,7 @@ import { plainText, type Draft } from './draft';
 import { withoutExcluded } from './exclude';
 import { convertChosen, type ImportOptions } from './index';
 import { chooseClusters } from './inventory/choice';
+import { importedValues } from './inventory/drafts';
 import type { InventoryMachine } from './inventory/elements';
 import { readInventory } from './inventory/inventory';
 import { machineNotes } from './inventory/machines';
@@ -20,8 +21,15 @@ import { flawIn, withoutUnusable, type Flaw } from './unusable';
 interface FoundMachine
   extends
     Pick<InventoryMachine, 'name' | 'memory' | 'processors'>,
-    Partial<Pick<InventoryMachine, 'host' | 'volume' | 'tier' | 'application' | 'unlistedStorage' | 'flaw' | 'notes'>> {
+    Partial<
+      Pick<
+        InventoryMachine,
+        'host' | 'volume' | 'priority' | 'tier' | 'application' | 'unlistedStorage' | 'flaw' | 'notes'
+      >
+    > {
   readonly state: string;
+  /** The attributes that an import gives to it and its role. */
+  readonly values: Draft['values'];
   readonly disks: readonly { readonly size: number | undefined; readonly path: string | undefined }[];
 }
 
@@ -32,9 +40,10 @@ function machinesIn(drafts: readonly Draft[]): readonly FoundMachine[] {
     drafts.filter((one) => one.keyword === 'disk').map((one) => [one.label, numberIn(one, 'size')]),
   );
   return drafts
-    .flatMap((draft) => [draft, ...(draft.blocks ?? [])])
-    .filter(({ keyword }) => keyword === 'virtual_machine')
-    .map((draft) => ({
+    .flatMap((parent) => [parent, ...(parent.blocks ?? [])].map((draft) => ({ parent, draft })))
+    .filter(({ draft }) => draft.keyword === 'virtual_machine')
+    .map(({ parent, draft }) => ({
+      values: { ...parent.values, ...draft.values },
       name: draft.label ?? '',
       memory: numberIn(draft, 'memory'),
       processors: numberIn(draft, 'processors'),
@@ -48,6 +57,25 @@ function machinesIn(drafts: readonly Draft[]): readonly FoundMachine[] {
 
 const sizeText = (bytes: number | undefined): string =>
   bytes ? writeSize(Math.max(1, Math.round(bytes / sizeUnits.MB)) * sizeUnits.MB) : '';
+
+/** The further attributes that a new virtual machine gets. They are also columns of the table. */
+const settings = [
+  'priority',
+  'anti_affinity_class_names',
+  'generation',
+  'guest_os',
+  'minimum_memory',
+  'maximum_memory',
+  'memory_demand',
+];
+
+function settingTexts(values: Draft['values']): Readonly<Record<string, string>> {
+  const textOf = (key: string, value = values?.[key]): string => {
+    if (typeof value === 'number') return key.includes('memory') ? sizeText(value) : `${value}`;
+    return typeof value === 'string' ? value : Array.isArray(value) ? value.join(', ') : '';
+  };
+  return Object.fromEntries(settings.map((key) => [key, plainText(textOf(key))]));
+}
 
 /** These notes say that a figure is only an estimate of the one that a design has. It fills in a new virtual machine, but is not compared. */
 function standIns({ notes = [], unlistedStorage }: FoundMachine): {
@@ -85,7 +113,14 @@ function listedMachine(machine: FoundMachine, sums: ReadonlySet<string>) {
       tier,
       application,
     },
-    ifNew: { memory, storage, volume, owner: machine.host ?? '', state: state === 'running' ? '' : state },
+    ifNew: {
+      memory,
+      storage,
+      volume,
+      owner: machine.host ?? '',
+      state: machine.notes?.includes(machineNotes.noState) ? '' : state,
+      ...settingTexts(machine.values),
+    },
     doubt: sums.has(name) ? 'may be a total' : machine.flaw && 'has no memory',
     disks:
       isSized && disks.length > 1 ? disks.map(({ path = '', size }) => ({ path, size: sizeText(size) })) : undefined,
@@ -93,6 +128,7 @@ function listedMachine(machine: FoundMachine, sums: ReadonlySet<string>) {
 }
 
 const notCompared = {
+  priority: (names: string) => `The priority of ${names} is not read: it is not high, medium or low.`,
   noMemory: (names: string) => `The inventory has no memory for ${names}, so only the other cells are compared.`,
   memory: (names: string) => `The memory of ${names} is not compared: the input only has the memory in use.`,
   storage: (names: string) =>
@@ -116,7 +152,10 @@ export function readMachineList(
   if (report.subjectsOf('assumed').includes('names'))
     throw new ImportError('The virtual machines have no names, so they cannot be matched. Add a column "Name".');
   const found = convertChosen((wanted): readonly FoundMachine[] => {
-    if (inventory) return chooseClusters(inventory, wanted, true, report).machines;
+    if (inventory) {
+      const chosen = chooseClusters(inventory, wanted, true, report);
+      return chosen.machines.map((machine) => ({ ...machine, values: importedValues(chosen, machine) }));
+    }
     const { name, tables: own } = chooseCluster(tables, wanted[0]);
     return machinesIn(clusterDrafts({ name, tables: own }, new ImportReport()));
   }, cluster);
@@ -131,6 +170,7 @@ export function readMachineList(
   for (const machine of usable) {
     const { name, flaw, notes = [] } = machine;
     if (flaw) report.collect('left_out', name, notCompared.noMemory);
+    if (machine.priority && !machine.values?.['priority']) report.collect('assumed', name, notCompared.priority);
     for (const figure of ['memory', 'storage'] as const)
       if (standIns(machine)[figure]) report.collect('left_out', name, notCompared[figure]);
     for (const note of notes)

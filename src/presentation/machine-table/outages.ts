@@ -24,9 +24,9 @@ function outageCell(service: Service, result: SingleFault | undefined): MachineC
     return { text: 'not tested', state: 'pending', amount: endless - 2 };
   const [text, amount] = effect ? [formatRounded(effect.outage_ms), effect.outage_ms] : ['no outage', 0];
   if (effect?.missedRto_ms !== undefined) return { text: `${text}, misses its RTO`, state: 'failed', amount };
-  return result.losingData.includes(service)
-    ? { text: `${text}, data may be lost`, state: 'pending', amount }
-    : { text, state: 'online', amount };
+  if (result.losingData.includes(service)) return { text: `${text}, data may be lost`, state: 'pending', amount };
+  // An outage is never shown as good: it can be too long for an application that needs the virtual machine.
+  return { text, state: effect ? 'information' : 'online', amount };
 }
 
 /** Gives the effects the times and the missed RTOs that the table of failure tolerance shows. */

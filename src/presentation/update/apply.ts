@@ -162,18 +162,18 @@ export function* verdictAfterUpdate({
   const counts = [...groupBy(added, ({ severity }) => severity)].map(([severity, { length }]) =>
     formatCount(length, `new ${severity}`),
   );
-  const claims = [...(added.length > 0 ? [`has ${formatList(counts)}`] : []), verdict.predicate];
-  const [title, other] = verdict.mark === 'red' ? claims.toReversed() : claims;
+  const [title, other] = added.length > 0 ? [`has ${formatList(counts)}`, verdict.predicate] : [verdict.predicate];
   const named = added.slice(0, maxNamedFindings).map(({ message }) => message);
   const sentence = verdict.mark !== 'green' && verdict.sentence;
   const isGood = verdict.mark === 'green' && errors.length + added.length === 0;
   return {
     state: verdict.mark === 'red' || hasNewError ? 'failed' : isGood ? 'online' : 'pending',
-    title: `Afterwards the design ${title ?? ''}`,
+    title: `Afterwards the design ${title}`,
     detail: paragraph(
-      ...(verdict.mark === 'red'
-        ? [tolerance, sentence, other && `It ${other}.`, ...named]
-        : [...named, other && `It ${other}.`, sentence]),
+      ...named,
+      other && `It ${other}.`,
+      verdict.mark === 'red' && tolerance,
+      sentence,
       ...errors,
       removed,
     ),

@@ -41,8 +41,9 @@ type Details = Partial<Difference>;
 
 const keyOf = (name: string): string => name.trim().toLowerCase();
 
+/** Only changes that are known to be safe are selected at first: new virtual machines, larger sizes, stricter tiers and joining an application. */
 function difference(kind: Difference['kind'], name: string, details: Details): Difference {
-  const { setting = '', memberships, disk, problem, isPreselected = kind !== 'missing' } = details;
+  const { setting = '', memberships, disk, problem, isPreselected = false } = details;
   const id = [kind, keyOf(name), setting, setting && (memberships?.[0]?.application ?? disk?.index)].join('\n');
   return {
     id,
@@ -151,15 +152,15 @@ function diskDifferences(
 }
 
 /** A tier that can hide a missed target is treated like a smaller size. */
-function tierCaution({ cluster }: Design, machine: VirtualMachine, name: string): Details {
+function tierDetails({ cluster }: Design, machine: VirtualMachine, name: string): Details {
   const [from, to] = [tierOf(cluster, machine), cluster.tiers.get(keyOf(name))];
-  if (!from) return {};
-  if (!to) return { note: 'made-up targets', isPreselected: false };
+  if (!from) return { isPreselected: true };
+  if (!to) return { note: 'made-up targets' };
   const isWeaker = scopes.some((scope) => {
     const [before, after] = [targetsOf(from, scope), targetsOf(to, scope)];
     return after.rto_ms > before.rto_ms || after.rpo_ms > before.rpo_ms;
   });
-  return isWeaker ? { note: 'weaker', isPreselected: false } : {};
+  return isWeaker ? { note: 'weaker' } : { isPreselected: true };
 }
 
 function cellDifferences(
@@ -185,8 +186,10 @@ function cellDifferences(
       setting: label.toLowerCase(),
       texts: { [key]: text },
       ...(amount > 0 ? resized(cell.amount, amount, format) : { inDesign: cell.text, inList: text }),
-      ...((key === 'volume' || key === 'owner') && { note: 'moved', isPreselected: false }),
-      ...(key === 'tier' && tierCaution(design, row.machine, text)),
+      // Other amounts, such as the minimum memory, change how the virtual machine behaves.
+      ...(!['memory', 'processors', 'storage'].includes(key) && { isPreselected: false }),
+      ...((key === 'volume' || key === 'owner') && { note: 'moved' }),
+      ...(key === 'tier' && tierDetails(design, row.machine, text)),
       problem:
         refused && key === 'storage'
           ? `It has ${disks === 1 ? 'a pass-through disk' : formatCount(disks, 'disk')} in the design. Change its disks in the Properties view.`
@@ -277,7 +280,10 @@ function newMachines(
   const placeFor = spreadOverPlaces(cluster, fileGrowthOf(design, changed));
   const volumes = new Map(volumeChoices(cluster).map(({ name, path }) => [keyOf(path), name]));
   const rows = listed.map((machine) => {
-    const { application, volume, owner, ...stated } = { ...statedIn(machine.ifNew), ...statedIn(machine.texts) };
+    const { state = 'running', ...ifNew } = statedIn(machine.ifNew);
+    const isStopped = state !== 'running';
+    const cells: ListedMachine['texts'] = { ...ifNew, ...(isStopped && { state }), ...statedIn(machine.texts) };
+    const { application, volume, owner, ...stated } = cells;
     const root = volume && [volume, `C:\\ClusterStorage\\${volume}`].map(findVolume).find((one) => 'path' in one);
     const node = owner && (cluster.nodes.get(keyOf(owner)) ?? cluster.nodes.get(nodeKey(owner)));
     const bytes = bytesOfCell(design, 'storage', stated['storage'] ?? usual['storage']);
@@ -288,12 +294,20 @@ function newMachines(
     );
     if (volume && !root) madeUp.push({ key: 'volume', value: volume });
     if (owner && !node) madeUp.push({ key: 'owner', value: owner });
-    return { ...machine, application, stated, bytes, madeUp, named: root && root.name, owner: node && node.name };
+    return {
+      ...machine,
+      joins: !!application && !isStopped,
+      stated,
+      bytes,
+      madeUp,
+      named: root && root.name,
+      owner: node && node.name,
+    };
   });
-  return rows.map(({ name, texts, ifNew, doubt, application, stated, bytes, madeUp, named, owner }) => {
+  return rows.map(({ name, texts, doubt, joins, stated, bytes, madeUp, named, owner }) => {
     const [memory, storage] = ['memory', 'storage'].map((key) => bytesOfCell(design, key, stated[key]));
     const volume = named ?? volumes.get(keyOf(textsIn(placeFor(bytes))[0] ?? ''));
-    const applications = ifNew?.['state'] || !application ? [] : applicationsIn(design.cluster, texts['application']);
+    const applications = joins ? applicationsIn(design.cluster, texts['application']) : [];
     const processors =
       stated['processors'] && `${stated['processors']} processor${stated['processors'] === '1' ? '' : 's'}`;
     return difference('new', name, {

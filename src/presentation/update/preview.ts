@@ -3,8 +3,9 @@
 import type { Design } from '../../model/design';
 import type { MachineList, UpdateChange, UpdatePreview } from '../../protocol/update';
 import { distinct, groupBy } from '../../util/arrays';
-import { formatNumber, formatSome } from '../../util/text';
+import { formatList, formatNumber, formatSome } from '../../util/text';
 import { columnLines } from '../columns';
+import { machineColumnsOf } from '../machine-table/columns';
 import { newTiersOf } from './apply';
 import type { Difference } from './differences';
 
@@ -55,6 +56,9 @@ export function presentUpdate(
   const listed = new Set(list.machines.map(({ name }) => name.toLowerCase()));
   const isSkipped = (key: string): boolean => !listed.has(key) && !!design.cluster.virtualMachines.get(key);
   const isComplete = !list.isPartial && !list.leftOut.some((name) => isSkipped(name.toLowerCase()));
+  const onlyIfNew = machineColumnsOf(design.cluster).flatMap(({ head: { key, label } }) =>
+    list.machines.some(({ texts, ifNew }) => ifNew?.[key] && !(key in texts)) ? label : [],
+  );
   return {
     headline:
       counts
@@ -79,10 +83,8 @@ export function presentUpdate(
     notes: [...describeMadeUp(design, differences), ...remarks(true)],
     assumptions: [
       ...remarks(false),
-      ...(list.machines.some(({ ifNew }) => ifNew?.['volume'] || ifNew?.['owner'])
-        ? [
-            'The volumes and hosts in the inventory only count for new virtual machines. The others stay where they are.',
-          ]
+      ...(onlyIfNew.length > 0
+        ? [`Only used for new virtual machines, and not compared for the others: ${formatList(onlyIfNew)}.`]
         : []),
       ...(added > 0
         ? [

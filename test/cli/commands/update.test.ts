@@ -29,7 +29,7 @@ Not in the inventory:
   [ ] OLD
 
 Afterwards the design survives any one node
-Nothing was changed. Add --write to apply 2 changes. Add --all for 2 changes without a mark.
+Nothing was changed. Add --write to apply 2 changes. Add --all for 2 unselected changes.
 `);
   });
 

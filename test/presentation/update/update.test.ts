@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { applyDifferences, verdictAfterUpdate } from '../../../src/presentation/update/apply';
 import { presentUpdate } from '../../../src/presentation/update/preview';
 import { runToEnd } from '../../../src/util/slices';
-import { collected } from '../../interchange/import/collected';
+import { collected, group } from '../../interchange/import/collected';
 import { hardware, TableUser } from '../../server/features/machine-table/table-user';
 import { designOf } from '../../support/design';
 import { differencesOf, listIn, updated } from '../../support/update';
@@ -105,6 +105,20 @@ describe('the differences between an inventory and a design', () => {
     expect(missing.map(({ name, note }) => [name, note])).toEqual([['MAIL', 'part of Mail']]);
   });
 
+  it.each([
+    ['memory', '16 GB', true],
+    ['tier', 'Gold', true],
+    ['priority', 'Low', false],
+    ['state', 'off', false],
+    ['owner', 'H2', false],
+    ['minimum_memory', '1 GB', false],
+    ['guest_os', 'Linux', false],
+  ])('selects the pasted %s %s at first: %s', (key, cell, expected) => {
+    const machines = [{ name: 'WEB1', texts: { [key]: cell } }];
+    const found = differencesOf(design, { machines, leftOut: ['DB', 'WEB2', 'MAIL'], remarks: [] });
+    expect(found.map(({ isPreselected }) => isPreselected)).toEqual([expected]);
+  });
+
   it('reads the files of a real cluster', () => {
     const differences = differencesOf(design, listIn(JSON.stringify(collected()), 'collected.json'));
     expect(differences[0]).toMatchObject({ kind: 'new', name: 'SQL', inList: expect.stringMatching(/GB/) as unknown });
@@ -124,7 +138,10 @@ describe('an update', () => {
 
   it.each([
     ['WEB1,200\nWEB2,200', /does not meet its targets.* It is not fully online/],
-    ['WEB1,8,,5000\nWEB2,8', /has 1 new warning\. The virtual hard disks on disk CSV1 need 5 TB/],
+    [
+      'WEB1,8,,5000\nWEB2,8',
+      /^Afterwards the design has 1 new warning The virtual hard disks on disk CSV1 need 5 TB.* It does not meet its targets/,
+    ],
     [
       'WEB1,8',
       /This removes WEB2\. It also removes the scenario “Stop”\. It removes 1 expectation: “expect WEB2 online” in the scenario “Node”\./,
@@ -172,6 +189,30 @@ scenario "Stop" {\n  at 0s stop virtual_machine WEB2\n  expect WEB2 offline\n}\n
     ]);
     for (const list of [file, pasted])
       expect(presentUpdate(design, list, differencesOf(design, list), '').notes.join(' ')).toMatch(notes);
+  });
+
+  it.each([
+    ['Priority', 'High', 'priority = high', 'Priority'],
+    ['HA Restart Priority', 'lowest', 'priority = low', 'Priority'],
+    ['Priority', 'No auto start', 'priority = no_auto_start', 'Priority'],
+    ['State', 'poweredOff', 'state = off', 'State'],
+    ['OS,Firmware', '"Debian, ""12""",bios', 'guest_os = "Debian, ', 'Generation and Operating system'],
+    ['Cluster rule(s),Cluster rule name(s)', 'Anti Affinity,Web [1] or 2', '["Web [1] or 2"]', 'Anti-affinity classes'],
+  ])('takes %s as %s for a new virtual machine, and names it as not compared', (columns, cells, written, named) => {
+    const list = listIn(`Name,RAM (GB),${columns}\nWEB1,8,${cells}\nNEW,4,${cells}`);
+    const [after = ''] = updated(design, list);
+    expect(after.slice(after.indexOf('group NEW'))).toContain(written);
+    expect(after.split(written)).toHaveLength(2);
+    expect(presentUpdate(design, list, differencesOf(design, list), '').assumptions).toContain(
+      `Only used for new virtual machines, and not compared for the others: ${named}.`,
+    );
+  });
+
+  it('gives a new virtual machine the priority of its role in a real cluster', () => {
+    const groups = [group('SQL', { Priority: 3000 })];
+    expect(updated(design, listIn(JSON.stringify(collected({ Groups: groups })), 'collected.json'))[0]).toMatch(
+      /group SQL \{[^{]*priority = high/,
+    );
   });
 
   it('declares a new tier with assumed targets, and a new application', () => {

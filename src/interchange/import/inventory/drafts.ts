@@ -121,6 +121,24 @@ function clusterNamed({ clusters }: ChosenInventory, name: string | undefined): 
   return clusters.find((one) => one.name.toLowerCase() === name?.toLowerCase());
 }
 
+function restartPriorityOf(inventory: ChosenInventory, { priority, cluster }: InventoryMachine): string | undefined {
+  return priority === 'clusterrestartpriority'
+    ? clusterNamed(inventory, cluster ?? inventory.name)?.priority
+    : priority;
+}
+
+function groupValues(inventory: ChosenInventory, machine: InventoryMachine): Draft['values'] {
+  return {
+    priority: entryOf(priorities, restartPriorityOf(inventory, machine)),
+    anti_affinity_class_names: machine.antiAffinity.length > 0 ? machine.antiAffinity : undefined,
+  };
+}
+
+/** Returns the attributes that an import gives to a virtual machine and its role. */
+export function importedValues(inventory: ChosenInventory, machine: InventoryMachine): Draft['values'] {
+  return { ...groupValues(inventory, machine), ...machineBlock(machine, machine.name, []).values };
+}
+
 /** Returns a group for each virtual machine. `nodes`: the names of the hosts that stay. */
 function groupBlocks(
   inventory: ChosenInventory,
@@ -134,10 +152,7 @@ function groupBlocks(
   return inventory.machines.map((machine, index): Draft => {
     const host = findHost(machine.host);
     const name = names.take(machine.name);
-    const restart =
-      machine.priority === 'clusterrestartpriority'
-        ? clusterNamed(inventory, machine.cluster ?? inventory.name)?.priority
-        : machine.priority;
+    const restart = restartPriorityOf(inventory, machine);
     const isRunning = machine.state === 'running';
     const folder = folders.take(folderName(name));
     const disks = storage.disksOf(machine, name, folder);
@@ -164,11 +179,7 @@ function groupBlocks(
     return {
       keyword: 'group',
       label: name,
-      values: {
-        owner: host ? nodes.get(host) : owners[index],
-        priority: entryOf(priorities, restart),
-        anti_affinity_class_names: machine.antiAffinity.length > 0 ? machine.antiAffinity : undefined,
-      },
+      values: { owner: host ? nodes.get(host) : owners[index], ...groupValues(inventory, machine) },
       blocks: [...resources, ...withConfiguration(block, storage.folderOf(machine, folder), names)],
     };
   });

@@ -149,9 +149,9 @@ describe('typing in the table', () => {
 
 describe('the cells of the table', () => {
   it.each([
-    ['64GB', '64GB', ['online', 'online', 'online', 'pending']],
+    ['64GB', '64GB', ['information', 'information', 'information', 'pending']],
     ['64GB', '245GB', ['failed', 'failed', 'failed', 'pending']],
-    ['host = H1', 'host = H1  state = off', ['online', 'online', 'online', 'offline']],
+    ['host = H1', 'host = H1  state = off', ['information', 'information', 'information', 'offline']],
   ])('say what the loss of the node does, with %s as %s', (part, other, states) => {
     const { machines } = runToEnd(simulateSingleFaults(designOf(fourMachines.replace(part, other))));
     expect(Object.values(machines).map(({ state }) => state)).toEqual(states);
@@ -159,11 +159,11 @@ describe('the cells of the table', () => {
 
   it.each([
     ['3m', 'failed', true],
-    ['1h', 'online', false],
+    ['1h', 'information', false],
   ])('hold the outage to an RTO of %s', (rto, state, isMissed) => {
     const text = `${fourMachines.replace('owner = H1', 'owner = H1  tier = Gold')}tier Gold { rto = ${rto} }`;
     const [own, other] = Object.values(runToEnd(simulateSingleFaults(designOf(text))).machines);
-    expect([own?.state, own?.text.endsWith('misses its RTO'), other?.state]).toEqual([state, isMissed, 'online']);
+    expect([own?.state, own?.text.endsWith('misses its RTO'), other?.state]).toEqual([state, isMissed, 'information']);
   });
 
   it('have the findings of their values', () => {
