@@ -8,6 +8,7 @@ import type { Run } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
 import { headOf, machineGroup } from '../simulation/support';
 import { reasonsIn, runOf, salesDesign as sales } from '../support/result';
+import { recoveryAfter } from './recovery/designs';
 
 function reportOf(simulated: readonly [Cluster, Run], format: ReportFormat = 'markdown'): string {
   return resultReport(...simulated, [], { format, origin: '' });
@@ -316,4 +317,12 @@ describe('the report of a run', () => {
     expect(report).toContain('| VM1 | 4 GB | 1 min 27 s | moved to HV-02 |');
     expect(reportOf(simulated, 'html')).toContain('Simulation report <b>A | &lt;b&gt;*x*&lt;/b&gt; [l](u)</b>');
   });
+});
+
+it.each(['markdown', 'html'] as const)('saves the steps with the amount that they can lose: %s', (format) => {
+  const design = sales.replace('mode = asynchronous', 'mode = asynchronous  lag = 45s');
+  const actions = '0s disconnect site London from site Leeds; 40m fail site London';
+  const simulated = runOf(design, `at ${actions.replace('; ', '; at ')}`);
+  const report = resultReport(...simulated, [], { format, origin: '' }, recoveryAfter(design, actions));
+  expect(report).toMatch(/DR is up to 40\smin\s45\ss behind/);
 });

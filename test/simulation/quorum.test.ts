@@ -188,3 +188,15 @@ describe('the event of a count', () => {
     expect(texts).toContainEqual(expect.stringContaining('but 1 is needed'));
   });
 });
+
+it.each([
+  ['quorum { witness = "account" }', false],
+  ['quorum { witness = "\\\\FS\\W" }  witness_site = South', false],
+  ['quorum { witness = "\\\\FS\\W" }  witness_site = North', true],
+])('only fails the witness with the last members if it is in their site: %s', (settings, hasFailed) => {
+  const cluster = clusterOf(`cluster C { version = "2022"  ${settings} }
+site North\nsite South\nstorage SAN { site = North }\ndefaults { node { memory = 64GB } }
+node A { site = North }\nnode B { site = North }`);
+  const { events } = runOf(cluster, ['at 0s fail site North']);
+  expect(events.some(({ subject, to }) => subject.kind === 'witness' && to === 'failed')).toBe(hasFailed);
+});

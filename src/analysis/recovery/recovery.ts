@@ -107,14 +107,10 @@ function bestOfEachSide(orders: readonly ForcedQuorum[]): readonly ForcedQuorum[
   );
 }
 
-/** Negative if the first of two targets has the newer data: it has kept up better or, if both are outdated, for longer. */
+/** Negative if the first of two targets loses less data. */
 function compareData(one: Failover, other: Failover): number {
-  const rank = ({ risk }: Failover): number => [undefined, 'unconfirmed', 'asynchronous', 'outdated'].indexOf(risk);
-  return Math.sign(
-    rank(one) - rank(other) ||
-      (other.outdatedSince_ms ?? 0) - (one.outdatedSince_ms ?? 0) ||
-      one.newer.length - other.newer.length,
-  );
+  const rank = ({ risk }: Failover): number => (risk === undefined ? 0 : risk === 'unconfirmed' ? 1 : 2);
+  return Math.sign(rank(one) - rank(other) || one.newer.length - other.newer.length);
 }
 
 /** Returns the target with the newest data for each disk and availability group. */

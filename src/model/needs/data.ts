@@ -25,7 +25,7 @@ interface ReplicaPlace {
   readonly isLost: boolean;
 }
 
-/** Returns the replicas whose lag is lost, unless one that is left has every write. All lag behind an asynchronous primary. */
+/** Returns the replica with the least lag, unless one that is left has every write. All lag behind an asynchronous primary. */
 function laggingAmong(places: readonly ReplicaPlace[], firstPrimary: string | undefined): readonly Replica[] {
   const primary = places.find(({ state }) => state === 'primary') ?? places.find(({ key }) => key === firstPrimary);
   const left = places.filter(({ isLost }) => !isLost);
@@ -33,7 +33,11 @@ function laggingAmong(places: readonly ReplicaPlace[], firstPrimary: string | un
     place === primary ||
     (place.state !== 'outdated' && place.replica.isSynchronous && primary?.replica.isSynchronous !== false);
   if (left.length === places.length || left.some(isCurrent)) return [];
-  return left.map(({ replica }) => (replica.isSynchronous ? (primary?.replica ?? replica) : replica));
+  const lagOf = ({ values }: Replica): number => values.lag ?? Number.MAX_VALUE;
+  return left
+    .map(({ replica }) => (replica.isSynchronous ? (primary?.replica ?? replica) : replica))
+    .sort((one, other) => lagOf(one) - lagOf(other))
+    .slice(0, 1);
 }
 
 /** A server with the files of services is only their storage, unless the design shows that it holds more. */
@@ -108,7 +112,7 @@ export class DestroyedData {
     return (place.kind === 'server' || place.kind === 'storage') && this.#isPlaceLost(place);
   });
 
-  /** Returns the replicas that can lack writes, and are all that is left of some of the data. */
+  /** Returns the best replica of each disk or availability group of which only replicas that can lack writes are left. */
   laggingReplicasOf(owner: DataHolder, stateOf?: ChangedReplicaState): readonly Replica[] {
     if (owner.kind === 'server') return [];
     const { cluster } = this;

@@ -1,5 +1,6 @@
 /** The steps of a recovery in words and commands, with their checks. The panel, `simulate`, the runbook and the report show these. */
-import { lossByStep } from '../../analysis/recovery/replica-loss';
+import type { Figure } from '../../analysis/recovery/option';
+import { lossByStep, lossOfReplica } from '../../analysis/recovery/replica-loss';
 import { findByName } from '../../interchange/compare/command';
 import { commentText, literal } from '../../interchange/export/powershell/text';
 import { isAtLeast } from '../../language/schema/version';
@@ -220,12 +221,18 @@ function describeLoss(situation: Situation, steps: readonly Intervention[]): str
   );
 }
 
-/** Says how far the outdated target of some failovers is behind: `up to 1 min behind for Fast, and up to 3 min behind for Bulk`. */
+/** Returns `up to 45 s behind`, or `at least 1 min behind`; undefined if not even a second is known. */
+export function formatBehind(loss: Figure | undefined): string | undefined {
+  if (!loss || (loss.missing && loss.ms < 1000)) return undefined;
+  return loss.missing ? `${formatAtLeast(loss.ms)} behind` : `up to ${formatRoundedUp(loss.ms)} behind`;
+}
+
+/** Says how far the target of some failovers is behind: `up to 1 min behind for Fast, and up to 3 min behind for Bulk`. */
 function describeBehind(cluster: Cluster, failovers: readonly Failover[]): string {
   const byAge = groupBy(failovers, (step) => {
-    const loss = lossByStep(cluster, step);
-    if (!loss) return 'outdated';
-    return loss.missing ? `${formatAtLeast(loss.ms)} behind` : `up to ${formatRoundedUp(loss.ms)} behind`;
+    const { risk, lagging, withoutContact_ms } = step;
+    if (risk === 'outdated') return formatBehind(lossByStep(cluster, step)) ?? 'outdated';
+    return formatBehind(lagging && lossOfReplica(lagging, withoutContact_ms)) ?? 'asynchronous';
   });
   return [...byAge]
     .map(([age, same]) => (byAge.size > 1 ? `${age} for ${formatSome(same.map(({ name }) => name))}` : age))
@@ -235,11 +242,10 @@ function describeBehind(cluster: Cluster, failovers: readonly Failover[]): strin
 function describeRisk(cluster: Cluster, { from, to, risk }: Failover, alike: Alike): string {
   if (risk === undefined)
     return `Data is lost only if ${from === to ? 'another replica' : from} continued without ${to}.`;
-  const why = {
-    asynchronous: `the replication to ${to} is asynchronous`,
-    unconfirmed: `${to} was down when quorum was lost`,
-    outdated: `the replica on ${to} is ${describeBehind(cluster, alike.filter(isFailover))}`,
-  }[risk];
+  const why =
+    risk === 'unconfirmed'
+      ? `${to} was down when quorum was lost`
+      : `the replica on ${to} is ${describeBehind(cluster, alike.filter(isFailover))}`;
   return `Data may be lost: ${why}.`;
 }
 
@@ -250,7 +256,8 @@ function cautionOf(cluster: Cluster, alike: Alike): string {
   if (step.kind !== 'force quorum') return '';
   const missing = missingNodes(cluster, step);
   return paragraph(
-    !step.hasLatestConfiguration && `Prefer repairing the node that ran last: ${step.node} lacks its changes.`,
+    !step.hasLatestConfiguration &&
+      `Prefer repairing ${formatList(step.lastMembers, 'or') || 'the node that ran last'}: ${step.node} lacks the latest changes.`,
     missing.length > 0 && `First keep ${formatSome(missing)} off: otherwise two clusters can run.`,
     mayDiverge(cluster, step) && 'What was written there alone is lost.',
   );

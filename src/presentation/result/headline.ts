@@ -34,6 +34,7 @@ import {
 } from './reasons';
 import {
   describeAsynchronousPrimaries,
+  describeLosses,
   describeOnlyCopies,
   describeOutdatedReplicas,
   describeResumed,
@@ -130,9 +131,10 @@ export function describeRefusal({ action, refusal }: RunResult['refused'][number
 }
 
 /** Returns the cautions about the events from `first` to `last`, the most serious first. */
-export function cautionsIn(run: Run, result: RunResult, first = 1, last = Infinity): readonly Caution[] {
+export function cautionsIn(cluster: Cluster, run: Run, first = 1, last = Infinity): readonly Caution[] {
+  const result = runResult(cluster, run);
   const isIn = ({ id }: TraceEvent): boolean => first <= id && id <= last;
-  const losses = [...new Set(result.dataLoss.filter(isIn).map(({ subject }) => subject.name))];
+  const losses = result.dataLoss.filter(isIn);
   const refused = result.refused.filter(({ action }) => isIn(action));
   const steps = result.recoverySteps.filter(isIn);
   const isForced = steps.some((step) => formOf(step) === 'force quorum');
@@ -140,12 +142,7 @@ export function cautionsIn(run: Run, result: RunResult, first = 1, last = Infini
   return [
     ...(losses.length === 0
       ? []
-      : [
-          {
-            brief: 'data may be lost',
-            text: `${formatSome(losses)} ${steps.length === 0 ? 'failed' : `${losses.length === 1 ? 'was' : 'were'} forced to fail`} over to a replica that may lack data.`,
-          },
-        ]),
+      : [{ brief: 'data may be lost', text: describeLosses(cluster, run, losses, steps.length > 0) }]),
     ...refused.slice(0, maxNotes).map((one) => ({
       brief: `${refused.length === 1 ? 'an action was' : `${refused.length} actions were`} refused`,
       text: describeRefusal(one),
@@ -172,14 +169,14 @@ function describeLosingData(outcome: Outcome): readonly string[] {
   return isKnown ? [] : [`${describeState('data', formatSome(names, maxNotes), names.length)}.`];
 }
 
-function cautionsOfRun(run: Run, result: RunResult): readonly Caution[] {
+function cautionsOfRun(cluster: Cluster, run: Run, result: RunResult): readonly Caution[] {
   const { untested } = result.outcome;
   const late = result.downAtStart.map(({ subject }) => subject);
   const limit = run.bounded ? 'at the maximum number of events' : `after ${formatRounded(run.end_ms)}`;
   const failed = run.verdicts.find(({ passed }) => !passed);
   const brief = describeFailedExpectations(run, result);
   return [
-    ...cautionsIn(run, result),
+    ...cautionsIn(cluster, run),
     ...[...describeLosingData(result.outcome), ...describeResumed(run, result.dataLoss)].map((text) => ({
       brief: 'data may be lost',
       text,
@@ -315,7 +312,7 @@ function describeWhereBack(cluster: Cluster, run: Run, affected: readonly Affect
 function describeServicesOfRun(cluster: Cluster, run: Run, recovery: Recovery | undefined): ResultWords {
   const result = runResult(cluster, run);
   const { mark, affected, outcome } = result;
-  const cautions = cautionsOfRun(run, result);
+  const cautions = cautionsOfRun(cluster, run, result);
   const down = new Set(result.down.map(({ service }) => service?.group ?? service?.name.toLowerCase()));
   const moved = movedRoles(cluster, run).filter(({ role }) => !down.has(role) && !down.has(role.guestCluster ?? ''));
   const notesOf = (some: readonly Pick<Caution, 'text'>[]) =>
@@ -380,7 +377,7 @@ function reservationOf(cluster: Cluster, run: Run): string | undefined {
   if (!result.isClusterRunning) return 'the cluster stopped';
   return result.down.length > 0
     ? describeRed(cluster, run, result, undefined).brief
-    : cautionsOfRun(run, result)[0]?.brief;
+    : cautionsOfRun(cluster, run, result)[0]?.brief;
 }
 
 /** Puts the result of a run into words. `recovery`: its steps, once they are known. */

@@ -1,6 +1,8 @@
 /** The words for a run in which an administrator has stepped in, and for the replicas that a run leaves at risk. */
 
+import { largestFigure } from '../../analysis/recovery/option';
 import { stepInterval_ms } from '../../analysis/recovery/recovery';
+import { lossByEvent } from '../../analysis/recovery/replica-loss';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { isAvailabilityGroup, type AvailabilityGroup, type Disk } from '../../model/elements';
@@ -13,6 +15,7 @@ import { replicaSubject } from '../../run/subjects';
 import { causesOf, formOf, type Run, type TraceEvent } from '../../run/trace';
 import { distinct, groupBy } from '../../util/arrays';
 import { formatList, formatSome } from '../../util/text';
+import { formatBehind } from '../recovery/recovery';
 
 /** Checks whether the steps are only forced failovers while nothing was down, such as the way back to a repaired site. */
 export function isForcedWithoutOutage(run: Run, steps: readonly TraceEvent[]): boolean {
@@ -45,6 +48,16 @@ export function describeSteps(run: Run, steps: readonly TraceEvent[]): string {
   ];
   const done = parts.flatMap(([verb, what]) => (what ? `${verb} ${what}` : [])).join(', and ');
   return `An administrator ${done}${isForcedWithoutOutage(run, steps) ? ' while nothing was down' : ''}.`;
+}
+
+/** Says how much some failovers can lose: `Sales was forced to fail over to a replica that was up to 45 s behind.` */
+export function describeLosses(cluster: Cluster, run: Run, losses: readonly TraceEvent[], isForced: boolean): string {
+  const names = distinct(losses.map(({ subject }) => subject.name));
+  const verb = isForced ? `${names.length === 1 ? 'was' : 'were'} forced to fail` : 'failed';
+  const isUnknown = losses.some(({ details }) => details?.outdated && !details.without_contact_ms);
+  const figures = isUnknown ? [] : losses.flatMap((one) => lossByEvent(cluster, run, one));
+  const behind = figures.length === losses.length && formatBehind(largestFigure(figures));
+  return `${formatSome(names)} ${verb} over to a replica that ${behind ? `was ${behind}` : 'may lack data'}.`;
 }
 
 /** Nobody notices a failure and acts in less time. */

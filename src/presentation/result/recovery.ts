@@ -82,14 +82,16 @@ function describeWhatIsLeft(cluster: Cluster, run: Run, recovery?: Recovery, rep
   if (recovery) return paragraph(describeLeftDown(cluster, recovery.run), futile, rejected, what);
   const notTried = what && futile === '' && describeOtherSide(cluster, run);
   const addresses = describeMissingAddressesIn(cluster, run);
+  const guestQuorum = describeGuestQuorumIn(cluster, run);
   const simulator = simulatorOf(cluster);
   return paragraph(
     futile || describeFutileQuorum(lossesDespiteQuorum(simulator, simulator.evaluate(run))),
     addresses,
     describeNoPartner(cluster, run),
-    describeGuestQuorumIn(cluster, run) || notTried,
+    guestQuorum,
     rejected,
     what,
+    !guestQuorum && notTried,
   );
 }
 

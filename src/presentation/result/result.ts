@@ -17,7 +17,7 @@ import type { ExpectationRow } from '../../protocol/common';
 import type { RecoveryView, RemedyRow, ReportOptions, ResultView } from '../../protocol/result';
 import { candidatesOf } from '../../run/placements';
 import { causesOf, type Run, type TraceEvent } from '../../run/trace';
-import { countOf, formatNumber } from '../../util/text';
+import { countOf, formatNumber, paragraph } from '../../util/text';
 import {
   recoveryParts,
   reportSection,
@@ -162,7 +162,9 @@ function section(title: string, table: ReportTable, list: readonly string[] = []
 
 function recoverySection({ plan, repairs, copies, followUps }: RecoveryView): ReportSection {
   const list = copies.map(({ title, lines, assumed }) => [`${title}:`, ...lines, assumed].join(' '));
-  return reportSection('To recover', { lead: repairs, list, ...recoveryParts(plan?.steps ?? [], followUps) });
+  const steps = plan?.steps ?? [];
+  const losses = new Set(steps.flatMap(({ mayLoseData, caution }) => (mayLoseData ? caution : [])));
+  return reportSection('To recover', { lead: paragraph(...losses, repairs), list, ...recoveryParts(steps, followUps) });
 }
 
 function sectionsOf(cluster: Cluster, run: Run, remedies: readonly RemedyRow[]): readonly ReportSection[] {

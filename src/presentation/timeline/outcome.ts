@@ -1,7 +1,7 @@
 /** Describes the last phase after an action: the result of the run, or the state before the next action. */
 
 import { formatApplications } from '../../analysis/failures/wording';
-import { runResult, type Mark } from '../../analysis/result/result';
+import type { Mark } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
 import { shouldRun } from '../../model/owners';
 import type { PhaseView } from '../../protocol/timeline';
@@ -89,7 +89,7 @@ export function describeOutcome(cluster: Cluster, run: Run, first: number, last:
   const isStopped = state.get('cluster', cluster.name, 'state') === 'stopped';
   const stop = isStopped ? run.events.findLast((event) => event.id <= last && isClusterStop(event)) : undefined;
   if (stop) return { ...describeStop(cluster, run, stop, stillDown), state: 'failed' };
-  const [caution] = cautionsIn(run, runResult(cluster, run), first, last);
+  const [caution] = cautionsIn(cluster, run, first, last);
   const isPartly = subjectsIn(cluster, outages).length > down.length;
   if (down.length > 0 || describeApplicationsAt(cluster, run, last) !== '')
     return {

@@ -1,4 +1,5 @@
 /** What an administrator can order when the cluster does not help itself. Only orders that would be carried out are listed. */
+import type { Replica } from '../../model/elements';
 import { mayForceGroupFailover, riskOfGroupFailover } from '../groups/availability-groups';
 import { mayMove } from '../groups/moves';
 import { staysOffline } from '../questions/groups';
@@ -21,6 +22,8 @@ export interface ForcedQuorum {
   readonly joining: readonly string[];
   /** It was a member when the cluster stopped. */
   readonly hasLatestConfiguration: boolean;
+  /** The nodes that have the latest configuration. */
+  readonly lastMembers: readonly string[];
   /** It has the primary of an availability group. */
   readonly hasPrimary: boolean;
   /** It or a node that it reaches still has a network for clients or virtual machines. */
@@ -39,11 +42,11 @@ export interface ForcedFailover {
   readonly to: string;
   /** Undefined if no data is lost. */
   readonly risk: DataRisk | undefined;
-  /** Since when the target is outdated; undefined if it is not. */
-  readonly outdatedSince_ms: number | undefined;
+  /** The settings of the target if it is asynchronous, else those of an asynchronous primary. */
+  readonly lagging: Replica | undefined;
   /** How long the primary ran without reaching the target; undefined if that is unknown, or the primary still runs. */
   readonly withoutContact_ms: number | undefined;
-  /** The secondaries that kept up for longer than the target, or as long and synchronously, whether they could take over or not. */
+  /** The secondaries that would lose less than the target, whether they could take over or not. */
   readonly newer: readonly string[];
   /** A replica with all data runs in the cluster, whether it could take over or not. */
   readonly isCurrentReplicaRunning: boolean;
@@ -109,6 +112,7 @@ function forcedQuorums(engine: Engine): readonly ForcedQuorum[] {
   const serving = candidates.filter(
     (node) => reachesOutside(engine, node) || ofMachines.some((network) => hasLink(engine, node, network)),
   );
+  const lastMembers = engine.nodeList.filter((node) => node.hasLatestConfiguration).map(({ subject }) => subject.name);
   return candidates.map((node) => ({
     kind: 'force quorum',
     node: node.subject.name,
@@ -116,24 +120,44 @@ function forcedQuorums(engine: Engine): readonly ForcedQuorum[] {
       .filter((other) => other !== node && waitsToJoin(other) && inContact(engine, node, other))
       .map(({ subject }) => subject.name),
     hasLatestConfiguration: node.hasLatestConfiguration,
+    lastMembers,
     hasPrimary: primaries.includes(node),
     canServe: serving.some((other) => inContact(engine, node, other)),
   }));
 }
 
+function laggingEnd({ replicas }: ReplicaSet, replica: ReplicaRun): Replica | undefined {
+  const primary = replicas.find(({ state }) => state === 'primary');
+  return [replica, primary].find((one) => one?.settings.isSynchronous === false)?.settings;
+}
+
+/**
+ * Returns how far a secondary can be behind, ms: its lag or that of an asynchronous primary, and the time for which it
+ * has been outdated. An unknown lag counts as more than every stated one.
+ */
+function timeBehind({ now }: Engine, set: ReplicaSet, replica: ReplicaRun): number {
+  const lagging = laggingEnd(set, replica);
+  const unknownLag = 1 + Math.max(...set.replicas.map(({ settings }) => settings.values.lag ?? 0));
+  const lag = lagging ? (lagging.values.lag ?? unknownLag) : 0;
+  return replica.state === 'outdated'
+    ? lag + (timeWithoutContact(replica, set.primaryLost_ms ?? now) ?? Infinity)
+    : lag;
+}
+
 function ageOf(
-  { replicas, primaryLost_ms }: ReplicaSet,
+  engine: Engine,
+  set: ReplicaSet,
   target: ReplicaRun,
-): Pick<ForcedFailover, 'outdatedSince_ms' | 'withoutContact_ms' | 'newer'> {
-  const { outdatedSince_ms, settings } = target;
-  const isNewer = (other: ReplicaRun): boolean =>
-    other.outdatedSince_ms === outdatedSince_ms
-      ? other.settings.isSynchronous && !settings.isSynchronous
-      : (other.outdatedSince_ms ?? Infinity) > (outdatedSince_ms ?? Infinity);
-  const newer = replicas.filter((one) => one.state !== 'primary' && isNewer(one));
+): Pick<ForcedFailover, 'lagging' | 'withoutContact_ms' | 'newer'> {
+  const behind = timeBehind(engine, set, target);
+  const isNewer = (other: ReplicaRun): boolean => {
+    const own = timeBehind(engine, set, other);
+    return own === behind ? other.settings.isSynchronous && !target.settings.isSynchronous : own < behind;
+  };
+  const newer = set.replicas.filter((one) => one.state !== 'primary' && isNewer(one));
   return {
-    outdatedSince_ms,
-    withoutContact_ms: timeWithoutContact(target, primaryLost_ms),
+    lagging: laggingEnd(set, target),
+    withoutContact_ms: timeWithoutContact(target, set.primaryLost_ms),
     newer: newer.map(({ name }) => name),
   };
 }
@@ -149,7 +173,7 @@ function diskFailovers(engine: Engine): readonly ForcedFailover[] {
       from: set.source.name,
       to: set.destination.name,
       risk: riskOfFailover(set.source, set.destination),
-      ...ageOf(set, set.destination),
+      ...ageOf(engine, set, set.destination),
       isCurrentReplicaRunning: nodesOfCopy(engine, set, set.source).length > 0,
       alternatives: [],
       isDown: engine.faults.withoutSource.has(set.disk.key),
@@ -180,7 +204,7 @@ function groupFailovers(engine: Engine): readonly ForcedFailover[] {
       from: (primary ?? replica).name,
       to: replica.name,
       risk: riskOfGroupFailover(engine, group, replica),
-      ...ageOf(set, replica),
+      ...ageOf(engine, set, replica),
       isCurrentReplicaRunning: running.some((one) => !riskOfGroupFailover(engine, group, one.replica)),
       alternatives: targets.filter((one) => one !== replica).map(({ name }) => name),
       isDown: (group.state !== 'online' || isCutOff) && !onlyAwaitsOrder,

@@ -4,7 +4,7 @@ import { quorumSetup } from '../../model/quorum';
 import { subjectOf } from '../../run/trace';
 import { lacksDomainForWitness } from '../questions/domain';
 import { areAllMembersFrozen, isUp, membersUp } from '../questions/nodes';
-import { canAccessWitness, reachesWitness, tallyOf, voters } from '../questions/quorum';
+import { canAccessWitness, isWitnessWorking, reachesWitness, tallyOf, voters } from '../questions/quorum';
 import { ruleDetails, type RuleId } from '../rules';
 import { noteChoice, record, recordRefusal, recordState, type Engine } from '../state/engine';
 import { cancel, noteMembershipChange, noteVoteChange, schedule } from '../state/planning';
@@ -92,6 +92,8 @@ function planWitnessRestart(engine: Engine, witness: string, cause: number): voi
 export function recordWitness(engine: Engine, cause: number): number | undefined {
   const { witness } = quorumSetup(engine.cluster);
   if (witness === undefined || !engine.running || areAllMembersFrozen(engine)) return undefined;
+  // A witness is not lost just because no node is left to contact it.
+  if (membersUp(engine).length === 0 && isWitnessWorking(engine)) return undefined;
   planWitnessRestart(engine, witness, cause);
   const to = reachesWitness(engine, membersUp(engine)) ? 'online' : 'failed';
   if (to === 'failed') engine.witnessFailedAt ??= engine.now;

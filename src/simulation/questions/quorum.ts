@@ -18,7 +18,7 @@ import { lacksDomainForWitness, reachesServer } from './domain';
 import { areSitesDisconnected, losesTie } from './links';
 import { inContact, reachesOutside } from './networks';
 import { isUp, membersUp, nodeOfShareHost } from './nodes';
-import { canUse, diskOf, isBehindFailedLink } from './storage';
+import { canUse, diskOf, isBehindFailedLink, isDiskWorking } from './storage';
 
 /** Nodes that can all communicate with each other. */
 export type PartitionSide = readonly NodeRun[];
@@ -140,6 +140,14 @@ export function hasWitnessVote(engine: Engine, nodes: readonly NodeRun[]): boole
 /** Checks whether the witness works for any of the nodes: one can access it, and its resource is not failed. */
 export function reachesWitness(engine: Engine, nodes: readonly NodeRun[]): boolean {
   return engine.witnessFailedAt === undefined && canAccessWitness(engine, nodes);
+}
+
+/** Checks whether the witness itself works, with its disk or server, whether a node reaches it or not. */
+export function isWitnessWorking(engine: Engine): boolean {
+  const { disk } = quorumSetup(engine.cluster);
+  const { witnessServer, witnessShare } = engine.structure.infrastructure;
+  if (engine.faults.witness || (witnessServer && engine.infrastructure.devicesDown.has(witnessServer))) return false;
+  return (disk === undefined ? witnessShare : [diskOf(engine, disk)]).every((part) => isDiskWorking(engine, part));
 }
 
 /**

@@ -21,7 +21,6 @@ function replicaRun(
     key,
     settings,
     state,
-    outdatedSince_ms: undefined,
     contactLost_ms: undefined,
     timer: undefined,
     isOverdue: false,

@@ -20,8 +20,6 @@ export interface ReplicaRun {
   /** Both copies of a disk have the settings of its `replica` block. */
   readonly settings: Replica;
   state: ReplicaState;
-  /** While it is outdated, since when. */
-  outdatedSince_ms: number | undefined;
   /** Since when it misses the writes of the primary; undefined if it gets them, or was missing at the start of the run. */
   contactLost_ms: number | undefined;
   /** While it is a secondary without contact, when it becomes outdated; while it is outdated, when it has caught up. */

@@ -37,23 +37,22 @@ function recordReplica(
   });
 }
 
-function setState({ now }: Engine, replica: ReplicaRun, state: ReplicaState): void {
+function setState(replica: ReplicaRun, state: ReplicaState): void {
   stopTimer(replica);
   replica.isOverdue = false;
   if (state !== replica.state && state !== 'outdated') replica.contactLost_ms = undefined;
   replica.state = state;
-  replica.outdatedSince_ms = state === 'outdated' ? (replica.outdatedSince_ms ?? now) : undefined;
 }
 
 /** Makes a replica the primary. If it lacks data, all others have to catch up with it. Returns the event. */
 export function promote(engine: Engine, set: ReplicaSet, next: ReplicaRun, cause: number): number {
   const former = set.replicas.find(({ state }) => state === 'primary');
   const hasDiverged = mayLackData(former, next);
-  setState(engine, next, 'primary');
+  setState(next, 'primary');
   const event = recordReplica(engine, set, next, { cause, what: 'is now the primary' });
   for (const other of set.replicas) {
     if (other === next || (hasDiverged ? other.state === 'outdated' : other !== former)) continue;
-    setState(engine, other, hasDiverged ? 'outdated' : 'secondary');
+    setState(other, hasDiverged ? 'outdated' : 'secondary');
     if (hasDiverged) other.contactLost_ms ??= engine.now;
     const what = hasDiverged ? 'is outdated: it differs from the new primary' : 'is now a secondary';
     recordReplica(engine, set, other, { cause: event, what, ...(hasDiverged ? { rule: 'replica-outdated' } : {}) });
@@ -69,9 +68,11 @@ export function timeWithoutContact({ contactLost_ms }: ReplicaRun, until_ms: num
 /** Returns the details of a failover to a replica, from which the loss of data is calculated. */
 export function lossDetails({ now }: Engine, set: ReplicaSet, next: ReplicaRun, mayLoseData: boolean): TraceDetails {
   const without_contact_ms = mayLoseData && timeWithoutContact(next, set.primaryLost_ms ?? now);
+  const outdated = next.state === 'outdated';
   return {
     may_lose_data: mayLoseData,
-    ...(without_contact_ms ? { without_contact_ms, outdated: next.state === 'outdated' } : {}),
+    ...(without_contact_ms ? { without_contact_ms } : {}),
+    ...(without_contact_ms || outdated ? { outdated } : {}),
   };
 }
 
@@ -88,7 +89,7 @@ function catchUp(engine: Engine, set: ReplicaSet, replica: ReplicaRun, cause: nu
   const what = `catches up, which takes ${formatDuration(time)}`;
   const startEvent = recordReplica(engine, set, replica, { cause, what, rule: 'replica-outdated' });
   replica.timer = schedule(engine, time, { class: 'storage' }, () => {
-    setState(engine, replica, 'secondary');
+    setState(replica, 'secondary');
     const event = recordReplica(engine, set, replica, { cause: startEvent, what: 'has caught up' });
     engine.consequences.replicaCaughtUp(engine, event);
   });
@@ -108,7 +109,7 @@ export function reviewSecondary(
 ): void {
   set.primaryLost_ms = primaryNodes.length === 0 ? (set.primaryLost_ms ?? engine.now) : undefined;
   if (primaryNodes.length === 0) {
-    setState(engine, replica, replica.state);
+    setState(replica, replica.state);
     return;
   }
   let last = cause;
@@ -122,7 +123,7 @@ export function reviewSecondary(
       for (const node of primaryNodes) withoutQuorum.add(node);
       return;
     }
-    setState(engine, replica, 'outdated');
+    setState(replica, 'outdated');
     const what = 'is outdated: the primary has lost contact with it';
     last = recordReplica(engine, set, replica, { cause, what, rule: 'replica-outdated' });
   }
