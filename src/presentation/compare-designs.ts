@@ -2,6 +2,7 @@
 import { faultsKey } from '../analysis/failures/faults';
 import { isFatal, type Outcome } from '../analysis/failures/outcome';
 import {
+  describeDown,
   describeServices,
   describeState,
   formatAny,
@@ -70,9 +71,16 @@ function describeKind(verdict: KindVerdict): string {
   return `does not survive ${loss}`;
 }
 
+/** Returns `Files stays down` or `Pay and Plans stay down`. */
+export function describeNamesDown(names: readonly string[]): string {
+  return describeState('down', formatSome(names), names.length);
+}
+
 /** Returns `SQL needs a repair`; undefined if nothing suffers the harm. */
 function describeHarm({ harm }: Excess, outcomes: readonly Outcome[]): string | undefined {
   const { length } = harmedInAny(harm, outcomes);
+  const [only, second] = outcomes;
+  if (harm === 'down' && length > 0 && only && !second) return describeDown(only.down, only.lost);
   const who = harm === 'data' ? formatSome(harmedInAny(harm, outcomes)) : formatServices(harmedInAny(harm, outcomes));
   return length > 0 ? describeState(harm, who, length) : undefined;
 }
@@ -108,6 +116,18 @@ function describeWeakness(weakness: Weakness, comparison: SafetyComparison): rea
   if (!excess) return [{ does: describeKind(own) }, { does: describeKind(other) }];
   const lossIn = ([only, second]: readonly Outcome[]): string =>
     only && !second ? formatList(only.faults.map(formatFailed)) : `one ${own.kind} or another`;
+  if (excess.further) {
+    const { roles, resources } = excess.further;
+    const isWhole = roles.length > 0;
+    return [
+      { within: `${describeNamesDown(isWhole ? roles : resources)} after the loss of ${lossIn(excess.own)}` },
+      {
+        within: isWhole
+          ? describeState('partial', formatSome(roles), roles.length)
+          : `${formatSome(resources)} ${resources.length === 1 ? 'does' : 'do'} not`,
+      },
+    ];
+  }
   const isSameLoss = keyOf(excess.own) === keyOf(excess.other) || excess.own.length > 1;
   const there = describeHarm(excess, excess.other);
   const open = excess.other.some(({ notTested }) => notTested.length > 0) ? ', maybe more' : '';

@@ -1,5 +1,6 @@
 /** The comparison of two designs below its headline: their verdicts side by side, and the failures that end differently. */
 import { licensedCores } from '../analysis/capacity/alternatives';
+import { furtherLosses } from '../analysis/failures/losses';
 import { lostApplications, worstOutcome } from '../analysis/failures/outcome';
 import { formatServiceNames, outcomeCell } from '../analysis/failures/wording';
 import { worstStatus } from '../analysis/recovery/option';
@@ -26,7 +27,7 @@ import { present, groupBy, sumBy } from '../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber } from '../util/text';
 import { assumed, designAssumptions, untestedFailures, wholeNetworks } from './assumptions';
 import type { SideNames } from './compare';
-import { describeLonger, formatKind } from './compare-designs';
+import { describeLonger, describeNamesDown, formatKind } from './compare-designs';
 import { describeDesignErrors, statusWith, verdictOnTargets } from './targets/verdict';
 import { pluralOfKind } from './tolerance/verdict';
 import { formatAction, faultName } from './verdict';
@@ -182,7 +183,9 @@ function failureView({ side, own, other }: DifferentFailure, names: SideNames): 
   const describeOther = (): string => {
     if (!other) return `; ${there} has no such ${own.faults[0]?.kind ?? ''}`;
     if (other === 'survived' || !(other.untested ?? doesHarm(other))) return ' only';
-    return `; ${outcomeCell(other)} in ${there}`;
+    const { resources } = furtherLosses(own.lost, other.lost);
+    const further = resources.length > 0 ? `. ${describeNamesDown(resources)} in ${names[side]} only` : '';
+    return `; ${outcomeCell(other)} in ${there}${further}`;
   };
   return {
     kind: own.faults[0]?.kind ?? 'node',

@@ -14,6 +14,11 @@ export function isAccessPoint({ kind }: Resource): boolean {
   return kind === 'ip_address' || kind === 'network_name';
 }
 
+/** Checks whether a resource is something that clients use: neither an access point nor a disk. */
+export function isService(resource: Resource): boolean {
+  return !isAccessPoint(resource) && !isDiskResource(resource);
+}
+
 /**
  * Returns the names of the resources that a role has lost by the end of a run, if it still has its network names, an address
  * and a service with its disks. Otherwise the list is empty.
@@ -28,8 +33,7 @@ export function lostResourcesOfPartialRole(cluster: Cluster, run: Run, { kind, n
   const lost = group.resources.filter(
     (one) => !isOnline(one) && isOnline(one, run.initial) && !(hasAddress && one.kind === 'ip_address'),
   );
-  const isServing = (one: Resource): boolean => !isAccessPoint(one) && !isDiskResource(one);
-  return online.some(isServing) && !lost.some(isAccessPoint) ? lost.map((one) => one.name) : [];
+  return online.some(isService) && !lost.some(isAccessPoint) ? lost.map((one) => one.name) : [];
 }
 
 /** A service that a partially online role still runs at the end. */
@@ -49,7 +53,7 @@ export function remainingServicesOf(cluster: Cluster, run: Run, role: Subject): 
   const owners = [...cluster.nodes.all, ...(guest ? membersOf(cluster, guest) : [])];
   const disks = group.resources.filter(isDiskResource).map(({ name }) => subjectOf('resource', name));
   const stepsOfRole = [role, ...owners, ...disks].flatMap((one) => history.changesOf(one));
-  const services = group.resources.filter((one) => !isAccessPoint(one) && !isDiskResource(one));
+  const services = group.resources.filter(isService);
   return services.flatMap(({ name }) => {
     const subject = subjectOf('resource', name);
     let [outage_ms, back_ms] = [0, 0];

@@ -197,8 +197,14 @@ export function isOn(cluster: Cluster, state: ClusterState, subject: Subject, na
   return isNamed(locationOfSubject(cluster, state, subjectOf('virtual_machine', place)));
 }
 
-/** Returns the state of a subject. A clustered virtual machine has that of its resource; others are online while they run. */
+/**
+ * Returns the state of a subject. A clustered virtual machine has that of its resource; others are online while they run.
+ * The cluster reports no state for a file share, which is offline without its disk.
+ */
 export function stateOf(cluster: Cluster, state: ClusterState, { kind, name }: Subject): StateValue {
+  const isShare = kind === 'resource' && cluster.resources.get(name.toLowerCase())?.kind === 'file_share';
+  if (isShare && state.get(kind, name, 'state') === 'online' && !hasItsDisks(cluster, state, { kind, name }))
+    return 'offline';
   if (kind !== 'virtual_machine') return state.get(kind, name, 'state');
   if (cluster.virtualMachines.get(name.toLowerCase())?.group !== '') return state.get('resource', name, 'state');
   return state.get('virtual_machine', name, 'state') === 'stopped' ? 'offline' : 'online';

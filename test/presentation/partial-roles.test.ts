@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { outcomeCell, outcomeHeadline, outcomeRow } from '../../src/analysis/failures/wording';
+import { compareSafety } from '../../src/analysis/tolerance/safer';
+import { designsVerdict } from '../../src/presentation/compare-designs';
+import { designsView } from '../../src/presentation/compare-table';
 import { describeResult } from '../../src/presentation/result/headline';
 import { timelineRows } from '../../src/presentation/timeline/rows';
 import { describePhases } from '../../src/presentation/timeline/story';
@@ -100,6 +103,41 @@ describe('a share that does not depend on its disk', () => {
   it('is not back without it', () => {
     expect(run.verdicts).toMatchObject([{ passed: false }]);
     expect(lostResourcesOfPartialRole(cluster, run, { kind: 'group', name: 'Files' })).toEqual(['Scans', 'Inbox']);
+  });
+
+  it.each([
+    ['online at 10m', false],
+    ['online', false],
+    ['online always', false],
+    ['offline at 10m', true],
+  ])('is expected to be %s: %s', (words, passed) => {
+    expect(runOf(design, `at 0s fail disk Scans; expect Inbox ${words}`)[1].verdicts).toMatchObject([{ passed }]);
+  });
+
+  const withShare = (dependency: string): string =>
+    design.replace('file_share Inbox', `file_share Pay { path = "T:/Pay"  depends_on = ${dependency} }\n$&`);
+
+  it.each([
+    [
+      design.replace('depends_on = Root', '$& and Scans'),
+      'In it, Files stays down after the loss of Scans; in A, Files is only partially online.',
+      'Files stays down in B; Files is only partially online in A',
+    ],
+    [
+      withShare('Server and Scans'),
+      'In it, Pay stays down after the loss of Scans; in A, Pay does not.',
+      'Files is only partially online in B; Files is only partially online in A. Pay stays down in B only',
+    ],
+  ])('is safer than a design that loses more of the role (%#)', (other, detail, text) => {
+    const comparison = runToEnd(compareSafety(clusterOf(withShare('Server')), clusterOf(other)));
+    const names = { a: 'A', b: 'B' };
+    expect(designsVerdict(comparison, names)).toMatchObject({ title: 'B is less safe than A', detail });
+    expect(designsView(comparison, names).failures).toMatchObject([{ name: 'Scans', text }]);
+  });
+
+  it('is as safe with one more share', () => {
+    const more = withShare('Server').replace('T:/Pay', 'U:/Pay');
+    expect(runToEnd(compareSafety(clusterOf(design), clusterOf(more)))).toMatchObject({ weaknesses: [], failures: [] });
   });
 
   it('leaves the bar of its role partially online', () => {

@@ -1,6 +1,7 @@
 /** A service that stays down, with the last reason that the engine has recorded for it. */
 import type { Cluster } from '../../model/cluster';
-import { downSubjectsOf, lostResourcesOfPartialRole } from '../../run/partial-roles';
+import { findGroup } from '../../model/guest-clusters';
+import { downSubjectsOf, isService, lostResourcesOfPartialRole } from '../../run/partial-roles';
 import { subjectKey, type Outage, type Run } from '../../run/trace';
 import { isTemporary, type Wait, type WaitReason } from '../../run/waits';
 import { distinct, groupBy } from '../../util/arrays';
@@ -8,6 +9,14 @@ import { memoize } from '../../util/memoize';
 import { shortListOf } from '../../util/text';
 import { downReasonOf, downReasonTexts, type DownReason } from './reasons';
 import type { Service } from './services';
+
+/** A role that is down. If it is partially online, `lost` and `left` divide its services. */
+interface Part {
+  readonly name: string;
+  readonly isPartial: boolean;
+  readonly lost: readonly string[];
+  readonly left: readonly string[];
+}
 
 /** A service that stays down, and why. */
 export interface Loss {
@@ -18,7 +27,7 @@ export interface Loss {
   /** With the reason `disk`: what it lacks, such as `disk LUN1`. */
   readonly missing?: readonly string[] | undefined;
   /** What is down of a service that still runs in part: roles of a guest cluster, or the role itself. */
-  readonly parts?: readonly { readonly name: string; readonly isPartial: boolean }[] | undefined;
+  readonly parts?: readonly Part[] | undefined;
 }
 
 const openOutagesOf = memoize(
@@ -56,11 +65,36 @@ export function withParts(cluster: Cluster, run: Run, loss: Loss): Loss {
   const { service } = loss;
   if (service.machine) return loss;
   const subjects = downSubjectsOf(cluster, run, service);
-  const parts = subjects.map((subject) => ({
-    name: subject.name,
-    isPartial: lostResourcesOfPartialRole(cluster, run, subject).length > 0,
-  }));
+  const parts = subjects.map((subject): Part => {
+    const down = lostResourcesOfPartialRole(cluster, run, subject);
+    const role = down.length > 0 ? findGroup(cluster, subject.name.toLowerCase()) : undefined;
+    const all = role?.resources.filter(isService).map(({ name }) => name) ?? [];
+    return {
+      name: subject.name,
+      isPartial: down.length > 0,
+      lost: all.filter((name) => down.includes(name)),
+      left: all.filter((name) => !down.includes(name)),
+    };
+  });
   return subjects[0] === service && !parts[0]?.isPartial ? loss : { ...loss, parts };
+}
+
+/** Returns what is down in `own` of the roles that are partially online in `other`: whole roles, and services that run there. */
+export function furtherLosses(
+  own: readonly Loss[],
+  other: readonly Loss[],
+): Readonly<Record<'roles' | 'resources', readonly string[]>> {
+  const isSame = (one: string, name: string): boolean => one.toLowerCase() === name.toLowerCase();
+  const roles: string[] = [];
+  const resources: string[] = [];
+  for (const { service, parts = [] } of other)
+    for (const { name, left } of parts.filter(({ isPartial }) => isPartial)) {
+      const loss = own.find((one) => one.service.kind === service.kind && isSame(one.service.name, service.name));
+      const part = loss?.parts?.find((one) => isSame(one.name, name));
+      if (part?.isPartial) resources.push(...part.lost.filter((lost) => left.some((one) => isSame(one, lost))));
+      else if (part ?? (loss && !loss.parts)) roles.push(name);
+    }
+  return { roles, resources };
 }
 
 /** The texts of {@link downReasonTexts} that differ for several services. */

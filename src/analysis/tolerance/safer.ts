@@ -7,6 +7,7 @@ import type { FaultKind } from '../../model/kinds';
 import { replicatedElements } from '../../model/replicas';
 import { distinct } from '../../util/arrays';
 import { faultsKey } from '../failures/faults';
+import { furtherLosses } from '../failures/losses';
 import { type Harm, type Outcome, allDown, harmedBy, harms, narrowOutcome, worstFirst } from '../failures/outcome';
 import { FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
@@ -25,6 +26,8 @@ export interface Excess {
   readonly harm: Harm;
   readonly own: readonly Outcome[];
   readonly other: readonly Outcome[];
+  /** Set if as many services suffer it, but more is left of one in the other design. */
+  readonly further?: ReturnType<typeof furtherLosses>;
 }
 
 /** Something in which one design is worse than the other. It is not `isKnown` if the other survives what is not tested in this one. */
@@ -139,6 +142,18 @@ function excessOf(own: KindVerdict, other: KindVerdict, scopes: Scopes): Excess 
   return (byRank.length > 0 ? byRank : [together]).find((one) => one?.isWorse);
 }
 
+/** Compares two otherwise equal outcomes of one failure by what is left of partially online roles. */
+function excessInRoles(own: Outcome, other: Outcome, scopes: Scopes): Excess | undefined {
+  const further = furtherLosses(own.lost, other.lost);
+  if (further.roles.length + further.resources.length === 0) return undefined;
+  if (firstDifference([scopes[0].narrow(own)], [scopes[1].narrow(other)], scopes)) return undefined;
+  return { harm: 'down', own: [own], other: [other], further };
+}
+
+function keyOf({ faults }: Outcome): string {
+  return faultsKey(faults);
+}
+
 function atWorst(verdict: KindVerdict): KindVerdict {
   return { ...verdict, failures: verdict.failures.map((one) => ({ ...one, down: [...one.down, ...one.notTested] })) };
 }
@@ -159,9 +174,16 @@ function weaknessIn(
   if (own.result === 'not_tested' || (own.result === 'undeclared' && isCabling))
     return isSurvived ? { isKnown: false } : undefined;
   if (own.result === 'not_survived' && (isSurvived || other.result === 'none')) return { isKnown: true };
-  const excess = own.result === other.result && own.count === 1 ? excessOf(own, other, scopes) : undefined;
+  if (own.result !== other.result || own.count !== 1) return undefined;
+  const excess = excessOf(own, other, scopes);
   // What a design leaves untested may do the same harm.
-  return excess && excessOf(atWorst(own), atWorst(other), scopes) && { isKnown: true, excess };
+  if (excess && excessOf(atWorst(own), atWorst(other), scopes)) return { isKnown: true, excess };
+  const byKey = new Map(other.failures.map((failure) => [keyOf(failure), failure]));
+  const [inRoles] = own.failures.flatMap((failure) => {
+    const same = byKey.get(keyOf(failure));
+    return (same && excessInRoles(failure, same, scopes)) ?? [];
+  });
+  return inRoles && { isKnown: true, excess: inRoles };
 }
 
 function verdictPairs(own: Safety, other: Safety): readonly (readonly [KindVerdict, KindVerdict])[] {
@@ -219,7 +241,6 @@ function worseFailures(
   if (other.result === 'undeclared' || other.result === 'cabled') return [];
   const isWorse = (one: Outcome, than: Outcome): boolean =>
     !doesHarm(than) || firstDifference([scopes[0].narrow(one)], [scopes[1].narrow(than)], scopes)?.isWorse === true;
-  const keyOf = ({ faults }: Outcome): string => faultsKey(faults);
   const byKey = new Map(other.failures.map((failure) => [keyOf(failure), failure]));
   const ownKeys = new Set(own.failures.map(keyOf));
   const unpaired = other.failures
@@ -228,7 +249,10 @@ function worseFailures(
   const harmful = own.failures.filter(doesHarm).sort(worstFirst);
   return harmful.flatMap((failure): readonly DifferentFailure[] => {
     const same = byKey.get(keyOf(failure));
-    if (same) return isWorse(failure, same) ? [{ side, own: failure, other: same }] : [];
+    if (same)
+      return isWorse(failure, same) || excessInRoles(failure, same, scopes)
+        ? [{ side, own: failure, other: same }]
+        : [];
     if (!unpaired[0] || isWorse(failure, unpaired[0])) return [{ side, own: failure, other: undefined }];
     unpaired.shift();
     return [];
