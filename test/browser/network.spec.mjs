@@ -29,7 +29,7 @@ describe('the Network view', () => {
 
   it('moves the cable with one click', async () => {
     await button('Connect NIC2 to LAN2').click();
-    await frame.getByText('Every connection has two paths').waitFor();
+    await frame.getByText('Every node has two paths').waitFor();
   });
 
   it('adds two switches to a design that has none', async () => {

@@ -71,7 +71,7 @@ describe('the work', () => {
         "capacity | 14 starts | 52 runs | 4054 events",
         "report | 10 starts | 115 runs | 17390 events",
         "capacity in two sites | 12 starts | 126 runs | 14096 events",
-        "report in two sites | 17 starts | 196 runs | 24124 events",
+        "report in two sites | 17 starts | 210 runs | 26467 events",
         "diagram | 1 starts | 1 runs | 0 events",
         "If it fails | 1 starts | 21 runs | 2313 events",
         "tolerance page | 1 starts | 20 runs | 2313 events",

@@ -33,13 +33,13 @@ describe('the Network view', () => {
   });
 
   it.each([
-    ['a wrong cable', wrongCable, 'H3 depends on LAN1 alone; every other connection has two paths.'],
-    ['right cables', rightCables, 'Every connection has two paths; no single switch or adapter cuts off a node.'],
-    ['one switch', switchless, 'Both nodes depend on Office alone; every other connection has two paths.'],
+    ['a wrong cable', wrongCable, 'H3 depends on LAN1 alone; the nodes’ other connections have two paths.'],
+    ['right cables', rightCables, 'Every node has two paths; no single switch or adapter cuts off a node.'],
+    ['one switch', switchless, 'Both nodes depend on Office alone; the nodes’ other connections have two paths.'],
     [
       'one core switch',
       racks(2, 2).replaceAll('[Core1, Core2]', '[Core1]'),
-      'All 4 nodes depend on Core1 alone; every other connection has two paths.',
+      'All 4 nodes depend on Core1 alone; the nodes’ other connections have two paths.',
     ],
     [
       'a loop of uplinks',

@@ -83,7 +83,7 @@ describe('the first page of the report', () => {
       tieredDesign(),
       '| NAS | 1 | 1.3 TB for each full backup | The newest backup is at most 1 d old, and restores at 1 Gbit/s. |',
     ],
-    ['replicas after growth', grown(withReplicas, 50), /\| DR \| 1 \| 72 GB of memory .*, 2 TB for replicas \|/],
+    ['replicas after growth', grown(withReplicas, 50), /\| DR \| 1 \| 72 GB of memory .*, 2.6 TB for replicas \|/],
     ['the administrator', withReplicas, /\| Administrator \|.* within 1 h\. \|/],
     ['the nodes of each site', databaseDesign(), /\| Node in London \| 2 \|.*\n\| Node in \w+ \| 1 \|/],
     [
@@ -109,12 +109,17 @@ describe('the first page of the report', () => {
     [
       'processors and whole disks for replicas',
       withReplicas.replaceAll('size = 400GB', '$&  used_size = 1GB').replace('memory = 16GB', '$&  processors = 12'),
-      '12 logical processors, 1.3 TB for replicas |',
+      '6 cores, 1.7 TB for replicas |',
     ],
     [
       'the link, the logs and the place of the witness',
       replicatedDesign.replace(/cluster Metro \{/, '$& quorum { witness = "\\\\FS\\W" } '),
       /plus a log volume[^]*\| Link between North and South \|[^]*\| The witness \|.* In a third place/,
+    ],
+    [
+      'the link to a site with copies',
+      tieredDesign({ copies: 'site B\nserver NAS { site = B }\nbackup Nightly { destination = NAS }' }),
+      '| Link to B |',
     ],
   ])('says what to order: %s', (_, text, expected) => {
     expect(firstPageOf(text)).toMatch(expected);

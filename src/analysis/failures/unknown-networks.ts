@@ -82,6 +82,8 @@ function storageSwitches(cluster: Cluster): readonly UntestedFaults[] {
   const faults = possibleFaults(cluster, ['switch', ...locationKinds]);
   return withoutNetworks(cluster).flatMap(([storage, need]) =>
     faults
+      // The way to a storage that fails itself does not matter.
+      .filter((fault) => !failsWith(cluster, fault).storages.includes(storage))
       .filter((fault) =>
         [[], ...possibleNetworks(cluster, storage)].some((networks) =>
           losesSwitches(cluster, storage, failsWith(cluster, fault).devices, networks),

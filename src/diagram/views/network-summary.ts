@@ -80,10 +80,10 @@ export function summarizeCabling(cluster: Cluster): View['sentence'] {
   const [first] = weakPoints;
   if (!first && !isComplete)
     return { lead: 'Some networks have no adapters', rest: ', so their cables are not shown.' };
-  if (!first) return { lead: 'Every connection has two paths', rest: '; no single switch or adapter cuts off a node.' };
+  if (!first) return { lead: 'Every node has two paths', rest: '; no single switch or adapter cuts off a node.' };
   const lead = `${nodesThat(first.lost, cluster, 'depends', 'depend')} on ${first.name}`;
   const others = new Set(weakPoints.flatMap(({ lost }) => lost).filter((one) => !first.lost.includes(one))).size;
   if (others > 0) return { lead, rest: `; ${formatCount(others, 'other connection')} can be cut by one failure too.` };
   const hasOthers = isComplete && first.lost.length < connections.length;
-  return { lead, rest: hasOthers ? '; every other connection has two paths.' : '.' };
+  return { lead, rest: hasOthers ? '; the nodes’ other connections have two paths.' : '.' };
 }

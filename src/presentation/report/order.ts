@@ -1,4 +1,5 @@
 /** What a design requires, as a table to order from: the hardware after growth, and what the times of a recovery rely on. */
+import { perCoreOf } from '../../analysis/capacity/alternatives';
 import { nodesByLocation, nodeSizeOf } from '../../analysis/capacity/equal-nodes';
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { grow } from '../../analysis/capacity/storage';
@@ -14,6 +15,7 @@ import type { Cluster } from '../../model/cluster';
 import { copiesOf, dataHoldersOf, destinationOf, intervalOf, type Copy } from '../../model/copies';
 import { formatDuration } from '../../model/duration';
 import type { Adapter, ClusterNode, VirtualMachine } from '../../model/elements';
+import { savedMemoryOf, usualFreeSpace, withFreeSpace } from '../../model/free-space';
 import { providersOfWitness } from '../../model/needs/storage';
 import { isPool } from '../../model/pools';
 import { coresOf } from '../../model/processors';
@@ -22,7 +24,7 @@ import { availabilityGroupOf, storagesOf } from '../../model/replicas';
 import { siteOf } from '../../model/sites';
 import { isStated } from '../../model/stated';
 import { reactionTimeOf } from '../../model/tiers';
-import { distinct, groupBy, present, sumBy, unique } from '../../util/arrays';
+import { distinct, groupBy, present, sum, sumBy, unique } from '../../util/arrays';
 import { formatCount, formatList, formatNumber, paragraph } from '../../util/text';
 import { orderRemarks, type ReportedSizing } from '../capacity/report';
 import { formatNodeSize } from '../capacity/sentences';
@@ -186,12 +188,22 @@ function describeCopy(cluster: Cluster, copy: Copy): string {
   return `The newest backup is at most ${every} old${speed ? `, and restores at ${formatSpeed(speed)}` : ''}.`;
 }
 
-/** The disks of a replica can take their full size, however little is in use today. */
-function fullSizeOf({ vhds }: VirtualMachine): number {
-  return sumBy(vhds, ({ values }) => values.size ?? values.used_size ?? 0);
+/** The disks of a replica can take their full size. When it runs, Hyper-V also reserves a file for its memory. */
+function fullSizeOf(machine: VirtualMachine): number {
+  const disks = sumBy(machine.vhds, ({ values }) => values.size ?? values.used_size ?? 0);
+  return disks > 0 ? disks + savedMemoryOf(machine) : 0;
 }
 
-function copyItems(cluster: Cluster, growth: number): readonly OrderItem[] {
+/** Replicas get as many cores as they would on a node, and the largest needs a logical processor for each of its own. */
+function coresFor(replicas: readonly VirtualMachine[], needed: HostsNeeded): number {
+  const counts = replicas.map(({ values }) => values.processors);
+  const largest = counts.reduce((most, count) => Math.max(most, count), 0);
+  const forAll = grow(sum(counts), needed.growth) / perCoreOf(needed);
+  return Math.ceil(Math.max(forAll, coresOf({ processors: largest, cores: undefined }) ?? 0));
+}
+
+function copyItems(cluster: Cluster, needed: HostsNeeded | undefined): readonly OrderItem[] {
+  const { growth = 0, freeSpace = usualFreeSpace } = needed ?? {};
   const held = dataHoldersOf(cluster).flatMap((holder) => copiesOf(cluster, holder).map((copy) => ({ holder, copy })));
   return [...groupBy(held, ({ copy }) => destinationOf(cluster, copy))].flatMap(([place, all]) => {
     if (!place) return [];
@@ -204,7 +216,7 @@ function copyItems(cluster: Cluster, growth: number): readonly OrderItem[] {
         copy.kind === 'replication' && holder.kind === 'virtual_machine' ? holder : [],
       ),
     );
-    const processors = replicas.reduce((most, { values }) => Math.max(most, values.processors), 0);
+    const cores = needed ? coresFor(replicas, needed) : 0;
     const gb = Math.ceil(Number((memory / sizeUnits.GB).toFixed(1)));
     const space = [...groupBy(all, ({ copy }) => copy.kind)].map(([kind, some]) => {
       const items = unique(
@@ -215,7 +227,7 @@ function copyItems(cluster: Cluster, growth: number): readonly OrderItem[] {
       const bytes =
         kind === 'backup'
           ? sumBy(items, (item) => (item.container && whole.has(item.container) ? 0 : item.bytes))
-          : sumBy(replicas, fullSizeOf);
+          : withFreeSpace(sumBy(replicas, fullSizeOf), freeSpace);
       const amount = formatAsSold(grow(bytes, growth));
       const known = items.some(({ missing }) => missing) ? `more than ${amount}` : amount;
       return `${bytes > 0 ? known : 'space'} for ${kind === 'backup' ? 'each full backup' : 'replicas'}`;
@@ -225,7 +237,7 @@ function copyItems(cluster: Cluster, growth: number): readonly OrderItem[] {
       ...(place.kind === 'server' && { count: 1 }),
       size: [
         ...(gb > 0 ? [`${formatNumber(gb)} GB of memory free for VMs`] : []),
-        ...(processors > 0 ? [formatCount(processors, 'logical processor')] : []),
+        ...(cores > 0 ? [formatCount(cores, 'core')] : []),
         ...space,
       ],
       conditions: distinct(all.map(({ copy }) => describeCopy(cluster, copy))),
@@ -262,6 +274,22 @@ function siteItems(cluster: Cluster): readonly OrderItem[] {
     { name: `Link between ${namesOrCount(sites, 'site')}`, size: [], conditions },
     ...(unplaced.length > 0 ? [elsewhere] : []),
   ];
+}
+
+/** Copies in a site without nodes cross a link, and so do their restores. */
+function copyLinkItems(cluster: Cluster): readonly OrderItem[] {
+  const withNodes = new Set(cluster.nodes.all.map((node) => siteOf(cluster, node)));
+  const sites = [...cluster.replications.all, ...cluster.backups.all].flatMap((copy) => {
+    const place = destinationOf(cluster, copy);
+    return present(place && place.kind !== 'virtual_machine' ? cluster.sites.get(siteOf(cluster, place)) : undefined);
+  });
+  return distinct(sites)
+    .filter(({ key }) => !withNodes.has(key))
+    .map(({ name }) => ({
+      name: `Link to ${name}`,
+      size: [],
+      conditions: ['Carries the copies and restores at their full speed.'],
+    }));
 }
 
 function lagItems({ disks, groups }: Cluster): readonly OrderItem[] {
@@ -307,7 +335,7 @@ export function orderSection(
     ...switchItems(ordered),
     ...storageItems(cluster, needed),
     ...witnessItems(ordered),
-    ...copyItems(cluster, growth),
+    ...copyItems(cluster, needed),
   ]);
   const repairs = repairsOf(targets, cases);
   const repaired = (ms: number): string => `Repaired or replaced within ${formatDuration(ms)}.`;
@@ -322,6 +350,7 @@ export function orderSection(
   const items: readonly OrderItem[] = [
     ...hardware,
     ...siteItems(cluster),
+    ...copyLinkItems(cluster),
     ...(targets ? lagItems(cluster) : []),
     ...[...others].map(([ms, some]) => ({ name: namesOrCount(some, 'element'), size: [], conditions: [repaired(ms)] })),
     ...((targets?.requires.hasReaction ?? cases.length + procedures.length > 0)
@@ -339,6 +368,7 @@ export function orderSection(
     tables: [{ head: ['Item', 'Number', sizeTitle, 'The times above rely on'], numbers: [], rows }],
     note: paragraph(
       ...(sizing ? orderRemarks(cluster, sizing, ordered !== cluster) : []),
+      'Add the storage adapters, switches and cables that the design does not list.',
       isSized && 'The table has disk space in decimal units, as vendors count.',
     ),
   });

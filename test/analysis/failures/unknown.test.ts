@@ -94,6 +94,20 @@ group G { ${role} }`;
     expect(found.map(({ faults }) => faults.map(({ name }) => name).join(' ')).sort()).toEqual(sets);
   });
 
+  it.each<[kind: FaultKind, names: readonly string[]]>([
+    ['switch', ['X']],
+    ['site', []],
+  ])('for the %s of a storage without networks, which matters only while the storage works', (kind, sets) => {
+    const design = `site N
+network LAN
+switch X { site = N }
+node A { site = N  adapter NIC { switch = X  networks = [LAN] } }
+storage SAN { site = N }
+disk Data { storage = SAN  volume "F:" }
+group G { physical_disk Data  file_server F }`;
+    expect(untested(design, [kind]).flatMap(({ faults }) => faults.map(({ name }) => name))).toEqual(sets);
+  });
+
   it('is reported once for each reason', () => {
     expect(
       untestedFailures(untested(cabled('Fabric { role = none }', onStorage('')), ['switch', 'adapter'])).map(
