@@ -202,9 +202,13 @@ export function isOn(cluster: Cluster, state: ClusterState, subject: Subject, na
  * The cluster reports no state for a file share, which is offline without its disk.
  */
 export function stateOf(cluster: Cluster, state: ClusterState, { kind, name }: Subject): StateValue {
-  const isShare = kind === 'resource' && cluster.resources.get(name.toLowerCase())?.kind === 'file_share';
-  if (isShare && state.get(kind, name, 'state') === 'online' && !hasItsDisks(cluster, state, { kind, name }))
-    return 'offline';
+  const resource = kind === 'resource' ? cluster.resources.get(name.toLowerCase()) : undefined;
+  if (resource?.kind === 'file_share' && state.get(kind, name, 'state') === 'online') {
+    const hasFailedDisk = disksUsedBy(cluster, resource).some(
+      (disk) => state.get('disk', disk.name, 'state') === 'failed',
+    );
+    return hasFailedDisk || !hasItsDisks(cluster, state, { kind, name }) ? 'offline' : 'online';
+  }
   if (kind !== 'virtual_machine') return state.get(kind, name, 'state');
   if (cluster.virtualMachines.get(name.toLowerCase())?.group !== '') return state.get('resource', name, 'state');
   return state.get('virtual_machine', name, 'state') === 'stopped' ? 'offline' : 'online';

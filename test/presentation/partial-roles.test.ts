@@ -114,6 +114,14 @@ describe('a share that does not depend on its disk', () => {
     expect(runOf(design, `at 0s fail disk Scans; expect Inbox ${words}`)[1].verdicts).toMatchObject([{ passed }]);
   });
 
+  it('is not online without its shared volume either', () => {
+    const scaleOut = `${design}
+      disk CSV { storage = SAN  shared_volume = true  volume "C:/ClusterStorage/Volume1" }
+      group Apps { file_server All { scale_out = true }  file_share VMs { path = "C:/ClusterStorage/Volume1/VMs" } }`;
+    const { verdicts } = runOf(scaleOut, 'at 1m fail disk CSV; expect VMs online at 0s; expect VMs online at 10m')[1];
+    expect(verdicts).toMatchObject([{ passed: true }, { passed: false }]);
+  });
+
   const withShare = (dependency: string): string =>
     design.replace('file_share Inbox', `file_share Pay { path = "T:/Pay"  depends_on = ${dependency} }\n$&`);
 

@@ -132,7 +132,8 @@ export function ownedDisk(disk: Disk, input: ViewInput): OwnedDisk {
   const hasFailed = isWitness && input.observed('witness', disk.name) === 'failed';
   const own = hasFailed ? 'failed' : (input.observed('disk', disk.name) ?? stateView.diskState(disk));
   const isLost = own === 'failed' || (own === 'online' && input.failedDisks.has(disk.key));
-  const state = !isLost ? own : storage && storageState(storage, input) === 'unreachable' ? 'unreachable' : 'failed';
+  const isCut = storage !== undefined && storageState(storage, input) === 'unreachable';
+  const state = isCut && (isLost || own === 'offline') ? 'unreachable' : isLost ? 'failed' : own;
   return {
     id,
     name: disk.name,

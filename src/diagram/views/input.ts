@@ -3,8 +3,17 @@
 import type { Finding } from '../../language/declaration';
 import { Connectivity } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
-import { isDiskResource, type ClusterNode, type Disk, type Group, type Site, type Storage } from '../../model/elements';
+import {
+  isDiskResource,
+  type ClusterNode,
+  type Disk,
+  type Group,
+  type Network,
+  type Site,
+  type Storage,
+} from '../../model/elements';
 import { findGroup } from '../../model/guest-clusters';
+import { pathNetworksOf } from '../../model/networks';
 import { siteOf } from '../../model/sites';
 import type { RunInput } from '../../run/input';
 import { observedState } from '../../run/observed';
@@ -179,12 +188,19 @@ function disconnections(actions: DiagramRun['actions']): ReadonlySet<string> {
 }
 
 function unreachableStoragesOf(
-  { cluster, run }: DiagramSource,
+  { cluster, state, run }: DiagramSource,
   { connectivity, nodeState, isDisconnected }: Pick<ViewInput, 'connectivity' | 'nodeState' | 'isDisconnected'>,
 ): ReadonlySet<string> {
   if (!run) return new Set();
+  const hasNetwork = (node: ClusterNode, storage: Storage): boolean => {
+    const networks = pathNetworksOf(storage).flatMap(({ key }) => cluster.networks.get(key) ?? []);
+    const works = ({ key, name }: Network): boolean =>
+      state?.get('network', name, 'state') !== 'down' && !isDisconnected(node.key, 'network', key);
+    return networks.length === 0 || networks.some(works);
+  };
   const isUsable = (node: ClusterNode, storage: Storage): boolean =>
     nodeState(node) !== 'down' &&
+    hasNetwork(node, storage) &&
     connectivity.reachesStorage(node, storage) &&
     !isDisconnected(node.key, 'storage', storage.key);
   const unused = cluster.storages.all.filter((storage) => !cluster.nodes.all.some((node) => isUsable(node, storage)));

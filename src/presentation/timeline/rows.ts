@@ -19,7 +19,7 @@ import { totalDuration } from '../../run/outages';
 import { lostResourcesOfPartialRole, remainingServicesOf } from '../../run/partial-roles';
 import type { ClusterState } from '../../run/state';
 import { declaredSubjects, holderOfReplica } from '../../run/subjects';
-import { subjectKey, subjectOf, type Run, type Subject } from '../../run/trace';
+import { subjectKey, subjectOf, type Outage, type Run, type Subject } from '../../run/trace';
 import { present, distinct, groupBy } from '../../util/arrays';
 import { countOf, formatState, shortListOf } from '../../util/text';
 import { formatOutageTotal } from '../result/reasons';
@@ -98,6 +98,15 @@ function timeNotOnline({ events }: Run, bars: readonly TimelineBar[]): number {
       since < 0 || at < since || bar.state === 'online' ? sum : sum + timeOf(bars[at + 1]) - timeOf(bar),
     0,
   );
+}
+
+function lastStepAt({ events }: Run, time_ms: number): number {
+  return countWhile(events.length, (index) => (events[index]?.time_ms ?? 0) <= time_ms);
+}
+
+/** An outage can begin before any state changes, for example while requests wait in vain. */
+function firstStepOf(run: Run, { from_ms, began }: Outage): number {
+  return Math.min(began ?? 0, lastStepAt(run, from_ms));
 }
 
 function readingOf(state: string): Reading {
@@ -231,9 +240,9 @@ function applicationRows(
   const rows = cluster.applications.all.map(({ name }): Row => {
     const states = new Map([[0, 'online']]);
     const own = outages.get(name) ?? [];
-    for (const { began, ended } of own) {
-      states.set(began ?? 0, 'down');
-      if (ended !== null) states.set(ended, 'online');
+    for (const outage of own) {
+      states.set(firstStepOf(run, outage), 'down');
+      if (outage.ended !== null) states.set(outage.ended, 'online');
     }
     return {
       kind: 'application',
@@ -269,10 +278,8 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
   const losesData = losesDataIn(cluster, run);
   const lossOf = (subject: Subject): Pick<Row, 'mayLoseData'> =>
     present(memberOfSubject(cluster, subject)).some(losesData) ? { mayLoseData: true } : {};
-  const lastStepAt = (time_ms: number): number =>
-    countWhile(run.events.length, (index) => (run.events[index]?.time_ms ?? 0) <= time_ms);
   const stalled = groupBy(
-    run.outages.filter(({ waits }) => waits[0]?.why === 'held_io'),
+    run.outages.filter((outage) => firstStepOf(run, outage) < (outage.began ?? 0)),
     ({ subject }) => subjectKey(subject),
   );
   const rowOf = (
@@ -281,15 +288,14 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
     outage_ms: number | undefined,
     parts: readonly Subject[] = [],
   ): Row => {
-    // While requests wait in vain, the outage has begun, but no state has changed yet.
     const stalls = [subject, ...parts]
       .flatMap((one) => stalled.get(subjectKey(one)) ?? [])
-      .map(({ from_ms, began }) => ({
-        first: lastStepAt(from_ms),
-        end: began ?? 0,
-      }));
+      .map((outage) => ({ first: firstStepOf(run, outage), end: outage.began ?? 0 }));
     const isPartial = lostResourcesOfPartialRole(cluster, run, subject).length > 0;
-    const back = lastStepAt(Math.max(0, ...remainingServicesOf(cluster, run, subject).map(({ back_ms }) => back_ms)));
+    const back = lastStepAt(
+      run,
+      Math.max(0, ...remainingServicesOf(cluster, run, subject).map(({ back_ms }) => back_ms)),
+    );
     const steps = [
       ...stepsOf(cluster, history, subject),
       ...(isPartial ? [back] : []),

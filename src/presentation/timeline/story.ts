@@ -9,7 +9,8 @@ import { historyOf } from '../../run/history';
 import { observedState } from '../../run/observed';
 import { isAvailable } from '../../run/outages';
 import { downSubjectsOf, remainingServicesOf } from '../../run/partial-roles';
-import { subjectKey, subjectOf, type Run, type TraceEvent } from '../../run/trace';
+import { stateOf } from '../../run/subjects';
+import { subjectKey, subjectOf, type Outage, type Run, type TraceEvent } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { capitalised, countOf, formatList, formatSome, paragraph } from '../../util/text';
 import { describeApplicationsAt } from '../result/applications';
@@ -82,9 +83,22 @@ function waitBefore(run: Run, phase: Phase): string {
   return formatRounded(timeOf(run, phase.first) - timeOf(run, cause ?? phase.first - 1));
 }
 
+/** Returns the earlier outages of the virtual machines that an action stops while they start. */
+function abortedStarts({ cluster, run, phase }: Context): readonly Outage[] {
+  if (phase.kind !== 'action') return [];
+  const hasStarted = ({ subject }: Outage, step: number): boolean =>
+    ['online', 'online_pending'].includes(String(stateOf(cluster, historyOf(run).at(step), subject)));
+  const earlier = run.outages.filter(
+    ({ subject, began, ended }) =>
+      subject.kind === 'virtual_machine' && (began ?? 0) < phase.first && (ended ?? Infinity) > phase.stop,
+  );
+  return earlier.filter((one) => hasStarted(one, phase.first - 1)).filter((one) => !hasStarted(one, phase.stop));
+}
+
 /** Says which services lose their clients at the time of the phase; undefined if none does. */
-function describeLosses({ cluster, run, phase }: Context): string | undefined {
-  const newOutages = outagesBeginningIn(run, phase);
+function describeLosses(context: Context): string | undefined {
+  const { cluster, run, phase } = context;
+  const newOutages = [...outagesBeginningIn(run, phase), ...abortedStarts(context)];
   const state = historyOf(run).at(phase.stop);
   const stopped = subjectsIn(cluster, newOutages).flatMap((subject) => stoppedPartsOf(cluster, state, subject));
   const pauses = pausesAt(run, phase.stop).filter(({ id }) => id >= phase.episode.first);
