@@ -133,11 +133,11 @@ const panels = {
 async function reportPicture(page) {
   const design = inProject('examples/small-business.hacluster');
   const html = execFileSync(process.execPath, [inProject('dist/cli.js'), 'export', design, '--to', 'html']);
-  const paper = await page.context().newPage();
-  await paper.setViewportSize({ width: 780, height: 860 });
-  await paper.setContent(html.toString());
-  const contents = await paper.locator('.contents').boundingBox();
-  return paper.screenshot({ clip: { x: 0, y: 0, width: 780, height: contents?.y ?? 860 } });
+  await page.goto('about:blank');
+  await page.setViewportSize({ width: 780, height: 860 });
+  await page.setContent(html.toString());
+  const contents = await page.locator('.contents').boundingBox();
+  return page.screenshot({ clip: { x: 0, y: 0, width: 780, height: contents?.y ?? 860 } });
 }
 
 /** Pages fill in as their simulations end, so a picture is taken once it has stopped changing. @param {Page} page */
