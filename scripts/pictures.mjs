@@ -13,6 +13,7 @@ import { closeWorkbench, openWindow } from '../test/browser/driver/workbench.mjs
 import { buildProject, installWorkbench } from './lib/prepare.mjs';
 import { inProject } from './lib/project.mjs';
 import { runMain } from './lib/run.mjs';
+import { launchBrowser } from './workbench/browser.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -129,15 +130,19 @@ const panels = {
   },
 };
 
-/** Shows the first page of a report at the width of A4. @param {Page} page */
-async function reportPicture(page) {
+/** Returns the first page of a report at the width of A4. */
+async function reportPicture() {
   const design = inProject('examples/small-business.hacluster');
   const html = execFileSync(process.execPath, [inProject('dist/cli.js'), 'export', design, '--to', 'html']);
-  await page.goto('about:blank');
-  await page.setViewportSize({ width: 780, height: 860 });
-  await page.setContent(html.toString());
-  const contents = await page.locator('.contents').boundingBox();
-  return page.screenshot({ clip: { x: 0, y: 0, width: 780, height: contents?.y ?? 860 } });
+  const browser = await launchBrowser();
+  try {
+    const page = await browser.newPage({ viewport: { width: 780, height: 1100 } });
+    await page.setContent(html.toString());
+    const contents = await page.locator('.contents').boundingBox();
+    return await page.screenshot({ clip: { x: 0, y: 0, width: 780, height: contents?.y ?? 1100 } });
+  } finally {
+    await browser.close();
+  }
 }
 
 /** Pages fill in as their simulations end, so a picture is taken once it has stopped changing. @param {Page} page */
@@ -167,7 +172,7 @@ await runMain(async () => {
       await page.close();
     }
     if (wanted.length === 0 || wanted.includes('report'))
-      writeFileSync(inProject('docs/images/report.png'), await reportPicture((await openWindow()).page));
+      writeFileSync(inProject('docs/images/report.png'), await reportPicture());
   } finally {
     await closeWorkbench();
   }

@@ -266,7 +266,7 @@ const examples: readonly Example[] = [
     refuted: ['outage of G below 1m', 'outage of Db below 1m'],
   },
   {
-    says: 'a share that does not depend on its disk is reported online without it, but does not serve',
+    says: 'a share that does not depend on its disk is not online without it',
     design: designOf({
       version: '2022',
       nodes: 2,
@@ -285,7 +285,7 @@ const examples: readonly Example[] = [
       'expect Home serving',
       'expect outage of Home below 1m',
     ],
-    refuted: ['Scans serving', 'outage of Scans below 1m'],
+    refuted: ['Scans online', 'Scans serving', 'outage of Scans below 1m'],
   },
   ...[
     ['at 0s stop node HV-02', 'at 0s fail node HV-01'],

@@ -116,7 +116,7 @@ export const infrastructureBlocks = {
         plausible: plausible.nodeMemory,
         defaultText: 'assumed to be enough',
         unknownIfAbsent: 'figure',
-        doc: 'Memory that the replicas on the server can use, after the reserve of the host and the overhead of Hyper-V.',
+        doc: 'Memory that the replicas on the server can use, after what Windows and Hyper-V need for themselves.',
       },
       protected_by: {
         label: 'Protected by',

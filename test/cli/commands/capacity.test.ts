@@ -73,9 +73,8 @@ describe('hacluster capacity', () => {
       '--growth',
       '50',
     ]);
-    expect(stdout.slice(0, stdout.indexOf('\n## '))).toContain(
-      'With 50% growth, you need 4 nodes of 64 GB and 4 cores, and 7.5 TB of storage.',
-    );
+    expect(stdout).toMatch(/with 50% growth \|\n.*\n\| Node \| 4 \|/);
+    expect(stdout).toContain('With 50% growth, you need 4 nodes of 64 GB and 4 cores, and 7.5 TB of storage.');
   });
 
   it('prints JSON', async () => {

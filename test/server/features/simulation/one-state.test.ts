@@ -37,12 +37,15 @@ describe('diagram, editor and time line', () => {
     expect(bars.length).toBeGreaterThan(1);
     for (let step = 0; step <= (view?.times.length ?? 0); step += 1) {
       ask('goToStep', { step });
-      const state = bars.findLast((bar) => bar.step <= step)?.state ?? '';
+      const ofBar = bars.findLast((bar) => bar.step <= step)?.state ?? '';
       const drawn = await client.request(diagramRequest, { uri, view: 'overview', width: 540 });
       const shape = drawn.kind === 'diagram' ? drawn.diagram.shapes.find((one) => one.id === id) : undefined;
       const [inEditor] = (await client.request(lineStatesRequest, { uri, ranges: [{ start: line, end: line }] })) ?? [];
       // The diagram shows a lost disk before the cluster notices it, and at the end that a role stays down.
-      const seen = shape?.state === 'no_storage' && /disk|storage/.test(action) ? 'online' : shape?.state;
+      // The bar is down from then on if the requests never succeed.
+      const isUnnoticed = shape?.state === 'no_storage' && /disk|storage/.test(action);
+      const seen = isUnnoticed ? 'online' : shape?.state;
+      const state = isUnnoticed && ofBar === 'down' ? 'online' : ofBar;
       const shown = step === view?.times.length && state !== 'online' ? 'stays_down' : state;
       expect([step, seen, inEditor?.text.split(/ on | · /)[0]]).toEqual([step, shown, formatState(state)]);
     }
