@@ -86,6 +86,11 @@ group Files { owner = HV-01  physical_disk Data { ${more} }  generic_service Sha
       designOf(3, ['4GB', '4GB']),
       /^Any one of 3 nodes \[longest: HV-0\d] \| VM\d is back after 5 min \d+ s \[waits 4 min for the node, then starts elsewhere]$/m,
     ],
+    [
+      'whose failure a shared row shows',
+      designOf(2, ['4GB', '4GB']),
+      /^Any one of 2 nodes \[longest: HV-01] \| VM1 is/m,
+    ],
     ['what has no effect', designOf(3, []), /^Any one of 3 nodes \| No outage$/m],
     [
       'what stays down, and why',

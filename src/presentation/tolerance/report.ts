@@ -84,11 +84,12 @@ function failureRows(
     const isAssumed = alike.every((one) => isFaultAssumed(cluster, one.fault));
     const isAffected = allDown(worst).length + worst.interrupted.length > 0;
     const cause = isUntested(worst) ? 'see Assumptions' : isAffected ? describeCause(worst, failures) : '';
-    const differs = ways.some(({ result, text }) => text !== wayBack || worstFirst(worst, result) !== 0);
+    const outcome = outcomeRow(worst);
+    const differs = ways.some(({ result, text }) => text !== wayBack || outcomeRow(result) !== outcome);
     return {
       name: markAssumed(capitalised(alike.length > 1 ? several : formatFault(fault)), isAssumed),
       remark: [remarkOf(worst), differs && `longest: ${fault.name}`].filter(Boolean).join('; '),
-      outcome: outcomeRow(worst),
+      outcome,
       why: [cause, describeStillDown(worst)].filter(Boolean).join('; '),
       wayBack,
       isPart: fault.kind === 'disk' && parts.has(fault),
