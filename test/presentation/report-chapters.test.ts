@@ -52,7 +52,7 @@ describe('the chapters of the report', () => {
       `${rated}defaults { node {\n# assumed: mtbf\nmtbf = 660d } }`,
     ],
     ['Plan for updates', 'All 3 nodes are updated by 23:', clinic],
-    ['Plan for updates', 'Left out for a design with more than 16 nodes', smallDesign(17, ['8@H1'])],
+    ['Plan for updates', 'Omitted for a design with more than 16 nodes', smallDesign(17, ['8@H1'])],
     ['What each failure does', 'No copy is left of', tieredDesign(tiered.noCopy)],
     ['Order of recovery', /\| Site London \| Check .* Force quorum on DR\. /, databaseDesign()],
     ['Order of recovery', /\| Backup on NAS \| back within /, tieredDesign()],

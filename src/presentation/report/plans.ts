@@ -24,7 +24,7 @@ export type ReportedPlans = Readonly<Record<'downtime' | 'updates' | 'moves', Re
 /** Says why sizing and manual steps are left out, if they are: both simulate the loss of a site many times. */
 export function describeSitesLimit(cluster: Cluster): string | undefined {
   if (cluster.sites.all.length < 2 || servicesOf(cluster).length <= reportLimits.services) return undefined;
-  return `Left out for a design with several sites and more than ${formatNumber(reportLimits.services)} running roles.`;
+  return `Omitted for a design with several sites and more than ${formatNumber(reportLimits.services)} running roles.`;
 }
 
 type SectionWork = Generator<Progress, Partial<ReportSection>, undefined>;
@@ -102,7 +102,7 @@ export function* reportedPlans(
   function* unlessLarge(page: string, work: SectionWork): SectionWork {
     const limit = `${reportLimits.nodes} nodes or ${formatNumber(reportLimits.services)} running roles`;
     return isLarge
-      ? { lead: `Left out for a design with more than ${limit}. See the page ${page} in HA Cluster Designer.` }
+      ? { lead: `Omitted for a design with more than ${limit}. See the page ${page} in HA Cluster Designer.` }
       : yield* work;
   }
   return {

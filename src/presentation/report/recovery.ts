@@ -93,7 +93,7 @@ function describeOption(option: RecoveryOption): string {
 }
 
 /** Says how and when what stays down after a failure gets back. A higher `rank` is a longer downtime. */
-export function wayBackOf(
+export function recoveryAfter(
   cluster: Cluster,
   result: SingleFault,
   { cases, procedures }: ReportedRecovery,

@@ -13,7 +13,7 @@ import { formatCount, formatList, paragraph, pluralOf } from '../../util/text';
 import { destinationName } from '../recovery/copies';
 import { verdictOnFailures } from '../tolerance/single-faults';
 import { formatMembers, namesOrCount } from './members';
-import { wayBackOf, type ReportedRecovery } from './recovery';
+import { recoveryAfter, type ReportedRecovery } from './recovery';
 
 /** More names are counted. */
 const maxOnFirstPage = 4;
@@ -58,7 +58,7 @@ export function describeNotCovered(cluster: Cluster, failures: ReportedFailures,
   const { results, pairs, skipped, redundant, targets } = failures;
   if (results.length === 0) return '';
   const points = singlePointsAmong(cluster, results).filter((one) => !targets || one.fault.kind === 'network');
-  const lasting = points.filter((one) => wayBackOf(cluster, one, recovery).needsRepair);
+  const lasting = points.filter((one) => recoveryAfter(cluster, one, recovery).needsRepair);
   const untested = results.filter(isUntested);
   const exempt = exemptServices(cluster);
   const withoutCopy = dataOwnersOf(cluster).filter((owner) =>

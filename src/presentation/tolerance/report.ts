@@ -12,7 +12,7 @@ import { groupBy } from '../../util/arrays';
 import { capitalised, formatCount, formatList, pluralOf } from '../../util/text';
 import { isFaultAssumed, markAssumed } from '../report/assumed';
 import { reportSection, type ReportSection, type ReportTable } from '../report/document';
-import { wayBackOf, type ReportedRecovery } from '../report/recovery';
+import { recoveryAfter, type ReportedRecovery } from '../report/recovery';
 import { formatFault } from '../verdict';
 import { describeStillDown } from './single-faults';
 
@@ -49,14 +49,14 @@ interface FailureRow {
   readonly remark: string;
   readonly outcome: string;
   readonly why: string;
-  readonly wayBack: string;
+  readonly recoveryText: string;
 }
 
 function failureTable(rows: readonly FailureRow[]): ReportTable {
   return {
     head: ['Failure', 'What happens', 'What brings it back'],
     numbers: [],
-    rows: rows.map(({ name, outcome, wayBack }) => [name, outcome, wayBack]),
+    rows: rows.map(({ name, outcome, recoveryText }) => [name, outcome, recoveryText]),
     details: rows.map(({ remark, why }) => [remark, why]),
   };
 }
@@ -75,8 +75,8 @@ function failureRows(
   const remarkOf = ({ fault }: SingleFault): string =>
     points.has(fault) ? `single point of failure${isAcceptedPoint(design, fault) ? ', accepted' : ''}` : '';
   const rowOf = (alike: readonly [SingleFault, ...SingleFault[]], total: number) => {
-    const ways = alike.map((result) => ({ result, ...wayBackOf(cluster, result, recovery) }));
-    const { result: worst, text: wayBack } = ways.reduce((one, other) =>
+    const ways = alike.map((result) => ({ result, ...recoveryAfter(cluster, result, recovery) }));
+    const { result: worst, text: recoveryText } = ways.reduce((one, other) =>
       (other.rank - one.rank || worstFirst(one.result, other.result)) > 0 ? other : one,
     );
     const { fault } = worst;
@@ -85,13 +85,13 @@ function failureRows(
     const isAffected = allDown(worst).length + worst.interrupted.length > 0;
     const cause = isUntested(worst) ? 'see Assumptions' : isAffected ? describeCause(worst, failures) : '';
     const outcome = outcomeRow(worst);
-    const differs = ways.some(({ result, text }) => text !== wayBack || outcomeRow(result) !== outcome);
+    const differs = ways.some(({ result, text }) => text !== recoveryText || outcomeRow(result) !== outcome);
     return {
       name: markAssumed(capitalised(alike.length > 1 ? several : formatFault(fault)), isAssumed),
       remark: [remarkOf(worst), differs && `longest: ${fault.name}`].filter(Boolean).join('; '),
       outcome,
       why: [cause, describeStillDown(worst)].filter(Boolean).join('; '),
-      wayBack,
+      recoveryText,
       isPart: fault.kind === 'disk' && parts.has(fault),
     };
   };
@@ -108,11 +108,23 @@ function failureRows(
 
 function pairRows({ pairs }: ReportedFailures): readonly FailureRow[] {
   const [first] = pairs?.counterexamples ?? [];
-  const harmless = { name: 'Any two nodes at once', remark: '', outcome: 'No lasting outage', why: '', wayBack: '' };
+  const harmless = {
+    name: 'Any two nodes at once',
+    remark: '',
+    outcome: 'No lasting outage',
+    why: '',
+    recoveryText: '',
+  };
   if (!first) return pairs?.isComplete ? [harmless] : [];
   const remark = `such as ${formatList(first.faults.map(({ name }) => name))}`;
   return [
-    { name: 'Two nodes at once', remark, outcome: outcomeRow(first), why: describeReason(first.lost), wayBack: '' },
+    {
+      name: 'Two nodes at once',
+      remark,
+      outcome: outcomeRow(first),
+      why: describeReason(first.lost),
+      recoveryText: '',
+    },
   ];
 }
 
