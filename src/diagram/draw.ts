@@ -4,11 +4,11 @@ import type { Diagram, DiagramOptions, ViewName } from './diagram';
 import type { Canvas } from './layout/blocks';
 import type { LayoutEngine } from './layout/engine';
 import { paint } from './paint/paint';
-import { dependenciesView } from './views/dependencies';
+import { dependenciesView } from './views/dependencies/dependencies';
 import { margins, viewInputOf, type DiagramSource, type View, type ViewInput } from './views/input';
-import { networkView } from './views/network';
-import { overviewView } from './views/overview';
-import { storageView } from './views/storage';
+import { networkView } from './views/network/network';
+import { overviewView } from './views/overview/overview';
+import { storageView } from './views/storage/storage';
 
 const views: Readonly<
   Record<ViewName, readonly [title: string, build: (input: ViewInput, engine: LayoutEngine) => View | Promise<View>]>

@@ -3,7 +3,7 @@
 import { ids, machineClustersOf, resourceId } from '../../diagram/ids';
 import { joinDetails, resourceKinds, resourceTypeName } from '../../diagram/labels';
 import { stateLook } from '../../diagram/paint/states';
-import { applicationCard } from '../../diagram/views/applications';
+import { applicationCard } from '../../diagram/views/dependencies/applications';
 import {
   networkCard,
   networkRoles,
@@ -14,7 +14,7 @@ import {
 } from '../../diagram/views/elements';
 import { forcibleElements } from '../../diagram/views/forcing';
 import { viewInputOf, type DiagramSource } from '../../diagram/views/input';
-import { shownLinks } from '../../diagram/views/overview-sites';
+import { shownLinks } from '../../diagram/views/overview/sites';
 import { replicaState } from '../../diagram/views/replication';
 import { memoryOf, resourceState, roleOf, rolesOf, type Role } from '../../diagram/views/roles';
 import {

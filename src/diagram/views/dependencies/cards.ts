@@ -1,0 +1,181 @@
+/** The card of each element of the Dependencies view, with its current state. */
+
+import type { Cluster } from '../../../model/cluster';
+import {
+  folderOf,
+  isDiskResource,
+  isVirtualMachine,
+  type Disk,
+  type Group,
+  type Resource,
+  type VirtualMachine,
+} from '../../../model/elements';
+import { machineOfWorkload } from '../../../model/applications';
+import { guestOf, membersOf } from '../../../model/guest-clusters';
+import { runningMemory } from '../../../model/memory';
+import { machinesOf } from '../../../model/owners';
+import { formatSome } from '../../../util/text';
+import { formatBytes, joinDetails, kindNames, resourceKinds, resourceTypeName } from '../../labels';
+import { detailStyle } from '../../layout/card';
+import type { TaggedCard } from '../../layout/tagged-card';
+import { textWidth } from '../../paint/text';
+import { applicationCard } from './applications';
+import type { DependencyInput } from './focus';
+import type { DependencyElement } from './needs';
+import {
+  deviceCard,
+  elementCard,
+  lacksQuorum,
+  networkCard,
+  networkRoles,
+  ownedDisk,
+  serviceCard,
+  storageCard,
+} from '../elements';
+import { resourceState, roleCard, roleOf, stateDetail, stateInRole } from '../roles';
+
+function widestOf(texts: readonly string[]): string {
+  return texts.reduce((one, other) => (textWidth(other, detailStyle) > textWidth(one, detailStyle) ? other : one));
+}
+
+/** Returns the widest name of a node that a role can move to. */
+function widestOwner(group: Group | undefined, cluster: Cluster): string {
+  const guest = guestOf(cluster, group);
+  return widestOf(['no node', ...(guest ? membersOf(cluster, guest) : cluster.nodes.all).map(({ name }) => name)]);
+}
+
+/** In a run, a card keeps space for this state. Longer ones may only have their glyph. */
+const reservedState = 'unmonitored';
+
+function diskDetail(disk: Disk, group: Group | undefined): string {
+  const paths = disk.volumes.flatMap(({ path }) => path?.text ?? []);
+  const machines = group ? machinesOf(group) : [];
+  if (disk.values.shared_volume) return 'CSV';
+  if (machines.some(({ passthroughDisks }) => passthroughDisks.some((one) => one.disk.key === disk.key)))
+    return 'Pass-through disk';
+  if (paths.length > 0 && paths.every((path) => /^[a-z]:\\./i.test(path))) return `Mount point ${paths.join(' ')}`;
+  return ['Disk', ...paths.filter(({ length }) => length === 2)].join(' ');
+}
+
+function resourceDetail(resource: Resource, group: Group, cluster: Cluster): string {
+  if (isVirtualMachine(resource))
+    return joinDetails('VM', resource.values.memory === undefined ? undefined : formatBytes(runningMemory(resource)));
+  if (resource.kind === 'ip_address') return resource.values.address ?? resourceTypeName(resource);
+  if (resource.kind === 'availability_group')
+    return `Replicas on ${formatSome(resource.replicas.map(({ name }) => name))}`;
+  if (resource.kind === 'file_server' && resource.values.scale_out) return 'Scale-Out File Server';
+  const folder = folderOf(resource);
+  if (folder) return folder.text;
+  const disk = isDiskResource(resource) ? cluster.disks.get(resource.disk.key) : undefined;
+  if (disk) return diskDetail(disk, group);
+  return resourceTypeName(resource) === resource.name ? 'Resource' : resourceTypeName(resource);
+}
+
+/** The card of a resource in the frame of its role. */
+export function resourceCard(resource: Resource, group: Group, input: DependencyInput): TaggedCard {
+  const role = roleOf(group, input);
+  const observed = resourceState(resource, role, input);
+  // A virtual machine counts as pending with its role, but its resource only starts after those that it depends on.
+  const isWaiting = observed === 'pending' && input.stateView.resourceState(resource) === 'offline';
+  const state = isWaiting ? 'offline' : observed;
+  const kind = resource.kind === 'resource' ? 'service' : resourceKinds[resource.kind];
+  const detail = resourceDetail(resource, group, input.cluster);
+  const card = { ...elementCard(input.graph.idOf(resource), kind, resource.name, state), detail };
+  if (kind !== 'ip_address') return card;
+  const isUnused =
+    state === 'offline' &&
+    (role.state === 'online' || (input.source.run?.hasEnded === true && input.source.run.endsPartial(group)));
+  return {
+    ...card,
+    reservedDetail: widestOf([detail, 'not in use']),
+    ...(isUnused && { detail: 'not in use', description: detail }),
+  };
+}
+
+/** The card of a whole role or virtual machine. It says what has happened to it, or else where it runs. */
+function placedCard(element: Group | VirtualMachine, input: DependencyInput): TaggedCard {
+  const { cluster, graph } = input;
+  const [id, group] = [graph.idOf(element), graph.groupOf(element)];
+  const role = roleOf(group ?? element, input);
+  const isOneOfSeveral = element.kind === 'virtual_machine' && role.id !== id;
+  const state = isOneOfSeveral ? resourceState(element, role, input) : role.state;
+  const whole = roleCard({ id, members: [{ ...role, state }], toggle: undefined }, cluster);
+  const isTroubled = whole.detailColor !== undefined && whole.detailColor !== 'accent-text';
+  const place = `on ${role.node ?? 'no node'}`;
+  return {
+    ...whole,
+    ...elementCard(id, isOneOfSeveral ? 'virtual_machine' : whole.kind, element.name, state),
+    ...(!isTroubled && { detail: place, description: role.from && `from ${role.from}` }),
+    reservedDetail: input.isAffected(element)
+      ? widestOf([reservedState, `on ${widestOwner(group, cluster)}`])
+      : input.source.run && place,
+  };
+}
+
+/** The title of the frame of a role. */
+export function frameCard(group: Group, input: DependencyInput): TaggedCard {
+  const { node = 'no node', from, state } = roleOf(group, input);
+  const widest = input.isAffected(group) ? widestOwner(group, input.cluster) : undefined;
+  return {
+    ...elementCard(input.graph.idOf(group), 'group', group.name, state),
+    detail: joinDetails(`on ${node}`, from && `from ${from}`),
+    reservedDetail: widest && joinDetails(`on ${widest}`, `from ${widest}`),
+    detailColor: from === undefined ? undefined : 'accent-text',
+    style: 'frame',
+  };
+}
+
+/** Returns the state that the card of an element shows. For thousands of roles, it is cheaper than their cards. */
+export function stateOfElement(element: DependencyElement, input: DependencyInput): string | undefined {
+  if (element.kind !== 'group' && element.kind !== 'virtual_machine') return dependencyCard(element, input).state;
+  return roleOf(input.graph.groupOf(element) ?? element, input).state;
+}
+
+/** Returns the card of an element outside a frame. */
+export function dependencyCard(element: DependencyElement, input: DependencyInput): TaggedCard {
+  if ('card' in element) return element.card;
+  const { cluster, graph } = input;
+  const [id, group] = [graph.idOf(element), graph.groupOf(element)];
+  /** The detail gives way to a state that is not the normal one. */
+  const withDetail = (card: TaggedCard, detail: string): TaggedCard => ({
+    ...card,
+    detail,
+    description: card.detail,
+    ...stateDetail(card.state),
+    reservedDetail: input.source.run && widestOf([detail, reservedState]),
+  });
+  switch (element.kind) {
+    case 'group':
+    case 'virtual_machine':
+      return placedCard(element, input);
+    case 'application': {
+      const card = applicationCard(element, input);
+      return input.source.run ? withDetail(card, kindNames.application) : card;
+    }
+    case 'guest_cluster':
+    case 'nlb_cluster': {
+      const card = withDetail(serviceCard(element, input), kindNames[element.kind]);
+      return lacksQuorum(element, input) ? { ...card, detail: 'no quorum' } : card;
+    }
+    case 'workload': {
+      const host = group ?? machineOfWorkload(cluster, element);
+      const role = host && roleOf(host, input);
+      const state = role && stateInRole(input.observed('workload', element.name) ?? role.observed, role);
+      return withDetail(elementCard(id, 'workload', element.name, state), kindNames.workload);
+    }
+    case 'disk': {
+      const { kind, state } = ownedDisk(element, input);
+      return withDetail(elementCard(id, kind, element.name, state), diskDetail(element, group));
+    }
+    case 'server':
+      return withDetail(deviceCard(element, input), kindNames.server);
+    case 'storage': {
+      const card = storageCard(element, input);
+      return withDetail(card, card.detail === '' ? kindNames.storage : (card.detail ?? ''));
+    }
+    case 'network':
+      return withDetail(networkCard(element, input), element.values.subnet ?? networkRoles[element.values.role]);
+    default:
+      return group ? resourceCard(element, group, input) : elementCard(id, 'resource', element.name, undefined);
+  }
+}

@@ -1,0 +1,285 @@
+/** The Dependencies view: small graphs that fill the width, and below them the base, which every role needs. */
+
+import type { Group } from '../../../model/elements';
+import { concatenated, present, sumBy } from '../../../util/arrays';
+import { formatCount, formatNumber, formatSome } from '../../../util/text';
+import type { Diagram } from '../../diagram';
+import {
+  cardBlock,
+  centered,
+  columnsFor,
+  flow,
+  frame,
+  grid,
+  markBlock,
+  row,
+  space,
+  stack,
+  wrapRows,
+  type LayoutBlock,
+  type LineStyle,
+} from '../../layout/blocks';
+import { detailStyle, layOutText, lineHeight, nameWidth } from '../../layout/card';
+import type { LayoutEngine } from '../../layout/engine';
+import { graphBlock, simpleGraphBlock } from '../../layout/graph';
+import { legend, type LegendItem } from '../../layout/legend';
+import { tagBlocks, taggedCardBlock, widthOfBox, type TaggedCard } from '../../layout/tagged-card';
+import { label, stroke, swatch } from '../../paint/marks';
+import { textWidth, wrapText } from '../../paint/text';
+import { quorumOf } from './cluster-needs';
+import { dependencyInputOf, findElement, type DependencyInput } from './focus';
+import { elementOfRole } from './graph';
+import { describeNeeds, type DependencyElement } from './needs';
+import {
+  aloneSections,
+  designSections,
+  runSections,
+  smallDesignSections,
+  type Piece,
+  type PieceSection,
+} from './pieces';
+import { DependencyRows, directNeedsOf, maxDescribed, maxRows } from './rows';
+import type { View, ViewInput } from '../input';
+
+/** All sizes are in px. */
+const gap = 8;
+const pieceGap = 14;
+const maxCardWidth = 232;
+/** A piece with more boxes or arrows would take seconds to lay out, and could not be followed. Its needs become tags. */
+const maxPieceSize = 60;
+/** Of more roles, *Show* only offers the selected one. */
+const maxChoices = 200;
+
+/** In characters. A longer sentence counts alternatives instead of naming them. */
+const maxSentenceLength = 100;
+
+const othersId = 'everything else';
+
+/** A piece of at least `width`, which can take more. */
+interface PieceBlock {
+  readonly width: number;
+  readonly widened: (width: number) => LayoutBlock;
+}
+
+function isEmpty({ cards, pieces }: PieceSection): boolean {
+  return cards.length + pieces.length === 0;
+}
+
+/** Lays out cards in one row or, if they do not fit, in equal columns. */
+function cardGrid(cards: readonly TaggedCard[], width: number): LayoutBlock {
+  const blocks = cards.map((card) => taggedCardBlock(card, widthOfBox({ rows: [card] }, maxCardWidth)));
+  if (wrapRows(blocks, width, gap).length === 1) return centered(row(blocks, gap), width);
+  const widest = blocks.reduce((max, block) => Math.max(max, block.width), 0);
+  return grid(cards, { width, columns: columnsFor(cards.length, width, widest, gap), gap }, taggedCardBlock);
+}
+
+function heading(text: string, width: number): LayoutBlock {
+  const lines = wrapText(text, width, detailStyle);
+  const end = Math.min(width, Math.ceil(textWidth(text, detailStyle)));
+  return markBlock(width, lines.length * lineHeight, (x, y) => [
+    ...lines.map((line, index) => label(line, x, y + 11 + index * lineHeight)),
+    stroke(`M${x + end} ${y + 7.5}H${x + width}`, 'line'),
+  ]);
+}
+
+/** Lays out the parts of the view, and notes their kinds of line for the legend. */
+class DependencyLayout {
+  readonly #rows: DependencyRows;
+  readonly #styles = new Set<LineStyle>();
+
+  constructor(
+    private readonly input: DependencyInput,
+    private readonly engine: LayoutEngine,
+  ) {
+    this.#rows = new DependencyRows(input);
+  }
+
+  /** Whether the pieces of some sections fit the width from top to bottom, and can be followed easily. */
+  async areSimple(sections: readonly PieceSection[]): Promise<boolean> {
+    for (const piece of sections.flatMap(({ pieces }) => pieces)) {
+      const graph = this.#rows.graph(piece, maxPieceSize);
+      if (!graph || !(await simpleGraphBlock(graph, this.input.width, this.engine))) return false;
+    }
+    return true;
+  }
+
+  async sections(all: readonly PieceSection[]): Promise<LayoutBlock> {
+    const { width, options, source } = this.input;
+    const sections = all.filter((section) => !isEmpty(section));
+    const limit = Math.max(maxRows, 3 * Math.floor(width / 160) - 1);
+    const blocks = sections.map(async ({ title, cards, isFolded, pieces }) => {
+      const prompt = isFolded && options.isImage !== true ? ': select one to draw it' : '';
+      const hasHeading = title !== '' && (sections.length > 1 || isFolded);
+      // Beside the first piece of a run, the cards of the others matter less.
+      const parts = [
+        cardGrid(this.#rows.cards(title, cards, isFolded ? limit : 3 * limit, isFolded), width),
+        await this.#pieces(pieces, width),
+      ];
+      return stack(
+        [
+          hasHeading ? heading(title + prompt, width) : undefined,
+          stack(source.run ? parts.toReversed() : parts, pieceGap),
+        ],
+        gap,
+      );
+    });
+    return stack(await Promise.all(blocks), pieceGap);
+  }
+
+  async base(): Promise<LayoutBlock | undefined> {
+    const { cluster, graph, width } = this.input;
+    const quorum = cluster.nodes.all.length > 0 ? quorumOf(this.input) : undefined;
+    const cards = [...this.#rows.cards('base', [...graph.base], Infinity), ...present(quorum?.card)];
+    if (cards.length === 0) return undefined;
+    const title = { id: 'base', kind: 'cluster', name: 'Every role needs', style: 'frame' } as const;
+    const own = frame(title, width, cardGrid(cards, width - 2 * gap), { inset: gap });
+    return stack([own, await this.#pieces(present(quorum?.piece), width)], pieceGap);
+  }
+
+  /** The line that unfolds what a run does not affect. */
+  othersLine(unfolded: boolean): LayoutBlock {
+    const { matches, width } = this.input;
+    // Further matches than the pinned ones stay behind this line.
+    const members = Array.from(matches, (id) => ({ id })).filter(({ id }) => !this.input.pinned.has(id));
+    const toggle = { id: othersId, unfolded };
+    return cardBlock(
+      { id: othersId, kind: 'lane', name: 'Everything else', style: 'plain', bold: true, toggle, members },
+      width,
+    );
+  }
+
+  legend(): LayoutBlock {
+    const { selectedElement, source, width } = this.input;
+    const has = (style: LineStyle): boolean => this.#styles.has(style);
+    const items: readonly (LegendItem | false)[] = [
+      has('enforced') && { text: 'stated need', sign: 'enforced' },
+      has('implied') && { text: 'implied need', sign: 'implied' },
+      has('missing') && { text: 'missing', sign: 'missing' },
+      this.#rows.hasTags && { text: 'further need', sign: swatch('block', 'card-line') },
+      selectedElement !== undefined && { text: 'the selection needs it', sign: swatch('moved-tint', 'accent') },
+      source.failure !== undefined && {
+        text: 'affected if the selection fails',
+        sign: swatch('pending-tint', 'warning'),
+      },
+    ];
+    return legend(
+      items.filter((item) => item !== false),
+      width,
+    );
+  }
+
+  /** Fills rows with pieces, which share the space that is left. */
+  async #pieces(pieces: readonly Piece[], width: number): Promise<LayoutBlock> {
+    const blocks = await Promise.all(pieces.map((piece) => this.#piece(piece, width)));
+    const rows = wrapRows(blocks, width, gap).map((some) => {
+      const extra = Math.max(0, Math.floor((width + gap - sumBy(some, (block) => block.width + gap)) / some.length));
+      return row(
+        some.map((block) => block.widened(block.width + extra)),
+        gap,
+      );
+    });
+    if (pieces.every(({ subject }) => subject?.kind === 'group')) return stack(rows, gap);
+    // Without a line between them, pieces below each other would look like one.
+    const rule = markBlock(width, 1, (x, y) => [stroke(`M${x} ${y + 0.5}h${width}`, 'rule')]);
+    return stack(rows.flatMap((one) => [rule, one]).slice(1), pieceGap);
+  }
+
+  async #piece(piece: Piece, width: number): Promise<PieceBlock> {
+    const { subject } = piece;
+    const available = subject?.kind === 'group' ? width - 2 * gap : width;
+    const graph = this.#rows.graph(piece, maxPieceSize);
+    for (const { style } of graph?.arrows ?? []) this.#styles.add(style === 'unmet' ? 'enforced' : style);
+    const content = graph
+      ? await graphBlock(graph, available, this.engine)
+      : cardGrid(this.#rows.withoutLines(piece, maxPieceSize), available);
+    return subject?.kind === 'group'
+      ? this.#frame(subject, content, width)
+      : { width: content.width, widened: (wider) => centered(content, wider) };
+  }
+
+  #frame(group: Group, content: LayoutBlock, available: number): PieceBlock {
+    const card = this.#rows.frame(group);
+    const largest = { ...card, detail: card.reservedDetail ?? card.detail };
+    const widened = (width: number): LayoutBlock => {
+      const inner = width - 2 * gap;
+      const reserved = space(inner, layOutText(largest, width).height - layOutText(card, width).height);
+      const body = stack([flow(tagBlocks(card, inner), inner, 4, 2), centered(content, inner)], gap);
+      return frame(card, width, stack([reserved, body], 0), { inset: gap });
+    };
+    return { width: Math.max(content.width + 2 * gap, Math.min(available, nameWidth(card))), widened };
+  }
+}
+
+/** Names the storages and networks that the most roles need. */
+function summarize({ graph: { roles, base, roleCounts } }: DependencyInput): string {
+  const areMachines = roles.length > 20 && roles.every((role) => role.kind === 'virtual_machine');
+  const all = formatCount(roles.length, areMachines ? 'VM' : 'role');
+  const [most] = [...roleCounts].sort(([, one], [, other]) => other - one);
+  if (!most) return `The design has ${roles.length === 0 ? 'no roles' : all}`;
+  const [{ name }, count] = most;
+  const verb = count === 1 ? 'needs' : 'need';
+  if (base.size === 0) return `${formatNumber(count)} of ${all} ${verb} ${name}`;
+  return `${count === 1 ? all : count === 2 ? 'Both roles' : `All ${all}`} ${verb} ${formatSome([...base].map((one) => one.name))}`;
+}
+
+function sentenceOf(element: DependencyElement | undefined, input: DependencyInput): View['sentence'] {
+  const needs = element ? directNeedsOf(element, input) : [];
+  if (!element || needs.length === 0) return { lead: summarize(input), rest: '.' };
+  const whole = describeNeeds(needs, 3);
+  const brief = needs.map((need) =>
+    need.kind === 'some' ? `${need.enough} of ${need.of.length} alternatives` : need.name,
+  );
+  return { lead: element.name, rest: ` needs ${whole.length > maxSentenceLength ? formatSome(brief) : whole}.` };
+}
+
+/** Returns the application or role that is or contains an element. */
+function showable(element: DependencyElement | undefined, { graph }: DependencyInput): DependencyElement | undefined {
+  const group = element && graph.groupOf(element);
+  if (group) return elementOfRole(group);
+  return element?.kind === 'application' || element?.kind === 'virtual_machine' ? element : undefined;
+}
+
+/** Returns what *Show* offers. */
+function showChoices(shown: DependencyElement | undefined, input: DependencyInput): Diagram['show'] {
+  const { cluster, graph } = input;
+  const choiceOf = (element: DependencyElement) => ({ id: graph.idOf(element), name: element.name });
+  const [roles, selected] = [concatenated(graph.roles, graph.guestRoles), showable(input.selectedElement, input)];
+  return {
+    shown: shown && graph.idOf(shown),
+    applications: cluster.applications.all.map(choiceOf),
+    roles: roles.filter((role) => roles.length <= maxChoices || role === shown || role === selected).map(choiceOf),
+  };
+}
+
+/** In a run, what is affected comes first, and the rest is folded. */
+async function wholeDesign(input: DependencyInput, layout: DependencyLayout): Promise<LayoutBlock> {
+  const { source, options } = input;
+  const small = smallDesignSections(input);
+  if (small && (await layout.areSimple(small))) return layout.sections(small);
+  if (!source.run || input.isComplete || options.isImage === true) return layout.sections(designSections(input));
+  const affected = runSections(input);
+  const first = await layout.sections(affected);
+  if (first.height === 0) return layout.sections(designSections(input));
+  if (input.graph.roles.every(input.isAffected) && designSections(input, affected).every(isEmpty)) return first;
+  const isUnfolded = input.unfolded.has(othersId);
+  const others = isUnfolded ? await layout.sections(designSections(input, affected)) : undefined;
+  return stack([first, layout.othersLine(isUnfolded), others], gap);
+}
+
+/** Builds the Dependencies view. */
+export async function dependenciesView(common: ViewInput, engine: LayoutEngine): Promise<View> {
+  const input = dependencyInputOf(common);
+  const { selectedElement, matches, options } = input;
+  // A search looks everywhere.
+  const shown = matches.size > 0 ? undefined : showable(findElement(input, options.show), input);
+  const layout = new DependencyLayout(input, engine);
+  const pieces = await (shown ? layout.sections(aloneSections(shown, input)) : wholeDesign(input, layout));
+  // The details of an application have its needs as they are written.
+  const needs = selectedElement && selectedElement.kind !== 'application' ? directNeedsOf(selectedElement, input) : [];
+  return {
+    block: stack([pieces, await layout.base(), input.source.run ? undefined : layout.legend()], pieceGap),
+    sentence: sentenceOf(selectedElement ?? shown, input),
+    needs: needs.length > 0 ? describeNeeds(needs, maxDescribed) : undefined,
+    show: showChoices(shown, input),
+  };
+}

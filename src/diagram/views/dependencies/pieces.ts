@@ -1,0 +1,362 @@
+/** Splits the Dependencies view into small graphs. No line leaves its piece: a need outside it is a tag. */
+
+import { machineOfWorkload } from '../../../model/applications';
+import { isVirtualMachine, type Disk, type Group } from '../../../model/elements';
+import { dependencyKeys } from '../../../model/values';
+import { concatenated, distinct, groupBy, ofEach, present } from '../../../util/arrays';
+import { memoize } from '../../../util/memoize';
+import { ids, machineClustersOf } from '../../ids';
+import type { DependencyInput } from './focus';
+import { elementOfRole } from './graph';
+import { leavesOf, type DependencyElement, type DependencyNeed } from './needs';
+
+type Elements = readonly DependencyElement[];
+
+export interface Piece {
+  /** The application, cluster, role or volume that the piece is about; undefined if it is the whole design. */
+  readonly subject: DependencyElement | undefined;
+  /** The elements that have a card, each with the needs that the card shows. */
+  readonly needs: ReadonlyMap<DependencyElement, readonly DependencyNeed[]>;
+}
+
+export interface PieceSection {
+  readonly title: string;
+  /** Single cards, whose needs are tags. */
+  readonly cards: Elements;
+  /** Whether the cards stand for pieces, which a selection opens. */
+  readonly isFolded: boolean;
+  readonly pieces: readonly Piece[];
+}
+
+const maxCardsInOnePiece = 12;
+/** With more roles, or more pieces of one kind, the pieces are single cards until they are selected. */
+const maxOpen = 24;
+/** A search or a selection opens at most this many pieces of one kind, and so does a run. */
+const maxOpened = 3;
+
+/** Whether an element consists of members. */
+export function hasMembers({ kind }: DependencyElement): boolean {
+  return kind === 'application' || kind === 'guest_cluster' || kind === 'nlb_cluster';
+}
+
+/** Returns the needs of a single card. Members are left to the piece of their application or cluster. */
+export function needsOfCard(element: DependencyElement, { graph }: DependencyInput): readonly DependencyNeed[] {
+  return hasMembers(element) ? [] : graph.needsOf(element);
+}
+
+/** Whether a role has other dependencies than that of its virtual machine on the configuration. */
+const hasOtherDependencies = memoize(({ resources }: Group): boolean =>
+  resources.some((resource) =>
+    dependencyKeys(resource.values.depends_on).some(
+      (key) => !isVirtualMachine(resource) || !resources.some((other) => other !== resource && other.key === key),
+    ),
+  ),
+);
+
+/** Returns the role of an element if that is drawn with its resources. A plain virtual machine only is to show a mistake. */
+export function frameOf(element: DependencyElement, input: DependencyInput): Group | undefined {
+  const group = input.graph.groupOf(element);
+  if (!group) return undefined;
+  return elementOfRole(group) === group || hasOtherDependencies(group) || input.missingIn(group).length > 0
+    ? group
+    : undefined;
+}
+
+function workloadsOf(element: DependencyElement, { cluster }: DependencyInput): Elements {
+  return element.kind === 'virtual_machine'
+    ? ofEach(element.workloads, ({ key }) => present(cluster.workloads.get(key)))
+    : [];
+}
+
+/** Returns the workloads of some elements that are selected, have a finding, or go down while their machine runs. */
+function notableWorkloads(elements: Elements, input: DependencyInput): Elements {
+  const {
+    graph,
+    findings,
+    pinnedElements,
+    options,
+    source: { run },
+  } = input;
+  return ofEach(elements, (machine) =>
+    workloadsOf(machine, input).filter(
+      (workload) =>
+        options.unmerged === true ||
+        pinnedElements.has(workload) ||
+        (graph.roles.length <= maxOpen && findings.has(graph.idOf(workload))) ||
+        (input.isAffected(workload) && machine.kind === 'virtual_machine' && run?.hasOutage(machine) === false),
+    ),
+  );
+}
+
+function pieceWith(
+  subject: Piece['subject'],
+  elements: Elements,
+  needsOf: (element: DependencyElement) => readonly DependencyNeed[],
+): Piece {
+  return { subject, needs: new Map(elements.map((element) => [element, needsOf(element)])) };
+}
+
+/** A workload among the members brings its virtual machine. */
+function membersOf(subject: DependencyElement, { cluster, graph }: DependencyInput): Elements {
+  return leavesOf(graph.needsOf(subject)).flatMap((member): Elements => {
+    if (member.kind === 'storage') return [];
+    return member.kind === 'workload' ? [member, ...present(machineOfWorkload(cluster, member))] : [member];
+  });
+}
+
+function rolePiece(group: Group, input: DependencyInput, isAlone = false): Piece {
+  const { graph } = input;
+  const missing = input.missingIn(group);
+  const inner = new Map<DependencyElement, readonly DependencyNeed[]>();
+  for (const resource of group.resources) {
+    const lacking = missing.flatMap(({ from, to }) => (from === resource ? to : []));
+    inner.set(resource, distinct([...graph.needsInFrame(resource), ...lacking]));
+  }
+  const above = isAlone
+    ? ofEach(group.resources, (one) => workloadsOf(one, input))
+    : notableWorkloads(group.resources, input);
+  const below = leavesOf([...inner.values()].flat()).filter(
+    (need) => need.kind === 'absent' || (isAlone && graph.volumes.has(need)),
+  );
+  return pieceWith(group, [...above, ...group.resources, ...below], (one) => inner.get(one) ?? graph.needsOf(one));
+}
+
+function pieceOf(subject: DependencyElement, input: DependencyInput): Piece {
+  const { graph } = input;
+  if (subject.kind === 'group') return rolePiece(subject, input);
+  const users = graph.volumes.get(subject);
+  if (users)
+    return pieceWith(subject, [...notableWorkloads(users, input), ...users, subject], (one) => graph.needsOf(one));
+  return pieceWith(subject, [subject, ...membersOf(subject, input)], (one) =>
+    one === subject ? graph.needsOf(one) : needsOfCard(one, input),
+  );
+}
+
+/** Whether a selected or found element is in the piece of `subject`. */
+function hasPinned(subject: DependencyElement, input: DependencyInput): boolean {
+  const { graph, pinnedElements } = input;
+  if (pinnedElements.size === 0) return false;
+  if (subject.kind === 'group') return [...pinnedElements].some((element) => graph.groupOf(element) === subject);
+  const inside = graph.volumes.get(subject) ?? membersOf(subject, input);
+  return pinnedElements.has(subject) || inside.some((element) => pinnedElements.has(element));
+}
+
+/** Draws all subjects as pieces, or as cards and below them the pieces of the selected ones or else of `first`. */
+function sectionOf(
+  title: string,
+  subjects: Elements,
+  isOpen: boolean,
+  input: DependencyInput,
+  first?: DependencyElement,
+): PieceSection {
+  const piecesOf = (open: Elements) => open.map((subject) => pieceOf(subject, input));
+  if (isOpen || input.isComplete) return { title, cards: [], isFolded: false, pieces: piecesOf(subjects) };
+  const selected = new Set(subjects.filter((subject) => subject === input.selectedElement));
+  // An application opens with those that it needs. The loop also visits what it adds.
+  for (const subject of selected)
+    for (const need of leavesOf(input.graph.needsOf(subject))) if (need.kind === 'application') selected.add(need);
+  const pinned = selected.size > 0 ? [...selected] : subjects.filter((subject) => hasPinned(subject, input));
+  return {
+    title,
+    cards: subjects,
+    isFolded: true,
+    pieces: piecesOf(pinned.length > 0 ? pinned.slice(0, maxOpened) : present(first)),
+  };
+}
+
+function cardSection(title: string, cards: Elements): PieceSection {
+  return { title, cards, isFolded: false, pieces: [] };
+}
+
+/** Returns those of some elements that have no card in the sections or the base. */
+function notIn(sections: readonly PieceSection[], elements: Elements, { graph }: DependencyInput): Elements {
+  const missing = new Set(elements);
+  const pieces = sections.flatMap((section) => section.pieces);
+  const drawn = [
+    graph.base,
+    ...sections.map(({ cards }) => cards),
+    ...pieces.flatMap(({ subject, needs }) => [present(subject), needs.keys()]),
+  ];
+  for (const some of drawn) for (const element of some) missing.delete(element);
+  return [...missing];
+}
+
+/** Returns the volumes, storages, networks, servers and devices that some elements need, directly or through each other. */
+function infrastructureOf(elements: Elements, { graph }: DependencyInput): Elements {
+  const found = new Set<DependencyElement>();
+  const addNeeds = (element: DependencyElement): void => {
+    for (const need of leavesOf(graph.needsOf(element)))
+      if (['disk', 'root', 'storage', 'network', 'server', 'device'].includes(need.kind)) found.add(need);
+  };
+  elements.forEach(addNeeds);
+  // This also visits what it adds.
+  found.forEach(addNeeds);
+  return [...found].filter((element) => element.kind !== 'disk' || graph.volumes.has(element));
+}
+
+/** Adds cards for some elements, and for those outside any role that are selected, have an error or fail. */
+function withInfrastructure(
+  sections: readonly PieceSection[],
+  elements: Elements,
+  input: DependencyInput,
+): readonly PieceSection[] {
+  const {
+    cluster,
+    graph,
+    findings,
+    pinnedElements,
+    source: { run },
+  } = input;
+  const hasFailed = (disk: Disk): boolean =>
+    input.isAffected(disk) && run?.final.get('disk', disk.name, 'state') === 'failed';
+  const hasError = (disk: Disk): boolean => findings.get(ids.disk(disk.name))?.severity === 'error';
+  const unused = cluster.disks.all.filter(run ? hasFailed : hasError).filter((disk) => !graph.groupOf(disk));
+  const pinned = [...pinnedElements].filter((element) => !graph.groupOf(element));
+  return [...sections, cardSection('Infrastructure', notIn(sections, [...elements, ...unused, ...pinned], input))];
+}
+
+/** Returns the roles that are drawn as frames, and those that are one card. */
+function splitRoles(
+  roles: Elements,
+  input: DependencyInput,
+): { readonly frames: Elements; readonly machines: Elements } {
+  const byFrame = groupBy(roles, (role) => frameOf(role, input));
+  return { frames: [...byFrame.keys()].filter((frame) => frame !== undefined), machines: byFrame.get(undefined) ?? [] };
+}
+
+/** Returns a small design without frames as one piece; undefined for any other. */
+export function smallDesignSections(input: DependencyInput): readonly PieceSection[] | undefined {
+  const { cluster, graph } = input;
+  const roles = concatenated(graph.roles, graph.guestRoles);
+  if (roles.length > maxCardsInOnePiece || roles.some((role) => frameOf(role, input))) return undefined;
+  const services = [...cluster.applications.all, ...machineClustersOf(cluster)];
+  const members = services.flatMap((service) => membersOf(service, input));
+  const all = distinct([...services, ...notableWorkloads(roles, input), ...members, ...roles, ...graph.volumes.keys()]);
+  if (all.length > maxCardsInOnePiece || all.length === 0) return undefined;
+  const pieces = [pieceWith(undefined, all, (element) => graph.needsOf(element))];
+  const others = infrastructureOf(all, input);
+  return withInfrastructure([{ title: '', cards: [], isFolded: false, pieces }], others, input);
+}
+
+const titles = {
+  applications: 'Applications',
+  clusters: 'Guest and NLB clusters',
+  frames: 'Roles',
+  volumes: 'Volumes',
+  machines: 'Virtual machines',
+};
+
+/** Returns the whole design, without the subjects that are drawn in the `earlier` sections. */
+export function designSections(input: DependencyInput, earlier: readonly PieceSection[] = []): readonly PieceSection[] {
+  const { cluster, graph } = input;
+  const roles = concatenated(graph.roles, graph.guestRoles);
+  const { frames, machines } = splitRoles(roles, input);
+  const volumes = [...graph.volumes.keys()];
+  const drawn = new Set(earlier.flatMap(({ cards, pieces }) => [...cards, ...pieces.map(({ subject }) => subject)]));
+  const section = (title: string, all: Elements, mayBeOpen: boolean): PieceSection =>
+    sectionOf(
+      title,
+      all.filter((subject) => !drawn.has(subject)),
+      mayBeOpen && all.length <= maxOpen,
+      input,
+    );
+  const [isSmall, clusters] = [graph.roles.length <= maxOpen, machineClustersOf(cluster)];
+  const sections = [
+    section(titles.applications, cluster.applications.all, isSmall),
+    section(titles.clusters, clusters, isSmall || clusters.length <= maxOpened),
+    section(titles.frames, frames, isSmall),
+    section(titles.volumes, volumes, true),
+  ];
+  const pinned = [...input.pinnedElements];
+  const withoutVolume = machines.filter(
+    (machine) => !leavesOf(graph.needsOf(machine)).some((need) => graph.volumes.has(need)),
+  );
+  const others = [...notableWorkloads(withoutVolume, input), ...withoutVolume, ...pinned.filter(isMachineOrWorkload)];
+  sections.push(cardSection(titles.machines, notIn([...earlier, ...sections], others, input)));
+  const infrastructure = infrastructureOf([...roles, ...clusters, ...volumes], input);
+  return withInfrastructure([...earlier, ...sections], infrastructure, input).slice(earlier.length);
+}
+
+function isMachineOrWorkload({ kind }: DependencyElement): boolean {
+  return kind === 'virtual_machine' || kind === 'workload';
+}
+
+/** Returns what a run affects. A volume only has its piece if it takes its users with it, and not for a new owner. */
+export function runSections(input: DependencyInput): readonly PieceSection[] {
+  const { cluster, graph, isAffected, pinnedElements } = input;
+  const pinnedGroups = new Set(
+    [...pinnedElements].flatMap((element) => graph.groupOf(element) ?? []).map(elementOfRole),
+  );
+  const isShown = (element: DependencyElement): boolean => isAffected(element) || pinnedElements.has(element);
+  const roles = concatenated(graph.roles, graph.guestRoles).filter((role) => isShown(role) || pinnedGroups.has(role));
+  const { frames, machines } = splitRoles(roles, input);
+  const isOff = (user: DependencyElement): boolean =>
+    user.kind === 'virtual_machine' && user.values.state !== 'running';
+  const volumes = [...graph.volumes].flatMap(([volume, users]) =>
+    pinnedElements.has(volume) || (isAffected(volume) && users.every((user) => isAffected(user) || isOff(user)))
+      ? volume
+      : [],
+  );
+  const section = (title: string, all: Elements): PieceSection =>
+    sectionOf(title, all, all.length <= maxOpened, input, all[0]);
+  const sections = [
+    section(titles.applications, cluster.applications.all.filter(isShown)),
+    section(titles.clusters, machineClustersOf(cluster).filter(isShown)),
+    section(titles.frames, frames),
+    section(titles.volumes, volumes),
+  ];
+  sections.push(
+    cardSection(titles.machines, notIn(sections, [...notableWorkloads(machines, input), ...machines], input)),
+  );
+  return withInfrastructure(
+    sections,
+    [...cluster.storages.all, ...cluster.networks.all, ...cluster.servers.all].filter(isShown),
+    input,
+  );
+}
+
+/** Returns one application or role, below it the pieces of its members, and the applications and clusters that it is in. */
+export function aloneSections(shown: DependencyElement, input: DependencyInput): readonly PieceSection[] {
+  const { cluster, graph } = input;
+  const group = graph.groupOf(shown);
+  const subjects = new Set([group ?? shown]);
+  // The loop also visits what it adds.
+  for (const subject of subjects)
+    for (const need of [
+      ...leavesOf(graph.needsOf(subject)),
+      ...(subject.kind === 'guest_cluster' && !group ? subject.groups : []),
+    ])
+      for (const next of present(hasMembers(need) ? need : frameOf(need, input))) subjects.add(next);
+  const first = group
+    ? rolePiece(group, input, true)
+    : hasMembers(shown)
+      ? pieceOf(shown, input)
+      : pieceWith(
+          shown,
+          [
+            ...workloadsOf(shown, input),
+            shown,
+            ...leavesOf(graph.needsOf(shown)).filter((need) => graph.volumes.has(need)),
+          ],
+          (one) => graph.needsOf(one),
+        );
+  const below = sectionOf('What it needs', [...subjects].slice(1), subjects.size <= maxOpen, input);
+  const isInside = (member: DependencyElement): boolean =>
+    member === shown || (group !== undefined && graph.groupOf(member) === group);
+  const users = [...cluster.applications.all, ...machineClustersOf(cluster)].filter((user) =>
+    membersOf(user, input).some(isInside),
+  );
+  // A tag says enough about an element that needs nothing but the base.
+  const infrastructure = infrastructureOf(
+    [first, ...below.pieces].flatMap(({ needs }) => [...needs.keys()]),
+    input,
+  ).filter((element) => leavesOf(graph.needsOf(element)).some((need) => !graph.base.has(need)));
+  const own = { title: '', cards: [], isFolded: false, pieces: [first] };
+  const sections = [
+    own,
+    below,
+    cardSection('Infrastructure', notIn([own, below], infrastructure, input)),
+    cardSection('Member of', users),
+  ];
+  return [...sections, cardSection('Selected', notIn(sections, present(input.selectedElement), input))];
+}

@@ -1,0 +1,337 @@
+/** Fills the boxes of the Dependencies view: cards with their tags, counts for what is folded, and the marks of a selection. */
+
+import type { Group } from '../../../model/elements';
+import { findGroup } from '../../../model/guest-clusters';
+import { distinct, groupBy, ofEach, present } from '../../../util/arrays';
+import { formatCount, formatNumber } from '../../../util/text';
+import { joinDetails } from '../../labels';
+import type { LineStyle } from '../../layout/blocks';
+import type { Card } from '../../layout/card';
+import type { BoxGraph, GraphArrow } from '../../layout/graph';
+import type { CardBox, TaggedCard, TagPart } from '../../layout/tagged-card';
+import { stateLook, worstState } from '../../paint/states';
+import { lackingMembers } from './applications';
+import { boxesOf, isInPiece, type PieceArrow, type PieceNeed, type SiblingBox } from './boxes';
+import { dependencyCard, frameCard, resourceCard, stateOfElement } from './cards';
+import type { DependencyInput } from './focus';
+import { drawnNeeds, elementOfRole } from './graph';
+import {
+  describeNeeds,
+  isResource,
+  isUnmet,
+  leavesOf,
+  type DependencyElement,
+  type DependencyNeed,
+  type Gate,
+} from './needs';
+import { frameOf, hasMembers, needsOfCard, type Piece } from './pieces';
+
+type Elements = readonly DependencyElement[];
+
+export const maxRows = 8;
+/** Each click on a count adds this many rows. */
+const pageSize = 100;
+/** The number of needs that screen readers and the details of a selection name. */
+export const maxDescribed = 12;
+/** A list has all its names if they are no more than this, and else a few lines of them. */
+const maxListed = 20;
+const linesOfLongList = 5;
+
+const nouns: Readonly<Partial<Record<DependencyElement['kind'], string>>> = {
+  virtual_machine: 'VM',
+  group: 'role',
+  application: 'application',
+  disk: 'volume',
+  root: 'volume',
+  physical_disk: 'disk',
+  file_share: 'share',
+  network: 'network',
+};
+
+/** Returns what an element needs directly. For a resource in a frame, these are other resources. */
+export function directNeedsOf(element: DependencyElement, input: DependencyInput): readonly DependencyNeed[] {
+  return isResource(element) && frameOf(element, input)
+    ? input.graph.needsInFrame(element)
+    : input.graph.needsOf(element);
+}
+
+/** Returns the ids of the selected element and of all that it needs, alternatives included. */
+function neededIds(input: DependencyInput): ReadonlySet<string> {
+  const { graph } = input;
+  const all = new Set(present(input.selectedElement));
+  // The loop also visits what it adds.
+  for (const element of all) {
+    const inner = element.kind === 'group' ? element.resources : isResource(element) ? graph.needsInFrame(element) : [];
+    for (const need of leavesOf([...inner, ...directNeedsOf(element, input)])) all.add(need);
+  }
+  return new Set(Array.from(all, (element) => graph.idOf(element)));
+}
+
+/** Splits a need into the parts of its tag, such as "North" and "or South". */
+function tagParts(
+  need: DependencyNeed,
+  before = '',
+  after = '',
+): readonly (readonly [DependencyElement, text: string])[] {
+  if (need.kind !== 'some') return [[need, `${before}${need.name}${after}`]];
+  return need.of.flatMap((part, index) => {
+    const [open, close] = part.kind === 'some' ? ['(', ')'] : ['', ''];
+    const word = index === 0 ? before : need.enough === 1 ? 'or ' : 'and ';
+    return tagParts(part, word + open, close + (index === need.of.length - 1 ? after : ''));
+  });
+}
+
+/** The state of a count. Roles that are off do not change it. */
+function commonState(all: readonly (string | undefined)[]): string | undefined {
+  const states = distinct(all).filter((state) => state !== 'offline');
+  if (states.length === 0) return 'offline';
+  const working = states.filter((state) => (stateLook(state)?.glyph ?? 'online') === 'online');
+  return working.length > 0 && working.length < states.length ? 'partial_online' : worstState(states);
+}
+
+export class DependencyRows {
+  /** Whether a card has got a tag for a need so far. */
+  hasTags = false;
+  readonly #needed: ReadonlySet<string>;
+
+  constructor(private readonly input: DependencyInput) {
+    this.#needed = neededIds(input);
+  }
+
+  /** Returns single cards for about `limit` of some elements, and a count of the others. */
+  cards(id: string, elements: Elements, limit: number, isReference = false): readonly TaggedCard[] {
+    return this.#fold(id, elements, limit, false, (element) => {
+      const users = this.input.graph.volumes.get(element);
+      const card = this.#withTags(dependencyCard(element, this.input), element, needsOfCard(element, this.input));
+      if (!users || !isReference) return { ...card, isReference: isReference || hasMembers(element) };
+      const detail = `${formatCount(users.length, 'role')} on it`;
+      return { ...card, isReference, detail, reservedDetail: undefined, members: this.#membersOf(users) };
+    });
+  }
+
+  /** Returns the title of a frame, with tags for what the role needs as a whole. */
+  frame(group: Group): TaggedCard {
+    const needs = this.input.graph.needsOf(group).filter(({ kind }) => kind === 'guest_cluster');
+    return this.#withTags(frameCard(group, this.input), group, needs);
+  }
+
+  /** Returns the elements of a piece as single cards, for a piece that is too large for lines. */
+  withoutLines(piece: Piece, limit: number): readonly TaggedCard[] {
+    const id = piece.subject ? this.input.graph.idOf(piece.subject) : '';
+    return this.#fold(id, [...piece.needs.keys()], limit, false, (element) =>
+      this.#cardIn(piece, element, () => false),
+    );
+  }
+
+  /** Returns undefined if the piece has more than `maxSize` boxes or arrows. */
+  graph(piece: Piece, maxSize: number): BoxGraph | undefined {
+    const { nodes, arrows } = boxesOf(piece, (need) => this.#styleOf(need));
+    if (Math.max(nodes.length, arrows.length) > maxSize) return undefined;
+    const scope = piece.subject ? this.input.graph.idOf(piece.subject) : '';
+    return {
+      // Among the resources that a service needs, one that it does not need would look like them.
+      hasSourcesFirst: piece.subject?.kind === 'group',
+      nodes: nodes.map((node, index) =>
+        node.kind === 'box' ? this.#box(node, piece, scope) : gateCard(`gate:${scope}/${index}`, node),
+      ),
+      arrows: arrows.map((arrow) => ({
+        from: nodes.indexOf(arrow.from),
+        to: nodes.indexOf(arrow.to),
+        ...this.#lookOf(arrow),
+      })),
+    };
+  }
+
+  /** Only a simulated failure dims the rest, because a dimmed element looks unaffected. */
+  #emphasisOf(id: string): Card['emphasis'] {
+    const {
+      source: { failure },
+      selected,
+    } = this.input;
+    if (id !== selected && failure?.lost.has(id) === true) return 'warned';
+    return this.#needed.has(id) ? 'marked' : failure && 'dimmed';
+  }
+
+  #box({ elements, enough }: SiblingBox, piece: Piece, scope: string): CardBox {
+    const { graph } = this.input;
+    const isList = piece.subject !== undefined && graph.volumes.has(piece.subject);
+    const rows = this.#fold(`${scope}/${graph.idOf(elements[0])}`, elements, maxRows, isList, (element) =>
+      this.#cardIn(piece, element, (need) => isInPiece(need, piece)),
+    );
+    const heading = enough === 1 ? 'OR: one is enough' : `${enough ?? ''} of ${elements.length} are enough`;
+    return { rows, heading: enough === undefined ? undefined : heading, hasAlternatives: enough !== undefined };
+  }
+
+  #cardIn(
+    { subject, needs }: Piece,
+    element: DependencyElement,
+    isShown: (need: DependencyNeed) => boolean,
+  ): TaggedCard {
+    const { input } = this;
+    const own = needs.get(element) ?? [];
+    if (subject?.kind === 'group')
+      return this.#withTags(
+        isResource(element) ? resourceCard(element, subject, input) : dependencyCard(element, input),
+        undefined,
+        own,
+        isShown,
+      );
+    const isReference =
+      subject !== undefined && element !== subject && (hasMembers(element) || frameOf(element, input) !== undefined);
+    return {
+      ...this.#withTags(dependencyCard(element, input), element, own, isShown),
+      isReference,
+      bold: element === subject,
+    };
+  }
+
+  /** `role`: the element whose start order and parts the card stands for. */
+  #withTags(
+    card: TaggedCard,
+    role: DependencyElement | undefined,
+    needs: readonly DependencyNeed[],
+    isShown?: (need: DependencyNeed) => boolean,
+  ): TaggedCard {
+    const { cluster, graph } = this.input;
+    const group = role?.kind === 'group' || role?.kind === 'virtual_machine' ? graph.groupOf(role) : undefined;
+    const earlier = distinct(group?.values.starts_after?.flatMap(({ key }) => findGroup(cluster, key) ?? []) ?? []).map(
+      elementOfRole,
+    );
+    const tagged = needs.filter((need) => isShown?.(need) !== true && (need.kind === 'some' || !graph.base.has(need)));
+    this.hasTags ||= tagged.length > 0;
+    const emphasis = this.#emphasisOf(card.element ?? card.id);
+    const tags = [
+      ...tagged.map((need) => tagParts(need, card.style === 'frame' ? 'needs ' : '')),
+      ...earlier.map((one) => tagParts(one, 'after ')),
+    ].map((parts) =>
+      parts.map(([target, caption]): TagPart => {
+        const { id, element, kind, state } = dependencyCard(target, this.input);
+        const own = this.#emphasisOf(id);
+        // The tag of a bright card stays readable.
+        return {
+          id: `tag:${card.id}>${id}`,
+          element,
+          kind,
+          name: target.name,
+          caption,
+          description: `tag “${caption}”`,
+          state,
+          style: 'tag',
+          isReference: true,
+          emphasis: own === 'dimmed' && emphasis !== own ? undefined : own,
+        };
+      }),
+    );
+    const description = joinDetails(
+      card.description === card.detail ? undefined : card.description,
+      needs.length > 0 ? `needs ${describeNeeds(needs, maxDescribed)}` : undefined,
+      earlier.length > 0 ? `starts after ${describeNeeds(earlier, maxDescribed)}` : undefined,
+    );
+    const members = role && card.style !== 'frame' ? this.#membersOf([role]).slice(1) : undefined;
+    return { ...card, tags, description, emphasis, members };
+  }
+
+  /** Lists elements with their parts, for the findings and matches of the card that stands for them. */
+  #membersOf(elements: Elements): readonly { readonly id: string }[] {
+    const { graph, findings, matches } = this.input;
+    if (findings.size + matches.size === 0) return [];
+    const members: { readonly id: string }[] = [];
+    const add = (element: DependencyElement): void => {
+      members.push({ id: graph.idOf(element) });
+      if (element.kind === 'group') element.resources.forEach(add);
+      else if (element.kind === 'virtual_machine') element.workloads.forEach(add);
+    };
+    elements.forEach(add);
+    return members;
+  }
+
+  /** Of too many elements, the affected ones come first. In a list, only affected ones are rows. */
+  #fold(
+    scope: string,
+    elements: Elements,
+    limit: number,
+    isList: boolean,
+    cardOf: (element: DependencyElement) => TaggedCard,
+  ): readonly TaggedCard[] {
+    const { input } = this;
+    if (elements.length <= limit || input.options.unmerged === true || (input.isComplete && !isList))
+      return elements.map(cardOf);
+    const pageId = (page: number): string => `merged:${scope}/${page}`;
+    let pages = 0;
+    while (input.unfolded.has(pageId(pages))) pages += 1;
+    const byEffect = groupBy(elements, input.isAffected);
+    const affected = byEffect.get(true) ?? [];
+    const ordered = [...affected, ...(byEffect.get(false) ?? [])];
+    const count = (isList ? Math.min(input.isComplete ? Infinity : limit, affected.length) : limit) + pages * pageSize;
+    const isShown = (element: DependencyElement, index: number): boolean =>
+      index < count || input.pinnedElements.has(element);
+    const rows = ordered.filter(isShown).map(cardOf);
+    const hidden = ordered.filter((element, index) => !isShown(element, index));
+    const id = pageId(0);
+    if (hidden.length <= 1) rows.push(...hidden.map(cardOf));
+    else rows.push(this.#countCard(pageId(pages), hidden, rows.length > 0, isList));
+    return pages === 0 || input.options.isImage === true
+      ? rows
+      : [...rows, { id, kind: 'lane', name: 'Show fewer', style: 'plain', toggle: { id, unfolded: true } }];
+  }
+
+  #countCard(id: string, hidden: Elements, isRest: boolean, isList: boolean): TaggedCard {
+    const { input } = this;
+    const kinds = distinct(hidden.map(({ kind }) => nouns[kind] ?? 'element'));
+    const noun =
+      kinds.length === 1 ? kinds.join() : kinds.every((kind) => kind === 'VM' || kind === 'role') ? 'role' : 'element';
+    const byEmphasis = groupBy(input.selected === undefined ? [] : hidden, (element) =>
+      this.#emphasisOf(input.graph.idOf(element)),
+    );
+    const lost = byEmphasis.get('warned')?.length ?? 0;
+    const names = hidden.slice(0, input.isComplete ? undefined : maxListed).map(({ name }) => name);
+    const maxLines = names.length === hidden.length ? names.length : linesOfLongList;
+    const hasNames = isList && (input.isComplete || input.options.isImage !== true);
+    return {
+      id,
+      kind: noun === 'VM' ? 'virtual_machine' : noun === 'role' ? 'group' : 'lane',
+      name: formatCount(hidden.length, isRest ? `more ${noun}` : noun),
+      state: commonState(hidden.map((element) => stateOfElement(element, input))),
+      detail: lost > 0 && lost < hidden.length ? `${formatNumber(lost)} affected` : undefined,
+      detailColor: 'warning',
+      emphasis: byEmphasis.size === 1 ? [...byEmphasis.keys()][0] : undefined,
+      bold: true,
+      members: this.#membersOf([
+        ...hidden,
+        ...distinct(ofEach(hidden, (element) => input.graph.volumes.get(element) ?? [])),
+      ]),
+      toggle: { id, unfolded: false },
+      list: hasNames ? { names, count: hidden.length, maxLines } : undefined,
+    };
+  }
+
+  #styleOf({ user, gates, need }: PieceNeed): LineStyle {
+    if (need.kind === 'absent') return 'missing';
+    if (hasMembers(user)) return 'enforced';
+    if (!isResource(user) || !leavesOf([need]).some((leaf) => isResource(leaf) || leaf.kind === 'absent'))
+      return 'implied';
+    if (gates.length > 0 || need.kind === 'some' || this.input.graph.statedNeedsOf(user).includes(need))
+      return 'enforced';
+    const missing = present(this.input.graph.groupOf(user)).flatMap(this.input.missingIn);
+    return missing.some(({ from, to }) => from === user && to === need) ? 'missing' : 'implied';
+  }
+
+  /** An arrow is red if it leads to what keeps an application down. */
+  #lookOf({ needs }: PieceArrow): Pick<GraphArrow, 'style' | 'emphasis'> {
+    const { input } = this;
+    const isLacking = [...groupBy(needs, ({ user }) => user)].some(([user, own]) => {
+      const lacking = new Set(user.kind === 'application' ? drawnNeeds(lackingMembers(user, input)) : []);
+      return (
+        lacking.size > 0 &&
+        own.some(({ gates, need }) => [need, ...gates].every((part) => isUnmet(part, (leaf) => lacking.has(leaf))))
+      );
+    });
+    const isNeeded = this.#needed.size > 0 && needs.some(({ user }) => this.#needed.has(input.graph.idOf(user)));
+    return { style: isLacking ? 'unmet' : this.#styleOf(needs[0]), emphasis: isNeeded ? 'marked' : undefined };
+  }
+}
+
+function gateCard(id: string, { of, enough }: Gate): Card {
+  const name = enough === of.length ? 'AND' : enough === 1 ? 'OR' : `${enough} of ${of.length}`;
+  return { id, kind: 'gate', name, style: 'gate' };
+}

@@ -1,0 +1,328 @@
+/** The bottom of the Overview: storage with its disks, the witness, and the clusters that virtual machines form. */
+
+import { Connectivity } from '../../../model/cabling';
+import type { Storage } from '../../../model/elements';
+import { reaches } from '../../../model/owners';
+import { siteOf } from '../../../model/sites';
+import { quorumSetup, witnessKinds } from '../../../model/quorum';
+import { groupBy } from '../../../util/arrays';
+import { formatCount } from '../../../util/text';
+import { mergeAlike, type MergedEntry } from '../../filter/merge';
+import { ids, machineClusterId, machineClustersOf, type MachineCluster } from '../../ids';
+import { formatNameRange, joinDetails } from '../../labels';
+import {
+  cardBlock,
+  cardGap,
+  cardGrid,
+  columnsFor,
+  frame,
+  grid,
+  markBlock,
+  minCardWidth,
+  padding,
+  row,
+  stack,
+  type LayoutBlock,
+} from '../../layout/blocks';
+import { detailStyle, nameListOf, type Card } from '../../layout/card';
+import { label } from '../../paint/marks';
+import { worstState } from '../../paint/states';
+import { wrapText } from '../../paint/text';
+import type { ColorRole } from '../../paint/theme';
+import {
+  countDisks,
+  ownedDisksOf,
+  elementCard,
+  hasWorkingPath,
+  serviceCard,
+  storageCard,
+  votesOf,
+  type OwnedDisk,
+} from '../elements';
+import type { ViewInput } from '../input';
+import { isOnlyDestination } from './copies';
+import type { Folding } from './nodes';
+import { diskReplicaCards } from '../replicas';
+import { countedInImage, namesBehindCount, someNames } from '../image-names';
+import { changedFirst, roleCard, roleOf, stateDetail } from '../roles';
+
+/** All sizes are in px. */
+const gap = 12;
+const minBoxWidth = 190;
+const quorumWidth = 176;
+/** More disks of a storage, and more storages, are merged. */
+const maxCards = 6;
+const maxServices = 4;
+
+function diskCard({ id, members, toggle }: MergedEntry<OwnedDisk>, input: ViewInput): Card {
+  const [{ kind, name, owner, from, state, disk }] = members;
+  const detailColor = from === undefined ? undefined : 'accent-text';
+  const owners = new Set(members.map((one) => one.owner));
+  const owned =
+    owners.size > 1 ? formatCount(owners.size, 'owner') : owner === undefined ? 'no owner' : `owner ${owner}`;
+  if (toggle) {
+    const detail = joinDetails(namesBehindCount(members, input), owned);
+    return { id, members, toggle, kind, name: countDisks(members), state, detail, detailColor, ...stateDetail(state) };
+  }
+  const votes = kind === 'witness' ? votesOf(input) : undefined;
+  const detail =
+    votes?.text ?? (disk.values.clustered || input.stateView.guestClusterOf(disk) ? owned : 'not clustered');
+  return {
+    ...elementCard(id, kind, name, state),
+    detail,
+    detailColor: votes ? undefined : detailColor,
+    ...stateDetail(state),
+  };
+}
+
+/** Says in one line what has happened to the disks of a storage. A disk that only lacks its owner does not impair it. */
+function describeChanges(disks: readonly OwnedDisk[], input: ViewInput): Partial<Card> {
+  const troubled = disks.filter(
+    ({ state, disk }) => state !== 'online' && state !== input.initialView?.diskState(disk),
+  );
+  const worst = worstState(troubled.map(({ state }) => state));
+  const trouble = stateDetail(worst);
+  const nameOf = (some: readonly OwnedDisk[]): string => (some.length === 1 ? formatNameRange(some) : countDisks(some));
+  if (trouble) {
+    const name = nameOf(troubled.filter(({ state }) => state === worst));
+    const isImpaired = troubled.some(({ state }) => state === 'failed' || state === 'unreachable');
+    const detail = worst === 'down' ? `${name}: owner down` : `${name} ${trouble.detail}`;
+    return { ...trouble, detail, ...(isImpaired && { state: 'partial_online' }) };
+  }
+  const moved = disks.filter(({ from }) => from !== undefined);
+  const [owner, other] = new Set(moved.map((disk) => disk.owner));
+  if (owner === undefined) return { detail: countDisks(disks) };
+  if (other !== undefined) return { detail: `${nameOf(moved)} moved`, detailColor: 'accent-text' };
+  const owned = moved.length === 1 ? moved : disks.filter((disk) => disk.owner === owner);
+  return { detail: `${owner} owns ${nameOf(owned)}`, detailColor: 'accent-text' };
+}
+
+/** A box below the nodes. `isConnected`: whether a line leads from the nodes to it. */
+interface LowerBox {
+  readonly id: string;
+  readonly isConnected: boolean;
+  blockOf(width: number): LayoutBlock;
+}
+
+function storageBox(storage: Storage, disks: readonly OwnedDisk[], input: ViewInput, folding: Folding): LowerBox {
+  const { cluster } = input;
+  const base = storageCard(storage, input);
+  const guests = cluster.guestClusters.all.filter(({ values }) =>
+    values.storage?.some(({ key }) => key === storage.key),
+  );
+  const isForGuests = guests.length > 0 && disks.every(({ disk }) => input.stateView.guestClusterOf(disk));
+  // The card names the site of a storage, so nodes of other sites are not expected to reach it.
+  const site = siteOf(cluster, storage);
+  const expected = cluster.nodes.all.filter(
+    (node) => site === undefined || siteOf(cluster, node) === site || reaches(node, storage),
+  );
+  const withoutPath = expected.filter((node) => !hasWorkingPath(node, storage, input));
+  const designed = withoutPath.length > 0 ? new Connectivity(cluster) : undefined;
+  const lost = withoutPath.filter((node) => designed?.reachesStorage(node, storage));
+  // Nodes need no path to the storage of guests, so only one that was lost is named.
+  const cut = isForGuests ? lost : withoutPath;
+  const reached = expected.filter((node) => !cut.includes(node));
+  const names = (nodes: typeof cut): string => someNames(nodes, 'node', input);
+  const paths =
+    cut.length === 0
+      ? undefined
+      : !isForGuests && reached.length > 0 && reached.length < cut.length
+        ? `only ${names(reached)}`
+        : `no path from ${names(cut)}`;
+  const note = paths ?? (isForGuests ? `for ${someNames(guests, 'guest cluster', input, 1)}` : undefined);
+  const card: Card = {
+    ...base,
+    style: 'frame',
+    detail: joinDetails(base.detail, note),
+    ...(lost.length > 0 && { detailColor: 'failed' }),
+    ...stateDetail(base.state),
+  };
+  const blockOf = (width: number): LayoutBlock => {
+    if (folding.storage === true) {
+      const change =
+        base.state === 'online' && paths === undefined && disks.length > 0 ? describeChanges(disks, input) : {};
+      return cardBlock({ ...card, ...change, style: 'card', bold: true }, width);
+    }
+    const keyOf = ({ kind, state, from }: OwnedDisk): string => `${kind}/${state}/${String(from !== undefined)}`;
+    const over = Math.max(maxCards, 2 * Math.floor(width / minCardWidth));
+    const ordered = changedFirst(disks, ({ disk }) => input.source.run?.changing.has(disk.key) === true);
+    const cards = mergeAlike(ordered, input, { scope: base.id, over, keyOf }).map((entry) => diskCard(entry, input));
+    return frame(card, width, cardGrid([...cards, ...diskReplicaCards(storage, input)], width - 2 * padding));
+  };
+  return { id: base.id, isConnected: !isForGuests, blockOf };
+}
+
+/** The witness with the votes of the cluster, or the votes alone. A disk witness is shown in its storage, with the votes. */
+function quorumBox(input: ViewInput, folding: Folding): LowerBox | undefined {
+  const { witness, disk, model } = quorumSetup(input.cluster);
+  const { needed, hasQuorum, isForced, text: votes } = votesOf(input);
+  if (
+    input.cluster.nodes.all.length === 0 ||
+    (disk !== undefined && folding.storage !== true && hasQuorum && !isForced)
+  )
+    return undefined;
+  const isWitness = witness !== undefined && disk === undefined;
+  const observed = (witness === undefined ? undefined : input.observed('witness', witness)) ?? 'online';
+  const isAboutWitness = isWitness || (observed === 'failed' && hasQuorum && !isForced);
+  const own = isAboutWitness ? observed : 'online';
+  // A witness that works gets no tick while the cluster has no quorum.
+  const quorum = isForced ? 'forced' : hasQuorum ? 'online' : isWitness ? 'too_few_votes' : 'failed';
+  const state = own === 'online' ? quorum : own;
+  const id = ids.witness(witness ?? '');
+  const name = !isAboutWitness ? 'Quorum' : witnessKinds[model] === 'account' ? 'Cloud witness' : 'Witness';
+  const card: Card = { ...elementCard(id, 'witness', name, state), element: input.cluster.quorum && id };
+  const color: ColorRole = stateDetail(quorum)?.detailColor ?? 'muted';
+  const place = witness === undefined ? 'no witness' : isWitness ? witness : `witness on disk “${witness}”`;
+  const description = own === 'online' ? place : `${place}: ${own}`;
+  const tally = isForced ? votes : `${votes}, ${needed} needed`;
+  const blockOf = (width: number): LayoutBlock => {
+    if (input.sites.length > 1) {
+      const site = isWitness ? input.cluster.sites.get(input.cluster.settings?.values.witness_site?.key) : undefined;
+      const trouble = stateDetail(own);
+      const detail = joinDetails(
+        trouble?.detail,
+        isForced ? 'The cluster runs with forced quorum' : tally,
+        site && `in ${site.name}`,
+      );
+      return cardBlock(
+        { ...card, bold: true, detail, detailColor: trouble?.detailColor ?? color, description: place },
+        width,
+      );
+    }
+    if (folding.storage === true) {
+      // Beside a failed witness, the votes of the cluster would read as its own.
+      const trouble = isForced ? undefined : stateDetail(own);
+      const detail = trouble ? joinDetails(trouble.detail, hasQuorum ? 'quorum holds' : 'no quorum') : votes;
+      return cardBlock({ ...card, bold: true, detail, detailColor: trouble?.detailColor ?? color }, width);
+    }
+    const inner = width - 2 * padding;
+    const lines = [
+      ...wrapText(description, inner - 4, detailStyle).map((text) => ({ text, color: 'text' }) as const),
+      ...wrapText(tally, inner - 4, detailStyle).map((text) => ({ text, color }) as const),
+    ];
+    const texts = markBlock(inner, lines.length * 16 + 2, (x, y) =>
+      lines.map((one, index) => label(one.text, x + 3, y + 12 + index * 16, one)),
+    );
+    const box = frame({ ...card, style: 'frame', description: joinDetails(witness, tally) }, width, texts);
+    // It grows to the height of its neighbor only if that leaves little empty space.
+    return {
+      ...box,
+      place: (canvas, x, y, height = 0) =>
+        box.place(canvas, x, y, height - box.height <= 24 ? Math.max(height, box.height) : box.height),
+    };
+  };
+  return { id, isConnected: isWitness, blockOf };
+}
+
+interface StorageArea {
+  readonly block: LayoutBlock;
+  /** The ids of the boxes in the first row that the nodes are connected to. */
+  readonly connected: readonly string[];
+  /** With several sites, the witness is not in the block, but a line of its own below it. */
+  readonly witnessLine?: LayoutBlock | undefined;
+}
+
+/** Lays out the storages and the witness. */
+export function storageArea(input: ViewInput, folding: Folding): StorageArea {
+  const { cluster, width } = input;
+  const disks = groupBy(ownedDisksOf(input), ({ storage }) => storage?.key);
+  // A storage is drawn below its site, as far as possible.
+  const positionOf = (storage: Storage): number => input.sites.findIndex(({ key }) => key === siteOf(cluster, storage));
+  const all = cluster.storages.all
+    .filter((storage) => !isOnlyDestination(cluster, storage))
+    .toSorted((one, other) => positionOf(one) - positionOf(other))
+    .map((storage) => ({ ...storageCard(storage, input), storage }));
+  const keyOf = ({ storage, state }: (typeof all)[number]): string => `${storage.values.kind}/${state ?? ''}`;
+  const storages = mergeAlike(all, input, { scope: 'storage', over: maxCards, keyOf }).map(
+    ({ id, members, toggle }): LowerBox => {
+      const [{ storage, detail, state }] = members;
+      if (!toggle) return storageBox(storage, disks.get(storage.key) ?? [], input, folding);
+      const card: Card = {
+        id,
+        members,
+        toggle,
+        kind: 'storage',
+        name: `${members.length} storage systems`,
+        list: nameListOf({ members, toggle }, ({ name }) => name),
+        detail,
+        state,
+        bold: true,
+      };
+      return { id, isConnected: true, blockOf: (each) => cardBlock(countedInImage(card, input), each) };
+    },
+  );
+  const witness = quorumBox(input, folding);
+  const [quorum, witnessLine] = input.sites.length > 1 ? [undefined, witness?.blockOf(width)] : [witness, undefined];
+  const connectedOf = (boxes: readonly LowerBox[]) =>
+    boxes.filter(({ isConnected }) => isConnected).map(({ id }) => id);
+  const [only, second] = storages.filter(({ isConnected }) => isConnected);
+  if (only && !second && quorum && width >= minBoxWidth + gap + quorumWidth) {
+    const right = Math.max(folding.storage === true ? minBoxWidth : quorumWidth, Math.round(width / 4));
+    const first = row([only.blockOf(width - gap - right), quorum.blockOf(right)], gap);
+    const others = storages.filter((box) => box !== only).map((box) => box.blockOf(width));
+    return {
+      block: stack([first, ...others], folding.storage === true ? cardGap : gap),
+      connected: connectedOf([only, quorum]),
+    };
+  }
+  const boxes = [...storages, ...(quorum ? [quorum] : [])].toSorted(
+    (one, other) => Number(other.isConnected) - Number(one.isConnected),
+  );
+  const columns = columnsFor(boxes.length, width, minBoxWidth, gap);
+  const block = grid(boxes, { width, columns, gap }, (box, each) => box.blockOf(each));
+  return { block, connected: connectedOf(boxes.slice(0, columns)), witnessLine };
+}
+
+/** A guest cluster with its roles, or an NLB cluster.  */
+function serviceBlock(service: MachineCluster, width: number, input: ViewInput, folding: Folding): LayoutBlock {
+  const { cluster } = input;
+  const card = serviceCard(service, input);
+  const isFolded = folding.storage === true;
+  const groups = (service.kind === 'guest_cluster' ? service.groups : []).map((group) => roleOf(group, input));
+  const roles = mergeAlike(
+    groups.filter((role) => !isFolded || role.from !== undefined || role.state !== 'online'),
+    input,
+    {
+      scope: card.id,
+      over: maxCards,
+      keyOf: ({ state, from }) => `${state}/${String(from !== undefined)}`,
+    },
+  ).map((entry): Card => {
+    const own = countedInImage(roleCard(entry, cluster), input);
+    const { node, from } = entry.members[0];
+    const isPlaced = !entry.toggle && node !== undefined && (from !== undefined || own.detailColor === undefined);
+    return isPlaced ? { ...own, detail: `on ${node}` } : own;
+  });
+  const title: Card = { ...card, style: 'frame', detailPlace: isFolded ? 'behind' : 'auto' };
+  return frame(title, width, cardGrid(roles, width - 2 * padding));
+}
+
+/** Lays out the guest clusters and NLB clusters. */
+export function serviceArea(input: ViewInput, folding: Folding): LayoutBlock {
+  const { cluster, width } = input;
+  const all = machineClustersOf(cluster).map((service) => ({
+    id: machineClusterId(service),
+    service,
+    state: input.observed(service.kind, service.name) ?? serviceCard(service, input).state,
+  }));
+  const entries = mergeAlike(all, input, {
+    scope: 'guests',
+    over: maxServices,
+    keyOf: ({ service, state }) => `${service.kind}/${state ?? ''}`,
+  });
+  const columns = columnsFor(entries.length, width, minBoxWidth, gap);
+  return grid(entries, { width, columns, gap }, ({ id, members, toggle }, each) => {
+    const [{ service, state }] = members;
+    if (!toggle) return serviceBlock(service, each, input, folding);
+    const name = formatCount(members.length, service.kind === 'guest_cluster' ? 'guest cluster' : 'NLB cluster');
+    const detail = namesBehindCount(
+      members.map((one) => one.service),
+      input,
+    );
+    return frame(
+      { id, members, toggle, kind: service.kind, name, detail, detailPlace: 'behind', state, style: 'frame' },
+      each,
+      stack([], 0),
+    );
+  });
+}

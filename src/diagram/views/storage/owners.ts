@@ -1,0 +1,281 @@
+/** Places the boxes of a storage: in the columns of their nodes or, if these are too narrow, under their names. Sizes are in px. */
+
+import { groupBy } from '../../../util/arrays';
+import { formatCount } from '../../../util/text';
+import { mergeAlike, type MergedEntry } from '../../filter/merge';
+import { ids } from '../../ids';
+import { joinDetails } from '../../labels';
+import { cardBlock, frame, padding, space, stack, type LayoutBlock, type Line } from '../../layout/blocks';
+import type { Card } from '../../layout/card';
+import { namesBehindCount } from '../image-names';
+import { changedFirst, stateDetail } from '../roles';
+import { diskBox, groupState, membersOfGroups, outlineCard, unaffectedCard, type DiskBox } from './boxes';
+import { boxGap, boxWidthOf, matrixInset } from './columns';
+import type { DiskGroup, StorageInput } from './ownership';
+
+const rowGap = 10;
+/** From the top of a box to its arrow. */
+const arrowTop = 15;
+/** More boxes of a node are merged, and more nodes of a list. */
+const maxBoxes = 8;
+const maxNodes = { atRest: 16, inRun: 8 } as const;
+const nodesInRange = 8;
+const minListedWidth = 150;
+
+/** Groups, or a card that has no groups of its own. */
+type Item = MergedEntry<DiskGroup> | { readonly card: Card };
+
+function isPinned({ disks }: DiskGroup, { ownership, pinned }: StorageInput): boolean {
+  return pinned.size > 0 && disks.some((disk) => ownership.isPinned(disk));
+}
+
+function mergeGroups(groups: readonly DiskGroup[], scope: string, input: StorageInput, byOwner = true) {
+  return mergeAlike(groups, input, {
+    scope,
+    over: maxBoxes,
+    keyOf: (group) =>
+      group.from === undefined ? groupState(group) : [groupState(group), group.from, byOwner && group.owner].join('/'),
+    keep: (group) => !group.role || isPinned(group, input),
+  });
+}
+
+/** Returns the items for the groups of a node that no run changes. */
+function steadyItems(groups: readonly DiskGroup[], scope: string, input: StorageInput): readonly Item[] {
+  const folded = membersOfGroups(input.foldsUnaffected ? groups.filter((group) => !isPinned(group, input)) : []);
+  if (folded.disks.length <= 1) return mergeGroups(groups, scope, input);
+  const card = unaffectedCard(scope, folded, input);
+  const shown = card.toggle?.unfolded === true ? groups : groups.filter((group) => isPinned(group, input));
+  return [{ card }, ...mergeGroups(shown, scope, input)];
+}
+
+function boxOf(item: Item, width: number, fullWidth: number, input: StorageInput, note?: string): DiskBox {
+  if ('card' in item) return { block: cardBlock(item.card, width), files: [] };
+  return diskBox(item, width, fullWidth, input, note);
+}
+
+/** Columns of one width that are filled from the top. */
+class BoxColumns {
+  readonly #lefts: readonly number[];
+  readonly #width: number;
+  /** For each column, where the next box goes, and where the line to it starts. */
+  readonly #tops: number[];
+  readonly #lineStarts: (number | undefined)[];
+  readonly #placed: (readonly [block: LayoutBlock, x: number, y: number, height?: number])[] = [];
+  readonly #lines: Line[] = [];
+
+  constructor(lefts: readonly number[], width: number, lineStart?: number) {
+    this.#lefts = lefts;
+    this.#width = width;
+    this.#tops = lefts.map(() => 0);
+    this.#lineStarts = lefts.map(() => lineStart);
+  }
+
+  add(column: number, block: LayoutBlock, y = this.#tops[column] ?? 0, height = block.height): void {
+    this.#placed.push([block, this.#lefts[column] ?? 0, y, height]);
+    this.#tops[column] = y + height + rowGap;
+    this.#lineStarts[column] = undefined;
+  }
+
+  /** Adds a box with a line from what is above it. */
+  hang(column: number, block: LayoutBlock, y = this.#tops[column] ?? 0): void {
+    const [x, start] = [(this.#lefts[column] ?? 0) + Math.round(this.#width / 2), this.#lineStarts[column]];
+    if (start !== undefined) this.#lines.push({ points: [start, y].map((at) => ({ x, y: at })), style: 'link' });
+    this.add(column, block, y);
+    this.#lineStarts[column] = y + block.height - 1;
+  }
+
+  /** Adds a box and its outline at the same height, and keeps the way of the arrow between them free. */
+  move(from: number, to: number, outline: Card, block: LayoutBlock): void {
+    const [first, last] = [Math.min(from, to), Math.max(from, to)];
+    const y = Math.max(...this.#tops.slice(first, last + 1));
+    this.#tops.fill(y + arrowTop + rowGap, first, last);
+    const left = frame(outline, this.#width, space(0, 0));
+    this.add(from, left, y, Math.max(left.height, block.height));
+    this.hang(to, block, y);
+    const ends = [(this.#lefts[first] ?? 0) + this.#width, (this.#lefts[last] ?? 0) - 1];
+    const points = (from < to ? ends : ends.reverse()).map((x) => ({ x, y: y + arrowTop }));
+    this.#lines.push({ points, style: 'move', end: 'arrow' });
+  }
+
+  addAcross(blocks: readonly LayoutBlock[]): void {
+    for (const block of blocks) {
+      this.add(0, block, Math.max(...this.#tops));
+      this.#tops.fill(this.#tops[0] ?? 0);
+      this.#lineStarts.fill(undefined);
+    }
+  }
+
+  toBlock(width: number): LayoutBlock {
+    const place: LayoutBlock['place'] = (canvas, left, top) => {
+      for (const [block, x, y, height] of this.#placed) block.place(canvas, left + x, top + y, height);
+      for (const line of this.#lines)
+        canvas.lines.push({ ...line, points: line.points.map(({ x, y }) => ({ x: left + x, y: top + y })) });
+    };
+    return { width, height: Math.max(rowGap, ...this.#tops) - rowGap, place };
+  }
+}
+
+/** Hangs boxes in the columns between `edges`. `lineStart`: the y of the nodes, if lines lead to them. */
+export function boxesInColumns(
+  groups: readonly DiskGroup[],
+  scope: string,
+  edges: readonly number[],
+  input: StorageInput,
+  lineStart?: number,
+): LayoutBlock {
+  const names = input.cluster.nodes.all.map(({ name }): string | undefined => name);
+  const whole = edges.at(-1) ?? 0;
+  const width = Math.floor(whole / names.length) - boxGap;
+  const columns = new BoxColumns(
+    edges.slice(0, -1).map((edge) => edge + boxGap / 2),
+    width,
+    lineStart,
+  );
+  const owned = groups.filter(({ owner }) => names.includes(owner));
+  const affected = groupBy(
+    changedFirst(
+      owned.filter(({ isAffected }) => isAffected),
+      ({ role }) => role?.isAffected === true,
+    ),
+    ({ from, owner }) => from ?? owner ?? '',
+  );
+  for (const entry of [...affected].flatMap(([node, some]) => mergeGroups(some, `${scope}/${node}/affected`, input))) {
+    const [from, to] = [names.indexOf(entry.members[0].from), names.indexOf(entry.members[0].owner)];
+    const { block, files } = diskBox(entry, width, whole - boxGap, input);
+    if (from < 0 || entry.toggle?.unfolded === true) columns.hang(to, block);
+    else columns.move(from, to, outlineCard(entry), block);
+    columns.addAcross(files);
+  }
+  const steady = groupBy(
+    owned.filter(({ isAffected }) => !isAffected),
+    ({ owner }) => owner,
+  );
+  const boxes = names.flatMap((name = '', column) =>
+    steadyItems(steady.get(name) ?? [], `${scope}/${name}`, input).map((item, rank) => ({
+      ...boxOf(item, width, whole - boxGap, input),
+      column,
+      rank,
+    })),
+  );
+  for (const sideBySide of groupBy(boxes, ({ rank }) => rank).values()) {
+    for (const { column, block } of sideBySide) columns.hang(column, block);
+    columns.addAcross(sideBySide.flatMap(({ files }) => files));
+  }
+  const unowned = groups.filter(({ owner }) => !names.includes(owner));
+  return stack([columns.toBlock(whole), boxesInList(unowned, scope, input)], rowGap);
+}
+
+/** A node with the groups that it owns, and those that have left it. */
+interface Owner {
+  readonly id: string;
+  readonly name: string;
+  /** undefined for the groups that no node owns. */
+  readonly state: string | undefined;
+  readonly groups: readonly DiskGroup[];
+  readonly left: readonly DiskGroup[];
+}
+
+function ownerFrame({ id, members, toggle }: MergedEntry<Owner>, scope: string, input: StorageInput): LayoutBlock {
+  const [{ name, state }] = members;
+  const groups = new Array<DiskGroup>().concat(...members.map((owner) => owner.groups));
+  const owned = membersOfGroups(groups);
+  const count = owned.disks.length === 0 ? 'no disk' : formatCount(owned.disks.length, 'disk');
+  const detail = joinDetails(toggle && namesBehindCount(members, input), stateDetail(state)?.detail, count);
+  const title: Card = toggle
+    ? { id, toggle, members: owned.members.concat(members), kind: 'node', name: formatCount(members.length, 'node') }
+    : { id: `${scope}>${id}`, element: state && id, kind: state === undefined ? 'lane' : 'node', name };
+  const merged = (some: readonly DiskGroup[], part: string) => mergeGroups(some, `${title.id}/${part}`, input, false);
+  const items: readonly Item[] =
+    toggle?.unfolded === true
+      ? []
+      : [
+          ...mergeAlike(
+            members.flatMap(({ left }) => left),
+            input,
+            { scope: `${title.id}/left`, over: maxBoxes, keyOf: () => '', keep: ({ role }) => !role },
+          ).map((entry) => ({ card: outlineCard(entry) })),
+          ...merged(
+            groups.filter(({ isAffected }) => isAffected),
+            'affected',
+          ),
+          ...(toggle
+            ? []
+            : steadyItems(
+                groups.filter(({ isAffected }) => !isAffected),
+                title.id,
+                input,
+              )),
+        ];
+  const inner = input.width - 2 * matrixInset - 2 * padding;
+  const fitting = Math.floor((inner + padding) / (Math.max(minListedWidth, boxWidthOf(groups)) + padding));
+  const perRow = Math.max(1, Math.min(fitting, items.length));
+  const pitch = Math.floor((inner + padding) / perRow);
+  const columns = new BoxColumns(
+    Array.from({ length: perRow }, (_, column) => column * pitch),
+    pitch - padding,
+  );
+  for (let start = 0; start < items.length; start += perRow) {
+    const boxes = items.slice(start, start + perRow).map((item) => {
+      const note = toggle && !('card' in item) ? `on ${item.members[0].owner ?? ''}` : undefined;
+      return boxOf(item, pitch - padding, inner, input, note);
+    });
+    for (const [column, { block }] of boxes.entries()) columns.add(column, block);
+    columns.addAcross(boxes.flatMap(({ files }) => files));
+  }
+  return frame(
+    { ...title, state: state === 'up' ? undefined : state, detail, style: 'outline' },
+    inner + 2 * padding,
+    columns.toBlock(inner),
+  );
+}
+
+/** Lists boxes under the names of their nodes. In a run, nodes that lose disks come first, then those that get some. */
+export function boxesInList(
+  groups: readonly DiskGroup[],
+  scope: string,
+  input: StorageInput,
+  hasAllNodes = false,
+): LayoutBlock {
+  const { cluster, source } = input;
+  const names = new Set<string | undefined>(cluster.nodes.all.map(({ name }) => name));
+  const owned = groupBy(groups, ({ owner }) => (names.has(owner) ? owner : undefined));
+  const left = groupBy(groups, ({ from }) => from);
+  const owners: readonly Owner[] = [
+    ...cluster.nodes.all.map((node) => {
+      const { name } = node;
+      return {
+        id: ids.node(name),
+        name,
+        state: input.nodeState(node),
+        groups: owned.get(name) ?? [],
+        left: left.get(name) ?? [],
+      };
+    }),
+    { id: 'no node', name: 'Not on any node', state: undefined, groups: owned.get(undefined) ?? [], left: [] },
+  ].filter((owner) => owner.groups.length + owner.left.length > 0 || (hasAllNodes && owner.state !== undefined));
+  const ranked = owners.map((owner, index) => {
+    const affected = owner.groups.filter(({ isAffected }) => isAffected);
+    const isOrigin =
+      source.run?.changing.has(owner.name.toLowerCase()) === true ||
+      owner.left.length > 0 ||
+      affected.some(({ from }) => from === undefined);
+    return {
+      ...owner,
+      rank: source.run ? (isOrigin ? 0 : affected.length > 0 ? 1 : 2) : Math.floor(index / nodesInRange),
+    };
+  });
+  const entries = mergeAlike(
+    ranked.sort((one, other) => one.rank - other.rank),
+    input,
+    {
+      scope: `owners:${scope}`,
+      over: maxNodes[source.run ? 'inRun' : 'atRest'],
+      keyOf: ({ state = '', rank }) => `${state}/${rank}`,
+      keep: (owner) => owner.groups.some((group) => isPinned(group, input)),
+    },
+  );
+  return stack(
+    entries.map((entry) => ownerFrame(entry, scope, input)),
+    padding,
+  );
+}

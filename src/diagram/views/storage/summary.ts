@@ -1,0 +1,78 @@
+/** The sentence above the Storage view: what has failed, moved or lacks a path, or else who owns the disks. */
+
+import { groupBy } from '../../../util/arrays';
+import { formatCount, formatList, formatNumber } from '../../../util/text';
+import { countDisks, diskNoun, storageState } from '../elements';
+import type { View } from '../input';
+import { nameOrCount, type Ownership } from './ownership';
+
+function nameOwners(all: readonly (string | undefined)[]): string {
+  const names = [...new Set(all)].filter((name) => name !== undefined);
+  return names.length <= 2 ? formatList(names) : formatCount(names.length, 'node');
+}
+
+function describeFailure({ input, disks }: Ownership): string | undefined {
+  for (const storage of input.cluster.storages.all) {
+    const state = storageState(storage, input);
+    if (state === 'online' || !disks.some((disk) => disk.storage === storage)) continue;
+    if (state === 'failed') return `${storage.name} has failed`;
+    if (state === 'unreachable') return `No running node has a path to ${storage.name}`;
+  }
+  const failed = disks.filter(({ disk }) => input.failedDisks.has(disk.key));
+  return failed.length > 0 ? `${nameOrCount(failed)} ${failed.length === 1 ? 'has' : 'have'} failed` : undefined;
+}
+
+function describeMoves({ disks }: Ownership): string | undefined {
+  const moved = disks.filter(({ from }) => from !== undefined);
+  if (moved.length === 0) return undefined;
+  const [origins, owners] = [nameOwners(moved.map(({ from }) => from)), nameOwners(moved.map(({ owner }) => owner))];
+  return `${nameOrCount(moved)} ${moved.length === 1 ? 'moves' : 'move'} from ${origins} to ${owners}`;
+}
+
+function summarizeMissingPaths(ownership: Ownership): string | undefined {
+  const cut = ownership.disks.filter((disk) => ownership.nodesWithoutPath(disk).length > 0);
+  const byNodes = groupBy(cut, (disk) =>
+    ownership
+      .nodesWithoutPath(disk)
+      .map(({ id }) => id)
+      .join(),
+  );
+  const [disks] = byNodes.values();
+  if (!disks) return undefined;
+  if (byNodes.size > 1) return `${countDisks(cut)} lack a path from a possible owner`;
+  const nodes = ownership.nodesWithoutPath(disks[0]).map(({ name }) => name);
+  const role = ownership.groups.find((group) => disks.every((disk) => group.disks.includes(disk)))?.role;
+  const lack = `${nodes.length === 1 ? 'has' : 'have'} no path to ${nameOrCount(disks)}`;
+  return role?.node === undefined || nodes.includes(role.node)
+    ? `${nameOwners(nodes)} ${lack}`
+    : `${role.info.name} cannot move to ${nameOwners(nodes)}, which ${lack}`;
+}
+
+function describeOwners({ disks, input: { cluster } }: Ownership): string {
+  const byOwner = groupBy(disks, ({ owner }) => owner);
+  const owners = cluster.nodes.all
+    .map(({ name }) => ({ name, own: byOwner.get(name) ?? [] }))
+    .filter(({ own }) => own.length > 0);
+  const [first, second, third] = owners;
+  if (!first) return disks.length === 0 ? 'The design has no disks' : 'No node owns a disk';
+  if (third) {
+    const { length } = cluster.nodes.all;
+    return `${owners.length < length ? `${owners.length} of ` : ''}${length} nodes own ${countDisks(owners.flatMap(({ own }) => own))}`;
+  }
+  if (second) {
+    const hasSameNoun = first.own.length > 1 && second.own.length > 1 && diskNoun(first.own) === diskNoun(second.own);
+    const others = hasSameNoun ? formatNumber(second.own.length) : nameOrCount(second.own);
+    return `${first.name} owns ${nameOrCount(first.own)}, and ${second.name} owns ${others}`;
+  }
+  if (first.own.length < Math.max(2, disks.length)) return `${first.name} owns ${nameOrCount(first.own)}`;
+  return `${first.name} owns ${disks.length === 2 ? `both ${diskNoun(disks)}s` : `all ${countDisks(disks)}`}`;
+}
+
+export function summarizeStorage(ownership: Ownership): View['sentence'] {
+  const lead =
+    describeFailure(ownership) ??
+    describeMoves(ownership) ??
+    summarizeMissingPaths(ownership) ??
+    describeOwners(ownership);
+  return { lead, rest: '.' };
+}
