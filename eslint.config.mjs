@@ -2,6 +2,7 @@ import js from '@eslint/js';
 import prettier from 'eslint-config-prettier';
 import globals from 'globals';
 import tseslint from 'typescript-eslint';
+import { clarityPlugin } from './scripts/lib/clarity-rules.mjs';
 import { pureFiles, pureRules, layersPlugin } from './scripts/lib/layers-rule.mjs';
 import { sentencesPlugin } from './scripts/lib/sentences-rule.mjs';
 
@@ -10,8 +11,11 @@ export default tseslint.config(
   { linterOptions: { reportUnusedDisableDirectives: 'error' } },
   js.configs.recommended,
   {
+    plugins: { clarity: clarityPlugin },
     rules: {
-      'max-lines': ['error', { max: 400 }],
+      'clarity/descriptive-names': 'error',
+      'clarity/separate-declarations': 'error',
+      'no-nested-ternary': 'error',
       'no-console': 'error',
       eqeqeq: 'error',
     },
