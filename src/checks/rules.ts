@@ -60,6 +60,7 @@ import { directLink } from './rules/network/direct-link';
 import { heartbeatTooTight } from './rules/network/heartbeat-too-tight';
 import { noClients } from './rules/network/no-clients';
 import { noClusterNetwork } from './rules/network/no-cluster-network';
+import { networkOfOtherSite } from './rules/network/other-site';
 import { networkRoleMismatch } from './rules/network/role-mismatch';
 import { roleUnsupported } from './rules/network/role-unsupported';
 import { sameSubnet } from './rules/network/same-subnet';
@@ -191,6 +192,7 @@ export const allRules: readonly Rule[] = [
   uplinkLoop,
   noClients,
   adaptersDiffer,
+  networkOfOtherSite,
   sameSubnet,
   roleUnsupported,
   networkRoleMismatch,

@@ -4,7 +4,7 @@ import { actionForms, wordingsOf } from '../language/schema/actions';
 import { writeName } from '../language/tokens';
 import type { Cluster } from '../model/cluster';
 import { formatTime } from '../model/duration';
-import { allGroups } from '../model/guest-clusters';
+import { allGroups, guestOfResource, membersOf } from '../model/guest-clusters';
 import { labelOfKind, collectionOfKind, kindsBySlot, type SlotKind } from '../model/kinds';
 import { failoverTargetsOf, replicatedElements } from '../model/replicas';
 import type { WhyAnswer } from '../protocol/simulation';
@@ -94,8 +94,10 @@ function actionWords(cluster: Cluster, before: readonly string[]): readonly Repl
   const next = wordings
     .filter((words) => before.every((typed, index) => kindsBySlot.has(words[index] ?? '') || words[index] === typed))
     .flatMap((words) => words[before.length] ?? []);
+  const resource = before[1] === 'resource' ? before[2]?.replaceAll('"', '').toLowerCase() : undefined;
+  const guest = guestOfResource(cluster, resource);
   return [...new Set(next)].flatMap((word): readonly ReplCompletion[] => {
-    const names = namesInSlot(cluster, word);
+    const names = guest && word === 'NODE' ? membersOf(cluster, guest) : namesInSlot(cluster, word);
     if (!names) return [{ text: word, sort: 'word' }];
     return word === 'NODES' ? named(names).map((one) => ({ ...one, text: `[${one.text}]` })) : named(names);
   });

@@ -7,6 +7,7 @@ import type { Cluster, Collection } from './cluster';
 import { collectionOf, withReplaced, type KeyOf } from './collection';
 import type { ClusterNode, Volume, DeclaredNode } from './elements';
 import { addImpliedResources, isShort, type CompletedGroup } from './implied/complete';
+import { withRemoteNetworks } from './networks';
 import { pathIndexOf, withNodes, withVolumes, type PathIndex } from './paths';
 import { cacheReserveOf } from './pool-space';
 import { profileFor } from './profile';
@@ -66,7 +67,8 @@ export function buildCluster(
     backups: collect('backups'),
     scenarios: collect('scenarios'),
   };
-  const nodes = withCacheReserves(numbered(declaredOnly.unnumberedNodes, before), declaredOnly.storages.all);
+  const connected = withSiteNetworks(numbered(declaredOnly.unnumberedNodes, before), declaredOnly);
+  const nodes = withCacheReserves(connected, declaredOnly.storages.all);
   const paths = pathsOf(declaredOnly.volumes.all, nodes, before);
   const implied = impliedIn(written, version, declaredOnly, paths, before);
   const bound = implied?.completion.bound ?? written;
@@ -210,7 +212,28 @@ function numbered(unnumbered: Collections['unnumberedNodes'], before: BuiltClust
 
 function numberedNode(node: DeclaredNode, id: number, adapterNetworks: ReadonlySet<string>): ClusterNode {
   const { kind, name, key, values, block, declaration, adapters } = node;
-  return { kind, name, key, values, block, declaration, adapters, id, adapterNetworks, cacheReserve: 0 };
+  return {
+    kind,
+    name,
+    key,
+    values,
+    block,
+    declaration,
+    adapters,
+    id,
+    adapterNetworks,
+    remoteNetworks: [],
+    cacheReserve: 0,
+  };
+}
+
+/** Disconnects the nodes from the networks of other sites. Nodes for which nothing has changed stay the same objects. */
+function withSiteNetworks(
+  nodes: Cluster['nodes'],
+  collections: Pick<Cluster, 'networks' | 'sites' | 'racks'>,
+): Cluster['nodes'] {
+  const all = nodes.all.map((node) => withRemoteNetworks(collections, node));
+  return all.every((node, index) => node === nodes.all[index]) ? nodes : collectionOf(all, nodes.names);
 }
 
 /** Gives the servers of pools the memory reserve for their cache. Nodes whose reserve has not changed stay the same objects. */

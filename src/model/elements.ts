@@ -51,6 +51,8 @@ export interface ClusterNode extends DeclaredNode {
   readonly id: number;
   /** Keys of the networks that an adapter of any node lists. Only nodes with such an adapter are connected to them. */
   readonly adapterNetworks: ReadonlySet<string>;
+  /** Keys of the networks that belong to a site in which the node is not. */
+  readonly remoteNetworks: readonly string[];
   /** Memory in bytes that the cache of Storage Spaces Direct takes on the node, in addition to `memory_reserve`. */
   readonly cacheReserve: number;
 }

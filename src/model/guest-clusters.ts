@@ -43,6 +43,11 @@ export function guestOf(cluster: Cluster, group: Group | undefined): GuestCluste
   return cluster.guestClusters.get(group?.guestCluster);
 }
 
+/** Returns the guest cluster of the resource with this key; undefined for a resource of the host cluster. */
+export function guestOfResource(cluster: Cluster, key: string | undefined): GuestCluster | undefined {
+  return guestOf(cluster, findGroup(cluster, cluster.resources.get(key)?.group));
+}
+
 /** Returns the declared virtual machines that are members of a guest cluster or NLB cluster, each once, in the order they are written. */
 export function membersOf(host: Cluster, { values }: GuestCluster | NlbCluster): readonly VirtualMachine[] {
   const machines = (values.members ?? []).map(({ key }) => host.virtualMachines.get(key));
@@ -101,6 +106,7 @@ function nodeOf(guest: GuestCluster, version: Version, machine: VirtualMachine, 
     id,
     adapters: [],
     adapterNetworks: new Set(),
+    remoteNetworks: [],
     cacheReserve: 0,
     values: { ...element.values, memory, memory_reserve: 0, state },
   };

@@ -3,6 +3,7 @@
 import { readAddress, readSubnet, subnetContains } from './addresses';
 import type { Cluster } from './cluster';
 import type { Adapter, ClusterNode, Network, Resource, Storage } from './elements';
+import { siteOf } from './sites';
 import type { Ref } from './values';
 
 /** Checks whether a network carries heartbeats. Its role is 1 or 3 in Windows. */
@@ -31,12 +32,27 @@ export function adaptersOn({ adapters }: ClusterNode, key: string): readonly Ada
 }
 
 /**
- * Checks whether a node is connected to a network by design. If any adapter lists the network, the node needs such an
- * adapter. Otherwise its list of networks decides; without one, it is connected.
+ * Checks whether a node is connected to a network by design. It never is to a network of another site. If any adapter
+ * lists the network, the node needs such an adapter. Otherwise its list of networks decides; without one, it is connected.
  */
 export function isConnected(node: ClusterNode, network: Pick<Network, 'key'>): boolean {
+  if (node.remoteNetworks.includes(network.key)) return false;
   if (node.adapterNetworks.has(network.key)) return node.adapters.some((adapter) => carries(adapter, network));
   return node.values.networks?.some((ref) => ref.key === network.key) ?? true;
+}
+
+/** Returns the node with its `remoteNetworks`; the same object if they are right. Undeclared sites are ignored. */
+export function withRemoteNetworks(
+  cluster: Pick<Cluster, 'networks' | 'sites' | 'racks'>,
+  node: ClusterNode,
+): ClusterNode {
+  const { networks, sites } = cluster;
+  const site = siteOf(cluster, node);
+  const isDeclared = site === undefined || sites.get(site) !== undefined;
+  const remoteNetworks = networks.all
+    .filter(({ values }) => isDeclared && values.site && values.site.key !== site && sites.get(values.site.key))
+    .map(({ key }) => key);
+  return remoteNetworks.join('\n') === node.remoteNetworks.join('\n') ? node : { ...node, remoteNetworks };
 }
 
 /** Checks whether an address is in a subnet such as `10.0.0.0/24`; undefined if one of them is invalid. */

@@ -1,10 +1,13 @@
 /** The site and fault domain of a node or other device. */
 
 import type { Cluster } from './cluster';
-import type { ClusterNode, Server, Storage, Switch } from './elements';
+import type { ClusterNode, DeclaredNode, Server, Storage, Switch } from './elements';
 
 /** Returns the key of a device's site, which can also be that of its rack; undefined if it has none. */
-export function siteOf(cluster: Cluster, { values }: ClusterNode | Switch | Server | Storage): string | undefined {
+export function siteOf(
+  cluster: Pick<Cluster, 'racks'>,
+  { values }: DeclaredNode | Switch | Server | Storage,
+): string | undefined {
   return values.site?.key ?? cluster.racks.get(values.rack?.key)?.values.site?.key;
 }
 

@@ -14,6 +14,7 @@ export interface ElementTarget {
 /** Items that start a simulation or add an action to the running one. */
 export type ElementAction =
   | 'fail'
+  | 'failOnEveryNode'
   | 'failOnce'
   | 'repair'
   | 'drain'
@@ -79,7 +80,7 @@ const ofRoles = [...named, 'addApplication', 'addToRecovery'] as const;
 const bothViews = ['showInDependencies', 'showInStorage'] as const;
 
 const resource: KindMenu = {
-  actions: ['fail', 'failOnce'],
+  actions: ['fail', 'failOnEveryNode', 'failOnce'],
   forced: 'forceFailover',
   edits: ['dependsOn', 'rename', 'delete'],
   views: ['showInDependencies'],
@@ -94,7 +95,7 @@ const menus: Readonly<Record<FailingKind, KindMenu> & Record<string, KindMenu>> 
     views: ['showInStorage'],
   },
   group: {
-    actions: ['fail', 'failOnce', 'moveTo'],
+    actions: ['fail', 'failOnEveryNode', 'failOnce', 'moveTo'],
     forced: 'forceFailover',
     edits: ['changeOwner', ...ofRoles],
     views: bothViews,
@@ -132,7 +133,7 @@ const clusteredMachine: KindMenu = {
   views: bothViews,
 };
 
-const diskResource: KindMenu = { ...resource, views: bothViews };
+const diskResource: KindMenu = { ...resource, actions: ['fail', 'failOnce'], views: bothViews };
 
 /** By the kind of the shape. */
 const resourceMenus: Readonly<Record<string, KindMenu>> = {

@@ -8,7 +8,7 @@ import type { ActionPhrase, AtStatement, ExpectStatement, ExpectTerm, SubjectPhr
 import type { Cluster } from '../model/cluster';
 import { durationOf } from '../model/duration';
 import type { Scenario } from '../model/elements';
-import { findGroup, guestOf } from '../model/guest-clusters';
+import { findGroup, guestOf, guestOfResource } from '../model/guest-clusters';
 import { labelOfKind } from '../model/kinds';
 import { linkOfSites, type SiteLink } from '../model/links';
 import { availabilityGroupOf } from '../model/replicas';
@@ -107,6 +107,11 @@ export function nameInSlot(phrase: ActionPhrase, slot: string): string {
   return phrase.arguments.find((argument) => argument.slot === slot)?.words[0]?.text ?? '';
 }
 
+/** Checks whether an action lets a resource fail until it is repaired, on one node or on all. */
+export function isLastingResourceFault({ form, options }: ActionPhrase): boolean {
+  return form === 'fail resource on node' || (form === 'fail resource' && options.includes('permanently'));
+}
+
 /** Checks whether two actions do the same at the same time, however they are spelled. */
 export function isSameAction(one: TimedAction | undefined, other: TimedAction | undefined): boolean {
   const keyOf = ({ time_ms, phrase: { form, options, arguments: slots } }: TimedAction): string =>
@@ -159,7 +164,9 @@ function unknownPart(cluster: Cluster, phrase: ActionPhrase): string | undefined
 function unknownNames(cluster: Cluster, phrase: ActionPhrase): readonly string[] {
   const part = unknownPart(cluster, phrase);
   if (part !== undefined) return [part];
-  const guest = guestOf(cluster, findGroup(cluster, nameInSlot(phrase, 'GROUP').toLowerCase()));
+  const guest =
+    guestOf(cluster, findGroup(cluster, nameInSlot(phrase, 'GROUP').toLowerCase())) ??
+    guestOfResource(cluster, nameInSlot(phrase, 'RESOURCE').toLowerCase());
   return phrase.arguments.flatMap(({ slot, words }) => {
     const kind = kindsOfSlots[slot];
     if (!kind) return [];

@@ -28,6 +28,7 @@ import { forceGroupFailover } from './groups/availability-groups';
 import { moveGroup } from './groups/moves';
 import {
   crashMachine,
+  injectFaultOnNode,
   injectResourceFault,
   orderGroup,
   orderResource,
@@ -121,6 +122,7 @@ const actions: Readonly<Record<ActionId, readonly [Timing, Handler]>> = {
   'offline group': ['order', onGroup((engine, group, cause) => orderGroup(engine, group, false, cause))],
 
   'fail resource': ['order', onResource(failHealthCheck)],
+  'fail resource on node': ['order', onResource(failOnNode)],
   'repair resource': ['order', onResource(repairResource)],
   'online resource': ['order', onResource(bringOnline)],
   'offline resource': ['order', onResource(takeOffline)],
@@ -158,6 +160,11 @@ function forceFailover({ engine, phrase, cause }: Action): void {
 
 function failHealthCheck(engine: Engine, resource: ResourceRun, cause: number, { options }: ActionPhrase): void {
   injectResourceFault(engine, resource, options.includes('permanently'), cause);
+}
+
+function failOnNode(engine: Engine, resource: ResourceRun, cause: number, phrase: ActionPhrase): void {
+  const node = engine.nodes.get(keyOf(phrase, 'NODE'));
+  if (node) injectFaultOnNode(engine, resource, node, cause);
 }
 
 function bringOnline(engine: Engine, resource: ResourceRun, cause: number): void {

@@ -333,6 +333,11 @@ class TrackedNode implements ClusterNode {
     return this.node.adapterNetworks;
   }
 
+  get remoteNetworks(): ClusterNode['remoteNetworks'] {
+    this.recordRead(this.key);
+    return this.node.remoteNetworks;
+  }
+
   get block(): ClusterNode['block'] {
     this.recordRead(this.key);
     return this.node.block;

@@ -210,17 +210,26 @@ function quorumsIn(bound: BoundDeclaration, { cluster }: Design): readonly Quoru
 /** The namespaces of owners: nodes or, in a guest cluster, virtual machines. */
 const owners: readonly Namespace[] = ['node', 'virtual_machine'];
 
-/** Returns the namespaces for the target of a move. They depend on whether the group belongs to a guest cluster. */
-function targetsOf(statement: AtStatement, names: NameIndex): readonly Namespace[] {
-  const group = statement.action?.arguments.find((one) => one.slot === 'GROUP')?.words[0];
-  const place = group && names.find('group', group.text.toLowerCase())?.place;
+/** Checks whether the role or resource with this name belongs to a guest cluster. */
+function isInGuestCluster(names: NameIndex, namespace: 'group' | 'resource', name: string): boolean {
+  const place = names.find(namespace, name.toLowerCase())?.place;
   const isGuest = place?.declaration.blocks.some(
     (block) =>
       block.keyword.text === 'guest_cluster' &&
       block.span.start <= place.span.start &&
       place.span.end <= block.span.end,
   );
-  return isGuest === true ? owners : singleNamespaces.node;
+  return isGuest === true;
+}
+
+/** Returns the namespaces for the node in an action. The nodes of a guest cluster are virtual machines. */
+function nodeNamespacesOf({ action }: AtStatement, names: NameIndex): readonly Namespace[] {
+  const subject = action?.arguments[0];
+  const name = subject?.words[0]?.text ?? '';
+  if (subject?.slot === 'GROUP' && isInGuestCluster(names, 'group', name)) return owners;
+  if (subject?.slot === 'RESOURCE' && isInGuestCluster(names, 'resource', name))
+    return singleNamespaces.virtual_machine;
+  return singleNamespaces.node;
 }
 
 function inStatement(
@@ -234,10 +243,9 @@ function inStatement(
     attribute: undefined,
   });
   if (statement.kind === 'at') {
-    const isMove = statement.action?.form === 'move group';
     return (statement.action?.arguments ?? []).flatMap(({ slot, words }) =>
       words.map((word) =>
-        at(word, isMove && slot === 'NODE' ? targetsOf(statement, names) : (kindsBySlot.get(slot) ?? [])),
+        at(word, slot === 'NODE' ? nodeNamespacesOf(statement, names) : (kindsBySlot.get(slot) ?? [])),
       ),
     );
   }

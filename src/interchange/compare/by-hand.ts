@@ -39,6 +39,7 @@ const settings: Readonly<Record<string, string>> = {
   used_size: planned,
   reaction_time: planned,
   lag: planned,
+  reconnect_time: planned,
   needs: planned,
   tier: planned,
   rto: planned,
@@ -56,6 +57,7 @@ const settings: Readonly<Record<string, string>> = {
   'quorum model': witness,
   'quorum witness': witness,
   'network subnet': adapters,
+  'network site': adapters,
   'network speed': adapters,
   'network role': 'Windows does not support the role client. Use cluster_and_client in the design.',
   'network virtual_switches':

@@ -35,7 +35,7 @@ export const measured: ReadonlySet<string> = new Set(['memory_demand', 'used_siz
 const planned: ReadonlySet<string> = new Set([
   'tolerates', 'regroup_time', 'memory_reserve', 'boot_time', 'online_time', 'offline_time', 'mtbf', 'mttr',
   'witness_site', 'domain_controllers', 'processor_ratio', 'local_account', 'cores',
-  'must_survive', 'growth', 'free_space', 'processors_per_core', 'reaction_time', 'lag', 'data_size',
+  'must_survive', 'growth', 'free_space', 'processors_per_core', 'reaction_time', 'lag', 'data_size', 'reconnect_time',
 ]); // prettier-ignore
 
 /** Kinds of elements that no import has, or that it has under names of its own. Those of a design are reported as unknown. */
@@ -116,8 +116,11 @@ function hasSameMembers(
 ): boolean {
   if (setting !== 'networks' && setting !== 'possible_owners') return false;
   const kind = openLists[setting];
-  const keysOf = ({ cluster }: ComparisonSide, { values }: ComparedElement): readonly string[] =>
-    ((values[setting] as readonly { readonly key: string }[] | undefined) ?? cluster[kind].all).map(({ key }) => key);
+  const keysOf = ({ cluster }: ComparisonSide, element: ComparedElement): readonly string[] => {
+    const listed = element.values[setting] as readonly { readonly key: string }[] | undefined;
+    const node = element.kind === 'node' ? cluster.nodes.get(element.name.toLowerCase()) : undefined;
+    return (listed ?? cluster[kind].all).map(({ key }) => key).filter((key) => !node?.remoteNetworks.includes(key));
+  };
   const keyInB = (key: string): string => nameInOtherCluster(others[0], kind.slice(0, -1), key).toLowerCase();
   const common = new Set(a.cluster[kind].all.map(({ key }) => keyInB(key)));
   const own = new Set(keysOf(a, left).map(keyInB));
@@ -152,6 +155,8 @@ function isHiddenByCheckpoint(left: ComparedElement, right: ComparedElement, set
 function isComparable(left: ComparedElement, right: ComparedElement, setting: string): boolean {
   if (planned.has(setting) || notImported.has(left.kind) || (left.kind === 'disk' && setting === 'storage'))
     return false;
+  // Windows records no site for a network. The networks of the nodes are compared instead.
+  if (left.kind === 'network' && setting === 'site') return false;
   return !isHiddenByCheckpoint(left, right, setting);
 }
 

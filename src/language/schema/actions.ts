@@ -133,7 +133,12 @@ const forms = [
     pattern: 'fail resource RESOURCE ?permanently',
     doc: 'The health check of the resource fails: once, or until the resource is repaired.',
   },
-  { id: 'repair resource', pattern: 'repair resource RESOURCE', doc: 'The resource is healthy again.' },
+  {
+    id: 'fail resource on node',
+    pattern: 'fail resource RESOURCE on node NODE',
+    doc: 'The resource fails if it runs on this node, and every start there fails until it is repaired. It still works on other nodes. In a guest cluster, name a member as the node.',
+  },
+  { id: 'repair resource', pattern: 'repair resource RESOURCE', doc: 'The resource is healthy again on every node.' },
   {
     id: 'crash virtual_machine',
     pattern: 'crash virtual_machine VIRTUAL_MACHINE',

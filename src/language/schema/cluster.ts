@@ -55,7 +55,7 @@ export const clusterBlocks = {
         orTo: ['virtual_machine'],
         defaultText: 'the domain is always available',
         unknownIfAbsent: false,
-        doc: 'Servers or virtual machines that provide Active Directory and DNS to the cluster.',
+        doc: 'Servers or virtual machines that provide Active Directory and DNS to the cluster. An empty list says that there is no domain.',
         source: sources.domainControllers,
       },
       ...documentationAttributes,

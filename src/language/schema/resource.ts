@@ -261,6 +261,14 @@ export const resourceBlocks = {
         unknownIfAbsent: false,
         doc: 'The name on the network, which exported scripts use. Set it if it differs from the name of the resource, as it does for a SQL Server listener.',
       },
+      reconnect_time: {
+        label: 'Time for clients to reconnect',
+        type: 'duration',
+        min: 0,
+        plausible: plausible.period,
+        default: 0,
+        doc: 'How long clients need to find the name after it has moved to another subnet. Use 0s if they connect with MultiSubnetFailover. Otherwise use the life of the DNS record (HostRecordTTL), which is 20 minutes unless you change it. Recovery targets add this time to the downtime.',
+      },
     },
   },
   file_server: {

@@ -8,7 +8,7 @@ import type { Affected, RunResult } from '../../analysis/result/result';
 import { formatRounded } from '../../model/duration';
 import { totalDuration, outageReasons } from '../../run/outages';
 import type { RemainingService } from '../../run/partial-roles';
-import { type Outage, eventOf, type Run } from '../../run/trace';
+import { eventOf, formOf, type Outage, type Run } from '../../run/trace';
 import type { PlacementReason, Wait } from '../../run/waits';
 import { distinct, groupBy } from '../../util/arrays';
 import { formatSome } from '../../util/text';
@@ -83,6 +83,8 @@ export function describeOutageReason(run: Run, { service, outages }: Affected, r
     case 'down':
       return whyDown(run, [reason]);
     case 'stopped':
+      if (formOf(reason.action) === 'fail resource on node')
+        return `every start fails after “${reason.action.text}”, and no other node can run ${reason.action.subject.name}`;
       if (reason.action.action?.phrase.options.includes('permanently'))
         return `every start fails after “${reason.action.text}”`;
       return `nothing is started again after “${reason.action.text}”`;

@@ -4,7 +4,7 @@ import { readTyped, type TypedValue } from '../../checks/edits/properties/typed-
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import type { ActionRow } from '../../protocol/timeline';
-import { inOrderOfTime, writeAction } from '../../run/input';
+import { inOrderOfTime, isLastingResourceFault, nameInSlot, writeAction } from '../../run/input';
 import { formOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import { capitalised } from '../../util/text';
 
@@ -28,8 +28,10 @@ export const actionVerbs: Readonly<Record<string, readonly [words: string, state
 };
 
 export function verbOf({ action }: TraceEvent): (typeof actionVerbs)[string] | undefined {
-  if (action?.phrase.form === 'fail resource' && !action.phrase.options.includes('permanently'))
-    return ['fails its health check once', 'failed'];
+  if (action?.phrase.form === 'fail resource on node')
+    return [`fails on ${nameInSlot(action.phrase, 'NODE')}`, 'failed'];
+  if (action?.phrase.form === 'fail resource')
+    return [isLastingResourceFault(action.phrase) ? 'fails on every node' : 'fails its health check once', 'failed'];
   return actionVerbs[action?.phrase.verb ?? ''];
 }
 
@@ -63,7 +65,8 @@ export function actionRows({ input, events }: Run): readonly ActionRow[] {
   return inOrderOfTime(input.actions).map((action) => {
     const event = performed.get(action);
     // The short wording leaves out further names, such as the target of a move.
-    const isSimple = action.phrase.arguments.flatMap(({ words }) => words).length <= 1;
+    const isSimple =
+      action.phrase.arguments.flatMap(({ words }) => words).length <= 1 || isLastingResourceFault(action.phrase);
     return {
       id: writeAction(action),
       time: formatDuration(action.time_ms),

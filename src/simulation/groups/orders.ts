@@ -10,7 +10,7 @@ import { failResource, startOffline, stopDependents, terminate } from '../resour
 import { timings } from '../rules';
 import { record, recordRefusal, type Engine } from '../state/engine';
 import { cancel, noteMembershipChange, schedule } from '../state/planning';
-import { noNodes, type GroupRun, type ResourceRun } from '../state/records';
+import { noNodes, type GroupRun, type NodeRun, type ResourceRun } from '../state/records';
 import { markStranded } from './ownership';
 import { stopWaiting } from './waiting';
 
@@ -157,10 +157,25 @@ export function injectResourceFault(engine: Engine, resource: ResourceRun, perma
   else recordRefusal(engine, { ...event, text: `${subject.name} is not running, so its health check cannot fail` });
 }
 
+/** Lets the health check of the resource fail on one node, at each attempt until it is repaired. */
+export function injectFaultOnNode(engine: Engine, resource: ResourceRun, node: NodeRun, cause: number): void {
+  const { subject, group, state } = resource;
+  resource.brokenOn ??= new Map();
+  resource.brokenOn.set(node, cause);
+  engine.outsideChanges += 1;
+  if (group.owner === node && (state === 'online' || state === 'online_pending')) {
+    failResource(engine, resource, cause, 'its health check fails');
+    return;
+  }
+  const text = `${subject.name} is not running on ${node.subject.name}: it will fail at its next start there`;
+  record(engine, { kind: 'resource', code: 'postponed', subject, node: node.subject.name, cause, text });
+}
+
 /** Repairs the resource. If it has failed, it comes online at its next retry or when it is ordered online. */
 export function repairResource(engine: Engine, resource: ResourceRun, cause: number): void {
-  const isWell = resource.brokenBy === undefined && resource.state !== 'failed';
+  const isWell = resource.brokenBy === undefined && !resource.brokenOn && resource.state !== 'failed';
   resource.brokenBy = undefined;
+  resource.brokenOn = undefined;
   engine.outsideChanges += 1;
   record(engine, {
     kind: 'resource',

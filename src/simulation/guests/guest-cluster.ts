@@ -21,6 +21,7 @@ import { countWithWitness, recordWitness } from '../cluster/witness';
 import { resumeRetry } from '../groups/restart-policy';
 import { startsByItself } from '../questions/groups';
 import { areAllMembersFrozen, hasPendingMembershipChange, isFailedMember, isUp } from '../questions/nodes';
+import { isBrokenOn } from '../questions/obstacles';
 import { tallyOf, wouldBreakQuorum } from '../questions/quorum';
 import { describeDisk, isDiskWorking } from '../questions/storage';
 import { lostStorageOf, whyNoMemberServes } from '../questions/waits';
@@ -153,14 +154,14 @@ function catchUp(engine: Engine, since: number, cause: number): void {
 }
 
 /** Finds failures that happened while the node was paused, by the next health check. */
-function checkAfterPause(engine: Engine, resource: ResourceRun, cause: number): void {
+function checkAfterPause(engine: Engine, resource: ResourceRun, node: NodeRun, cause: number): void {
   const { disk } = resource.part;
   const isLost = disk !== undefined && !isDiskWorking(engine, disk);
   const loss = isLost ? lastEventOfDisk(engine, disk.subject?.name) : null;
   checkResource(engine, resource, loss ?? cause);
-  if (resource.brokenBy === undefined) return;
+  if (!isBrokenOn(resource, node)) return;
   atNextHealthCheck(engine, resource, () => {
-    if (resource.brokenBy !== undefined) failResource(engine, resource, cause, 'its health check fails');
+    if (isBrokenOn(resource, node)) failResource(engine, resource, cause, 'its health check fails');
   });
 }
 
@@ -187,7 +188,7 @@ function resumeMember(engine: Engine, node: NodeRun, { online, wanted, retries }
   for (const resource of wanted) if (!startsByItself(engine, resource.group)) resource.wanted = true;
   const resuming = online.filter(({ group }) => group.owner === node);
   for (const resource of resuming) resumeResource(engine, resource, event);
-  for (const resource of resuming) checkAfterPause(engine, resource, event);
+  for (const resource of resuming) checkAfterPause(engine, resource, node, event);
   for (const { resource, retry } of retries) if (resource.group.owner === node) resumeRetry(engine, resource, retry);
 }
 

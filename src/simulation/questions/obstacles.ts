@@ -288,9 +288,14 @@ export function memoryObstacle(node: NodeRun, needed: number, free: number): Obs
   };
 }
 
+/** Checks whether the health check of the resource fails on the node until it is repaired. */
+export function isBrokenOn({ brokenBy, brokenOn }: ResourceRun, node: NodeRun): boolean {
+  return brokenBy !== undefined || (brokenOn?.has(node) ?? false);
+}
+
 /** Returns what prevents an offline resource from coming online on the node; undefined if nothing does. */
 export function obstacleOf(engine: Engine, resource: ResourceRun, node: NodeRun): Obstacle | undefined {
-  if (resource.brokenBy !== undefined) return { reason: 'health', text: 'its health check fails until it is repaired' };
+  if (isBrokenOn(resource, node)) return { reason: 'health', text: 'its health check fails until it is repaired' };
   return (
     ownerObstacle(resource, node) ??
     diskObstacle(engine, resource, node) ??
@@ -349,8 +354,9 @@ export function obstacleBesidesMemory(
     if (difference !== undefined)
       return { why: 'other_processors', text: `its processors are ${difference} than those in ${from.subject.name}` };
   }
-  for (const { state, part } of group.resources) {
+  for (const { state, part, brokenOn } of group.resources) {
     if (state !== 'online') continue;
+    if (brokenOn?.has(to)) return { why: 'failed', text: `${part.subject.name} fails there until it is repaired` };
     const tooFew = processorsObstacle(part.machine, to);
     if (tooFew) return { why: 'too_few_processors', text: tooFew.text };
     if (part.disk && !hasPathToDisk(engine, to, part.disk))

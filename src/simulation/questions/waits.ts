@@ -130,6 +130,12 @@ function whyUnconfirmed(engine: Engine, { part, resources }: GroupRun): Reason |
   return undefined;
 }
 
+/** Checks whether the resource has a fault on each possible owner that is up, so that no failover would help. */
+function isBrokenOnAllOwners({ nodeList }: Engine, { brokenOn, group }: ResourceRun): boolean {
+  if (!brokenOn) return false;
+  return nodeList.every((node) => brokenOn.has(node) || !isUp(node) || group.part.mayOwn[node.position] !== 1);
+}
+
 function whyFailed(engine: Engine, resource: ResourceRun, owner: NodeRun): Reason {
   const { subject, part, group, halted, retry, lastEvent } = resource;
   const names = [subject.name];
@@ -144,7 +150,8 @@ function whyFailed(engine: Engine, resource: ResourceRun, owner: NodeRun): Reaso
   const why = reasonOfObstacle[obstacle.reason];
   const unconfirmed = why === 'no_network' && whyUnconfirmed(engine, group);
   if (unconfirmed) return unconfirmed;
-  const isLocal = why === 'no_network' || why === 'no_path';
+  const faultOnOwner = resource.brokenOn?.get(owner);
+  const isLocal = why === 'no_network' || why === 'no_path' || faultOnOwner !== undefined;
   const stays = isLocal && halted === 'given_up' && part.resource.values.restart_action !== 'restart_and_fail_over';
   if (stays && engine.nodeList.some((node) => isUp(node) && !obstacleOf(engine, resource, node)))
     return {
@@ -153,8 +160,8 @@ function whyFailed(engine: Engine, resource: ResourceRun, owner: NodeRun): Reaso
       detail: `${obstacle.text}, and the restart_action of ${subject.name} allows no failover`,
     };
   const elsewhere = halted === 'given_up' && why !== 'no_domain' ? group.unplaced : undefined;
-  if (elsewhere && decisive.has(elsewhere.why)) return elsewhere;
-  if (why !== 'disk') return { why, names };
+  if (elsewhere && decisive.has(elsewhere.why) && !isBrokenOnAllOwners(engine, resource)) return elsewhere;
+  if (why !== 'disk') return { why, names, event: faultOnOwner };
   const missing = missingOn(engine, resource, owner);
   const isFileOfProvider = isConfiguration(part.resource) && !lostSharedDisk(engine, resource, owner);
   return isFileOfProvider || !missing ? { why: 'dependency', names } : { why, names: missing };

@@ -184,6 +184,7 @@ function resourceRun(part: ResourcePart, group: GroupRun, state: ResourceState):
     seriesFailedOn: noNodes,
     failedSeries: 0,
     brokenBy: undefined,
+    brokenOn: undefined,
     stoppedBy: undefined,
     // The first test only saves reading the virtual machine.
     saved: !part.startsOnline && part.machine?.values.state === 'saved' && !hasDevices(part.machine),

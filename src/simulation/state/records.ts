@@ -320,6 +320,8 @@ export interface ResourceRun {
   failedSeries: number;
   /** The event since which it cannot come online until it is repaired. */
   brokenBy: number | undefined;
+  /** The same for single nodes. */
+  brokenOn: Map<NodeRun, number> | undefined;
   /** A virtual machine with a saved state: it is restored, not booted. */
   saved: boolean;
   /** The node on which its state was saved: only processors of the same manufacturer can restore it. */

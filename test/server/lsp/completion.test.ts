@@ -130,7 +130,7 @@ describe('completion offers', () => {
     ['the node behind an optional word', 'at 0s move group VM1 to ¦', ['HostA', 'Host B']],
     ['nodes not in the list yet', 'at 0s partition [HostA, ¦', ['Host B']],
     ['what follows a list', 'at 0s partition [HostA] ¦', ['from']],
-    ['an optional word', 'at 0s fail resource VM1 ¦', ['permanently']],
+    ['an optional word', 'at 0s fail resource VM1 ¦', ['permanently', 'on']],
     ['the nodes that can be shut down', 'at 0s shutdown node ¦', ['HostA', 'Host B']],
     ['whether groups return to a node', 'at 0s resume node HostA ¦', ['failback']],
     ['nothing behind a whole action', 'at 0s fail node HostA ¦', []],

@@ -1,9 +1,10 @@
-/** Finds actions that name an adapter which its node lacks, or a replica which its disk or availability group lacks. */
+/** Finds actions that name an adapter, a replica or a member of a guest cluster which belongs to another element. */
 import type { Place } from '../../../language/declaration';
 import { writeName } from '../../../language/tokens';
 import type { Word } from '../../../language/tree';
 import type { Cluster } from '../../../model/cluster';
 import type { Scenario } from '../../../model/elements';
+import { guestOfResource, membersOf } from '../../../model/guest-clusters';
 import { failoverTargetsOf } from '../../../model/replicas';
 import { formatList } from '../../../util/text';
 import type { Found } from '../../rule';
@@ -19,6 +20,16 @@ export function foreignParts(cluster: Cluster, { statements, declaration }: Scen
     if (action.arguments[0]?.slot === 'ADAPTER') {
       const node = cluster.adapters.get(firstKey) && cluster.nodes.get(secondKey);
       return node ? notAmong(node.adapters, first, `${node.name} has no adapter ${first.text}`, placeOf(first)) : [];
+    }
+    if (action.form === 'fail resource on node') {
+      const guest = cluster.virtualMachines.get(secondKey) && guestOfResource(cluster, firstKey);
+      if (!guest) return [];
+      return notAmong(
+        membersOf(cluster, guest),
+        second,
+        `${second.text} is not a member of ${guest.name}`,
+        placeOf(second),
+      );
     }
     if (action.form !== 'force failover' || !(cluster.disks.get(firstKey) ?? cluster.resources.get(firstKey)))
       return [];

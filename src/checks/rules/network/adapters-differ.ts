@@ -28,7 +28,7 @@ export const adaptersDiffer: DeclarationRule = {
 
 function contradictions(cluster: Cluster, node: ClusterNode, { defaults }: BoundDeclaration): readonly Found[] {
   const listed = node.values.networks;
-  if (!listed?.every(({ key }) => cluster.networks.get(key))) return [];
+  if (!listed?.every(({ key }) => cluster.networks.get(key) && !node.remoteNetworks.includes(key))) return [];
   if (!node.adapters.every((adapter) => hasKnownNetworks(cluster, adapter))) return [];
   const connected = cluster.networks.all.filter((network) => isConnected(node, network));
   const unlisted = connected.filter(({ key }) => !listed.some((one) => one.key === key));

@@ -108,6 +108,7 @@ export const reversibleActions: readonly ReversibleAction[] = [
   },
   { action: 'fail workload', reverse: 'repair workload', ...broken, mayEnd: true },
   { action: 'fail resource', reverse: 'repair resource', ...broken, mayEnd: true },
+  { action: 'fail resource on node', reverse: 'repair resource', ...broken, mayEnd: true },
   {
     action: 'offline group',
     reverse: 'online group',

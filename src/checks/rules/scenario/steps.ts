@@ -77,9 +77,10 @@ function periodOf({ term, time }: ExpectStatement, sinceMs: number): readonly [n
   return [isAboutWholeRun ? 0 : time && time.kind !== 'at' ? sinceMs : toMs, toMs];
 }
 
-/** Returns a key for all names in an action. The two sites of a link can be named in either order. */
+/** Returns a key for the names that an action shares with its reverse. The sites of a link can be in either order. */
 export function namesKeyOf({ arguments: named }: ActionPhrase): string {
   const keys = named.flatMap(({ words }) => words.map(({ text }) => text.toLowerCase()));
+  if (named[0]?.slot === 'RESOURCE') return keys[0] ?? '';
   return (named[0]?.slot === 'SITE' ? keys.sort() : keys).join('\n');
 }
 

@@ -3,7 +3,7 @@
 import { writeDuration } from '../../../language/schema/units';
 import type { ActionPhrase } from '../../../language/tree';
 import type { Cluster } from '../../../model/cluster';
-import { startingNode } from '../../../model/owners';
+import { possibleOwners, startingNode } from '../../../model/owners';
 import type { DeclarationRule, Found } from '../../rule';
 import { reversibleActions } from './reversible-actions';
 import { namesKeyOf, powerLossOf, timedScenariosIn, type Step } from './steps';
@@ -25,6 +25,7 @@ function withoutEffect(cluster: Cluster, steps: readonly Step[]): readonly Found
       ? undefined
       : (whyChangeHasNoEffect(cluster, action, before) ??
         whyMoveHasNoEffect(cluster, action, before) ??
+        whyResourceCannotFail(cluster, action) ??
         whyNodeCannotAct(cluster, step, steps.slice(0, index)));
     return reason === undefined
       ? []
@@ -68,6 +69,15 @@ function whyMoveHasNoEffect(
   const moved = cluster.groups.get(group);
   const start = moved && startingNode(cluster, moved);
   return start?.key === node ? `${moved?.name ?? ''} already starts on ${start.name}` : undefined;
+}
+
+function whyResourceCannotFail(cluster: Cluster, { form, arguments: named }: ActionPhrase): string | undefined {
+  if (form !== 'fail resource on node') return undefined;
+  const [resourceKey, nodeKey] = named.map(({ words }) => words[0]?.text.toLowerCase());
+  const role = cluster.groups.get(cluster.resources.get(resourceKey)?.group);
+  const node = cluster.nodes.get(nodeKey);
+  if (!role || !node || possibleOwners(cluster, role).some(({ key }) => key === node.key)) return undefined;
+  return `${node.name} is not a possible owner of ${role.name}`;
 }
 
 /** The actions whose last name is that of a node that has to run. */

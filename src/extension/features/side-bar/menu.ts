@@ -240,6 +240,7 @@ type Handler = readonly [task: string, run: (element: ElementCommands, node: unk
 
 const handlers: Readonly<Record<MenuItem, Handler>> = {
   fail: ['simulate the failure', (element) => element.perform('fail')],
+  failOnEveryNode: ['simulate the failure', (element) => element.perform('failOnEveryNode')],
   failOnce: ['simulate the failure', (element) => element.perform('failOnce')],
   repair: ['simulate the repair', (element) => element.perform('repair')],
   drain: ['drain the node', (element) => element.perform('drain')],

@@ -94,7 +94,7 @@ export const scriptCoverage: { readonly [B in BlockName]: BlockCoverage<Attribut
     block: 'scripted',
     attributes: {
       ...each('scripted', 'subnet', 'role'),
-      ...each(connections, 'speed', 'virtual_switches'),
+      ...each(connections, 'speed', 'virtual_switches', 'site'),
       description: 'planning',
       ...reliability,
     },
@@ -166,7 +166,7 @@ export const scriptCoverage: { readonly [B in BlockName]: BlockCoverage<Attribut
   physical_disk: resource('scripted', {}),
   storage_class: resource('scripted', each('planning', 'supports')),
   ip_address: resource('scripted', each('scripted', 'address', 'prefix_length', 'network')),
-  network_name: resource('scripted', each('scripted', 'computer_name')),
+  network_name: resource('scripted', { computer_name: 'scripted', reconnect_time: 'planning' } as const),
   file_server: resource('scripted', each('scripted', 'scale_out')),
   file_share: resource(shares, each(shares, 'path')),
   generic_service: resource('scripted', each('scripted', 'service_name')),

@@ -8,7 +8,9 @@ import type { Cluster } from '../../../model/cluster';
 import { isConfiguration, isDiskResource, type Group, type Resource } from '../../../model/elements';
 import { siteLinks } from '../../../model/links';
 import type { ElementAction } from '../../../protocol/element-menu';
+import type { ClusterState } from '../../../run/state';
 import { lastPerformed } from '../simulation/actions';
+import { failureOnOwner, resourceRepair } from '../simulation/resource-faults';
 
 /** Actions by the kind of element. `{}` stands for its name. */
 const patterns: Readonly<Record<string, Partial<Record<ElementAction, string>>>> = {
@@ -47,18 +49,18 @@ function mainResourceOf({ resources }: Group): Resource | undefined {
 }
 
 /** Returns what *Fail* does to a resource. It is the same as for the disk or virtual machine that the resource stands for. */
-function failureOf(resource: Resource): string {
+function failureOf(cluster: Cluster, resource: Resource, state: ClusterState | undefined): string | undefined {
   if (isDiskResource(resource)) return `fail disk ${writeName(resource.disk.name)}`;
-  const name = writeName(resource.name);
-  return resource.kind === 'virtual_machine' ? `crash virtual_machine ${name}` : `fail resource ${name} permanently`;
+  if (resource.kind === 'virtual_machine') return `crash virtual_machine ${writeName(resource.name)}`;
+  return failureOnOwner(cluster, resource, state)?.action;
 }
 
 /** Returns the action that ends a lasting failure of a resource or of its disk; undefined if there is none. */
 function repairOf(resource: Resource, performed: readonly ActionPhrase[]): string | undefined {
-  const after = (failure: string, repair: string, name: string): string | undefined =>
-    lastPerformed(performed, [failure, repair], [name]) === failure ? `${repair} ${writeName(name)}` : undefined;
-  const ofDisk = isDiskResource(resource) ? after('fail disk', 'repair disk', resource.disk.name) : undefined;
-  return ofDisk ?? after('fail resource permanently', 'repair resource', resource.name);
+  const disk = isDiskResource(resource) ? resource.disk.name : undefined;
+  if (disk !== undefined && lastPerformed(performed, ['fail disk', 'repair disk'], [disk]) === 'fail disk')
+    return `repair disk ${writeName(disk)}`;
+  return resourceRepair(resource, performed)?.action;
 }
 
 /** The item that the user has selected. `node` is the target of a move; without it the cluster chooses. */
@@ -68,11 +70,15 @@ interface MenuChoice {
   readonly node?: string | undefined;
 }
 
-/** `performed`: the actions of the running simulation so far. Undefined if the element has no such action. */
+/**
+ * `performed` and `state` are those of the running simulation, if there is one. Returns undefined if the element has no
+ * such action.
+ */
 export function actionText(
   cluster: Cluster,
   { element, action, node }: MenuChoice,
   performed: readonly ActionPhrase[],
+  state?: ClusterState,
 ): string | undefined {
   const { kind, key } = parseId(element);
   const name = element.slice(kind.length + 1);
@@ -91,7 +97,8 @@ export function actionText(
   }
   if (kind === 'group' || kind === 'resource') {
     const resource = kind === 'group' ? group && mainResourceOf(group) : cluster.resources.get(key);
-    if (action === 'fail') return resource && failureOf(resource);
+    if (action === 'fail') return resource && failureOf(cluster, resource, state);
+    if (action === 'failOnEveryNode') return resource && `fail resource ${writeName(resource.name)} permanently`;
     if (action === 'failOnce') return resource && `fail resource ${writeName(resource.name)}`;
     const repair = action === 'repair' ? resource && repairOf(resource, performed) : undefined;
     if (repair !== undefined) return repair;

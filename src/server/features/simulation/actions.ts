@@ -96,8 +96,8 @@ const actions = {
   resource: {
     off: ['offline', 'failed'],
     whileOn: [
+      ['fail resource {} permanently', 'Resource {} fails on every node'],
       ['fail resource {}', 'Resource {} fails its health check once'],
-      ['fail resource {} permanently', 'Resource {} fails its health check until it is repaired'],
       ['offline resource {}', 'Resource {} is taken offline'],
     ],
     whileOff: [['online resource {}', 'Resource {} is brought online']],

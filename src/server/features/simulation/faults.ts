@@ -3,7 +3,14 @@ import { stateViewOf, type StateView } from '../../../diagram/state-view';
 import { writeName } from '../../../language/tokens';
 import type { ActionPhrase } from '../../../language/tree';
 import type { Cluster } from '../../../model/cluster';
-import type { ClusterNode, Group } from '../../../model/elements';
+import {
+  isConfiguration,
+  isDiskResource,
+  isVirtualMachine,
+  type ClusterNode,
+  type Group,
+  type Resource,
+} from '../../../model/elements';
 import { describeLink, siteLinks } from '../../../model/links';
 import { failsWith } from '../../../model/needs/failures';
 import { disksUsedBy } from '../../../model/needs/storage';
@@ -12,7 +19,7 @@ import { availabilityGroupOf } from '../../../model/replicas';
 import type { FaultChoice } from '../../../protocol/simulation';
 import type { ClusterState } from '../../../run/state';
 import type { Intervention } from '../../../simulation/cluster/interventions';
-import { groupBy } from '../../../util/arrays';
+import { groupBy, present } from '../../../util/arrays';
 import { capitalised, countOf } from '../../../util/text';
 import {
   actionsOn,
@@ -30,6 +37,7 @@ import {
 } from './actions';
 import { adapterChoices, serverChoices, switchChoices, type FaultContext } from './infrastructure';
 import { interventionChoices } from './interventions';
+import { failureOnOwner, resourceRepair } from './resource-faults';
 
 /** Maximum number of choices of one kind. Nobody reads thousands, and any other action can be typed. */
 const maxOfAKind = 200;
@@ -45,6 +53,8 @@ interface SimulationStep {
 /** A design at the time of the action. */
 interface PickerContext extends FaultContext {
   readonly view: StateView;
+  /** Undefined at the start of a run. */
+  readonly state: ClusterState | undefined;
   /** Names of the roles that an order would start; undefined at the start of a run. */
   readonly startable: ReadonlySet<string> | undefined;
   /** Names of the nodes that own the groups of the host cluster at that time. */
@@ -203,13 +213,23 @@ function ofGroups({ view, startable }: PickerContext, { groups }: FaultScope): r
   });
 }
 
-function ofResources({ view, performed }: PickerContext, { resources }: FaultScope): readonly FaultChoice[] {
-  return resources.slice(0, maxOfAKind).flatMap((resource) => {
-    const { name } = resource;
-    const fails = 'fail resource permanently';
-    const repair = { action: `repair resource ${writeName(name)}`, label: `Resource ${name} is repaired` };
-    const repairs = lastPerformed(performed, [fails, 'repair resource'], [name]) === fails ? [repair] : [];
-    return described([...repairs, ...actionsOn('resource', name, view.resourceState(resource))], 'resource');
+/** The resources that do the work of a role come first, because the list is cut off in a large design. */
+function ofResources(
+  { cluster, view, state, performed }: PickerContext,
+  { resources }: FaultScope,
+): readonly FaultChoice[] {
+  const isService = (resource: Resource): boolean =>
+    !isDiskResource(resource) && !isVirtualMachine(resource) && !isConfiguration(resource);
+  const ordered = [...resources.filter(isService), ...resources.filter((resource) => !isService(resource))];
+  return ordered.slice(0, maxOfAKind).flatMap((resource) => {
+    const resourceState = view.resourceState(resource);
+    const canFail = isService(resource) && resourceState !== 'offline' && resourceState !== 'failed';
+    const onOwner = canFail ? failureOnOwner(cluster, resource, state) : undefined;
+    const repair = resourceRepair(resource, performed);
+    return described(
+      [...present(repair), ...present(onOwner), ...actionsOn('resource', resource.name, resourceState)],
+      'resource',
+    );
   });
 }
 
@@ -263,6 +283,7 @@ export function faultChoices(cluster: Cluster, step?: SimulationStep, group?: st
   const context: PickerContext = {
     cluster,
     view,
+    state: step?.state,
     owners: new Map(owned),
     startable: step && new Set(step.interventions.flatMap((one) => (one.kind === 'online group' ? one.role : []))),
     performed: step?.performed ?? [],

@@ -4,6 +4,7 @@ import { CompletionItemKind } from 'vscode-languageserver';
 import { actionForms, expectedStates, subjectKinds, wordingsOf } from '../../../language/schema/actions';
 import type { Token } from '../../../language/tokens';
 import type { Design } from '../../../model/design';
+import { guestOfResource } from '../../../model/guest-clusters';
 import { kindsBySlot, type Namespace } from '../../../model/kinds';
 import { failoverTargetsOf } from '../../../model/replicas';
 import type { TypedWord } from './context';
@@ -104,6 +105,12 @@ function filterFor(
 
 function namesFor(slot: string, design: Design, typed: TypedWord, words: readonly Token[]): readonly Proposal[] {
   const without = new Set(slot === 'NODES' ? words.map(({ text }) => text.toLowerCase()) : []);
+  const resource = slot === 'NODE' && words[3]?.text === 'resource' ? words[4]?.text.toLowerCase() : undefined;
+  const members = guestOfResource(design.cluster, resource)?.values.members;
+  if (members)
+    return nameProposals(design, 'virtual_machine', typed, without, ({ key }) =>
+      members.some((member) => member.key === key),
+    );
   const fits = filterFor(slot, design, words);
   const found = (slots.get(slot) ?? []).flatMap((namespace) => nameProposals(design, namespace, typed, without, fits));
   return [...new Map(found.map((one) => [one.label.toLowerCase(), one] as const)).values()];
