@@ -1,6 +1,9 @@
 /** The verdict of the Overview, and its list *If it fails*: each single fault with its outcome. */
 
 import { FailureSimulator } from '../analysis/failures/simulator';
+import type { OpenQuestion } from '../analysis/questions/question';
+import { failureQuestions } from '../analysis/questions/survival';
+import { targetQuestions } from '../analysis/questions/targets';
 import { isAcceptedPoint } from '../analysis/rules/design/single-point-of-failure';
 import { targetsOfDesign } from '../analysis/targets/misses';
 import { designFailures, type DesignFailures, type SingleFault } from '../analysis/tolerance/single-faults';
@@ -13,6 +16,8 @@ import type { VerdictRow } from '../protocol/side-bar';
 import { unique } from '../util/arrays';
 import { mapProgress } from '../util/slices';
 import { machineOutageCells } from './machine-table/outages';
+import { withQuestions } from './questions/verdict';
+import { questionViews } from './questions/view';
 import { designVerdictRow, failureVerdicts } from './side-bar/verdicts';
 import { assumptionsOfTargets, describeDesignErrors, leadingVerdict } from './targets/verdict';
 import {
@@ -37,7 +42,13 @@ const fewServices = 200;
 /** The rows are made again when the results have grown by this factor. */
 const growth = 1.1;
 
-type Steps<T> = Generator<readonly SingleFaultRow[] | undefined, T, undefined>;
+/** What can be shown before the end: the rows so far, and the verdicts before their open questions. */
+export interface EarlyAnswers {
+  readonly rows?: readonly SingleFaultRow[];
+  readonly sideBar?: readonly VerdictRow[];
+}
+
+type Steps<T> = Generator<EarlyAnswers | undefined, T, undefined>;
 
 /** Simulates the failures of a design. For a large one, it yields the rows so far from time to time. */
 function* failuresWithRows(simulator: FailureSimulator): Steps<DesignFailures> {
@@ -49,7 +60,7 @@ function* failuresWithRows(simulator: FailureSimulator): Steps<DesignFailures> {
     const isNewKind = results.at(-1)?.fault.kind !== results[reported - 1]?.fault.kind;
     const isDue = simulator.services.length > fewServices && (isNewKind || results.length > reported * growth);
     if (isDue) reported = results.length;
-    return isDue ? singleFaultRows(cluster, { results }) : undefined;
+    return isDue ? { rows: singleFaultRows(cluster, { results }) } : undefined;
   });
 }
 
@@ -59,8 +70,25 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
   const simulator = new FailureSimulator(cluster);
   const found = yield* failuresWithRows(simulator);
   const targets = yield* mapProgress(targetsOfDesign(simulator), () => undefined);
-  const leading = targets && leadingVerdict(cluster, found, targets, describeDesignErrors(errorFindings(design)));
+  const errors = targets ? describeDesignErrors(errorFindings(design)) : [];
+  const leading = targets && leadingVerdict(cluster, found, targets, errors);
   const verdict = verdictOnFailures(cluster, found);
+  const sideBarWith = (
+    ofTargets: readonly OpenQuestion[],
+    ofFailures: readonly OpenQuestion[],
+  ): readonly VerdictRow[] => [
+    ...(leading ? [designVerdictRow('targets', leading, questionViews(cluster, ofTargets))] : []),
+    ...failureVerdicts(
+      cluster,
+      found,
+      verdict,
+      (fault) => isAcceptedPoint(design, fault),
+      questionViews(cluster, ofFailures),
+    ),
+  ];
+  yield { sideBar: sideBarWith([], []) };
+  const ofTargets = yield* mapProgress(targetQuestions(simulator, targets, errors), () => undefined);
+  const ofFailures = yield* mapProgress(failureQuestions(cluster, found), () => undefined);
   // What is not tested is never folded: a failure has its own row, and a skipped kind a note.
   const assumptions = unique(
     [
@@ -76,16 +104,13 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
   }));
   return {
     overview: {
-      verdict: verdictView(leading ?? verdict),
+      verdict: verdictView(withQuestions(leading ?? verdict, questionViews(cluster, [...ofTargets, ...ofFailures]))),
       rows: singleFaultRows(cluster, found),
       applications,
       notes,
       assumptions,
     },
-    sideBar: [
-      ...(leading ? [designVerdictRow('targets', leading)] : []),
-      ...failureVerdicts(cluster, found, verdict, (fault) => isAcceptedPoint(design, fault)),
-    ],
+    sideBar: sideBarWith(ofTargets, ofFailures),
     machines: yield* machineOutageCells(simulator, found),
   };
 }

@@ -2,6 +2,7 @@
 
 import type { Assumption } from './assumptions';
 import type { PageVerdictView, PlanReason } from './pages';
+import type { QuestionView } from './questions';
 
 /** The kinds of elements whose loss new nodes can be sized for. */
 export type SizedKind = 'node' | 'site' | 'rack';
@@ -92,6 +93,7 @@ export interface NodeSizeView {
 export interface CapacityHosts {
   readonly part: 'hosts';
   readonly verdict: PageVerdictView;
+  readonly questions: readonly QuestionView[];
   /** The values for which this was calculated. */
   readonly values: CapacityValues;
   readonly form: SizingForm;

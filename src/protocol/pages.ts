@@ -41,6 +41,26 @@ export interface AssumptionFix {
   readonly name: string;
 }
 
+/** The buttons of an open question. */
+export const answerActions = [
+  'setValue',
+  'keepValue',
+  'selectComputers',
+  'domainElsewhere',
+  'noDomain',
+  'setSites',
+] as const;
+
+/** The answer to the question about an attribute of some elements. */
+export interface QuestionAnswer {
+  readonly action: (typeof answerActions)[number];
+  readonly attribute: string;
+  readonly kind: string;
+  readonly names: readonly string[];
+  /** The value that was typed, the selected computers, or a site for each network that is not in all. */
+  readonly texts: readonly string[];
+}
+
 /** The pages in the planning tab of a design. */
 export const planningPageNames = ['targets', 'tolerance', 'moves', 'capacity', 'maintenance'] as const;
 export type PlanningPageName = (typeof planningPageNames)[number];
@@ -61,7 +81,10 @@ type PlanningMessage<Inner> =
   | { readonly type: 'view'; readonly view: PlanningView }
   | { readonly type: 'page'; readonly page: PlanningPageName; readonly message: Inner };
 export type ToPlanningTab = PlanningMessage<PageMessage>;
-export type FromPlanningTab = PlanningMessage<unknown> | { readonly type: 'fix'; readonly fix: AssumptionFix };
+export type FromPlanningTab =
+  | PlanningMessage<unknown>
+  | { readonly type: 'fix'; readonly fix: AssumptionFix }
+  | { readonly type: 'answer'; readonly answer: QuestionAnswer };
 
 /** Type of the webview panel of the planning tab. */
 export const planningPanelType = 'hacluster.planning';

@@ -1,5 +1,6 @@
 /** The page *Targets*: whether everything that has a tier is back in time, and what would help. */
 import type { Assumption } from './assumptions';
+import type { QuestionView } from './questions';
 import type { ToleranceVerdict } from './tolerance';
 
 /** A downtime or a loss of data, beside its target. */
@@ -7,6 +8,8 @@ export interface TargetCell {
   readonly status: 'unrecoverable' | 'missed' | 'unknown' | 'met' | 'not judged';
   readonly text: string;
   readonly target: string;
+  /** Set if it is met, but an open question can change that. */
+  readonly isOpen?: true;
 }
 
 /** The failure that is worst for a figure. */
@@ -42,6 +45,7 @@ export interface TargetSection {
 
 export interface TargetsView {
   readonly verdict: ToleranceVerdict;
+  readonly questions?: readonly QuestionView[];
   readonly sections: readonly TargetSection[];
   /** The repair times, speeds and memory that the figures rely on. */
   readonly requires: readonly string[];

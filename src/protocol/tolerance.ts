@@ -7,6 +7,7 @@ import type { Assumption } from './assumptions';
 import type { AvailabilityView, RateRefusal, TypedRate } from './availability';
 import type { OutdatedParams, StopParams, Refusal } from './jobs';
 import type { AssumptionFix, PlaceMessage } from './pages';
+import type { QuestionView } from './questions';
 
 /** Elements that can fail, as `hacluster verify --kinds` names them. The compiler holds this to `FaultKind` of the model. */
 export type FailingKind =
@@ -102,6 +103,7 @@ export interface ToleranceTable {
   /** Kinds of elements in the design, and whether they are simulated. */
   readonly kinds: readonly { readonly kind: FailingKind; readonly count: number; readonly isChosen: boolean }[];
   readonly verdict: ToleranceVerdict;
+  readonly questions: readonly QuestionView[];
   readonly assumptions: readonly Assumption[];
   readonly done: number;
   readonly total: number;

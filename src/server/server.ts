@@ -21,6 +21,7 @@ import { serveMachineTable } from './features/machine-table/machine-table';
 import { serveMoves } from './features/moves';
 import { serveOverview } from './features/overview';
 import { serveProperties } from './features/properties/properties';
+import { serveQuestions } from './features/questions';
 import { serveReport } from './features/report';
 import { serveResult } from './features/result';
 import { serveScenarios } from './features/scenarios/scenarios';
@@ -133,6 +134,7 @@ export function serve(connection: Connection, platform: ServerPlatform): void {
   serveMoves(context);
   serveTolerance(context);
   serveAssumptions(context);
+  serveQuestions(context);
   serveAvailability(context);
   servePlans(context);
   serveReport(context);

@@ -3,6 +3,7 @@ import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { CapacityHosts, SizingValues } from '../../src/protocol/capacity';
 import { Assumptions } from '../shared/Assumptions';
+import { Questions } from '../shared/Questions';
 import { usePlan, type PlanHost } from '../shared/plan-state';
 import { PlanPage } from '../shared/planning';
 import { OptionalNumber, ToleranceField } from '../shared/SizingFields';
@@ -80,6 +81,7 @@ export function CapacityPage({ host }: { readonly host: PlanHost }): VNode {
   };
   return (
     <PlanPage host={host} shown={shown} verdict={hosts && verdictOf(hosts)} waiting="Simulating the loss of each node…">
+      <Questions questions={hosts?.questions} />
       {hosts && (
         <div class="capacity">
           <Fields hosts={hosts} {...parts} />

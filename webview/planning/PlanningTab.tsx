@@ -13,6 +13,7 @@ import { CapacityPage } from '../capacity/CapacityPage';
 import { MaintenancePage } from '../maintenance/MaintenancePage';
 import { MovesPage } from '../moves/MovesPage';
 import { FixAssumption } from '../shared/Assumptions';
+import { AnswerQuestion } from '../shared/Questions';
 import { usePageState, type PageHost } from '../shared/host';
 import { Tabs } from '../shared/Tabs';
 import { TargetsPage } from '../targets/TargetsPage';
@@ -82,11 +83,13 @@ export function PlanningTab({ host }: { readonly host: TabHost }): VNode | null 
         <Tabs label="Planning pages" tabs={labels} selected={view} onSelect={select} />
       </div>
       <FixAssumption.Provider value={(fix) => host.send({ type: 'fix', fix })}>
-        {pages.map((page) => (
-          <div key={page} class="page" hidden={page !== planningViews[view].page}>
-            <Page host={host} page={page} view={view} />
-          </div>
-        ))}
+        <AnswerQuestion.Provider value={(answer) => host.send({ type: 'answer', answer })}>
+          {pages.map((page) => (
+            <div key={page} class="page" hidden={page !== planningViews[view].page}>
+              <Page host={host} page={page} view={view} />
+            </div>
+          ))}
+        </AnswerQuestion.Provider>
       </FixAssumption.Provider>
     </div>
   );

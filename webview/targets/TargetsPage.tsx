@@ -2,6 +2,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import type { TargetCase, TargetCell, TargetOffer, TargetRow, TargetSection } from '../../src/protocol/targets';
 import { Assumptions } from '../shared/Assumptions';
+import { Questions } from '../shared/Questions';
 import { Button, LinkButton } from '../shared/controls';
 import { StateGlyph } from '../shared/drawing';
 import { Icon } from '../shared/icons';
@@ -15,13 +16,13 @@ function isMissed({ status }: TargetCell | TargetRow): boolean {
 }
 
 function Figure(cell: TargetCell): VNode {
-  const { status, text, target } = cell;
+  const { status, text, target, isOpen } = cell;
   return (
     <>
       <td>
         <span class={isMissed(cell) ? 'target-figure missed' : 'target-figure'}>
-          <span role="img" aria-label={status}>
-            {status === 'unknown' ? (
+          <span role="img" aria-label={isOpen ? 'met, with an open question' : status}>
+            {status === 'unknown' || isOpen ? (
               <Icon name="warning" size={14} />
             ) : (
               <StateGlyph state={isMissed(cell) ? 'failed' : status === 'met' ? 'online' : 'offline'} />
@@ -164,6 +165,7 @@ export function TargetsPage({ host }: { readonly host: PlanHost }): VNode {
       {targets?.firstTiers && (
         <FirstTiers key={JSON.stringify(targets.firstTiers.tiers)} {...targets.firstTiers} act={act} />
       )}
+      <Questions questions={targets?.questions} />
       {hasAssumed && tierFields}
       {targets?.fields.map((field) => (
         <Fact key={field.label} {...field} act={act} />

@@ -4,6 +4,7 @@ import { useRef, useState } from 'preact/hooks';
 import type { ToleranceCellAt, ToleranceRow, ToleranceTone } from '../../src/protocol/tolerance';
 import { formatCount } from '../../src/util/text';
 import { Assumptions } from '../shared/Assumptions';
+import { Questions } from '../shared/Questions';
 import { FilterField, LinkButton } from '../shared/controls';
 import { StateGlyph } from '../shared/drawing';
 import { Grid, type CellAt, type GridCell } from '../shared/Grid';
@@ -157,6 +158,7 @@ export function FailureTable(props: FailureTableProps): VNode {
     <main class="tolerance" style={{ '--table-width': `${width}px` }}>
       <div class="opening">
         <VerdictLine verdict={table.verdict} />
+        <Questions questions={table.questions} />
         <SinglePoints table={table} send={send} />
         <Assumptions assumptions={table.assumptions} />
         <OptionsFold table={table}>

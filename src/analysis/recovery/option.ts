@@ -42,7 +42,8 @@ export interface Figure {
 
 /** One term of the sum that a downtime is. */
 export interface DowntimePart extends Figure {
-  readonly kind: 'detection' | 'resiliency' | 'waiting' | 'reaction' | 'steps' | 'repair' | 'restore' | 'start';
+  readonly kind:
+    'detection' | 'resiliency' | 'waiting' | 'reaction' | 'steps' | 'repair' | 'restore' | 'start' | 'reconnect';
   /** What a restore copies until then. */
   readonly bytes?: number;
 }

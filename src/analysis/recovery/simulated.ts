@@ -24,6 +24,7 @@ import {
   sumOfFigures,
   neverBack,
 } from './option';
+import { reconnectTimesIn } from './reconnect';
 import type { Recovery } from './recovery';
 import { lossByEvent, lossOfReplica } from './replica-loss';
 import { runWithRepair, recoveryAfterReaction } from './timed-runs';
@@ -32,6 +33,7 @@ import { runWithRepair, recoveryAfterReaction } from './timed-runs';
 interface ReadRun {
   readonly run: Run;
   readonly outageOf: (member: Member) => number;
+  readonly reconnectOf: (member: Member) => number;
   readonly lossOf: (member: Member) => Figure;
 }
 
@@ -41,9 +43,11 @@ export function isDataOwner(member: Member): member is DataOwner {
 
 function readRun({ cluster, atRest }: FailureSimulator, run: Run): ReadRun {
   const failovers = dataLossIn(run);
+  const outageOf = outageLengthsIn(cluster, run, atRest.run);
   return {
     run,
-    outageOf: outageLengthsIn(cluster, run, atRest.run),
+    outageOf,
+    reconnectOf: reconnectTimesIn(cluster, run, atRest.run, outageOf),
     lossOf: (member) =>
       failovers.length > 0 && isDataOwner(member)
         ? largestFigure(failoversOf(cluster, member, failovers).flatMap((one) => lossByEvent(cluster, run, one)))
@@ -82,6 +86,18 @@ function divided(
     left -= ms;
     return ms > 0 ? { ...part, ms } : [];
   });
+}
+
+/** Adds the time that clients need to find a name in another subnet. */
+function withReconnect(option: RecoveryOption, ms: number): RecoveryOption {
+  if (ms === 0) return option;
+  const part: DowntimePart = { kind: 'reconnect', ms };
+  return {
+    ...option,
+    method: option.method === 'none' ? 'automatic' : option.method,
+    downtime: sumOfFigures([option.downtime, part]),
+    parts: [...option.parts, part],
+  };
 }
 
 /** The runs after one outcome. Those with the repair are made when they are first needed. */
@@ -161,7 +177,7 @@ export class SimulatedRecovery {
       actions: read.run.input.actions,
       waitsFor: waiting === member ? undefined : waiting,
     };
-    return withLossOf(own, needed);
+    return withLossOf(withReconnect(own, read.reconnectOf(member)), needed);
   }
 
   afterRepair(member: Member): RecoveryOption {
@@ -186,12 +202,13 @@ export class SimulatedRecovery {
     }
     const [ms, dataLoss] = [read.outageOf(member), this.#lossWithout(member, read)];
     if (ms === Infinity) return { ...neverBack, dataLoss };
-    return {
+    const repaired: RecoveryOption = {
       method: 'repair',
       downtime: { ms },
       dataLoss,
       parts: divided(ms, first, 'start'),
       actions: read.run.input.actions,
     };
+    return withReconnect(repaired, read.reconnectOf(member));
   }
 }

@@ -1,4 +1,5 @@
 /** Holds everything that has a tier to its recovery targets, for each single failure (docs/targets.md). */
+import type { Member } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import { type DataOwner, type Copy, destinationOf, roleOfOwner } from '../../model/copies';
 import type { Server, Tier } from '../../model/elements';
@@ -75,7 +76,8 @@ export interface TargetsVerdict {
   readonly results: readonly TargetResult[];
   /** Every failure after which a target is missed, whether it is the worst or not. */
   readonly missedAfter: readonly Fault[];
-  /** The kinds of the failures that were tried. */
+  /** The failures that were tried, and their kinds. */
+  readonly faults: readonly Fault[];
   readonly kinds: Readonly<Record<Scope, readonly FaultKind[]>>;
   /** Networks without adapters, and the building if no node has a site. */
   readonly notCounted: readonly { readonly kind: 'network' | 'building'; readonly name: string }[];
@@ -111,9 +113,9 @@ function isWorse(next: WorstCase, known: WorstCase, figure: (typeof figures)[num
 type PlanTimes = Pick<RecoveryPlan, 'of' | 'domainBack'>;
 
 /** Nothing is known to serve in time while every domain controller is destroyed. */
-function judgeFigure(
+export function judgeFigure(
   { of, domainBack: back }: PlanTimes,
-  holder: TierHolder,
+  holder: Member,
   figure: (typeof figures)[number],
   targets: Targets,
 ): Pick<WorstCase, 'status' | 'doubt'> {
@@ -234,12 +236,16 @@ export function* checkTargets(simulator: FailureSimulator): Generator<Progress, 
     component: new WorstCases(simulator, 'component', requires),
     disaster: new WorstCases(simulator, 'disaster', requires),
   };
-  const { skipped } = yield* listSingleFaults(simulator, tierHoldersOf(cluster).size > 0 ? targetFaultKinds : [], {
-    includesPools: true,
-    *readOutcome(fault, outcome, progress) {
-      worst[scopeOf(cluster, fault)].addOutcome(outcome, yield* timedRecovery(simulator, outcome, progress));
+  const { skipped, results: tried } = yield* listSingleFaults(
+    simulator,
+    tierHoldersOf(cluster).size > 0 ? targetFaultKinds : [],
+    {
+      includesPools: true,
+      *readOutcome(fault, outcome, progress) {
+        worst[scopeOf(cluster, fault)].addOutcome(outcome, yield* timedRecovery(simulator, outcome, progress));
+      },
     },
-  });
+  );
   for (const kind of skipped)
     for (const scope of distinct(possibleFaults(cluster, [kind]).map((fault) => scopeOf(cluster, fault))))
       worst[scope].addSkipped(kind);
@@ -268,6 +274,7 @@ export function* checkTargets(simulator: FailureSimulator): Generator<Progress, 
       late.length > 0 || (grown.length > 0 && status === 'met')
         ? { percent: settings?.values.growth ?? 0, late }
         : undefined,
+    faults: tried.map(({ fault }) => fault),
     kinds: { component: [...worst.component.kinds], disaster: [...worst.disaster.kinds] },
     notCounted: [
       ...networks.map(({ name }) => ({ kind: 'network' as const, name })),

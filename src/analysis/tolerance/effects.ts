@@ -1,9 +1,7 @@
 /** The table of failure tolerance: what each fault, and each combination, does to each service. */
-import { type Member, membersBehind } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import type { Application } from '../../model/elements';
 import { mustSurvive } from '../../model/must-survive';
-import { memberOutagesIn } from '../../run/applications';
 import { present } from '../../util/arrays';
 import { mapProgress } from '../../util/slices';
 import { countOfSets, faultCombinations, someSubset } from '../failures/combinations';
@@ -19,8 +17,9 @@ import {
 } from '../failures/outcome';
 import { SurvivalProof } from '../failures/proof';
 import { servicesOf, type Service } from '../failures/services';
-import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
+import type { FailureSimulator } from '../failures/simulator';
 import { leftOpen, untestedAmong } from '../failures/untested';
+import { weakenedApplications } from './application-losses';
 import { plannedEffects } from './planned-effects';
 import { worstWithRecovery } from './recoverable';
 import { findNotTolerated } from './single-faults';
@@ -49,15 +48,6 @@ function effectsOnApplications(cluster: Cluster, outcomes: readonly Outcome[]): 
       const level = outage_ms === Infinity ? 'down' : isTested ? 'interrupted' : 'untested';
       return { service: servicesOf(cluster).length + index, level, outage_ms, isAfterSettling, mayLoseData };
     }),
-  );
-}
-
-/** Returns the applications that lose a member for good and still run. A second such fault can stop them. */
-function weakenedApplications(cluster: Cluster, outcomes: readonly FailureOutcome[]): readonly Application[] {
-  const isLost = (member: Member): boolean =>
-    outcomes.some(({ run }) => memberOutagesIn(cluster, run)(member).at(-1)?.to_ms === null);
-  return cluster.applications.all.filter(
-    (application) => !isLost(application) && [...membersBehind(cluster, application)].some(isLost),
   );
 }
 

@@ -42,5 +42,6 @@ export function* verifyRequired(
     tolerates: alone.counterexamples.length > 0 ? 0 : nodes.tolerates,
     counterexamples: [...alone.counterexamples, ...nodes.counterexamples],
     untested: [...nodes.untested, ...alone.untested],
+    applicationLosses: [...alone.applicationLosses, ...nodes.applicationLosses],
   };
 }

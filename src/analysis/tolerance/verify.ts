@@ -13,6 +13,7 @@ import { exemptServices, type Service } from '../failures/services';
 import { timeAfter, type FailureOutcome, type FailureSimulator } from '../failures/simulator';
 import { untestedAmong } from '../failures/untested';
 import type { Progress } from '../progress';
+import { type ApplicationLoss, ApplicationLosses } from './application-losses';
 
 /** The faults to verify. */
 export interface VerifyRequest {
@@ -38,6 +39,8 @@ export interface Verification extends VerifyRequest {
   readonly untested: readonly UntestedFaults[];
   /** Services that stay down with their own node without failing the design. */
   readonly unprotected: readonly Service[];
+  /** Applications that stay down after faults that are survived. */
+  readonly applicationLosses: readonly ApplicationLoss[];
 }
 
 /** The result of one set of faults. A `skipped` one needs a run, and the limit of runs is reached. */
@@ -93,6 +96,7 @@ export function* checkSets(
   faults: readonly Fault[],
   failures: number,
   { provesNodes = false, maxRuns = Infinity }: Shortcuts = {},
+  applications?: ApplicationLosses,
 ): Generator<CheckedSet, void, undefined> {
   const failing = new Set<string>();
   const isProvable = ({ kind }: Fault): boolean => provesNodes && kind === 'node';
@@ -100,10 +104,13 @@ export function* checkSets(
   let runs = 0;
   const check = (set: readonly Fault[]): CheckedSet['result'] => {
     if (set.length > 2 && someSubset(set, (part) => failing.has(faultsKey(part)))) return 'contains a counterexample';
+    const mayProve = (set.length > 1 || set.every(isProvable)) && !applications?.needsRun(set);
     for (const [index, time_ms] of simulator.starts.entries()) {
-      if ((set.length > 1 || set.every(isProvable)) && proofs?.[index]?.addsNoLoss(set)) continue;
+      if (mayProve && proofs?.[index]?.addsNoLoss(set)) continue;
       if (set.length > 1 && (runs += 1) > maxRuns) return 'skipped';
-      const result = counterexampleOf(simulator.failAt(set, time_ms));
+      const outcome = simulator.failAt(set, time_ms);
+      applications?.add(outcome);
+      const result = counterexampleOf(outcome);
       if (result === 'survived') continue;
       failing.add(faultsKey(set));
       return result;
@@ -121,6 +128,7 @@ function* checkSequences(
   simulator: FailureSimulator,
   faults: readonly Fault[],
   failures: number,
+  applications: ApplicationLosses | undefined,
 ): Generator<CheckedSet, void, undefined> {
   const failing = new Set<string>();
   /** Survived sequences, each with its actions from every start, and in every way in which its faults can happen. */
@@ -143,11 +151,12 @@ function* checkSequences(
         );
         let result: CheckedSet['result'] = 'survived';
         if (someSubset(sequence, (part) => failing.has(faultsKey(part)))) result = 'contains a counterexample';
-        for (const { actions, proof } of branches)
-          if (result === 'survived' && !proof?.addsNoLoss([fault]))
-            result = counterexampleOf(
-              worstOutcome(simulator.withOtherOwner(simulator.evaluate(simulator.run(actions), sequence))),
-            );
+        for (const { actions, proof } of branches) {
+          if (result !== 'survived' || (proof?.addsNoLoss([fault]) && !applications?.needsRun(sequence))) continue;
+          const outcome = worstOutcome(simulator.withOtherOwner(simulator.evaluate(simulator.run(actions), sequence)));
+          applications?.add(outcome);
+          result = counterexampleOf(outcome);
+        }
         if (typeof result === 'object') failing.add(faultsKey(sequence));
         if (result === 'survived' && size < failures)
           survivors.push({ faults: sequence, actions: branches.map(({ actions }) => actions) });
@@ -157,7 +166,7 @@ function* checkSequences(
   }
 }
 
-/** Verifies a design. With `isFirstEnough` it stops at the first counterexample, and `survived` is incomplete. */
+/** Verifies a design. With `isFirstEnough` it stops at the first counterexample, and the other results are incomplete. */
 export function* verifyTolerance(
   simulator: FailureSimulator,
   { failures, kinds, ordered }: VerifyRequest,
@@ -172,9 +181,10 @@ export function* verifyTolerance(
   const counterexamples: Outcome[] = [simulator.atRest].filter(isFatal);
   const untested = new Set<UntestedFaults>();
   let [done, survived] = [0, 0];
+  const applications = isFirstEnough ? undefined : new ApplicationLosses(cluster);
   const sets = ordered
-    ? checkSequences(simulator, faults, failures)
-    : checkSets(simulator, faults, failures, { provesNodes: isFirstEnough });
+    ? checkSequences(simulator, faults, failures, applications)
+    : checkSets(simulator, faults, failures, { provesNodes: isFirstEnough }, applications);
   for (const { faults: set, result } of counterexamples.length > 0 ? [] : sets) {
     if (typeof result === 'object') counterexamples.push(result);
     if (isFirstEnough && counterexamples.length > 0) break;
@@ -196,6 +206,7 @@ export function* verifyTolerance(
     counterexamples,
     untested: [...untested],
     unprotected: faults.some((fault) => failsWith(cluster, fault).nodes.length > 0) ? exemptServices(cluster) : [],
+    applicationLosses: applications?.found ?? [],
   };
 }
 

@@ -26,6 +26,7 @@ import { possibleFaults } from '../../analysis/failures/faults';
 import { exemptServices } from '../../analysis/failures/services';
 import { untestedAmong } from '../../analysis/failures/untested';
 import type { Progress } from '../../analysis/progress';
+import { type QuestionedSizing, withCapacityQuestions } from '../../analysis/questions/capacity';
 import type { Cluster } from '../../model/cluster';
 import { createDesignReader, type Design } from '../../model/design';
 import { bytesPerMb } from '../../model/memory';
@@ -37,6 +38,7 @@ import {
   type Alternative,
 } from '../../presentation/capacity/alternatives';
 import { capacityText, type CapacityTopic } from '../../presentation/capacity/text';
+import { questionViews } from '../../presentation/questions/view';
 import { formatAction } from '../../presentation/verdict';
 import { formatList } from '../../util/text';
 import {
@@ -48,7 +50,7 @@ import {
   type OnProgress,
 } from '../call';
 import { encodeSources, gatherSources, readSource, readToRun, refuseStandardInput, type SourceFile } from '../io/read';
-import { hostNamed, notRunOutcome, runWithProgress, untestedJson, withDesignErrors } from './common';
+import { hostNamed, notRunOutcome, runWithProgress, untestedJson, withDesignErrors, questionJson } from './common';
 
 function limitReport({ why, after, actions, service, needsMb, largestFreeMb }: CapacityLimit): object {
   return {
@@ -144,7 +146,7 @@ function alternativeReport({ needed, origin }: Alternative): object {
 /** The keys that describe the nodes are about `hosts_needed`, so about the design without an added witness. */
 function* report(
   design: Design,
-  { needed, limit, remarks }: ExplainedSizing,
+  { needed, limit, remarks, questions = [] }: QuestionedSizing,
   { request, now, replaced }: MoreAnswers,
   alternatives: readonly Alternative[],
 ): Generator<Progress, object, undefined> {
@@ -161,6 +163,7 @@ function* report(
     ...capacityReport(now),
     unprotected: exemptServices(cluster).map(({ kind, name, unprotected }) => ({ kind, name, why: unprotected })),
     not_tested: untestedAmong(cluster, possibleFaults(cluster, needed.kinds)).map(untestedJson),
+    open_questions: questionViews(cluster, questions).map(questionJson),
     stopped: started ? { count: started.count, fit: started.limit === undefined } : null,
     hosts_needed: hosts.count ?? null,
     hosts_needed_with_witness: needed.count ?? null,
@@ -299,11 +302,16 @@ export function capacityCommand(call: CapacityCall, stdin: Uint8Array, onProgres
   const alternatives = compareSizes(design, call, sizing, onProgress);
   const more = (): MoreAnswers =>
     runWithProgress(answerMore(design, questions, reader), 'failures simulated with more virtual machines', onProgress);
+  const questioned = runWithProgress(
+    withCapacityQuestions(cluster, sizing, sizingChoices(call)),
+    'failures checked with cautious values',
+    onProgress,
+  );
   if (call.format === 'json') {
-    const work = report(design, sizing, more(), alternatives);
+    const work = report(design, { ...sizing, questions: questioned.questions }, more(), alternatives);
     return printedOutcome(formatJson(runWithProgress(work, 'failures simulated', onProgress)), true);
   }
   const further = hasNodes && asksForMore(cluster, call) ? more() : undefined;
-  const text = capacityText(cluster, sizing, further, firstTopic(call), alternatives);
+  const text = capacityText(cluster, questioned, further, firstTopic(call), alternatives);
   return printedOutcome(withDesignErrors(text, design), true);
 }

@@ -16,6 +16,8 @@ import type { Design } from '../../model/design';
 import { durationOf } from '../../model/duration';
 import type { ClusterNode } from '../../model/elements';
 import { describeErrors, describeWhyUntested } from '../../presentation/assumptions';
+import { describeQuestion } from '../../presentation/questions/verdict';
+import type { QuestionView } from '../../protocol/questions';
 import { inputOfScenario, problemsOfInput, type RunInput, type TimedAction } from '../../run/input';
 import { findSubject, machineSubject } from '../../run/subjects';
 import type { Subject } from '../../run/trace';
@@ -141,6 +143,12 @@ interface Named {
 /** Returns a fault, service or other subject by its kind and name alone. */
 export function namedJson({ kind, name }: Named): Named {
   return { kind, name };
+}
+
+/** Returns an entry of `open_questions`. */
+export function questionJson(view: QuestionView): unknown {
+  const { attribute, kind, names } = view;
+  return { attribute, subjects: names.map((name) => ({ kind, name })), text: describeQuestion(view) };
 }
 
 /** Returns an entry of `not_tested`. */

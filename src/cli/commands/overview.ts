@@ -1,9 +1,13 @@
 /** Prints the editor's verdict on a design, and its list *If it fails*. */
 
 import { FailureSimulator } from '../../analysis/failures/simulator';
+import { failureQuestions } from '../../analysis/questions/survival';
+import { targetQuestions } from '../../analysis/questions/targets';
 import { targetsOfDesign } from '../../analysis/targets/misses';
 import { designFailures } from '../../analysis/tolerance/single-faults';
 import { assumptionLines, describeErrors } from '../../presentation/assumptions';
+import { questionLines, withQuestions } from '../../presentation/questions/verdict';
+import { questionViews } from '../../presentation/questions/view';
 import { leadingVerdict, statusWith } from '../../presentation/targets/verdict';
 import { assumptionsOfFailures, singleFaultRows } from '../../presentation/tolerance/single-faults';
 import { paragraph } from '../../util/text';
@@ -20,13 +24,19 @@ export function overviewCommand({ file }: OverviewCall, stdin: Uint8Array, onPro
   const failures = runWithProgress(designFailures(simulator), 'failures checked', onProgress);
   const notes = describeErrors(designErrors(design));
   const judged = targets && { ...targets, status: statusWith(targets.status, notes) };
-  const { mark, predicate, sentence } = leadingVerdict(cluster, failures, judged, []);
+  const trials = [targetQuestions(simulator, targets, notes), failureQuestions(cluster, failures)];
+  const questions = questionViews(
+    cluster,
+    trials.flatMap((work) => runWithProgress(work, 'failures checked with cautious values', onProgress)),
+  );
+  const { mark, predicate, sentence } = withQuestions(leadingVerdict(cluster, failures, judged, []), questions);
   const rows = singleFaultRows(cluster, failures).map(
     ({ label, text, detail, action }) => `  ${paragraph(`${label}: ${text}.`, detail, `[${action}]`)}`,
   );
   const lines = [
     paragraph(`${cluster.name} ${predicate}.`, sentence),
     ...notes,
+    ...questionLines(questions),
     ...(rows.length > 0 ? ['', 'If it fails [the action to simulate]:', ...rows] : []),
     ...assumptionLines(assumptionsOfFailures(cluster, failures)),
   ];

@@ -1,6 +1,8 @@
 /** `hacluster targets`: holds everything that has a tier to its recovery targets. */
 
 import { FailureSimulator } from '../../analysis/failures/simulator';
+import type { OpenQuestion } from '../../analysis/questions/question';
+import { targetQuestions } from '../../analysis/questions/targets';
 import { maxTestedMachines } from '../../analysis/remedies/change-tester';
 import { type FigureName, resultKey } from '../../analysis/targets/misses';
 import { findTargetRemedies } from '../../analysis/targets/remedies';
@@ -11,6 +13,7 @@ import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import { tierHoldersOf } from '../../model/tiers';
 import { describeErrors } from '../../presentation/assumptions';
+import { questionViews } from '../../presentation/questions/view';
 import { offerOf } from '../../presentation/targets/offers';
 import { targetsView, resultsByRow } from '../../presentation/targets/table';
 import { targetsText } from '../../presentation/targets/text';
@@ -25,7 +28,7 @@ import {
   UsageError,
 } from '../call';
 import { readSource, readToRun } from '../io/read';
-import { designErrors, namedJson, notRunOutcome, runWithProgress } from './common';
+import { designErrors, namedJson, notRunOutcome, runWithProgress, questionJson } from './common';
 
 /** JSON writes an endless time as null. */
 function figureJson(result: TargetResult, figure: FigureName): unknown {
@@ -39,7 +42,12 @@ function figureJson(result: TargetResult, figure: FigureName): unknown {
   };
 }
 
-function targetsJson(cluster: Cluster, found: TargetsVerdict, errors: readonly string[]): unknown {
+function targetsJson(
+  cluster: Cluster,
+  found: TargetsVerdict,
+  errors: readonly string[],
+  questions: readonly OpenQuestion[],
+): unknown {
   return {
     version: 1,
     status: statusWith(found.status, errors),
@@ -51,6 +59,7 @@ function targetsJson(cluster: Cluster, found: TargetsVerdict, errors: readonly s
       downtime: figureJson(result, 'downtime'),
       data_loss: figureJson(result, 'dataLoss'),
     })),
+    open_questions: questionViews(cluster, questions).map(questionJson),
     requires: describeRequirements(cluster, found),
     not_counted: found.notCounted,
     assumptions: [...errors, ...assumptionsOfTargets(cluster, found).map(({ text }) => text)],
@@ -93,11 +102,17 @@ export function targetsCommand(
     );
   if (cluster.nodes.all.length === 0)
     throw new UsageError(`${file} has no nodes, so nothing can run. Add a node block.`);
-  const found = runWithProgress(checkTargets(new FailureSimulator(cluster)), 'failures checked', onProgress);
+  const simulator = new FailureSimulator(cluster);
+  const found = runWithProgress(checkTargets(simulator), 'failures checked', onProgress);
   const errors = describeErrors(designErrors(design));
+  const questions = runWithProgress(
+    targetQuestions(simulator, found, errors),
+    'failures checked with cautious values',
+    onProgress,
+  );
   const output =
     format === 'json'
-      ? formatJson(targetsJson(cluster, found, errors))
-      : targetsText(targetsView(cluster, found, errors), offersByRow(design, found, onProgress));
+      ? formatJson(targetsJson(cluster, found, errors, questions))
+      : targetsText(targetsView(cluster, found, errors, questions), offersByRow(design, found, onProgress));
   return printedOutcome(output, statusWith(found.status, errors) === 'met');
 }

@@ -3,6 +3,7 @@
 import { servicesOf } from '../../analysis/failures/services';
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import { tryMoves, type MoveTest } from '../../analysis/moves/moves';
+import { verificationQuestions } from '../../analysis/questions/survival';
 import { undeclaredKinds, verifyRequired } from '../../analysis/tolerance/required';
 import { checkReserve } from '../../analysis/tolerance/reserve';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
@@ -11,17 +12,26 @@ import { startWarnings } from '../../checks/start-warnings';
 import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import { describeErrors, designAssumptions, undeclaredFailures } from '../../presentation/assumptions';
+import { questionViews } from '../../presentation/questions/view';
 import { verificationText } from '../../presentation/tolerance/text';
 import { formatAction } from '../../presentation/verdict';
+import type { QuestionView } from '../../protocol/questions';
+import { distinct } from '../../util/arrays';
+import { formatSome } from '../../util/text';
 import { printedOutcome, formatJson, type CommandOutcome, type OnProgress, type VerifyCall } from '../call';
 import { readSource, readToRun } from '../io/read';
-import { designErrors, namedJson, notRunOutcome, runWithProgress, untestedJson } from './common';
+import { designErrors, namedJson, notRunOutcome, runWithProgress, untestedJson, questionJson } from './common';
+
+function lostApplicationNames({ applicationLosses }: Verification): readonly string[] {
+  return distinct(applicationLosses.map(({ name }) => name));
+}
 
 function verificationJson(
   simulator: FailureSimulator,
   verification: Verification,
   moves: readonly MoveTest[] | undefined,
   findings: readonly Finding[],
+  questions: readonly QuestionView[],
 ): unknown {
   const { cluster, atRest, services } = simulator;
   const { failures, kinds, checked, survived, tolerates, counterexamples, unprotected, untested } = verification;
@@ -42,7 +52,11 @@ function verificationJson(
       actions: one.actions.map(formatAction),
     })),
     services: services.length,
-    unprotected: unprotected.map((service) => ({ ...namedJson(service), why: service.unprotected })),
+    unprotected: [
+      ...unprotected.map((service) => ({ ...namedJson(service), why: service.unprotected })),
+      ...lostApplicationNames(verification).map((name) => ({ kind: 'application', name, why: 'needs' })),
+    ],
+    open_questions: questions.map(questionJson),
     not_tested: untested.map(untestedJson),
     assumptions: [
       ...describeErrors(findings),
@@ -60,7 +74,9 @@ function verificationJson(
   };
 }
 
-function whyNotTested(cluster: Cluster, { checked, untested, kinds }: Verification, moves: number): string | undefined {
+function whyStrictFails(cluster: Cluster, verification: Verification, moves: number): string | undefined {
+  const { checked, untested, kinds, applicationLosses } = verification;
+  if (applicationLosses.length > 0) return `${formatSome(lostApplicationNames(verification))} can stay down`;
   if (checked + moves === 0) return 'nothing was tested';
   if (servicesOf(cluster).length === 0) return 'the design runs no virtual machine or role';
   if (untested.length + undeclaredKinds(cluster, kinds).length > 0) return 'some failures are not tested';
@@ -80,11 +96,15 @@ export function verifyCommand(call: VerifyCall, stdin: Uint8Array, onProgress: O
   const isSuccess =
     !lacksNodes && found.counterexamples.length === 0 && (moves ?? []).every(({ why }) => why === undefined);
   const findings = designErrors(design);
+  const questions = questionViews(
+    cluster,
+    runWithProgress(verificationQuestions(cluster, found), 'failures checked with cautious values', onProgress),
+  );
   const text =
     call.format === 'json'
-      ? formatJson(verificationJson(simulator, found, moves, findings))
-      : verificationText(simulator, found, moves, call.file, findings);
-  const why = isSuccess && call.strict ? whyNotTested(cluster, found, moves?.length ?? 0) : undefined;
+      ? formatJson(verificationJson(simulator, found, moves, findings, questions))
+      : verificationText(simulator, found, moves, call.file, findings, questions);
+  const why = isSuccess && call.strict ? whyStrictFails(cluster, found, moves?.length ?? 0) : undefined;
   if (why === undefined) return printedOutcome(text, isSuccess);
   return { ...printedOutcome(text, false), stderr: `hacluster: --strict fails, because ${why}.\n` };
 }

@@ -17,6 +17,7 @@ import { commands, registerCommand, type CommandId } from './commands';
 import { sameUri } from './designs';
 import { designNameOfUri } from './files';
 import { PageChannel, PagePanel, besideEditor, type PagePanelOptions, type PageParser } from './page-panel';
+import { answerQuestion, parseQuestionAnswer } from './questions';
 import type { Feature, Services } from './services';
 
 type SavedState = Readonly<Record<string, unknown>>;
@@ -81,7 +82,9 @@ function parsePlanningState(state: unknown, page?: PlanningPageName): PlanningSt
   return page && { uri, view: page, pages: { [page]: state } };
 }
 
-const parseFromTab: PageParser<FromPlanningTab> = ({ type, view, page: name, message, fix: given }) => {
+const parseFromTab: PageParser<FromPlanningTab> = ({ type, view, page: name, message, fix: given, answer: sent }) => {
+  const answer = parseQuestionAnswer(sent);
+  if (type === 'answer' && answer) return { type, answer };
   const fix = parseAssumptionFix(given);
   if (type === 'fix' && fix) return { type, fix };
   const page = planningPageNames.find((one) => one === name);
@@ -137,6 +140,12 @@ class PlanningTab extends PagePanel<ToPlanningTab> {
         task: 'replace the assumption',
         run: async ({ fix }) => {
           if (await fixAssumption(services, uri, fix)) await this.#select(this.#state.view).update();
+        },
+      },
+      answer: {
+        task: 'answer the question',
+        run: async ({ answer }) => {
+          if (await answerQuestion(services, uri, answer)) await this.#select(this.#state.view).update();
         },
       },
       page: { task: 'answer the page', run: ({ page, message }) => this.#started.get(page)?.channel.receive(message) },

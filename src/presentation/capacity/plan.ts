@@ -3,6 +3,7 @@ import { perCoreOf } from '../../analysis/capacity/alternatives';
 import { tooManyOf, type Capacity, type CapacityRequest } from '../../analysis/capacity/more-machines';
 import { sizingRequest, type ExplainedSizing } from '../../analysis/capacity/sizing';
 import { isLoadKnown } from '../../analysis/capacity/uncounted';
+import type { QuestionedSizing } from '../../analysis/questions/capacity';
 import type { Cluster } from '../../model/cluster';
 import { bytesPerMb, mbPerGb } from '../../model/memory';
 import { isStated } from '../../model/stated';
@@ -12,6 +13,8 @@ import type { PageVerdictView } from '../../protocol/interchange';
 import { groupBy } from '../../util/arrays';
 import { capitalised, formatCount, formatNumber, paragraph } from '../../util/text';
 import { assumed } from '../assumptions';
+import { sizingWithQuestions } from '../questions/verdict';
+import { questionViews } from '../questions/view';
 import { describeUncountedMemory } from '../verdict';
 import { nodeSizeView } from './alternatives';
 import { describeStorageUnits, nodeAssumptions } from './assumptions';
@@ -82,8 +85,8 @@ function pageVerdict(cluster: Cluster, sizing: ExplainedSizing): PageVerdictView
 }
 
 /** Returns the view of the nodes and storage that the design needs. */
-export function hostsNeededView(cluster: Cluster, sizing: ExplainedSizing, values: CapacityValues): CapacityHosts {
-  const { needed, remarks } = sizing;
+export function hostsNeededView(cluster: Cluster, sizing: QuestionedSizing, values: CapacityValues): CapacityHosts {
+  const { needed, remarks, questions = [] } = sizing;
   const { settings } = cluster;
   const form = sizingForm(cluster, needed);
   const isSized = isLoadKnown(cluster);
@@ -94,7 +97,8 @@ export function hostsNeededView(cluster: Cluster, sizing: ExplainedSizing, value
   return {
     part: 'hosts',
     values,
-    verdict: pageVerdict(cluster, sizing),
+    verdict: sizingWithQuestions(pageVerdict(cluster, sizing), questions),
+    questions: questionViews(cluster, questions),
     form,
     hasOneLimit:
       sizingRequest(cluster).node.processors === undefined || perCoreOf(sizingRequest(cluster)) === form.perCore,

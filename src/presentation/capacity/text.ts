@@ -2,13 +2,15 @@
 import type { MoreAnswers } from '../../analysis/capacity/answers';
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { tooManyOf, type Capacity, type CapacityRequest } from '../../analysis/capacity/more-machines';
-import type { ExplainedSizing } from '../../analysis/capacity/sizing';
 import { servicesOf } from '../../analysis/failures/services';
+import type { QuestionedSizing } from '../../analysis/questions/capacity';
 import type { Cluster } from '../../model/cluster';
 import { bytesPerMb, formatMemory } from '../../model/memory';
 import { formatCount, formatNumber, paragraph } from '../../util/text';
 import { assumed, assumptionLines } from '../assumptions';
 import { columnLines } from '../columns';
+import { questionLines } from '../questions/verdict';
+import { questionViews } from '../questions/view';
 import { describeUncountedMemory } from '../verdict';
 import { alternativesText, describeAlternatives, type Alternative } from './alternatives';
 import { describeStorageUnits, nodeAssumptions } from './assumptions';
@@ -66,10 +68,14 @@ function tables(needed: HostsNeeded): readonly string[] {
   ];
 }
 
-function hostsText(cluster: Cluster, sizing: ExplainedSizing, alternatives: readonly Alternative[]): readonly string[] {
-  const { needed, remarks } = sizing;
+function hostsText(
+  cluster: Cluster,
+  sizing: QuestionedSizing,
+  alternatives: readonly Alternative[],
+): readonly string[] {
+  const { needed, remarks, questions = [] } = sizing;
   const { title, detail } = sizingVerdict(cluster, sizing);
-  const verdict = `${title}.\n${detail}`;
+  const verdict = [`${title}.`, detail, ...questionLines(questionViews(cluster, questions))].join('\n');
   const reasons = [...remarksOf(needed, remarks), ...reasonLines(sizing)].join('\n');
   if (servicesOf(cluster).length === 0) return [verdict, reasons];
   return [verdict, reasons, alternativesText(alternatives), ...tables(needed)];
@@ -78,7 +84,7 @@ function hostsText(cluster: Cluster, sizing: ExplainedSizing, alternatives: read
 /** Formats the answers. `more` is undefined if only what is needed is asked for. */
 export function capacityText(
   cluster: Cluster,
-  sizing: ExplainedSizing,
+  sizing: QuestionedSizing,
   more: MoreAnswers | undefined,
   first: CapacityTopic,
   alternatives: readonly Alternative[],

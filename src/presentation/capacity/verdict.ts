@@ -13,11 +13,14 @@ import { isTested, spreadKinds } from '../../analysis/capacity/tolerance';
 import { isLoadKnown, isStorageSized, storageGaps, uncountedIn } from '../../analysis/capacity/uncounted';
 import { servicesOf } from '../../analysis/failures/services';
 import type { Progress } from '../../analysis/progress';
+import { capacityQuestions } from '../../analysis/questions/capacity';
 import { withoutMemory } from '../../analysis/tolerance/compare';
 import type { Cluster } from '../../model/cluster';
 import type { PageVerdictView } from '../../protocol/interchange';
+import type { QuestionView } from '../../protocol/questions';
 import { distinct } from '../../util/arrays';
 import { capitalised, countOf, formatCount, formatList, formatSome, paragraph } from '../../util/text';
+import { questionViews } from '../questions/view';
 import { describeCorrections, describeSmallDisks, remarksOf } from './remarks';
 import { areSitesAlike, buyingSites, formatToBuy } from './resources';
 import {
@@ -212,8 +215,12 @@ function shortTitle(cluster: Cluster, sizing: Sizing): string {
   return `${nodes} ${count === 1 ? 'is' : 'are'} enough${grown}${count < have ? `, has ${have}` : ''}`;
 }
 
+export interface CapacitySummary extends PageVerdictView {
+  readonly questions?: readonly QuestionView[];
+}
+
 /** Returns the verdict on the capacity of a design with a title of a few words, for the side bar. */
-export function* capacitySummary(cluster: Cluster): Generator<Progress, PageVerdictView, undefined> {
+export function* capacitySummary(cluster: Cluster): Generator<Progress, CapacitySummary, undefined> {
   if (cluster.nodes.all.length === 0) return { state: 'pending', title: 'No nodes yet', detail: 'Add a node.' };
   const sizing = yield* sizeCluster(cluster);
   const verdict = sizingVerdict(cluster, sizing);
@@ -221,6 +228,7 @@ export function* capacitySummary(cluster: Cluster): Generator<Progress, PageVerd
   return {
     ...verdict,
     title: shortTitle(cluster, sizing),
+    questions: questionViews(cluster, yield* capacityQuestions(cluster, sizing.needed)),
     detail: paragraph(
       `${verdict.title}.`,
       verdict.detail,

@@ -85,7 +85,9 @@ function findingTable(diagnostics: readonly Diagnostic[]): ReportTable {
 
 /** Lists what a customer could correct. The assumptions of the engine are in the manual. */
 export function reportAssumptions(cluster: Cluster, failures: ReportedFailures): readonly string[] {
-  const machine = cluster.virtualMachines.all.find((element) => !isStated(cluster, element, 'boot_time'));
+  // With targets, a boot time that matters is an open question.
+  const machine =
+    !failures.targets && cluster.virtualMachines.all.find((element) => !isStated(cluster, element, 'boot_time'));
   const ofTargets = failures.targets ? assumptionsOfTargets(cluster, failures.targets) : [];
   return distinct([
     ...[...ofTargets, ...assumptionsOfFailures(cluster, failures)].map(({ text }) => text),

@@ -1,12 +1,17 @@
 /** The report of a design: its first page and its chapters. What does not apply is left out. */
+import type { QuestionedSizing } from '../../analysis/questions/capacity';
+import type { OpenQuestion } from '../../analysis/questions/question';
 import type { ReportedFailures } from '../../analysis/tolerance/report';
 import type { Diagnostic } from '../../interchange/diagnostics';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
+import type { QuestionView } from '../../protocol/questions';
 import { present } from '../../util/arrays';
 import { countOf, formatList, paragraph } from '../../util/text';
 import { alternativesSections } from '../capacity/alternatives';
 import { sizingSections, type ReportedSizing } from '../capacity/report';
+import { describeQuestion, withQuestions } from '../questions/verdict';
+import { questionViews } from '../questions/view';
 import { leadingVerdict } from '../targets/verdict';
 import { failuresSection, failureTimesSection } from '../tolerance/report';
 import { acceptanceLead, acceptanceSections } from './acceptance';
@@ -27,7 +32,8 @@ export interface ReportSource {
   readonly design: Design;
   readonly failures: ReportedFailures;
   readonly diagnostics?: readonly Diagnostic[];
-  readonly sizing?: ReportedSizing | undefined;
+  readonly questions?: readonly OpenQuestion[];
+  readonly sizing?: (ReportedSizing & QuestionedSizing) | undefined;
   readonly plans?: ReportedPlans | undefined;
   readonly scenarios?: readonly ReportedScenario[];
   readonly recovery?: ReportedRecovery | undefined;
@@ -100,6 +106,7 @@ function chaptersOf(source: ReportSource, errors: readonly string[]): readonly R
         ? [reportSection('What is needed', { lead: `${limit} See the page Capacity in HA Cluster Designer.` })]
         : []),
       ...sizingSections(cluster, sizing),
+      reportSection('Open questions', { list: questionViews(cluster, sizing?.questions ?? []).map(describeQuestion) }),
       ...alternativesSections(sizing?.alternatives ?? []),
     ]),
     ...chapter('Operation', [
@@ -116,6 +123,18 @@ function chaptersOf(source: ReportSource, errors: readonly string[]): readonly R
   ];
 }
 
+/** The questions of the sizing count unless the design has more nodes than it needs. */
+function firstPageQuestions({ design: { cluster }, questions = [], sizing }: ReportSource): readonly QuestionView[] {
+  const ofOrder = sizing && (sizing.needed.count ?? 0) >= cluster.nodes.all.length ? sizing.questions : undefined;
+  return questionViews(cluster, [...questions, ...(ofOrder ?? [])]);
+}
+
+function confirmSection(cluster: Cluster, questions: readonly QuestionView[]): ReportSection {
+  const assumed = describeAssumed(cluster);
+  const list = [...questions.map(describeQuestion), assumed].filter(Boolean);
+  return reportSection('Please confirm', questions.length > 0 ? { list } : { lead: assumed });
+}
+
 /** Returns the report of a design. */
 export function clusterReport(source: ReportSource): ReportDocument {
   const { design, failures, sizing, scenarios = [], recovery = noRecovery, date = '' } = source;
@@ -124,7 +143,8 @@ export function clusterReport(source: ReportSource): ReportDocument {
   const facts = Object.entries({ Customer: customer, Author: author, Date: date }).filter(([, text]) => text !== '');
   const [{ targets }, diagnostics] = [failures, findingsOf(source)];
   const errors = describeProblems(diagnostics.filter(({ severity }) => severity === 'error'));
-  const { mark, predicate } = leadingVerdict(cluster, failures, targets, errors);
+  const questions = firstPageQuestions(source);
+  const { mark, predicate } = withQuestions(leadingVerdict(cluster, failures, targets, errors), questions);
   const failedScenarios = describeFailedScenarios(scenarios);
   const isDoubtful = mark === 'none' || (mark === 'green' && failedScenarios.length > 0);
   const problems = describeProblems(diagnostics);
@@ -135,7 +155,7 @@ export function clusterReport(source: ReportSource): ReportDocument {
     reportSection('To correct', {
       lead: paragraph(...problems, problems.length > 0 && 'See Findings in the appendix.', ...failedScenarios),
     }),
-    reportSection('Please confirm', { lead: describeAssumed(cluster) }),
+    confirmSection(cluster, questions),
   ];
   return {
     kind: 'failover cluster report',

@@ -3,6 +3,9 @@ import { findAlternatives } from '../../analysis/capacity/alternatives';
 import { answerSizing, withNodes } from '../../analysis/capacity/answers';
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import type { Progress } from '../../analysis/progress';
+import { type QuestionedSizing, withCapacityQuestions } from '../../analysis/questions/capacity';
+import { failureQuestions } from '../../analysis/questions/survival';
+import { targetQuestions } from '../../analysis/questions/targets';
 import { simulationFindings } from '../../analysis/rules/rules';
 import { withLaterFindings } from '../../checks/suppressions';
 import { reportedFailures } from '../../analysis/tolerance/report';
@@ -28,8 +31,11 @@ import { htmlReport, markdownReport, markdownSection } from './render';
 import { runbookSection } from './runbook';
 import { reportedScenarios } from './scenarios';
 
-function* sizeForReport(design: Design, growth: number | undefined): Generator<Progress, ReportedSizing, undefined> {
-  const sizing = yield* answerSizing(design, { growth });
+function* sizeForReport(
+  design: Design,
+  growth: number | undefined,
+): Generator<Progress, ReportedSizing & QuestionedSizing, undefined> {
+  const sizing = yield* withCapacityQuestions(design.cluster, yield* answerSizing(design, { growth }));
   return {
     ...sizing,
     alternatives: listAlternatives(yield* findAlternatives(withNodes(design).cluster, { growth }), []),
@@ -62,7 +68,12 @@ export function* simulateForReport(
     hidden.has(code) || found.some((one) => one.code === code && isSamePlace(one.place, place));
   const further = simulated.filter((finding) => !isKnown(finding));
   const diagnostics = diagnosticsOf(documents, withLaterFindings(found, further)).flatMap((file) => file.diagnostics);
-  return { design, failures, sizing, scenarios, recovery, plans, diagnostics };
+  const errors = diagnostics.filter(({ severity }) => severity === 'error');
+  const questions = [
+    ...(yield* targetQuestions(simulator, failures.targets, errors)),
+    ...(yield* failureQuestions(cluster, failures)),
+  ];
+  return { design, failures, questions, sizing, scenarios, recovery, plans, diagnostics };
 }
 
 /** Creates the report of a design. */

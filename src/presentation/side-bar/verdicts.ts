@@ -12,9 +12,11 @@ import {
 } from '../../analysis/tolerance/single-faults';
 import { ids } from '../../diagram/ids';
 import type { Cluster } from '../../model/cluster';
-import type { PageVerdictView } from '../../protocol/interchange';
+import type { QuestionView } from '../../protocol/questions';
 import type { SideBarRow, VerdictRow } from '../../protocol/side-bar';
 import { formatCount, formatList, formatSome } from '../../util/text';
+import type { CapacitySummary } from '../capacity/verdict';
+import { formatQuestionCount, withQuestions } from '../questions/verdict';
 import type { DesignVerdict } from '../tolerance/design-verdict';
 import { describeParts, pluralOfKind } from '../tolerance/verdict';
 import { faultName } from '../verdict';
@@ -58,9 +60,30 @@ export function blockedVerdict(problem: string): VerdictRow {
 
 const verdictMarks = { green: 'good', amber: 'warning', red: 'bad', none: 'open' } as const;
 
+/** Lists the open questions below their verdict. A click opens the page that has their fields. */
+function withQuestionRows(row: VerdictRow, questions: readonly QuestionView[]): VerdictRow {
+  if (questions.length === 0) return row;
+  const rows = questions.map(({ kind, attribute, question, reason }): SideBarRow => ({
+    key: `${kind} ${attribute}`,
+    label: question,
+    description: '',
+    detail: reason,
+    icon: 'question',
+    tone: 'warning',
+    page: row.page,
+  }));
+  return { ...row, children: 'expanded', rows };
+}
+
 /** The row is narrow, so it has the brief form. The tooltip has all of the verdict. */
-export function designVerdictRow(name: VerdictName, { mark, headline, sentence, brief }: DesignVerdict): VerdictRow {
-  return { ...verdictRow(name, verdictMarks[mark], ...brief), detail: `${headline}. ${sentence}`.trim() };
+export function designVerdictRow(
+  name: VerdictName,
+  verdict: DesignVerdict,
+  questions: readonly QuestionView[] = [],
+): VerdictRow {
+  const { mark, headline, sentence, brief } = withQuestions(verdict, questions);
+  const row = { ...verdictRow(name, verdictMarks[mark], ...brief), detail: `${headline}. ${sentence}`.trim() };
+  return withQuestionRows(row, questions);
 }
 
 function elementOf({ kind, name, adapter, sites }: Fault): string {
@@ -121,13 +144,18 @@ export function failureVerdicts(
   found: SingleFaults,
   verdict: DesignVerdict,
   isAccepted: (fault: Fault) => boolean,
+  questions: readonly QuestionView[] = [],
 ): readonly VerdictRow[] {
-  return [designVerdictRow('tolerance', verdict), singlePointsVerdict(cluster, found, verdict, isAccepted)];
+  return [designVerdictRow('tolerance', verdict, questions), singlePointsVerdict(cluster, found, verdict, isAccepted)];
 }
 
 /** Shows the short answer of the capacity page. */
-export function capacityVerdict({ state, title, detail }: PageVerdictView): VerdictRow {
+export function capacityVerdict({ state, title, detail, questions = [] }: CapacitySummary): VerdictRow {
   const row = { ...verdictRow('capacity', state === 'failed' ? 'bad' : 'info', title), detail };
+  if (questions.length > 0) {
+    const mark = state === 'failed' ? marks.bad : marks.warning;
+    return withQuestionRows({ ...row, ...mark, description: `with ${formatQuestionCount(questions)}` }, questions);
+  }
   return state === 'online' ? { ...row, icon: 'dashboard', tone: 'normal' } : row;
 }
 

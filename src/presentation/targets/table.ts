@@ -1,5 +1,6 @@
 /** The tables of the page *Targets*: a row for those that fare alike, with the sum of its downtime. */
 import { formatFailed } from '../../analysis/failures/wording';
+import type { CautiousMiss, OpenQuestion } from '../../analysis/questions/question';
 import type { DowntimePart, MissingFact, RecoveryOption } from '../../analysis/recovery/option';
 import { copiesLostIn } from '../../analysis/targets/lost-copies';
 import {
@@ -12,7 +13,7 @@ import {
   type SomeResults,
   factsOf,
 } from '../../analysis/targets/misses';
-import type { TargetsVerdict, WorstCase, UnjudgedResult } from '../../analysis/targets/targets';
+import type { TargetsVerdict, WorstCase, UnjudgedResult, TargetResult } from '../../analysis/targets/targets';
 import {
   describeFailure,
   describeLostCopy,
@@ -32,6 +33,8 @@ import type { TargetCase, TargetCell, TargetRow, TargetsView } from '../../proto
 import { distinct, groupBy, present } from '../../util/arrays';
 import { formatList, paragraph } from '../../util/text';
 import { describeWhyUntested } from '../assumptions';
+import { withQuestions } from '../questions/verdict';
+import { questionViews } from '../questions/view';
 import { verdictView } from '../tolerance/verdict';
 import { formatAction } from '../verdict';
 import { isAttributeFact } from './offers';
@@ -55,6 +58,7 @@ function describePart({ kind, ms, missing, bytes }: DowntimePart, { fault, optio
     repair: fault ? `${formatFailed(fault)} is ${option.method === 'backup' ? 'replaced' : 'repaired'}` : 'repair',
     restore: bytes && !missing ? `${formatBytes(bytes)} restored` : 'restore',
     start: 'start',
+    reconnect: 'clients find the new address',
   };
   const isEndless = kind === 'waiting' && ms === Infinity && !missing;
   if (kind === 'waiting' && missing && ms < Infinity) return `${labels[kind]}: ${formatAtLeast(ms)}`;
@@ -139,7 +143,21 @@ function cellOf(results: SomeResults, figure: FigureName): TargetCell {
   };
 }
 
-function rowOf(cluster: Cluster, results: SomeResults, errors: readonly string[]): TargetRow {
+/** The misses with cautious values, by the result that is met today. */
+type OpenResults = ReadonlyMap<TargetResult, readonly CautiousMiss[]>;
+
+function openResultsOf(questions: readonly OpenQuestion[]): OpenResults {
+  const misses = questions.flatMap((question) =>
+    question.kind === 'guess' && question.consequence.kind === 'missed' ? question.consequence.misses : [],
+  );
+  return groupBy(misses, ({ result }) => result);
+}
+
+function rowOf(cluster: Cluster, results: SomeResults, errors: readonly string[], open: OpenResults): TargetRow {
+  const markedCell = (figure: FigureName): TargetCell => {
+    const isOpen = results.some((result) => open.get(result)?.some((miss) => miss.figure === figure));
+    return { ...cellOf(results, figure), ...(isOpen && { isOpen }) };
+  };
   const [slowest, losing] = [largestOf(results, 'downtime'), largestOf(results, 'dataLoss')];
   const [loss, shownLoss] = [losing.dataLoss.option.dataLoss, slowest.downtime.option.dataLoss];
   const isLossShown =
@@ -158,8 +176,8 @@ function rowOf(cluster: Cluster, results: SomeResults, errors: readonly string[]
     names: names === label ? '' : names,
     tier: slowest.tier.name,
     status: statusWith(slowest.status, errors),
-    downtime: cellOf(results, 'downtime'),
-    dataLoss: cellOf(results, 'dataLoss'),
+    downtime: markedCell('downtime'),
+    dataLoss: markedCell('dataLoss'),
     cases: slowest.downtime.status === slowest.status ? cases : cases.toReversed(),
   };
 }
@@ -193,14 +211,21 @@ export function resultsByRow({ results }: TargetsVerdict): readonly SomeResults[
 }
 
 /** `errors`: sentences about those of the design. */
-export function targetsView(cluster: Cluster, found: TargetsVerdict, errors: readonly string[] = []): TargetsView {
+export function targetsView(
+  cluster: Cluster,
+  found: TargetsVerdict,
+  errors: readonly string[] = [],
+  questions: readonly OpenQuestion[] = [],
+): TargetsView {
+  const open = openResultsOf(questions);
   return {
-    verdict: verdictView(verdictOnTargets(found, errors)),
+    verdict: verdictView(withQuestions(verdictOnTargets(found, errors), questions)),
+    questions: questionViews(cluster, questions),
     sections: [...groupBy(resultsByRow(found), ([{ scope }]) => scope)].map(([scope, rows]) => ({
       title: scopeTitles[scope],
       remark: found.kinds[scope].length > 0 ? `the worst ${formatList(found.kinds[scope], 'or')}` : '',
       rows: [
-        ...rows.map((row) => rowOf(cluster, row, errors)),
+        ...rows.map((row) => rowOf(cluster, row, errors, open)),
         ...found.notJudged.filter((result) => result.scope === scope).map((result) => unjudgedRowOf(cluster, result)),
       ],
     })),

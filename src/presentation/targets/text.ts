@@ -3,6 +3,7 @@ import type { TargetCase, TargetCell, TargetRow, TargetsView, TargetOffer } from
 import { paragraph } from '../../util/text';
 import { assumptionLines } from '../assumptions';
 import { columnLines } from '../columns';
+import { questionLines } from '../questions/verdict';
 
 export const targetColumns = ['Name', 'Tier', 'Downtime', 'RTO', 'Data loss up to', 'RPO', 'Result'];
 
@@ -31,11 +32,12 @@ function offerLines({ label }: TargetRow, offers: readonly TargetOffer[] = []): 
 
 /** `offers`: by the key of their row. */
 export function targetsText(
-  { verdict, sections, requires, assumptions }: TargetsView,
+  { verdict, questions = [], sections, requires, assumptions }: TargetsView,
   offers?: ReadonlyMap<string, readonly TargetOffer[]>,
 ): string {
   return [
     paragraph(`${verdict.title}.`, verdict.detail),
+    ...questionLines(questions),
     ...sections.flatMap(({ title, remark, rows }) => [
       '',
       `${title}${remark && ` (${remark})`}:`,

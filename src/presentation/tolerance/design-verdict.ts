@@ -1,5 +1,5 @@
 /** The one verdict on a design. Pages, side bar, commands and the report show it, and add no judgement of their own. */
-import { elementsFailedBy, type Fault } from '../../analysis/failures/faults';
+import { elementsFailedBy, type Fault, faultsKey } from '../../analysis/failures/faults';
 import {
   type Outcome,
   longestInterruption,
@@ -18,6 +18,7 @@ import {
   formatServices,
   outcomeHeadline,
 } from '../../analysis/failures/wording';
+import type { ApplicationLoss } from '../../analysis/tolerance/application-losses';
 import { undeclaredKinds } from '../../analysis/tolerance/required';
 import { partsAmong } from '../../analysis/tolerance/single-faults';
 import { startWarnings } from '../../checks/start-warnings';
@@ -25,8 +26,8 @@ import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { elementKinds, locationKinds, type FaultKind } from '../../model/kinds';
 import { mustSurvive } from '../../model/must-survive';
-import { distinct } from '../../util/arrays';
-import { capitalised, formatCount, formatList, formatNumber, paragraph } from '../../util/text';
+import { distinct, unique } from '../../util/arrays';
+import { capitalised, formatCount, formatList, formatNumber, paragraph, formatSome } from '../../util/text';
 import { fittingHeadline } from '../headline-length';
 import { describeUnprotected } from '../verdict';
 
@@ -45,6 +46,7 @@ interface TestedFailures {
   readonly untested: readonly Pick<UntestedFaults, 'faults'>[];
   /** Services that the design leaves down with their own node. */
   readonly unprotected: readonly Service[];
+  readonly applicationLosses?: readonly ApplicationLoss[];
 }
 
 export interface DesignVerdict {
@@ -133,7 +135,7 @@ function describeBesideNodes(cluster: Cluster, fatal: readonly Outcome[]): strin
 }
 
 /** Returns `SAN or site North` for single faults, or `HV-01 and HV-02 together` for one set of several. */
-function formatLost(named: readonly Outcome[], all: readonly Fault[], ordered = false): string {
+function formatLost(named: readonly Pick<Outcome, 'faults'>[], all: readonly Fault[], ordered = false): string {
   const faults = named.flatMap((one) => one.faults);
   if (faults.length === named.length) return formatAlternatives(faults, all);
   const names = faults.map(formatFailed);
@@ -190,8 +192,7 @@ function verdict(
   return { mark, headline, predicate, brief: [headline, ''], sentence: text && `${text}.`, ...more };
 }
 
-/** Returns the verdict on the failures that were simulated. */
-export function designVerdict(cluster: Cluster, tested: TestedFailures): DesignVerdict {
+function verdictOnServices(cluster: Cluster, tested: TestedFailures): DesignVerdict {
   const { faults: all, ordered, fatal, unprotected } = tested;
   if (cluster.nodes.all.length === 0)
     return verdict(cluster.virtualMachines.all.length > 0 ? 'red' : 'none', 'has no nodes', ['Add node blocks'], {
@@ -287,4 +288,47 @@ export function designVerdict(cluster: Cluster, tested: TestedFailures): DesignV
     : [`. ${describeState('administrator', counted, named.length)}`];
   const shorter = [...ends.map((end) => lead + end), ...denials];
   return verdict(mark, predicate, clauses, { survived, notSurvived, shorter, brief: [`Survives ${survived}`, rest] });
+}
+
+/** Returns `Shop stays down after the loss of site North`, and two shorter forms; nothing if no application does. */
+export function describeApplicationLosses({
+  applicationLosses = [],
+  faults,
+  ordered,
+}: Pick<TestedFailures, 'applicationLosses' | 'faults' | 'ordered'>): readonly string[] {
+  const names = distinct(applicationLosses.map(({ name }) => name));
+  if (names.length === 0) return [];
+  const sets = unique(applicationLosses, (loss) => faultsKey(loss.faults));
+  const singles = sets.filter((loss) => loss.faults.length === 1);
+  const loss = formatLost(singles.length > 0 ? singles : sets.slice(0, 1), faults, ordered);
+  const possibly = `${formatSome(names, 2)} can stay down`;
+  const areAlike = applicationLosses.length === names.length * sets.length;
+  const state = areAlike ? describeState('down', formatSome(names, 2), names.length) : possibly;
+  return [`${state} after the loss of ${loss}`, possibly, `${formatCount(names.length, 'application')} can stay down`];
+}
+
+/** Returns the verdict on the failures that were simulated. An application that stays down makes it amber. */
+export function designVerdict(cluster: Cluster, tested: TestedFailures): DesignVerdict {
+  const ofServices = verdictOnServices(cluster, tested);
+  const {
+    mark,
+    headline,
+    predicate,
+    brief: [label, rest],
+  } = ofServices;
+  const [full, named = '', counted = ''] = describeApplicationLosses(tested);
+  if (full === undefined || mark === 'red' || mark === 'none') return ofServices;
+  const joint = mark === 'green' ? ', but ' : '. ';
+  return {
+    ...ofServices,
+    mark: 'amber',
+    headline: fittingHeadline(
+      headline + joint + full,
+      headline + joint + named,
+      `${label}, but ${named}`,
+      `${label}, but ${counted}`,
+    ),
+    predicate: predicate + joint + full,
+    brief: [label, rest ? `${rest}. ${named}` : `but ${named}`],
+  };
 }

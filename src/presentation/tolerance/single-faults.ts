@@ -17,6 +17,7 @@ import {
   formatServiceNames,
   outcomeRow,
 } from '../../analysis/failures/wording';
+import { applicationLossesIn } from '../../analysis/tolerance/application-losses';
 import {
   partsOfPoints,
   type DesignFailures,
@@ -45,6 +46,7 @@ export function verdictOnFailures(cluster: Cluster, { atRest, results, notTolera
     outcomes: results,
     untested: untestedFaultsIn(results),
     unprotected: exemptServices(cluster),
+    applicationLosses: results.flatMap(applicationLossesIn),
   });
 }
 

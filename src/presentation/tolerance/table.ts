@@ -234,6 +234,7 @@ export function toleranceTable(
     done,
     total: plan.total,
     verdict,
+    questions: results.questions ?? [],
     assumptions: toleranceAssumptions(results),
     isWorking: state === 'working',
     columns: grouping.columns.map((column) => columnOf(results, column)),

@@ -19,6 +19,7 @@ import { possibleFaults } from '../../analysis/failures/faults';
 import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import { faultKinds, type FaultKind } from '../../model/kinds';
+import type { QuestionView } from '../../protocol/questions';
 import { formatSome, formatCount, formatList, formatNumber } from '../../util/text';
 import {
   assumed,
@@ -31,8 +32,9 @@ import {
 } from '../assumptions';
 import { formatTolerated } from '../capacity/sentences';
 import { moveFailureTexts } from '../moves';
+import { questionLines, withQuestions } from '../questions/verdict';
 import { describeUncountedMemory, describeUnprotected, formatAction, formatFault } from '../verdict';
-import { designVerdict } from './design-verdict';
+import { designVerdict, describeApplicationLosses } from './design-verdict';
 import { describeChecked } from './verdict';
 
 /** Maximum number of counterexamples or moves in a list, and of services that are named for one reason. */
@@ -113,16 +115,22 @@ function moveLines(moves: readonly MoveTest[]): readonly string[] {
 }
 
 /** The answer comes first, so an output that ends with status 1 never begins with what is survived. */
-function verdictLines({ cluster, services }: FailureSimulator, verification: Verification): readonly string[] {
-  const { ordered, checked, kinds, counterexamples, untested, unprotected } = verification;
+function verdictLines(
+  { cluster, services }: FailureSimulator,
+  verification: Verification,
+  questions: readonly QuestionView[],
+): readonly string[] {
+  const { ordered, checked, kinds, counterexamples, untested, unprotected, applicationLosses } = verification;
   const failures = verification.combinesOnlyNodes ? 1 : verification.failures;
   const faults = possibleFaults(cluster, kinds);
-  const verdict = designVerdict(cluster, { faults, failures, ordered, fatal: counterexamples, untested, unprotected });
+  const tested = { faults, failures, ordered, fatal: counterexamples, untested, unprotected, applicationLosses };
+  const verdict = withQuestions(designVerdict(cluster, tested), questions);
   const { mark, predicate, survived, notSurvived } = verdict;
   if (notSurvived !== undefined) {
     const rest =
       survived === undefined ? [] : [`It does survive ${survived}${describeUnprotected(unprotected, 'VM')}.`];
-    return [`${cluster.name} does not survive ${notSurvived}.`, ...rest];
+    const [applications] = describeApplicationLosses(tested);
+    return [`${cluster.name} does not survive ${notSurvived}.`, ...rest, ...(applications ? [`${applications}.`] : [])];
   }
   if (mark !== 'red' && services.length > 0) {
     if (failures === 0) return ['No failures were simulated. Use --failures 1 to simulate each single failure.'];
@@ -144,6 +152,7 @@ export function verificationText(
   moves: readonly MoveTest[] | undefined,
   file: string,
   findings: readonly Finding[] = [],
+  questions: readonly QuestionView[] = [],
 ): string {
   const { cluster } = simulator;
   const { counterexamples, checked, survived, failures, kinds, ordered, untested } = verification;
@@ -160,8 +169,9 @@ export function verificationText(
   const sum = `${tried}: ${formatNumber(survived)} survived.`;
   return [
     ...(failedMoves > 0 && counterexamples.length === 0 ? [ofMoves] : []),
-    ...verdictLines(simulator, verification),
+    ...verdictLines(simulator, verification, questions),
     ...describeErrors(findings),
+    ...(questions.length > 0 ? [...questionLines(questions), ''] : []),
     ...(shown.length > 0
       ? ['', 'What stays down:', ...shown, ...describeRest(counterexamples, 'counterexample'), '']
       : []),

@@ -3,6 +3,7 @@ import { elementsFailedBy, possibleFaults, type Fault } from '../../analysis/fai
 import { isFatal, type UntestedFaults } from '../../analysis/failures/outcome';
 import { exemptServices } from '../../analysis/failures/services';
 import { includesAll, untestedAmong } from '../../analysis/failures/untested';
+import { applicationLossesIn } from '../../analysis/tolerance/application-losses';
 import type { Downtimes } from '../../analysis/tolerance/downtimes';
 import type { EffectsPlan, TableOutcome } from '../../analysis/tolerance/effects';
 import type { Cluster } from '../../model/cluster';
@@ -10,10 +11,12 @@ import { elementKinds } from '../../model/kinds';
 import { providerKey } from '../../model/needs/storage';
 import type { Assumption } from '../../protocol/assumptions';
 import type { WorkState } from '../../protocol/jobs';
+import type { QuestionView } from '../../protocol/questions';
 import type { ToleranceTable, ToleranceVerdict } from '../../protocol/tolerance';
 import { distinct, groupBy } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber } from '../../util/text';
 import { assumed, designAssumptions, redundantData, skippedKinds, untestedFailures } from '../assumptions';
+import { withQuestions } from '../questions/verdict';
 import { designVerdict, type DesignVerdict } from './design-verdict';
 
 /** The results of a verification so far, and what the user searches for in them. */
@@ -27,6 +30,8 @@ export interface ToleranceResults {
   readonly found: readonly TableOutcome[];
   readonly done: number;
   readonly downtimes: Downtimes | undefined;
+  /** They follow the last failure. */
+  readonly questions?: readonly QuestionView[];
   readonly state: WorkState;
   /** Text that the name of a service or element has to contain. */
   readonly words: string;
@@ -99,8 +104,9 @@ export function toleranceVerdict(results: ToleranceResults): ToleranceVerdict {
     outcomes: failures === 1 ? results.found : undefined,
     untested: untestedIn(results),
     unprotected: plan.faults.some(({ kind }) => kind === 'node') ? exemptServices(cluster) : [],
+    applicationLosses: results.found.flatMap(applicationLossesIn),
   });
-  return verdictView(verdict);
+  return verdictView(withQuestions(verdict, results.questions ?? []));
 }
 
 /** Says which kinds of failures the user has not selected. */

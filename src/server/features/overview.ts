@@ -2,19 +2,28 @@
 
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
-import type { SingleFaultsAnswers } from '../../presentation/overview';
+import type { SingleFaultsAnswers, EarlyAnswers } from '../../presentation/overview';
 import {
   findingsRequest,
   partialFaultsNotification,
   singleFaultsRequest,
   type SingleFaultRow,
 } from '../../protocol/overview';
+import type { VerdictRow } from '../../protocol/side-bar';
 import type { ProgressListener } from '../jobs/jobs';
 import type { ServerContext } from '../requests';
 import { simulationProblemOf } from '../workspace/workspace';
 import { summarizeFindings } from './diagram/findings';
 
-type RowsListener = (rows: readonly SingleFaultRow[]) => void;
+interface EarlyListeners {
+  readonly onRows?: (rows: readonly SingleFaultRow[]) => void;
+  readonly onVerdicts?: (rows: readonly VerdictRow[]) => void;
+}
+
+function report({ rows, sideBar }: EarlyAnswers, { onRows, onVerdicts }: EarlyListeners): void {
+  if (rows) onRows?.(rows);
+  if (sideBar) onVerdicts?.(sideBar);
+}
 
 /** The single faults of one design, while they are simulated and afterwards. */
 interface SingleFaultsJob {
@@ -22,15 +31,15 @@ interface SingleFaultsJob {
   readonly uri: string;
   readonly faults: Promise<SingleFaultsAnswers | 'canceled'>;
   readonly controller: AbortController;
-  /** The rows so far, and who waits for them. */
-  readonly partial: { rows?: readonly SingleFaultRow[]; onRows?: RowsListener };
+  /** The answers so far, and who waits for them. */
+  readonly partial: { answers: EarlyAnswers; listeners: EarlyListeners };
 }
 
 /** Simulates the single faults of a design, or joins the job that already does. Undefined if it is canceled. */
 export type SingleFaultsOf = (
   uri: string,
   design: Design,
-  onRows?: RowsListener,
+  listeners?: EarlyListeners,
 ) => Promise<SingleFaultsAnswers | undefined>;
 
 /** Single faults are simulated for one design at a time. An edit cancels the job; its answer is null then. */
@@ -43,20 +52,19 @@ export function serveOverview({ requests, workspace, createRunner, onShutdown }:
   const start = (uri: string, design: Design): SingleFaultsJob => {
     cancel();
     const controller = new AbortController();
-    const partial: SingleFaultsJob['partial'] = {};
+    const partial: SingleFaultsJob['partial'] = { answers: {}, listeners: {} };
     const onProgress: ProgressListener<'singleFaults'> = (steps) => {
-      const rows = steps.findLast((step) => step !== undefined);
-      if (!rows) return;
-      partial.rows = rows;
-      partial.onRows?.(rows);
+      const newest = steps.reduce<EarlyAnswers>((earlier, step) => ({ ...earlier, ...step }), {});
+      partial.answers = { ...partial.answers, ...newest };
+      report(newest, partial.listeners);
     };
     const faults = createRunner().runOnce('singleFaults', { design }, { signal: controller.signal, onProgress });
     return { cluster: design.cluster, uri, faults, controller, partial };
   };
-  const singleFaultsOf: SingleFaultsOf = async (uri, design, onRows) => {
+  const singleFaultsOf: SingleFaultsOf = async (uri, design, listeners = {}) => {
     if (job?.cluster !== design.cluster) job = start(uri, design);
-    if (onRows) job.partial.onRows = onRows;
-    if (job.partial.rows) onRows?.(job.partial.rows);
+    job.partial.listeners = { ...job.partial.listeners, ...listeners };
+    report(job.partial.answers, listeners);
     const faults = await job.faults;
     return faults === 'canceled' ? undefined : faults;
   };
@@ -82,9 +90,9 @@ export function serveOverview({ requests, workspace, createRunner, onShutdown }:
     const problem = simulationProblemOf(analysis);
     if (problem !== undefined)
       return { version, faults: { verdict: null, rows: [], notes: [problem], assumptions: [] } };
-    const faults = await singleFaultsOf(uri, analysis.design, (rows) =>
-      requests.notify(partialFaultsNotification, { uri, version, rows }),
-    );
+    const faults = await singleFaultsOf(uri, analysis.design, {
+      onRows: (rows) => requests.notify(partialFaultsNotification, { uri, version, rows }),
+    });
     return faults ? { version, faults: faults.overview } : null;
   });
   return singleFaultsOf;

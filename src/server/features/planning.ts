@@ -46,7 +46,7 @@ function answerTo(
   { targets, capacity, maintenance }: Planners,
   { part, values }: PlanParams,
 ): PlanWork<PlanResult | undefined> {
-  if (part === 'targets') return targets.view();
+  if (part === 'targets') return targets.viewWithQuestions();
   if (part === 'remedies') return targets.offers(values);
   if (part === 'maintenance') return maintenance.view(values);
   return part === 'hosts' || part === 'alternatives' ? capacity.nodes[part](values) : capacity.more(values);

@@ -1,5 +1,7 @@
 /** Calculates the page *Targets*, and what its buttons do. */
 import { FailureSimulator } from '../../analysis/failures/simulator';
+import type { OpenQuestion } from '../../analysis/questions/question';
+import { targetQuestions } from '../../analysis/questions/targets';
 import { maxTestedMachines } from '../../analysis/remedies/change-tester';
 import { resultKey, targetsOfDesign } from '../../analysis/targets/misses';
 import { findTargetRemedies, type TargetRemedy } from '../../analysis/targets/remedies';
@@ -33,6 +35,7 @@ import { createCache, fieldEdit, type PlanActions, planOutdated, type PlanWork }
 /** Keeps the answers for one version of a design. */
 export class TargetsPlanner {
   readonly #verdict = createCache<TargetsVerdict | undefined>();
+  #questions: readonly OpenQuestion[] | undefined;
   readonly #remedies = createCache<readonly TargetRemedy[]>();
 
   constructor(
@@ -50,10 +53,21 @@ export class TargetsPlanner {
     if (!found) return firstTiersView(cluster);
     return {
       part: 'targets',
-      ...targetsView(cluster, found, describeDesignErrors(this.findings)),
+      ...targetsView(cluster, found, describeDesignErrors(this.findings), this.#questions),
       tiers: tierFields(cluster),
       fields: factFields(cluster, found),
     };
+  }
+
+  /** Reports the answer at once, and returns it with its open questions. */
+  *viewWithQuestions(): PlanWork<TargetsAnswer> {
+    const found = yield* this.verdict();
+    if (found && !this.#questions) {
+      yield { done: 0, total: 1, answer: yield* this.view() };
+      const simulator = new FailureSimulator(this.design.cluster);
+      this.#questions = yield* targetQuestions(simulator, found, describeDesignErrors(this.findings));
+    }
+    return yield* this.view();
   }
 
   /** Returns the remedies for a row, by default the worst. A large design is only searched on request. */

@@ -2,13 +2,13 @@
 
 import { faultKinds } from '../../model/kinds';
 import { isAcceptedPoint } from '../../analysis/rules/design/single-point-of-failure';
-import type { ToleranceStep } from '../../analysis/tolerance/downtimes';
 import { planEffects, receiveOutcome, type EffectsRequest } from '../../analysis/tolerance/effects';
 import { maxFaultsOfKind } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import { toleranceDetails } from '../../presentation/tolerance/details';
 import type { TableGrouping } from '../../presentation/tolerance/grouping';
+import type { TolerancePageStep } from '../../presentation/tolerance/steps';
 import { toleranceTable } from '../../presentation/tolerance/table';
 import type { ToleranceResults } from '../../presentation/tolerance/verdict';
 import {
@@ -75,13 +75,20 @@ function emptyTable(design: Design, choice: ToleranceChoice): TableState {
   return { results, grouping: undefined, timer: undefined, took_ms: 0 };
 }
 
-function withParts(results: ToleranceResults, parts: readonly ToleranceStep[]): ToleranceResults {
+function withParts(results: ToleranceResults, parts: readonly TolerancePageStep[]): ToleranceResults {
   const found = parts.flatMap((part) =>
     'found' in part && part.found ? [receiveOutcome(results.cluster, part.found)] : [],
   );
   const done = parts.reduce((last, part) => ('done' in part ? part.done : last), results.done);
   const downtimes = parts.reduce((last, part) => ('downtimes' in part ? part.downtimes : last), results.downtimes);
-  return { ...results, found: found.length > 0 ? [...results.found, ...found] : results.found, done, downtimes };
+  const questions = parts.findLast((part) => 'questions' in part);
+  return {
+    ...results,
+    ...questions,
+    found: found.length > 0 ? [...results.found, ...found] : results.found,
+    done,
+    downtimes,
+  };
 }
 
 export function serveTolerance(context: ServerContext): void {
@@ -111,7 +118,7 @@ export function serveTolerance(context: ServerContext): void {
       if ('kind' in job) return job;
       const { id, analysis, results: current } = job;
       const params = { design: analysis.design, ...requestOf(current.results.failures, current.results.kinds) };
-      const onProgress = (parts: readonly ToleranceStep[]): void => {
+      const onProgress = (parts: readonly TolerancePageStep[]): void => {
         current.results = withParts(current.results, parts);
         current.timer ??= setTimeout(() => send(id), Math.max(pause.ms, pause.times * current.took_ms));
       };

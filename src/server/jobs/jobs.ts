@@ -22,7 +22,7 @@ const jobs = {
     (await import('./scenario-test')).testScenario(params),
   moves: async ({ design }: OfDesign) => (await import('../../presentation/moves')).moveRowsInSlices(design.cluster),
   tolerance: async ({ design, ...request }: OfDesign & EffectsRequest) =>
-    (await import('../../analysis/tolerance/downtimes')).toleranceSteps(design.cluster, request),
+    (await import('../../presentation/tolerance/steps')).tolerancePageSteps(design.cluster, request),
   singleFaults: async ({ design }: OfDesign) =>
     (await import('../../presentation/overview')).simulateSingleFaults(design),
   import: async (params: ImportReviewParams) => {

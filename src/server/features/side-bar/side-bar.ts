@@ -67,7 +67,7 @@ export function serveSideBar(
     if (problem !== undefined || verdicts?.cluster !== design.cluster || verdicts.isCanceled) cancelVerdicts();
     if (problem !== undefined) return [blockedVerdict(problem)];
     verdicts ??= new DesignVerdicts(design.cluster, {
-      failures: async () => (await singleFaultsOf(uri, design))?.sideBar,
+      failures: async (onVerdicts) => (await singleFaultsOf(uri, design, { onVerdicts }))?.sideBar,
       onChange: () => requests.notify(sideBarChangedNotification, { uri }),
       onError: (error) => log.error(`The verdicts of the side bar for ${uri}: ${stackTraceOf(error)}`),
     });
@@ -105,7 +105,7 @@ export function serveSideBar(
   requests.handle(elementActionRequest, 'The action for an element', async (params) => {
     const analysis = await analysisOf(params.uri);
     if (!analysis) return notOpen;
-    const { cluster, run } = sourceOf(params.uri, analysis);
+    const { cluster, run, state } = sourceOf(params.uri, analysis);
     if (params.action === 'drain' && !cluster.profile.drains) {
       return { refused: 'Nodes can be drained from Windows Server 2012 on. Move each role instead.' };
     }
@@ -114,7 +114,7 @@ export function serveSideBar(
       const action = forcedAction(orders, params.element, params.action);
       return action === undefined ? { refused: notForced[params.action] } : { action };
     }
-    const action = actionText(cluster, params, run?.actions.map(({ phrase }) => phrase) ?? []);
+    const action = actionText(cluster, params, run?.actions.map(({ phrase }) => phrase) ?? [], state);
     return action === undefined ? { refused: 'This action is not possible for this element.' } : { action };
   });
   requests.handle(nodeChoicesRequest, 'The nodes for a role', async ({ uri, element }) => {

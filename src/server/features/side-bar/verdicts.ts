@@ -33,8 +33,8 @@ function* outcomeOf(cluster: Cluster, scenario: Scenario): Generator<unknown, Sc
 }
 
 interface VerdictSources {
-  /** The verdicts that the simulation of single faults gives; undefined if it was canceled. */
-  readonly failures: () => Promise<readonly VerdictRow[] | undefined>;
+  /** The verdicts that the simulation of single faults gives; undefined if it was canceled. `onEarly` gets them before their open questions. */
+  readonly failures: (onEarly: (rows: readonly VerdictRow[]) => void) => Promise<readonly VerdictRow[] | undefined>;
   readonly onChange: () => void;
   readonly onError: (error: unknown) => void;
 }
@@ -81,7 +81,10 @@ export class DesignVerdicts {
   }
 
   async #awaitFailures(sources: VerdictSources): Promise<void> {
-    const found = await sources.failures();
+    const found = await sources.failures((early) => {
+      this.failures = early;
+      sources.onChange();
+    });
     if (found) this.failures = found;
     else this.isCanceled = true;
   }

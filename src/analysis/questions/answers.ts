@@ -1,0 +1,80 @@
+/** The edits that write the answer to an open question into a design. */
+import { addBlocks, addDefault, withValues } from '../../checks/edits/new-blocks';
+import { type FormEdit, removeAssumption } from '../../checks/edits/properties/attributes';
+import { readTyped } from '../../checks/edits/properties/typed-values';
+import { UnusedValues } from '../../checks/edits/unused-values';
+import type { Edit } from '../../language/declaration';
+import { attributeSchema, blocks } from '../../language/schema/schema';
+import { writeDuration, writeSize } from '../../language/schema/units';
+import { writeName } from '../../language/tokens';
+import type { Design } from '../../model/design';
+import { isConnected } from '../../model/networks';
+import { isAssumed } from '../../model/stated';
+import { groupBy, present } from '../../util/arrays';
+import { countedValue, type GuessedElement, type GuessedValue, type OpenGuess } from './guesses';
+
+function stateValue(element: GuessedElement, attribute: string, written: string): readonly Edit[] {
+  return [...withValues(element, { [attribute]: written }), ...removeAssumption(element, attribute)];
+}
+
+/** A value for all nodes or all virtual machines goes into `defaults`, so that later ones have it too. */
+function stateForAll(design: Design, { guess: { attribute }, elements }: OpenGuess, written: string): readonly Edit[] {
+  const { nodes, virtualMachines } = design.cluster;
+  const isForAll =
+    [nodes.all, virtualMachines.all].some((all) => all.length === elements.length && all[0] === elements[0]) &&
+    !elements.some((element) => isAssumed(element, attribute));
+  return [...groupBy(elements, ({ declaration }) => declaration.file).values()].flatMap((ofFile) => {
+    const inDefaults = isForAll && ofFile.length > 1 ? addDefault(design, ofFile[0], attribute, written) : undefined;
+    return inDefaults ?? ofFile.flatMap((element) => stateValue(element, attribute, written));
+  });
+}
+
+/** Gives all elements of a question the value that the user has typed. */
+export function answerWithValue(design: Design, open: OpenGuess, text: string): FormEdit {
+  const [first] = open.elements;
+  const schema = first && attributeSchema(blocks[first.kind], open.guess.attribute);
+  if (!schema) return { edits: [] };
+  const value = readTyped(text, schema, { cluster: design.cluster, keyword: first.kind, candidates: [] });
+  return 'refused' in value ? value : { edits: stateForAll(design, open, value.written) };
+}
+
+function writeValue({ kind }: GuessedElement, attribute: string, value: GuessedValue): string {
+  const type = attributeSchema(blocks[kind], attribute)?.type;
+  if (type === 'size') return writeSize(Number(value));
+  return type === 'duration' ? writeDuration(Number(value)) : String(value);
+}
+
+/** Gives each element the value that was counted for it. */
+export function answerAsCounted({ guess, elements }: OpenGuess): readonly Edit[] {
+  return elements.flatMap((element) =>
+    stateValue(element, guess.attribute, writeValue(element, guess.attribute, countedValue(guess, element))),
+  );
+}
+
+function writeNames(names: readonly string[]): string {
+  return `[${names.map((name) => writeName(name)).join(', ')}]`;
+}
+
+/** An empty list says that there is no domain. */
+export function listDomainControllers({ cluster }: Design, names: readonly string[]): readonly Edit[] {
+  return present(cluster.settings).flatMap((settings) => stateValue(settings, 'domain_controllers', writeNames(names)));
+}
+
+/** Adds a server without a site, which no failure of a site takes down, and lists it. */
+export function addOutsideDomainController(design: Design): readonly Edit[] {
+  const name = new UnusedValues(design.cluster).name('DC1');
+  return [...listDomainControllers(design, [name]), ...addBlocks(design, [{ keyword: 'server', label: name }])];
+}
+
+/** `sites` has the name of a site for each network that is only there. Without any, the nodes list their networks. */
+export function placeSubnets({ cluster }: Design, sites: ReadonlyMap<string, string>): readonly Edit[] {
+  const networks = cluster.networks.all;
+  if (sites.size > 0)
+    return networks.flatMap((network) =>
+      present(sites.get(network.name)).flatMap((site) => stateValue(network, 'site', writeName(site))),
+    );
+  return cluster.nodes.all.flatMap((node) => {
+    const names = networks.filter((network) => isConnected(node, network)).map(({ name }) => name);
+    return stateValue(node, 'networks', writeNames(names));
+  });
+}

@@ -1,0 +1,61 @@
+/** The open questions of a number of nodes. */
+import type { Cluster } from '../../model/cluster';
+import { present } from '../../util/arrays';
+import type { HostsNeeded } from '../capacity/hosts-needed';
+import { createLimitFinder } from '../capacity/limit';
+import type { ExplainedSizing, SizingChoices } from '../capacity/sizing';
+import { cautiousCluster } from './cautious-cluster';
+import { type OpenGuess, openGuesses } from './guesses';
+import type { GuessQuestion } from './question';
+import { decisiveGuesses, type Work } from './trials';
+
+function isAboutReserve({ guess }: OpenGuess): boolean {
+  return guess.attribute === 'memory_reserve';
+}
+
+/** Tries the guesses about memory on the nodes of an answer. A reserve that the user has chosen counts as stated. */
+export function* capacityQuestions(
+  cluster: Cluster,
+  needed: HostsNeeded,
+  chosen: SizingChoices = {},
+): Work<readonly GuessQuestion[]> {
+  const { count, built } = needed;
+  if (count === undefined) return [];
+  const all = openGuesses(built).filter(
+    (open) => open.guess.about === 'memory' && !(isAboutReserve(open) && chosen.reserve !== undefined),
+  );
+  const findLimit = createLimitFinder({ failures: needed.failures, kinds: needed.kinds });
+  const questions = yield* decisiveGuesses(all, function* (open) {
+    return (yield* findLimit(cautiousCluster(built, open))) && { kind: 'nodes', count };
+  });
+  const inDesign = openGuesses(cluster);
+  return questions.flatMap((question) =>
+    present(inDesign.find(({ guess }) => guess === question.guess)).map(({ elements }) => ({
+      ...question,
+      elements,
+      triedOn: question.elements,
+    })),
+  );
+}
+
+export interface QuestionedSizing extends ExplainedSizing {
+  readonly questions?: readonly GuessQuestion[];
+}
+
+/** Adds the questions to an answer. The question about the reserve takes the place of the remark on it. */
+export function* withCapacityQuestions(
+  cluster: Cluster,
+  sizing: ExplainedSizing,
+  chosen: SizingChoices = {},
+): Work<Required<QuestionedSizing>> {
+  const { needed, remarks } = sizing;
+  const found = yield* capacityQuestions(cluster, needed, chosen);
+  const ofReserve = found.find(isAboutReserve);
+  if (ofReserve?.consequence.kind !== 'nodes') return { ...sizing, questions: found };
+  const consequence = { ...ofReserve.consequence, needed: remarks.recommendedReserve?.count };
+  return {
+    ...sizing,
+    remarks: { ...remarks, recommendedReserve: undefined },
+    questions: found.with(found.indexOf(ofReserve), { ...ofReserve, consequence }),
+  };
+}

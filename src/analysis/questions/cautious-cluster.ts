@@ -1,0 +1,61 @@
+/** Puts cautious values into the model of a design, without editing and reading its text. */
+import type { Cluster, Collection } from '../../model/cluster';
+import { collectionOf } from '../../model/collection';
+import type { Group, Resource, VirtualMachine } from '../../model/elements';
+import { withNodes } from '../../model/paths';
+import { groupBy, present } from '../../util/arrays';
+import { memoize } from '../../util/memoize';
+import type { GuessedElement, OpenGuess } from './guesses';
+
+function mapCollection<E extends GuessedElement & { readonly key: string }>(
+  { all }: Collection<E>,
+  change: (element: E) => E,
+): Collection<E> {
+  return collectionOf(all.map((element) => change(element)));
+}
+
+/** Returns the cluster with cautious values in its nodes, storages, servers, roles, resources and workloads. */
+export function cautiousCluster(cluster: Cluster, open: readonly OpenGuess[]): Cluster {
+  const changes = open.flatMap(({ guess, elements }) =>
+    elements.flatMap((element) => present(guess.cautious?.(element)).map((value) => ({ guess, element, value }))),
+  );
+  if (changes.length === 0) return cluster;
+  const byBlock = groupBy(changes, ({ element }) => element.block);
+  const changed = <E extends GuessedElement>(original: E): E =>
+    (byBlock.get(original.block) ?? [])
+      // An implied resource has the block of its virtual machine.
+      .filter(({ element }) => element.kind === original.kind)
+      .reduce(
+        (before, { guess, value }) => ({ ...before, values: { ...before.values, [guess.attribute]: value } }),
+        original,
+      );
+
+  // An element that is in several collections has to be the same object in each.
+  const changedMachine = memoize((machine: VirtualMachine): VirtualMachine => ({
+    ...changed(machine),
+    workloads: machine.workloads.map(changed),
+  }));
+  const changedResource = memoize((resource: Resource) =>
+    resource.kind === 'virtual_machine' ? changedMachine(resource) : changed(resource),
+  );
+  const changedRole = (role: Group): Group => ({
+    ...changed(role),
+    resources: role.resources.map((resource) => changedResource(resource)),
+  });
+  const nodes = mapCollection(cluster.nodes, changed);
+  return {
+    ...cluster,
+    nodes,
+    paths: withNodes(cluster.paths, nodes.all),
+    storages: mapCollection(cluster.storages, changed),
+    servers: mapCollection(cluster.servers, changed),
+    groups: mapCollection(cluster.groups, changedRole),
+    resources: mapCollection(cluster.resources, changedResource),
+    virtualMachines: mapCollection(cluster.virtualMachines, changedMachine),
+    workloads: mapCollection(cluster.workloads, changed),
+    guestClusters: mapCollection(cluster.guestClusters, (guest) => ({
+      ...guest,
+      groups: guest.groups.map(changedRole),
+    })),
+  };
+}

@@ -1,0 +1,44 @@
+/** An open question: something that a design leaves out, and that decides a green answer. */
+import type { Network, VirtualMachine } from '../../model/elements';
+import type { Fault } from '../failures/faults';
+import type { Outcome } from '../failures/outcome';
+import type { RecoveryOption } from '../recovery/option';
+import type { FigureName } from '../targets/misses';
+import type { TargetResult } from '../targets/targets';
+import type { OpenGuess } from './guesses';
+
+/** A target that is met today, but not with cautious values. */
+export interface CautiousMiss {
+  /** The result of today. */
+  readonly result: TargetResult;
+  readonly figure: FigureName;
+  readonly fault: Fault;
+  readonly option: RecoveryOption;
+  /** The virtual machine that was taken for the domain controller. */
+  readonly controller: VirtualMachine | undefined;
+}
+
+/** What cautious values do to an answer. */
+export type Consequence =
+  | { readonly kind: 'down'; readonly outcome: Outcome }
+  /** The worst miss comes first. */
+  | { readonly kind: 'missed'; readonly misses: readonly [CautiousMiss, ...CautiousMiss[]] }
+  /** `count` nodes are too few. `needed` is set if it is known how many are enough. */
+  | { readonly kind: 'nodes'; readonly count: number; readonly needed?: number | undefined };
+
+export interface GuessQuestion extends OpenGuess {
+  readonly kind: 'guess';
+  readonly consequence: Consequence;
+  /** Set if the values were tried on other elements, such as the nodes that Capacity proposes. */
+  readonly triedOn?: OpenGuess['elements'];
+  /** The other guesses that the consequence needs. */
+  readonly together: readonly OpenGuess[];
+}
+
+/** Asks whether some client subnets reach every site. */
+export interface SubnetQuestion {
+  readonly kind: 'subnets';
+  readonly elements: readonly Network[];
+}
+
+export type OpenQuestion = GuessQuestion | SubnetQuestion;

@@ -1,0 +1,35 @@
+/** The buttons of an open question: each writes its answer into the design. */
+import * as vscode from 'vscode';
+import { outdatedText } from '../../protocol/files';
+import { answerActions, type QuestionAnswer } from '../../protocol/pages';
+import { isRecord, isStringList } from '../../protocol/parse';
+import { answerQuestionRequest } from '../../protocol/questions';
+import { UserError } from './errors';
+import type { Services } from './services';
+
+/** Validates an answer that a page has sent. */
+export function parseQuestionAnswer(value: unknown): QuestionAnswer | undefined {
+  if (!isRecord(value)) return undefined;
+  const { attribute, kind, names, texts } = value;
+  const action = answerActions.find((known) => known === value['action']);
+  if (!action || typeof attribute !== 'string' || typeof kind !== 'string') return undefined;
+  return isStringList(names) && isStringList(texts) ? { action, attribute, kind, names, texts } : undefined;
+}
+
+/** Returns whether the design has changed. */
+export async function answerQuestion(
+  services: Pick<Services, 'server' | 'history'>,
+  uri: vscode.Uri,
+  answer: QuestionAnswer,
+): Promise<boolean> {
+  await vscode.workspace.openTextDocument(uri);
+  const result = await services.server.request(answerQuestionRequest, { uri: uri.toString(), answer });
+  if ('refused' in result) throw new UserError(result.refused);
+  if ('computers' in result) {
+    const options = { placeHolder: 'Select all domain controllers', canPickMany: true, ignoreFocusOut: true } as const;
+    const chosen = (await vscode.window.showQuickPick(result.computers, options)) ?? [];
+    return chosen.length > 0 && answerQuestion(services, uri, { ...answer, texts: chosen.map(({ label }) => label) });
+  }
+  if (!(await services.history.apply(result.files))) throw new UserError(outdatedText);
+  return true;
+}

@@ -1,0 +1,50 @@
+/** How open questions change a verdict, and how they follow it in a text. */
+import type { PageVerdictView } from '../../protocol/pages';
+import type { QuestionView } from '../../protocol/questions';
+import { formatCount, paragraph } from '../../util/text';
+import { fittingHeadline } from '../headline-length';
+import type { DesignVerdict } from '../tolerance/design-verdict';
+
+export function formatQuestionCount({ length }: readonly unknown[]): string {
+  return formatCount(length, 'open question');
+}
+
+/** A green verdict becomes amber. A red one stays as it is. */
+export function withQuestions(verdict: DesignVerdict, questions: readonly unknown[]): DesignVerdict {
+  const {
+    mark,
+    headline,
+    predicate,
+    brief: [label, rest],
+  } = verdict;
+  if (questions.length === 0 || mark === 'red' || mark === 'none') return verdict;
+  const count = formatQuestionCount(questions);
+  const end =
+    mark === 'green' ? `, with ${count}` : `. ${formatCount(questions.length, 'question is', 'questions are')} open`;
+  return {
+    ...verdict,
+    mark: 'amber',
+    headline: fittingHeadline(headline + end, mark === 'green' ? label + end : headline),
+    predicate: predicate + end,
+    brief: [label, mark === 'green' ? `with ${count}` : [rest, count].filter(Boolean).join(' · ')],
+  };
+}
+
+/** The same for a number of nodes, whose headline is too long for more. */
+export function sizingWithQuestions(verdict: PageVerdictView, questions: readonly unknown[]): PageVerdictView {
+  return questions.length > 0 && verdict.state === 'online' ? { ...verdict, state: 'pending' } : verdict;
+}
+
+export function describeQuestion({ question, reason }: QuestionView): string {
+  return paragraph(question, reason);
+}
+
+/** Returns the lines that follow a verdict in a terminal, beginning with an empty one. */
+export function questionLines(questions: readonly QuestionView[]): readonly string[] {
+  if (questions.length === 0) return [];
+  return [
+    '',
+    'Open questions:',
+    ...questions.flatMap(({ question, reason, advice }) => [`  - ${question}`, `    ${reason}`, `    ${advice}`]),
+  ];
+}

@@ -1,0 +1,148 @@
+/** An open question in words, with the form for its answer. */
+import { formatFailed, formatServices } from '../../analysis/failures/wording';
+import { countedValue, type GuessedValue } from '../../analysis/questions/guesses';
+import type {
+  CautiousMiss,
+  Consequence,
+  GuessQuestion,
+  OpenQuestion,
+  SubnetQuestion,
+} from '../../analysis/questions/question';
+import { describeCopyObstacle, targetOf } from '../../analysis/targets/wording';
+import { attributeSchema, blocks } from '../../language/schema/schema';
+import type { Cluster } from '../../model/cluster';
+import { formatDuration, formatRoundedUp } from '../../model/duration';
+import { bytesPerMb, formatMemory } from '../../model/memory';
+import type { QuestionView } from '../../protocol/questions';
+import { distinct, unique } from '../../util/arrays';
+import { formatCount, formatList, formatSome, paragraph } from '../../util/text';
+
+function describeMiss({ result, figure, fault, option }: CautiousMiss): string {
+  const { name } = result.holder;
+  const { ms, missing } = option[figure];
+  const when = `after the loss of ${formatFailed(fault)}`;
+  const target_ms = targetOf(result, figure);
+  const target = formatDuration(target_ms);
+  const obstacle = describeCopyObstacle(option.blockedReplica ?? option);
+  if (obstacle) return `${name} would miss its target ${when}: ${obstacle}.`;
+  if (ms === Infinity) return `${name} would stay down ${when}.`;
+  if (ms <= target_ms) return `${name} could miss its target of ${target} ${when}.`;
+  const time = `${missing ? 'at least ' : ''}${formatRoundedUp(ms)}`;
+  const effect = figure === 'downtime' ? `be down for ${time}` : `lose ${time} of data`;
+  return `${name} would ${effect} ${when}. Its target is ${target}.`;
+}
+
+/** Returns the end of a sentence that begins with a condition. */
+function describeConsequence(consequence: Consequence): string {
+  if (consequence.kind === 'missed') return describeMiss(consequence.misses[0]);
+  if (consequence.kind === 'nodes') {
+    const { count, needed } = consequence;
+    return needed === undefined
+      ? `${formatCount(count, 'node')} would not be enough.`
+      : `you would need ${formatCount(needed, 'node')}.`;
+  }
+  const { down, faults } = consequence.outcome;
+  if (faults.length === 0) return `${formatServices(down)} would not start.`;
+  return `${formatServices(down)} would stay down after the loss of ${formatList(faults.map(formatFailed))}.`;
+}
+
+function describeTogether({ together }: GuessQuestion): string {
+  return together.length === 0
+    ? ''
+    : `, and with a cautious answer to the other ${together.length === 1 ? 'question' : 'questions'}`;
+}
+
+/** Returns the different values in words, the smallest first. */
+function formatValues(
+  { guess, elements: [element] }: GuessQuestion,
+  values: readonly GuessedValue[],
+): readonly string[] {
+  const type = element && attributeSchema(blocks[element.kind], guess.attribute)?.type;
+  const format = (value: GuessedValue): string => {
+    if (type === 'size') return formatMemory(Number(value) / bytesPerMb);
+    return type === 'duration' ? formatDuration(Number(value)) : String(value);
+  };
+  return distinct(
+    distinct(values)
+      .toSorted((left, right) => Number(left) - Number(right))
+      .map(format),
+  );
+}
+
+function formatRange([first = '', ...others]: readonly string[]): string {
+  return [first, ...others.slice(-1)].join(' to ');
+}
+
+type Details = Pick<QuestionView, 'reason' | 'advice' | 'form'>;
+
+function valueDetails(question: GuessQuestion, kind: string): Details {
+  const { guess, elements, triedOn = elements, consequence } = question;
+  const counted = formatValues(
+    question,
+    triedOn.map((element) => countedValue(guess, element)),
+  );
+  const cautious = formatValues(
+    question,
+    triedOn.flatMap((element) => guess.cautious?.(element) ?? []),
+  );
+  const today = guess.counted?.text ?? formatRange(counted);
+  const isOneValue = !guess.counted && counted.length === 1;
+  return {
+    reason: paragraph(
+      `We counted ${today}.`,
+      `With ${formatRange(cautious)}${describeTogether(question)},`,
+      describeConsequence(consequence),
+    ),
+    advice: `Set ${guess.attribute} in ${elements.length === 1 ? 'the' : 'each'} ${kind}.`,
+    form: {
+      kind: 'value',
+      value: isOneValue ? today : '',
+      example: cautious.at(-1) ?? '',
+      keep: isOneValue ? '' : `Keep ${today}`,
+    },
+  };
+}
+
+function domainDetails(question: GuessQuestion): Details {
+  const { consequence } = question;
+  const controller = consequence.kind === 'missed' ? consequence.misses[0].controller : undefined;
+  return {
+    reason: `If the domain had to wait for ${controller?.name ?? 'the last virtual machine'}${describeTogether(question)}, ${describeConsequence(consequence)}`,
+    advice: 'Set domain_controllers in the cluster, or domain_controllers = [] if there is no domain.',
+    form: { kind: 'computers' },
+  };
+}
+
+function guessView(question: GuessQuestion): QuestionView {
+  const { guess, elements } = question;
+  const names = elements.map(({ name }) => name);
+  const kind = elements[0]?.kind ?? '';
+  return {
+    attribute: guess.attribute,
+    kind,
+    names,
+    question: guess.question(formatSome(names), names.length === 1 ? 'does' : 'do'),
+    ...(guess.waitsForLastMachine ? domainDetails(question) : valueDetails(question, kind)),
+  };
+}
+
+function subnetView({ sites }: Cluster, { elements }: SubnetQuestion): QuestionView {
+  const names = elements.map(({ name }) => name);
+  return {
+    attribute: 'site',
+    kind: 'network',
+    names,
+    question: `Do the subnets ${formatSome(names)} reach every site?`,
+    reason: 'We counted on that. If each site has its own subnet, a role needs an address in each to fail over.',
+    advice: 'Set site in each network, or networks in each node.',
+    form: { kind: 'sites', sites: sites.all.map(({ name }) => name) },
+  };
+}
+
+/** A question that several answers have is asked once. */
+export function questionViews(cluster: Cluster, questions: readonly OpenQuestion[]): readonly QuestionView[] {
+  const views = questions.map((question) =>
+    question.kind === 'guess' ? guessView(question) : subnetView(cluster, question),
+  );
+  return unique(views, ({ kind, attribute }) => `${kind} ${attribute}`);
+}

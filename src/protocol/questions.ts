@@ -1,0 +1,36 @@
+/** The open questions below a verdict, and the request that writes an answer into the design. */
+import { RequestType } from 'vscode-jsonrpc';
+import type { PlannedFile } from './files';
+import type { QuestionAnswer } from './pages';
+
+/** The fields for an answer. */
+export type AnswerForm =
+  /** `value` is what was counted; empty if that is not one value. `keep`: the label of the button that states it then. */
+  | { readonly kind: 'value'; readonly value: string; readonly example: string; readonly keep: string }
+  | { readonly kind: 'computers' }
+  | { readonly kind: 'sites'; readonly sites: readonly string[] };
+
+export interface QuestionView {
+  readonly attribute: string;
+  /** The kind of the elements that lack the attribute, and their names. */
+  readonly kind: string;
+  readonly names: readonly string[];
+  readonly question: string;
+  /** Why the answer matters. */
+  readonly reason: string;
+  /** What to write in the design, for readers who have no form. */
+  readonly advice: string;
+  readonly form: AnswerForm;
+}
+
+/** `computers`: the user has to select some of these first. */
+export type AnswerResult =
+  | { readonly files: readonly PlannedFile[] }
+  | { readonly computers: readonly { readonly label: string; readonly description: string }[] }
+  | { readonly refused: string };
+
+export const answerQuestionRequest = new RequestType<
+  { readonly uri: string; readonly answer: QuestionAnswer },
+  AnswerResult,
+  void
+>('hacluster/answerQuestion');

@@ -1,0 +1,79 @@
+/** Turns the answer to an open question into one edit of the design. */
+import {
+  addOutsideDomainController,
+  answerAsCounted,
+  answerWithValue,
+  listDomainControllers,
+  placeSubnets,
+} from '../../analysis/questions/answers';
+import { openGuesses } from '../../analysis/questions/guesses';
+import { subnetQuestions } from '../../analysis/questions/subnets';
+import { inLineBreaksOf } from '../../checks/edits/new-blocks';
+import type { FormEdit } from '../../checks/edits/properties/attributes';
+import type { Cluster } from '../../model/cluster';
+import type { Design } from '../../model/design';
+import type { QuestionAnswer } from '../../protocol/pages';
+import { answerQuestionRequest, type AnswerResult } from '../../protocol/questions';
+import { placedEdits, plannedFiles } from '../lsp/edits';
+import type { ServerContext } from '../requests';
+import { simulationProblemOf } from '../workspace/workspace';
+import { planOutdated } from './planner';
+
+/** Names such as DC01 are offered first. */
+function possibleControllers({ servers, virtualMachines }: Cluster) {
+  const looksLikeController = (name: string): number => Number(/(?:dc|(?<![a-z])ad)(?![a-z])/i.test(name));
+  return [...servers.all, ...virtualMachines.all]
+    .sort((left, right) => looksLikeController(right.name) - looksLikeController(left.name))
+    .map(({ kind, name }) => ({ label: name, description: kind === 'server' ? 'server' : 'virtual machine' }));
+}
+
+function subnetEdits(design: Design, { names, texts }: QuestionAnswer): FormEdit {
+  const { cluster } = design;
+  const sites = new Map(names.flatMap((name, index) => (texts[index] ? [[name, texts[index]] as const] : [])));
+  const areKnown = [...sites.values()].every((site) => cluster.sites.get(site.toLowerCase()));
+  return areKnown && subnetQuestions(cluster).length > 0 ? { edits: placeSubnets(design, sites) } : planOutdated;
+}
+
+/** Refuses an answer whose elements have stated the attribute in the meantime. */
+export function answerEdits(design: Design, answer: QuestionAnswer): FormEdit {
+  const { action, attribute, kind, texts } = answer;
+  if (action === 'setSites') return subnetEdits(design, answer);
+  const names = new Set(answer.names);
+  const open = openGuesses(design.cluster)
+    .map(({ guess, elements }) => ({
+      guess,
+      elements: elements.filter((element) => element.kind === kind && names.has(element.name)),
+    }))
+    .find(({ guess, elements }) => guess.attribute === attribute && elements.length > 0);
+  if (!open) return planOutdated;
+  switch (action) {
+    case 'setValue':
+      return answerWithValue(design, open, texts[0] ?? '');
+    case 'keepValue':
+      return { edits: answerAsCounted(open) };
+    case 'selectComputers':
+      return { edits: listDomainControllers(design, texts) };
+    case 'noDomain':
+      return { edits: listDomainControllers(design, []) };
+    case 'domainElsewhere':
+      return { edits: addOutsideDomainController(design) };
+  }
+}
+
+export function serveQuestions({ requests, workspace }: ServerContext): void {
+  requests.handle(answerQuestionRequest, 'The answer to a question', async ({ uri, answer }): Promise<AnswerResult> => {
+    await workspace.ready(uri);
+    const open = workspace.get(uri);
+    if (!open) return { refused: 'The design is not open.' };
+    const analysis = workspace.analyse(open);
+    const problem = simulationProblemOf(analysis);
+    if (problem !== undefined) return { refused: problem };
+    const { design } = analysis;
+    if (answer.action === 'selectComputers' && answer.texts.length === 0)
+      return { computers: possibleControllers(design.cluster) };
+    const change = answerEdits(design, answer);
+    if ('refused' in change) return change;
+    const placed = placedEdits(inLineBreaksOf(design, change.edits), design.documents);
+    return placed ? { files: plannedFiles(placed, (file) => workspace.get(file)?.version ?? null) } : planOutdated;
+  });
+}

@@ -1,0 +1,112 @@
+/** The open questions below a verdict, each with the fields that answer it. */
+import { createContext, type VNode } from 'preact';
+import { useContext, useState } from 'preact/hooks';
+import type { QuestionAnswer } from '../../src/protocol/pages';
+import type { AnswerForm, QuestionView } from '../../src/protocol/questions';
+import { Button, LinkButton } from './controls';
+import { SelectField } from './planning';
+import './questions.css';
+
+/** Sends an answer to the extension. The planning tab provides it. */
+export const AnswerQuestion = createContext<((answer: QuestionAnswer) => void) | undefined>(undefined);
+
+type FormProps<Kind> = Extract<AnswerForm, { readonly kind: Kind }> & {
+  readonly view: QuestionView;
+  readonly answer: (action: QuestionAnswer['action'], ...texts: readonly string[]) => void;
+};
+
+function ValueForm({ value, example, keep, view, answer }: FormProps<'value'>): VNode {
+  const [text, setText] = useState(value);
+  const isEmpty = text.trim() === '';
+  const set = (): void => {
+    if (!isEmpty) answer('setValue', text);
+  };
+  return (
+    <div class="question-form number">
+      <input
+        maxLength={64}
+        aria-label={view.question}
+        value={text}
+        placeholder={example}
+        onInput={({ currentTarget }) => setText(currentTarget.value)}
+        onKeyDown={({ key }) => key === 'Enter' && set()}
+      />
+      <Button primary disabled={isEmpty} title={view.advice} onClick={set}>
+        {view.names.length > 1 ? 'Set for Each' : 'Set'}
+      </Button>
+      {keep !== '' && <LinkButton onClick={() => answer('keepValue')}>{keep}</LinkButton>}
+    </div>
+  );
+}
+
+function ComputersForm({ answer }: FormProps<'computers'>): VNode {
+  return (
+    <div class="question-form">
+      <Button primary onClick={() => answer('selectComputers')}>
+        Select…
+      </Button>
+      <LinkButton onClick={() => answer('domainElsewhere')}>They are elsewhere</LinkButton>
+      <LinkButton onClick={() => answer('noDomain')}>There is no domain</LinkButton>
+    </div>
+  );
+}
+
+function SitesForm({ sites, view: { names }, answer }: FormProps<'sites'>): VNode {
+  const [chosen, setChosen] = useState(names.map(() => ''));
+  const options = [
+    { value: '', label: 'every site' },
+    ...sites.map((site) => ({ value: site, label: `only ${site}` })),
+  ];
+  return (
+    <>
+      <div class="question-form">
+        {names.map((name, index) => (
+          <SelectField
+            key={name}
+            label={name}
+            value={chosen[index] ?? ''}
+            options={options}
+            onChange={(site) => setChosen(chosen.with(index, site))}
+          />
+        ))}
+      </div>
+      <div class="question-form">
+        <Button primary disabled={!chosen.some(Boolean)} onClick={() => answer('setSites', ...chosen)}>
+          Set
+        </Button>
+        <LinkButton onClick={() => answer('setSites')}>They reach every site</LinkButton>
+      </div>
+    </>
+  );
+}
+
+function Question({ view }: { readonly view: QuestionView }): VNode {
+  const { attribute, kind, names, question, reason, form } = view;
+  const send = useContext(AnswerQuestion);
+  const answer: FormProps<'value'>['answer'] = (action, ...texts) => send?.({ action, attribute, kind, names, texts });
+  return (
+    <li>
+      <b>{question}</b>
+      <p>{reason}</p>
+      {form.kind === 'value' && <ValueForm {...form} view={view} answer={answer} />}
+      {form.kind === 'computers' && <ComputersForm {...form} view={view} answer={answer} />}
+      {form.kind === 'sites' && <SitesForm {...form} view={view} answer={answer} />}
+    </li>
+  );
+}
+
+/** Shows nothing for an empty list. */
+export function Questions({
+  questions = [],
+}: {
+  readonly questions: readonly QuestionView[] | undefined;
+}): VNode | null {
+  if (questions.length === 0) return null;
+  return (
+    <ul class="open-questions" aria-label="Open questions">
+      {questions.map((view) => (
+        <Question key={view.question} view={view} />
+      ))}
+    </ul>
+  );
+}
