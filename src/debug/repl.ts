@@ -149,9 +149,10 @@ export function completionsOf(
   const exact = openList.test(complete) ? named(cluster.nodes.all) : propertiesAfter(declarations, complete);
   const last = before.at(-1);
   const isOpen = before.length === 0 || (last !== undefined && /(?:[=<>!(]|\band|\bor|\bnot)$/.test(last));
+  const ofAction = actionWords(cluster, before);
   const found = exact ?? [
-    ...actionWords(cluster, before),
-    ...(last === undefined ? [] : namesOfKind(cluster, declarations, last)),
+    ...ofAction,
+    ...(last === undefined || ofAction.length > 0 ? [] : namesOfKind(cluster, declarations, last)),
     ...(isOpen ? anything(declarations) : []),
   ];
   const seen = new Map(found.filter(fits).map((item) => [item.text, item]));

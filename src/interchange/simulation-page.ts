@@ -40,7 +40,7 @@ const figures: Readonly<Record<ManualSection, readonly Figure[]>> = {
     setting('cluster', 'resiliency_default_period', 'resiliency period, from 2016'),
     setting('cluster', 'quarantine_threshold', 'failures of a node within an hour before it is quarantined'),
     setting('cluster', 'quarantine_duration', 'length of the quarantine'),
-    setting('node', 'boot_time', 'start of a node'),
+    setting('node', 'boot_time', 'start of a node, except in a restart'),
     {
       what: 'nodes in quarantine at the same time',
       value: `one in ${nodesPerQuarantinedNode}, at least one`,
@@ -150,7 +150,7 @@ const figures: Readonly<Record<ManualSection, readonly Figure[]>> = {
     },
     setting('availability_group', 'online_time', 'the new primary of an availability group comes online'),
   ],
-  'Domain controllers': [setting('server', 'boot_time', 'start of a server outside the cluster')],
+  'Domain controllers': [setting('server', 'boot_time', 'start of a server outside the cluster, except in a restart')],
   'Guest clusters and NLB clusters': [
     {
       what: 'missed heartbeats of an NLB member',

@@ -97,7 +97,7 @@ const menus: Readonly<Record<FailingKind, KindMenu> & Record<string, KindMenu>> 
   group: {
     actions: ['fail', 'failOnEveryNode', 'failOnce', 'moveTo'],
     forced: 'forceFailover',
-    edits: ['changeOwner', ...ofRoles],
+    edits: ['changeOwner', 'dependsOn', ...ofRoles],
     views: bothViews,
   },
   virtual_machine: {
@@ -120,7 +120,7 @@ const menus: Readonly<Record<FailingKind, KindMenu> & Record<string, KindMenu>> 
   guest_cluster: { actions: [], edits: ofRoles, views: ['showInDependencies'] },
   nlb_cluster: { actions: [], edits: ofRoles, views: ['showInDependencies'] },
   affinity_rule: { actions: [], edits: named, views: [] },
-  application: { actions: [], edits: [...named, 'addToRecovery'], views: ['showInDependencies'] },
+  application: { actions: [], edits: ['dependsOn', ...named, 'addToRecovery'], views: ['showInDependencies'] },
   tier: { actions: [], edits: named, views: [] },
   replication: { actions: [], edits: named, views: [] },
   backup: { actions: [], edits: named, views: [] },

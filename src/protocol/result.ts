@@ -128,7 +128,14 @@ export type RemedyEditResult = readonly { readonly uri: string; readonly text: s
 
 /** Edits for the current text, or why there are none. */
 export type ResultEdits =
-  { readonly files: readonly PlannedFile[]; readonly summary: string } | { readonly refused: string } | null;
+  | {
+      readonly files: readonly PlannedFile[];
+      readonly summary: string;
+      /** The id of the element that the edits add. */
+      readonly added?: string | undefined;
+    }
+  | { readonly refused: string }
+  | null;
 
 export type ReportFormat = 'html' | 'markdown';
 

@@ -67,14 +67,21 @@ export const nodeChoicesRequest = new RequestType<ElementTarget, readonly NodeCh
   'hacluster/sideBar/nodes',
 );
 
-/** A resource that another one can depend on. `picked`: it does so now. */
+/** An element that another one can depend on. `picked`: it does so now. */
 export interface ProviderChoice {
   readonly name: string;
   readonly description: string;
   readonly picked: boolean;
 }
 
-export const providerChoicesRequest = new RequestType<ElementTarget, readonly ProviderChoice[] | ChangeRefusal, void>(
+/** The list of *Depends On…*. Its title and hint say what a tick means for the element. */
+export interface ProviderList {
+  readonly title: string;
+  readonly hint: string;
+  readonly choices: readonly ProviderChoice[];
+}
+
+export const providerChoicesRequest = new RequestType<ElementTarget, ProviderList | ChangeRefusal, void>(
   'hacluster/sideBar/providers',
 );
 

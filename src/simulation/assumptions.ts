@@ -50,9 +50,10 @@ export const assumptionRules = {
     text: 'Crashes and lost connections count towards quarantine, but a clean stop does not. The quarantine begins as soon as the node is removed from the cluster. The virtual machines of the node move away when the node can communicate again. Otherwise they fail over after the resiliency period.',
     source: sources.systemEvents,
   },
+  // The id stands for a restart without boot_time. Scripts rely on its spelling.
   'restarts-at-once': {
     section: 'Node failure',
-    text: 'A node restarts in no time unless you set its boot_time. Microsoft publishes no figure.',
+    text: 'A node or server that restarts is away for 5 minutes unless you set its boot_time.',
     source: sources.clusterProperties,
   },
   'paused-keeps-vote': {

@@ -16,6 +16,8 @@ export const timings = {
   turnOff: 0,
   /** Time a guest needs to shut down. */
   shutDown: 30_000,
+  /** Time that a node or server without `boot_time` is away when it restarts. */
+  restart: 300_000,
   /** Rate of a live migration for each Gb/s of its network. */
   liveRate: 100,
   /** Share of the memory that changes during a live migration and is copied again. */

@@ -42,8 +42,8 @@ describe('a restart', () => {
 
     await openFile(page, small);
     await runCommand(page, 'HA Cluster: Simulate Failover…');
-    await listed(page, 'HostA loses power').waitFor();
-    await pick(page, 'HostA loses power');
+    await listed(page, 'HostA fails').waitFor();
+    await pick(page, 'HostA fails');
     await pickFault(page, 'Network Heartbeat fails');
     await page.keyboard.press('Enter');
     await pick(page, 'One after the other');

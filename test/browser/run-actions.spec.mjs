@@ -104,7 +104,7 @@ describe('the actions of a run', () => {
 
   it('are removed', async () => {
     await goToPhase(frame, 'HV-1 fails');
-    await inject('HV-2 loses power');
+    await inject('HV-2 fails');
     await shows('0 s: HV-1 fails', '0 s: HV-2 fails', '1 min 30 s: HV-1 is repaired');
     await list().getByRole('button', { name: 'Remove “HV-1 is repaired”' }).click();
     await shows('0 s: HV-1 fails', '0 s: HV-2 fails');

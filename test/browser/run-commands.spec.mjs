@@ -50,7 +50,7 @@ describe('a paused run', () => {
     const { page } = window();
     await focusEditor(page, name);
     await runCommand(page, 'HA Cluster: Inject Failure…');
-    await choose(page, 'HostB loses power');
+    await choose(page, 'HostB fails');
     await headline(frame, 'HostB');
   });
 
@@ -119,7 +119,7 @@ describe('a maximized panel', () => {
     await until('the whole window', isMaximized);
     await shape(frame, 'node:HostB').click();
     await frame.getByRole('button', { name: 'Simulate…' }).click();
-    await choose(page, 'HostA loses power');
+    await choose(page, 'HostA fails');
     await headline(frame, 'HostA fails');
     await frame.getByRole('button', { name: 'Next', exact: true }).click();
     await headline(frame, 'heartbeats');
@@ -151,8 +151,8 @@ describe('several faults', () => {
     const { page } = window();
     await focusEditor(page, name);
     await runCommand(page, 'HA Cluster: Simulate Failover…');
-    await listed(page, 'HostA loses power').waitFor();
-    await pick(page, 'HostA loses power');
+    await listed(page, 'HostA fails').waitFor();
+    await pick(page, 'HostA fails');
     await choose(page, 'Network Heartbeat fails');
   };
   /** @param {string} text @param {string} time */

@@ -33,7 +33,7 @@ describe('two simulations of one design', () => {
   it('are shown one at a time, at first the one that was started last', async () => {
     const { page } = window();
     await openFile(page, name);
-    await simulate('HostA loses power', 'F5');
+    await simulate('HostA fails', 'F5');
     await showRun(page);
     await bothShow(...first);
     await simulate('VM1 crashes');
@@ -55,7 +55,7 @@ describe('two simulations of one design', () => {
 
   it('are not both kept if commands have started them', async () => {
     const { page } = window();
-    await simulate('HostA loses power');
+    await simulate('HostA fails');
     await page.locator('.activitybar [aria-label*="1 active session"]').first().waitFor();
     await bothShow(...first);
     await debug(page, 'stop');

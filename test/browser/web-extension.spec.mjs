@@ -103,8 +103,8 @@ describe('the extension in the browser', () => {
   it('steps through a failover, and back', async () => {
     await focusEditor(page, name);
     await runCommand(page, 'HA Cluster: Simulate Failover…');
-    await listed(page, 'HostA loses power').waitFor();
-    await pick(page, 'HostA loses power');
+    await listed(page, 'HostA fails').waitFor();
+    await pick(page, 'HostA fails');
     await page.keyboard.press('Enter');
     await showRun(page);
     const { event } = await currentPosition(page);

@@ -13,7 +13,13 @@ describe('the context menu of an element', () => {
     ['node:A', 'node', 'up', true, 'fail drain shutDown restart isolate showInStorage goToText'],
     ['node:A', 'node', 'paused', true, 'fail resume shutDown restart isolate showInStorage goToText'],
     ['node:A', 'node', 'down', true, 'repair showInStorage goToText'],
-    ['resource:IP', 'ip_address', 'online', false, 'fail failOnce dependsOn rename delete showInDependencies goToText'],
+    [
+      'resource:IP',
+      'ip_address',
+      'online',
+      false,
+      'fail failOnEveryNode failOnce dependsOn rename delete showInDependencies goToText',
+    ],
     [
       'resource:VM',
       'virtual_machine',

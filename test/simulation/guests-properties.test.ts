@@ -46,7 +46,13 @@ const action = fc.oneof(
   member.map((to) => `move group App to ${to}`),
   member.map((of) => `drain nlb_host ${of}`),
   fc.constantFrom('online', 'offline').map((verb) => `${verb} group App`),
-  fc.constantFrom('fail resource Svc', 'fail resource Svc permanently', 'repair resource Svc', 'fail disk Data'),
+  fc.constantFrom(
+    'fail resource Svc',
+    'fail resource Svc permanently',
+    `fail resource Svc on node ${members[0] ?? ''}`,
+    'repair resource Svc',
+    'fail disk Data',
+  ),
   { arbitrary: randomActions(hosts), weight: 3 },
   fc.constantFrom('repair disk Data', 'fail disk GW', 'repair disk GW', 'fail storage SAN', 'repair storage SAN'),
 );

@@ -64,6 +64,7 @@ const action = fc.oneof(
   fc.tuple(fc.constantFrom('fail', 'repair'), name).map(([verb, of]) => `${verb} disk "${of} disk"`),
   fc.tuple(fc.constantFrom('online', 'offline'), name).map(([verb, of]) => `${verb} group ${of}`),
   fc.tuple(fc.constantFrom('', ' permanently'), name).map(([how, of]) => `fail resource "${of} configuration"${how}`),
+  fc.tuple(node, name).map(([on, of]) => `fail resource "${of} configuration" on node ${on}`),
   fc.tuple(node, name).map(([to, of]) => `move group ${of} to ${to}`),
   fc.constantFrom('move group K', 'fail witness', 'repair witness', 'fail storage SAN', 'repair storage SAN'),
   fc.tuple(node).map(([on]) => `disconnect node ${on} from storage SAN`),

@@ -1,145 +1,88 @@
-import { describe, it } from 'vitest';
-import { checkExample, share, type Example } from './membership-support';
-import { headOf } from './support';
+import { describe, expect, it } from 'vitest';
+import { checkDesign } from '../../src/checks/check';
+import { startWarnings } from '../../src/checks/start-warnings';
+import type { Design } from '../../src/model/design';
+import { isConnected } from '../../src/model/networks';
+import { endState } from '../../src/run/state';
+import { designOf, editedDesign } from '../support/design';
+import { checkExample } from './membership-support';
+import { runOf } from './support';
 
-interface Plan {
-  readonly nodes?: number;
-  /** The networks for clients of each node; the last one counts for the others. */
-  readonly clients: readonly string[];
-}
+const start = 'cluster C { version = "2022"  quorum { witness = "account" } }';
 
-/** A role with an IP address on each of the first two nodes, in a network for clients; heartbeats have a network of their own. */
-function rolesOn({ nodes = 2, clients }: Plan): string {
-  const networkOf = (node: number): string => clients[Math.min(node, clients.length) - 1] ?? '';
-  const head = headOf({ version: '2019', nodes, quorum: share }).replace(
-    /node "HV-0(\d)" \{/g,
-    (text, node: string) => `${text} networks = [${networkOf(Number(node))}, Ring] `,
-  );
-  const roles = [1, 2].map(
-    (node) => `group "S${node}" { owner = HV-0${node}
-      ip_address "S${node} address" { network = ${networkOf(node)} }
-      network_name "S${node} name" { depends_on = "S${node} address" }
-    }`,
-  );
-  const networks = [...new Set(clients)].map((name) => `network ${name} { role = cluster_and_client }`);
-  return [head, ...networks, 'network Ring { role = cluster }', ...roles].join('\n');
-}
+describe('an address that a finding rejects', () => {
+  const stateOfAddress = ({ cluster }: Design) => endState(runOf(cluster, [])).get('resource', 'IP', 'state');
 
-const examples: readonly Example[] = [
-  {
-    id: 'one subnet',
-    says: 'roles leave the node that clients can no longer reach',
-    design: rolesOn({ clients: ['LAN'] }),
-    lines: [
-      'at 1m disconnect node HV-01 from network LAN',
-      'expect S1 online on HV-02 within 2m',
-      'expect S2 online on HV-02 always',
-    ],
-  },
-  {
-    id: 'one subnet',
-    says: 'a short loss between two health checks is not noticed',
-    design: rolesOn({ clients: ['LAN'] }),
-    lines: [
-      'at 61s disconnect node HV-01 from network LAN',
-      'at 62s connect node HV-01 to network LAN',
-      'expect S1 online on HV-01 always',
-    ],
-  },
-  {
-    id: 'one subnet',
-    says: 'without the network no role is online anywhere; it can be brought online afterwards',
-    design: rolesOn({ clients: ['LAN'] }),
-    lines: [
-      'at 1m fail network LAN',
-      'expect group S1 failed at 10m',
-      'expect group S2 failed at 10m',
-      'at 11m repair network LAN',
-      'at 12m online group S1',
-      'expect S1 online within 1m',
-    ],
-  },
-  {
-    id: 'a subnet for each site',
-    says: 'with two nodes the roles of both fail',
-    design: rolesOn({ clients: ['East', 'West'] }),
-    lines: [
-      'at 1m disconnect node HV-01 from network East',
-      'expect group S1 failed at 10m',
-      'expect group S2 failed at 10m',
-    ],
-  },
-  {
-    id: 'a subnet for each site',
-    says: 'with a third node only the roles of the disconnected one are concerned',
-    design: rolesOn({ nodes: 3, clients: ['East', 'West'] }),
-    lines: [
-      'at 1m disconnect node HV-01 from network East',
-      'expect group S1 failed at 10m',
-      'expect S2 online on HV-02 always',
-    ],
-  },
-  {
-    id: 'a subnet for each site',
-    says: 'a node that has lost power does not take the address of the other with it',
-    design: rolesOn({ clients: ['East', 'West'] }),
-    lines: ['at 1m fail node HV-01', 'expect S2 online on HV-02 always'],
-  },
-];
+  it.each([
+    ['"10.0.1.51"', 'network/address-outside-subnet'],
+    ['"10.0.1.50"', 'network/address-outside-subnet'],
+    ['"10.0.1.51"  network = LAN', 'network/address-outside-subnet'],
+    ['"10.0.0.255"', 'network/address-unusable'],
+    ['"10.9.0.51"', 'network/role-mismatch'],
+  ])('fails until it is fixed: %s', (address, code) => {
+    const design = designOf(`${start}
+      network LAN { subnet = "10.0.0.0/24" }
+      network Beat { subnet = "10.9.0.0/24"  role = cluster }
+      node A { memory = 8GB }
+      node B { memory = 8GB }
+      group Other { ip_address Used { address = "10.0.0.50" } }
+      group G { ip_address IP { address = ${address} }  network_name N { depends_on = IP } }`);
+    expect(stateOfAddress(design)).toBe('failed');
+    expect(startWarnings(design.cluster)).toEqual([]);
+    const fixed = editedDesign(
+      design,
+      checkDesign(design).find((finding) => finding.code === code)?.fixes[0]?.edits ?? [],
+    );
+    expect(stateOfAddress(fixed)).toBe('online');
+    expect(startWarnings(fixed.cluster)).toEqual([]);
+  });
+});
 
-/** One role with an address for each of two subnets; the second and third node share a subnet. */
-function overSubnets(nodes: number): string {
-  const role = `group "SQL" { owner = HV-01
-    ip_address "A East" { network = East }
-    ip_address "A West" { network = West }
-    network_name "SQL name" { depends_on = "A East" or "A West" }
-  }`;
-  return [rolesOn({ nodes, clients: ['East', 'West'] }), role].join('\n');
-}
+describe('a network of one site', () => {
+  const sites = (nodeB: string): string => `${start}
+    site East
+    site West
+    switch S
+    rack R { site = West }
+    network E { subnet = "10.1.0.0/24"  site = East }
+    network W { subnet = "10.2.0.0/24"  site = West }
+    node A { memory = 8GB  site = East }
+    node B { memory = 8GB  ${nodeB} }\n`;
 
-const whileCut = ['at 1m disconnect node HV-01 from network East', 'at 10m connect node HV-01 to network East'];
+  it.each([
+    ['site = West', 'W', []],
+    ['rack = R', 'W', []],
+    ['site = West  networks = [E, W]', 'W', ['network/other-site']],
+    ['site = West  adapter NIC { switch = S  networks = [E, W] }', 'W', ['network/other-site']],
+    ['networks = [W]', '', ['network/other-site']],
+    ['', '', ['network/no-cluster-network']],
+    ['site = Wset  networks = [W]', 'W', ['language/unresolved-reference']],
+  ])('connects a node with “%s” to “%s”', (nodeB, networks, errors) => {
+    const design = designOf(sites(nodeB));
+    const node = design.cluster.nodes.get('b');
+    const connected = design.cluster.networks.all.filter((network) => node && isConnected(node, network));
+    expect(connected.map(({ name }) => name).join()).toBe(networks);
+    expect(
+      checkDesign(design)
+        .filter(({ severity }) => severity === 'error')
+        .map(({ code }) => code),
+    ).toEqual(errors);
+  });
 
-const alternatives: readonly Example[] = [
-  {
-    id: 'several subnets',
-    says: 'with two nodes the role stays failed when the network is back, until its next retry',
-    design: overSubnets(2),
-    lines: [...whileCut, 'expect group SQL failed at 60m', 'expect group SQL online at 62m'],
-  },
-  {
-    id: 'several subnets',
-    says: 'or until someone brings it online',
-    design: overSubnets(2),
-    lines: [...whileCut, 'at 20m online group SQL', 'expect group SQL online within 1m'],
-  },
-  {
-    id: 'several subnets',
-    says: 'only the address of the own subnet is online',
-    design: overSubnets(3),
-    lines: [
-      'expect group SQL online at 10s',
-      'expect "A East" online at 10s',
-      'expect "A West" offline at 10s',
-      'at 1m move group SQL to HV-02',
-      'expect group SQL online within 1m',
-      'expect "A East" offline',
-      'expect "A West" online',
-    ],
-  },
-  {
-    id: 'several subnets',
-    says: 'the role moves to the other subnet when its own fails',
-    design: overSubnets(3),
-    lines: [
-      'at 1m fail network East',
-      'expect group SQL online within 2m',
-      'expect "A East" offline',
-      'expect "A West" online',
-      'expect SQL owned by HV-03',
-    ],
-  },
-];
-
-describe('IP addresses in a network that fails', () => {
-  it.each([...examples, ...alternatives])('$id: $says', checkExample);
+  it.each([
+    ['10.2.0.20', 'expect G online on B'],
+    ['10.1.0.21', 'expect N offline'],
+    ['10.3.0.20', 'expect N offline'],
+  ])('with the second address %s: %s', (address, expectation) => {
+    const design = `${sites('site = West')}group G { owner = A
+      ip_address IP1 { address = "10.1.0.20" }
+      ip_address IP2 { address = "${address}" }
+      network_name N { depends_on = IP1 or IP2 } }`;
+    checkExample({
+      id: '',
+      says: '',
+      design,
+      lines: ['expect G online on A at 30s', 'at 1m fail site East', expectation],
+    });
+  });
 });

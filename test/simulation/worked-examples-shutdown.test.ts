@@ -228,8 +228,8 @@ describe('shutdown and restart of a host', () => {
       '49.152s, votes_counted, votes 3, present 3, needed 2: 2 of 3 votes, 2 needed',
       '49.152s, shut_down, node HV-01: restarts',
       '49.152s, owner_changed, disk Witness, on HV-02',
-      '49.152s, node HV-01, to up',
-      '49.152s, votes_counted, votes 3, present 3, needed 2',
+      '349.152s, node HV-01, to up',
+      '349.152s, votes_counted, votes 3, present 3, needed 2',
     ]);
     expect(events.map(({ cause }) => cause)).toEqual([null, 1, 2, 3, 4, 5, 5, 5, 8, 9, 9, 9, 11, 13]);
   });

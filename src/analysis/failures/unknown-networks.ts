@@ -1,4 +1,5 @@
 /** Finds the networks, switches and adapters that a service may need because the design does not say how it reaches something. */
+import { addressProblemOf } from '../../model/address-problems';
 import { adaptersOf, Connectivity, hasAdapters, losesSwitches, type CablingPart } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Network, Server, Storage } from '../../model/elements';
@@ -157,7 +158,9 @@ function clientNetworks(cluster: Cluster): readonly PossibleNeed[] {
 function addressNetworks(cluster: Cluster): readonly PossibleNeed[] {
   return servicesOf(cluster).flatMap((service) => {
     const addresses = service.group?.resources.filter(({ kind }) => kind === 'ip_address') ?? [];
-    const elements = addresses.filter((address) => !networkNeededBy(cluster, address));
+    const elements = addresses.filter(
+      (address) => !networkNeededBy(cluster, address) && addressProblemOf(cluster, address) === undefined,
+    );
     const networks = elements.length > 0 ? cluster.networks.all.filter(carriesClients) : [];
     return eachOf(networks, { missing: 'address_network', elements, services: [service] });
   });

@@ -15,6 +15,10 @@ const undoingVerbs: Readonly<Record<string, string>> = { fail: 'repair', disconn
 /** Returns the action that undoes a failure; undefined if the action is none, or if it does not last. */
 function repairOf({ phrase, text }: TimedAction, time_ms: number): TimedAction | undefined {
   if (phrase.form === 'fail resource' && !phrase.options.includes('permanently')) return undefined;
+  if (phrase.form === 'fail resource on node') {
+    const repair = { ...phrase, form: 'repair resource', verb: 'repair', arguments: phrase.arguments.slice(0, 1) };
+    return { time_ms, phrase: repair, text: `undo ${text}`, place: undefined };
+  }
   const [verb = '', ...rest] = phrase.form.split(' ');
   const undoing = undoingVerbs[verb];
   const form = phrase.form === 'partition' ? 'heal partition' : undoing && [undoing, ...rest].join(' ');

@@ -1,9 +1,10 @@
 /** Turns a run into the lines of a scenario, with expectations that a better design meets, too. */
 
 import { addBlocks, inLineBreaksOf } from '../../checks/edits/new-blocks';
-import type { Edit } from '../../language/declaration';
+import type { Edit, Place } from '../../language/declaration';
 import { expectAllServices, expectedStates, subjectKinds } from '../../language/schema/actions';
 import { writeDuration } from '../../language/schema/units';
+import { endOfLine } from '../../language/span';
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
@@ -24,6 +25,13 @@ const usualLimit_ms = 10 * 60_000;
 
 /** Ends an expectation that the run does not meet: a scenario must not pass because something stays down. */
 const notYet = '  # fails until the design prevents this outage';
+
+/** Checks whether the comment after an expectation begins with `fails until`, as that of `notYet` does. */
+export function isKnownToFail({ declaration: { comments, text }, span }: Place): boolean {
+  const end = endOfLine(text, span.end);
+  const comment = comments.find((other) => other.span.start >= span.end && other.span.start < end);
+  return comment !== undefined && /^(?:#|\/\/)\s*fails until\b/.test(comment.text);
+}
 
 /** Returns a name as an expectation takes it: with its kind if an element of another kind is found first. */
 function writeSubject(cluster: Cluster, { kind, name }: Subject): string {

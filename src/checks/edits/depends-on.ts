@@ -1,16 +1,35 @@
-/** *Depends On…*: the resources that a resource can depend on, and the edit that sets them. */
+/** *Depends On…*: what a resource can depend on or an application can need, and the edits that set it. */
 
-import type { Edit } from '../../language/declaration';
+import type { Declaration, Edit } from '../../language/declaration';
 import { writeName, writeString } from '../../language/tokens';
+import type { Attribute } from '../../language/tree';
+import type { Member } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
-import { isConfiguration, isDiskResource, isVirtualMachine, type Group, type Resource } from '../../model/elements';
-import { findGroup } from '../../model/guest-clusters';
+import {
+  isConfiguration,
+  isDiskResource,
+  isVirtualMachine,
+  type Application,
+  type Group,
+  type Resource,
+} from '../../model/elements';
+import { allGroups, findGroup } from '../../model/guest-clusters';
+import { collectionOfKind } from '../../model/kinds';
 import type { Dependency } from '../../model/values';
+import { unique } from '../../util/arrays';
+import { findMember, memberKinds } from '../queries/applications';
 import { dependencyTermsOf, waitsFor } from '../queries/dependencies';
 import type { DesignEdit } from './change-element';
 import { dependencyPlace, withParentheses, writeTerm } from './dependency';
 import { expandShortForm } from './short-form';
-import { attributeIn, attributeText, insertStatements, removeKeepingComments, replaceKeepingComments } from './text';
+import {
+  attributeIn,
+  attributeText,
+  insertStatements,
+  removeKeepingComments,
+  replaceKeepingComments,
+  setAttribute,
+} from './text';
 
 /** Returns the names that a resource depends on, right or wrong, and then the others of its role that make no cycle. */
 export function possibleProviders(cluster: Cluster, resource: Resource): readonly Pick<Resource, 'key' | 'name'>[] {
@@ -56,6 +75,27 @@ function withTerms(rest: Expression | undefined, terms: readonly string[]): stri
   return [...first, ...terms].join(' and ');
 }
 
+interface ExpressionChange {
+  /** The terms that stay. */
+  readonly rest: Expression | undefined;
+  readonly added: readonly string[];
+  readonly removes: boolean;
+}
+
+/** Changes the expression of an attribute, and keeps its comments. The attribute goes with its last term. */
+function rewriteExpression(
+  declaration: Declaration,
+  attribute: Attribute,
+  { rest, added, removes }: ExpressionChange,
+): Edit {
+  const span = withParentheses(declaration, (attribute.value ?? attribute).span);
+  const value = withTerms(rest, added);
+  if (value === '') return removeKeepingComments(declaration, { start: attribute.span.start, end: span.end });
+  if (removes || !rest) return replaceKeepingComments(declaration, span, value);
+  const newText = withTerms({ ...rest, text: declaration.text.slice(span.start, span.end) }, added);
+  return { place: { declaration, span }, newText };
+}
+
 /** Declares a disk or configuration that a virtual machine implies, before that machine. */
 function declareImplied(group: Group, resource: Resource, value: string): readonly Edit[] | undefined {
   const path = isConfiguration(resource) ? resource.values.path : undefined;
@@ -94,18 +134,50 @@ export function setDependencies(cluster: Cluster, resource: Resource, names: rea
   const value = withTerms(rest, added);
   const summary = `Changed the dependencies of ${name}.`;
   if (!removes && added.length === 0) return { summary, edits: [] };
-  if (attribute?.value) {
-    const span = withParentheses(declaration, attribute.value.span);
-    const whole = { start: attribute.span.start, end: span.end };
-    if (value === '') return { summary, edits: [removeKeepingComments(declaration, whole)] };
-    if (removes || !rest) return { summary, edits: [replaceKeepingComments(declaration, span, value)] };
-    const newText = withTerms({ ...rest, text: declaration.text.slice(span.start, span.end) }, added);
-    return { summary, edits: [{ place: { declaration, span }, newText }] };
-  }
+  if (attribute?.value)
+    return { summary, edits: [rewriteExpression(declaration, attribute, { rest, added, removes })] };
   if (value === '' && !resource.isImplied)
     return { refused: `${name} has its dependencies from defaults. Remove them there.` };
   const edits = stateDependencies(cluster, resource, value);
   return edits
     ? { summary, edits }
     : { refused: 'The automatic resources of this role cannot be written out. Declare them in the text first.' };
+}
+
+function needsApplication(cluster: Cluster, user: Application, needed: Application): boolean {
+  const found = new Set([user]);
+  // The loop also visits what it adds.
+  for (const { values } of found)
+    for (const { key } of dependencyTermsOf(values.needs)) {
+      const member = findMember(cluster, key);
+      if (member?.kind === 'application') found.add(member);
+    }
+  return found.has(needed);
+}
+
+/** Returns the names that an application needs, right or wrong, and then the others that make no cycle. */
+export function possibleNeeds(cluster: Cluster, application: Application): readonly Pick<Member, 'key' | 'name'>[] {
+  const others = memberKinds
+    .flatMap((kind): readonly Member[] => (kind === 'group' ? allGroups(cluster) : collectionOfKind(cluster, kind).all))
+    .filter((member) => member.kind !== 'application' || !needsApplication(cluster, member, application));
+  return unique([...dependencyTermsOf(application.values.needs), ...others], ({ key }) => key);
+}
+
+/** Like `setDependencies`, for the `needs` of an application. */
+export function setNeeds(cluster: Cluster, application: Application, names: readonly string[]): DesignEdit {
+  const { name, block, declaration, values } = application;
+  const wanted = new Set(names.map((member) => member.toLowerCase()));
+  const members = possibleNeeds(cluster, application).filter(({ key }) => wanted.has(key));
+  if (wanted.size === 0)
+    return { refused: `${name} must need something. Tick at least one row, or delete the application.` };
+  if (members.length < wanted.size) return { refused: `${name} can no longer need all of these elements.` };
+  const before = new Set(dependencyTermsOf(values.needs).map(({ key }) => key));
+  const added = members.filter(({ key }) => !before.has(key)).map((member) => writeTerm(member.name));
+  const removes = [...before].some((key) => !wanted.has(key));
+  const attribute = attributeIn(block, 'needs');
+  const rest = values.needs && keepTerms(values.needs, wanted, attribute !== undefined);
+  const edit = attribute?.value
+    ? rewriteExpression(declaration, attribute, { rest, added, removes })
+    : setAttribute(application, 'needs', withTerms(rest, added));
+  return { summary: `Changed what ${name} needs.`, edits: [edit] };
 }

@@ -1,4 +1,4 @@
-/** Turns a dependency on another role, which the cluster does not allow, into a start order. */
+/** Edits `starts_after`: for *Depends On…*, and in place of a dependency on another role, which is not allowed. */
 
 import type { Fix } from '../../language/declaration';
 import { blocks } from '../../language/schema/schema';
@@ -6,10 +6,21 @@ import { isAtLeast } from '../../language/schema/version';
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { isVirtualMachine, type Group, type Resource } from '../../model/elements';
+import { findGroup, guestOf } from '../../model/guest-clusters';
 import type { Ref } from '../../model/values';
+import { unique } from '../../util/arrays';
 import { dependencyTermsOf } from '../queries/dependencies';
+import type { DesignEdit } from './change-element';
 import { removeTerm } from './dependency';
-import { addToList, attributeIn, attributeText, insertStatements } from './text';
+import {
+  addToList,
+  attributeIn,
+  attributeText,
+  insertStatements,
+  removeKeepingComments,
+  replaceKeepingComments,
+  setAttribute,
+} from './text';
 
 /** Kinds of resources that another role can wait for. Disks, addresses and names only serve their own role. */
 const serviceKinds: ReadonlySet<Resource['kind']> = new Set([
@@ -38,7 +49,7 @@ export function dependsOnlyOnOtherRoles(cluster: Cluster, resource: Resource): b
 function startsAfter(cluster: Cluster, later: Group, earlier: Group): boolean {
   const keys = new Set([later.key]);
   // The loop also visits the keys that it adds.
-  for (const key of keys) for (const ref of cluster.groups.get(key)?.values.starts_after ?? []) keys.add(ref.key);
+  for (const key of keys) for (const ref of findGroup(cluster, key)?.values.starts_after ?? []) keys.add(ref.key);
   return keys.has(earlier.key);
 }
 
@@ -46,8 +57,7 @@ function startsAfter(cluster: Cluster, later: Group, earlier: Group): boolean {
 export function startOrderFix(cluster: Cluster, resource: Resource, ref: Ref): readonly Fix[] {
   const [group, other] = [cluster.groups.get(resource.group), otherRoleNamed(cluster, resource, ref)];
   const removal = removeTerm(resource, ref.place);
-  if (!group || !other || !removal || !isAtLeast(cluster.version, blocks.group.attributes.starts_after.since))
-    return [];
+  if (!group || !other || !removal || !supportsStartOrder(cluster, group)) return [];
   if (startsAfter(cluster, other, group) || startsAfter(cluster, group, other)) return [];
   const list = attributeIn(group.block, 'starts_after')?.value;
   if (list && list.kind !== 'list') return [];
@@ -58,4 +68,34 @@ export function startOrderFix(cluster: Cluster, resource: Resource, ref: Ref): r
     : insertStatements(group, [attributeText(group, 'starts_after', names, last)], last);
   const title = `Change to starts_after = ${names} in role ${group.name}`;
   return [{ title, preferred: false, edits: [addition, removal] }];
+}
+
+/** Checks whether the release of the role's cluster has start orders. */
+export function supportsStartOrder(cluster: Cluster, role: Group): boolean {
+  const versions = [cluster.version, guestOf(cluster, role)?.values.version ?? cluster.version];
+  return versions.every((version) => isAtLeast(version, blocks.group.attributes.starts_after.since));
+}
+
+/** Returns the names that a role starts after, right or wrong, and then the roles of its cluster that make no cycle. */
+export function possibleEarlierRoles(cluster: Cluster, role: Group): readonly Pick<Group, 'key' | 'name'>[] {
+  const roles = guestOf(cluster, role)?.groups ?? cluster.groups.all;
+  const others = roles.filter((other) => !startsAfter(cluster, other, role));
+  return unique([...(role.values.starts_after ?? []), ...others], ({ key }) => key);
+}
+
+/** Makes a role start after exactly these roles. */
+export function setStartOrder(cluster: Cluster, role: Group, names: readonly string[]): DesignEdit {
+  const { name, block, declaration } = role;
+  const wanted = new Set(names.map((other) => other.toLowerCase()));
+  const earlier = possibleEarlierRoles(cluster, role).filter(({ key }) => wanted.has(key));
+  if (earlier.length < wanted.size) return { refused: `${name} can no longer start after all of these roles.` };
+  const summary = `Changed the start order of ${name}.`;
+  const list = `[${earlier.map((other) => writeName(other.name)).join(', ')}]`;
+  const attribute = attributeIn(block, 'starts_after');
+  if (!attribute?.value) return { summary, edits: [setAttribute(role, 'starts_after', list)] };
+  const defaults = cluster.bound.find((bound) => bound.declaration === declaration)?.defaults.blocks.get('group');
+  const hasDefault = defaults !== undefined && attributeIn(defaults.block, 'starts_after') !== undefined;
+  if (earlier.length === 0 && !hasDefault)
+    return { summary, edits: [removeKeepingComments(declaration, attribute.span)] };
+  return { summary, edits: [replaceKeepingComments(declaration, attribute.value.span, list)] };
 }

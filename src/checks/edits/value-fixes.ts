@@ -4,8 +4,9 @@ import type { Fix, Place } from '../../language/declaration';
 import { durationUnits, sizeUnits, speedUnits } from '../../language/schema/units';
 import { writeString } from '../../language/tokens';
 import type { NumberValue } from '../../language/tree';
+import { addressInSubnet, readAddress, readSubnet, subnetBoundary } from '../../model/addresses';
 import type { Cluster } from '../../model/cluster';
-import type { Network } from '../../model/elements';
+import type { Network, Resource } from '../../model/elements';
 import type { PathValue } from '../../model/values';
 import { distinct } from '../../util/arrays';
 import { attributeIn, removeKeepingComments, setAttribute, type BlockAt } from './text';
@@ -77,4 +78,24 @@ export function changeExtension({ text, place }: PathValue, extension: string): 
 export function useFreeSubnet(cluster: Cluster, network: Network, near = ''): readonly Fix[] {
   const subnet = near.includes(':') ? undefined : new UnusedValues(cluster).subnet(near);
   return subnet === undefined ? [] : [setValue(network, 'subnet', writeString(subnet))];
+}
+
+/** The last numbers that are tried if an address cannot keep its own. Routers usually have lower ones. */
+const otherHostNumbers = Array.from({ length: 240 }, (_, index) => index + 10);
+
+/** Gives an IP address a free address in the subnet of a network, if possible with the same last numbers. */
+export function useAddressIn(cluster: Cluster, resource: Resource, network: Network): readonly Fix[] {
+  const addressOf = (other: Resource): string =>
+    other.kind === 'ip_address' ? (other.values.address?.trim() ?? '') : '';
+  const address = readAddress(addressOf(resource));
+  const subnet = readSubnet(network.values.subnet ?? '');
+  if (!subnet || address?.bits !== subnet.bits) return [];
+  const used = new Set(cluster.resources.all.map(addressOf));
+  for (const last of [...address.parts.slice(-1), ...otherHostNumbers]) {
+    const text = addressInSubnet(subnet, address.parts.with(-1, last));
+    const moved = readAddress(text);
+    if (moved && !used.has(text) && !subnetBoundary(subnet, moved))
+      return [setValue(resource, 'address', writeString(text))];
+  }
+  return [];
 }

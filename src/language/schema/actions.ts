@@ -38,7 +38,7 @@ const forms = [
   {
     id: 'restart node',
     pattern: 'restart node NODE',
-    doc: 'The node is shut down, as with `shutdown node`, and starts again.',
+    doc: 'The node is shut down, as with `shutdown node`, and starts again after its boot_time. Without a boot_time, it is away for 5 minutes.',
   },
   { id: 'pause node', pattern: 'pause node NODE', doc: 'The node accepts no more roles.' },
   {
@@ -80,7 +80,11 @@ const forms = [
     pattern: 'repair server SERVER',
     doc: 'The server is repaired and answers after its boot_time.',
   },
-  { id: 'restart server', pattern: 'restart server SERVER', doc: 'The server is down for its boot_time.' },
+  {
+    id: 'restart server',
+    pattern: 'restart server SERVER',
+    doc: 'The server is down for its boot_time. Without a boot_time, it is down for 5 minutes.',
+  },
   { id: 'fail witness', pattern: 'fail witness', doc: 'The witness fails.' },
   { id: 'repair witness', pattern: 'repair witness', doc: 'The witness is available again.' },
   {

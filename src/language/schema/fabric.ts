@@ -253,7 +253,7 @@ export const fabricBlocks = {
         min: 0,
         plausible: plausible.wait,
         default: 0,
-        doc: 'Time that the node needs to start, until its cluster service is running.',
+        doc: 'Time that the node needs to start, until its cluster service is running. If you leave it out, `restart node` takes 5 minutes.',
       },
       ...reliabilityAttributes,
       description: descriptionAttribute,

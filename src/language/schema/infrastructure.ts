@@ -106,7 +106,7 @@ export const infrastructureBlocks = {
         min: 0,
         plausible: plausible.wait,
         default: 0,
-        doc: 'Time from a repair or restart until the server answers.',
+        doc: 'Time from a repair or restart until the server answers. If you leave it out, `restart server` takes 5 minutes.',
       },
       memory: {
         label: 'Memory for replicas',

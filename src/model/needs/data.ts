@@ -41,7 +41,7 @@ function laggingAmong(places: readonly ReplicaPlace[], firstPrimary: string | un
 }
 
 /** A server with the files of services is only their storage, unless the design shows that it holds more. */
-function hasOwnData(cluster: Cluster, server: Server): boolean {
+export function hasOwnData(cluster: Cluster, server: Server): boolean {
   const { data_size, protected_by } = server.values;
   if (data_size !== undefined) return data_size > 0;
   return protected_by !== undefined || domainControllersOf(cluster).includes(server) || !holdsData(cluster, server);

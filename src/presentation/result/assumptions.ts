@@ -2,7 +2,7 @@
 import type { Cluster } from '../../model/cluster';
 import { subnetChangeFinder } from '../../model/subnet-changes';
 import type { Run } from '../../run/trace';
-import { assumptionsIn } from '../../simulation/rules';
+import { assumptionsIn, type RuleId } from '../../simulation/rules';
 import { append } from '../../util/arrays';
 import { designAssumptions, inOtherSubnet } from '../assumptions';
 
@@ -31,7 +31,14 @@ export function assumedOfDesign(cluster: Cluster, run: Run): readonly string[] {
   return assumptions.map(({ text }) => text);
 }
 
-/** Returns these and the assumptions of the engine, each with its page of the manual. */
+/** Returns the sentence about restarts without `boot_time`, if a run has any. */
+export function assumedOfRestarts({ events, input }: Run): readonly string[] {
+  if (!input.actions.some(({ phrase }) => phrase.verb === 'restart')) return [];
+  const restarts = events.filter(({ details }) => details?.rule === ('restarts-at-once' satisfies RuleId));
+  return assumptionsIn(restarts).map(({ text }) => text);
+}
+
+/** Returns the assumptions about the design and those of the engine, each with its page of the manual. */
 export function runAssumptions(cluster: Cluster, run: Run): ReturnType<typeof assumptionsIn> {
   const page = 'simulation.md#what-survives-means';
   return [...assumedOfDesign(cluster, run).map((text) => ({ text, page })), ...assumptionsIn(run.events, run.choices)];

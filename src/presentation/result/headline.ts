@@ -309,6 +309,15 @@ function describeWhereBack(cluster: Cluster, run: Run, affected: readonly Affect
   return `${only.subject.name} is back${typeof node === 'string' ? ` on ${node}` : ''}`;
 }
 
+/** If a resource fails on one node, the answer names the node to which the only interrupted role has moved. */
+function nodeAfterResourceFault({ input }: Run, { affected, reasonOf }: RunResult): string | undefined {
+  const [only, other] = affected;
+  if (only?.outages.length !== 1 || other) return undefined;
+  if (!input.actions.every(({ phrase }) => phrase.form === 'fail resource on node')) return undefined;
+  const reason = reasonOf(only);
+  return reason.kind === 'interrupted' ? reason.movedTo : undefined;
+}
+
 function describeServicesOfRun(cluster: Cluster, run: Run, recovery: Recovery | undefined): ResultWords {
   const result = runResult(cluster, run);
   const { mark, affected, outcome } = result;
@@ -338,6 +347,8 @@ function describeServicesOfRun(cluster: Cluster, run: Run, recovery: Recovery | 
   const back = describeBack(
     affected.map(({ subject }) => subject.name),
     affected.map(({ outages }) => outages),
+    undefined,
+    nodeAfterResourceFault(run, result),
   );
   const label = affected.length > 0 ? 'Available' : 'No outage';
   if (!first) {

@@ -159,12 +159,14 @@ export function describeBack(
   names: readonly string[],
   bySubject: readonly (readonly Outage[])[],
   several = 'All roles',
+  node?: string,
 ): string {
   const [only, other] = names;
   const longest = bySubject.reduce((max, own) => (totalDuration(own) > totalDuration(max) ? own : max), []);
   if (only === undefined) return 'No outage';
   const length = formatRounded(totalDuration(longest));
-  const back = describeState('interrupted', other === undefined ? only : several, names.length);
+  const back =
+    describeState('interrupted', other === undefined ? only : several, names.length) + (node ? ` on ${node}` : '');
   if (longest.length > 1) return `${back} after ${length} of outages in total`;
   const first_ms = bySubject.flat().reduce((first, { from_ms }) => Math.min(first, from_ms), Infinity);
   const last_ms = bySubject.flat().reduce((last, { to_ms }) => Math.max(last, to_ms ?? 0), 0);

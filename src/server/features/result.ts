@@ -88,10 +88,15 @@ function createResults(workspace: Workspace, simulations: Simulations): Results 
     const open = workspace.get(uri);
     return open && workspace.analyse(open).design;
   };
-  const planned = (documents: readonly Document[], edits: readonly Edit[], summary: string): ResultEdits => {
+  const planned = (
+    documents: readonly Document[],
+    edits: readonly Edit[],
+    summary: string,
+    added?: string,
+  ): ResultEdits => {
     const placed = placedEdits(edits, documents);
     if (!placed) return { refused: changedSince };
-    return { files: plannedFiles(placed, (file) => workspace.get(file)?.version ?? null), summary };
+    return { files: plannedFiles(placed, (file) => workspace.get(file)?.version ?? null), summary, added };
   };
   return {
     apply: async (params) => {
@@ -109,7 +114,7 @@ function createResults(workspace: Workspace, simulations: Simulations): Results 
       if (problemsOfInput(design.cluster, run.input).length > 0) return { refused: changedSince };
       const statements = scenarioStatements(simulated.cluster, run);
       const { name, edits } = addScenario(design, describeActions(simulated.cluster, run), statements);
-      return planned(design.documents, edits, `Added the scenario “${name}”.`);
+      return planned(design.documents, edits, `Added the scenario “${name}”.`, `scenario:${name}`);
     },
     result: (params) => {
       const running = shown(params);

@@ -4,9 +4,10 @@ import { formatDuration } from '../../model/duration';
 import type { Network } from '../../model/elements';
 import { isConnected } from '../../model/networks';
 import { adapterSubject } from '../../run/subjects';
-import { subjectOf, type DeviceState, type Subject } from '../../run/trace';
+import { subjectOf, type DeviceState, type Subject, type TraceDetails } from '../../run/trace';
 import { capitalised } from '../../util/text';
 import { linkKey } from '../questions/networks';
+import { restartOf } from '../questions/restarts';
 import { ruleDetails } from '../rules';
 import { record, recordRefusal, type Engine } from '../state/engine';
 import type { CablingLoss } from '../state/faults';
@@ -25,7 +26,14 @@ function refuse(engine: Engine, device: DeviceElement, cause: number, why: strin
 }
 
 /** Records an event of a device and the state that it has afterwards; `what` follows its name. */
-function recordDevice(engine: Engine, device: DeviceElement, to: DeviceState, cause: number, what: string): number {
+function recordDevice(
+  engine: Engine,
+  device: DeviceElement,
+  to: DeviceState,
+  cause: number,
+  what: string,
+  details?: TraceDetails,
+): number {
   const subject = subjectOfDevice(engine, device);
   const isNew = engine.recorder.state.get(subject.kind, subject.name, 'state') !== to;
   const isAssumed = isNew && to === 'down' && device.kind !== 'server';
@@ -36,7 +44,7 @@ function recordDevice(engine: Engine, device: DeviceElement, to: DeviceState, ca
     ...(isNew ? { from: to === 'up' ? 'down' : 'up', to } : {}),
     cause,
     text: `${capitalised(device.kind)} ${subject.name} ${what}`,
-    details: isAssumed ? ruleDetails['traffic-finds-path'] : undefined,
+    details: isAssumed ? ruleDetails['traffic-finds-path'] : details,
     sets: [{ subject, property: 'state', value: to }],
   });
   return engine.infrastructure.devicesChanged;
@@ -47,11 +55,11 @@ export function hasDeviceFailed({ infrastructure: { devicesDown } }: Engine, dev
   return devicesDown.has(device) && devicesDown.get(device) === undefined;
 }
 
-function takeDown(engine: Engine, device: DeviceElement, cause: number, what: string): number {
+function takeDown(engine: Engine, device: DeviceElement, cause: number, what: string, details?: TraceDetails): number {
   const { devicesDown } = engine.infrastructure;
   cancel(devicesDown.get(device));
   devicesDown.set(device, undefined);
-  const event = recordDevice(engine, device, 'down', cause, what);
+  const event = recordDevice(engine, device, 'down', cause, what, details);
   engine.consequences.deviceChanged(engine, event);
   return event;
 }
@@ -65,8 +73,8 @@ function bootTimeOf(device: DeviceElement): number {
   return device.kind === 'adapter' ? 0 : device.values.boot_time;
 }
 
-function boot(engine: Engine, device: DeviceElement, cause: number): void {
-  const end = schedule(engine, bootTimeOf(device), { class: 'membership' }, () => bringUp(engine, device, cause));
+function boot(engine: Engine, device: DeviceElement, duration_ms: number, cause: number): void {
+  const end = schedule(engine, duration_ms, { class: 'membership' }, () => bringUp(engine, device, cause));
   engine.infrastructure.devicesDown.set(device, end);
 }
 
@@ -81,19 +89,25 @@ export function repairDevice(engine: Engine, device: DeviceElement, cause: numbe
   const time = bootTimeOf(device);
   if (!hasDeviceFailed(engine, device)) refuse(engine, device, cause, 'has not failed');
   else if (time === 0) bringUp(engine, device, cause);
-  else boot(engine, device, recordDevice(engine, device, 'down', cause, `starts, which takes ${formatDuration(time)}`));
-}
-
-/** Takes a device down for its boot time. */
-export function restartDevice(engine: Engine, device: DeviceElement, cause: number): void {
-  if (hasDeviceFailed(engine, device))
-    refuse(engine, device, cause, 'has failed, and cannot restart until it is repaired');
   else
     boot(
       engine,
       device,
-      takeDown(engine, device, cause, `restarts, which takes ${formatDuration(bootTimeOf(device))}`),
+      time,
+      recordDevice(engine, device, 'down', cause, `starts, which takes ${formatDuration(time)}`),
     );
+}
+
+/** Takes a switch or server down until it has booted. */
+export function restartDevice(engine: Engine, device: DeviceElement, cause: number): void {
+  if (device.kind === 'adapter') return;
+  if (hasDeviceFailed(engine, device)) {
+    refuse(engine, device, cause, 'has failed, and cannot restart until it is repaired');
+    return;
+  }
+  const { duration_ms, details } = restartOf(engine.cluster, device);
+  const event = takeDown(engine, device, cause, `restarts, which takes ${formatDuration(duration_ms)}`, details);
+  boot(engine, device, duration_ms, event);
 }
 
 /** Returns what the connection of a node to a network has lost, compared with the design. */

@@ -6,7 +6,7 @@ import { saveWithHost, startLocalMachine } from '../machines/unclustered';
 import { isActive } from '../questions/groups';
 import { hasPendingMembershipChange, isBooting, isUp, membersUp, takesGroups } from '../questions/nodes';
 import { tallyOf, voters, wouldBreakQuorum, wouldHaveQuorum } from '../questions/quorum';
-import { ruleDetails } from '../rules';
+import { restartOf } from '../questions/restarts';
 import { record, type Engine } from '../state/engine';
 import { cancel, noteContactChange, noteMembershipChange, noteVoteChange, schedule } from '../state/planning';
 import type { NodeRun } from '../state/records';
@@ -64,18 +64,17 @@ export function repairNode(engine: Engine, node: NodeRun, cause: number): void {
   else bootNode(engine, node, cause);
 }
 
-/** Switches the host on; its cluster service starts after `boot_time`. */
-function bootNode(engine: Engine, node: NodeRun, cause: number): void {
+/** Switches the host on; its cluster service starts after `boot_ms`. */
+function bootNode(engine: Engine, node: NodeRun, cause: number, boot_ms = node.node.values.boot_time): void {
   node.powered = true;
   node.isShutDown = false;
-  const boot = node.node.values.boot_time;
   const back = (): void => {
     node.bootEnd = undefined;
     for (const local of engine.localMachines) if (local.host === node) startLocalMachine(engine, local, cause);
     startService(engine, node, cause);
   };
-  if (boot === 0) back();
-  else node.bootEnd = schedule(engine, boot, { class: 'membership', node: node.node.id }, back);
+  if (boot_ms === 0) back();
+  else node.bootEnd = schedule(engine, boot_ms, { class: 'membership', node: node.node.id }, back);
 }
 
 /** Cancels an orderly stop: the node stays a member, and groups that have begun to leave continue. */
@@ -285,6 +284,7 @@ export function switchOffHosts(engine: Engine): void {
     node.isShutDown = true;
     engine.outsideChanges += 1;
     const { subject } = node;
+    const restart = restarts ? restartOf(engine.cluster, node.node) : undefined;
     const event = record(engine, {
       kind: 'node',
       code: 'shut_down',
@@ -292,13 +292,13 @@ export function switchOffHosts(engine: Engine): void {
       node: subject.name,
       cause: Math.max(cause, node.lastEvent ?? 0),
       text: `${subject.name} ${restarts ? 'restarts' : 'is shut down'}`,
-      ...(restarts && node.node.values.boot_time === 0 ? { details: ruleDetails['restarts-at-once'] } : {}),
+      details: restart?.details,
     });
     node.lastEvent = event;
     // Only after the others have counted their votes without it.
-    if (restarts)
+    if (restart)
       schedule(engine, 0, { class: 'action' }, () => {
-        if (node.isShutDown) bootNode(engine, node, event);
+        if (node.isShutDown) bootNode(engine, node, event, restart.duration_ms);
       });
   }
 }

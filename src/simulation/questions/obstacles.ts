@@ -135,6 +135,7 @@ export interface Obstacle {
   /** The reason as a placement would give it, or the kind of obstacle. */
   readonly reason:
     | 'health'
+    | 'address'
     | 'network'
     | 'domain'
     | 'not_possible_owner'
@@ -296,6 +297,7 @@ export function isBrokenOn({ brokenBy, brokenOn }: ResourceRun, node: NodeRun): 
 /** Returns what prevents an offline resource from coming online on the node; undefined if nothing does. */
 export function obstacleOf(engine: Engine, resource: ResourceRun, node: NodeRun): Obstacle | undefined {
   if (isBrokenOn(resource, node)) return { reason: 'health', text: 'its health check fails until it is repaired' };
+  if (resource.part.addressProblem !== undefined) return { reason: 'address', text: resource.part.addressProblem };
   return (
     ownerObstacle(resource, node) ??
     diskObstacle(engine, resource, node) ??

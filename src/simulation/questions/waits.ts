@@ -37,6 +37,7 @@ import {
 /** The reason for each obstacle to a start. */
 export const reasonOfObstacle: Readonly<Record<Obstacle['reason'], WaitReason>> = {
   health: 'failed',
+  address: 'failed',
   network: 'no_network',
   domain: 'no_domain',
   not_possible_owner: 'not_possible_owner',
@@ -148,6 +149,7 @@ function whyFailed(engine: Engine, resource: ResourceRun, owner: NodeRun): Reaso
       : { why: 'failed', names, event: lastEvent ?? undefined };
   }
   const why = reasonOfObstacle[obstacle.reason];
+  if (obstacle.reason === 'address') return { why, names, detail: obstacle.text };
   const unconfirmed = why === 'no_network' && whyUnconfirmed(engine, group);
   if (unconfirmed) return unconfirmed;
   const faultOnOwner = resource.brokenOn?.get(owner);

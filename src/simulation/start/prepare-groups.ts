@@ -86,7 +86,7 @@ function placeGroupsWithoutOwner(engine: Engine): readonly GroupRun[] {
  */
 function canStartDirectly(engine: Engine, part: ResourcePart, owner: NodeRun): boolean {
   if (!part.startsOnline) return part.dependents.length === 0;
-  if (part.staysOfflineOn(owner.node)) return false;
+  if (part.staysOfflineOn(owner.node) || part.addressProblem !== undefined) return false;
   for (const provider of part.providers) if (provider >= part.position) return false;
   if (part.disk && !canUse(engine, owner, part.disk)) return false;
   return missingFile(engine, part, owner) === undefined;

@@ -2,6 +2,7 @@
  * `GroupPart` and `ResourcePart`: what all runs share about a group and a resource, such as possible owners,
  * dependencies, disks and memory. What changes during a run is in `GroupRun` and `ResourceRun` (state/records.ts).
  */
+import { addressProblemOf } from '../../model/address-problems';
 import type { Cluster } from '../../model/cluster';
 import {
   isDiskResource,
@@ -151,6 +152,8 @@ export class ResourcePart {
   readonly disk: DiskPart | undefined;
   /** The network of an IP address. */
   readonly network: Network | undefined;
+  /** Why an IP address cannot come online on any node. */
+  readonly addressProblem: string | undefined;
   /** What it needs without depending on it. Set by `linkUndeclaredNeeds` while the structure is computed. */
   undeclaredNeeds: UndeclaredNeeds = noUndeclaredNeeds;
   /** The reverse: virtual machines and configurations that need it in this way, in the order of the file. */
@@ -203,6 +206,7 @@ export class ResourcePart {
     this.dependents = dependents[position] ?? none;
     this.disk = isDiskResource(resource) ? disks.of(resource.disk.key) : undefined;
     this.network = networkNeededBy(cluster, resource);
+    this.addressProblem = addressProblemOf(cluster, resource);
     this.machine = isVirtualMachine(resource) ? resource : undefined;
     this.machinePart = this.machine && machines.get(this.machine.key);
     this.memoryMb = this.machine ? machineMb(this.machine) : 0;
@@ -364,7 +368,23 @@ function canNeverRunOn({ resource, network }: ResourcePart, node: ClusterNode): 
  * them. "SQL Server Multi-Subnet Clustering" (Microsoft) describes this for IP addresses joined by `or`.
  */
 function offlineOn(parts: readonly ResourcePart[], node: ClusterNode): ReadonlySet<ResourcePart> {
-  const offline = new Set(parts.filter((part) => canNeverRunOn(part, node)));
+  return withDependents(parts, [...parts.filter((part) => canNeverRunOn(part, node)), ...dispensableAddresses(parts)]);
+}
+
+/** Returns the addresses with a problem if `or` lets the group work without them. Otherwise they are started, and fail. */
+function dispensableAddresses(parts: readonly ResourcePart[]): readonly ResourcePart[] {
+  const addresses = parts.filter(({ addressProblem }) => addressProblem !== undefined);
+  return stopsGroup(withDependents(parts, addresses)) ? none : addresses;
+}
+
+/** Nothing depends on the last resources of a group: without them, it does not do its work. */
+function stopsGroup(offline: ReadonlySet<ResourcePart>): boolean {
+  return [...offline].some(({ dependents }) => dependents.length === 0);
+}
+
+/** Returns some resources of a group, and those that cannot run without them. */
+function withDependents(parts: readonly ResourcePart[], missing: readonly ResourcePart[]): ReadonlySet<ResourcePart> {
+  const offline = new Set(missing);
   const canRun = (part: ResourcePart): boolean => !offline.has(part);
   // The loop also visits the resources that it adds.
   for (const { dependents } of offline) {
@@ -385,15 +405,14 @@ function markOfflineResources(
   nodes: readonly ClusterNode[],
   { byPosition }: Owners,
 ): ReadonlySet<string> {
-  const isEverywhere = ({ resource, network }: ResourcePart): boolean =>
-    resource.values.possible_owners === undefined && network === undefined;
+  const isEverywhere = ({ resource, network, addressProblem }: ResourcePart): boolean =>
+    resource.values.possible_owners === undefined && network === undefined && addressProblem === undefined;
   if (parts.every(isEverywhere)) return noNodeKeys;
   const unplugged = new Set<string>();
   for (const [position, node] of nodes.entries()) {
     if (byPosition[position] !== 1) continue;
     const offline = offlineOn(parts, node);
-    // Nothing depends on the last resources of a group: without them, it does not do its work.
-    if ([...offline].some(({ dependents }) => dependents.length === 0)) unplugged.add(node.key);
+    if (stopsGroup(offline)) unplugged.add(node.key);
     else for (const part of offline) part.offlineOn = new Set([...part.offlineOn, node.key]);
   }
   return unplugged;

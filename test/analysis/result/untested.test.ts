@@ -34,13 +34,13 @@ it.each([
 it.each([
   ['subnet = "10.0.0.0/24"', 'all services serving', undefined],
   ['', 'all services serving', undefined],
-  ['subnet = "10.9.0.0/24"', 'all services serving', 'may_not_start'],
-  ['subnet = "10.9.0.0/24"', 'no outage of Web', 'may_not_start'],
-  ['subnet = "10.9.0.0/24"', 'Web online on A', 'may_not_start'],
-  ['subnet = "10.9.0.0/24"', 'no outage of ERP', undefined],
-  ['subnet = "10.9.0.0/24"', 'cluster running', undefined],
-])('10.0.0.5 in a network with %j | %s | %s', (subnet, expectation, expected) => {
-  const web = `network LAN { ${subnet} }\ngroup Web { owner = A  ip_address IP { address = "10.0.0.5" } }`;
+  ['subnet = "10.0.0.0/16"', 'all services serving', 'may_not_start'],
+  ['subnet = "10.0.0.0/16"', 'no outage of Web', 'may_not_start'],
+  ['subnet = "10.0.0.0/16"', 'Web online on A', 'may_not_start'],
+  ['subnet = "10.0.0.0/16"', 'no outage of ERP', undefined],
+  ['subnet = "10.0.0.0/16"', 'cluster running', undefined],
+])('10.0.0.5/24 in a network with %j | %s | %s', (subnet, expectation, expected) => {
+  const web = `network LAN { ${subnet} }\ngroup Web { owner = A  ip_address IP { address = "10.0.0.5"  prefix_length = 24 } }`;
   const [cluster, run] = runOf(`${design}\n${web}`, `at 0s fail node B; expect ${expectation}`);
   expect(run.verdicts.map(({ passed }) => passed)).toEqual([true]);
   expect(untestedScenario(cluster, run)?.kind).toBe(expected);

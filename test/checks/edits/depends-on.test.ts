@@ -7,6 +7,7 @@ import { createDocument } from '../../../src/language/document';
 import { readDesign, type Design } from '../../../src/model/design';
 import { dependencyKeys } from '../../../src/model/values';
 import { planChange, providersFor } from '../../../src/server/features/side-bar/changes';
+import { findDependent, setProviders } from '../../../src/server/features/side-bar/depends-on';
 import { clusterOf, designOf, editedDesign } from '../../support/design';
 
 const role = (body: string): string =>
@@ -60,11 +61,13 @@ describe('Depends On', () => {
   it('offers the resources of the role that make no cycle, and what is named already', () => {
     const text = `group G { ip_address A  ip_address B  network_name N { depends_on = A or Gone }
       file_server F { depends_on = N }  file_share S { depends_on = F } }\ngroup H { ip_address X }`;
-    expect(providersFor(clusterOf(text), 'resource:N')).toMatchObject([
-      { name: 'A', picked: true },
-      { name: 'Gone', picked: true },
-      { name: 'B', picked: false },
-    ]);
+    expect(providersFor(clusterOf(text), 'resource:N')).toMatchObject({
+      choices: [
+        { name: 'A', picked: true },
+        { name: 'Gone', picked: true },
+        { name: 'B', picked: false },
+      ],
+    });
   });
 
   it('edits the file that declares the resource', () => {
@@ -102,4 +105,49 @@ group G { owner = A  virtual_machine V { vhd "F:\\V\\a.vhdx"  vhd "G:\\b.vhdx" }
       }
     },
   );
+});
+
+describe('Depends On for roles, virtual machines and applications', () => {
+  const text = `cluster C { version = "2022" }
+group DC { virtual_machine DC }
+group SQL { starts_after = [DC]  virtual_machine SQL }
+group Web { virtual_machine W1  virtual_machine W2 }
+server Mail
+application Shop { needs = W1 or W2 }
+application Portal { needs = Shop }
+`;
+
+  it.each([
+    ['resource:SQL', '2022', 'SQL Starts After: +DC, Web'],
+    ['resource:DC', '2022', 'DC Starts After: Web'],
+    ['group:Web', '2022', 'Web Starts After: DC, SQL'],
+    ['application:Shop', '2022', 'Shop Needs: +W1, +W2, DC, SQL, Web, Mail'],
+    ['resource:W1', '2022', expect.stringContaining('W1 Depends On')],
+    ['resource:DC', '2012R2', expect.stringContaining('DC Depends On')],
+    ['group:Web', '2012R2', expect.stringContaining('from Windows Server 2016 on')],
+  ])('lists the choices of %s in %s', (id, version, expected) => {
+    const list = providersFor(clusterOf(text.replace('2022', version)), id);
+    const names = 'choices' in list ? list.choices.map(({ name, picked }) => (picked ? `+${name}` : name)) : [];
+    expect('refused' in list ? list.refused : `${list.title}: ${names.join(', ')}`).toEqual(expected);
+  });
+
+  it.each([
+    ['resource:SQL', ['Web', 'DC'], '', 'group SQL { starts_after = [DC, Web]  virtual'],
+    ['resource:SQL', [], '', 'group SQL {  virtual'],
+    ['resource:SQL', [], 'defaults { group { starts_after = [Web] } }', 'group SQL { starts_after = []'],
+    ['group:Web', ['SQL'], '', 'group Web { starts_after = [SQL]'],
+    ['resource:DC', ['SQL'], '', 'can no longer start after'],
+    ['application:Shop', ['W1', 'W2', 'Mail'], '', '{ needs = (W1 or W2) and Mail }'],
+    ['application:Shop', ['W2'], '', '{ needs = W2 }'],
+    ['application:Shop', ['Portal'], '', 'can no longer need'],
+    ['application:Shop', [], '', 'must need something'],
+  ])('edits %s with the ticks %j %s', (id, ticks, more, expected) => {
+    const design = designOf(text + more);
+    const dependent = findDependent(design.cluster, id);
+    const edit = dependent ? setProviders(design.cluster, dependent, ticks) : { refused: '' };
+    const declarations = 'edits' in edit ? editedDesign(design, edit.edits).documents[0]?.declarations : [];
+    expect('refused' in edit ? edit.refused : declarations?.map((declaration) => declaration.text).join('')).toContain(
+      expected,
+    );
+  });
 });

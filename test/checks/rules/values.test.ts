@@ -83,8 +83,8 @@ const tables: Readonly<Record<string, string>> = {
     vm X(memory = 1GB  vhd "~\a.vhdx" { size = 900MB  used_size = «700GB» }) | warning | 900GB
     vm X(memory = 1GB  vhd "~\a.vhdx" { size = 100GB  used_size = 101GB })`,
   'network/address-unusable': `
-    ip X(«"10.0.0.255"») | warning
-    ip X(«"10.0.0.0"») | warning
+    ip X(«"10.0.0.255"») | warning | "10.0.0.10"
+    ip X(«"10.0.0.0"») | warning | "10.0.0.10"
     network N { subnet = "10.1.0.0/23" } ip X("10.1.0.255")
     network N { } ip X(«"127.0.0.1"») | warning
     ip X("10.0.0.5"  prefix_length = «16») | warning | = 24

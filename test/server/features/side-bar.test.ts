@@ -213,7 +213,7 @@ describe('an item of the menu', () => {
     ['node:A', 'shutDown', 'shutdown node A'],
     ['resource:WEB', 'fail', 'crash virtual_machine WEB'],
     ['resource:WEB', 'moveTo', 'move group WEB'],
-    ['group:My Files', 'fail', 'fail resource Files on node HV-01'],
+    ['group:My Files', 'fail', 'fail resource Files on node B'],
     ['group:My Files', 'failOnEveryNode', 'fail resource Files permanently'],
     ['group:My Files', 'failOnce', 'fail resource Files'],
     ['group:WEB', 'fail', 'crash virtual_machine WEB'],
@@ -238,7 +238,7 @@ describe('an item of the menu', () => {
     ['resource:Data', 'fail disk Data', 'repair disk Data'],
     ['resource:Data', 'offline resource Data', 'online resource Data'],
     ['group:My Files', 'fail resource Files permanently', 'repair resource Files'],
-    ['group:My Files', 'fail resource Files on node HV-01', 'repair resource Files'],
+    ['group:My Files', 'fail resource Files on node B', 'repair resource Files'],
   ])('repairs %s after “%s” with “%s”', async (element, fault, expected) => {
     client.open(uri, lab);
     await simulate(`0s ${fault}`);

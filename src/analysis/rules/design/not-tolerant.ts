@@ -3,6 +3,7 @@ import { analysisFinding } from '../../../checks/codes';
 import { formatSomeNames } from '../../../checks/phrases';
 import { quorumsIn } from '../../../checks/queries/quorum';
 import { quorumAdviceOf } from '../../../checks/rules/quorum/advice';
+import { isAtFailingAddress } from '../../../checks/start-warnings';
 import { isAbout, type Finding } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
@@ -130,8 +131,15 @@ export function* unexplainedFailures(
     const elements = group ? [group, ...group.resources] : machine ? [machine] : [];
     return warnings.some((one) => rules.includes(one.code) && elements.some((element) => isAbout(one, element)));
   };
+  const hasFailingAddress = ({ service: { group }, exactWhy }: Loss): boolean =>
+    (exactWhy === 'failed' || exactWhy === 'no_network') &&
+    warnings.some((warning) => isAtFailingAddress(design.cluster, group?.resources ?? [], warning));
   const open = others
-    .map((one): Unexplained => ({ ...one, allLost: one.lost }))
+    .map((outcome): Unexplained => ({
+      ...outcome,
+      allLost: outcome.lost,
+      lost: outcome.lost.filter((loss) => !hasFailingAddress(loss)),
+    }))
     .map((one) => (one.faults.length === 0 ? one : { ...one, lost: one.lost.filter((loss) => !isExplained(loss)) }))
     .filter(({ lost }) => lost.length > 0);
   const ofQuorum = open.filter(({ lost }) => lost[0]?.why === 'quorum');

@@ -4,6 +4,7 @@ import { analysisFinding, blocksScenario } from '../../../checks/codes';
 import { shownSimulationFindings } from '../../../checks/suppressions';
 import type { Finding } from '../../../language/declaration';
 import type { Design } from '../../../model/design';
+import { isKnownToFail } from '../../result/scenario';
 import { runScenarioInSlices } from '../../scenarios';
 
 const code = 'scenario/failed-expectation';
@@ -20,8 +21,10 @@ export function* failedExpectations(design: Design): Generator<unknown, readonly
     if (failed.length === 0) continue;
     checked ??= blockingFindings(design);
     if (checked.some((finding) => blocksScenario(finding, scenario.name))) continue;
-    for (const { place, detail } of failed)
-      found.push(analysisFinding(code, { place, message: `This expectation fails: ${detail}.` }));
+    for (const { place, detail } of failed) {
+      const finding = analysisFinding(code, { place, message: `This expectation fails: ${detail}.` });
+      found.push(isKnownToFail(place) ? { ...finding, severity: 'hint' } : finding);
+    }
   }
   return shownSimulationFindings(design, found);
 }

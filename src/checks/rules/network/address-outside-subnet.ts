@@ -1,13 +1,12 @@
 /** The rule `network/address-outside-subnet`, explained in docs/rules/network/address-outside-subnet.md. */
 
-import type { Fix } from '../../../language/declaration';
-import { writeName, writeString } from '../../../language/tokens';
+import { writeName } from '../../../language/tokens';
+import { whyOutsideSubnet } from '../../../model/address-problems';
 import { ofEach } from '../../../util/arrays';
-import { addressInSubnet, readAddress, readSubnet } from '../../../model/addresses';
 import type { Cluster } from '../../../model/cluster';
-import type { Network, Resource } from '../../../model/elements';
+import type { Resource } from '../../../model/elements';
 import { carriesClients, isInSubnet, networkOfAddress } from '../../../model/networks';
-import { setValue } from '../../edits/value-fixes';
+import { useAddressIn } from '../../edits/value-fixes';
 import { groupsIn } from '../../queries/elements';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
@@ -21,50 +20,29 @@ export const addressOutsideSubnet: DeclarationRule = {
     ofEach(groupsIn(bound), ({ resources }) => ofEach(resources, (resource) => findOutsideSubnet(cluster, resource))),
 };
 
-/** A network can have IPv6 addresses beside its IPv4 subnet. */
-function isOutside(address: string, { values: { subnet = '' } }: Network): boolean {
-  return isInSubnet(address, subnet) === false && (subnet.includes(':') || !address.includes(':'));
-}
-
-/** Only a warning: the design may lack a network that the cluster has. */
-function withoutNetwork({ networks }: Cluster, resource: Resource, address: string): readonly Found[] {
-  const forClients = networks.all.filter(carriesClients);
-  if (forClients.length === 0 || !forClients.every((network) => isOutside(address, network))) return [];
-  return [
-    {
-      severity: 'warning',
-      message: `${resource.name} cannot come online: ${address} is in no subnet of a network for clients.`,
-      place: writtenValueOf(resource, 'address'),
-    },
-  ];
-}
-
-/** Returns the finding for an address that is outside its subnet. */
-export function findOutsideSubnet(cluster: Cluster, resource: Resource): readonly Found[] {
-  if (resource.kind !== 'ip_address' || resource.values.address === undefined) return [];
+function findOutsideSubnet(cluster: Cluster, resource: Resource): readonly Found[] {
+  const why = whyOutsideSubnet(cluster, resource);
+  if (why === undefined || resource.kind !== 'ip_address') return [];
   const { networks } = cluster;
-  const { address, network: ref } = resource.values;
-  if (!ref) return networkOfAddress(cluster, resource) ? [] : withoutNetwork(cluster, resource, address);
-  const network = networks.get(ref.key);
-  const subnet = network?.values.subnet;
-  if (!network || subnet === undefined || !isOutside(address, network)) return [];
+  const { address = '' } = resource.values;
+  const message = `${resource.name} cannot come online: ${why}.`;
+  const network = networkOfAddress(cluster, resource);
+  // Only a warning: the design may lack a network that the cluster has.
+  if (!network)
+    return [
+      {
+        severity: 'warning',
+        message,
+        detail: 'Correct the address, or declare its network.',
+        place: writtenValueOf(resource, 'address'),
+        fixes: networks.all.filter(carriesClients).flatMap((other) => useAddressIn(cluster, resource, other)),
+      },
+    ];
   const place = writtenValueOf(resource, 'network');
   const other = networks.all.find(({ values }) => isInSubnet(address, values.subnet ?? '') === true);
-  const change = other && { title: `Use network ${other.name}`, newText: writeName(other.name) };
-  return [
-    {
-      message: `${resource.name} cannot come online: ${address} is not in ${subnet}, the subnet of network ${network.name}.`,
-      place,
-      // Not preferred: the address can be the mistake.
-      fixes: change
-        ? [{ title: change.title, preferred: false, edits: [{ place, newText: change.newText }] }]
-        : moveIntoSubnet(resource, address, subnet),
-    },
-  ];
-}
-
-function moveIntoSubnet(resource: Resource, written: string, subnetText: string): readonly Fix[] {
-  const [address, subnet] = [readAddress(written), readSubnet(subnetText)];
-  if (!subnet || address?.bits !== subnet.bits) return [];
-  return [setValue(resource, 'address', writeString(addressInSubnet(subnet, address.parts)))];
+  // Not preferred: the address can be the mistake.
+  const fixes = other
+    ? [{ title: `Use network ${other.name}`, preferred: false, edits: [{ place, newText: writeName(other.name) }] }]
+    : useAddressIn(cluster, resource, network);
+  return [{ message, place, fixes }];
 }

@@ -1,16 +1,16 @@
 /** The rule `network/address-unusable`, explained in docs/rules/network/address-unusable.md. */
 
-import { readAddress, readSubnet, reservedPurposeOf, subnetBoundary, subnetContains } from '../../../model/addresses';
+import { whyOutsideSubnet, reservedUseOf } from '../../../model/address-problems';
+import { readAddress, readSubnet, subnetContains } from '../../../model/addresses';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Cluster } from '../../../model/cluster';
 import type { Group, Resource } from '../../../model/elements';
 import { networkOfAddress } from '../../../model/networks';
 import { ofEach } from '../../../util/arrays';
-import { setValue } from '../../edits/value-fixes';
+import { setValue, useAddressIn } from '../../edits/value-fixes';
 import { blockStating, allGroupsIn } from '../../queries/elements';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
-import { findOutsideSubnet } from './address-outside-subnet';
 
 /** Finds addresses that no computer can have, and prefix lengths that differ from that of the network. */
 export const addressUnusable: DeclarationRule = {
@@ -28,18 +28,19 @@ function unusable(bound: BoundDeclaration, cluster: Cluster, group: Group, resou
   if (resource.kind !== 'ip_address') return [];
   const { address: text = '', prefix_length: length } = resource.values;
   const address = readAddress(text.trim());
-  if (!address || (group.guestCluster === undefined && findOutsideSubnet(cluster, resource).length > 0)) return [];
-  const refuse = (reason: string): readonly Found[] => [
-    { message: `${resource.name} cannot use ${text}: it is ${reason}.`, place: writtenValueOf(resource, 'address') },
-  ];
+  if (!address || (group.guestCluster === undefined && whyOutsideSubnet(cluster, resource) !== undefined)) return [];
   const network = networkOfAddress(cluster, resource);
+  const reserved = reservedUseOf(cluster, resource);
+  if (reserved !== undefined)
+    return [
+      {
+        message: `${resource.name} cannot use ${text}: it is ${reserved}.`,
+        place: writtenValueOf(resource, 'address'),
+        fixes: network ? useAddressIn(cluster, resource, network) : [],
+      },
+    ];
   const subnet = readSubnet(network?.values.subnet ?? '');
-  if (!network || !subnet || !subnetContains(subnet, address)) {
-    const purpose = reservedPurposeOf(address);
-    return purpose === undefined ? [] : refuse(`reserved for ${purpose}`);
-  }
-  const boundary = subnetBoundary(subnet, address);
-  if (boundary) return refuse(`the ${boundary} address of ${network.name}`);
+  if (!network || !subnet || !subnetContains(subnet, address)) return [];
   // Behind a load balancer, as in Azure, an address has a prefix of its full length.
   if (length === undefined || length === subnet.prefixLength || length === address.parts.length * address.bits)
     return [];

@@ -1,12 +1,14 @@
 /** The rule `network/no-cluster-network`, explained in docs/rules/network/no-cluster-network.md. */
 
 import type { Fix, Place } from '../../../language/declaration';
+import { writeName } from '../../../language/tokens';
 import type { Cluster } from '../../../model/cluster';
 import type { ClusterNode, Network } from '../../../model/elements';
 import { carriesHeartbeats, isConnected } from '../../../model/networks';
-import { areInDifferentSites } from '../../../model/sites';
+import { areInDifferentSites, siteOf } from '../../../model/sites';
 import { formatList } from '../../../util/text';
 import { setAttribute } from '../../edits/text';
+import { setValueOf } from '../../edits/value-fixes';
 import { networkLinksOf, type NetworkLink } from '../../queries/nodes';
 import { writtenValueOf } from '../../queries/syntax';
 import { mayMissSome } from '../../queries/unparsed';
@@ -22,7 +24,9 @@ export const noClusterNetwork: DesignRule = {
   checkAll: (design) => {
     const { cluster } = design;
     if (mayMissSome(design, 'network')) return [];
-    const broken = networkLinksOf(cluster).filter((link) => link.carriers.length === 0 && !isRouted(cluster, link));
+    const broken = networkLinksOf(cluster)
+      .filter(({ nodes }) => !nodes.some(listsRemoteNetwork))
+      .filter((link) => link.carriers.length === 0 && !isRouted(cluster, link));
     const missed = new Map<ClusterNode, number>();
     for (const node of broken.flatMap(({ nodes }) => nodes)) missed.set(node, (missed.get(node) ?? 0) + 1);
     const worst = ([one, other]: NetworkLink['nodes']): ClusterNode =>
@@ -30,6 +34,13 @@ export const noClusterNetwork: DesignRule = {
     return oncePerPlace(broken.map((link) => foundOf(cluster, link, worst(link.nodes))));
   },
 };
+
+/** The rule `network/other-site` reports that. */
+function listsRemoteNetwork(node: ClusterNode): boolean {
+  return [node, ...node.adapters].some(({ values }) =>
+    values.networks?.some(({ key }) => node.remoteNetworks.includes(key)),
+  );
+}
 
 function isRouted(cluster: Cluster, { nodes: [one, other] }: NetworkLink): boolean {
   const hasCarrier = (node: ClusterNode): boolean =>
@@ -44,6 +55,13 @@ function isRouted(cluster: Cluster, { nodes: [one, other] }: NetworkLink): boole
 function foundOf(cluster: Cluster, { nodes: [one, other] }: NetworkLink, worst: ClusterNode): Found {
   const common = cluster.networks.all.filter((network) => isConnected(one, network) && isConnected(other, network));
   const [network] = common;
+  const unplaced = [one, other].find((node) => node.remoteNetworks.length > 0 && siteOf(cluster, node) === undefined);
+  if (!network && unplaced)
+    return {
+      message: `${unplaced.name} cannot exchange heartbeats: it has no site, so it is not connected to the networks of any site.`,
+      place: writtenValueOf(unplaced, 'site'),
+      fixes: cluster.sites.all.map(({ name }) => setValueOf(unplaced, 'site', writeName(name))),
+    };
   const why = network
     ? `${formatList(common.map(({ name }) => name))} ${common.length === 1 ? 'does' : 'do'} not allow cluster communication`
     : 'no network connects them';

@@ -1,9 +1,10 @@
 /** The rule `network/role-mismatch`, explained in docs/rules/network/role-mismatch.md. */
 
 import { blockHeaderOf } from '../../../language/declaration';
+import { whyClosedToClients } from '../../../model/address-problems';
 import type { Cluster } from '../../../model/cluster';
 import type { Network, Resource } from '../../../model/elements';
-import { carriesClients, carriesHeartbeats, isConnected, isInSubnet, networkOfAddress } from '../../../model/networks';
+import { carriesClients, carriesHeartbeats, isConnected, networkOfAddress } from '../../../model/networks';
 import { isPool } from '../../../model/pools';
 import { ofEach } from '../../../util/arrays';
 import { attributeIn } from '../../edits/text';
@@ -93,14 +94,12 @@ function withoutClients(design: Checked, network: Network): readonly Found[] {
 
 function closedToAddress(cluster: Cluster, resource: Resource): readonly Found[] {
   const network = networkOfAddress(cluster, resource);
-  if (resource.kind !== 'ip_address' || !network || carriesClients(network)) return [];
-  const { role, subnet = '' } = network.values;
-  // Both are reported elsewhere.
-  if (!cluster.networks.all.some(carriesClients) || isInSubnet(resource.values.address ?? '', subnet) === false)
-    return [];
+  const why = whyClosedToClients(cluster, resource);
+  if (resource.kind !== 'ip_address' || !network || why === undefined) return [];
+  const { role } = network.values;
   return [
     {
-      message: `${resource.name} cannot come online: network ${network.name} does not allow clients.`,
+      message: `${resource.name} cannot come online: ${why}.`,
       detail: `Use an address in a network for clients, or change the role of ${network.name}.`,
       place: writtenValueOf(resource, resource.values.network ? 'network' : 'address'),
       related: [{ place: writtenValueOf(network, 'role'), message: `${network.name} has the role ${role}.` }],

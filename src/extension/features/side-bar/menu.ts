@@ -177,11 +177,12 @@ class ElementCommands {
 
   async dependsOn(): Promise<void> {
     await vscode.workspace.openTextDocument(this.#uri);
-    const choices = accepted(await this.services.server.request(providerChoicesRequest, this.target));
+    const { title, hint, choices } = accepted(await this.services.server.request(providerChoicesRequest, this.target));
     const items = choices.map((one) => ({ ...one, label: one.name.replaceAll('$(', '\\$(') }));
     const ticked = await vscode.window.showQuickPick(items, {
-      title: `${this.#name} Depends On`,
-      placeHolder: 'Tick what it needs. New ticks are added with “and”.',
+      title,
+      placeHolder: hint,
+      matchOnDescription: true,
       canPickMany: true,
       ignoreFocusOut: true,
     });

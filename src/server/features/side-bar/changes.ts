@@ -4,33 +4,24 @@ import { addElements } from '../../../checks/edits/add-elements';
 import { addSwitches } from '../../../checks/edits/add-switches';
 import { changeOwner, type DesignEdit } from '../../../checks/edits/change-element';
 import { deleteElements } from '../../../checks/edits/delete-element';
-import { possibleProviders, setDependencies } from '../../../checks/edits/depends-on';
 import { duplicateElements } from '../../../checks/edits/duplicate-element';
 import { moveToVolume } from '../../../checks/edits/move-to-volume';
 import { fileLocationOf, locationKey } from '../../../diagram/files';
 import type { BlockAt } from '../../../checks/edits/text';
-import { neededBy } from '../../../checks/queries/dependencies';
 import { hasSyntaxErrors, scenarioAt } from '../../../checks/queries/syntax';
 import { machineId, parseId, soleMachineOf } from '../../../diagram/ids';
-import { resourceTypeName } from '../../../diagram/labels';
 import { groupOfElement, type DiagramSource } from '../../../diagram/views/input';
 import type { Cluster } from '../../../model/cluster';
 import type { Design } from '../../../model/design';
 import type { Group, VirtualMachine } from '../../../model/elements';
-import { dependencyKeys } from '../../../model/values';
 import { nodeChoices } from '../../../presentation/side-bar/choices';
 import { findElement } from '../../../presentation/side-bar/elements';
-import type {
-  DesignChange,
-  NodeChoice,
-  PlannedChange,
-  ProviderChoice,
-  ChangeRefusal,
-} from '../../../protocol/side-bar';
+import type { DesignChange, NodeChoice, PlannedChange, ProviderList, ChangeRefusal } from '../../../protocol/side-bar';
 import { distinct } from '../../../util/arrays';
 import { capitalised, withArticle } from '../../../util/text';
 import { placedEdits, plannedFiles, type VersionOf } from '../../lsp/edits';
 import { renamableFolder, renameBlock } from '../../lsp/rename';
+import { findDependent, providerList, setProviders } from './depends-on';
 
 const notDeclared: ChangeRefusal = { refused: 'This element is no longer declared in the design.' };
 
@@ -47,19 +38,9 @@ export function nodesFor(source: DiagramSource, id: string): readonly NodeChoice
 }
 
 /** Returns the list of *Depends On…*. */
-export function providersFor(cluster: Cluster, id: string): readonly ProviderChoice[] | ChangeRefusal {
-  const resource = cluster.resources.get(parseId(id).key);
-  if (!resource) return notDeclared;
-  const { depends_on: expression } = resource.values;
-  const [named, needed] = [new Set(dependencyKeys(expression)), new Set(neededBy(expression))];
-  const choices = possibleProviders(cluster, resource).map(({ key, name }) => {
-    const [provider, picked] = [cluster.resources.get(key), named.has(key)];
-    const type = provider?.group === resource.group ? resourceTypeName(provider) : 'not a resource of this role';
-    return { name, picked, description: picked && !needed.has(key) ? `${type} · alternative (or)` : type };
-  });
-  return choices.length > 0
-    ? choices
-    : { refused: `The role has no resource that ${resource.name} can depend on without a cycle.` };
+export function providersFor(cluster: Cluster, id: string): ProviderList | ChangeRefusal {
+  const dependent = findDependent(cluster, id);
+  return dependent ? providerList(cluster, dependent) : notDeclared;
 }
 
 /** A role that is one virtual machine goes with it. An implied resource has no block to delete. */
@@ -100,8 +81,8 @@ function editFor(
       return edit && { ...edit, added: [id] };
     }
     case 'dependsOn': {
-      const resource = cluster.resources.get(parseId(id).key);
-      return resource && { ...setDependencies(cluster, resource, change.providers), added: [id] };
+      const dependent = findDependent(cluster, id);
+      return dependent && { ...setProviders(cluster, dependent, change.providers), added: [id] };
     }
     case 'moveToVolume': {
       const added = [id, ...change.others];

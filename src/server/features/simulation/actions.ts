@@ -41,7 +41,7 @@ const waits = ['queued', 'anti_affinity_conflict'];
 const actions = {
   node: {
     off: ['down', 'off'],
-    whileOn: [['fail node {}', '{} loses power']],
+    whileOn: [['fail node {}', '{} fails']],
     whileOff: [['repair node {}', '{} is running again']],
   },
   witness: {
@@ -78,7 +78,7 @@ const actions = {
     off: ['offline', 'failed', ...waits],
     whileOn: [
       ['crash virtual_machine {}', '{} crashes'],
-      ['stop virtual_machine {}', '{} is shut down outside the cluster'],
+      ['stop virtual_machine {}', '{} is stopped outside the cluster'],
       ['save virtual_machine {}', '{} is saved outside the cluster'],
     ],
     whileOff: [['start virtual_machine {}', '{} is started']],
@@ -115,7 +115,7 @@ const maintenance: readonly {
   { words: ['resume node {}', '{} is resumed'], states: ['paused'] },
   { words: ['drain node {}', '{} is drained'], states: ['up'], drains: true },
   { words: ['pause node {}', '{} is paused'], states: ['up'] },
-  { words: ['shutdown node {}', '{} is shut down'], states: ['up', 'paused'] },
+  { words: ['shutdown node {}', '{} shuts down'], states: ['up', 'paused'] },
   { words: ['restart node {}', '{} restarts'], states: ['up', 'paused'] },
   { words: ['stop node {}', 'The cluster service of {} is stopped'], states: ['up', 'paused'] },
   { words: ['start node {}', 'The cluster service of {} is started'], states: ['stopped', 'off'] },
@@ -198,7 +198,7 @@ export function pathChoices(
             )
           : choice(
               `disconnect node ${node} from storage ${target}`,
-              `${name} loses its path to ${storage.name}`,
+              `${name} is disconnected from ${storage.name}`,
               'storage',
             );
       }),
@@ -219,7 +219,7 @@ export function linkChoices(
         const [node, target] = [writeName(name), writeName(network.name)];
         return lastPerformed(performed, forms, [name, network.name]) === 'disconnect network'
           ? choice(`connect node ${node} to network ${target}`, `${name} is connected to ${network.name} again`)
-          : choice(`disconnect node ${node} from network ${target}`, `${name} loses its connection to ${network.name}`);
+          : choice(`disconnect node ${node} from network ${target}`, `${name} is disconnected from ${network.name}`);
       }),
   );
 }
@@ -232,7 +232,7 @@ export function isolationChoices(
   return nodes.map(({ name }) =>
     lastPerformed(performed, ['isolate node', 'rejoin node'], [name]) === 'isolate node'
       ? choice(`rejoin node ${writeName(name)}`, `${name} is connected to all cluster networks again`, 'partition')
-      : choice(`isolate node ${writeName(name)}`, `${name} loses all cluster networks`, 'partition'),
+      : choice(`isolate node ${writeName(name)}`, `${name} is isolated from all cluster networks`, 'partition'),
   );
 }
 
@@ -271,7 +271,7 @@ export function partitionChoices(
       .map((other) =>
         choice(
           `partition ${listed(one)} from ${listed(other)}`,
-          `${one.name} cannot communicate with ${other.name}`,
+          `The cluster is partitioned: ${one.name} cannot communicate with ${other.name}`,
           'partition',
         ),
       ),

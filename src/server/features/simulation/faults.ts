@@ -11,7 +11,7 @@ import {
   type Group,
   type Resource,
 } from '../../../model/elements';
-import { describeLink, siteLinks } from '../../../model/links';
+import { siteLinks } from '../../../model/links';
 import { failsWith } from '../../../model/needs/failures';
 import { disksUsedBy } from '../../../model/needs/storage';
 import { possibleOwners } from '../../../model/owners';
@@ -20,7 +20,7 @@ import type { FaultChoice } from '../../../protocol/simulation';
 import type { ClusterState } from '../../../run/state';
 import type { Intervention } from '../../../simulation/cluster/interventions';
 import { groupBy, present } from '../../../util/arrays';
-import { capitalised, countOf } from '../../../util/text';
+import { countOf } from '../../../util/text';
 import {
   actionsOn,
   elementsNeededBy,
@@ -148,7 +148,7 @@ function ofDomains({ cluster, view }: PickerContext, { sites, racks }: FaultScop
 function ofSiteLinks({ cluster, stateOf }: PickerContext, { sites }: FaultScope): readonly FaultChoice[] {
   return (sites.length > 1 ? siteLinks(cluster) : []).flatMap((link) => {
     const [one, other] = link.sites.map(({ name }) => writeName(name));
-    const name = capitalised(describeLink(link));
+    const name = `The link ${link.name}`;
     const choice =
       stateOf('link', link.name) === 'down'
         ? { action: `connect site ${one} to site ${other}`, label: `${name} is up again` }

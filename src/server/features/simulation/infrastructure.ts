@@ -61,7 +61,7 @@ export function adapterChoices({ stateOf }: FaultContext, { nodes }: FaultScope)
       const networks = formatList((values.networks ?? []).map((network) => network.name));
       return {
         action: `${isDown ? 'repair' : 'fail'} adapter ${writeName(name)} on node ${writeName(node.name)}`,
-        label: `Adapter ${name} of ${node.name} ${isDown ? 'is repaired' : 'fails'}`,
+        label: `Adapter ${name} on ${node.name} ${isDown ? 'is repaired' : 'fails'}`,
         description: `${networks}, ${values.switch ? `to ${values.switch.name}` : 'direct cable'}`,
         group: 'adapter',
       };

@@ -6,7 +6,7 @@ import type { ActionPhrase } from '../../../language/tree';
 import type { Cluster } from '../../../model/cluster';
 import type { Resource } from '../../../model/elements';
 import { findGroup } from '../../../model/guest-clusters';
-import { sourceAtStart } from '../../../presentation/diagram-source';
+import { isStartSlow, sourceAtStart } from '../../../presentation/diagram-source';
 import { isLastingResourceFault, nameInSlot } from '../../../run/input';
 import type { ClusterState } from '../../../run/state';
 import { memoize } from '../../../util/memoize';
@@ -21,7 +21,9 @@ export function failureOnOwner(
   state: ClusterState | undefined,
 ): ActionChoice | undefined {
   const role = findGroup(cluster, group);
-  const view = state ? stateViewOf(cluster, state) : viewAtStart(cluster);
+  // Simulating the start of a large design would delay its diagram.
+  const isKnown = state !== undefined || (role?.values.owner !== undefined && isStartSlow(cluster, []));
+  const view = isKnown ? stateViewOf(cluster, state) : viewAtStart(cluster);
   const owner = role && view.ownerOf(role);
   if (owner === undefined) return undefined;
   return {

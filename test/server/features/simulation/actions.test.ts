@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { interventionsAt } from '../../../../src/analysis/recovery/steps';
+import { describeActions } from '../../../../src/presentation/timeline/story';
 import { runToEnd } from '../../../../src/util/slices';
 import { MarkupContent } from 'vscode-languageserver';
 import { declarationIndexOf } from '../../../../src/debug/declarations';
@@ -29,7 +30,7 @@ node HostA { memory = 32GB  rack = R1 }
 node HostB { memory = 32GB  rack = R2 }
 group VM1 { owner = HostA  virtual_machine VM1 { memory = 1GB  workload Orders { } } }
 group VM2 { owner = HostB  virtual_machine VM2 { memory = 1GB } }
-group Files { owner = HostA  physical_disk Data }
+group Files { owner = HostA  physical_disk Data  generic_service Indexer }
 group Sales { owner = HostA  availability_group AG { replica HostA  replica HostB { mode = asynchronous } } }
 nlb_cluster Web { members = [VM1, VM2] }
 `;
@@ -79,6 +80,7 @@ const examples: Readonly<Record<string, readonly [action: string, ...before: rea
   partition: ['partition [HostA] from [HostB]'],
   'heal partition': ['heal partition', 'partition [HostA] from [HostB]'],
   'fail resource': ['fail resource Data permanently'],
+  'fail resource on node': ['fail resource Indexer on node HostA'],
   'repair resource': ['repair resource Data', 'fail resource Data permanently'],
   'crash virtual_machine': ['crash virtual_machine VM1'],
   'stop virtual_machine': ['stop virtual_machine VM1'],
@@ -149,4 +151,28 @@ describe('each action', () => {
     const contents = hoverAt(pointed, pointed.cursor)?.contents;
     expect(MarkupContent.is(contents) && contents.value).toContain(doc);
   });
+});
+
+it('finds each failure in the picker by the title of its run', () => {
+  const failures = faultChoices(design).filter(({ action }) =>
+    /^(fail|crash|disconnect|isolate|partition|restart|shutdown|stop) /.test(action),
+  );
+  const missed = failures
+    .map(({ action, label }) => ({ label, title: describeActions(design, runOf(design, [`0s ${action}`])) }))
+    .filter(({ label, title }) => !label.toLowerCase().includes(title.toLowerCase()));
+  expect(failures.length).toBeGreaterThan(30);
+  expect(missed).toEqual([]);
+});
+
+it('offers the members of a guest cluster as the nodes of its resources', () => {
+  const withGuest = `${text}guest_cluster Guest { members = [VM1, VM2]  group App { generic_service "My Service" } }\n`;
+  const cluster = clusterOf(withGuest);
+  const start = 'fail resource "My Service" on node ';
+  const typed = subjectOf(`${withGuest}scenario S {\n  at 0s ${start}¦\n}`);
+  expect(completionAt(typed, typed.cursor).items.map(({ label }) => label)).toEqual(['VM1', 'VM2']);
+  expect(completionsOf(cluster, declarationIndexOf(cluster), start).items.map((item) => item.text)).toEqual([
+    'VM1',
+    'VM2',
+  ]);
+  expect(faultChoices(cluster).map(({ action }) => action)).toContain(`${start}VM1`);
 });

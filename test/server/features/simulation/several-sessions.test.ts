@@ -192,7 +192,7 @@ describe('the fault picker', () => {
   };
 
   it.each([
-    ['fail node HostA', 'HostA loses power', 'HostA is running again'],
+    ['fail node HostA', 'HostA fails', 'HostA is running again'],
     ['fail witness', 'The witness fails', 'The witness is available again', 'next'],
     ['fail disk LUN2', 'Disk LUN2 fails', 'Disk LUN2 is available again'],
     ['fail network LAN', 'Network LAN fails', 'Network LAN is up again'],
@@ -208,10 +208,10 @@ describe('the fault picker', () => {
   it('begins with the dependencies of a group if one is named', async () => {
     const all = await choices({ group: 'vm2' });
     expect(all.slice(0, 5)).toEqual([
-      'HostA loses power, near',
+      'HostA fails, near',
       'Disk LUN2 fails, near',
       'Storage SAN1 fails, near',
-      'HostA loses its path to SAN1, near',
+      'HostA is disconnected from SAN1, near',
       'VM2 crashes, near',
     ]);
     expect(all).toContain('Move VM2 to HostB, near');
