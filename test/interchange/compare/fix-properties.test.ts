@@ -64,7 +64,7 @@ describe('every difference has a fix', () => {
       byHand: [
         'cluster version domain_controllers',
         'quorum local_account',
-        'network subnet speed virtual_switches',
+        'network subnet speed virtual_switches site',
         'node memory processors cores processor_vendor processor_generation devices networks updates local_volumes',
         'storage kind nodes networks switches path_timeout site rack drives drive_size drive_type cache_size',
         'disk storage lun size resiliency',
@@ -92,7 +92,7 @@ describe('every difference has a fix', () => {
     expect(byHand).toEqual([
       'cluster version domain_controllers',
       'quorum witness local_account',
-      'network subnet speed virtual_switches',
+      'network subnet speed virtual_switches site',
       'node memory processors cores processor_vendor processor_generation devices networks features updates local_volumes',
       'storage kind nodes networks switches path_timeout site rack drives drive_size drive_type cache_size',
       'disk storage lun size resiliency',
