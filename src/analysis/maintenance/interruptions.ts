@@ -7,7 +7,7 @@ import { hasDevices } from '../../model/ties';
 import { replicaSubject } from '../../run/subjects';
 import type { Outage, Run, TraceEvent } from '../../run/trace';
 import type { WaitReason } from '../../run/waits';
-import { lossIn } from '../failures/losses';
+import { lossIn, withParts } from '../failures/losses';
 import type { DownReason } from '../failures/reasons';
 import { findService, type Service } from '../failures/services';
 import type { HostUpdate } from './update-host';
@@ -51,6 +51,8 @@ export interface PlannedOutage {
   readonly waitsForHost: boolean;
   /** Why it is still down at the end; undefined if it returns. */
   readonly staysDown: DownReason | undefined;
+  /** Whether it does not return, but is partially online at the end. */
+  readonly isPartial: boolean;
 }
 
 /** A period in which the cluster, a pool or a Cluster Shared Volume does not work. */
@@ -194,13 +196,15 @@ export function interruptionsIn(
     const earlier = during.at(-1)?.host === host ? during.pop() : undefined;
     const spans = ({ started_ms, resumed_ms }: HostUpdate): boolean =>
       outage.from_ms < started_ms && outage.from_ms + ms >= resumed_ms;
+    const loss = outage.to_ms === null ? withParts(cluster, run, lossIn(run, service)) : undefined;
     found.set(key, {
       service,
       why,
       ms: (before?.ms ?? 0) + ms,
       during: [...during, { host, ms: (earlier?.ms ?? 0) + ms }],
       waitsForHost: before?.waitsForHost === true || steps.some(spans),
-      staysDown: outage.to_ms === null ? lossIn(run, service).why : undefined,
+      staysDown: loss?.why,
+      isPartial: loss?.parts?.every(({ isPartial }) => isPartial) ?? false,
     });
   }
   const rank = ({ why }: PlannedOutage): number => interruptionReasons.indexOf(why);

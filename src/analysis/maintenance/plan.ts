@@ -25,6 +25,7 @@ import {
   type PlannedOutage,
 } from './interruptions';
 import { missingMb, proposeMoves } from './memory-moves';
+import { missedRtosIn, type MissedRto } from './missed-targets';
 import { savePeriodsIn, saveTimeBetween, type SaveTime } from './save-time';
 import { SecondFailures, type StepRisks } from './second-failure';
 import { bringHostBack, machineNames, takeHostDown, type DrainedHost, type HostUpdate } from './update-host';
@@ -68,6 +69,8 @@ export interface Maintenance {
   /** Each application that should serve, with the total length of its outages; Infinity if it stays down. */
   readonly applications: readonly { readonly name: string; readonly ms: number }[];
   readonly interrupted: readonly PlannedOutage[];
+  /** These do not make a plan impossible: an announced outage may be longer than the RTO. */
+  readonly missedRtos: readonly MissedRto[];
   readonly breakdowns: readonly Breakdown[];
   /** Services that are down even without any maintenance. */
   readonly downAtRest: readonly Loss[];
@@ -274,6 +277,7 @@ export function* planMaintenance(
         ms: outageOf(application),
       })),
     interrupted,
+    missedRtos: missedRtosIn(cluster, run, simulator.atRest.run),
     breakdowns,
     downAtRest,
     displaced: displacedIn(cluster, start, run).filter(

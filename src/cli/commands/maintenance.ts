@@ -67,6 +67,12 @@ function report(plan: Maintenance): object {
       name: one.service.name,
       ...outageReport(one),
     })),
+    missed_targets: plan.missedRtos.map(({ kind, name, ms, rto_ms }) => ({
+      kind,
+      name,
+      ms: ms === Infinity ? null : ms,
+      target_ms: rto_ms,
+    })),
     breakdowns: breakdowns.map((one) => ({ ...one, to_ms: one.to_ms === Infinity ? null : one.to_ms })),
     displaced,
     without_reserve_ms: timeWithoutReserve(plan),

@@ -1,6 +1,10 @@
-/** What a maintenance plan means for the applications of a design. */
+/** What a maintenance plan means for the applications and targets of a design. */
 import { describeState, formatApplications } from '../../analysis/failures/wording';
 import type { Maintenance } from '../../analysis/maintenance/plan';
+import { describeStatus } from '../../analysis/targets/wording';
+import { formatDuration } from '../../model/duration';
+import { distinct } from '../../util/arrays';
+import { formatSome } from '../../util/text';
 import { formatSeconds } from './sentences';
 
 /** Puts the applications before a sentence about services: `Shop is interrupted for 40 s. ERP keeps running. …` */
@@ -16,4 +20,13 @@ export function afterApplications({ applications }: Maintenance, sentence: strin
     running.length > 0 && describeState('running', formatApplications(running), running.length),
   ];
   return [...sentences.filter(Boolean), sentence].join('. ');
+}
+
+/** Returns `, but Shop misses its RTO of 5 min` to end a headline; empty if no outage is longer than its RTO. */
+export function formatMissedRtos({ missedRtos }: Maintenance): string {
+  const names = distinct(missedRtos.map(({ name }) => name));
+  const [rto_ms, other_ms] = distinct(missedRtos.map((missed) => missed.rto_ms));
+  if (rto_ms === undefined) return '';
+  const target = `${names.length === 1 ? 'its' : 'their'} RTO${other_ms === undefined ? ` of ${formatDuration(rto_ms)}` : ''}`;
+  return `, but ${formatSome(names, 2)} ${describeStatus('missed', names.length, target)}`;
 }

@@ -7,7 +7,7 @@ import type { PageVerdictView } from '../../protocol/interchange';
 import type { MaintenanceStepView, MaintenanceView, NameList } from '../../protocol/maintenance';
 import { countOf, paragraph } from '../../util/text';
 import { describeAdvice } from './advice';
-import { afterApplications } from './applications';
+import { afterApplications, formatMissedRtos } from './applications';
 import {
   catchUpLabel,
   describeDisplaced,
@@ -138,7 +138,7 @@ function maintenanceVerdict(plan: Maintenance, start: string): PageVerdictView {
     steps.length === 1 ? 'The node is' : steps.length === 2 ? 'Both nodes are' : `All ${steps.length} nodes are`;
   return {
     state: interrupted.length === 0 && timeWithoutReserve(plan) === 0 ? 'online' : 'pending',
-    title: `${nodes} updated by ${clock(start, steps.at(-1)?.to_ms ?? 0)}`,
+    title: `${nodes} updated by ${clock(start, steps.at(-1)?.to_ms ?? 0)}${formatMissedRtos(plan)}`,
     detail: afterApplications(plan, describeOutcome(plan, 'VM')),
   };
 }

@@ -4,7 +4,7 @@ import { untestedAmong } from '../../analysis/failures/untested';
 import { describeReason } from '../../analysis/failures/losses';
 import type { DownReason } from '../../analysis/failures/reasons';
 import type { Service, ServiceKind } from '../../analysis/failures/services';
-import { describeByReason, describeState, serviceNouns } from '../../analysis/failures/wording';
+import { describeByReason, describeDown, serviceNouns } from '../../analysis/failures/wording';
 import type { PlannedOutage, InterruptionReason } from '../../analysis/maintenance/interruptions';
 import { timeWithoutReserve, type Maintenance, type MaintenanceStep } from '../../analysis/maintenance/plan';
 import type { MemoryMove } from '../../analysis/maintenance/memory-moves';
@@ -71,9 +71,14 @@ export function describeObstacles({
     ),
     ...broken,
     ...about(
-      namesWith(({ staysDown }) => staysDown !== undefined),
+      namesWith(({ staysDown, isPartial }) => staysDown !== undefined && !isPartial),
       'does not come back',
       'do not come back',
+    ),
+    ...about(
+      namesWith(({ isPartial }) => isPartial),
+      'is only partially online afterwards',
+      'are only partially online afterwards',
     ),
     ...about(namesWith(isOffMeanwhile), 'is off while a node restarts', 'are off while a node restarts'),
     ...about(movedAtShutdown, 'cannot be moved by a drain', 'cannot be moved by a drain'),
@@ -179,7 +184,8 @@ export function groupInterruptions(cluster: Cluster, { interrupted }: Maintenanc
 }
 
 /** Returns how long an interruption lasts. */
-export function formatInterruption({ ms, staysDown }: PlannedOutage): string {
+export function formatInterruption({ ms, staysDown, isPartial }: PlannedOutage): string {
+  if (isPartial) return 'only partially online';
   return staysDown ? 'stays down' : formatSeconds(ms);
 }
 
@@ -217,10 +223,13 @@ const maxNamed = 3;
 /** Says what happens if a second node fails during the maintenance of the first, and why, without a period. */
 export function describeRisk(risk: SecondFailureRisk, machine: MachineWord): string {
   const { host, others, lost, isAdditional, needsWitness } = risk;
-  const losses = describeByReason(lost, (services, why) => {
-    const kinds = services.map(({ kind }) => kind);
-    return `${describeState('down', countServices(kinds, machine, isAdditional), kinds.length)}: ${why}`;
-  });
+  const count = (services: readonly Service[]): string =>
+    countServices(
+      services.map(({ kind }) => kind),
+      machine,
+      isAdditional,
+    );
+  const losses = describeByReason(lost, (services, why) => `${describeDown(services, lost, count)}: ${why}`);
   const more =
     others.length > 0 ? `; ${others.length > maxNamed ? 'other nodes' : formatList(others)} must not fail either` : '';
   return `If ${host} fails meanwhile, ${losses.join('; ')}${more}${needsWitness ? '. The witness must not fail or restart either' : ''}`;

@@ -1,14 +1,15 @@
 /** The text of `hacluster maintenance`: the verdict, the steps, the interruptions and the assumptions. */
 import { worstFirst } from '../../analysis/failures/outcome';
+import type { PlannedOutage } from '../../analysis/maintenance/interruptions';
 import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
 import { outageHeadline } from '../../interchange/export/checklist';
 import type { Cluster } from '../../model/cluster';
-import { distinct, present, sumBy } from '../../util/arrays';
+import { distinct, groupBy, present, sumBy } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatSome } from '../../util/text';
 import { assumptionLines } from '../assumptions';
 import { columnLines } from '../columns';
 import { describeAdvice } from './advice';
-import { afterApplications } from './applications';
+import { afterApplications, formatMissedRtos } from './applications';
 import {
   catchUpLabel,
   describeDisplaced,
@@ -100,15 +101,20 @@ export function riskLines({ steps, breakdowns }: Maintenance): readonly string[]
   ];
 }
 
+function headingOf({ staysDown, isPartial }: PlannedOutage): string {
+  if (isPartial) return 'Only partially online';
+  return staysDown ? 'Stays down' : 'Interrupted';
+}
+
 function interruptedLines({ explanation, interruptions }: InterruptionGroup): readonly string[] {
-  const names = interruptions
-    .slice(0, maxListed)
-    .map((one) => (one.staysDown ? one.service.name : `${one.service.name} (${formatInterruption(one)})`));
-  const rest = interruptions.length - names.length;
-  return [
-    `${interruptions[0]?.staysDown ? 'Stays down' : 'Interrupted'}: ${formatList(rest > 0 ? [...names, `${rest} more (--format json lists all)`] : names)}.`,
-    `  ${explanation}`,
-  ];
+  const lines = [...groupBy(interruptions, headingOf)].map(([heading, outages]) => {
+    const names = outages
+      .slice(0, maxListed)
+      .map((outage) => outage.service.name + (outage.staysDown ? '' : ` (${formatInterruption(outage)})`));
+    const rest = outages.length - names.length;
+    return `${heading}: ${formatList(rest > 0 ? [...names, `${rest} more (--format json lists all)`] : names)}.`;
+  });
+  return [...lines, `  ${explanation}`];
 }
 
 function verdictLines(plan: Maintenance): readonly Line[] {
@@ -128,7 +134,7 @@ function verdictLines(plan: Maintenance): readonly Line[] {
   const nodes =
     steps.length === 1 ? 'The node is' : steps.length === 2 ? 'Both nodes are' : `All ${steps.length} nodes are`;
   return [
-    `${nodes} updated after ${formatSeconds(steps.at(-1)?.to_ms ?? 0)}.`,
+    `${nodes} updated after ${formatSeconds(steps.at(-1)?.to_ms ?? 0)}${formatMissedRtos(plan)}.`,
     afterApplications(plan, describeOutcome(plan, 'virtual machine')),
   ];
 }

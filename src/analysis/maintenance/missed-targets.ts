@@ -1,0 +1,27 @@
+/** Holds the outages of a maintenance plan to the RTO for the failure of a component. */
+import type { Cluster } from '../../model/cluster';
+import { tierHoldersOf, type TierHolder } from '../../model/tiers';
+import { memberOutagesIn } from '../../run/applications';
+import type { Run } from '../../run/trace';
+import { targetsOfHolder } from '../recovery/scope';
+
+export interface MissedRto extends Pick<TierHolder, 'kind' | 'name'> {
+  /** Its longest outage; Infinity if it stays down. */
+  readonly ms: number;
+  readonly rto_ms: number;
+}
+
+/** Returns what one outage of a plan keeps down for longer than its RTO, applications first. */
+export function missedRtosIn(cluster: Cluster, run: Run, atRest: Run): readonly MissedRto[] {
+  const outagesOf = memberOutagesIn(cluster, run);
+  const outagesAtRestOf = memberOutagesIn(cluster, atRest);
+  return [...tierHoldersOf(cluster)].flatMap(([holder, tier]) => {
+    const planned = outagesOf(holder).filter(
+      ({ from_ms, to_ms }) =>
+        !outagesAtRestOf(holder).some((usual) => usual.from_ms === from_ms && usual.to_ms === to_ms),
+    );
+    const ms = Math.max(0, ...planned.map(({ from_ms, to_ms }) => (to_ms ?? Infinity) - from_ms));
+    const { rto_ms } = targetsOfHolder(cluster, holder, tier, 'component');
+    return ms > rto_ms ? { kind: holder.kind, name: holder.name, ms, rto_ms } : [];
+  });
+}
