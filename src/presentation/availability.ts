@@ -1,10 +1,11 @@
 /** The expected downtime in words. The page and the command show the same view. */
 import type { Availability } from '../analysis/availability/availability';
 import type { DowntimeContribution, ExpectedDowntime } from '../analysis/availability/downtime';
+import { partialLossesAmong } from '../analysis/availability/partial-losses';
 import { availabilityAssumptions, elementToRate, ratedFaults } from '../analysis/availability/rates';
 import { faultsKey, type Fault } from '../analysis/failures/faults';
 import { servicesOf } from '../analysis/failures/services';
-import { describeState, formatFailed, formatServices } from '../analysis/failures/wording';
+import { describeDown, describeState, formatFailed, formatServices } from '../analysis/failures/wording';
 import type { Cluster } from '../model/cluster';
 import { formatDuration } from '../model/duration';
 import { elementKinds } from '../model/kinds';
@@ -13,7 +14,7 @@ import type { Assumption } from '../protocol/assumptions';
 import type { AvailabilityView, DowntimeRow, MissingRate } from '../protocol/availability';
 import type { ToleranceVerdict } from '../protocol/tolerance';
 import type { Subject } from '../run/trace';
-import { distinct, groupBy, sumBy } from '../util/arrays';
+import { distinct, groupBy, present, sumBy } from '../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber, formatSome, paragraph, withArticle } from '../util/text';
 import { assumed, assumptionLines, designAssumptions, skippedKinds, untestedFailures } from './assumptions';
 import { formatFault } from './verdict';
@@ -124,7 +125,10 @@ function describeUncounted(cluster: Cluster, { notCounted }: Availability): stri
   if (!first) return undefined;
   const all = servicesOf(cluster);
   const down = distinct(notCounted.flatMap((one) => one.down)).flatMap((position) => all[position] ?? []);
-  const who = describeState('down', formatServices(down, all.length), down.length);
+  const losses = notCounted
+    .flatMap(({ roleLosses }) => roleLosses)
+    .flatMap((loss) => present(all[loss.position]).map((service) => ({ ...loss, service })));
+  const who = describeDown(down, partialLossesAmong(losses), (some) => formatServices(some, all.length));
   if (second) return `They have no failure rate, and ${who} without them.`;
   return `${beginning(notCounted, formatFailed(first.fault))} has no failure rate, and ${who} without it.`;
 }

@@ -1,13 +1,20 @@
 /** Minimal cut sets as text. */
 import type { AllCutSets } from '../analysis/availability/all-cut-sets';
 import type { CutSets } from '../analysis/availability/cut-sets';
-import { possibleFaults, type Fault } from '../analysis/failures/faults';
+import { faultsKey, faultsWithoutCabledNetworks, type Fault } from '../analysis/failures/faults';
+import type { Loss } from '../analysis/failures/losses';
 import { noOutage } from '../analysis/failures/outcome';
 import type { Service } from '../analysis/failures/services';
-import { describeServices, describeState, formatServiceNames, formatServices } from '../analysis/failures/wording';
+import {
+  describeDown,
+  describeServices,
+  describeState,
+  formatServiceNames,
+  formatServices,
+} from '../analysis/failures/wording';
 import type { Cluster } from '../model/cluster';
 import type { FaultKind } from '../model/kinds';
-import { distinct } from '../util/arrays';
+import { distinct, groupBy } from '../util/arrays';
 import { capitalised, formatList } from '../util/text';
 import { assumptionLines, designAssumptions, redundantData, untestedFailures, wholeNetworks } from './assumptions';
 import { designVerdict } from './tolerance/design-verdict';
@@ -22,6 +29,16 @@ function setLines(sets: Sets): readonly string[] {
   return sets.map((set) => `  ${formatList(set.map(({ kind, name }) => `${kind} ${name}`))}`);
 }
 
+/** Lists the sets under what they do. `describe` gets the services that still run in part after a set. */
+function effectLines(
+  sets: Sets,
+  { partial }: Pick<CutSets, 'partial'>,
+  describe: (losses: readonly Loss[]) => string,
+): readonly string[] {
+  const byEffect = groupBy(sets, (set) => describe(partial.get(faultsKey(set)) ?? []));
+  return [...byEffect].flatMap(([effect, some]) => [`${effect} after the loss of:`, ...setLines(some), '']);
+}
+
 function nothingFails(kinds: readonly FaultKind[]): string {
   return `The design has no ${formatList(kinds, 'or')} that can fail.\n`;
 }
@@ -34,7 +51,7 @@ function closingLines(
 ): readonly string[] {
   const alone = sets.flatMap((set): readonly Fault[] => (set.length === 1 ? set : []));
   return [
-    `${describeChecked(checked, order, possibleFaults(cluster, kinds))}.`,
+    `${describeChecked(checked, order, faultsWithoutCabledNetworks(cluster, kinds))}.`,
     ...assumptionLines([
       ...designAssumptions(cluster, kinds),
       ...redundantData(cluster, alone),
@@ -49,13 +66,14 @@ function closingLines(
 export function cutSetsText(cluster: Cluster, found: CutSets, kinds: readonly FaultKind[]): string {
   const { of, order, sets, untested } = found;
   if (sets[0]?.length === 0) return `${describeState('atRest', of.name, 1)}.\n`;
-  const faults = possibleFaults(cluster, kinds);
+  const faults = faultsWithoutCabledNetworks(cluster, kinds);
   if (faults.length === 0) return nothingFails(kinds);
   const fatal = sets.map((set) => ({ ...noOutage, faults: set }));
   const { predicate } = designVerdict(cluster, { faults, failures: order, fatal, untested, unprotected: [] });
+  const describe = ([loss]: readonly Loss[]): string => (loss ? describeDown([loss.service], [loss]) : 'It stays down');
   return [
     `${of.name} ${predicate}.`,
-    ...(sets.length > 0 ? ['', 'It stays down after the loss of:', ...setLines(sets), ''] : []),
+    ...(sets.length > 0 ? ['', ...effectLines(sets, found, describe)] : []),
     ...closingLines(cluster, found, kinds),
   ].join('\n');
 }
@@ -64,23 +82,24 @@ export function cutSetsText(cluster: Cluster, found: CutSets, kinds: readonly Fa
 export function allCutSetsText(cluster: Cluster, found: AllCutSets, kinds: readonly FaultKind[]): string {
   const { alike } = found;
   if (alike.length === 0) return 'The design runs no virtual machine or role.\n';
-  if (possibleFaults(cluster, kinds).length === 0) return nothingFails(kinds);
+  if (faultsWithoutCabledNetworks(cluster, kinds).length === 0) return nothingFails(kinds);
   const all = alike.flatMap(({ services }) => services);
   const sets = distinct(alike.flatMap((one) => one.sets));
   const ofEach = alike.map((one) => new Set(one.sets));
   const shared = new Set(sets.filter((set) => set.length > 0 && ofEach.every((own) => own.has(set))));
-  const list = (who: string, some: Sets): readonly string[] =>
-    some.length === 0 ? [] : [`${who} after the loss of:`, ...setLines(some), ''];
   const linesOf = (services: readonly Service[], own: Sets): readonly string[] => {
     if (own[0]?.length === 0) return [`${describeServices('atRest', services, maxNames)}.`, ''];
     const further = own.filter((set) => !shared.has(set));
-    const names = formatServiceNames(services, maxNames) + (shared.size > 0 ? ' also' : '');
-    return list(describeState('down', names, services.length), further);
+    return effectLines(further, found, (losses) => {
+      const also = shared.size > 0 && !losses.some(({ service }) => services.includes(service)) ? ' also' : '';
+      return describeDown(services, losses, (some) => formatServiceNames(some, maxNames) + also);
+    });
   };
-  const who = formatServices(all, all.length);
+  const formatShared = (some: readonly Service[]): string =>
+    some.length > 1 ? capitalised(formatServices(some, all.length)) : formatServices(some);
   return [
     ...(sets.length === 0 ? ['No tested failure keeps a service down.'] : []),
-    ...list(describeState('down', all.length > 1 ? capitalised(who) : who, all.length), [...shared]),
+    ...effectLines([...shared], found, (losses) => describeDown(all, losses, formatShared)),
     ...alike.flatMap((one) => linesOf(one.services, one.sets)),
     ...closingLines(cluster, { ...found, sets }, kinds),
   ].join('\n');

@@ -4,11 +4,13 @@ import type { Subject } from '../../run/trace';
 import { distinct } from '../../util/arrays';
 import { mapProgress } from '../../util/slices';
 import { isCabledNetwork, isRedundant, possibleFaults, type Fault } from '../failures/faults';
+import type { Loss } from '../failures/losses';
 import type { UntestedFaults } from '../failures/outcome';
 import type { FailureSimulator } from '../failures/simulator';
 import { untestedAmong } from '../failures/untested';
 import type { Progress } from '../progress';
 import { DowntimeEstimate, type ExpectedDowntime } from './downtime';
+import { roleLossesIn } from './partial-losses';
 import { availabilityAssumptions, elementToRepair, ratedFaults } from './rates';
 
 /** A single point of failure without a failure rate. */
@@ -16,6 +18,8 @@ export interface UncountedPoint {
   readonly fault: Fault;
   /** Positions of the services that stay down without it. */
   readonly down: readonly number[];
+  /** The losses of those that are not virtual machines, each with the position of its service. */
+  readonly roleLosses: readonly (Omit<Loss, 'service'> & { readonly position: number })[];
 }
 
 /** The expected downtimes of a design in a year. */
@@ -64,7 +68,13 @@ function* findUncountedPoints(
     if (rated.has(fault) || isInStorage(fault)) continue;
     yield progress;
     const down = simulator.downAfter(fault).filter(runsAtRest);
-    if (down.length > 0) points.push({ fault, down: down.map(({ position }) => position) });
+    if (down.length === 0) continue;
+    const losses = down.every(({ machine }) => machine) ? [] : roleLossesIn(simulator.outcomes([fault]));
+    points.push({
+      fault,
+      down: down.map(({ position }) => position),
+      roleLosses: losses.map(({ service, ...loss }) => ({ ...loss, position: service.position })),
+    });
   }
   return points;
 }

@@ -9,12 +9,14 @@ import { present } from '../../util/arrays';
 import { serviceOfMember } from '../failures/applications';
 import { countOfSets, faultCombinations } from '../failures/combinations';
 import type { FaultKind } from '../../model/kinds';
-import { possibleFaults, type Fault } from '../failures/faults';
+import { faultsKey, faultsWithoutCabledNetworks, type Fault } from '../failures/faults';
+import type { Loss } from '../failures/losses';
 import { findService, type Service } from '../failures/services';
 import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
 import { includesAll, untestedAmong } from '../failures/untested';
 import type { UntestedFaults } from '../failures/outcome';
 import type { Progress } from '../progress';
+import { partialLossesAmong, roleLossesIn } from './partial-losses';
 import { structureFunctionOf, type StructureFunction } from './structure-function';
 
 /** The element and the faults to look at. */
@@ -31,6 +33,8 @@ export interface CutSets {
   readonly order: number;
   /** One empty set if it is down even without a fault. */
   readonly sets: readonly (readonly Fault[])[];
+  /** The services that still run in part after a set, by its `faultsKey`. */
+  readonly partial: ReadonlyMap<string, readonly Loss[]>;
   /** Number of sets of one to `order` faults. */
   readonly checked: number;
   /** Further sets that may keep it down. */
@@ -60,7 +64,7 @@ export function* findCutSets(
   { of, order, kinds }: CutSetsRequest,
 ): Generator<Progress, CutSets, undefined> {
   const { cluster, atRest, starts } = simulator;
-  const faults = possibleFaults(cluster, kinds);
+  const faults = faultsWithoutCabledNetworks(cluster, kinds);
   const sizes = Array.from({ length: Math.min(order, faults.length) }, (_, index) => index + 1);
   const checked = sizes.reduce((sum, size) => sum + countOfSets(faults.length, size), 0);
   yield { done: 0, total: checked };
@@ -70,9 +74,17 @@ export function* findCutSets(
       ? !run.outages.some(({ subject, to_ms }) => to_ms === null && subjectKey(subject) === subjectKey(of))
       : !services.some((service) => down.includes(service) || unprotected.includes(service)) &&
         isSubjectInService(cluster, endState(run), of);
-  if (!isAvailable(atRest)) return { of, order, sets: [[]], checked, untested: [] };
-  const simulate = (set: readonly Fault[]): boolean =>
-    starts.every((time_ms) => simulator.outcomesAt(set, time_ms).every(isAvailable));
+  const partial = new Map<string, readonly Loss[]>();
+  if (!isAvailable(atRest)) return { of, order, sets: [[]], partial, checked, untested: [] };
+  const own = findService(cluster, of);
+  const simulate = (set: readonly Fault[]): boolean => {
+    if (starts.every((time_ms) => simulator.outcomesAt(set, time_ms).every(isAvailable))) return true;
+    if (own && !own.machine) {
+      const losses = roleLossesIn(simulator.outcomes(set)).filter(({ service }) => service === own);
+      partial.set(faultsKey(set), partialLossesAmong(losses));
+    }
+    return false;
+  };
   const sets = yield* smallestSets(faults, sizes, structureFunctionOf(simulator, of), simulate, checked);
   const group =
     of.kind === 'resource' ? cluster.groups.get(cluster.resources.get(of.name.toLowerCase())?.group) : undefined;
@@ -83,7 +95,7 @@ export function* findCutSets(
       [...services, ...present(role)].some((service) => one.services.includes(service)) &&
       !sets.some((set) => includesAll(one.faults, { faults: set })),
   );
-  return { of, order, sets, checked, untested };
+  return { of, order, sets, partial, checked, untested };
 }
 
 /** A fault with its position among all. */

@@ -5,6 +5,7 @@ import { adaptersOf, type CablingPart } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Storage } from '../../model/elements';
 import { siteLinks } from '../../model/links';
+import { mustSurvive } from '../../model/must-survive';
 import { failsWith, type FailingElement } from '../../model/needs/failures';
 import { providerKey, providersOfWitness } from '../../model/needs/storage';
 import { reaches } from '../../model/owners';
@@ -161,6 +162,14 @@ export function isRedundant(cluster: Cluster, fault: Fault): boolean {
 /** Checks whether a fault is the loss of a network that has adapters. Its switches and adapters are tested in its place. */
 export function isCabledNetwork({ nodes }: Cluster, { kind, key }: Fault): boolean {
   return kind === 'network' && nodes.all.some(({ adapterNetworks }) => adapterNetworks.has(key));
+}
+
+/** Returns the faults of some kinds, without the networks whose switches and adapters are among them. */
+export function faultsWithoutCabledNetworks(cluster: Cluster, kinds: readonly FaultKind[]): readonly Fault[] {
+  const hasCabling = kinds.includes('switch') && kinds.includes('adapter');
+  return possibleFaults(cluster, kinds).filter(
+    (fault) => !hasCabling || !isCabledNetwork(cluster, fault) || mustSurvive(cluster, fault),
+  );
 }
 
 /**
