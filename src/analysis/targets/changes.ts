@@ -55,6 +55,9 @@ const usualTimes = [5 * m, 10 * m, 15 * m, 30 * m, h, 2 * h, 4 * h, 8 * h, 12 * 
 /** Mbit/s. */
 const usualSpeeds = [1000, 2000, 5000, 10_000, 25_000];
 
+/** A faster restore, in Mbit/s, counts as buying hardware. Our own choice. */
+const maxOrdinarySpeed = 10_000;
+
 function remedy(title: string, price: string, edits: Remedy['edits']): Remedy {
   return { title, line: undefined, cost: 'setting', price, edits };
 }
@@ -238,15 +241,9 @@ export function shorterParts(
       min_ms = 0,
     ): readonly Remedy[] => {
       const time = usualTimes.findLast((usual) => usual >= min_ms && usual <= ms - excess);
-      return at && time
-        ? [
-            remedy(
-              `${what} within ${formatDuration(time)}`,
-              price,
-              withValues(at, { [attribute]: writeDuration(time) }),
-            ),
-          ]
-        : [];
+      if (!at || !time) return [];
+      const edits = withValues(at, { [attribute]: writeDuration(time) });
+      return [{ ...remedy(`${what} within ${formatDuration(time)}`, price, edits), series: kind }];
     };
     if (kind === 'reaction')
       return within(cluster.settings, 'reaction_time', 'React', 'Somebody has to be on call at all hours.');
@@ -265,15 +262,10 @@ export function shorterParts(
     } = option.copy;
     const speed = usualSpeeds.find((usual) => (ms * restore_speed) / usual <= ms - excess);
     const price = 'The backup server, the network and the storage all have to reach that.';
-    return speed
-      ? [
-          remedy(
-            `Restore from ${name} at ${speed / 1000} Gbps`,
-            price,
-            withValues(option.copy, { restore_speed: writeSpeed(speed) }),
-          ),
-        ]
-      : [];
+    if (!speed) return [];
+    const edits = withValues(option.copy, { restore_speed: writeSpeed(speed) });
+    const cost = speed > maxOrdinarySpeed ? 'hardware' : 'setting';
+    return [{ ...remedy(`Restore from ${name} at ${speed / 1000} Gbps`, price, edits), cost, series: kind }];
   });
 }
 

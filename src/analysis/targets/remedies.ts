@@ -54,14 +54,16 @@ function effectOf(results: SomeResults): TargetRemedy['effect'] {
   return results.every((result) => figureNames.every((figure) => isOpen(result, figure))) ? 'may_meet' : 'helps';
 }
 
-/** What costs nothing comes first, then a backup, then hardware. A virtual machine gives up memory last. */
-function rankOfPrice({ cost, series }: Remedy): number {
-  if (series === 'backup') return 1;
-  if (cost === 'smaller_guest') return 4;
-  return cost === 'hardware' ? 3 : series === 'replication' ? 2 : 0;
+/** The cheapest first. A faster repair needs a spare for all that can fail. */
+const prices = ['setting', 'backup', 'replication', 'restore', 'reaction', 'hardware', 'smaller_guest', 'repair'];
+
+/** A backup is needed in any case, so it comes early even if it needs a server. */
+function rankOfPrice({ cost, series = '' }: Remedy): number {
+  if (series === 'backup') return prices.indexOf(series);
+  return Math.max(0, prices.indexOf(cost), prices.indexOf(series));
 }
 
-/** Figures that are only stated come last. No change of the failover brings destroyed data back. */
+/** No change of the failover brings destroyed data back. */
 function candidatesFor(design: Design, findings: readonly Finding[], missed: SomeResults): readonly TargetChange[] {
   const slowest = largestOf(missed, 'downtime');
   const { option, actions } = slowest.downtime;
@@ -73,13 +75,13 @@ function candidatesFor(design: Design, findings: readonly Finding[], missed: Som
     ...changesForTargets(design, missed),
     ...(run ? remediesToTry({ ...design, findings }, run, runResult(design.cluster, run)) : []),
     ...fixesOfFindings({ findings }),
+    ...shorterParts(design.cluster, slowest),
   ];
   const editsOf = ({ edits }: Remedy): unknown =>
     edits.map(({ place, newText }) => [place.declaration.text, place.span.start, newText]);
-  const changes = unique(unique(all, editsOf), ({ title }) => title).sort(
+  return unique(unique(all, editsOf), ({ title }) => title).sort(
     (left, right) => rankOfPrice(left) - rankOfPrice(right),
   );
-  return [...changes, ...shorterParts(design.cluster, slowest)];
 }
 
 /**
