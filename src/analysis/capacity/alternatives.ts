@@ -67,8 +67,9 @@ export function byFewestCores(one: HostsNeeded, other: HostsNeeded): number {
   return first && second ? comparePurchases(first, second) : Number(!first) - Number(!second);
 }
 
-function keepsAll({ count, givenUp }: HostsNeeded): boolean {
-  return count !== undefined && givenUp.length === 0;
+/** Checks whether an answer has enough nodes, and gives up no recovery and no target. */
+export function keepsAll({ count, givenUp, lostTargets }: HostsNeeded): boolean {
+  return count !== undefined && givenUp.length + lostTargets.length === 0;
 }
 
 /** Returns the answers that neither another one nor a `rival` beats in everything. */
@@ -242,7 +243,9 @@ export function* proposeNodes(cluster: Cluster, choices: SizingChoices): Generat
     const cores = choices.cores === undefined ? bounds.cores : [choices.cores];
     if (!cores.some((one) => isAsGood(purchaseFor(bounds.nodes(memory, one), memory, one), purchase))) continue;
     const other = yield* newNodesNeeded(cluster, choices, memory);
-    if (isAsGood(purchaseOf(other), purchase) && other.givenUp.length <= best.givenUp.length) best = other;
+    const keepsAsMuch =
+      other.givenUp.length <= best.givenUp.length && other.lostTargets.length <= best.lostTargets.length;
+    if (isAsGood(purchaseOf(other), purchase) && keepsAsMuch) best = other;
   }
   return best;
 }

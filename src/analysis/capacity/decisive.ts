@@ -158,15 +158,20 @@ function* decisiveVolumes(cluster: Cluster, needed: HostsNeeded): ReturnType<Fin
   return count === undefined ? undefined : { kind: 'volumes', count };
 }
 
+/** Returns the requirements of an answer for the failures of only some kinds. */
+function onlyFor(needed: HostsNeeded, kinds: HostsNeeded['kinds']): HostsNeeded {
+  return { ...needed, kinds, kept: [], targets: needed.targets && { ...needed.targets, kinds } };
+}
+
 function* decisiveLocations(cluster: Cluster, needed: HostsNeeded): ReturnType<Finder> {
   if (needed.failures === 0 || otherKinds(needed).length === 0) return undefined;
-  const count = yield* fewerNodes(cluster, { ...needed, kinds: ['node'], kept: [] });
+  const count = yield* fewerNodes(cluster, onlyFor(needed, ['node']));
   return count === undefined ? undefined : { kind: 'locations', count };
 }
 
 function* decisiveKept(cluster: Cluster, needed: HostsNeeded): ReturnType<Finder> {
   const { kept = [] } = needed;
-  const count = kept.length > 0 ? yield* fewerNodes(cluster, { ...needed, kept: [] }) : undefined;
+  const count = kept.length > 0 ? yield* fewerNodes(cluster, onlyFor(needed, needed.kinds)) : undefined;
   if (count === undefined) return undefined;
   const givenUp = yield* findGivenUp(new NodeCounts(cluster, needed).build(count), kept);
   return givenUp.length > 0 ? { kind: 'kept', count, givenUp } : undefined;

@@ -7,8 +7,9 @@ import { bytesPerMb, mbPerGb, nodeMb } from '../../model/memory';
 import { quorumSetup } from '../../model/quorum';
 import { distinct } from '../../util/arrays';
 import type { Progress } from '../progress';
-import type { CapacityLimit } from './limit';
+import type { NodeSize } from './equal-nodes';
 import { findGivenUp, lossesToday, type GivenUp } from './location-losses';
+import type { LostTarget } from './lost-targets';
 import { missingSettings } from './missing-settings';
 import { isAsToday, NodeCounts, type NodeShortage, type Requirements } from './node-counts';
 import { findBoundary } from './search';
@@ -38,6 +39,8 @@ export interface HostsNeeded extends Requirements {
   readonly withoutWitness: HostsNeeded | undefined;
   /** What the loss of a site or rack leaves running today, and would not with these nodes. */
   readonly givenUp: readonly GivenUp[];
+  /** The targets that are met today and missed with these nodes: more nodes do not help, or were not asked for. */
+  readonly lostTargets: readonly LostTarget[];
   /** Whether a failure stops roles of lower priority to free memory. */
   readonly preempts: boolean;
 }
@@ -49,17 +52,15 @@ function* countNodes(cluster: Cluster, requirements: Requirements): Generator<Pr
   const candidates = nodes.candidates();
   const counts = candidates.filter((count) => !nodes.calculatedShortage(count));
 
-  const found = yield* nodes.fewestAmong(counts);
+  const surviving = yield* nodes.fewestAmong(counts);
+  const found = (yield* nodes.keepingTargets(counts, surviving)) ?? surviving;
   const count = counts[found.value];
   // A nested volume only allows two nodes, so what two nodes lack is the reason.
   const fewer =
     count === undefined
       ? (counts.at(-1) ?? candidates.findLast((one) => !nodes.volumeShortage(one)) ?? candidates.at(-1))
       : candidates.findLast((one) => one < count);
-  const shortageOf = (one: number, limit: CapacityLimit | undefined): NodeShortage | undefined =>
-    limit && { kind: 'failure', count: one, left: nodes.left(one), limit };
-  const shortage =
-    fewer === undefined ? undefined : (nodes.calculatedShortage(fewer) ?? shortageOf(fewer, found.failure));
+  const shortage = fewer === undefined ? undefined : (nodes.calculatedShortage(fewer) ?? found.failure);
   const built = nodes.build(count ?? cluster.nodes.all.length);
   const preempts = count !== undefined && nodes.preempts(count);
   return {
@@ -72,6 +73,7 @@ function* countNodes(cluster: Cluster, requirements: Requirements): Generator<Pr
     preempts,
     withoutWitness: undefined,
     givenUp: [],
+    lostTargets: count === undefined ? [] : yield* nodes.lostTargets(count),
   };
 }
 
@@ -102,12 +104,12 @@ function* countWithSettings(cluster: Cluster, requirements: Requirements): Gener
 }
 
 /**
- * Finds the fewest nodes that survive what is asked for, and have enough processors and pool space. If no number keeps
- * what runs after the loss of a site or rack today, the answer does without that and lists it in `givenUp`.
+ * Finds the fewest nodes that survive what is asked for, keep the targets, and have enough processors and pool space.
+ * If no number keeps what runs after the loss of a site or rack today, the answer does without that and lists it in `givenUp`.
  */
 export function* hostsNeeded(cluster: Cluster, request: SizingRequest): Generator<Progress, HostsNeeded, undefined> {
-  const { node, growth, freeSpace, ratio, perCore } = request;
-  const requirements = { node, growth, freeSpace, ratio, perCore, ...(yield* toleranceOf(cluster, request)) };
+  const { node, growth, freeSpace, ratio, perCore, targets } = request;
+  const requirements = { node, growth, freeSpace, ratio, perCore, targets, ...(yield* toleranceOf(cluster, request)) };
   let needed = yield* countWithSettings(cluster, requirements);
   while (needed.count === undefined && needed.kept?.length) {
     const limit = needed.shortage?.kind === 'failure' ? needed.shortage.limit : undefined;
@@ -133,18 +135,20 @@ export function* hostsNeeded(cluster: Cluster, request: SizingRequest): Generato
 export function* fewerNodes(variant: Cluster, needed: HostsNeeded): Generator<Progress, number | undefined, undefined> {
   const nodes = new NodeCounts(variant, needed);
   const counts = nodes.candidates().filter((one) => one < (needed.count ?? Infinity) && !nodes.calculatedShortage(one));
-  return counts[(yield* nodes.search(counts)).value];
+  const found = yield* nodes.keepingTargets(counts, yield* nodes.search(counts));
+  return found && counts[found.value];
 }
 
 /**
- * The factor that decides the number of nodes. `design`: quorum, the resiliency of a volume, possible owners or
- * affinity.
+ * The factor that decides the number of nodes. `design`: quorum, the resiliency of a volume, possible owners,
+ * affinity or a recovery target.
  */
 export type LimitingFactor = 'memory' | 'processors' | 'storage' | 'design';
 
 /** Returns what the next smaller cluster would lack; undefined if no smaller cluster tolerates the failures at all. */
 export function limitingFactorOf({ shortage }: HostsNeeded): LimitingFactor | undefined {
   if (!shortage) return undefined;
+  if (shortage.kind === 'targets') return shortage.preempts ? 'memory' : 'design';
   const reason = shortage.kind === 'failure' ? shortage.limit.why : shortage.kind;
   if (reason === 'memory' || reason === 'processors') return reason;
   if (reason === 'too_few_processors') return 'processors';
@@ -175,8 +179,8 @@ export function isLimitedByQuorum({ count, shortage }: HostsNeeded): boolean {
 const memoryResolution = 1 / 64;
 
 /**
- * Finds the least memory per node, in MB, with which the same number of nodes still survives. Undefined if no number is
- * enough.
+ * Finds the least memory per node, in MB, with which the same number of nodes still survives and keeps the targets.
+ * Undefined if no number is enough.
  */
 export function* smallestHostMb(
   cluster: Cluster,
@@ -190,8 +194,10 @@ export function* smallestHostMb(
   const nodes = new NodeCounts(withoutWitness ? withWitness(cluster) : cluster, needed);
   const last = Math.floor((nodes.needsMb / Math.max(1, nodes.left(count)) + hostMb - usableMb) / stepMb) + 1;
   if (last >= known || totals.running === 0 || !isLoadKnown(cluster)) return hostMb;
-  const { value } = yield* findBoundary({ known, last }, (steps) =>
-    nodes.limitOf(count, { ...node, memory: steps * stepMb * bytesPerMb }),
+  const sizeOf = (steps: number): NodeSize => ({ ...node, memory: steps * stepMb * bytesPerMb });
+  const { value: least } = yield* findBoundary({ known, last }, (steps) => nodes.limitOf(count, sizeOf(steps)));
+  const { value } = yield* findBoundary({ known, last: least, guess: least }, (steps) =>
+    nodes.shortageOf(count, sizeOf(steps)),
   );
   return Math.min(hostMb, value * stepMb);
 }

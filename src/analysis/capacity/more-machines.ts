@@ -18,8 +18,16 @@ import { proposeDistributions } from './distribution';
 import { createExtender, extraNames, type MachineSize, type ExtraOwners } from './extra-machines';
 import { createLimitFinder, type CapacityLimit } from './limit';
 import { withFurtherMachines } from './location-losses';
+import {
+  findLostTargets,
+  keptTargets,
+  mustKeep,
+  withUnlimitedReplicaServers,
+  type KeptTargets,
+  type LostTarget,
+} from './lost-targets';
 import { processorSupply, type ProcessorSupply } from './resources';
-import { findBoundary } from './search';
+import { findBoundary, type SearchRange } from './search';
 import {
   locationLosses,
   nodeFailuresOf,
@@ -49,9 +57,11 @@ export interface Capacity extends Tolerance {
   readonly bound: number;
   /**
    * Why the design does not survive as it is, or with `tooMany`. Undefined if the limit is the maximum of a cluster,
-   * `processors`, or an unknown load.
+   * `processors`, `lostTargets`, or an unknown load.
    */
   readonly limit: CapacityLimit | undefined;
+  /** Set if the design survives with `tooMany`, but misses targets that it meets today. */
+  readonly lostTargets?: readonly LostTarget[];
   /** Set if one more would exceed the ratio of processors. `used`: the virtual processors with `more`. */
   readonly processors?: { readonly supply: ProcessorSupply; readonly used: number };
   /**
@@ -154,7 +164,7 @@ function ownersChosen(before: Cluster, extended: Cluster, count: number): readon
 
 /**
  * Finds out how many more virtual machines can be added so that the design survives what is asked for and keeps its
- * ratio of processors: first placed by the cluster, then with owners. A `reader` that has read a similar design saves time.
+ * targets and its ratio of processors: first placed by the cluster, then with owners. A `reader` that has read a similar design saves time.
  */
 export function* findCapacity(
   design: Design,
@@ -172,21 +182,24 @@ export function* findCapacity(
   const names = tolerance.kept?.length ? extraNames(cluster, maxCount) : [];
   const kept = tolerance.kept?.map((loss) => withFurtherMachines(cluster, loss, names));
   const offered = isLoadKnown(cluster) ? maxCount : 0;
-  const fitted = yield* fitMachines(design, { ...request, ...tolerance, kept }, offered, reader);
+  const targets = keptTargets(cluster, request);
+  const fitted = yield* fitMachines(design, { ...request, ...tolerance, kept, targets }, offered, reader);
   const found: Capacity = { ...tolerance, ...fitted };
   const isByProcessors = supply && !found.limit && found.more === byProcessors;
   return isByProcessors ? { ...found, processors: { supply, used: used + found.more * vmProcessors } } : found;
 }
 
+type Obstacle = Pick<Capacity, 'limit' | 'lostTargets'>;
+
 /** Finds how many of `maxCount` extra virtual machines get memory. */
 function* fitMachines(
   design: Design,
-  request: MachineSize & Tolerance,
+  request: MachineSize & Tolerance & { readonly targets: KeptTargets | undefined },
   maxCount: number,
   reader: DesignReader,
 ): Generator<Progress, Omit<Capacity, keyof Tolerance>, undefined> {
   const { cluster } = design;
-  const { vmMemory } = request;
+  const { vmMemory, targets } = request;
   const findLimit = createLimitFinder(request);
   const none = { more: 0, placement: [], withoutPlacement: 0, bound: 0, tooMany: [] };
   const asItIs = yield* findLimit(cluster);
@@ -198,23 +211,46 @@ function* fitMachines(
   const { bound, evenly, candidates } = proposeDistributions(snapshot, { needsMb, maxCount, losses });
   const extend = createExtender(design, request, reader);
 
-  const unplaced = yield* findBoundary({ known: 0, last: maxCount, guess: evenly }, (count) =>
-    findLimit(extend(withoutOwners(count))),
-  );
+  function* failureWith(owners: ExtraOwners): Generator<Progress, Obstacle | undefined, undefined> {
+    const limit = yield* findLimit(extend(owners));
+    return limit && { limit };
+  }
+
+  function* missWith(owners: ExtraOwners): Generator<Progress, Obstacle | undefined, undefined> {
+    if (!targets) return undefined;
+    const all = yield* findLostTargets(cluster, withUnlimitedReplicaServers(extend(owners)));
+    const lostTargets = all.filter((target) => mustKeep(targets, target));
+    return lostTargets.length > 0 ? { limit: undefined, lostTargets } : undefined;
+  }
+
+  function* obstacleWith(owners: ExtraOwners): Generator<Progress, Obstacle | undefined, undefined> {
+    return (yield* failureWith(owners)) ?? (yield* missWith(owners));
+  }
+
+  /** Targets take many more runs, so they are only searched for if the most that survive miss one. */
+  function* mostOf(range: SearchRange, ownersOf: (count: number) => ExtraOwners) {
+    const surviving = yield* findBoundary(range, (count) => failureWith(ownersOf(count)));
+    if (surviving.value === 0 || !(yield* missWith(ownersOf(surviving.value)))) return surviving;
+    return yield* findBoundary({ known: 0, last: surviving.value }, (count) => obstacleWith(ownersOf(count)));
+  }
+
+  const unplaced = yield* mostOf({ known: 0, last: maxCount, guess: evenly }, withoutOwners);
   const withoutPlacement = unplaced.value;
-  let best = { more: withoutPlacement, limit: unplaced.failure, tooMany: withoutOwners(withoutPlacement + 1) };
+  let best = {
+    more: withoutPlacement,
+    limit: undefined,
+    ...unplaced.failure,
+    tooMany: withoutOwners(withoutPlacement + 1),
+  };
   for (const { nodes, forecast } of candidates) {
     const worthwhile = Math.floor(best.more * (1 + minGain)) + 1;
     if (forecast < worthwhile) break;
-    const verifyCount = (count: number): ReturnType<typeof findLimit> => findLimit(extend(nodes.slice(0, count)));
-    if (yield* verifyCount(worthwhile)) continue;
+    const ownersOf = (count: number): ExtraOwners => nodes.slice(0, count);
+    if (yield* failureWith(ownersOf(worthwhile))) continue;
     const last = Math.min(nodes.length, maxCount);
     const resolution = Math.max(1, Math.floor(forecast * placementResolution));
-    const { value, next, failure } = yield* findBoundary(
-      { known: worthwhile, last, guess: forecast, resolution },
-      verifyCount,
-    );
-    best = { more: value, limit: failure, tooMany: nodes.slice(0, next) };
+    const { value, next, failure } = yield* mostOf({ known: worthwhile, last, guess: forecast, resolution }, ownersOf);
+    if (value >= worthwhile) best = { more: value, limit: undefined, ...failure, tooMany: ownersOf(next) };
   }
 
   const found = { ...best, survives: true, withoutPlacement, bound: Math.max(bound, best.more) };
@@ -224,5 +260,5 @@ function* fitMachines(
   const placement = ownersChosen(cluster, extend(withoutOwners(best.more)), best.more);
   // Extra virtual machines with owners are placed before groups without an owner, so those groups may end up elsewhere.
   const canShift = cluster.groups.all.some(({ values }) => !values.owner);
-  return { ...found, placement: canShift && (yield* findLimit(extend(placement))) ? [] : placement };
+  return { ...found, placement: canShift && (yield* obstacleWith(placement)) ? [] : placement };
 }

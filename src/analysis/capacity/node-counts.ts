@@ -9,10 +9,18 @@ import { storagesOf } from '../../model/replicas';
 import { memoize } from '../../util/memoize';
 import { servicesOf } from '../failures/services';
 import { FailureSimulator } from '../failures/simulator';
+import { withOwners } from '../placement/with-owners';
 import type { Progress } from '../progress';
 import { equalNodes, nodeSizeOf, type EqualNodes, type NodeSize } from './equal-nodes';
 import { createLimitFinder, type CapacityLimit, type LimitFinder } from './limit';
 import type { LocationLoss } from './location-losses';
+import {
+  findLostTargets,
+  mustKeep,
+  withUnlimitedReplicaServers,
+  type KeptTargets,
+  type LostTarget,
+} from './lost-targets';
 import { withSettings, type MissingSetting } from './missing-settings';
 import { resourceShortages, type ResourceShortage } from './resources';
 import { findBoundary, type SearchBoundary } from './search';
@@ -25,6 +33,7 @@ export interface Requirements extends Tolerance, Margins, ProcessorLimit {
   readonly node: NodeSize;
   /** The settings that nodes of the design get first. */
   readonly corrections?: readonly MissingSetting[] | undefined;
+  readonly targets?: KeptTargets | undefined;
 }
 
 /** Why a number of nodes is not enough. `left`: the nodes that remain after the worst loss. */
@@ -36,6 +45,8 @@ export type NodeShortage = { readonly count: number } & (
   /** The design names more nodes as possible owners, for replicas, or for virtual machines outside the cluster. */
   | { readonly kind: 'named' }
   | { readonly kind: 'failure'; readonly left: number; readonly limit: CapacityLimit }
+  /** The nodes survive, but miss recovery targets. */
+  | { readonly kind: 'targets'; readonly lost: readonly LostTarget[]; readonly preempts: boolean }
 );
 
 /** Returns the memory of the virtual machines that have to run whichever nodes fail, MB. */
@@ -99,13 +110,17 @@ function maxNodes({ profile, storages, nodes }: Cluster): number {
 }
 
 /** The index of the fewest nodes that survive, and why fewer do not. */
-type Fewest = Omit<SearchBoundary<CapacityLimit>, 'next'>;
+type Fewest = Omit<SearchBoundary<NodeShortage>, 'next'>;
+
+/** To keep its targets, a design gets at most this many times the nodes that survive, or as many as it has. */
+const maxFactorForTargets = 2;
 
 /** What the runs of a design have shown. Alternatives differ in their cores, but have the same runs. */
 class KnownRuns {
   /** The clusters of equal nodes that survive, and whether they preempt. */
   readonly survivors = new Map<string, boolean>();
   readonly searches = new Map<string, Fewest>();
+  readonly lostTargets = new Map<string, readonly LostTarget[]>();
   readonly #losses = new Map<LocationLoss, number>();
 
   /** Returns all that the runs of equal nodes depend on. Processors only count while a virtual machine lacks some. */
@@ -198,7 +213,7 @@ export class NodeCounts {
   /** Searches among ascending numbers of nodes, of which the one at the index `known` is enough or is beyond the end. */
   *search(counts: readonly number[], known = counts.length): Generator<Progress, Fewest, undefined> {
     if (known === 0) return { value: 0, failure: undefined };
-    return yield* findBoundary({ known, last: 0, guess: 0 }, (index) => this.limitOf(counts[index] ?? 0));
+    return yield* findBoundary({ known, last: 0, guess: 0 }, (index) => this.#failureOf(counts[index] ?? 0));
   }
 
   /** Like `search`, but also tries the current number: more nodes do not always place the groups better. */
@@ -213,6 +228,69 @@ export class NodeCounts {
       found = yield* this.search(counts, present);
     this.#known.searches.set(key, found);
     return found;
+  }
+
+  /** Continues a search from the fewest nodes that survive to the fewest that keep the targets; undefined if none do. */
+  *keepingTargets(counts: readonly number[], surviving: Fewest): Generator<Progress, Fewest | undefined, undefined> {
+    const fewest = counts[surviving.value];
+    if (fewest === undefined || !(yield* this.shortageOf(fewest))) return surviving;
+    const today = this.cluster.nodes.all.length;
+    const end = counts.findLastIndex((count) => count <= Math.max(today, maxFactorForTargets * fewest)) + 1;
+    const isTodayEnough = counts.indexOf(today) > surviving.value && !(yield* this.shortageOf(today));
+    const range = { known: isTodayEnough ? counts.indexOf(today) : end, last: surviving.value, guess: surviving.value };
+    const found = yield* findBoundary(range, (index) => this.shortageOf(counts[index] ?? 0));
+    return found.value < end ? found : undefined;
+  }
+
+  /** Returns why a number of nodes does not survive, or else which of the targets to keep it misses. */
+  *shortageOf(count: number, node = this.requirements.node): Generator<Progress, NodeShortage | undefined, undefined> {
+    const { targets } = this.requirements;
+    const failure = yield* this.#failureOf(count, node);
+    if (failure || !targets) return failure;
+    const lost = (yield* this.lostTargets(count, node)).filter((target) => mustKeep(targets, target));
+    return lost.length > 0 ? { kind: 'targets', count, lost, preempts: this.preempts(count) } : undefined;
+  }
+
+  /** Returns the targets that are met today, and missed with a number of nodes before or after the growth. */
+  *lostTargets(count: number, node = this.requirements.node): Generator<Progress, readonly LostTarget[], undefined> {
+    const { cluster } = this;
+    const requirements = { ...this.requirements, node };
+    const today = requirements.targets?.today;
+    if (!today || (today === cluster && isAsToday(cluster, count, requirements))) return [];
+    const key = this.#known.keyOf(cluster, count, requirements);
+    const lost = this.#known.lostTargets.get(key) ?? (yield* this.#findLostTargets(today, count, node));
+    this.#known.lostTargets.set(key, lost);
+    return lost;
+  }
+
+  *#findLostTargets(
+    today: Cluster,
+    count: number,
+    node: NodeSize,
+  ): Generator<Progress, readonly LostTarget[], undefined> {
+    const grown = this.#grown.build(count, node);
+    const variants = this.#today ? [withUnlimitedReplicaServers(grown), this.#today.build(count, node)] : [grown];
+    for (const variant of variants) {
+      const lost = yield* findLostTargets(today, variant);
+      if (lost.length > 0) return (yield* this.#ownersKeepTargets(today, variants)) ? [] : lost;
+    }
+    return [];
+  }
+
+  /** A target can rest on the owners of a design, which stay as long as their nodes do. */
+  *#ownersKeepTargets(today: Cluster, variants: readonly Cluster[]): Generator<Progress, boolean, undefined> {
+    const owners = today.groups.all.flatMap(({ values }) => values.owner ?? []);
+    for (const variant of variants) {
+      if (owners.length === 0 || owners.some(({ key }) => !variant.nodes.get(key))) return false;
+      const placed = withOwners(variant, ({ key }) => variant.nodes.get(today.groups.get(key)?.values.owner?.key));
+      if ((yield* this.#findLimit(placed)) || (yield* findLostTargets(today, placed)).length > 0) return false;
+    }
+    return true;
+  }
+
+  *#failureOf(count: number, node?: NodeSize): Generator<Progress, NodeShortage | undefined, undefined> {
+    const limit = yield* this.limitOf(count, node);
+    return limit && { kind: 'failure', count, left: this.left(count), limit };
   }
 
   /** Verifies a number of nodes. Returns undefined if it survives. */

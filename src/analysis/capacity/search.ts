@@ -12,7 +12,7 @@ export interface SearchBoundary<F> {
   readonly failure: F | undefined;
 }
 
-interface Range {
+export interface SearchRange {
   /** A value with which the design is known to survive, or the value before the range. It is not tried. */
   readonly known: number;
   /** The end of the range. It can be smaller than `known`, to search downwards. */
@@ -28,7 +28,7 @@ interface Range {
  * monotonic, so the search proves only the result and its neighbor, not the values before or beyond them.
  */
 export function* findBoundary<S, F>(
-  { known, last, guess, resolution = 1 }: Range,
+  { known, last, guess, resolution = 1 }: SearchRange,
   verifier: ValueVerifier<S, F>,
 ): Generator<S, SearchBoundary<F>, undefined> {
   const direction = last < known ? -1 : 1;

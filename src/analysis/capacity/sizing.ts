@@ -11,6 +11,7 @@ import { findRemarks, type Remarks } from './decisive';
 import { nodeSizeOf, withOneMoreNode } from './equal-nodes';
 import { hostsNeeded, type HostsNeeded, type SizingRequest } from './hosts-needed';
 import { createLimitFinder, type CapacityLimit } from './limit';
+import { keptTargets } from './lost-targets';
 import { isAsToday } from './node-counts';
 import { resourceShortages, type ResourceShortage } from './resources';
 import { afterWorstLoss, nodeFailuresOf, toleranceOf } from './tolerance';
@@ -47,7 +48,9 @@ export function sizingRequest(cluster: Cluster, choices: SizingChoices = {}): Si
   const node = { memory, reserve, processors: logicalProcessorsOf(source), cores: source.cores };
   const planned = perCore ?? (isNew && stated?.processor_ratio === undefined ? usualPerCore : undefined);
   const ratio = planned === undefined ? limit.ratio : ratioFor(node, planned);
-  return { node, failures: nodeFailuresOf(cluster, choices), kinds, growth, freeSpace, ratio, perCore };
+  const failures = nodeFailuresOf(cluster, choices);
+  const targets = keptTargets(cluster, { failures, kinds });
+  return { node, failures, kinds, growth, freeSpace, ratio, perCore, targets };
 }
 
 /** The nodes that are needed, and what the design lacks with its own nodes and without margins. */

@@ -17,6 +17,7 @@ import { perCoreOf } from './alternatives';
 import type { HostsNeeded } from './hosts-needed';
 import { createLimitFinder, type CapacityLimit } from './limit';
 import { findGivenUp, lossesToday, type GivenUp } from './location-losses';
+import { findLostTargets, type LostTarget } from './lost-targets';
 import type { MissingSetting } from './missing-settings';
 import { resourceShortages } from './resources';
 import { otherKinds, spreadKinds, toleranceOf, unlocatedNodes } from './tolerance';
@@ -29,6 +30,7 @@ export interface UsedNodes extends ReplacedNodes {
   /** Warnings of rules that find more than before. */
   readonly warnings: readonly Finding[];
   readonly givenUp: readonly GivenUp[];
+  readonly lostTargets: readonly LostTarget[];
 }
 
 /** Why the design is not changed: the edit is not possible, a node lacks a setting, the result has an error, or does not survive. */
@@ -70,7 +72,7 @@ function* tryNodes(
   needed: HostsNeeded,
   before: readonly Finding[],
   keepsOwners: boolean,
-): Generator<Progress, (ReplacedNodes & Pick<UsedNodes, 'warnings'>) | NodesNotUsed, undefined> {
+): Generator<Progress, (ReplacedNodes & Pick<UsedNodes, 'warnings' | 'lostTargets'>) | NodesNotUsed, undefined> {
   const stated = requiredKinds(design.cluster) && (yield* toleranceOf(design.cluster, { failures: 0 }));
   const replaced = replaceNodes(design, {
     target: needed.built,
@@ -92,7 +94,9 @@ function* tryNodes(
   const error =
     [...added, ...after.filter(isAboutCapacity)].find(({ severity }) => severity === 'error') ??
     added.find((one) => keepsOwners && one.severity === 'warning' && isAboutCapacity(one));
-  return error ? { error } : { ...replaced, warnings: added.filter(({ severity }) => severity === 'warning') };
+  if (error) return { error };
+  const warnings = added.filter(({ severity }) => severity === 'warning');
+  return { ...replaced, warnings, lostTargets: yield* findLostTargets(design.cluster, cluster) };
 }
 
 function passes(cluster: Cluster, scenario: Scenario | undefined): boolean {
@@ -109,7 +113,7 @@ function* keepingTolerates({ tolerates }: Cluster, needed: HostsNeeded): Generat
   return isShort ? needed : raised;
 }
 
-/** Gives a design the nodes that it needs. Its roles keep their owners if it survives with them. */
+/** Gives a design the nodes that it needs. Its roles keep their owners if it survives and keeps its targets with them. */
 export function* useNodes(
   design: Design,
   answer: HostsNeeded,
@@ -121,8 +125,11 @@ export function* useNodes(
   const needed = yield* keepingTolerates(design.cluster, answer);
   const before = yield* findingsOf(design);
   let result = yield* tryNodes(design, needed, before, true);
-  if (!('design' in result) && design.cluster.groups.all.some(({ values }) => values.owner))
-    result = yield* tryNodes(design, needed, before, false);
+  const doOwnersSuit = 'design' in result && result.lostTargets.length === 0;
+  if (!doOwnersSuit && design.cluster.groups.all.some(({ values }) => values.owner)) {
+    const unplaced = yield* tryNodes(design, needed, before, false);
+    if (!('design' in result) || ('design' in unplaced && unplaced.lostTargets.length === 0)) result = unplaced;
+  }
   if (!('design' in result)) return result;
   const [old, { cluster }] = [design.cluster, result.design];
   const broken = cluster.scenarios.all.filter(

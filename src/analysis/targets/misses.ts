@@ -33,7 +33,7 @@ export function hasTargets(cluster: Cluster): boolean {
 }
 
 /** Identifies a result across versions of a design. */
-export function resultKey({ scope, holder }: UnjudgedResult): string {
+export function resultKey({ scope, holder }: Pick<UnjudgedResult, 'scope' | 'holder'>): string {
   return `${scope} ${holder.kind} ${holder.key}`;
 }
 

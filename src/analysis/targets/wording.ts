@@ -76,7 +76,7 @@ export function optionOfLoss(option: RecoveryOption): RecoveryOption {
   return option.losesWith?.option ?? option;
 }
 
-export function targetOf({ targets }: UnjudgedResult, figure: FigureName): number {
+export function targetOf({ targets }: Pick<UnjudgedResult, 'targets'>, figure: FigureName): number {
   return figure === 'downtime' ? targets.rto_ms : targets.rpo_ms;
 }
 

@@ -2,6 +2,7 @@
 import {
   bestAlternatives,
   byFewestCores,
+  keepsAll,
   minLicensedCores,
   perCoreOf,
   purchaseOf,
@@ -21,7 +22,7 @@ import { assumed } from '../assumptions';
 import { columnLines } from '../columns';
 import type { ReportSection, ReportTable } from '../report/document';
 import { describeCorrections, describeGivenUp, describeStopped, limitLabel } from './remarks';
-import { describeLimit, describeUnknownLoad, formatNodeSize, formatTested } from './sentences';
+import { describeLimit, describeLostTargets, describeUnknownLoad, formatNodeSize, formatTested } from './sentences';
 
 /** A row of the table. `origin`: a usual size, one that the user has typed, or that of the design. */
 export interface Alternative {
@@ -46,7 +47,7 @@ export function listAlternatives(usual: readonly HostsNeeded[], own: readonly Al
   const typed = own.filter(({ origin }) => origin === 'typed').map(({ needed }) => needed);
   const best = bestAlternatives(
     usual,
-    typed.filter((one) => isPlannedAsNew(one, usual) && one.givenUp.length === 0),
+    typed.filter((one) => isPlannedAsNew(one, usual) && keepsAll(one)),
   );
   const all = [...own, ...best.map((needed): Alternative => ({ needed, origin: 'usual' }))];
   return all
@@ -89,6 +90,7 @@ function alternativeRow({ needed, origin, decisive }: Alternative): AlternativeR
       ...(originLabels[origin] ? [originLabels[origin]] : []),
       ...(needed.corrections ? ['with added settings'] : []),
       ...(needed.preempts ? ['with preemption'] : []),
+      ...(needed.lostTargets.length > 0 ? ['misses a target'] : []),
       ...distinct(needed.givenUp.map(({ fault }) => `less without a ${fault.kind}`)),
     ].join(', '),
     memory: formatSize(node.memory),
@@ -178,7 +180,7 @@ export function alternativesText(alternatives: readonly Alternative[]): string {
 
 /** Says what has changed in the design. */
 export function describeUsedNodes(needed: HostsNeeded, used: UsedNodes): string {
-  const { design, notes, brokenScenarios, warnings, givenUp } = used;
+  const { design, notes, brokenScenarios, warnings, givenUp, lostTargets } = used;
   const unknown = describeUnknownLoad(design.cluster);
   const codes = distinct(warnings.map(({ code }) => code));
   const broken = formatSome(brokenScenarios.map((name) => `“${name}”`));
@@ -187,6 +189,7 @@ export function describeUsedNodes(needed: HostsNeeded, used: UsedNodes): string 
     ...notes,
     unknown && `Their size is not checked: ${unknown}.`,
     describeGivenUp(givenUp),
+    describeLostTargets(lostTargets),
     describeStopped(needed),
     codes.length > 0 && `The design has new warnings: ${formatSome(codes)}.`,
     brokenScenarios.length === 1 && `The scenario ${broken} no longer passes.`,

@@ -3,6 +3,7 @@ import type { NodeSize } from '../../analysis/capacity/equal-nodes';
 import type { MachineSize } from '../../analysis/capacity/extra-machines';
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import type { CapacityLimit } from '../../analysis/capacity/limit';
+import type { LostTarget } from '../../analysis/capacity/lost-targets';
 import {
   countsByNode,
   maxClusterMachines,
@@ -23,7 +24,10 @@ import { rolesOfUnknownLoad } from '../../analysis/capacity/uncounted';
 import { downReasonTexts } from '../../analysis/failures/reasons';
 import { exemptServices } from '../../analysis/failures/services';
 import { afterSettling, formatAny, formatFailed, serviceNouns } from '../../analysis/failures/wording';
+import { targetNames } from '../../analysis/targets/misses';
+import { formatHolders, targetOf } from '../../analysis/targets/wording';
 import type { Cluster } from '../../model/cluster';
+import { formatDuration, formatRoundedUp } from '../../model/duration';
 import { isAvailabilityGroup, isSqlServer } from '../../model/elements';
 import { locationKinds } from '../../model/kinds';
 import { bytesPerMb, formatMemory, machineOverheadMb, mbPerGb, serverMemoryGb } from '../../model/memory';
@@ -118,11 +122,30 @@ export function describeLimit(limit: CapacityLimit): string {
   );
 }
 
+function describeLostFigure({ figure, ms }: LostTarget): string {
+  if (figure === 'dataLoss') return ms === Infinity ? 'lose all data' : 'lose data';
+  return ms === Infinity ? 'stay down' : `be down for ${formatRoundedUp(ms)}`;
+}
+
+/** Describes the worst of some missed targets, and names the others; empty if there are none. */
+export function describeLostTargets(lost: readonly LostTarget[]): string {
+  const [worst] = lost;
+  if (!worst) return '';
+  const { holder, fault, figure } = worst;
+  const target = `${targetNames[figure].toUpperCase()} of ${formatDuration(targetOf(worst, figure))}`;
+  const others = lost.map((other) => other.holder).filter(({ name }) => name !== holder.name);
+  return paragraph(
+    `After the loss of ${formatFailed(fault)}, ${holder.name} would ${describeLostFigure(worst)} and miss its ${target}.`,
+    others.length > 0 && `${formatHolders(others)} would miss a target too.`,
+  );
+}
+
 /** Says why not one more virtual machine fits. */
 export function describeWhyNotMore(
-  { limit, processors }: Capacity,
+  { limit, processors, lostTargets }: Capacity,
   { failures, vmProcessors = 1 }: CapacityRequest,
 ): string {
+  if (lostTargets) return describeLostTargets(lostTargets);
   if (processors)
     return describeProcessorShortage(
       processors.supply,
@@ -221,6 +244,8 @@ function describeShortage(shortage: NodeShortage, { failures, built }: HostsNeed
       return `Disk ${shortage.disk} cannot be a ${shortage.resiliency}: ${shortage.reason}.`;
     case 'named':
       return describeNamed(built);
+    case 'targets':
+      return describeLostTargets(shortage.lost);
     case 'failure':
       return describeLimit(shortage.limit);
   }

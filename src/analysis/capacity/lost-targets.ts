@@ -1,0 +1,109 @@
+/** Finds the recovery targets that a design meets, and would miss with other nodes or more virtual machines. */
+import type { Cluster } from '../../model/cluster';
+import { collectionOf } from '../../model/collection';
+import type { FaultKind } from '../../model/kinds';
+import { failsWith } from '../../model/needs/failures';
+import { tierHoldersOf, type Scope, type Targets, type TierHolder } from '../../model/tiers';
+import { memoizeSlices } from '../../util/memoize';
+import { possibleFaults, type Fault } from '../failures/faults';
+import { FailureSimulator } from '../failures/simulator';
+import { createSpareCheck } from '../failures/spare-cabling';
+import type { Progress } from '../progress';
+import { statusOf } from '../recovery/option';
+import { RecoveryPlan } from '../recovery/plan/plan';
+import { scopeOf, targetsOfHolder } from '../recovery/scope';
+import { SimulatedRecovery } from '../recovery/simulated';
+import { timedRecovery } from '../recovery/timed-runs';
+import { figureNames, hasTargets, resultKey, targetsOfDesign, type FigureName } from '../targets/misses';
+import type { ToleranceRequest } from './tolerance';
+
+/** A target that is missed after one failure. */
+export interface LostTarget {
+  readonly holder: TierHolder;
+  readonly scope: Scope;
+  readonly targets: Targets;
+  readonly fault: Fault;
+  readonly figure: FigureName;
+  /** The downtime, or the period whose data is lost. */
+  readonly ms: number;
+}
+
+/** The targets that an answer has to keep: those that `today` meets. */
+export interface KeptTargets {
+  readonly today: Cluster;
+  /** The failures for which they are kept; undefined for all. */
+  readonly kinds: readonly FaultKind[] | undefined;
+}
+
+/** A request that chooses its failures only keeps the targets for these. Undefined if the design has no targets. */
+export function keptTargets(today: Cluster, { failures, kinds }: ToleranceRequest): KeptTargets | undefined {
+  if (!hasTargets(today)) return undefined;
+  return { today, kinds: failures === 0 ? (kinds ?? []).filter((kind) => kind !== 'node') : kinds };
+}
+
+/** Checks whether an answer must not lose a target. */
+export function mustKeep({ kinds }: KeptTargets, { fault }: LostTarget): boolean {
+  return kinds?.includes(fault.kind) ?? true;
+}
+
+/** Returns the failures that move roles. A repair or a restore takes as long with any nodes. */
+function faultsThatMoveRoles(cluster: Cluster): readonly Fault[] {
+  const isSpare = createSpareCheck(cluster);
+  const hasReplica = cluster.disks.all.some(({ replica }) => replica);
+  return [
+    ...possibleFaults(cluster, ['node', 'rack', 'site', 'link']),
+    ...(hasReplica ? possibleFaults(cluster, ['storage']) : []),
+    ...possibleFaults(cluster, ['switch', 'adapter']).filter((fault) => !isSpare(failsWith(cluster, fault).devices)),
+  ];
+}
+
+function* findMisses(cluster: Cluster): Generator<Progress, readonly LostTarget[], undefined> {
+  const simulator = new FailureSimulator(cluster);
+  const tiers = tierHoldersOf(cluster);
+  const faults = faultsThatMoveRoles(cluster);
+  const misses: LostTarget[] = [];
+  for (const [done, fault] of faults.entries()) {
+    const progress = { done, total: faults.length };
+    yield progress;
+    const scope = scopeOf(cluster, fault);
+    for (const outcome of simulator.outcomes([fault])) {
+      const recovery = yield* timedRecovery(simulator, outcome, progress);
+      const plan = new RecoveryPlan(new SimulatedRecovery(simulator, outcome, recovery), { scope });
+      for (const [holder, tier] of tiers) {
+        const option = plan.of(holder);
+        const targets = targetsOfHolder(cluster, holder, tier, scope);
+        for (const figure of figureNames) {
+          const status = statusOf(option, figure, targets);
+          if (status === 'missed' || status === 'unrecoverable')
+            misses.push({ holder, scope, targets, fault, figure, ms: option[figure].ms });
+        }
+      }
+    }
+  }
+  return misses;
+}
+
+const resultsByKey = memoizeSlices(function* (cluster: Cluster) {
+  const verdict = yield* targetsOfDesign(new FailureSimulator(cluster));
+  return new Map(verdict?.results.map((result) => [resultKey(result), result]));
+});
+
+/** Returns the targets that are met `today` and missed in a variant, the largest figure first. */
+export function* findLostTargets(
+  today: Cluster,
+  variant: Cluster,
+): Generator<Progress, readonly LostTarget[], undefined> {
+  const misses = hasTargets(today) ? yield* findMisses(variant) : [];
+  if (misses.length === 0) return [];
+  const results = yield* resultsByKey(today);
+  return misses
+    .filter((miss) => results.get(resultKey(miss))?.[miss.figure].status === 'met')
+    .sort((left, right) => right.ms - left.ms || 0);
+}
+
+/** For a variant with more load: no node makes up for a replica server that has become too small. */
+export function withUnlimitedReplicaServers(cluster: Cluster): Cluster {
+  if (cluster.replications.all.length === 0) return cluster;
+  const servers = cluster.servers.all.map((server) => ({ ...server, values: { ...server.values, memory: undefined } }));
+  return { ...cluster, servers: collectionOf(servers) };
+}
