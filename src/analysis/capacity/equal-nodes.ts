@@ -5,6 +5,7 @@ import type { ClusterNode, Storage } from '../../model/elements';
 import type { LocationKind } from '../../model/kinds';
 import { locationOfNode, locationsKey } from '../../model/locations';
 import { nodeMb } from '../../model/memory';
+import { withRemoteNetworks } from '../../model/networks';
 import { possibleOwners, reaches } from '../../model/owners';
 import { withNodes } from '../../model/paths';
 import { logicalProcessorsOf } from '../../model/processors';
@@ -154,7 +155,7 @@ function withLocations(cluster: Cluster, tolerance: Tolerance): Cluster {
       const near = located.filter((one) => site === undefined || siteOf(before, one) === site);
       const like = emptiestFirst(before, near)[0]?.[0]?.values;
       const location = kind === 'rack' ? like?.rack : (like?.site ?? racks.get(like?.rack?.key)?.values.site);
-      return { ...node, values: { ...node.values, [kind]: location } };
+      return withRemoteNetworks(before, { ...node, values: { ...node.values, [kind]: location } });
     };
     return { ...before, nodes: collectionOf(nodes.all.map((node) => (node.key === key ? locate(node) : node))) };
   }, cluster);

@@ -1,6 +1,11 @@
-/** Advice does no harm: after a preferred fix or a remedy, a design survives every single failure that it survived before. */
+/** Advice does no harm: a design survives every single failure that it survived before, and capacity keeps its targets. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { extraMachines } from '../../../src/analysis/capacity/extra-machines';
+import { hostsNeeded } from '../../../src/analysis/capacity/hosts-needed';
+import { capacityRequest, findCapacity } from '../../../src/analysis/capacity/more-machines';
+import { sizingRequest } from '../../../src/analysis/capacity/sizing';
+import { useNodes } from '../../../src/analysis/capacity/use-nodes';
 import { faultAction, faultsKey, possibleFaults, type Fault } from '../../../src/analysis/failures/faults';
 import { isFatal, isUntested, needingRepair, type Outcome } from '../../../src/analysis/failures/outcome';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
@@ -17,7 +22,9 @@ import { runToEnd } from '../../../src/util/slices';
 import { designOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
 import { ruleExamples } from '../../support/rule-pages';
+import { targetsVerdictOf } from '../../support/targets';
 import { anyDesignWithMistakes } from './any-mistakes';
+import { anyDesignWithTargets, anyDesignWithTightTargets } from './any-targets';
 
 interface Advice {
   readonly title: string;
@@ -104,5 +111,45 @@ describe('advice does no harm', () => {
   it.each(ruleExamples())('in the example of $code', ({ incorrect }) => {
     const design = designOf(incorrect);
     expect(harmsOf(design, [...preferredFixes(design), ...remedies(design, [0])])).toEqual([]);
+  });
+});
+
+/** Returns the targets that are met in one text and missed in another. */
+function newMisses(original: string, changed: string): readonly string[] {
+  const targetsWith = (text: string, statuses: readonly string[]): readonly string[] =>
+    targetsVerdictOf(text).results.flatMap((result) =>
+      (['downtime', 'dataLoss'] as const)
+        .filter((figure) => statuses.includes(result[figure].status))
+        .map((figure) => `${result.holder.name} ${result.scope} ${figure}`),
+    );
+  const met = targetsWith(original, ['met']);
+  return targetsWith(changed, ['missed', 'unrecoverable']).filter((target) => met.includes(target));
+}
+
+describe('capacity keeps the targets', () => {
+  it.each([
+    ['tight targets', anyDesignWithTightTargets, 12],
+    ['sites and copies', anyDesignWithTargets.map(([text]) => text), 4],
+  ])('with its nodes, in a design with %s', (_, designs, runs) => {
+    const property = fc.property(designs, (text) => {
+      const design = designOf(text);
+      const needed = runToEnd(hostsNeeded(design.cluster, sizingRequest(design.cluster)));
+      expect(needed.lostTargets.length > 0 && (needed.count ?? 0) < design.cluster.nodes.all.length).toBe(false);
+      const used = runToEnd(useNodes(design, needed));
+      if ('design' in used && needed.lostTargets.length === 0)
+        expect(newMisses(text, used.design.documents[0]?.text() ?? '')).toEqual([]);
+    });
+    fc.assert(property, { numRuns: propertyRuns(runs), endOnFailure: true });
+  });
+
+  it('with more virtual machines', () => {
+    const property = fc.property(anyDesignWithTightTargets, (text) => {
+      const design = designOf(text);
+      const request = capacityRequest(design.cluster, {});
+      const { more, placement } = runToEnd(findCapacity(design, request));
+      const owners = Array.from({ length: more }, (_, index) => placement[index]);
+      expect(newMisses(text, text + extraMachines(design.cluster, owners, request).join(''))).toEqual([]);
+    });
+    fc.assert(property, { numRuns: propertyRuns(12), endOnFailure: true });
   });
 });

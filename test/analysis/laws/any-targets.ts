@@ -1,4 +1,5 @@
 /** Random designs with a tier and copies. */
+import fc from 'fast-check';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { clusterOf } from '../../support/design';
 import { anyDesignAndChoices } from './verdicts';
@@ -26,3 +27,22 @@ tier Top { rto = ${pick('10m', '2h', '1d')}  disaster_rto = ${pick('2h', '6h', '
 export const anyDesignWithTargets = anyDesignAndChoices
   .filter(([text]) => new FailureSimulator(clusterOf(text)).atRest.run.outages.length === 0)
   .map(([text, choices]) => [withTargets(text, choices), choices] as const);
+
+const anyMachine = fc.record({ gb: fc.constantFrom(24, 40, 80), priority: fc.constantFrom('high', 'medium') });
+
+/** A target is missed if a failover has to preempt a role, or if two members of the application share a node. */
+export const anyDesignWithTightTargets = fc
+  .tuple(fc.array(anyMachine, { minLength: 3, maxLength: 5 }), fc.constantFrom('Always', 'Soon'))
+  .map(([machines, tier]) =>
+    [
+      'cluster C { version = "2022"  quorum { witness = "account" } }',
+      'tier Always { rto = 30s }',
+      'tier Soon { rto = 8m }',
+      `application Vote { needs = (V0 and V1) or (V0 and V2) or (V1 and V2)  tier = ${tier} }`,
+      ...machines.flatMap(({ gb, priority }, index) => [
+        `node N${index} { memory = 128GB }`,
+        `group V${index} { owner = N${index}  priority = ${priority}  tier = Soon  virtual_machine V${index} { memory = ${gb}GB } }`,
+      ]),
+      '',
+    ].join('\n'),
+  );
