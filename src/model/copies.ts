@@ -93,8 +93,18 @@ export function isHyperVReplica(copy: Copy): boolean {
   return copy.kind === 'replication' && copy.values.method === 'hyper_v_replica';
 }
 
+export type Destination = Server | Storage | VirtualMachine;
+
+/** Returns all elements that have the name of a copy's destination. They may be one device. */
+export function destinationsNamedBy(
+  { servers, storages, virtualMachines }: Cluster,
+  copy: Copy,
+): readonly Destination[] {
+  return [servers, storages, virtualMachines].flatMap((elements) => elements.get(copy.values.destination?.key) ?? []);
+}
+
 /** Returns where a copy is; undefined if that is not declared. */
-export function destinationOf(cluster: Cluster, { kind, values }: Copy): Server | Storage | VirtualMachine | undefined {
+export function destinationOf(cluster: Cluster, { kind, values }: Copy): Destination | undefined {
   const key = values.destination?.key;
   const server = cluster.servers.get(key);
   return kind === 'replication' ? server : (server ?? cluster.storages.get(key) ?? cluster.virtualMachines.get(key));

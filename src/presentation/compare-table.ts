@@ -1,7 +1,7 @@
 /** The comparison of two designs below its headline: their verdicts side by side, and the failures that end differently. */
 import { licensedCores } from '../analysis/capacity/alternatives';
 import { furtherLosses } from '../analysis/failures/losses';
-import { lostApplications, worstOutcome } from '../analysis/failures/outcome';
+import { lostApplications, worstApplicationCases, worstOutcome } from '../analysis/failures/outcome';
 import { formatServiceNames, outcomeCell } from '../analysis/failures/wording';
 import { worstStatus } from '../analysis/recovery/option';
 import type { TargetsVerdict } from '../analysis/targets/targets';
@@ -65,7 +65,8 @@ function verdictCell(verdict: KindVerdict): ComparedCell {
   const worst = worstOutcome(failures);
   if (!worst) return { state: 'online', text: 'no outage' };
   if (result === 'survived') {
-    const text = outcomeCell({ ...worst, unprotected: harmedInAny('unprotected', failures) });
+    const applications = [...worstApplicationCases(failures).values()];
+    const text = outcomeCell({ ...worst, applications, unprotected: harmedInAny('unprotected', failures) });
     return { state: doesHarm(worst) || lostApplications(worst).length > 0 ? 'pending' : 'online', text };
   }
   const isAlways = failures.every((one) => outcomeCell(one) === outcomeCell(worst));

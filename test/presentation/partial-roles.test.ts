@@ -10,6 +10,7 @@ import { describePhases } from '../../src/presentation/timeline/story';
 import { lostResourcesOfPartialRole } from '../../src/run/partial-roles';
 import { failureOutcome } from '../../src/server/features/diagram/failure-outcome';
 import { runToEnd } from '../../src/util/slices';
+import { run as runCommand } from '../cli/run';
 import { diagramAfter, shapeOf } from '../diagram/draw';
 import { exampleText } from '../diagram/examples';
 import { clusterOf } from '../support/design';
@@ -83,6 +84,27 @@ it.each([
   const outcome = new FailureSimulator(cluster).fail(faultsNamed(cluster, names));
   expect([outcomeCell(outcome), outcomeRow(outcome)]).toEqual([expected, expected]);
   expect(outcomeHeadline(outcome)).toContain(expected);
+});
+
+it.each([
+  [
+    ['cutsets', '--order', '1'],
+    /Sales also stays down after the loss of:\n {2}disk Root[^]*Sales is only partially online after the loss of:\n {2}disk Dump\n/,
+  ],
+  [
+    ['cutsets', '--order', '1', '--of', 'Sales'],
+    /It stays down after[^]*Sales is only partially online after the loss of:\n {2}disk Dump\n/,
+  ],
+])('%j tells a partially online role from one that stays down', async (words, expected) => {
+  expect((await runCommand([...words, '-'], twoSubnets)).stdout).toMatch(expected);
+});
+
+it.each([
+  ['Dump', 'Sales is only partially online without it'],
+  ['Dump|Root', 'Sales stays down without them'],
+])('availability says what is left without a rate for %s', async (unrated, expected) => {
+  const text = twoSubnets.replace(new RegExp(`^disk (?!${unrated})\\w+ \\{`, 'gm'), '$& mtbf = 900d ');
+  expect((await runCommand(['availability', '-', '--kinds', 'disk'], text)).stdout).toContain(expected);
 });
 
 describe('a share that does not depend on its disk', () => {

@@ -235,7 +235,9 @@ export function outcomeCell(outcome: DescribedOutcome): string {
   if (untested) return 'not tested';
   if (unprotected.length > 0) return describeServices('unprotected', unprotected) + data;
   if (outcome.interrupted.length === 0) return (outcome.stillDown?.length ? 'no further outage' : 'no outage') + data;
-  const time = formatRounded(longestInterruption(outcome));
+  // An application can be down for longer than any of its services, if their outages follow each other.
+  const ofApplications = outcome.applications.map(({ outage_ms }) => outage_ms).filter(Number.isFinite);
+  const time = formatRounded(Math.max(longestInterruption(outcome), ...ofApplications));
   return `${preempted.length > 0 ? `down for up to ${time}, with preemption` : `back after ${time}`}${data}`;
 }
 

@@ -30,6 +30,10 @@ export type MissingFact =
   | { readonly kind: 'outdated'; readonly element: Replica }
   /** Hyper-V sends a virtual machine to one server only, which can pass it on. */
   | { readonly kind: 'second_replication'; readonly element: Copy }
+  /** Another element with the name of its destination is lost. */
+  | { readonly kind: 'ambiguous_destination'; readonly element: Copy }
+  /** The virtual machine with the backups is destroyed, but its largest disk is left. */
+  | { readonly kind: 'backup_machine'; readonly element: DataHolder }
   | { readonly kind: 'not_tested'; readonly untested: UntestedFaults }
   | { readonly kind: 'skipped'; readonly faultKind: FaultKind };
 

@@ -1,7 +1,9 @@
 /** What the recovery plans of a design rely on, and what therefore has to be bought or agreed. */
 import { type Copy, destinationOf } from '../../model/copies';
 import type { Server } from '../../model/elements';
+import { hasOwnData } from '../../model/needs/data';
 import { elementToRepair } from '../availability/rates';
+import { grow } from '../capacity/storage';
 import type { RecoveryOption } from '../recovery/option';
 import type { RecoveryPlan } from '../recovery/plan/plan';
 
@@ -11,6 +13,10 @@ export class PlanRequirements {
   readonly copies = new Set<Copy>();
   /** The most bytes that replicas take on each server. */
   readonly memory = new Map<Server, number>();
+  /** The same after the growth of the design, for the servers that are too small then. */
+  readonly outgrown = new Map<Server, number>();
+  /** The servers that have to return from a repair with their data. */
+  readonly keepingData = new Set<Server>();
   hasReaction = false;
   /** The longest time for which a primary writes after it is cut off, which a stated `lag` has to cover. */
   cutOff_ms = 0;
@@ -34,7 +40,15 @@ export class PlanRequirements {
     for (const [server, bytes] of memory)
       if (used.some(({ copy }) => copy?.kind === 'replication' && destinationOf(cluster, copy) === server))
         this.memory.set(server, Math.max(bytes, this.memory.get(server) ?? 0));
-    if (repairTime.ms < Infinity && used.some(({ method }) => method === 'repair' || method === 'backup'))
-      for (const fault of outcome.faults) this.repairs.set(elementToRepair(cluster, fault) ?? fault, repairTime.ms);
+    for (const [server, bytes] of this.memory) {
+      const grown = grow(bytes, cluster.settings?.values.growth ?? 0);
+      if (grown > (server.values.memory ?? Infinity)) this.outgrown.set(server, grown);
+    }
+    if (repairTime.ms === Infinity || !used.some(({ method }) => method === 'repair' || method === 'backup')) return;
+    for (const fault of outcome.faults) {
+      this.repairs.set(elementToRepair(cluster, fault) ?? fault, repairTime.ms);
+      const server = fault.kind === 'server' && cluster.servers.get(fault.key);
+      if (server && planned.has(server) && hasOwnData(cluster, server)) this.keepingData.add(server);
+    }
   }
 }

@@ -17,6 +17,7 @@ import {
   formatServiceNames,
 } from '../failures/wording';
 import type { MissingFact, TargetStatus, RecoveryOption } from '../recovery/option';
+import type { IncompleteCopy } from './lost-copies';
 import type { FigureName } from './misses';
 import type { TargetResult, WorstCase, UnjudgedResult } from './targets';
 
@@ -69,6 +70,17 @@ export function describeLostCopy(
   { fault }: WorstCase,
 ): string {
   return `The ${copy.kind === 'backup' ? 'backup' : 'replica'} on ${place.name} is lost${fault ? ` with ${formatFailed(fault)}` : ''}.`;
+}
+
+export function describeIncompleteCopy({ copy, owner, why }: IncompleteCopy): string {
+  const disks = owner.kind === 'virtual_machine' ? owner.passthroughDisks.map(({ disk }) => disk.name) : [];
+  const leftOut = {
+    passthrough_disk: `the pass-through ${disks.length === 1 ? 'disk' : 'disks'} ${formatSome(disks)} of ${owner.name}`,
+    shared_disk: `the shared disks of ${owner.name}`,
+    guest_cluster: `${owner.name}, which is a member of a guest cluster`,
+    no_machine: `${owner.name}, which is not a virtual machine`,
+  };
+  return `${copy.name} cannot copy ${leftOut[why]}.`;
 }
 
 /** Returns the option that decides how much data is lost. */
@@ -155,6 +167,10 @@ export function describeMissing(missing: MissingFact): string {
       return `The replica on ${missing.element.name} takes over after it has lost contact.`;
     case 'second_replication':
       return `${missing.element.name} is a second replication, but Hyper-V sends a virtual machine to one server only.`;
+    case 'ambiguous_destination':
+      return `The destination ${missing.element.values.destination?.name ?? ''} of ${missing.element.name} is the name of several elements, so the copy may be lost too. Rename or remove one of them.`;
+    case 'backup_machine':
+      return `The largest disk of ${missing.element.name} is left, but ${missing.element.name} has to be set up again before it can restore. Keep all its files on the storage of the backups.`;
     case 'not_tested':
       return `The loss of ${formatList(missing.untested.faults.map(formatFailed))} is not tested.`;
     case 'skipped':

@@ -40,6 +40,7 @@ import {
 import { capacityText, type CapacityTopic } from '../../presentation/capacity/text';
 import { questionViews } from '../../presentation/questions/view';
 import { formatAction } from '../../presentation/verdict';
+import { distinct } from '../../util/arrays';
 import { formatList } from '../../util/text';
 import {
   printedOutcome,
@@ -93,6 +94,10 @@ function givenUpReport({ givenUp }: HostsNeeded): readonly object[] {
   }));
 }
 
+function lostTargetsReport({ lostTargets }: HostsNeeded): readonly object[] {
+  return distinct(lostTargets.map(({ holder }) => holder)).map(({ kind, name }) => ({ kind, name }));
+}
+
 function resourcesReport(hosts: HostsNeeded): object {
   const { totals, built, usableMb, ratio } = hosts;
   const supply = processorSupply(built, hosts);
@@ -140,6 +145,7 @@ function alternativeReport({ needed, origin }: Alternative): object {
     limited_by: limitingFactorOf(needed) ?? null,
     typed: origin === 'typed',
     gives_up: givenUpReport(needed),
+    missed_targets: lostTargetsReport(needed),
   };
 }
 
@@ -172,6 +178,7 @@ function* report(
     corrections: needed.corrections ?? [],
     decided_by: remarks.decisive.map(decisiveReport),
     gives_up: givenUpReport(needed),
+    missed_targets: lostTargetsReport(needed),
     hosts_for_quorum: isLimitedByQuorum(hosts),
     limited_by: limitingFactorOf(hosts) ?? null,
     growth: hosts.growth,

@@ -18,7 +18,7 @@ import { distinct } from '../../util/arrays';
 import { formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { formatFault } from '../verdict';
 import { describeDeclared } from './resources';
-import { formatInAll } from './sentences';
+import { describeLostTargets, formatInAll } from './sentences';
 
 /** Further losses are only counted. */
 const maxGivenUp = 2;
@@ -50,6 +50,10 @@ const settingNouns = {
 export function describeCorrections({ corrections = [] }: Pick<HostsNeeded, 'corrections'>): string | undefined {
   const parts = corrections.map(({ kind, name, nodes }) => `${settingNouns[kind]} ${name} on ${formatSome(nodes)}`);
   return parts.length > 0 ? `First add ${parts.join('; ')}.` : undefined;
+}
+
+export function describeTargetsGivenUp({ lostTargets }: HostsNeeded): string | undefined {
+  return lostTargets.length > 0 ? `These nodes miss a target. ${describeLostTargets(lostTargets)}` : undefined;
 }
 
 export function describePreemption({ preempts }: HostsNeeded): string | undefined {
@@ -134,6 +138,7 @@ export function remarksOf(
   return [
     describeCorrections(needed),
     describeGivenUp(givenUp),
+    describeTargetsGivenUp(needed),
     describePreemption(needed),
     describeStopped(needed),
     describeDeclared(needed),
@@ -162,6 +167,7 @@ const failureLabels: Readonly<Partial<Record<DownReason, string>>> = {
 
 /** Names what limits a number of nodes in a few words. */
 export function limitLabel(needed: HostsNeeded, decisive: readonly Decisive[] = []): string {
+  if (needed.shortage?.kind === 'targets') return 'targets';
   const machines = decisive.find((one) => one.kind === 'machines');
   if (decisive.some(({ kind }) => kind === 'rule')) return 'a rule';
   if (machines?.needs === 'devices') return 'devices';

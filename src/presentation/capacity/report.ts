@@ -9,7 +9,14 @@ import type { ReportSection } from '../report/document';
 import { describeUncountedMemory } from '../verdict';
 import type { Alternative } from './alternatives';
 import { nodeAssumptions } from './assumptions';
-import { describeCorrections, describeGivenUp, describePreemption, describeSmallDisks, remarksOf } from './remarks';
+import {
+  describeCorrections,
+  describeGivenUp,
+  describePreemption,
+  describeSmallDisks,
+  describeTargetsGivenUp,
+  remarksOf,
+} from './remarks';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
 import { reasonLines } from './sentences';
 import { sizingVerdict } from './verdict';
@@ -19,8 +26,9 @@ export interface ReportedSizing extends ExplainedSizing {
   readonly alternatives: readonly Alternative[];
 }
 
-function describeEnlarged({ nodes }: Cluster, { growth }: HostsNeeded): string | false {
-  const why = `to survive its failures${growth > 0 ? ` after ${growth}% growth` : ''}`;
+function describeEnlarged({ nodes }: Cluster, { growth, shortage }: HostsNeeded): string | false {
+  const aim = shortage?.kind === 'targets' ? 'meet its targets' : 'survive its failures';
+  const why = `to ${aim}${growth > 0 ? ` after ${growth}% growth` : ''}`;
   return (
     nodes.all.length > 0 &&
     `The design has ${formatCount(nodes.all.length, 'node')}, but needs the nodes above ${why}: see Sizing.`
@@ -32,12 +40,14 @@ export function orderRemarks(cluster: Cluster, sizing: ExplainedSizing, isEnlarg
   const { needed } = sizing;
   const { state, title, detail } = sizingVerdict(cluster, sizing);
   const isShort = needed.count === undefined || (state === 'failed' && !isEnlarged);
+  const isAnswerOrdered = isEnlarged || needed.count === cluster.nodes.all.length;
   return [
     isShort ? `${title}. ${detail}` : isEnlarged && describeEnlarged(cluster, needed),
     !isLoadKnown(cluster) && !isEnlarged && 'The size of the nodes is that of the design: their load is not known.',
     describeCorrections(needed),
-    describeGivenUp(needed.givenUp),
-    describePreemption(needed),
+    ...(isAnswerOrdered
+      ? [describeGivenUp(needed.givenUp), describeTargetsGivenUp(needed), describePreemption(needed)]
+      : []),
     describeSmallDisks(needed),
     ...describeUncountedMemory(cluster),
     uncountedIn(cluster, needed.totals).some(({ missing }) => storageGaps.has(missing)) &&

@@ -1,4 +1,5 @@
 /** The sentence that answers "what do I need?", and the verdict around it. Command line, page, report, side bar and import all use these. */
+import { keepsAll } from '../../analysis/capacity/alternatives';
 import { nodesByLocation, nodeSizeOf, type NodeSize } from '../../analysis/capacity/equal-nodes';
 import { limitingDevices, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import {
@@ -188,7 +189,7 @@ export function sizingVerdict(cluster: Cluster, sizing: Sizing, verb: OwnVerb = 
   if (servicesOf(cluster).length === 0 && isEnoughToday(sizing))
     return { state: 'pending', title: 'Nothing to size yet', detail: 'The design has no roles yet.' };
   const isShort = (needed.count ?? Infinity) > (cluster.nodes.all.length || needed.built.nodes.all.length);
-  const isComplete = !isShort && needed.givenUp.length === 0 && hasEnoughStorage(needed) && isLoadKnown(cluster);
+  const isComplete = !isShort && keepsAll(needed) && hasEnoughStorage(needed) && isLoadKnown(cluster);
   return {
     state: isEnoughToday(sizing) ? (isComplete && isTested(cluster, needed) ? 'online' : 'pending') : 'failed',
     title: describeNeed(needed),
@@ -211,6 +212,7 @@ function shortTitle(cluster: Cluster, sizing: Sizing): string {
   if (!isEnoughToday(sizing)) return needed.withoutWitness ? 'Needs a witness' : 'Not enough as it is now';
   if (!isLoadKnown(cluster)) return `Needs ${nodes}, size not calculated`;
   if (!hasEnoughStorage(needed)) return `Enough nodes, too little storage${grown}`;
+  if (needed.lostTargets.length > 0) return `${nodes} would miss a target${grown}`;
   if (!isTested(cluster, needed)) return `Needs ${nodes}${grown}, not fully tested`;
   return `${nodes} ${count === 1 ? 'is' : 'are'} enough${grown}${count < have ? `, has ${have}` : ''}`;
 }

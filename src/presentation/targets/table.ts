@@ -2,7 +2,7 @@
 import { formatFailed } from '../../analysis/failures/wording';
 import type { CautiousMiss, OpenQuestion } from '../../analysis/questions/question';
 import type { DowntimePart, MissingFact, RecoveryOption } from '../../analysis/recovery/option';
-import { copiesLostIn } from '../../analysis/targets/lost-copies';
+import { copiesLostIn, incompleteCopiesIn } from '../../analysis/targets/lost-copies';
 import {
   alikeResults,
   type FigureName,
@@ -16,6 +16,7 @@ import {
 import type { TargetsVerdict, WorstCase, UnjudgedResult, TargetResult } from '../../analysis/targets/targets';
 import {
   describeFailure,
+  describeIncompleteCopy,
   describeLostCopy,
   describeMissing,
   describeUntilRepair,
@@ -38,7 +39,7 @@ import { questionViews } from '../questions/view';
 import { verdictView } from '../tolerance/verdict';
 import { formatAction } from '../verdict';
 import { isAttributeFact } from './offers';
-import { assumptionsOfTargets, verdictOnTargets, describeRequirements, statusWith } from './verdict';
+import { assumptionsBesideRequirements, verdictOnTargets, describeRequirements, statusWith } from './verdict';
 
 const scopeTitles = { component: 'A component fails', disaster: 'Disaster' } as const;
 
@@ -117,6 +118,7 @@ function caseOf(cluster: Cluster, { holder, scope }: UnjudgedResult, worst: Wors
       option.method === 'none' && facts.length === 0 ? 'It is not interrupted.' : describeOption(option),
       describeUntilRepair(lossesUntilRepair(cluster, holder, worst)),
       ...distinct(copiesLostIn(cluster, holder, worst).map((lost) => describeLostCopy(lost, worst))),
+      ...incompleteCopiesIn(cluster, holder, worst).map(describeIncompleteCopy),
       describeLoss(option),
       ...distinct(facts.map((fact) => describeFact(cluster, fact))),
     ),
@@ -230,6 +232,6 @@ export function targetsView(
       ],
     })),
     requires: describeRequirements(cluster, found),
-    assumptions: assumptionsOfTargets(cluster, found),
+    assumptions: assumptionsBesideRequirements(cluster, found),
   };
 }

@@ -64,8 +64,17 @@ function describeNotCounted({ notCounted }: TargetsVerdict): string {
   return parts.length > 0 ? `Not counted: ${parts.join(', and ')}.` : '';
 }
 
-function describeGrowth({ growth }: TargetsVerdict): string {
-  if (!growth) return '';
+function describeOutgrown({ requires }: TargetsVerdict): string {
+  const format = (bytes = 0): string => formatMemory(bytes / bytesPerMb);
+  const servers = [...requires.outgrown].map(
+    ([{ name, values }, bytes]) => `${format(bytes)} of memory on ${name}, which has ${format(values.memory)}`,
+  );
+  return servers.length > 0 ? `With the planned growth, the replicas would need ${servers.join(', and ')}.` : '';
+}
+
+function describeGrowth({ growth, requires }: TargetsVerdict): string {
+  // Replicas that do not fit add to the restores.
+  if (!growth || (growth.late.length === 0 && requires.outgrown.size > 0)) return '';
   const effect = growth.late.length > 0 ? `be too late for ${formatHolders(growth.late)}` : 'still be in time';
   return `After ${growth.percent}% growth, the restores would ${effect}.`;
 }
@@ -75,10 +84,14 @@ function describeReaction(cluster: Cluster): string {
 }
 
 /** Lists what has to be bought or agreed for the figures to hold. */
-export function describeRequirements(cluster: Cluster, { requires }: TargetsVerdict): readonly string[] {
-  const { hasReaction, cutOff_ms, repairs, copies, memory } = requires;
+export function describeRequirements(
+  cluster: Cluster,
+  { requires, assumesReactionTime }: TargetsVerdict,
+): readonly string[] {
+  const { hasReaction, cutOff_ms, repairs, copies, memory, keepingData } = requires;
+  const reaction = paragraph(describeReaction(cluster), assumesReactionTime && 'That is the default of reaction_time.');
   return [
-    ...(hasReaction ? [describeReaction(cluster)] : []),
+    ...(hasReaction ? [reaction] : []),
     ...(cutOff_ms > 0
       ? [
           `The lag of an asynchronous replica includes the ${formatRoundedUp(cutOff_ms)} for which its primary still writes after it is cut off.`,
@@ -92,6 +105,7 @@ export function describeRequirements(cluster: Cluster, { requires }: TargetsVerd
           'are',
         )} repaired or replaced within ${formatDuration(ms)}.`,
     ),
+    ...[...keepingData].map(({ name }) => `${name} still has its data after a failure and its repair.`),
     ...[...copies].flatMap((copy) => {
       const speed = copy.kind === 'backup' ? copy.values.restore_speed : undefined;
       return speed
@@ -139,6 +153,7 @@ export function verdictOnTargets(found: TargetsVerdict, errors: readonly string[
       describeFurtherMisses(found, worst),
       areOthersMet && 'All other targets are met.',
       describeGrowth(found),
+      describeOutgrown(found),
       unjudged.length > 0 && `Without a tier, and not judged: ${formatHolders(unjudged)}.`,
       describeNotCounted(found),
     ),
@@ -176,14 +191,19 @@ export function leadingVerdict(
   };
 }
 
+function settable(text: string, attribute: string, kind: string, name: string): Assumption {
+  return { ...assumed(text), advice: `Set ${attribute} in the ${kind}.`, fix: { action: 'goToText', kind, name } };
+}
+
 /** Lists what the figures assume. */
 export function assumptionsOfTargets(cluster: Cluster, found: TargetsVerdict): readonly Assumption[] {
-  const { kinds, copies, withoutMemory, assumesReactionTime } = found;
-  const settable = (text: string, attribute: string, kind: string, name: string): Assumption => ({
-    ...assumed(text),
-    advice: `Set ${attribute} in the ${kind}.`,
-    fix: { action: 'goToText', kind, name },
-  });
+  const reaction = settable(describeReaction(cluster), 'reaction_time', 'cluster', cluster.name);
+  return [...(found.assumesReactionTime ? [reaction] : []), ...assumptionsBesideRequirements(cluster, found)];
+}
+
+/** The same without what `describeRequirements` says. */
+export function assumptionsBesideRequirements(cluster: Cluster, found: TargetsVerdict): readonly Assumption[] {
+  const { kinds, copies, withoutMemory } = found;
   const withTpm = cluster.virtualMachines.all.filter(
     (machine) =>
       machine.values.virtual_tpm === 'shared' &&
@@ -192,7 +212,6 @@ export function assumptionsOfTargets(cluster: Cluster, found: TargetsVerdict): r
       ),
   );
   return [
-    ...(assumesReactionTime ? [settable(describeReaction(cluster), 'reaction_time', 'cluster', cluster.name)] : []),
     ...(copies.length > 0
       ? [
           assumed(

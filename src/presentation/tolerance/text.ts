@@ -15,7 +15,7 @@ import {
 import type { MoveTest } from '../../analysis/moves/moves';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
 import { worseAfterSettling, type Verification } from '../../analysis/tolerance/verify';
-import { possibleFaults } from '../../analysis/failures/faults';
+import { isCabledNetwork, possibleFaults } from '../../analysis/failures/faults';
 import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import { faultKinds, type FaultKind } from '../../model/kinds';
@@ -141,7 +141,9 @@ function verdictLines(
 
 /** The editor tests every kind, so its verdict can name failures that this one has not tried. */
 function leftOutLines(cluster: Cluster, kinds: readonly FaultKind[]): readonly string[] {
-  const others = faultKinds.filter((kind) => !kinds.includes(kind) && possibleFaults(cluster, [kind]).length > 0);
+  const canFail = (kind: FaultKind): boolean =>
+    possibleFaults(cluster, [kind]).some((fault) => !isCabledNetwork(cluster, fault));
+  const others = faultKinds.filter((kind) => !kinds.includes(kind) && canFail(kind));
   return others.length > 0 ? [`Other failures are not tested: use --kinds ${[...kinds, ...others].join(',')}.`] : [];
 }
 

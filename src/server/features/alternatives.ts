@@ -5,6 +5,7 @@ import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import type { ExplainedSizing } from '../../analysis/capacity/sizing';
 import { isLoadKnown } from '../../analysis/capacity/uncounted';
 import { useNodes, type NodesNotUsed, type UsedNodes } from '../../analysis/capacity/use-nodes';
+import { type QuestionedSizing, withCapacityQuestions } from '../../analysis/questions/capacity';
 import type { Document } from '../../language/document';
 import { sizeUnits } from '../../language/schema/units';
 import type { Design } from '../../model/design';
@@ -29,6 +30,7 @@ interface NodesChange {
 /** The answers about nodes for one version of a design. Each analysis runs once for the same values. */
 export class NodesPlanner {
   readonly #sizings = createCache<ExplainedSizing>();
+  readonly #questioned = createCache<QuestionedSizing>();
   readonly #usual = createCache<readonly HostsNeeded[]>();
   readonly #used = createCache<UsedNodes | NodesNotUsed>();
 
@@ -50,8 +52,15 @@ export class NodesPlanner {
     return this.#sizing(isLoadKnown(this.design.cluster) ? values.newMemory : undefined, values.newCores);
   }
 
+  /** Reports the answer at once, and returns it with its open questions. */
   *hosts(values: CapacityValues): PlanWork<CapacityHosts> {
-    return hostsNeededView(this.design.cluster, yield* this.#selected(values), values);
+    const { cluster } = this.design;
+    const sizing = yield* this.#selected(values);
+    const questioned = yield* this.#questioned([values.newMemory, values.newCores], function* () {
+      yield { done: 0, total: 1, answer: hostsNeededView(cluster, sizing, values) };
+      return yield* withCapacityQuestions(cluster, sizing);
+    });
+    return hostsNeededView(cluster, questioned, values);
   }
 
   *alternatives(values: CapacityValues): PlanWork<CapacityAlternatives> {

@@ -17,6 +17,20 @@ node B { memory = 128GB }
 tier Gold { rto = 30m }
 group DB { owner = A  tier = Gold  virtual_machine DB { memory = 128GB } }`;
 const onlyBackup = edited(design, ['Mirror, ', ''], ['2h', '5d']);
+const withoutSites = `${clinic}backup Daily { destination = Vault  restore_speed = 1Gbps }
+defaults { group { protected_by = [Daily] } }
+`;
+const inMachine = (system: string, repository: string): string => `${withoutSites}storage Box { mttr = 1h }
+disk Away { storage = Box  shared_volume = true  volume "C:/ClusterStorage/Away" }
+group Vault { virtual_machine Vault { memory = 4GB
+  vhd "C:/ClusterStorage/${system}/system.vhdx" { size = 50GB }
+  vhd "C:/ClusterStorage/${repository}/backups.vhdx" { size = 2TB } } }`;
+const slowRestore = (speed: string, size: string): string =>
+  `${edited(withoutSites, ['1Gbps', speed], ['100GB', size])}server Vault`;
+const withLab = (needs: string, size: string): string =>
+  edited(design, ['and SQL', needs], ['10m', '5h'], ['Lab { }', `Lab { mttr = 1h  ${size} }`]);
+const withRawDisk = `${edited(design, ['workload', 'passthrough_disk Raw  workload'], ['owner = C', 'owner = C  physical_disk Raw'])}disk Raw { storage = Array }`;
+const growing = edited(design, ['version', 'growth = 25  version']);
 
 // prettier-ignore
 it.each([
@@ -26,6 +40,21 @@ it.each([
   ['offers nothing that leaves it down', edited(onlyBackup, ['C:/ClusterStorage/Two/SQL', '//Vault/vms/SQL']), /^(?![^]*Then Records stays down)[^]*cannot be recovered/],
   ['says why it waits for a repair, and shrinks a VM last', tooLarge, /Until a repair, DB stays down: no node has enough free memory[^]*Give all nodes[^]*DB: \d+ GB instead/],
   ['rounds a lower bound down', edited(design, ['Mirror, ', ''], ['restore_speed = 1Gbps', '']), /at least 1 d {2}/],
+  ['offers a faster restore before hardware', slowRestore('100Mbps', '200GB'), /help Records:\n +- Restore from Daily at 1 Gbps[^]*Hyper-V Replica/],
+  ['counts a very fast restore as hardware', slowRestore('2Gbps', '12TB'), /Hyper-V Replica[^]*Restore from Daily at 25 Gbps/],
+  ['doubts a destination that may be the lost storage', `${edited(withoutSites, ['Vault', 'Array'])}server Array`, /^Records may miss its targets. The destination Array of Daily is the name of several/],
+  ['trusts a destination whose namesake is left', `${withoutSites}server Vault\nstorage Vault`, /^Records meets/],
+  ['finds the backups of a destroyed VM', inMachine('One', 'Away'), /^Records may miss its targets. The largest disk of Vault is left(?![^]*Vault is lost)/],
+  ['loses them with its largest disk', inMachine('Away', 'One'), /^Records cannot be recovered[^]*backup on Vault is lost/],
+  ['restores from a VM that is left', inMachine('Away', 'Away'), /^Records meets/],
+  ['requires the data of a server', withLab('and Lab', 'data_size = 1TB'), /require:[^]*- Lab still has its data after a failure and its repair/],
+  ['also of an unknown size', withLab('and Lab', ''), /Lab still has its data/],
+  ['but not of an empty one', withLab('and Lab', 'data_size = 0GB'), /^(?![^]*still has)[^]*Lab is repaired/],
+  ['or of an alternative', withLab('or Lab', 'data_size = 1TB'), /^(?![^]*still has)Records meets/],
+  ['names a pass-through disk', withRawDisk, /no copy is left. Mirror cannot copy the pass-through disk Raw of SQL/],
+  ['lets the replicas grow', growing, /^Records meets.*the replicas would need 30 GB of memory on Spare, which has 24 GB/],
+  ['is silent if they still fit', edited(growing, ['24GB', '30GB']), /^Records meets(?!.*growth)/],
+  ['names the reaction time once', design, /^(?!(?:[^]*has done the manual){2})[^]*within 1 h of the failure. That is the default of reaction_time/],
 ])('the answer %s', async (_, text, expected) => {
   expect((await run(['targets', '-'], text)).stdout).toMatch(expected);
 });

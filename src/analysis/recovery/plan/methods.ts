@@ -3,14 +3,18 @@ import { losesSwitches } from '../../../model/cabling';
 import type { Cluster } from '../../../model/cluster';
 import {
   type Copy,
+  type Destination,
   destinationOf,
+  destinationsNamedBy,
   type DataHolder,
   isHyperVReplica,
   replicationOf,
   copiesOf,
 } from '../../../model/copies';
+import type { VirtualMachine } from '../../../model/elements';
 import type { DestroyedData } from '../../../model/needs/data';
 import { dataPlacesOf, holdsData, homeNodesOf } from '../../../model/needs/data-places';
+import { providersOfPath, type StorageProvider } from '../../../model/needs/storage';
 import { isPool } from '../../../model/pools';
 import { siteOf } from '../../../model/sites';
 import { isRestricted, hasDevices } from '../../../model/ties';
@@ -36,12 +40,42 @@ export interface RecoveryMethods {
   readonly backups: readonly CopyLeft[];
 }
 
+/** Backups are taken to be on the largest disk of a virtual machine. A disk without a size can be the largest. */
+export function mayKeepBackups(destroyed: DestroyedData, machine: VirtualMachine): boolean {
+  const { cluster } = destroyed;
+  const isLost = (place: StorageProvider): boolean =>
+    place.kind === 'virtual_machine' || place.kind === 'group'
+      ? destroyed.includes(place)
+      : destroyed.isDestroyed(place);
+  const disks = [
+    ...machine.vhds.map(({ path, values }) => ({
+      size: values.size,
+      places: providersOfPath(cluster, path.text, machine.group),
+    })),
+    ...machine.passthroughDisks
+      .flatMap(({ disk }) => present(cluster.disks.get(disk.key)))
+      .map((disk) => ({ size: disk.values.size, places: [disk] })),
+  ];
+  const largest = Math.max(...disks.map(({ size = 0 }) => size));
+  return disks.some(({ size = largest, places }) => size === largest && places.length > 0 && !places.some(isLost));
+}
+
 function whatIsLeft(destroyed: DestroyedData, copy: Copy): CopyLeft | undefined {
+  const element = destinationOf(destroyed.cluster, copy);
+  const left = element && whatIsLeftOn(destroyed, copy, element);
+  if (!left) return undefined;
+  const mayBeLost = destinationsNamedBy(destroyed.cluster, copy).some(
+    (other) => other !== element && !whatIsLeftOn(destroyed, copy, other),
+  );
+  return mayBeLost ? { ...left, missing: { kind: 'ambiguous_destination', element: copy } } : left;
+}
+
+function whatIsLeftOn(destroyed: DestroyedData, copy: Copy, element: Destination): CopyLeft | undefined {
   const { cluster, faults, failed } = destroyed;
-  const element = destinationOf(cluster, copy);
-  if (!element || failed.has(element)) return undefined;
+  if (failed.has(element)) return undefined;
   if (element.kind === 'virtual_machine') {
-    if (destroyed.includes(element)) return undefined;
+    if (destroyed.includes(element))
+      return mayKeepBackups(destroyed, element) ? { copy, missing: { kind: 'backup_machine', element } } : undefined;
     return {
       copy,
       missing:

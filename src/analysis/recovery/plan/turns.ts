@@ -199,6 +199,13 @@ export function queueRestores(cluster: Cluster, turns: Turns, input: RestoreInpu
   const [ready, queues] = [new Map<DataHolder, RecoveryOption>(), new Map<unknown, Queue>()];
   const restored: RestoreTurn[] = [];
   const placeOf = ({ left }: Restore) => destinationOf(cluster, left.copy);
+  // The time to set these up again is a missing fact of their backups.
+  const toRebuild = new Set(
+    turns
+      .flat()
+      .flatMap(backupsOf)
+      .flatMap(({ missing }) => (missing?.kind === 'backup_machine' ? missing.element : [])),
+  );
   const partsOf = ({ ms, idle_ms, bytes, missing }: Queue): readonly DowntimePart[] => [
     before,
     ...(idle_ms > 0 ? [{ kind: 'waiting', ms: Math.round(idle_ms) } as const] : []),
@@ -207,7 +214,8 @@ export function queueRestores(cluster: Cluster, turns: Turns, input: RestoreInpu
   for (const { turn, begin } of dividedByShares(cluster, turns, input, ready)) {
     const queueAt = (place: ReturnType<typeof destinationOf>): Queue => {
       const queue = queues.get(place) ?? emptyQueue;
-      const start = place?.kind === 'virtual_machine' && !queues.has(place) ? timesWith(ready).get(place) : undefined;
+      const waitsForMachine = place?.kind === 'virtual_machine' && !queues.has(place) && !toRebuild.has(place);
+      const start = waitsForMachine ? timesWith(ready).get(place) : undefined;
       const { ms, missing } = largestFigure([begin, start?.downtime ?? zero]);
       const idle_ms = Math.max(queue.idle_ms, ms > before.ms ? ms - before.ms - queue.ms : 0);
       return { ...queue, idle_ms, missing: queue.missing ?? missing };
