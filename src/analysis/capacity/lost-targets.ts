@@ -57,8 +57,8 @@ function faultsThatMoveRoles(cluster: Cluster): readonly Fault[] {
   ];
 }
 
-function* findMisses(cluster: Cluster): Generator<Progress, readonly LostTarget[], undefined> {
-  const simulator = new FailureSimulator(cluster);
+function* findMisses(simulator: FailureSimulator): Generator<Progress, readonly LostTarget[], undefined> {
+  const { cluster } = simulator;
   const tiers = tierHoldersOf(cluster);
   const faults = faultsThatMoveRoles(cluster);
   const misses: LostTarget[] = [];
@@ -91,9 +91,9 @@ const resultsByKey = memoizeSlices(function* (cluster: Cluster) {
 /** Returns the targets that are met `today` and missed in a variant, the largest figure first. */
 export function* findLostTargets(
   today: Cluster,
-  variant: Cluster,
+  variant: FailureSimulator,
 ): Generator<Progress, readonly LostTarget[], undefined> {
-  const misses = hasTargets(today) ? yield* findMisses(variant) : [];
+  const misses = yield* findMisses(variant);
   if (misses.length === 0) return [];
   const results = yield* resultsByKey(today);
   return misses

@@ -8,12 +8,14 @@ import { createDesignReader, type Design, type DesignReader } from '../../model/
 import type { ClusterNode, VirtualMachine } from '../../model/elements';
 import { bytesPerMb, machineOverheadMb, mbPerGb } from '../../model/memory';
 import { coresOf, processorLimitOf } from '../../model/processors';
+import { isSameList } from '../../util/arrays';
 import { faultCombinations } from '../failures/combinations';
 import { possibleFaults, type Fault } from '../failures/faults';
 import { initiallyRunningMachines } from '../failures/services';
 import { FailureSimulator, stateAtStart } from '../failures/simulator';
 import { ownerIn, placementSnapshot } from '../placement/snapshot';
 import type { Progress } from '../progress';
+import { CachingSimulator } from './caching-simulator';
 import { proposeDistributions } from './distribution';
 import { createExtender, extraNames, type MachineSize, type ExtraOwners } from './extra-machines';
 import { createLimitFinder, type CapacityLimit } from './limit';
@@ -211,14 +213,23 @@ function* fitMachines(
   const { bound, evenly, candidates } = proposeDistributions(snapshot, { needsMb, maxCount, losses });
   const extend = createExtender(design, request, reader);
 
+  let lastSurvivor: { readonly owners: ExtraOwners; readonly simulator: FailureSimulator } | undefined;
+
+  function simulatorWith(owners: ExtraOwners): FailureSimulator {
+    if (lastSurvivor && isSameList(lastSurvivor.owners, owners)) return lastSurvivor.simulator;
+    return new CachingSimulator(withUnlimitedReplicaServers(extend(owners)));
+  }
+
   function* failureWith(owners: ExtraOwners): Generator<Progress, Obstacle | undefined, undefined> {
-    const limit = yield* findLimit(extend(owners));
+    const simulator = simulatorWith(owners);
+    const limit = yield* findLimit(simulator.cluster, simulator);
+    if (!limit) lastSurvivor = { owners, simulator };
     return limit && { limit };
   }
 
   function* missWith(owners: ExtraOwners): Generator<Progress, Obstacle | undefined, undefined> {
     if (!targets) return undefined;
-    const all = yield* findLostTargets(cluster, withUnlimitedReplicaServers(extend(owners)));
+    const all = yield* findLostTargets(cluster, simulatorWith(owners));
     const lostTargets = all.filter((target) => mustKeep(targets, target));
     return lostTargets.length > 0 ? { limit: undefined, lostTargets } : undefined;
   }

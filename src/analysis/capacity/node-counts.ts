@@ -8,9 +8,10 @@ import type { ProcessorLimit } from '../../model/processors';
 import { storagesOf } from '../../model/replicas';
 import { memoize } from '../../util/memoize';
 import { servicesOf } from '../failures/services';
-import { FailureSimulator } from '../failures/simulator';
+import type { FailureSimulator } from '../failures/simulator';
 import { withOwners } from '../placement/with-owners';
 import type { Progress } from '../progress';
+import { CachingSimulator } from './caching-simulator';
 import { equalNodes, nodeSizeOf, type EqualNodes, type NodeSize } from './equal-nodes';
 import { createLimitFinder, type CapacityLimit, type LimitFinder } from './limit';
 import type { LocationLoss } from './location-losses';
@@ -148,6 +149,7 @@ export class NodeCounts {
   readonly #today: EqualNodes | undefined;
   readonly #findLimit: LimitFinder;
   readonly #known: KnownRuns;
+  #lastSurvivor: { readonly key: string; readonly simulators: readonly FailureSimulator[] } | undefined;
 
   constructor(
     readonly cluster: Cluster,
@@ -258,18 +260,25 @@ export class NodeCounts {
     const today = requirements.targets?.today;
     if (!today || (today === cluster && isAsToday(cluster, count, requirements))) return [];
     const key = this.#known.keyOf(cluster, count, requirements);
-    const lost = this.#known.lostTargets.get(key) ?? (yield* this.#findLostTargets(today, count, node));
+    const simulators =
+      this.#lastSurvivor?.key === key ? this.#lastSurvivor.simulators : this.#simulatorsOf(count, node);
+    const lost = this.#known.lostTargets.get(key) ?? (yield* this.#findLostTargets(today, simulators));
     this.#known.lostTargets.set(key, lost);
     return lost;
   }
 
+  /** Smaller virtual machines are placed differently, so a cluster is simulated after its growth and before it. */
+  *#simulatorsOf(count: number, node: NodeSize): Generator<FailureSimulator, void, undefined> {
+    const grown = this.#grown.build(count, node);
+    yield new CachingSimulator(this.#today ? withUnlimitedReplicaServers(grown) : grown);
+    if (this.#today) yield new CachingSimulator(this.#today.build(count, node));
+  }
+
   *#findLostTargets(
     today: Cluster,
-    count: number,
-    node: NodeSize,
+    simulators: Iterable<FailureSimulator>,
   ): Generator<Progress, readonly LostTarget[], undefined> {
-    const grown = this.#grown.build(count, node);
-    const variants = this.#today ? [withUnlimitedReplicaServers(grown), this.#today.build(count, node)] : [grown];
+    const variants = [...simulators];
     for (const variant of variants) {
       const lost = yield* findLostTargets(today, variant);
       if (lost.length > 0) return (yield* this.#ownersKeepTargets(today, variants)) ? [] : lost;
@@ -278,12 +287,14 @@ export class NodeCounts {
   }
 
   /** A target can rest on the owners of a design, which stay as long as their nodes do. */
-  *#ownersKeepTargets(today: Cluster, variants: readonly Cluster[]): Generator<Progress, boolean, undefined> {
+  *#ownersKeepTargets(today: Cluster, variants: readonly FailureSimulator[]): Generator<Progress, boolean, undefined> {
     const owners = today.groups.all.flatMap(({ values }) => values.owner ?? []);
-    for (const variant of variants) {
+    for (const { cluster: variant } of variants) {
       if (owners.length === 0 || owners.some(({ key }) => !variant.nodes.get(key))) return false;
       const placed = withOwners(variant, ({ key }) => variant.nodes.get(today.groups.get(key)?.values.owner?.key));
-      if ((yield* this.#findLimit(placed)) || (yield* findLostTargets(today, placed)).length > 0) return false;
+      const simulator = new CachingSimulator(placed);
+      if ((yield* this.#findLimit(placed, simulator)) || (yield* findLostTargets(today, simulator)).length > 0)
+        return false;
     }
     return true;
   }
@@ -300,11 +311,14 @@ export class NodeCounts {
     if (this.#known.survivors.has(key)) return undefined;
     const isToday = keepsToday(cluster, count, { ...requirements, node });
     const findLimit = isToday ? createLimitFinder({ ...requirements, kept: [] }) : this.#findLimit;
-    const grown = new FailureSimulator(this.#grown.build(count, node));
-    // Smaller virtual machines are placed differently, so the cluster is verified before its growth too.
-    const today = isToday ? undefined : this.#today;
-    const limit = (yield* findLimit(grown.cluster, grown)) ?? (today && (yield* findLimit(today.build(count, node))));
-    if (!limit) this.#known.survivors.set(key, grown.hasPreempted);
-    return limit;
+    const simulators: FailureSimulator[] = [];
+    for (const simulator of this.#simulatorsOf(count, node)) {
+      const limit = yield* findLimit(simulator.cluster, simulator);
+      if (limit) return limit;
+      simulators.push(simulator);
+    }
+    this.#known.survivors.set(key, simulators[0]?.hasPreempted === true);
+    this.#lastSurvivor = { key, simulators };
+    return undefined;
   }
 }

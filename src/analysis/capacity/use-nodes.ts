@@ -10,9 +10,11 @@ import type { Scenario } from '../../model/elements';
 import { requiredKinds } from '../../model/must-survive';
 import { processorLimitOf } from '../../model/processors';
 import { distinct, groupBy } from '../../util/arrays';
+import { FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
 import { simulationFindings } from '../rules/rules';
 import { runScenario } from '../scenarios';
+import { hasTargets } from '../targets/misses';
 import { perCoreOf } from './alternatives';
 import type { HostsNeeded } from './hosts-needed';
 import { createLimitFinder, type CapacityLimit } from './limit';
@@ -96,7 +98,8 @@ function* tryNodes(
     added.find((one) => keepsOwners && one.severity === 'warning' && isAboutCapacity(one));
   if (error) return { error };
   const warnings = added.filter(({ severity }) => severity === 'warning');
-  return { ...replaced, warnings, lostTargets: yield* findLostTargets(design.cluster, cluster) };
+  const lostTargets = hasTargets(cluster) ? yield* findLostTargets(design.cluster, new FailureSimulator(cluster)) : [];
+  return { ...replaced, warnings, lostTargets };
 }
 
 function passes(cluster: Cluster, scenario: Scenario | undefined): boolean {
