@@ -195,7 +195,7 @@ describe('what reads the plan', () => {
   // prettier-ignore
   it.each([
     [vm('A', 'Daily', 'tier = Rest'), '', 'Main is repaired or replaced within 10 h.\n  - Daily restores from Vault at 1 Gbps.'],
-    [vm('A', 'Live', 'tier = Gold'), '', 'An administrator has done the manual steps within 1 h of the failure.\n  - Spare has 8 GB of memory free for replicas.'],
+    [vm('A', 'Live', 'tier = Gold'), '', 'An administrator has done the manual steps within 1 h of the failure. That is the default of reaction_time.\n  - Spare has 8 GB of memory free for replicas.'],
     [tight + vm('A', 'Daily', 'tier = Tight'), 'growth = 10', 'After 10% growth, the restores would still be in time.'],
     [tight + vm('A', 'Daily', 'tier = Tight'), 'growth = 50', 'After 50% growth, the restores would be too late for A.'],
     [vm('A', 'Live, Daily', 'tier = Gold') + vm('B', 'Live', 'tier = Gold'), '', 'It is restored from Daily. Its replica cannot start: Spare has 4 GB too little memory for all the replicas that start in the same turn.'],
