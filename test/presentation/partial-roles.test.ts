@@ -107,6 +107,18 @@ it.each([
   expect((await runCommand(['availability', '-', '--kinds', 'disk'], text)).stdout).toContain(expected);
 });
 
+it('maintenance says what a second failure leaves of a role', async () => {
+  const text = `cluster C { version = "2022"  quorum { witness = "account" } }
+    ${['A', 'B', 'C', 'D'].map((name) => `node ${name} { memory = 32GB }`).join('\n')}
+    group Store { virtual_machine Store { memory = 4GB  possible_owners = [A, B] } }
+    group Tools {
+      owner = C
+      generic_service Index
+      resource Scanner { type = "Scanner"  path = "//Store/scans" }
+    }`;
+  expect((await runCommand(['maintenance', '-'], text)).stdout).toContain('1 role is only partially online');
+});
+
 describe('a share that does not depend on its disk', () => {
   const design = `cluster C { version = "2022"  quorum { witness = "account" } }
     node N1 { memory = 32GB }

@@ -1,6 +1,7 @@
 /** What the recovery plans of a design rely on, and what therefore has to be bought or agreed. */
 import { type Copy, destinationOf } from '../../model/copies';
 import type { Server } from '../../model/elements';
+import { replicaMemoryFor } from '../../model/memory';
 import { hasOwnData } from '../../model/needs/data';
 import { elementToRepair } from '../availability/rates';
 import { grow } from '../capacity/storage';
@@ -42,7 +43,7 @@ export class PlanRequirements {
         this.memory.set(server, Math.max(bytes, this.memory.get(server) ?? 0));
     for (const [server, bytes] of this.memory) {
       const grown = grow(bytes, cluster.settings?.values.growth ?? 0);
-      if (grown > (server.values.memory ?? Infinity)) this.outgrown.set(server, grown);
+      if (grown > (server.values.memory ?? Infinity)) this.outgrown.set(server, replicaMemoryFor([grown]));
     }
     if (repairTime.ms === Infinity || !used.some(({ method }) => method === 'repair' || method === 'backup')) return;
     for (const fault of outcome.faults) {

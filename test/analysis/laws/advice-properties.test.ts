@@ -128,7 +128,7 @@ function newMisses(original: string, changed: string): readonly string[] {
 
 describe('capacity keeps the targets', () => {
   it.each([
-    ['tight targets', anyDesignWithTightTargets, 12],
+    ['tight targets', anyDesignWithTightTargets, 30],
     ['sites and copies', anyDesignWithTargets.map(([text]) => text), 4],
   ])('with its nodes, in a design with %s', (_, designs, runs) => {
     const property = fc.property(designs, (text) => {

@@ -28,11 +28,11 @@ export const anyDesignWithTargets = anyDesignAndChoices
   .filter(([text]) => new FailureSimulator(clusterOf(text)).atRest.run.outages.length === 0)
   .map(([text, choices]) => [withTargets(text, choices), choices] as const);
 
-const anyMachine = fc.record({ gb: fc.constantFrom(24, 40, 80), priority: fc.constantFrom('high', 'medium') });
+const anyMachine = fc.record({ gb: fc.constantFrom(16, 24, 48, 80), priority: fc.constantFrom('high', 'medium') });
 
 /** A target is missed if a failover has to preempt a role, or if two members of the application share a node. */
 export const anyDesignWithTightTargets = fc
-  .tuple(fc.array(anyMachine, { minLength: 3, maxLength: 5 }), fc.constantFrom('Always', 'Soon'))
+  .tuple(fc.array(anyMachine, { minLength: 3, maxLength: 4 }), fc.constantFrom('Always', 'Soon'))
   .map(([machines, tier]) =>
     [
       'cluster C { version = "2022"  quorum { witness = "account" } }',
