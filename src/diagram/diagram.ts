@@ -66,7 +66,7 @@ export interface DiagramOptions {
   /** Elements whose names contain this text leave their merged cards and are marked; the rest is dimmed. */
   readonly search?: string | undefined;
   /**
-   * Id of an element. It leaves its merged card. In the Dependencies view, what it needs is marked.
+   * Id of an element. It leaves its merged card. In Dependencies and Storage, what it needs is marked.
    */
   readonly selected?: string | undefined;
   /** Dependencies view: the id of an application or role to draw alone, with what it needs. */
@@ -117,13 +117,18 @@ export interface Shape extends Box {
   readonly roleId?: string | undefined;
 }
 
-/** An element that needs the selected one. */
-export interface Dependent {
-  readonly element: string;
-  readonly kind: ShapeKind;
-  readonly name: string;
-  /** Such as "Virtual machine on LAB-02". */
-  readonly detail: string;
+/** What the failure of the selected element does to an element. `partial`: a part of it stays down. */
+export type EffectLevel = 'down' | 'partial' | 'untested' | 'interrupted';
+
+/** Elements of one kind that the failure of the selected element affects alike. */
+export interface ConsequenceGroup {
+  /** undefined if they are down before the failure. */
+  readonly level: EffectLevel | undefined;
+  /** Such as "11 VMs stay down". */
+  readonly title: string;
+  readonly count: number;
+  /** The first of them. A remark, such as "data may be lost", can be empty. */
+  readonly listed: readonly { readonly element: string; readonly name: string; readonly remark: string }[];
 }
 
 /** An application or role that can be drawn alone. */
@@ -166,13 +171,13 @@ export interface Diagram {
   readonly needs?: string | undefined;
   /** Storage view: the height in px of the row of nodes, which stays visible while the diagram scrolls. */
   readonly headerHeight?: number | undefined;
-  /** Dependencies view: what the failure of the selected element affects, and why. `listed` holds at most 50 of `count`. */
+  /** Dependencies and Storage: what the failure of the selected element affects, and why. */
   readonly dependents:
     | {
-        readonly name: string;
-        readonly reason?: string | undefined;
-        readonly count: number;
-        readonly listed: readonly Dependent[];
+        /** Such as "If CSV1 fails". */
+        readonly condition: string;
+        readonly groups: readonly ConsequenceGroup[];
+        readonly reason: string | undefined;
       }
     | undefined;
 }

@@ -4,14 +4,16 @@ import type { Diagram, DiagramOptions, ViewName } from './diagram';
 import type { Canvas } from './layout/blocks';
 import type { LayoutEngine } from './layout/engine';
 import { paint } from './paint/paint';
+import type { FailurePreview } from './preview';
 import { dependenciesView } from './views/dependencies/dependencies';
-import { margins, viewInputOf, type DiagramSource, type View, type ViewInput } from './views/input';
+import { margins, viewInputOf, type DiagramSource, type View } from './views/input';
 import { networkView } from './views/network/network';
 import { overviewView } from './views/overview/overview';
+import type { PreviewInput } from './views/selection';
 import { storageView } from './views/storage/storage';
 
 const views: Readonly<
-  Record<ViewName, readonly [title: string, build: (input: ViewInput, engine: LayoutEngine) => View | Promise<View>]>
+  Record<ViewName, readonly [title: string, build: (input: PreviewInput, engine: LayoutEngine) => View | Promise<View>]>
 > = {
   overview: ['Overview', overviewView],
   dependencies: ['Dependencies', dependenciesView],
@@ -27,9 +29,10 @@ export async function drawDiagram(
   source: DiagramSource,
   wanted: DiagramOptions,
   engine: LayoutEngine,
+  preview?: FailurePreview,
 ): Promise<Diagram> {
   const options = { ...wanted, width: Math.max(minWidth, Math.floor(wanted.width)) };
-  const input = viewInputOf(source, options);
+  const input = { ...viewInputOf(source, options), preview };
   const [name, build] = views[options.view];
   const { block, sentence, ...details } = await build(input, engine);
   const canvas: Canvas = { cards: [], lines: [], marks: [] };
@@ -43,8 +46,8 @@ export async function drawDiagram(
     view: options.view,
     ...whole,
     ...details,
-    sentence: source.failure?.sentence ?? sentence,
-    dependents: source.failure?.dependents,
+    sentence: preview?.sentence ?? sentence,
+    dependents: preview?.dependents,
     selected: input.selected,
     matches: input.matches.size,
     ...paint(canvas, input, whole),

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { dimmedOpacity } from '../../src/diagram/paint/lines';
 import { lightTheme, colorRoles, type ColorRole } from '../../src/diagram/paint/theme';
 import { themes } from '../webview/harness/themes.mjs';
 import { colourOf, contrast, type Colour } from './contrast';
@@ -53,6 +54,12 @@ describe.each(palettes)('colors of %s', (_, colours) => {
     expect(tooWeak(all(['text', 'muted'], tints), least.text)).toEqual([]);
     expect(tooWeak([['accent-text', 'moved-tint']], least.text)).toEqual([]);
     expect(tooWeak(badges, least.text)).toEqual([]);
+  });
+
+  it('have readable names in dimmed cards', () => {
+    const { text, canvas } = colours;
+    const dimmed = (at: 0 | 1 | 2): number => text[at] * dimmedOpacity + canvas[at] * (1 - dimmedOpacity);
+    expect(contrast([dimmed(0), dimmed(1), dimmed(2)], canvas)).toBeGreaterThanOrEqual(least.text);
   });
 
   it('have marks that stand out from every background', () => {

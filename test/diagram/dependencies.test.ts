@@ -171,17 +171,23 @@ describe('the Dependencies view', () => {
   });
 });
 
-describe('a selection', () => {
-  const failure = { sentence: { lead: '', rest: '' }, lost: new Set(['resource:WEB-02']), dependents: undefined };
+describe('the pieces of a design with 60 virtual machines', () => {
+  const machines = clusterWith({ nodes: 4, machines: 60, volumes: 2 });
 
   it.each([
-    ['without a simulated failure', undefined, []],
-    ['with one', failure, ['BUILD-01', 'CSV1', 'Management', 'SQL-01', 'Shop', 'WEB-01']],
-  ])('dims only what it does not need and the simulation spares: %s', async (_, simulated, names) => {
-    const diagram = await draw({ ...sourceOf(lab), failure: simulated }, { view, selected: 'disk:CSV2' });
-    const dimmed = diagram.drawing.children.flatMap((child) =>
-      typeof child !== 'string' && child.attributes['opacity'] ? shapeOf(diagram, child.key ?? '').name : [],
-    );
-    expect([dimmed.toSorted(), diagram.needs]).toEqual([names, 'Array']);
+    [12, undefined, 12],
+    [13, undefined, 0],
+    [13, 'application:App2', 1],
+  ])('draw of %i applications, with %s selected, %i, and none twice', async (count, selected, drawn) => {
+    const applications = Array.from({ length: count }, (_, at) => `application App${at} { needs = VM${at + 1} }`);
+    const { shapes } = await diagramOf([machines, ...applications].join('\n'), { view, selected });
+    expect(shapes.filter(({ kind, isReference }) => kind === 'application' && !isReference)).toHaveLength(drawn);
+    expect(shapes.filter(({ name }) => name === 'App2')).toHaveLength(1);
+  });
+
+  it('include the frame of another role', async () => {
+    expect(framesOf(await diagramOf(`${machines}\ngroup Print { generic_service Spooler }`, { view }))).toEqual([
+      'Print',
+    ]);
   });
 });

@@ -6,6 +6,7 @@ import type { Diagram, DiagramOptions, Shape, ViewName } from '../../src/diagram
 import { drawDiagram } from '../../src/diagram/draw';
 import { buildScene } from '../../src/diagram/formats/scene/build-scene';
 import type { Scene } from '../../src/diagram/formats/scene/scene';
+import type { FailurePreview } from '../../src/diagram/preview';
 import type { DiagramSource } from '../../src/diagram/views/input';
 import { historyOf } from '../../src/run/history';
 import { endState, type ClusterState } from '../../src/run/state';
@@ -21,8 +22,8 @@ export type Options = Partial<DiagramOptions> & Pick<DiagramOptions, 'view'>;
 
 const layout = inlineLayout();
 
-export function draw(source: DiagramSource, options: Options): Promise<Diagram> {
-  return drawDiagram(source, { width: 540, ...options }, layout);
+export function draw(source: DiagramSource, options: Options, preview?: FailurePreview): Promise<Diagram> {
+  return drawDiagram(source, { width: 540, ...options }, layout, preview);
 }
 
 /** The design with its findings, after the cluster has started. */

@@ -180,6 +180,17 @@ describe('disks for one node at a time', () => {
 });
 
 describe('a CSV in a run', () => {
+  it('lists moved machines under the name of their node if the columns are too narrow', async () => {
+    const diagram = await diagramAfter(clusterWith({ nodes: 5, machines: 15, volumes: 1 }), ['0s fail node HV1'], {
+      view,
+    });
+    const headings = [...toSvgText(diagram.drawing).matchAll(/ y="([\d.]+)"[^>]*>On (HV\d)</g)];
+    const moved = diagram.shapes.filter(({ kind }) => kind === 'virtual_machine');
+    expect(moved).toHaveLength(3);
+    for (const { y, accessibleName } of moved)
+      expect(accessibleName).toContain(`on ${headings.findLast(([, top]) => Number(top) < y)?.[2]}`);
+  });
+
   it('comes first and names its former owner if that changes', async () => {
     const text = clusterWith({ nodes: 5, machines: 30, volumes: 3 });
     const { shapes } = await diagramAfter(text, ['0s fail node HV3'], { view });

@@ -11,6 +11,8 @@ describe('text in a given width', () => {
     ['SQL Server (MSSQLSERVER)', 120, ['SQL Server ', '(MSSQLSERVER)']],
     ['G:\\Some-folder\\os-disk.vhd', 130, ['G:\\Some-folder\\', 'os-disk.vhd']],
     ['SQL-NODE-01', 80, ['SQL-NODE-', '01']],
+    ['Data 300 GB', 65, ['Data ', '300 GB']],
+    ['300 GB', 35, ['300 ', 'GB']],
     ['WWWW', 30, ['WW', 'WW']],
   ])('%s in %i px', (text, width, expected) => {
     expect(wrapText(text, width, style)).toEqual(expected);

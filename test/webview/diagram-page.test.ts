@@ -108,13 +108,21 @@ describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', (
   it('lists what needs the selected element, and offers its failure', async () => {
     const page = await open(lab, { view: 'dependencies' });
     await shape(page, 'disk:CSV2').click();
-    await page.locator('.selection .rows').waitFor();
-    expect(await page.locator('.selection .rows .name').allInnerTexts()).toEqual(
+    await page.locator('.consequences').waitFor();
+    expect(await page.locator('.consequences button').allInnerTexts()).toEqual(
       expect.arrayContaining(['WEB-02', 'SQL-01', 'BUILD-01']),
     );
     expect(await lastOf(page, 'select')).toEqual({ type: 'select', id: 'disk:CSV2' });
     await button(page, 'Fail CSV2').click();
     expect(await lastOf(page, 'fail')).toEqual({ type: 'fail', id: 'disk:CSV2' });
+  });
+
+  it('has all its tabs in the narrowest panel, also in a wide font', async () => {
+    const page = await open(lab, { view: 'dependencies' });
+    await page.setViewportSize({ width: 460, height: 600 });
+    await page.addStyleTag({ content: '* { font-family: "DejaVu Sans", Verdana !important }' });
+    await page.locator('.diagram-column[style*="460px"]').waitFor();
+    await expect.poll(() => page.locator('.tabs > .in-menu').allTextContents()).toEqual([]);
   });
 
   it('is used with the keyboard alone', async () => {

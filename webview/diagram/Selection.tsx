@@ -1,11 +1,10 @@
 /** The details of the selected element: its state, its findings, what it needs, what its failure does, and what can be done with it. */
 
 import type { VNode } from 'preact';
-import type { Diagram } from '../../src/protocol/diagram';
 import { elementMenu } from '../../src/protocol/element-menu';
-import { KindIcon } from '../shared/drawing';
 import { Button, IconButton, LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
+import { Consequences } from './Consequences';
 import { canShowAlone } from './Drawing';
 import type { SendFromPanel } from './host';
 import { FindingItem } from './Lists';
@@ -14,45 +13,13 @@ import type { PanelAction, PanelState } from './state';
 
 type Act = (action: PanelAction) => void;
 
-function Dependents({
-  dependents,
-  act,
-}: {
-  readonly dependents: NonNullable<Diagram['dependents']>;
-  readonly act: Act;
-}): VNode {
-  const { name, reason, count, listed } = dependents;
-  return (
-    <>
-      <p>
-        <b>{`If ${name} fails:`}</b>
-      </p>
-      <ul class="rows" aria-label={`If ${name} fails`}>
-        {listed.map(({ element, kind, name: own, detail }) => (
-          <li key={element}>
-            <button type="button" onClick={() => act({ type: 'select', id: element })}>
-              <span class="with-icon name">
-                <KindIcon kind={kind} />
-                <b>{own}</b>
-              </span>
-              <span class="quiet">{detail}</span>
-            </button>
-          </li>
-        ))}
-      </ul>
-      {count > listed.length && <p class="quiet">{`and ${count - listed.length} more`}</p>}
-      {reason !== undefined && <p class="quiet">{reason}</p>}
-    </>
-  );
-}
-
 interface SelectionProps {
   readonly state: PanelState;
   readonly act: Act;
   readonly send: SendFromPanel;
 }
 
-/** An element that was clicked stays in view at the lower edge. One that was selected elsewhere only has details in the Dependencies view. */
+/** An element that was clicked stays in view at the lower edge. One that was selected elsewhere only has details in Dependencies and Storage. */
 export function SelectionDetails({ state, act, send }: SelectionProps): VNode | null {
   const { selection, diagram, run } = state;
   const element = diagram?.selected;
@@ -76,6 +43,7 @@ export function SelectionDetails({ state, act, send }: SelectionProps): VNode | 
         </IconButton>
       </h2>
       <div class="selection-body">
+        {dependents && <Consequences consequences={dependents} act={act} />}
         {facts.length > 0 && <p class="quiet">{facts.join(' · ')}</p>}
         {needs !== undefined && (
           <p>
@@ -89,9 +57,6 @@ export function SelectionDetails({ state, act, send }: SelectionProps): VNode | 
               <FindingItem key={index} finding={finding} send={send} />
             ))}
           </ul>
-        )}
-        {dependents && (dependents.count > 0 || dependents.reason !== undefined) && (
-          <Dependents dependents={dependents} act={act} />
         )}
       </div>
       <div class="actions">

@@ -4,6 +4,7 @@ import { formatNumber } from '../../util/text';
 import type { Shape, ShapeKind } from '../diagram';
 import { textWidth, wrapText, type TextStyle } from '../paint/text';
 import type { ColorRole } from '../paint/theme';
+import type { Effect } from '../preview';
 
 /**
  * - `frame` (filled) and `outline` hold other cards; `bar` is a network.
@@ -68,6 +69,8 @@ export interface Card {
   readonly locations?: Shape['locations'];
   readonly roleId?: Shape['roleId'];
   readonly emphasis?: 'marked' | 'dimmed' | 'warned' | undefined;
+  /** What the failure of the selected element would do. It is painted in place of the state. */
+  readonly effect?: Effect | undefined;
 }
 
 /** A line of text in a card; `y` is its baseline. `detail` follows it in the style of details. */

@@ -20,6 +20,8 @@ export interface TaggedCard extends Card {
   readonly tags?: readonly (readonly TagPart[])[];
   /** For a detail that changes in a run: the text for which space is kept, so that the card keeps its size. */
   readonly reservedDetail?: string | undefined;
+  /** The detail without a selection. It sets the width, so that a click does not rearrange the graph. */
+  readonly usualDetail?: string | undefined;
 }
 
 export interface CardBox {
@@ -50,7 +52,7 @@ function detailWidth(text: string): number {
 
 /** Returns the width at which no text of a card wraps. */
 function widthOfCard(card: TaggedCard): number {
-  const { detail = '', reservedDetail = detail, tags = [] } = card;
+  const { detail = '', usualDetail = detail, reservedDetail = usualDetail, tags = [] } = card;
   const margin = indent.left + indent.right;
   const parts = [
     detailWidth(reservedDetail),

@@ -1,11 +1,21 @@
 /** Paints a card, relative to its top left corner. */
 
-import { detailGap, detailStyle, listInset, type CardStyle, type CardText, type TextLine } from '../layout/card';
+import {
+  detailGap,
+  detailStyle,
+  listInset,
+  type Card,
+  type CardStyle,
+  type CardText,
+  type TextLine,
+} from '../layout/card';
 import type { PlacedCard } from '../layout/blocks';
 import type { FindingCount } from '../diagram';
+import { affectsOnlySome, type Effect } from '../preview';
+import { effectLooks } from './effects';
 import { icon } from './icons';
 import { label, noPathCross, stroke } from './marks';
-import { stateGlyph, stateLook } from './states';
+import { stateGlyph, stateLook, type StateLook } from './states';
 import { panelInk as ink, type ColorRole } from './theme';
 import { element, type Tree } from './tree';
 
@@ -13,6 +23,8 @@ interface BoxLook {
   readonly fill: ColorRole | undefined;
   readonly line: ColorRole | undefined;
   readonly radius: number;
+  /** The fill behind the title of a frame. */
+  readonly titleFill?: ColorRole;
 }
 
 const boxes: Readonly<Record<CardStyle, BoxLook>> = {
@@ -41,25 +53,33 @@ export function isFormer({ style }: PlacedCard): boolean {
 }
 
 /** Whether the card is dark with light text: the owner of a disk, every gate but AND, and the tag of what has failed. */
-function isInverted({ style, name, state }: PlacedCard): boolean {
-  if (style === 'tag') return stateLook(state)?.glyph === 'failed';
+function isInverted({ style, name, state, effect }: PlacedCard): boolean {
+  if (style === 'tag') return effect?.level === 'down' || stateLook(state)?.glyph === 'failed';
   return style === 'pill' || (style === 'gate' && name !== 'AND');
+}
+
+function boxWithEffect(box: BoxLook, effect: Effect, style: CardStyle | undefined): BoxLook {
+  const { color, tint } = effectLooks[effect.level];
+  if (affectsOnlySome(effect)) return box;
+  if (style === 'frame' && effect.level !== 'down') return { ...box, titleFill: tint };
+  return { ...box, fill: tint, line: color };
 }
 
 function boxOf(card: PlacedCard): BoxLook {
   const box = boxes[card.style ?? 'card'];
   const state = stateLook(card.state);
   if (isInverted(card)) return { ...box, fill: card.style === 'tag' ? 'failed' : 'muted', line: undefined };
+  if (card.effect) return boxWithEffect(box, card.effect, card.style);
   const isBox = (box.line ?? box.fill) !== undefined;
   if (state?.tint && isBox && (card.style !== 'outline' || state.glyph === 'failed'))
     return { ...box, fill: box.fill && state.tint, line: state.role };
   if (card.emphasis === 'warned') return { ...box, fill: 'pending-tint', line: 'warning' };
-  return card.emphasis === 'marked' && isBox ? { ...box, fill: box.fill && 'moved-tint', line: 'accent' } : box;
+  return card.emphasis === 'marked' ? { ...box, line: 'accent' } : box;
 }
 
 function paintBox(card: PlacedCard): readonly Tree[] {
   const { width, height, style, toggle } = card;
-  const { fill, line, radius } = boxOf(card);
+  const { fill, line, radius, titleFill } = boxOf(card);
   const box = element('rect', {
     x: 0.5,
     y: 0.5,
@@ -71,6 +91,10 @@ function paintBox(card: PlacedCard): readonly Tree[] {
     'stroke-dasharray': style === 'ghost' ? '3 3' : undefined,
     'pointer-events': 'all',
   });
+  if (titleFill && card.text) {
+    const title = { x: 2.5, y: 2.5, width: width - 5, height: card.text.height - 6, rx: radius - 2 };
+    return [box, element('rect', { ...title, fill: ink(titleFill), stroke: ink('warning') })];
+  }
   const isPile = toggle?.unfolded === false && line !== undefined && style !== 'ghost' && card.kind !== 'adapter';
   const inset = radius - 2;
   return isPile ? [stroke(`M${inset} 0q1-2.5 4-2.5H${width - inset - 4}q3 0 4 2.5`, line), box] : [box];
@@ -99,22 +123,34 @@ function paintLine(card: PlacedCard, x: number, { text, y, size, bold, isDetail,
   );
 }
 
-function chevron(x: number, y: number, isUp: boolean): Tree {
-  return stroke(isUp ? `M${x - 4} ${y + 2}l4-4 4 4` : `M${x - 4} ${y - 2}l4 4 4-4`, 'accent-text', 1.4);
+/** Paths from the center of a chevron. */
+const chevrons = { up: 'm-4 2l4-4 4 4', down: 'm-4-2l4 4 4-4', right: 'm-2-4l4 4-4 4' } as const;
+
+function chevron(x: number, y: number, direction: keyof typeof chevrons): Tree {
+  return stroke(`M${x} ${y}${chevrons[direction]}`, 'accent-text', 1.4);
 }
 
 /** Returns the icon, or the chevron of something that folds. */
 function paintIcon(card: PlacedCard, { x, height }: CardText): readonly Tree[] {
   const { style, toggle, kind, width } = card;
   if (style === 'gate' || style === 'tag' || style === 'adapter-name' || style === 'line') return [];
-  if (style === 'link') return toggle ? [chevron(width - 9, height / 2, toggle.unfolded)] : [];
-  if (toggle && (toggle.unfolded || style === 'plain')) return [chevron(x - 14, height / 2, toggle.unfolded)];
+  if (style === 'link') return toggle ? [chevron(width - 9, height / 2, toggle.unfolded ? 'up' : 'down')] : [];
+  if (toggle && (toggle.unfolded || style === 'plain'))
+    return [chevron(x - 14, height / 2, toggle.unfolded ? 'down' : 'right')];
   return [icon(kind, x - 22, height / 2 - 8, isInverted(card) ? 'canvas' : isFormer(card) ? 'muted' : 'text', ink)];
 }
 
+/** Returns the glyph of a card: that of its effect, or else that of its state. */
+export function signOfCard({ state, effect }: Card): StateLook | undefined {
+  if (!effect) return stateLook(state);
+  const isPartlyDown = effect.level === 'down' && affectsOnlySome(effect);
+  return effectLooks[isPartlyDown ? 'partial' : effect.level].sign;
+}
+
 /** An adapter only has a state if it does not work, and only space for a cross. */
-function paintState({ kind, state, style, width }: PlacedCard, { x, height }: CardText): readonly Tree[] {
-  const look = stateLook(state);
+function paintState(card: PlacedCard, { x, height }: CardText): readonly Tree[] {
+  const { kind, style, width } = card;
+  const look = signOfCard(card);
   if (!look || style === 'line' || style === 'tag') return [];
   return [
     kind === 'adapter' ? noPathCross(width - 9, height / 2) : stateGlyph(look, width - x + 8, height / 2 - 7, ink),
@@ -144,12 +180,14 @@ interface CardMarks {
 /** Paints the box, text, state and badge of a card. */
 export function paintCard(card: PlacedCard, { findings, isSelected, isMatch }: CardMarks): readonly Tree[] {
   const { text, width, height } = card;
-  const parts = [...paintBox(card)];
+  // Of its effect, the selected card only shows the glyph.
+  const colored = isSelected ? { ...card, effect: undefined } : card;
+  const parts = [...paintBox(colored)];
   if (text) {
     const head = { ...text, height: text.height - (text.list?.height ?? 0) };
     const title = [
       ...paintIcon(card, head),
-      ...text.lines.map((line) => paintLine(card, text.x, line)),
+      ...text.lines.map((line) => paintLine(colored, text.x, line)),
       ...paintState(card, head),
       ...(text.list?.lines ?? []).map((line) =>
         paintLine({ ...card, detailColor: card.toggle && 'accent-text' }, listInset, line),

@@ -18,7 +18,8 @@ const looks: Readonly<Record<LineStyle, readonly [color: ColorRole, width: numbe
   move: ['accent', 2],
 };
 
-export const dimmedOpacity = 0.4;
+/** Dimmed text keeps a contrast of 4.5:1. */
+export const dimmedOpacity = 0.7;
 
 const cornerRadius = 6;
 const arrowLength = 7;

@@ -7,6 +7,7 @@ import type { Canvas, PlacedCard } from '../layout/blocks';
 import { forcibleElements } from '../views/forcing';
 import type { ViewInput } from '../views/input';
 import { kindNames } from '../labels';
+import { describeEffect } from '../preview';
 import { isFormer, paintCard } from './cards';
 import { dimmedOpacity, paintLines } from './lines';
 import { stateLook } from './states';
@@ -28,7 +29,10 @@ function accessibleName(card: PlacedCard, findings: FindingCount | undefined): s
     .flatMap((line) => [line.text, line.detail])
     .filter(Boolean)
     .join(' ');
-  const parts = [title, stateLook(state)?.word, detail, listed, description, problems];
+  const effect = card.effect && describeEffect(card.effect);
+  const preview = effect && `if the selection fails: ${effect}`;
+  const ownDetail = detail === effect ? undefined : detail;
+  const parts = [title, stateLook(state)?.word, ownDetail, listed, description, problems, preview];
   return [...new Set(parts.filter((part) => part !== undefined && part !== ''))].join(', ');
 }
 

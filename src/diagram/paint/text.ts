@@ -48,8 +48,11 @@ export function textWidth(text: string, { size, bold = false }: TextStyle): numb
   return (sum / 100) * size * otherFonts * (bold ? boldFactor : 1);
 }
 
-/** The possible line breaks, from the best to the worst: after a space, a folder, a hyphen, any character. */
-const breaks = [/(?<= )/, /(?<=[\\/])/, /(?<=[-_])/, /(?:)/u];
+/** After a space, unless that is between a number and its unit. */
+const betweenWords = /(?<= )(?!(?<=\d )(?:[KMGTP]B|s|min|h)\b)/;
+
+/** The possible line breaks, from the best to the worst: between words, after any space, folder, hyphen or character. */
+const breaks = [betweenWords, /(?<= )/, /(?<=[\\/])/, /(?<=[-_])/, /(?:)/u];
 
 function piecesOf(text: string, fits: (text: string) => boolean, level = 0): readonly string[] {
   const pattern = breaks[level];

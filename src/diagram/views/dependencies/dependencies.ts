@@ -1,9 +1,9 @@
 /** The Dependencies view: small graphs that fill the width, and below them the base, which every role needs. */
 
-import type { Group } from '../../../model/elements';
 import { concatenated, present, sumBy } from '../../../util/arrays';
 import { formatCount, formatNumber, formatSome } from '../../../util/text';
 import type { Diagram } from '../../diagram';
+import { ids } from '../../ids';
 import {
   cardBlock,
   centered,
@@ -19,13 +19,13 @@ import {
   type LayoutBlock,
   type LineStyle,
 } from '../../layout/blocks';
-import { detailStyle, layOutText, lineHeight, nameWidth } from '../../layout/card';
+import { layOutText, nameWidth } from '../../layout/card';
 import type { LayoutEngine } from '../../layout/engine';
 import { graphBlock, simpleGraphBlock } from '../../layout/graph';
+import { ruledHeading } from '../../layout/heading';
 import { legend, type LegendItem } from '../../layout/legend';
 import { tagBlocks, taggedCardBlock, widthOfBox, type TaggedCard } from '../../layout/tagged-card';
-import { label, stroke, swatch } from '../../paint/marks';
-import { textWidth, wrapText } from '../../paint/text';
+import { stroke, swatch } from '../../paint/marks';
 import { quorumOf } from './cluster-needs';
 import { dependencyInputOf, findElement, type DependencyInput } from './focus';
 import { elementOfRole } from './graph';
@@ -39,7 +39,8 @@ import {
   type PieceSection,
 } from './pieces';
 import { DependencyRows, directNeedsOf, maxDescribed, maxRows } from './rows';
-import type { View, ViewInput } from '../input';
+import type { View } from '../input';
+import { selectionLegend, withEffect, type PreviewInput } from '../selection';
 
 /** All sizes are in px. */
 const gap = 8;
@@ -71,15 +72,6 @@ function cardGrid(cards: readonly TaggedCard[], width: number): LayoutBlock {
   if (wrapRows(blocks, width, gap).length === 1) return centered(row(blocks, gap), width);
   const widest = blocks.reduce((max, block) => Math.max(max, block.width), 0);
   return grid(cards, { width, columns: columnsFor(cards.length, width, widest, gap), gap }, taggedCardBlock);
-}
-
-function heading(text: string, width: number): LayoutBlock {
-  const lines = wrapText(text, width, detailStyle);
-  const end = Math.min(width, Math.ceil(textWidth(text, detailStyle)));
-  return markBlock(width, lines.length * lineHeight, (x, y) => [
-    ...lines.map((line, index) => label(line, x, y + 11 + index * lineHeight)),
-    stroke(`M${x + end} ${y + 7.5}H${x + width}`, 'line'),
-  ]);
 }
 
 /** Lays out the parts of the view, and notes their kinds of line for the legend. */
@@ -117,7 +109,7 @@ class DependencyLayout {
       ];
       return stack(
         [
-          hasHeading ? heading(title + prompt, width) : undefined,
+          hasHeading ? ruledHeading(title + prompt, width) : undefined,
           stack(source.run ? parts.toReversed() : parts, pieceGap),
         ],
         gap,
@@ -127,9 +119,10 @@ class DependencyLayout {
   }
 
   async base(): Promise<LayoutBlock | undefined> {
-    const { cluster, graph, width } = this.input;
+    const { cluster, graph, width, preview } = this.input;
     const quorum = cluster.nodes.all.length > 0 ? quorumOf(this.input) : undefined;
-    const cards = [...this.#rows.cards('base', [...graph.base], Infinity), ...present(quorum?.card)];
+    const quorumCard = quorum && withEffect(quorum.card, this.input, preview?.effects.get(ids.cluster(cluster.name)));
+    const cards = [...this.#rows.cards('base', [...graph.base], Infinity), ...present(quorumCard)];
     if (cards.length === 0) return undefined;
     const title = { id: 'base', kind: 'cluster', name: 'Every role needs', style: 'frame' } as const;
     const own = frame(title, width, cardGrid(cards, width - 2 * gap), { inset: gap });
@@ -149,18 +142,14 @@ class DependencyLayout {
   }
 
   legend(): LayoutBlock {
-    const { selectedElement, source, width } = this.input;
+    const { selectedElement, width } = this.input;
     const has = (style: LineStyle): boolean => this.#styles.has(style);
     const items: readonly (LegendItem | false)[] = [
       has('enforced') && { text: 'stated need', sign: 'enforced' },
       has('implied') && { text: 'implied need', sign: 'implied' },
       has('missing') && { text: 'missing', sign: 'missing' },
       this.#rows.hasTags && { text: 'further need', sign: swatch('block', 'card-line') },
-      selectedElement !== undefined && { text: 'the selection needs it', sign: swatch('moved-tint', 'accent') },
-      source.failure !== undefined && {
-        text: 'affected if the selection fails',
-        sign: swatch('pending-tint', 'warning'),
-      },
+      ...selectionLegend(this.input, selectedElement !== undefined),
     ];
     return legend(
       items.filter((item) => item !== false),
@@ -193,12 +182,11 @@ class DependencyLayout {
       ? await graphBlock(graph, available, this.engine)
       : cardGrid(this.#rows.withoutLines(piece, maxPieceSize), available);
     return subject?.kind === 'group'
-      ? this.#frame(subject, content, width)
+      ? this.#frame(this.#rows.frame(subject, piece), content, width)
       : { width: content.width, widened: (wider) => centered(content, wider) };
   }
 
-  #frame(group: Group, content: LayoutBlock, available: number): PieceBlock {
-    const card = this.#rows.frame(group);
+  #frame(card: TaggedCard, content: LayoutBlock, available: number): PieceBlock {
     const largest = { ...card, detail: card.reservedDetail ?? card.detail };
     const widened = (width: number): LayoutBlock => {
       const inner = width - 2 * gap;
@@ -267,7 +255,7 @@ async function wholeDesign(input: DependencyInput, layout: DependencyLayout): Pr
 }
 
 /** Builds the Dependencies view. */
-export async function dependenciesView(common: ViewInput, engine: LayoutEngine): Promise<View> {
+export async function dependenciesView(common: PreviewInput, engine: LayoutEngine): Promise<View> {
   const input = dependencyInputOf(common);
   const { selectedElement, matches, options } = input;
   // A search looks everywhere.

@@ -7,11 +7,12 @@ import { memoize } from '../../../util/memoize';
 import { parseId } from '../../ids';
 import { dependencyGraphOf, elementOfRole, type DependencyGraph } from './graph';
 import { isResource, type DependencyElement } from './needs';
-import type { DiagramRun, ViewInput } from '../input';
+import type { DiagramRun } from '../input';
 import { withImageNames } from '../image-names';
+import type { PreviewInput } from '../selection';
 
 /** The input of the Dependencies view. */
-export interface DependencyInput extends ViewInput {
+export interface DependencyInput extends PreviewInput {
   readonly graph: DependencyGraph;
   readonly selectedElement: DependencyElement | undefined;
   /** The selected element, and the first matches of the search. */
@@ -74,7 +75,7 @@ function affectedIn(run: DiagramRun): DependencyInput['isAffected'] {
   };
 }
 
-export function dependencyInputOf(input: ViewInput): DependencyInput {
+export function dependencyInputOf(input: PreviewInput): DependencyInput {
   const {
     cluster,
     stateView,

@@ -29,8 +29,10 @@ export interface PieceSection {
 }
 
 const maxCardsInOnePiece = 12;
-/** With more roles, or more pieces of one kind, the pieces are single cards until they are selected. */
+/** More frames or volumes are single cards until they are selected. */
 const maxOpen = 24;
+/** The same for applications, and for guest and NLB clusters. */
+const maxOpenWithMembers = 12;
 /** A search or a selection opens at most this many pieces of one kind, and so does a run. */
 const maxOpened = 3;
 
@@ -141,7 +143,7 @@ function hasPinned(subject: DependencyElement, input: DependencyInput): boolean 
   return pinnedElements.has(subject) || inside.some((element) => pinnedElements.has(element));
 }
 
-/** Draws all subjects as pieces, or as cards and below them the pieces of the selected ones or else of `first`. */
+/** Draws all subjects as pieces, or only the selected ones or else `first`. The other subjects are cards. */
 function sectionOf(
   title: string,
   subjects: Elements,
@@ -156,12 +158,9 @@ function sectionOf(
   for (const subject of selected)
     for (const need of leavesOf(input.graph.needsOf(subject))) if (need.kind === 'application') selected.add(need);
   const pinned = selected.size > 0 ? [...selected] : subjects.filter((subject) => hasPinned(subject, input));
-  return {
-    title,
-    cards: subjects,
-    isFolded: true,
-    pieces: piecesOf(pinned.length > 0 ? pinned.slice(0, maxOpened) : present(first)),
-  };
+  const opened = pinned.length > 0 ? pinned.slice(0, maxOpened) : present(first);
+  const cards = subjects.filter((subject) => !opened.includes(subject));
+  return { title, cards, isFolded: true, pieces: piecesOf(opened) };
 }
 
 function cardSection(title: string, cards: Elements): PieceSection {
@@ -253,19 +252,19 @@ export function designSections(input: DependencyInput, earlier: readonly PieceSe
   const { frames, machines } = splitRoles(roles, input);
   const volumes = [...graph.volumes.keys()];
   const drawn = new Set(earlier.flatMap(({ cards, pieces }) => [...cards, ...pieces.map(({ subject }) => subject)]));
-  const section = (title: string, all: Elements, mayBeOpen: boolean): PieceSection =>
+  const section = (title: string, all: Elements, limit: number): PieceSection =>
     sectionOf(
       title,
       all.filter((subject) => !drawn.has(subject)),
-      mayBeOpen && all.length <= maxOpen,
+      all.length <= limit,
       input,
     );
-  const [isSmall, clusters] = [graph.roles.length <= maxOpen, machineClustersOf(cluster)];
+  const clusters = machineClustersOf(cluster);
   const sections = [
-    section(titles.applications, cluster.applications.all, isSmall),
-    section(titles.clusters, clusters, isSmall || clusters.length <= maxOpened),
-    section(titles.frames, frames, isSmall),
-    section(titles.volumes, volumes, true),
+    section(titles.applications, cluster.applications.all, maxOpenWithMembers),
+    section(titles.clusters, clusters, maxOpenWithMembers),
+    section(titles.frames, frames, maxOpen),
+    section(titles.volumes, volumes, maxOpen),
   ];
   const pinned = [...input.pinnedElements];
   const withoutVolume = machines.filter(

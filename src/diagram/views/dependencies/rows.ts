@@ -3,13 +3,16 @@
 import type { Group } from '../../../model/elements';
 import { findGroup } from '../../../model/guest-clusters';
 import { distinct, groupBy, ofEach, present } from '../../../util/arrays';
-import { formatCount, formatNumber } from '../../../util/text';
+import { formatCount } from '../../../util/text';
 import { joinDetails } from '../../labels';
 import type { LineStyle } from '../../layout/blocks';
 import type { Card } from '../../layout/card';
 import type { BoxGraph, GraphArrow } from '../../layout/graph';
 import type { CardBox, TaggedCard, TagPart } from '../../layout/tagged-card';
+import { effectLooks } from '../../paint/effects';
 import { stateLook, worstState } from '../../paint/states';
+import { describeEffect, mergeEffects } from '../../preview';
+import { withEffect } from '../selection';
 import { lackingMembers } from './applications';
 import { boxesOf, isInPiece, type PieceArrow, type PieceNeed, type SiblingBox } from './boxes';
 import { dependencyCard, frameCard, resourceCard, stateOfElement } from './cards';
@@ -81,12 +84,23 @@ function tagParts(
   });
 }
 
+function isOffline(state: string | undefined): boolean {
+  return state === 'offline';
+}
+
 /** The state of a count. Roles that are off do not change it. */
 function commonState(all: readonly (string | undefined)[]): string | undefined {
-  const states = distinct(all).filter((state) => state !== 'offline');
+  const states = distinct(all).filter((state) => !isOffline(state));
   if (states.length === 0) return 'offline';
   const working = states.filter((state) => (stateLook(state)?.glyph ?? 'online') === 'online');
   return working.length > 0 && working.length < states.length ? 'partial_online' : worstState(states);
+}
+
+/** Dims a card and its tags, except what is affected or needed. */
+function dimmed(card: TaggedCard): TaggedCard {
+  const dim = <T extends Card>(part: T): T => (part.effect || part.emphasis ? part : { ...part, emphasis: 'dimmed' });
+  const own = dim(card);
+  return own === card ? card : { ...own, tags: card.tags?.map((parts) => parts.map(dim)) ?? [] };
 }
 
 export class DependencyRows {
@@ -100,19 +114,31 @@ export class DependencyRows {
 
   /** Returns single cards for about `limit` of some elements, and a count of the others. */
   cards(id: string, elements: Elements, limit: number, isReference = false): readonly TaggedCard[] {
-    return this.#fold(id, elements, limit, false, (element) => {
+    const cards = this.#fold(id, elements, limit, false, (element) => {
       const users = this.input.graph.volumes.get(element);
       const card = this.#withTags(dependencyCard(element, this.input), element, needsOfCard(element, this.input));
       if (!users || !isReference) return { ...card, isReference: isReference || hasMembers(element) };
       const detail = `${formatCount(users.length, 'role')} on it`;
-      return { ...card, isReference, detail, reservedDetail: undefined, members: this.#membersOf(users) };
+      return {
+        ...card,
+        isReference,
+        detail,
+        usualDetail: detail,
+        reservedDetail: undefined,
+        members: this.#membersOf(users),
+      };
     });
+    return this.input.preview ? cards.map(dimmed) : cards;
   }
 
   /** Returns the title of a frame, with tags for what the role needs as a whole. */
-  frame(group: Group): TaggedCard {
+  frame(group: Group, piece: Piece): TaggedCard {
     const needs = this.input.graph.needsOf(group).filter(({ kind }) => kind === 'guest_cluster');
-    return this.#withTags(frameCard(group, this.input), group, needs);
+    const card = this.#withTags(frameCard(group, this.input), group, needs);
+    const { effect, usualDetail } = card;
+    if (!effect) return this.#isUnaffected(piece) ? dimmed(card) : card;
+    const detail = joinDetails(usualDetail, describeEffect(effect));
+    return { ...card, detail, detailColor: effectLooks[effect.level].color };
   }
 
   /** Returns the elements of a piece as single cards, for a piece that is too large for lines. */
@@ -128,38 +154,47 @@ export class DependencyRows {
     const { nodes, arrows } = boxesOf(piece, (need) => this.#styleOf(need));
     if (Math.max(nodes.length, arrows.length) > maxSize) return undefined;
     const scope = piece.subject ? this.input.graph.idOf(piece.subject) : '';
+    const isDimmed = this.#isUnaffected(piece);
     return {
       // Among the resources that a service needs, one that it does not need would look like them.
       hasSourcesFirst: piece.subject?.kind === 'group',
       nodes: nodes.map((node, index) =>
-        node.kind === 'box' ? this.#box(node, piece, scope) : gateCard(`gate:${scope}/${index}`, node),
+        node.kind === 'box' ? this.#box(node, piece, scope, isDimmed) : gateCard(`gate:${scope}/${index}`, node),
       ),
       arrows: arrows.map((arrow) => ({
         from: nodes.indexOf(arrow.from),
         to: nodes.indexOf(arrow.to),
-        ...this.#lookOf(arrow),
+        ...this.#lookOf(arrow, isDimmed),
       })),
     };
   }
 
-  /** Only a simulated failure dims the rest, because a dimmed element looks unaffected. */
-  #emphasisOf(id: string): Card['emphasis'] {
-    const {
-      source: { failure },
-      selected,
-    } = this.input;
-    if (id !== selected && failure?.lost.has(id) === true) return 'warned';
-    return this.#needed.has(id) ? 'marked' : failure && 'dimmed';
+  /** Whether the failure of the selection has been simulated, and changes nothing in a piece. */
+  #isUnaffected({ subject, needs }: Piece): boolean {
+    const { graph, preview, selected } = this.input;
+    if (!preview) return false;
+    return [...present(subject), ...needs.keys()].every((element) => {
+      const id = graph.idOf(element);
+      return id !== selected && !preview.effects.has(id);
+    });
   }
 
-  #box({ elements, enough }: SiblingBox, piece: Piece, scope: string): CardBox {
+  #emphasisOf(id: string): Card['emphasis'] {
+    return this.#needed.has(id) ? 'marked' : undefined;
+  }
+
+  #box({ elements, enough }: SiblingBox, piece: Piece, scope: string, isDimmed: boolean): CardBox {
     const { graph } = this.input;
     const isList = piece.subject !== undefined && graph.volumes.has(piece.subject);
     const rows = this.#fold(`${scope}/${graph.idOf(elements[0])}`, elements, maxRows, isList, (element) =>
       this.#cardIn(piece, element, (need) => isInPiece(need, piece)),
     );
     const heading = enough === 1 ? 'OR: one is enough' : `${enough ?? ''} of ${elements.length} are enough`;
-    return { rows, heading: enough === undefined ? undefined : heading, hasAlternatives: enough !== undefined };
+    return {
+      rows: isDimmed ? rows.map(dimmed) : rows,
+      heading: enough === undefined ? undefined : heading,
+      hasAlternatives: enough !== undefined,
+    };
   }
 
   #cardIn(
@@ -206,8 +241,6 @@ export class DependencyRows {
     ].map((parts) =>
       parts.map(([target, caption]): TagPart => {
         const { id, element, kind, state } = dependencyCard(target, this.input);
-        const own = this.#emphasisOf(id);
-        // The tag of a bright card stays readable.
         return {
           id: `tag:${card.id}>${id}`,
           element,
@@ -218,7 +251,8 @@ export class DependencyRows {
           state,
           style: 'tag',
           isReference: true,
-          emphasis: own === 'dimmed' && emphasis !== own ? undefined : own,
+          emphasis: this.#emphasisOf(id),
+          effect: this.input.preview?.effects.get(id),
         };
       }),
     );
@@ -228,7 +262,7 @@ export class DependencyRows {
       earlier.length > 0 ? `starts after ${describeNeeds(earlier, maxDescribed)}` : undefined,
     );
     const members = role && card.style !== 'frame' ? this.#membersOf([role]).slice(1) : undefined;
-    return { ...card, tags, description, emphasis, members };
+    return withEffect({ ...card, usualDetail: card.detail ?? '', tags, description, emphasis, members }, this.input);
   }
 
   /** Lists elements with their parts, for the findings and matches of the card that stands for them. */
@@ -272,7 +306,7 @@ export class DependencyRows {
     else rows.push(this.#countCard(pageId(pages), hidden, rows.length > 0, isList));
     return pages === 0 || input.options.isImage === true
       ? rows
-      : [...rows, { id, kind: 'lane', name: 'Show fewer', style: 'plain', toggle: { id, unfolded: true } }];
+      : [...rows, { id, kind: 'lane', name: 'Show fewer', style: 'link', toggle: { id, unfolded: true } }];
   }
 
   #countCard(id: string, hidden: Elements, isRest: boolean, isList: boolean): TaggedCard {
@@ -280,21 +314,17 @@ export class DependencyRows {
     const kinds = distinct(hidden.map(({ kind }) => nouns[kind] ?? 'element'));
     const noun =
       kinds.length === 1 ? kinds.join() : kinds.every((kind) => kind === 'VM' || kind === 'role') ? 'role' : 'element';
-    const byEmphasis = groupBy(input.selected === undefined ? [] : hidden, (element) =>
-      this.#emphasisOf(input.graph.idOf(element)),
-    );
-    const lost = byEmphasis.get('warned')?.length ?? 0;
+    const states = hidden.map((element) => stateOfElement(element, input));
     const names = hidden.slice(0, input.isComplete ? undefined : maxListed).map(({ name }) => name);
     const maxLines = names.length === hidden.length ? names.length : linesOfLongList;
     const hasNames = isList && (input.isComplete || input.options.isImage !== true);
-    return {
+    const card: TaggedCard = {
       id,
       kind: noun === 'VM' ? 'virtual_machine' : noun === 'role' ? 'group' : 'lane',
       name: formatCount(hidden.length, isRest ? `more ${noun}` : noun),
-      state: commonState(hidden.map((element) => stateOfElement(element, input))),
-      detail: lost > 0 && lost < hidden.length ? `${formatNumber(lost)} affected` : undefined,
-      detailColor: 'warning',
-      emphasis: byEmphasis.size === 1 ? [...byEmphasis.keys()][0] : undefined,
+      state: commonState(states),
+      usualDetail: '',
+      emphasis: hidden.every((element) => this.#needed.has(input.graph.idOf(element))) ? 'marked' : undefined,
       bold: true,
       members: this.#membersOf([
         ...hidden,
@@ -303,6 +333,10 @@ export class DependencyRows {
       toggle: { id, unfolded: false },
       list: hasNames ? { names, count: hidden.length, maxLines } : undefined,
     };
+    const { preview, graph } = input;
+    if (!preview) return card;
+    const running = hidden.filter((_, index) => !isOffline(states[index]));
+    return withEffect(card, input, mergeEffects(running.map((element) => preview.effects.get(graph.idOf(element)))));
   }
 
   #styleOf({ user, gates, need }: PieceNeed): LineStyle {
@@ -317,7 +351,7 @@ export class DependencyRows {
   }
 
   /** An arrow is red if it leads to what keeps an application down. */
-  #lookOf({ needs }: PieceArrow): Pick<GraphArrow, 'style' | 'emphasis'> {
+  #lookOf({ needs }: PieceArrow, isDimmed: boolean): Pick<GraphArrow, 'style' | 'emphasis'> {
     const { input } = this;
     const isLacking = [...groupBy(needs, ({ user }) => user)].some(([user, own]) => {
       const lacking = new Set(user.kind === 'application' ? drawnNeeds(lackingMembers(user, input)) : []);
@@ -327,7 +361,9 @@ export class DependencyRows {
       );
     });
     const isNeeded = this.#needed.size > 0 && needs.some(({ user }) => this.#needed.has(input.graph.idOf(user)));
-    return { style: isLacking ? 'unmet' : this.#styleOf(needs[0]), emphasis: isNeeded ? 'marked' : undefined };
+    const style = isLacking ? 'unmet' : this.#styleOf(needs[0]);
+    if (isNeeded) return { style, emphasis: 'marked' };
+    return { style, emphasis: isDimmed ? 'dimmed' : undefined };
   }
 }
 

@@ -16,6 +16,7 @@ import { element } from '../../paint/tree';
 import { countDisks, elementCard, type OwnedDisk } from '../elements';
 import { countedInImage, someNames } from '../image-names';
 import { isOff, roleCard, roleNoun, stateDetail } from '../roles';
+import { withEffect } from '../selection';
 import {
   contentList,
   contentsLink,
@@ -25,6 +26,7 @@ import {
   type DiskContent,
 } from './contents';
 import { nameOrCount, type DiskGroup, type StorageInput } from './ownership';
+import { markRoleCard, markStorageCard } from './selection';
 
 /** Of a mount point, for each disk above it. */
 const mountIndent = 8;
@@ -143,13 +145,13 @@ function boxRows(group: DiskGroup, width: number, fullWidth: number, input: Stor
     if (toggle) {
       const list = nameListOf({ members, toggle }, ({ name }) => name);
       const merged: Card = { id, members, toggle, list, kind: 'disk', name: countDisks(members), state, style: 'row' };
-      return cardBlock(countedInImage(merged, input), width);
+      return cardBlock(markStorageCard(countedInImage(merged, input), input), width);
     }
     const contents = ownership.contentsOf(disk.key);
     const hidden = contents.filter((one) => one.kind !== 'passthrough' && !ownVolumes.has(one.id));
     const isBrief = input.foldsUnaffected && width < minDetailedBox;
     const whole: Card = {
-      ...diskCard(first, contents, depth > 0),
+      ...markStorageCard(diskCard(first, contents, depth > 0), input),
       roleId: group.role?.id,
       detailPlace: isBrief ? 'behind' : 'below',
     };
@@ -237,18 +239,20 @@ export function diskBox(
 ): DiskBox {
   if (entry.toggle) {
     const card = countedInImage(mergedCard(entry, input), input);
-    return { block: cardBlock(card, width), files: [] };
+    const roles = entry.members.flatMap(({ role }) => role ?? []);
+    return { block: cardBlock(markRoleCard(card, roles, input), width), files: [] };
   }
-  const heading = headingOf(entry.members[0], input);
+  const heading = withEffect(headingOf(entry.members[0], input), input);
   const card = { ...heading, detail: joinDetails(heading.detail, note) };
   const { rows, files, paths } = boxRows(entry.members[0], width - 2, fullWidth, input);
-  const text = layOutText(card, width, card.state === undefined ? -21 : 0);
+  const text = layOutText(card, width, card.state === undefined && !card.effect ? -21 : 0);
   const footer = paths === undefined ? [] : wrapText(paths, width - padding - 2, detailStyle);
   const bottom = text.height + rows.height;
   const height = bottom + (footer.length > 0 ? footer.length * lineHeight + padding : 1);
   const body = `M1 ${text.height}H${width - 1}V${height - 6}q0 5-5 5H6q-5 0-5-5z`;
   const border = { x: 0.5, y: 0.5, width: width - 1, height: height - 1, rx: 5, fill: 'none' };
-  const hasBorder = card.style === 'moved' || stateLook(card.state)?.tint !== undefined;
+  const hasBorder =
+    card.effect?.level === 'down' || card.style === 'moved' || stateLook(card.state)?.tint !== undefined;
   const marks = [
     element('path', { d: body, fill: ink('card') }),
     ...(footer.length > 0 ? [stroke(`M1 ${bottom + 0.5}H${width - 1}`, 'line')] : []),

@@ -11,6 +11,7 @@ import { ids } from '../../ids';
 import { joinDetails } from '../../labels';
 import { cardBlock, flow, markBlock, padding, stack, type LayoutBlock, type Canvas } from '../../layout/blocks';
 import { detailStyle, naturalWidth, type Card } from '../../layout/card';
+import { effectLooks } from '../../paint/effects';
 import { filledBox, label, noPathCross, stroke } from '../../paint/marks';
 import { stateLook, worstState } from '../../paint/states';
 import { textWidth, wrapText } from '../../paint/text';
@@ -31,6 +32,7 @@ import {
 } from '../roles';
 import { describeSpace } from './contents';
 import { nameOrCount, type StorageInput } from './ownership';
+import { effectOnRoles, markRoleCard, withEffectOnRoles } from './selection';
 
 /** One disk, several that are merged, or a place that is not a disk. */
 export interface StorageRow {
@@ -138,8 +140,8 @@ function roleCards(
     const detail =
       entry.toggle || card.detailColor ? card.detail : describeSpace(entry.members[0].info, row.keys, input.cluster);
     const fitsBelow = naturalWidth({ ...card, name: '', detail, detailPlace: 'below' }) <= width;
-    const detailPlace = fitsBelow ? 'auto' : 'behind';
-    return cardBlock({ ...card, id, detail, style: 'card', detailPlace, locations: row.keys }, width);
+    const marked = markRoleCard({ ...card, id, detail, style: 'card', locations: row.keys }, entry.members, input);
+    return cardBlock({ ...marked, detailPlace: fitsBelow || marked.detail !== detail ? 'auto' : 'behind' }, width);
   });
 }
 
@@ -248,12 +250,15 @@ function countPill({ owned }: Cell, text: string, width: number): LayoutBlock {
 }
 
 /** A cell with the number of roles, and how many are in the worst state. Without a color, it is in the pill if it fits. */
-function countCell(cell: Cell, width: number, hasWords: boolean): LayoutBlock {
+function countCell(cell: Cell, width: number, hasWords: boolean, input: StorageInput): LayoutBlock {
   const { owned, roles, path, lostDisks, lostRoles } = cell;
   const look = stateLook(worstState([...new Set(roles.filter((role) => !isOff(role)).map(({ state }) => state))]));
   const trouble = path === 'none' ? 'failed' : look && look.glyph !== 'online' ? look.role : undefined;
-  const color = trouble ?? (roles.some(({ from }) => from !== undefined) ? 'accent-text' : undefined);
-  const troubled = roles.filter((role) => !isOff(role) && stateLook(role.state)?.role === trouble).length;
+  const effect = effectOnRoles(roles, input);
+  const effectColor = effect && effectLooks[effect.level].color;
+  const color = effectColor ?? trouble ?? (roles.some(({ from }) => from !== undefined) ? 'accent-text' : undefined);
+  const troubled =
+    effect?.share?.count ?? roles.filter((role) => !isOff(role) && stateLook(role.state)?.role === trouble).length;
   const total = hasWords ? formatCount(roles.length, roleNoun(roles)) : String(roles.length);
   const part = width >= 100 ? `${troubled} of ${total}` : `${troubled}/${roles.length}`;
   const count = roles.length === 0 ? '' : path !== 'none' && troubled > 0 && troubled < roles.length ? part : total;
@@ -311,7 +316,7 @@ export function matrixCells(
   }));
   const blocks = cells.map((cell, index) => {
     const width = (spans[index]?.right ?? 0) - (spans[index]?.left ?? 0);
-    return hasNames ? namedCell(row, cell, width, input) : countCell(cell, width, hasWords);
+    return hasNames ? namedCell(row, cell, width, input) : countCell(cell, width, hasWords, input);
   });
   // Arrows between columns that are not neighbors run above the cells.
   const top = moves.every(isBeside) ? 5 : 20;
@@ -375,7 +380,7 @@ export function listedCells(row: StorageRow, width: number, input: StorageInput)
     const used = roles.length === 0 ? undefined : formatCount(roles.length, roleNoun(roles));
     const isCut = first.path === 'none';
     const isRedirected = members.every(({ path }) => path === 'redirected');
-    return {
+    const card: Card = {
       id: toggle ? id : `${row.id}>${id}`,
       members: roles,
       toggle,
@@ -386,6 +391,7 @@ export function listedCells(row: StorageRow, width: number, input: StorageInput)
       state: isCut ? 'failed' : stateOf({ roles }),
       style: hasArrived(first) ? 'moved' : 'card',
     };
+    return withEffectOnRoles(card, roles, input);
   });
   const blocks = [
     ...pills.flatMap((block) => block ?? []),

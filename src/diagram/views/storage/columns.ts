@@ -8,15 +8,17 @@ import { ids } from '../../ids';
 import { formatNameRange } from '../../labels';
 import { frame, markBlock, row as sideBySide, space, stack, type LayoutBlock } from '../../layout/blocks';
 import { detailStyle, wordWidth, type Card } from '../../layout/card';
+import { signOfCard } from '../../paint/cards';
 import { icon } from '../../paint/icons';
 import { label, stroke } from '../../paint/marks';
-import { stateGlyph, stateLook } from '../../paint/states';
+import { stateGlyph } from '../../paint/states';
 import { textWidth } from '../../paint/text';
 import { panelInk as ink } from '../../paint/theme';
 import { element } from '../../paint/tree';
 import { elementCard, hasWorkingPath } from '../elements';
 import type { ViewInput } from '../input';
 import { stateDetail } from '../roles';
+import { withEffect } from '../selection';
 import type { StorageColumns } from './cells';
 import type { DiskGroup, StorageInput } from './ownership';
 
@@ -72,7 +74,7 @@ export function storageColumnsOf({
 
 /** A node above a narrow column: its name is below its state, and is upright if it is too long. */
 function narrowHead(card: Card, width: number, uprightHeight: number): LayoutBlock {
-  const look = stateLook(card.state);
+  const look = signOfCard(card);
   const hasIcon = width >= 38;
   const height = uprightHeight > 0 ? uprightHeight + 32 : 44;
   const style = { color: 'text', bold: true } as const;
@@ -137,7 +139,7 @@ export function columnHeads(
       ...stateDetail(state),
     };
   };
-  const cards = cluster.nodes.all.map(cardOf);
+  const cards = cluster.nodes.all.map((node) => withEffect(cardOf(node), input));
   const narrowest = (edges[1] ?? 0) - gap - 1;
   const longest = Math.ceil(Math.max(...cards.map(({ name }) => textWidth(name, { ...detailStyle, bold: true }))));
   const isWide = (hasNames || hasBoxes) && (narrowest >= minWideHead || longest > narrowest - 4);

@@ -12,6 +12,7 @@ import { changedFirst, stateDetail } from '../roles';
 import { diskBox, groupState, membersOfGroups, outlineCard, unaffectedCard, type DiskBox } from './boxes';
 import { boxGap, boxWidthOf, matrixInset } from './columns';
 import type { DiskGroup, StorageInput } from './ownership';
+import { withEffectOnRoles } from './selection';
 
 const rowGap = 10;
 /** From the top of a box to its arrow. */
@@ -222,11 +223,9 @@ function ownerFrame({ id, members, toggle }: MergedEntry<Owner>, scope: string, 
     for (const [column, { block }] of boxes.entries()) columns.add(column, block);
     columns.addAcross(boxes.flatMap(({ files }) => files));
   }
-  return frame(
-    { ...title, state: state === 'up' ? undefined : state, detail, style: 'outline' },
-    inner + 2 * padding,
-    columns.toBlock(inner),
-  );
+  const card: Card = { ...title, state: state === 'up' ? undefined : state, detail, style: 'outline' };
+  const foldedRoles = toggle && input.preview ? groups.flatMap(({ role }) => role ?? []) : [];
+  return frame(withEffectOnRoles(card, foldedRoles, input), inner + 2 * padding, columns.toBlock(inner));
 }
 
 /** Lists boxes under the names of their nodes. In a run, nodes that lose disks come first, then those that get some. */

@@ -9,6 +9,7 @@ import { locationKey, type PathRoot } from '../../files';
 import { countDisks, hasPathToCopy, hasWorkingPath, ownedDisksOf, type OwnedDisk } from '../elements';
 import type { ViewInput } from '../input';
 import { roleOf, rolesOf, type Role } from '../roles';
+import type { PreviewInput } from '../selection';
 import { diskContentsOf, locationsOf, mountPointsOf, type DiskContent } from './contents';
 
 /** The disks in one storage that belong to a role, the witness, or the available storage. */
@@ -172,7 +173,9 @@ export class Ownership {
 }
 
 /** Everything that the parts of one Storage view share. */
-export interface StorageInput extends ViewInput {
+export interface StorageInput extends PreviewInput {
+  /** The ids of the disks and storages that the selected element needs. */
+  readonly needed: ReadonlySet<string>;
   readonly ownership: Ownership;
   /** Whether the disks that the run does not change are folded. */
   readonly foldsUnaffected: boolean;

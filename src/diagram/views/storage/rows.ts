@@ -4,12 +4,12 @@ import { formatCount } from '../../../util/text';
 import { locationKey } from '../../files';
 import { mergeAlike, type MergedEntry } from '../../filter/merge';
 import { joinDetails } from '../../labels';
-import { cardBlock, cardGrid, frame, stack, type LayoutBlock } from '../../layout/blocks';
-import { naturalWidth, layOutText, withListLines, type Card } from '../../layout/card';
+import { cardBlock, frame, stack, type LayoutBlock } from '../../layout/blocks';
+import { naturalWidth, layOutText, type Card } from '../../layout/card';
 import { stroke } from '../../paint/marks';
 import { countDisks, elementCard, type OwnedDisk } from '../elements';
-import { countedInImage, namesBehindCount } from '../image-names';
-import { changedFirst, roleCard, roleKey, stateDetail } from '../roles';
+import { namesBehindCount } from '../image-names';
+import { changedFirst, stateDetail } from '../roles';
 import { unaffectedCard } from './boxes';
 import { describePaths, listedCells, matrixCells, type StorageColumns, type StorageRow } from './cells';
 import { matrixInset } from './columns';
@@ -17,17 +17,16 @@ import {
   contentList,
   contentsLink,
   describeSize,
-  describeSpace,
   describeWitnessVote,
   formatVolumePaths,
   type DiskContent,
 } from './contents';
 import type { StorageInput } from './ownership';
+import { listedRoles, rolesByNode, rolesInGrid } from './role-list';
+import { markStorageCard } from './selection';
 
 /** All sizes are in px. */
 const rowGap = 5;
-/** Up to this many roles have cards of their own below cells that hold only counts. */
-const maxAlwaysListed = 4;
 /** More disks are merged. */
 const maxRows = 16;
 
@@ -55,7 +54,7 @@ function describeDisk(owned: OwnedDisk, contents: readonly DiskContent[], matrix
   );
 }
 
-/** Names the roles below cells with counts. Of many roles in a run, a folded row names the affected ones. */
+/** Names the roles below cells with counts. */
 function roleList(
   row: StorageRow,
   isUnfolded: boolean,
@@ -63,25 +62,8 @@ function roleList(
   { input, columns }: Matrix,
 ): LayoutBlock | undefined {
   if (columns?.hasNames === true) return undefined;
-  const isComplete = isUnfolded || !input.foldsUnaffected || row.users.length <= maxAlwaysListed;
-  const roles = isComplete
-    ? changedFirst(row.users, (role) => role.isAffected)
-    : row.users.filter((role) => role.isAffected || input.pinned.has(role.id));
-  const over = isUnfolded ? 12 : maxAlwaysListed;
-  const cards = mergeAlike(roles, input, { scope: `roles:${row.id}`, over, keyOf: roleKey }).map((entry): Card => {
-    const card = countedInImage(roleCard(entry, input.cluster), input);
-    return entry.toggle
-      ? withListLines(card, input.source.run || row.disks.length > 1 ? 1 : 4)
-      : {
-          ...card,
-          id: `${row.id}>${card.id}`,
-          locations: row.keys,
-          detail: joinDetails(describeSpace(entry.members[0].info, row.keys, input.cluster), card.description),
-          description: undefined,
-          detailColor: card.style === 'moved' ? 'accent-text' : undefined,
-        };
-  });
-  return cardGrid(cards, width);
+  const entries = listedRoles(row, isUnfolded, input);
+  return columns ? rolesByNode(entries, row, width, input) : rolesInGrid(entries, row, width, input);
 }
 
 /** A row: its title with the link that unfolds it, its cells, and what is unfolded. */
@@ -98,7 +80,10 @@ function rowBlock(
   const linkWidth = link ? naturalWidth(link) : 0;
   // Cells with counts have no space for words about paths.
   const place = columns?.hasNames === false ? 'detail' : 'description';
-  const card: Card = { ...title, bold: true, [place]: joinDetails(title[place], describePaths(row, input)) };
+  const card = markStorageCard(
+    { ...title, bold: true, [place]: joinDetails(title[place], describePaths(row, input)) },
+    input,
+  );
   const text = layOutText(card, width, linkWidth);
   const isHead = title.toggle?.unfolded === true || (row.storage === undefined && row.users.length === 0);
   const cells = isHead ? undefined : columns ? matrixCells(row, columns, input) : listedCells(row, width, input);

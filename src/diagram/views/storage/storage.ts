@@ -17,12 +17,14 @@ import { margins, type View, type ViewInput } from '../input';
 import { someNames, withImageNames } from '../image-names';
 import { diskReplicaCards } from '../replicas';
 import { changedFirst, stateDetail } from '../roles';
+import { selectionLegend, type PreviewInput } from '../selection';
 import { minOwnerColumn } from './cells';
 import { columnHeads, headGap, matrixInset, storageColumnsOf } from './columns';
 import { boxesInColumns, boxesInList } from './owners';
 import { Ownership, type StorageInput } from './ownership';
 import { replicationArrows } from './replication';
 import { diskRows, rootsFrame, type Matrix } from './rows';
+import { markStorageCard, storageNeededBySelection } from './selection';
 import { summarizeStorage } from './summary';
 
 /** In px. */
@@ -69,7 +71,8 @@ function storageFrame(
   const { input, columns } = matrix;
   const { ownership, width } = input;
   const replicas = storage ? diskReplicaCards(storage, input) : [];
-  const title = storageTitle(storage, disks, replicas.length > 0, input);
+  const title = markStorageCard(storageTitle(storage, disks, replicas.length > 0, input), input);
+  const replicaCards = replicas.map((card) => ({ ...card, effect: title.effect }));
   const groups = ownership.groups.filter((group) => group.storage === storage);
   const shared = ownership.shared.filter((disk) => disk.storage === storage);
   // Without columns and rows, the first list is the only place for a node that owns nothing.
@@ -84,7 +87,7 @@ function storageFrame(
     ? groups.some(({ role, isAffected }) => role !== undefined && isAffected)
     : groups.some(({ role, isAffected }) => role !== undefined || isAffected);
   const content = stack(
-    [...(areBoxesFirst ? [boxes, rows] : [rows, boxes]), cardGrid(replicas, width - 2 * matrixInset)],
+    [...(areBoxesFirst ? [boxes, rows] : [rows, boxes]), cardGrid(replicaCards, width - 2 * matrixInset)],
     gap,
   );
   if (hasLines) return frameWithFooter(title, width, content);
@@ -108,7 +111,7 @@ function quorumLegend({ cluster, nodeState }: ViewInput): readonly LegendItem[] 
 }
 
 /** Builds the Storage view. */
-export function storageView(given: ViewInput): View {
+export function storageView(given: PreviewInput): View {
   const { cluster, width } = given;
   const ownership = new Ownership(given);
   const { disks, groups, shared, roots } = ownership;
@@ -119,6 +122,8 @@ export function storageView(given: ViewInput): View {
   const named = withImageNames(given);
   const input: StorageInput = {
     ...named,
+    preview: given.preview,
+    needed: storageNeededBySelection(ownership),
     ownership,
     foldsUnaffected: affected.length > 0 && named.options.unmerged !== true,
     unfoldsAllFiles: given.options.unmerged === true,
@@ -143,7 +148,10 @@ export function storageView(given: ViewInput): View {
     storageFrame(storage, byStorage.get(storage) ?? [], hasLines, matrix),
     storage && arrows.get(storage),
   ]);
-  const signs = legend([...(columns ? quorumLegend(input) : []), ...countLegend(matrix)], width);
+  const signs = legend(
+    [...(columns ? quorumLegend(input) : []), ...countLegend(matrix), ...selectionLegend(input, input.needed.size > 0)],
+    width,
+  );
   const body = stack([...frames.toSpliced(areRootsFirst ? 0 : frames.length, 0, rootsFrame(matrix)), signs], gap);
   const heads = columns && columnHeads(columns, !hasLines && !areRootsFirst, input);
   return {

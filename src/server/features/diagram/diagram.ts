@@ -108,9 +108,9 @@ export function createDiagrams(
     const currentStep =
       running && stepOf(running, hasTextChanged(running.presentation.design.documents, analysis.design.documents));
     const source = sourceOf(uri, analysis, checking ? [] : analysis.findings);
-    const showsFailure = params.view === 'dependencies' && !running && !checking && !simulationProblemOf(analysis);
-    const failure = failures.outcomeOf(uri, cluster, showsFailure ? params.selected : undefined, params.show);
-    const diagram = await drawDiagram({ ...source, failure }, params, layout);
+    const canPreview = params.selected !== undefined && !running && !checking && !simulationProblemOf(analysis);
+    const preview = failures.outcomeOf(uri, cluster, canPreview ? params : undefined);
+    const diagram = await drawDiagram(source, params, layout, preview);
     return { kind: 'diagram', version, diagram, currentStep };
   };
 

@@ -3,12 +3,12 @@
  * failure is only simulated after a pause. Until then the diagram claims nothing.
  */
 
-import type { SelectedFailure } from '../../../diagram/views/input';
+import type { FailurePreview } from '../../../diagram/preview';
 import type { Cluster } from '../../../model/cluster';
 import { memoize } from '../../../util/memoize';
 import { runToEnd } from '../../../util/slices';
 import { inSlices } from '../../jobs/scheduling';
-import { failureOfSelection, failureOutcome } from './failure-outcome';
+import { elementToFail, failureOutcome, type DiagramSelection } from './failure-outcome';
 
 /** Time without an edit or another selection after which the failure is simulated, in ms. */
 const pause_ms = 300;
@@ -16,12 +16,12 @@ const pause_ms = 300;
 /** With more resources, the simulation would delay the diagram after a keystroke. */
 const maxResourcesAtOnce = 150;
 
-/** The outcomes that have been simulated, by their action. */
-const outcomesOf = memoize<Cluster, Map<string, SelectedFailure | null>>(() => new Map());
+/** The outcomes that have been simulated, by their element. */
+const outcomesOf = memoize<Cluster, Map<string, FailurePreview | null>>(() => new Map());
 
 interface PendingFailure {
   readonly cluster: Cluster;
-  readonly action: string;
+  readonly element: string;
   readonly timer: ReturnType<typeof setTimeout>;
 }
 
@@ -34,19 +34,19 @@ export class SelectedFailures {
   ) {}
 
   /** Returns what is known now. If more will be known, `onSimulated` is called then. */
-  outcomeOf(uri: string, cluster: Cluster, selected: string | undefined, show?: string): SelectedFailure | undefined {
-    const action = selected === undefined ? undefined : failureOfSelection(cluster, selected, show);
+  outcomeOf(uri: string, cluster: Cluster, selection: DiagramSelection | undefined): FailurePreview | undefined {
+    const element = selection && elementToFail(cluster, selection);
     const pending = this.#pending.get(uri);
-    if (pending?.cluster === cluster && pending.action === action) return undefined;
+    if (pending?.cluster === cluster && pending.element === element) return undefined;
     this.cancel(uri);
-    if (action === undefined) return undefined;
+    if (element === undefined) return undefined;
     const outcomes = outcomesOf(cluster);
-    if (!outcomes.has(action)) {
+    if (!outcomes.has(element)) {
       const size = Math.max(cluster.resources.all.length, cluster.virtualMachines.all.length);
-      if (size > maxResourcesAtOnce) this.#simulateLater(uri, cluster, action);
-      else outcomes.set(action, runToEnd(failureOutcome(cluster, action)));
+      if (size > maxResourcesAtOnce) this.#simulateLater(uri, cluster, element);
+      else outcomes.set(element, runToEnd(failureOutcome(cluster, element)));
     }
-    return outcomes.get(action) ?? undefined;
+    return outcomes.get(element) ?? undefined;
   }
 
   cancel(uri: string): void {
@@ -58,16 +58,16 @@ export class SelectedFailures {
     for (const uri of this.#pending.keys()) this.cancel(uri);
   }
 
-  #simulateLater(uri: string, cluster: Cluster, action: string): void {
+  #simulateLater(uri: string, cluster: Cluster, element: string): void {
     const simulate = async (): Promise<void> => {
       const isWanted = (): boolean => this.#pending.get(uri)?.timer === timer;
-      const outcome = await inSlices(() => failureOutcome(cluster, action), isWanted);
+      const outcome = await inSlices(() => failureOutcome(cluster, element), isWanted);
       if (outcome === undefined) return;
-      outcomesOf(cluster).set(action, outcome);
+      outcomesOf(cluster).set(element, outcome);
       this.#pending.delete(uri);
       this.onSimulated(uri);
     };
     const timer = setTimeout(() => void simulate().catch(this.onError), pause_ms);
-    this.#pending.set(uri, { cluster, action, timer });
+    this.#pending.set(uri, { cluster, element, timer });
   }
 }

@@ -5,10 +5,11 @@ import { diagramRequest, shapeDetailsRequest } from '../../../../src/protocol/di
 import { recoveryRequest } from '../../../../src/protocol/result';
 import { elementActionRequest } from '../../../../src/protocol/side-bar';
 import { runRequest } from '../../../../src/protocol/timeline';
-import { failureOfSelection, failureOutcome } from '../../../../src/server/features/diagram/failure-outcome';
+import { elementToFail, failureOutcome } from '../../../../src/server/features/diagram/failure-outcome';
 import { SelectedFailures } from '../../../../src/server/features/diagram/selected-failures';
 import { runToEnd } from '../../../../src/util/slices';
 import { clusterOf } from '../../../support/design';
+import { twoSubnets } from '../../../support/two-subnets';
 import { startClient, type TestClient } from '../../client';
 
 const uri = 'file:///designs/office.hacluster';
@@ -35,8 +36,8 @@ application Shop { needs = VM }
 `;
 
 function outcomeOf(cluster: ReturnType<typeof clusterOf>, element: string) {
-  const action = failureOfSelection(cluster, element);
-  return action === undefined ? null : runToEnd(failureOutcome(cluster, action));
+  const failing = elementToFail(cluster, { view, selected: element });
+  return failing === undefined ? null : runToEnd(failureOutcome(cluster, failing));
 }
 
 /** Starts the run of a menu item, goes to its end, and returns its id. */
@@ -56,20 +57,44 @@ async function start(client: TestClient, element: string, item: 'fail' | 'failOn
 
 describe('the failure of the selected element', () => {
   it.each([
-    ['resource:Log', 'SQL stays down', 'disk:Log group:SQL resource:Engine resource:IP1 resource:Log resource:Name'],
-    ['disk:Log', 'SQL stays down', 'disk:Log group:SQL resource:Engine resource:IP1 resource:Log resource:Name'],
-    ['resource:IP2', '', 'resource:IP2'],
-    ['resource:IP1', 'SQL back after 6.5 s', 'group:SQL resource:Engine resource:IP1 resource:Log resource:Name'],
-    ['disk:CSV', 'Shop stays down, VM stays down', 'application:Shop disk:CSV resource:VM'],
+    ['resource:Log', ['1 role stays down: SQL'], office],
+    ['disk:Log', ['1 role stays down: SQL'], office],
+    ['resource:IP2', [], office],
+    ['resource:IP1', ['1 role is back after 6.5 s: SQL'], office],
+    ['disk:CSV', ['1 application stays down: Shop', '1 VM stays down: VM'], office],
+    ['network:East', ['1 role stays down: SQL', '1 application is not tested: Shop', '1 VM is not tested: VM'], office],
     [
-      'network:East',
-      'SQL stays down, Shop not tested, VM not tested',
-      'application:Shop group:SQL network:East resource:Engine resource:IP1 resource:Log resource:Name resource:VM',
+      'disk:Log',
+      [
+        '1 role stays down: SQL',
+        '1 application is down before the failure: Shop',
+        '1 VM is down before the failure: VM',
+      ],
+      office.replace('4GB', '400GB'),
     ],
-  ])('%s: %s', (element, listed, lost) => {
-    const outcome = outcomeOf(clusterOf(office), element);
-    expect(outcome?.dependents?.listed.map(({ name, detail }) => `${name} ${detail}`).join(', ')).toBe(listed);
-    expect([...(outcome?.lost ?? [])].sort().join(' ')).toBe(lost);
+    ['disk:Dump', ['1 role is partially online: Sales without Dump'], twoSubnets],
+  ])('%s: %j', (element, expected, text) => {
+    const groups = outcomeOf(clusterOf(text), element)?.dependents?.groups;
+    const lines = groups?.map(
+      ({ title, listed }) => `${title}: ${listed.map(({ name, remark }) => `${name} ${remark}`.trim()).join()}`,
+    );
+    expect(lines).toEqual(expected);
+  });
+
+  it('is that of a resource on its node', () => {
+    expect(outcomeOf(clusterOf(office), 'resource:Engine')?.sentence.lead).toMatch(
+      /^If Engine fails on A: SQL is back on B after /,
+    );
+  });
+
+  it.each([
+    ['dependencies', 'resource:Name', 'resource:Name'],
+    ['storage', 'resource:Name', 'group:SQL'],
+    ['storage', 'node:A', 'node:A'],
+    ['storage', 'network:East', undefined],
+    ['overview', 'disk:Log', undefined],
+  ] as const)('in %s is for %s that of %s', (shown, selected, element) => {
+    expect(elementToFail(clusterOf(office), { view: shown, selected })).toBe(element);
   });
 
   it.each(['application:Shop', 'node:A', 'disk:Gone', 'resource:Gone', 'absent:X'])('is unknown for %s', (element) => {
@@ -93,10 +118,11 @@ describe('the failure of the selected element', () => {
     const cluster = clusterOf(office + roles.join(''));
     const onSimulated = vi.fn();
     const failures = new SelectedFailures(onSimulated, vi.fn());
-    for (const id of ['disk:CSV', 'disk:Log', 'disk:Log']) expect(failures.outcomeOf(uri, cluster, id)).toBeUndefined();
+    for (const id of ['disk:CSV', 'disk:Log', 'disk:Log'])
+      expect(failures.outcomeOf(uri, cluster, { view, selected: id })).toBeUndefined();
     await expect.poll(() => onSimulated.mock.calls, { timeout: 30_000 }).toEqual([[uri]]);
-    expect(failures.outcomeOf(uri, cluster, 'disk:Log')).toEqual(outcomeOf(cluster, 'disk:Log'));
-    expect(failures.outcomeOf(uri, cluster, 'disk:CSV')).toBeUndefined();
+    expect(failures.outcomeOf(uri, cluster, { view, selected: 'disk:Log' })).toEqual(outcomeOf(cluster, 'disk:Log'));
+    expect(failures.outcomeOf(uri, cluster, { view, selected: 'disk:CSV' })).toBeUndefined();
     failures.dispose();
   });
 
@@ -115,6 +141,9 @@ describe('the failure of the selected element', () => {
         const shown = await client.request(runRequest, { uri, run });
         const plan = (await client.request(recoveryRequest, { uri, run }))?.recovery?.plan;
         expect(outcome.sentence.lead).toBe(`If ${shown?.title}: ${(plan ?? shown?.phases.at(-1))?.headline}`);
+        // In a run, a resource would fail on its owner at that step.
+        client.debug(run, { seq: 3, type: 'request', command: 'disconnect', arguments: {} });
+        await expect.poll(() => client.request(runRequest, { uri, run }), { interval: 2, timeout: 30_000 }).toBeNull();
       }
     },
   );

@@ -1,0 +1,132 @@
+/** Reads from the run of one failure what it does to each element of a diagram. */
+
+import { runResult } from '../../../analysis/result/result';
+import { ids, machineId, resourceId } from '../../../diagram/ids';
+import { stateLook } from '../../../diagram/paint/states';
+import { affectsOnlySome, mergeEffects, type Effect } from '../../../diagram/preview';
+import { findElement } from '../../../diagram/views/dependencies/focus';
+import { dependencyGraphOf, type DependencyGraph } from '../../../diagram/views/dependencies/graph';
+import { isResource, leavesOf, type DependencyElement } from '../../../diagram/views/dependencies/needs';
+import { ownedDisksOf } from '../../../diagram/views/elements';
+import { viewInputOf, type ViewInput } from '../../../diagram/views/input';
+import { resourceState, roleOf } from '../../../diagram/views/roles';
+import type { Cluster } from '../../../model/cluster';
+import { isVirtualMachine, type Group } from '../../../model/elements';
+import { allGroups } from '../../../model/guest-clusters';
+import { machinesOf } from '../../../model/owners';
+import { sourceInRun } from '../../../presentation/diagram-source';
+import { kindsWithOutages, shouldServe, totalDuration } from '../../../run/outages';
+import { downSubjectsOf, lostResourcesOfPartialRole } from '../../../run/partial-roles';
+import { subjectOf, type Run, type Subject } from '../../../run/trace';
+import { append, groupBy } from '../../../util/arrays';
+
+type Effects = Map<string, Effect>;
+
+const staysDown: Effect = { level: 'down' };
+const groupsInSlice = 500;
+
+export function idOfSubject(cluster: Cluster, { kind, name }: Subject): string {
+  const machine = kind === 'virtual_machine' ? cluster.virtualMachines.get(name.toLowerCase()) : undefined;
+  return machine ? machineId(machine) : `${kind}:${name}`;
+}
+
+export function untestedSubjects(cluster: Cluster, run: Run): readonly Subject[] {
+  const { applications, notTested } = runResult(cluster, run).outcome;
+  return [
+    ...applications.filter(({ isTested }) => !isTested).map(({ name }) => subjectOf('application', name)),
+    ...notTested,
+  ];
+}
+
+function effectOfOutage(cluster: Cluster, run: Run, subject: Subject, outage_ms: number): Effect {
+  if (outage_ms < Infinity) return { level: 'interrupted', outage_ms };
+  const runsInPart =
+    lostResourcesOfPartialRole(cluster, run, subject).length > 0 ||
+    !downSubjectsOf(cluster, run, subject).includes(subject);
+  return runsInPart ? { level: 'partial' } : staysDown;
+}
+
+/** An outage that began before the failure is not its effect. */
+function effectsOnServices(cluster: Cluster, run: Run): Effects {
+  const effects: Effects = new Map();
+  for (const outages of [run.unlistedOutages, run.outages]) {
+    const caused = outages.filter(({ began }) => began !== null);
+    for (const [id, own] of groupBy(caused, ({ subject }) => idOfSubject(cluster, subject)))
+      effects.set(id, effectOfOutage(cluster, run, own[0].subject, totalDuration(own)));
+  }
+  for (const subject of untestedSubjects(cluster, run)) {
+    const id = idOfSubject(cluster, subject);
+    if (effects.get(id)?.level !== 'down') effects.set(id, { level: 'untested' });
+  }
+  return effects;
+}
+
+/** A role with virtual machines has no outages of its own. */
+function effectOnMachinesOf(group: Group, cluster: Cluster, effects: Effects): Effect | undefined {
+  const running = machinesOf(group).filter((machine) => shouldServe(cluster, machine));
+  const worst = mergeEffects(running.map((machine) => effects.get(machineId(machine))));
+  if (!worst) return undefined;
+  if (worst.level === 'down' && affectsOnlySome(worst)) return { level: 'partial' };
+  return { level: worst.level, outage_ms: worst.outage_ms };
+}
+
+/** Returns the ids of `failed`, and of the resources of a role that need it, directly or not. */
+function dependentsIn(group: Group, failed: DependencyElement, graph: DependencyGraph): ReadonlySet<string> {
+  const users = new Map<string, string[]>();
+  const reached = new Set<DependencyElement>(group.resources);
+  // Both loops also visit what they add.
+  for (const user of reached) {
+    for (const need of leavesOf(isResource(user) ? graph.needsInFrame(user) : graph.needsOf(user))) {
+      append(users, graph.idOf(need), graph.idOf(user));
+      reached.add(need);
+    }
+  }
+  const dependents = new Set([graph.idOf(failed)]);
+  for (const id of dependents) for (const user of users.get(id) ?? []) dependents.add(user);
+  return dependents;
+}
+
+/** Whether the last step of the run shows a state as a problem. An address of another subnet is only offline. */
+function isProblem(state: string): boolean {
+  return stateLook(state)?.tint !== undefined;
+}
+
+/** Adds the resources of a role that stay down, and those that come back and need the failed element. */
+function addResources(effects: Effects, group: Group, failedId: string, atEnd: ViewInput): void {
+  const { cluster, source, initialView = atEnd.stateView } = atEnd;
+  const role = roleOf(group, atEnd);
+  const restarted: string[] = [];
+  for (const resource of group.resources) {
+    if (isVirtualMachine(resource) || initialView.resourceState(resource) !== 'online') continue;
+    if (isProblem(resourceState(resource, role, atEnd))) effects.set(resourceId(resource), staysDown);
+    else if (source.run?.changing.has(resource.key) === true) restarted.push(resourceId(resource));
+  }
+  if (restarted.length === 0) return;
+  const graph = dependencyGraphOf(cluster, initialView);
+  const failed = findElement({ cluster, graph }, failedId);
+  if (!failed) return;
+  const dependents = dependentsIn(group, failed, graph);
+  for (const id of restarted) if (dependents.has(id)) effects.set(id, { level: 'interrupted' });
+}
+
+/** Returns the effects by the ids of their elements. `failed` is the subject of the action. */
+export function* failureEffects(cluster: Cluster, run: Run, failed: Subject): Generator<unknown, Effects, undefined> {
+  const atEnd = viewInputOf(sourceInRun(cluster, [], run), { view: 'dependencies', width: 0 });
+  const failedId = idOfSubject(cluster, failed);
+  const effects = effectsOnServices(cluster, run);
+  for (const [index, group] of allGroups(cluster).entries()) {
+    if (index % groupsInSlice === 0) yield;
+    const id = ids.group(group.name);
+    const effect = effectOnMachinesOf(group, cluster, effects) ?? effects.get(id);
+    if (effect) effects.set(id, effect);
+    if (effect || group.resources.some(({ key }) => atEnd.source.run?.changing.has(key)))
+      addResources(effects, group, failedId, atEnd);
+  }
+  for (const { id, state } of ownedDisksOf(atEnd)) if (isProblem(state)) effects.set(id, staysDown);
+  for (const { key, name } of cluster.storages.all)
+    if (atEnd.unreachableStorages.has(key)) effects.set(ids.storage(name), staysDown);
+  if (!runResult(cluster, run).isClusterRunning) effects.set(ids.cluster(cluster.name), staysDown);
+  // Only services and resources can come back without a repair.
+  if (failed.kind !== 'resource' && !kindsWithOutages.has(failed.kind)) effects.set(failedId, staysDown);
+  return effects;
+}

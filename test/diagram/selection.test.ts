@@ -1,0 +1,121 @@
+import { describe, expect, it } from 'vitest';
+import type { Diagram, ViewName } from '../../src/diagram/diagram';
+import { panelInk } from '../../src/diagram/paint/theme';
+import type { Tree } from '../../src/diagram/paint/tree';
+import { elementToFail, failureOutcome } from '../../src/server/features/diagram/failure-outcome';
+import { runToEnd } from '../../src/util/slices';
+import { twoSubnets } from '../support/two-subnets';
+import { clusterWith } from './designs';
+import { diagramOf, draw, shapeOf, sourceOf } from './draw';
+import { isTag } from './drawn-needs';
+import { exampleText } from './examples';
+import { fitProblems } from './fit';
+import { shop } from './shop';
+
+const office = String.raw`cluster C { version = "2022"  quorum { witness = "account" } }
+network East { subnet = "10.1.0.0/24" }  network West { subnet = "10.2.0.0/24" }
+network Private { subnet = "10.9.0.0/24"  role = cluster }
+node A { memory = 32GB  networks = [East, Private] }  node B { memory = 32GB  networks = [West, Private] }
+storage SAN  disk Data { storage = SAN  volume "D:" }  disk Log { storage = SAN  volume "L:" }
+disk CSV { storage = SAN  shared_volume = true  volume "C:\ClusterStorage\V" }
+group SQL {
+  owner = A  physical_disk Data  physical_disk Log
+  ip_address IP1 { address = "10.1.0.5" }  ip_address IP2 { address = "10.2.0.5" }
+  network_name Name { depends_on = IP1 or IP2 }
+  generic_service Engine { depends_on = Name and Data and Log }
+  generic_service Agent { depends_on = Engine }
+}
+group VM { owner = A  virtual_machine VM { memory = 4GB  vhd "C:\ClusterStorage\V\a.vhdx" } }
+application Shop { needs = VM }`;
+
+const withGuest = `${office}  disk Home { storage = SAN  clustered = false }
+guest_cluster Guest { members = [VM]  group Share { physical_disk Home }  group Print { generic_service Spooler } }`;
+
+function select(text: string, view: ViewName, selected: string): Promise<Diagram> {
+  const source = sourceOf(text);
+  const element = elementToFail(source.cluster, { view, selected });
+  const preview = element === undefined ? null : runToEnd(failureOutcome(source.cluster, element));
+  return draw(source, { view, selected }, preview ?? undefined);
+}
+
+function childrenOf({ children }: Tree): readonly Tree[] {
+  return children.filter((child) => typeof child !== 'string');
+}
+
+/** Returns the names of the cards that are painted in some way, apart from the selected one. */
+function namesPainted(diagram: Diagram, isPainted: (card: Tree) => boolean): string {
+  const painted = new Set(
+    childrenOf(diagram.drawing)
+      .filter(isPainted)
+      .map(({ key }) => key),
+  );
+  const cards = diagram.shapes.filter(
+    (shape) => painted.has(shape.id) && shape.element !== diagram.selected && !isTag(shape),
+  );
+  return [...new Set(cards.map(({ name }) => name))].sort().join(' ');
+}
+
+describe('a selection', () => {
+  it.each([
+    ['dependencies', 'disk:Log', 'Agent Engine SQL', '', 'SAN'],
+    ['dependencies', 'resource:Engine', '', 'Agent SQL', 'Data East IP1 IP2 Log Name SAN West'],
+    ['dependencies', 'resource:IP1', '', 'Agent Engine Name SQL', 'East'],
+    ['dependencies', 'resource:IP2', '', '', 'West'],
+    ['dependencies', 'disk:CSV', 'Shop VM', '', 'SAN'],
+    ['dependencies', 'resource:VM', '', 'Shop', 'CSV SAN'],
+    ['storage', 'disk:Log', 'SQL', '', 'SAN'],
+    ['storage', 'disk:CSV', 'VM', '', 'SAN'],
+    ['storage', 'storage:SAN', 'CSV Data Log SQL VM', '', ''],
+    ['storage', 'group:SQL', '', '', 'Data Log SAN'],
+    ['storage', 'node:A', '', 'SQL VM', ''],
+  ] as const)('in %s of %s paints “%s” red, “%s” amber and “%s” blue', async (view, selected, ...expected) => {
+    const diagram = await select(office, view, selected);
+    const names = (['failed', 'warning', 'accent'] as const).map((color) =>
+      namesPainted(diagram, (card) =>
+        childrenOf(card).some(({ tag, attributes }) => tag === 'rect' && attributes['stroke'] === panelInk(color)),
+      ),
+    );
+    expect(names).toEqual(expected);
+  });
+
+  it.each([
+    ['disk:Log', 'CSV East Shop VM West'],
+    ['application:Shop', ''],
+  ])('of %s dims only what a simulated failure leaves alone: “%s”', async (selected, names) => {
+    const diagram = await select(office, 'dependencies', selected);
+    expect(namesPainted(diagram, ({ attributes }) => attributes['opacity'] !== undefined)).toBe(names);
+  });
+
+  it.each([
+    ['dependencies', 'resource:IP1', 'SQL', 'on A · back after 8.5 s', office],
+    ['dependencies', 'network:East', 'VM', 'fails: not tested', office],
+    ['dependencies', 'disk:Dump', 'Sales', 'fails: partially online', twoSubnets],
+    ['dependencies', 'disk:Home', 'Guest', 'fails: partially online', withGuest],
+    ['dependencies', 'disk:Home', 'Share', 'fails: stays down', withGuest],
+    ['dependencies', 'disk:CSV3', '31 VMs', 'fails: stay down', shop],
+    ['storage', 'node:HV1', '20 VMs', 'fails: 4 back after up to', clusterWith({ nodes: 5, machines: 20, volumes: 1 })],
+    ['storage', 'disk:CSV1', 'HV1', '1 VM stays down', clusterWith({ nodes: 20, machines: 4, volumes: 2 })],
+  ] as const)('in %s of %s says about %s: %s', async (view, selected, name, words, text) => {
+    const { shapes } = await select(text, view, selected);
+    expect(shapes.find((shape) => shape.name === name)?.accessibleName).toContain(words);
+  });
+
+  it('does not widen a card for its downtime', async () => {
+    const before = await diagramOf(office, { view: 'dependencies' });
+    const after = await select(office, 'dependencies', 'resource:VM');
+    expect(shapeOf(after, 'application:Shop').width).toBe(shapeOf(before, 'application:Shop').width);
+  });
+
+  it.each(['three-node-lab', 'guests', 'luns-and-mount-points', 'storage-replica'])(
+    'of any element of %s fits',
+    { timeout: 120_000 },
+    async (example) => {
+      const text = exampleText(example);
+      for (const view of ['dependencies', 'storage'] as const) {
+        const { shapes } = await diagramOf(text, { view });
+        for (const selected of new Set(shapes.flatMap(({ element }) => element ?? [])))
+          expect(fitProblems(await select(text, view, selected)), `${view} ${selected}`).toEqual([]);
+      }
+    },
+  );
+});
