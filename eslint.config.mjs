@@ -5,6 +5,7 @@ import tseslint from 'typescript-eslint';
 import { clarityPlugin } from './scripts/lib/clarity-rules.mjs';
 import { pureFiles, pureRules, layersPlugin } from './scripts/lib/layers-rule.mjs';
 import { sentencesPlugin } from './scripts/lib/sentences-rule.mjs';
+import { statusPlugin } from './scripts/lib/status-rule.mjs';
 
 export default tseslint.config(
   { ignores: ['dist/', 'out/', '**/node_modules/', '.vscode-test/', 'coverage/'] },
@@ -47,6 +48,17 @@ export default tseslint.config(
     ignores: ['src/interchange/hatrace/earlier-releases.ts'],
     plugins: { sentences: sentencesPlugin },
     rules: { 'sentences/unread': 'error' },
+  },
+  {
+    files: [
+      'src/diagram/views/**',
+      'src/presentation/{side-bar,timeline}/**',
+      'src/presentation/{diagram-source,inline-state}.ts',
+      'src/server/features/{branch,inline-state}.ts',
+      'src/server/features/diagram/**',
+    ],
+    plugins: { status: statusPlugin },
+    rules: { 'status/no-raw-state': 'error' },
   },
   { files: pureFiles, rules: pureRules },
   {

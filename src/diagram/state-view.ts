@@ -1,4 +1,7 @@
-/** Answers who owns an element and which state it has, from a step of a simulation or from the design alone. */
+/**
+ * Owners, and the states that the cluster reports, from a step of a simulation or from the design alone. The JSON of a
+ * graph has these states, and they decide which actions the cluster accepts.
+ */
 
 import type { Cluster } from '../model/cluster';
 import {
@@ -15,8 +18,10 @@ import {
 } from '../model/elements';
 import { shouldRun, startingNode } from '../model/owners';
 import type { ClusterState } from '../run/state';
+import { sourceStorageIn } from '../run/status/infrastructure';
+import { stateFor, type Deviations } from '../run/status/moment';
 import type { SubjectKind } from '../run/trace';
-import { adapterSubject, replicaSubject } from '../run/subjects';
+import { adapterSubject } from '../run/subjects';
 import type { NetworkDevice } from './ids';
 
 /**
@@ -46,7 +51,6 @@ export interface StateView {
   serviceState(service: GuestCluster | NlbCluster): string | undefined;
   /** `up` or `down`. */
   deviceState(device: NetworkDevice | Network): string;
-  isDeviceDown(device: NetworkDevice): boolean;
   /** The storage that the nodes use for a disk: its own, or that of its replica after a failover. */
   sourceStorageOf(disk: Disk): Storage | undefined;
   nodeState(node: ClusterNode): string;
@@ -55,16 +59,8 @@ export interface StateView {
   diskState(disk: Disk): string;
 }
 
-/** The elements that do not start as declared, and a simulated state that has them. */
-export interface Deviations {
-  readonly names: ReadonlySet<string>;
-  readonly state: ClusterState;
-}
-
-/** Returns the state to show an element from; undefined if it is shown as declared. */
-export function stateFor(name: string, state?: ClusterState, deviations?: Deviations): ClusterState | undefined {
-  return state ?? (deviations?.names.has(name) ? deviations.state : undefined);
-}
+/** Who owns what. Displays take states from `src/run/status/` instead. */
+export type Owners = Pick<StateView, 'ownerOf' | 'ownerOfDisk' | 'guestClusterOf' | 'hostOf' | 'sourceStorageOf'>;
 
 /** Access to the state of a simulation by kind and name. */
 interface Recorded {
@@ -187,12 +183,7 @@ export function stateViewOf(cluster: Cluster, state: ClusterState | undefined, d
     },
     serviceState: ({ kind, name }) => record.text(kind, name, 'state'),
     deviceState,
-    isDeviceDown: (device) => deviceState(device) === 'down',
-    sourceStorageOf: (disk) => {
-      const replica = cluster.storages.get(disk.replica?.key);
-      const role = replica && record.text('replica', replicaSubject(disk.name, replica.name).name, 'state');
-      return role === 'primary' ? replica : cluster.storages.get(disk.values.storage?.key);
-    },
+    sourceStorageOf: (disk) => sourceStorageIn(cluster, state, disk),
     nodeState,
     groupState,
     resourceState,

@@ -1,24 +1,27 @@
 /** Chooses the state that a diagram shows: the start of the cluster, or a step of a simulation. */
 
 import { simulateStart, stateAfterStart } from '../analysis/placement/after-start';
+import { isRebalancing } from '../analysis/result/moved';
 import { blocksSimulation } from '../checks/codes';
 import type { ViewName } from '../diagram/diagram';
 import { buildScene } from '../diagram/formats/scene/build-scene';
 import type { Scene } from '../diagram/formats/scene/scene';
-import { stateViewOf, type Deviations } from '../diagram/state-view';
+import { withStatuses } from '../diagram/formats/scene/statuses';
+import { stateViewOf } from '../diagram/state-view';
 import type { DiagramRun, DiagramSource } from '../diagram/views/input';
 import type { Finding } from '../language/declaration';
 import type { Cluster, Collection } from '../model/cluster';
 import { isDiskResource, isVirtualMachine, type Resource } from '../model/elements';
 import { historyOf } from '../run/history';
-import { lastStops, shownNodeState } from '../run/node-stops';
-import { observedState } from '../run/observed';
-import { lostResourcesOfPartialRole } from '../run/partial-roles';
 import { endState, type ClusterState } from '../run/state';
-import { eventOf, type Outage, type Run, type Subject, type TraceEvent } from '../run/trace';
+import { actionsUntil, type Deviations } from '../run/status/moment';
+import { outagesOfSubject } from '../run/status/outage-steps';
+import { Statuses, statusesAt } from '../run/status/statuses';
+import type { Run, Subject, TraceEvent } from '../run/trace';
 import { groupBy } from '../util/arrays';
 import { memoize, memoizeSlices } from '../util/memoize';
 import { runToEnd } from '../util/slices';
+import { isOwnerChange } from './timeline/phases';
 
 /** Whether every group names an owner that is up, so that the design alone says what runs where. */
 function namesOwners({ groups, nodes }: Cluster): boolean {
@@ -41,9 +44,16 @@ function withoutRoles(cluster: Cluster): Cluster {
 /** With more groups, simulating the start would delay the diagram after a keystroke. */
 const maxGroupsToSimulate = 500;
 
+/** An address with one of these findings does not come online, whatever their severity. */
+const addressCodes: ReadonlySet<string> = new Set([
+  'network/address-outside-subnet',
+  'network/address-unusable',
+  'network/role-mismatch',
+]);
+
 /** An error in the language, such as a half-typed value, says nothing about the start: what is meant is unknown. */
 function mayPreventStart({ severity, code }: Finding): boolean {
-  return severity === 'error' && !blocksSimulation(code);
+  return addressCodes.has(code) || (severity === 'error' && !blocksSimulation(code));
 }
 
 function isLarge({ groups }: Cluster): boolean {
@@ -87,7 +97,8 @@ export function* findDeviations(cluster: Cluster): Generator<unknown, Deviations
   const { groups, guestClusters, nlbClusters, virtualMachines } = cluster;
   const state = yield* startOf(cluster);
   const [declared, started] = [stateViewOf(cluster, undefined), stateViewOf(cluster, state)];
-  const isOnline = (subject: Subject): boolean => observedState(cluster, state, subject) === 'online';
+  const statuses = new Statuses({ cluster, state });
+  const isOnline = (subject: Subject): boolean => statuses.of(subject)?.state === 'online';
   const others = [...guestClusters.all, ...nlbClusters.all, ...virtualMachines.all.filter(({ group }) => group === '')];
   const names = others.filter((element) => !isOnline(element)).map(({ name }) => name);
   for (const [index, group] of [...groups.all, ...guestClusters.all.flatMap((guest) => guest.groups)].entries()) {
@@ -100,14 +111,11 @@ export function* findDeviations(cluster: Cluster): Generator<unknown, Deviations
 }
 
 /** The graph for JSON, Mermaid and DOT. Outside a run it shows what is declared, except where the Overview needs owners. */
-export function sceneOf({ cluster, findings, state, run }: DiagramSource, view: ViewName): Scene {
+export function sceneOf(source: DiagramSource, view: ViewName): Scene {
+  const { cluster, findings, state, run } = source;
   const isSimulated = run !== undefined || (view === 'overview' && !namesOwners(cluster));
   const scene = buildScene(cluster, view, isSimulated ? state : undefined, findings);
-  const nodes = scene.nodes.map((one) => {
-    const node = one.kind === 'node' ? cluster.nodes.get(one.label.toLowerCase()) : undefined;
-    return node && one.state === 'down' ? { ...one, shownState: shownNodeState(node, one.state, run?.stops) } : one;
-  });
-  return { ...scene, nodes };
+  return withStatuses(scene, cluster, new Statuses(source));
 }
 
 /** The data that all steps of a run share. */
@@ -115,20 +123,14 @@ interface RunFacts extends Pick<DiagramRun, 'initial' | 'final' | 'changing'> {
   /** The starts of the cluster, and the forced failovers. */
   readonly startsAndFailovers: readonly TraceEvent[];
   readonly beforeActions: ClusterState;
-  /** The outages with the reason `no_partner`. */
-  readonly withoutPartner: readonly Outage[];
-  /** By the name of their subject. */
-  readonly outages: ReadonlyMap<string, readonly Outage[]>;
+  /** The events in which the load balancer gives a role another owner, by the name of that role. */
+  readonly rebalancings: ReadonlyMap<string, readonly TraceEvent[]>;
 }
 
 const factsOf = memoize((run: Run): RunFacts => {
   const changing = new Set<string>();
   for (const { changes } of run.events)
     for (const change of changes) if (change.property !== 'votes') changing.add(change.subject.name.toLowerCase());
-  const outages = groupBy(
-    [...run.outages, ...run.unlistedOutages.filter(({ began }) => began !== null)],
-    ({ subject }) => subject.name,
-  );
   const action = run.events.find(({ kind }) => kind === 'action');
   const beforeActions = action && action.time_ms > 0 ? historyOf(run).at(action.id - 1) : run.initial;
   const startsAndFailovers = run.events.filter(
@@ -136,17 +138,39 @@ const factsOf = memoize((run: Run): RunFacts => {
       (subject.kind === 'cluster' && subject.cluster === undefined && to === 'running') ||
       details?.may_lose_data !== undefined,
   );
-  const withoutPartner = run.outages.filter(({ waits }) => waits.some(({ why }) => why === 'no_partner'));
+  const rebalancings = groupBy(
+    run.events.filter(
+      (event) => event.id > (action?.id ?? Infinity) && isOwnerChange(event) && isRebalancing(run, event),
+    ),
+    ({ subject }) => subject.name,
+  );
   return {
     initial: run.initial,
     beforeActions,
     final: endState(run),
     changing,
     startsAndFailovers,
-    outages,
-    withoutPartner,
+    rebalancings,
   };
 });
+
+/** Returns the state from which moves are drawn. Those of the load balancer are no consequences of an action. */
+function originOfMoves(run: Run, step: number): ClusterState {
+  const { beforeActions, rebalancings } = factsOf(run);
+  if (rebalancings.size === 0) return beforeActions;
+  const history = historyOf(run);
+  return {
+    get: (kind, name, property, guest) => {
+      let origin = beforeActions.get(kind, name, property, guest);
+      if (kind !== 'group' || property !== 'owner') return origin;
+      for (const { id } of rebalancings.get(name) ?? []) {
+        const leavesOrigin = id <= step && history.at(id - 1).get(kind, name, property) === origin;
+        if (leavesOrigin) origin = history.at(id).get(kind, name, property);
+      }
+      return origin;
+    },
+  };
+}
 
 /** A run after `step` events, which lead to `state`; by default its end. */
 export function sourceInRun(
@@ -157,11 +181,7 @@ export function sourceInRun(
 ): DiagramSource {
   const facts = factsOf(run);
   const step = at?.step ?? run.events.length;
-  const now = eventOf(run.events, step)?.time_ms ?? -1;
-  const actions = run.input.actions
-    .filter(({ time_ms }) => time_ms <= now)
-    .sort((one, other) => one.time_ms - other.time_ms);
-  const stops = lastStops(run, step);
+  const actions = actionsUntil({ run, step });
   const awaitsForcedFailover = (role: string): boolean => {
     const last = facts.startsAndFailovers.findLast(
       ({ id, subject }) =>
@@ -169,37 +189,19 @@ export function sourceInRun(
     );
     return last?.subject.kind === 'cluster' && Number(last.details?.present) < Number(last.details?.needed);
   };
-  const outagesOf = (subject: Subject): readonly Outage[] =>
-    facts.outages.get(subject.name)?.filter((outage) => outage.subject.kind === subject.kind) ?? [];
-  const staysDown = (subject: Subject): boolean =>
-    outagesOf(subject).some(({ from_ms, to_ms }) => to_ms === null && from_ms <= Math.max(0, now));
-  const isDown = (subject: Subject): boolean =>
-    outagesOf(subject).some(({ began, ended }) => (began ?? 0) <= step && step < (ended ?? Infinity));
-  const hasOutage = (subject: Subject): boolean => outagesOf(subject).length > 0;
-  const endsPartial = (subject: Subject): boolean => lostResourcesOfPartialRole(cluster, run, subject).length > 0;
-  const countsAsFailed = (network: string, node: string): boolean =>
-    facts.withoutPartner.some(({ waits, ended }) => {
-      const { why, names = [] } = waits.findLast(({ from_ms }) => from_ms <= now) ?? {};
-      return step < (ended ?? Infinity) && why === 'no_partner' && names[0] === network && names[1] === node;
-    });
-  const hasEnded = step === run.events.length;
-  // Moves of the load balancer before the first action are not drawn as its consequences.
-  const initial = actions.length > 0 ? facts.beforeActions : facts.initial;
+  const hasOutage = (subject: Subject): boolean => outagesOfSubject(run, subject).length > 0;
+  const initial = actions.length > 0 ? originOfMoves(run, step) : facts.initial;
   return {
     cluster,
     findings,
     state: at?.state ?? facts.final,
+    at: { run, step },
     run: {
       ...facts,
       initial,
+      finalStatuses: statusesAt(cluster, run),
       actions,
-      stops,
-      hasEnded,
-      staysDown,
-      endsPartial,
-      isDown,
       hasOutage,
-      countsAsFailed,
       awaitsForcedFailover,
     },
   };

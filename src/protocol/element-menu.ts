@@ -159,7 +159,6 @@ function actionsIn(state: string | undefined, actions: readonly ElementAction[])
     case 'isolated':
       return ['repair', 'fail'];
     case 'paused':
-    case 'draining':
       return actions.map((action) => (action === 'drain' ? 'resume' : action));
     default:
       return actions;

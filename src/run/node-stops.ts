@@ -1,5 +1,4 @@
 /** Tells a node that runs without quorum from one without power. A run records both as down, as the cluster does. */
-import type { ClusterNode } from '../model/elements';
 import { memoize } from '../util/memoize';
 import { eventOf, type Run } from './trace';
 
@@ -26,11 +25,4 @@ export const nodeStops = memoize((run: Run): readonly NodeStop[] =>
 /** Returns the last stop of each node up to a step, by its name. */
 export function lastStops(run: Run, step: number): ReadonlyMap<string, NodeStop> {
   return new Map(nodeStops(run).flatMap((stop) => (stop.step <= step ? [[stop.node, stop]] : [])));
-}
-
-/** Returns the state that is shown for a node: `no_quorum` instead of `down` if its host runs. */
-export function shownNodeState(node: ClusterNode, recorded: string, stops?: ReadonlyMap<string, NodeStop>): string {
-  if (recorded !== 'down') return recorded;
-  // A node that the design declares as up, and that has never stopped, could not form the cluster.
-  return (stops?.get(node.name)?.lacksQuorum ?? node.values.state !== 'down') ? 'no_quorum' : recorded;
 }

@@ -1,7 +1,7 @@
 /**
  * The state of an element as its users experience it. The recorded state can lag behind: a role is still "online" in the
- * events that follow the loss of its node, and while its virtual machine boots or is paused. Diagrams, the editor and
- * the time line all show the observed state, so that they agree at every step.
+ * events that follow the loss of its node, and while its virtual machine boots or is paused. Debugger expressions
+ * read this state. Displays read `status/`, which also knows the outages that the cluster has not noticed yet.
  */
 
 import type { Cluster } from '../model/cluster';
@@ -11,7 +11,7 @@ import { shouldRun } from '../model/owners';
 import { servingIn } from './applications';
 import type { ClusterState } from './state';
 import { hasItsDisks, holderOfReplica, roleState } from './subjects';
-import type { Run, StateProperty, StateValue, Subject, SubjectKind } from './trace';
+import type { StateProperty, StateValue, Subject, SubjectKind } from './trace';
 
 function read(state: ClusterState, kind: SubjectKind, name: string, property: StateProperty): string | undefined {
   const value = state.get(kind, name, property);
@@ -159,10 +159,4 @@ export function observedState(cluster: Cluster, state: ClusterState, { kind, nam
     default:
       return recorded;
   }
-}
-
-/** Returns an observed state as it is shown at a step: a role that still waits for a node when the run has ended stays down. */
-export function stateAtStep(observed: string, { events, input }: Run, step: number): string {
-  const hasEnded = step === events.length && input.until_ms === undefined;
-  return hasEnded && (observed === 'queued' || observed === 'anti_affinity_conflict') ? 'stays_down' : observed;
 }

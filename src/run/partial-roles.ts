@@ -1,12 +1,11 @@
 /** What is down of a role or guest cluster that still runs in part. Verdicts count it as down; only the words differ. */
 
 import type { Cluster } from '../model/cluster';
-import { isDiskResource, isOtherRole, type Resource } from '../model/elements';
+import { isDiskResource, isOtherRole, type Resource, type Group } from '../model/elements';
 import { findGroup, guestOf, membersOf } from '../model/guest-clusters';
-import { shouldRun } from '../model/owners';
 import { historyOf } from './history';
 import { observedState } from './observed';
-import { endState } from './state';
+import { endState, type ClusterState } from './state';
 import { eventOf, subjectOf, type Run, type Subject } from './trace';
 
 /** Checks whether a resource is a name or an address by which clients reach its role. */
@@ -20,20 +19,29 @@ export function isService(resource: Resource): boolean {
 }
 
 /**
- * Returns the names of the resources that a role has lost by the end of a run, if it still has its network names, an address
- * and a service with its disks. Otherwise the list is empty.
+ * Returns the resources that a role has lost, if it still has its network names, an address and a service. Otherwise the
+ * list is empty.
  */
+export function resourcesLostBy(
+  { resources }: Group,
+  isOnline: (resource: Resource) => boolean,
+  isExpected: (resource: Resource) => boolean,
+): readonly Resource[] {
+  const online = resources.filter(isOnline);
+  const hasAddress = online.some(({ kind }) => kind === 'ip_address');
+  const lost = resources.filter(
+    (resource) => !isOnline(resource) && isExpected(resource) && !(hasAddress && resource.kind === 'ip_address'),
+  );
+  return online.some(isService) && !lost.some(isAccessPoint) ? lost : [];
+}
+
+/** Returns the names of the resources that a role has lost if it ends partially online. Otherwise the list is empty. */
 export function lostResourcesOfPartialRole(cluster: Cluster, run: Run, { kind, name }: Subject): readonly string[] {
   const group = kind === 'group' ? findGroup(cluster, name.toLowerCase()) : undefined;
   if (!group || !isOtherRole(group)) return [];
-  const isOnline = (resource: Resource, state = endState(run)): boolean =>
+  const isOnlineIn = (state: ClusterState) => (resource: Resource) =>
     observedState(cluster, state, subjectOf('resource', resource.name)) === 'online';
-  const online = group.resources.filter((one) => isOnline(one));
-  const hasAddress = online.some((one) => one.kind === 'ip_address');
-  const lost = group.resources.filter(
-    (one) => !isOnline(one) && isOnline(one, run.initial) && !(hasAddress && one.kind === 'ip_address'),
-  );
-  return online.some(isService) && !lost.some(isAccessPoint) ? lost.map((one) => one.name) : [];
+  return resourcesLostBy(group, isOnlineIn(endState(run)), isOnlineIn(run.initial)).map((resource) => resource.name);
 }
 
 /** A service that a partially online role still runs at the end. */
@@ -69,16 +77,4 @@ export function remainingServicesOf(cluster: Cluster, run: Run, role: Subject): 
     }
     return down_ms === undefined ? { name, outage_ms, back_ms } : [];
   });
-}
-
-/** Returns the roles that are down in a guest cluster that still runs at the end; for anything else, the subject itself. */
-export function downSubjectsOf(cluster: Cluster, run: Run, subject: Subject): readonly Subject[] {
-  const guest = subject.kind === 'guest_cluster' ? cluster.guestClusters.get(subject.name.toLowerCase()) : undefined;
-  const stateOf = (one: Subject): string | undefined => observedState(cluster, endState(run), one);
-  if (!guest || stateOf(subject) === 'down') return [subject];
-  const roles = guest.groups
-    .filter((group) => shouldRun(group) && group.resources.length > 0)
-    .map(({ name }) => subjectOf('group', name))
-    .filter((role) => stateOf(role) !== 'online');
-  return roles.length > 0 ? roles : [subject];
 }

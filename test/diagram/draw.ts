@@ -6,12 +6,14 @@ import type { Diagram, DiagramOptions, Shape, ViewName } from '../../src/diagram
 import { drawDiagram } from '../../src/diagram/draw';
 import { buildScene } from '../../src/diagram/formats/scene/build-scene';
 import type { Scene } from '../../src/diagram/formats/scene/scene';
+import { withStatuses } from '../../src/diagram/formats/scene/statuses';
 import type { FailurePreview } from '../../src/diagram/preview';
 import type { DiagramSource } from '../../src/diagram/views/input';
 import { historyOf } from '../../src/run/history';
 import { endState, type ClusterState } from '../../src/run/state';
 import { sourceAtStart, sourceInRun } from '../../src/presentation/diagram-source';
 import { inlineLayout } from '../../src/diagram/layout/engine';
+import { Statuses } from '../../src/run/status/statuses';
 import { simulate } from '../../src/simulation/simulate';
 import { clusterOf, designOf } from '../support/design';
 
@@ -57,7 +59,8 @@ export function stateAfter(text: string, ...actions: readonly string[]): Cluster
 }
 
 export function sceneOf(text: string, view: ViewName, state?: ClusterState): Scene {
-  return buildScene(clusterOf(text), view, state);
+  const cluster = clusterOf(text);
+  return withStatuses(buildScene(cluster, view, state), cluster, new Statuses({ cluster, state }));
 }
 
 /** Throws if there is no such shape. */

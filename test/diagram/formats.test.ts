@@ -17,6 +17,7 @@ describe('a scene as JSON', () => {
       detail: 'SAN1 · LUN 2 · 200 GB',
       parent: 'node:HostA',
       state: 'online',
+      service: 'available',
       range,
     });
   });

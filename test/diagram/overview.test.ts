@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { smallDesign } from '../analysis/small-design';
 import { stateLook } from '../../src/diagram/paint/states';
 import { toSvgText } from '../../src/diagram/paint/tree';
-import { observedState } from '../../src/run/observed';
 import { clusterWith } from './designs';
 import { contentOf, diagramAfter, diagramOf, draw, shapeOf, sourceOf, stepsOf, views } from './draw';
 import { exampleText } from './examples';
@@ -151,35 +150,6 @@ describe('the color green', () => {
       expect(shown.map(({ state }) => stateLook(state)?.glyph)).not.toContain('online');
     }
   });
-
-  it.each(['0s fail node LAB-03', '0s fail disk CSV2', '0s fail storage Array', '0s crash virtual_machine SQL-01'])(
-    'every state of a VM is the observed one at each step after %s',
-    async (action) => {
-      for (const step of stepsOf(lab, [action])) {
-        const expected =
-          step.state && observedState(step.cluster, step.state, { kind: 'virtual_machine', name: 'SQL-01' });
-        const lacksDisk = [
-          step.state?.get('storage', 'Array', 'state'),
-          step.state?.get('disk', 'CSV2', 'state'),
-        ].includes('failed');
-        const shown =
-          expected === 'online'
-            ? lacksDisk
-              ? 'no_storage'
-              : expected
-            : step.run?.hasEnded === true
-              ? 'stays_down'
-              : expected;
-        for (const one of views) {
-          const { shapes } = await draw(step, { view: one });
-          const states = shapes.flatMap(({ element, state }) =>
-            element === 'resource:SQL-01' && state ? [state] : [],
-          );
-          expect([...new Set(states)]).toEqual([shown]);
-        }
-      }
-    },
-  );
 });
 
 describe('a folded storage', () => {

@@ -1,6 +1,7 @@
 /** Writes the graph of a view as Graphviz DOT, Mermaid or JSON. */
 
 import type { Range } from '../../language/span';
+import { isImpaired, type ServiceLevel } from '../../run/status/states';
 import { joinDetails } from '../labels';
 import { stateLook } from '../paint/states';
 import type { Scene, SceneEdge, SceneNode } from './scene/scene';
@@ -17,16 +18,18 @@ function dotString(text: string): string {
     .replace(/&(?=#?\w+;)/g, '&amp;')}"`;
 }
 
-function hasFailed({ state, shownState = state }: SceneNode): boolean {
-  return stateLook(shownState)?.glyph === 'failed';
+const colors: Readonly<Partial<Record<ServiceLevel, string>>> = { unavailable: 'red', partial: 'orange' };
+
+function colorOf({ status }: SceneNode): string | undefined {
+  return status && colors[status.service];
 }
 
-/** The detail of an element. It begins with the state if that has failed or lacks quorum, and the detail does not say so. */
-function detailOf(node: SceneNode): string {
-  const { state, shownState = state } = node;
-  const word = hasFailed(node) || shownState !== state ? stateLook(shownState)?.word : undefined;
-  if (word !== undefined && node.detail === state) return word;
-  return word === undefined || node.detail.includes(word) ? node.detail : joinDetails(word, node.detail);
+/** The detail of an element. That of an impaired element begins with its state, unless it says so already. */
+function detailOf({ status, state, detail }: SceneNode): string {
+  if (!status || !isImpaired(status)) return detail;
+  const { word } = stateLook(status.state);
+  if (detail === state) return word;
+  return detail.includes(word) ? detail : joinDetails(word, detail);
 }
 
 function label(node: SceneNode): string {
@@ -59,13 +62,16 @@ export function toDot(scene: Scene): string {
   const write = (node: SceneNode, indent: string): readonly string[] => {
     const inside = children.get(node.id) ?? [];
     const name = names.get(node.id) ?? '';
+    const color = colorOf(node);
     if (isCluster(scene, node, inside)) {
       const lines = inside.flatMap((child) => write(child, `${indent}  `));
+      // After the contents, so that the clusters inside do not inherit it.
+      if (color) lines.push(`${indent}  color=${color};`);
       return [`${indent}subgraph cluster_${name} {`, `${indent}  label=${label(node)};`, ...lines, `${indent}}`];
     }
     const shape = node.kind === 'gate' ? 'hexagon' : 'box';
     return [
-      `${indent}${name} [label=${label(node)}, shape=${shape}${hasFailed(node) ? ', color=red' : ''}];`,
+      `${indent}${name} [label=${label(node)}, shape=${shape}${color ? `, color=${color}` : ''}];`,
       ...inside.flatMap((child) => write(child, indent)),
     ];
   };
@@ -153,8 +159,11 @@ export function toMermaid(scene: Scene): string {
     if (ends.includes(undefined)) return [];
     return [`  ${ends[0] ?? ''} ${missing ? '-. missing .->' : arrows[kind]} ${ends[1] ?? ''}`];
   });
-  const failed = scene.nodes.filter(hasFailed).map(({ id }) => `  style ${names.get(id) ?? ''} stroke:red`);
-  return ['flowchart LR', ...nodes, ...edges, ...failed, ''].join('\n');
+  const marks = scene.nodes.flatMap((node) => {
+    const color = colorOf(node);
+    return color ? `  style ${names.get(node.id) ?? ''} stroke:${color}` : [];
+  });
+  return ['flowchart LR', ...nodes, ...edges, ...marks, ''].join('\n');
 }
 
 /** An element of a scene in the output of `hacluster graph --format json`. */
@@ -165,6 +174,7 @@ interface SceneJsonNode {
   readonly detail: string;
   readonly parent: string | null;
   readonly state: string | null;
+  readonly service: ServiceLevel | null;
   readonly range: Range | null;
 }
 
@@ -214,9 +224,9 @@ function withoutGates(scene: Scene): readonly SceneJsonEdge[] {
 export function sceneToJson(scene: Scene, view: string, locate: (id: string) => Range | undefined): SceneJson {
   const nodes = scene.nodes
     .filter(({ kind }) => kind !== 'gate')
-    .map(({ id, kind, label, detail, parent = null, state = null }) => {
+    .map(({ id, kind, label, detail, parent = null, state = null, status }) => {
       const range = locate(id) ?? null;
-      return { id, kind, label, detail, parent, state, range };
+      return { id, kind, label, detail, parent, state, service: status?.service ?? null, range };
     });
   return { version: 1, view, nodes, edges: withoutGates(scene) };
 }

@@ -1,5 +1,6 @@
 /** A card: an icon, a whole name, a detail and a state. This file sets its text to a width; texts wrap and are never cut. */
 
+import type { ShownState } from '../../run/status/states';
 import { formatNumber } from '../../util/text';
 import type { Shape, ShapeKind } from '../diagram';
 import { textWidth, wrapText, type TextStyle } from '../paint/text';
@@ -61,7 +62,7 @@ export interface Card {
   readonly detailPlace?: 'auto' | 'below' | 'behind' | undefined;
   /** What screen readers say in addition to the visible text. */
   readonly description?: string | undefined;
-  readonly state?: string | undefined;
+  readonly state?: ShownState | undefined;
   readonly style?: CardStyle | undefined;
   readonly bold?: boolean | undefined;
   readonly toggle?: Shape['toggle'];

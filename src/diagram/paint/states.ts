@@ -1,5 +1,6 @@
 /** The word, color and glyph of each state. */
 
+import { isShownState, type ShownState } from '../../run/status/states';
 import type { Ink, ColorRole } from './theme';
 import { element, type Tree } from './tree';
 
@@ -25,7 +26,7 @@ const looks: Readonly<Record<GlyphName, Pick<StateLook, 'role' | 'tint'>>> = {
 };
 
 /** Glyph and text of each state. */
-const states: Readonly<Record<string, readonly [glyph: GlyphName, word: string]>> = {
+const states: Readonly<Record<ShownState, readonly [glyph: GlyphName, word: string]>> = {
   online: ['online', 'online'],
   up: ['online', 'up'],
   running: ['online', 'running'],
@@ -37,6 +38,9 @@ const states: Readonly<Record<string, readonly [glyph: GlyphName, word: string]>
   no_link: ['failed', 'no link'],
   unreachable: ['failed', 'unreachable'],
   no_storage: ['failed', 'no storage'],
+  no_network: ['failed', 'no network'],
+  not_responding: ['failed', 'not responding'],
+  paused_critical: ['failed', 'paused'],
   offline: ['offline', 'offline'],
   standby: ['offline', 'not in use'],
   counts_as_failed: ['failed', 'counts as failed'],
@@ -50,12 +54,11 @@ const states: Readonly<Record<string, readonly [glyph: GlyphName, word: string]>
   joining: ['pending', 'joining'],
   starting: ['pending', 'starting'],
   partial_online: ['partial', 'partially online'],
-  roles_down: ['partial', 'roles down'],
+  roles_down: ['failed', 'roles down'],
   no_quorum: ['partial', 'up, but no quorum'],
   too_few_votes: ['partial', 'too few votes'],
   forced: ['partial', 'forced quorum'],
   paused: ['paused', 'paused'],
-  draining: ['paused', 'draining'],
   isolated: ['isolated', 'isolated'],
   partitioned: ['isolated', 'partitioned'],
   quarantined: ['isolated', 'quarantined'],
@@ -65,10 +68,11 @@ const states: Readonly<Record<string, readonly [glyph: GlyphName, word: string]>
 };
 
 /** Returns the appearance of a state; undefined if there is none or it is unknown. */
+export function stateLook(state: ShownState): StateLook;
+export function stateLook(state: string | undefined): StateLook | undefined;
 export function stateLook(state: string | undefined): StateLook | undefined {
-  const known = state === undefined || !Object.hasOwn(states, state) ? undefined : states[state];
-  if (!known) return undefined;
-  const [glyph, word] = known;
+  if (!isShownState(state)) return undefined;
+  const [glyph, word] = states[state];
   return { word, glyph, ...looks[glyph] };
 }
 
@@ -78,7 +82,7 @@ const bySeverity: readonly GlyphName[] = [
 ];
 
 /** Returns the most severe state; undefined if there is none. */
-export function worstState(given: readonly (string | undefined)[]): string | undefined {
+export function worstState<State extends string>(given: readonly (State | undefined)[]): State | undefined {
   const weight = (state: string | undefined): number => {
     const look = stateLook(state);
     return look ? bySeverity.indexOf(look.glyph) : bySeverity.length;

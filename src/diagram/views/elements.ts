@@ -2,30 +2,23 @@
 
 import type { ClusterNode, Disk, Network, Server, Storage, Switch } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
-import { isConnected } from '../../model/networks';
 import { countVotes, majorityOf, quorumSetup } from '../../model/quorum';
 import { storagesOf } from '../../model/replicas';
 import { siteOf } from '../../model/sites';
 import { isStated } from '../../model/stated';
+import { stateFor } from '../../run/status/moment';
+import type { ShownState } from '../../run/status/states';
 import { formatCount } from '../../util/text';
 import { ids, machineClusterId, type MachineCluster } from '../ids';
 import type { Card } from '../layout/card';
 import type { ShapeKind } from '../diagram';
 import { joinDetails } from '../labels';
-import { worstState } from '../paint/states';
-import { stateFor } from '../state-view';
 import { steadyCache, type ViewInput } from './input';
-import { isDomainController, roleOf, stateDetail } from './roles';
+import { isDomainController, stateDetail } from './roles';
 
 /** The card of a declared element. */
-export function elementCard(id: string, kind: ShapeKind, name: string, state: string | undefined): Card {
+export function elementCard(id: string, kind: ShapeKind, name: string, state: ShownState | undefined): Card {
   return { id, element: id, kind, name, state };
-}
-
-/** Returns the state of a site, rack or cluster from those of its nodes. */
-export function stateOfNodes(nodeStates: readonly string[]): string | undefined {
-  const states = new Set(nodeStates);
-  return !states.has('down') ? worstState([...states]) : states.size === 1 ? 'down' : 'partial_online';
 }
 
 /** The role of a network, in words. */
@@ -36,29 +29,13 @@ export const networkRoles: Readonly<Record<Network['values']['role'], string>> =
   cluster_and_client: 'cluster and clients',
 };
 
-/** A network is without a link if every node on it is down or has lost its link. */
-export function networkCard(network: Network, input: ViewInput): Card {
-  const { name } = network;
-  const own = input.observed('network', name) ?? 'up';
-  const nodes = input.source.run ? input.cluster.nodes.all.filter((node) => isConnected(node, network)) : [];
-  const isLinked = (node: ClusterNode): boolean =>
-    input.nodeState(node) !== 'down' && isOnNetwork(node, network, input);
-  const linked = nodes.filter(isLinked);
-  if (linked.length > 0 && linked.every((node) => input.source.run?.countsAsFailed(name, node.name)))
-    return elementCard(ids.network(name), 'network', name, 'counts_as_failed');
-  const isUnlinked = own === 'up' && nodes.length > 0 && linked.length === 0;
-  return elementCard(ids.network(name), 'network', name, isUnlinked ? 'no_link' : own);
-}
-
-/** Whether a node has a link on a network now. */
-export function isOnNetwork(node: ClusterNode, network: Network, input: ViewInput): boolean {
-  return input.connectivity.hasLink(node, network) && !input.isDisconnected(node.key, 'network', network.key);
+export function networkCard(network: Network, { statuses }: ViewInput): Card {
+  return elementCard(ids.network(network.name), 'network', network.name, statuses.infrastructure.networkState(network));
 }
 
 /** Whether a node has a working path to a storage now. */
 export function hasWorkingPath(node: ClusterNode, storage: Storage | undefined, input: ViewInput): boolean {
-  if (!storage) return true;
-  return input.connectivity.reachesStorage(node, storage) && !input.isDisconnected(node.key, 'storage', storage.key);
+  return !storage || input.statuses.infrastructure.hasPath(node, storage);
 }
 
 /** Whether a node has a path to a disk or to its replica. */
@@ -68,9 +45,9 @@ export function hasPathToCopy(node: ClusterNode, disk: Disk, input: ViewInput): 
 }
 
 /** The card of a switch or server. The detail says what has happened to it, or what a server is for. */
-export function deviceCard(device: Switch | Server, { cluster, stateView }: ViewInput): Card {
+export function deviceCard(device: Switch | Server, { cluster, statuses }: ViewInput): Card {
   const { kind, name } = device;
-  const state = stateView.deviceState(device);
+  const state = statuses.of(device)?.state;
   const isWitness = quorumSetup(cluster).witness?.toLowerCase().startsWith(`\\\\${device.key}\\`) === true;
   const uses = joinDetails(
     isDomainController(cluster, device) ? 'domain controller' : undefined,
@@ -89,15 +66,9 @@ const storageKinds: Readonly<Record<Storage['values']['kind'], string>> = {
   third_party: 'third party',
 };
 
-/** Returns the state that is shown for a storage: the observed one, or `unreachable`. */
-export function storageState({ name, key }: Storage, input: ViewInput): string {
-  const own = input.observed('storage', name) ?? 'online';
-  return own !== 'failed' && input.unreachableStorages.has(key) ? 'unreachable' : own;
-}
-
 export function storageCard(storage: Storage, input: ViewInput): Card {
   const { name, values } = storage;
-  const state = storageState(storage, input);
+  const state = input.statuses.infrastructure.storageState(storage);
   const site = input.cluster.sites.get(siteOf(input.cluster, storage));
   return {
     ...elementCard(ids.storage(name), 'storage', name, state),
@@ -117,7 +88,7 @@ export interface OwnedDisk {
   readonly owner: string | undefined;
   /** The owner at the start of the run, if that is another one. */
   readonly from: string | undefined;
-  readonly state: string;
+  readonly state: ShownState;
 }
 
 /** Returns a disk with its current owner and state. */
@@ -129,11 +100,7 @@ export function ownedDisk(disk: Disk, input: ViewInput): OwnedDisk {
   const first = initialView?.ownerOfDisk(disk);
   const isWitness = cluster.quorum?.values.witness?.key === disk.key;
   const storage = stateView.sourceStorageOf(disk);
-  const hasFailed = isWitness && input.observed('witness', disk.name) === 'failed';
-  const own = hasFailed ? 'failed' : (input.observed('disk', disk.name) ?? stateView.diskState(disk));
-  const isLost = own === 'failed' || (own === 'online' && input.failedDisks.has(disk.key));
-  const isCut = storage !== undefined && storageState(storage, input) === 'unreachable';
-  const state = isCut && (isLost || own === 'offline') ? 'unreachable' : isLost ? 'failed' : own;
+  const state = input.statuses.infrastructure.diskState(disk);
   return {
     id,
     name: disk.name,
@@ -186,13 +153,13 @@ interface ShownVotes {
   readonly text: string;
 }
 
-function countedVotes({ cluster, source }: ViewInput): Omit<ShownVotes, 'isForced' | 'text'> {
+function countedVotes({ cluster, source, statuses }: ViewInput): Omit<ShownVotes, 'isForced' | 'text'> {
   const state = stateFor(cluster.name, source.state, source.deviations);
   const setup = quorumSetup(cluster);
   if (state) {
     const read = (property: 'present' | 'votes' | 'needed'): number =>
       Number(state.get('cluster', cluster.name, property));
-    const hasQuorum = state.get('cluster', cluster.name, 'state') === 'running';
+    const hasQuorum = statuses.infrastructure.clusterState() !== 'stopped';
     const hasWitnessVote = state.get('witness', setup.witness ?? '', 'votes') === 1;
     return { present: read('present'), total: read('votes'), needed: read('needed'), hasWitnessVote, hasQuorum };
   }
@@ -210,9 +177,8 @@ function countedVotes({ cluster, source }: ViewInput): Omit<ShownVotes, 'isForce
 export function votesOf(input: ViewInput): ShownVotes {
   const { cluster, run, state } = input.source;
   const votes = countedVotes(input);
-  const { present, total, needed, hasQuorum } = votes;
-  const isForced =
-    hasQuorum && present < needed && run?.actions.some(({ phrase }) => phrase.form === 'force quorum') === true;
+  const { present, total } = votes;
+  const isForced = input.statuses.infrastructure.clusterState() === 'forced';
   const isRecounted =
     run !== undefined &&
     (run.initial.get('cluster', cluster.name, 'votes') !== total ||
@@ -223,20 +189,12 @@ export function votesOf(input: ViewInput): ShownVotes {
   return { ...votes, isForced, text: isForced ? 'forced quorum' : count };
 }
 
-/** Whether a guest cluster has stopped in a run, which its members do not show. */
-export function lacksQuorum({ kind, name }: MachineCluster, { source: { run, state } }: ViewInput): boolean {
-  return kind === 'guest_cluster' && run !== undefined && state?.get(kind, name, 'state') === 'stopped';
-}
-
 /** The detail names the members, or says how many of them run. */
 export function serviceCard(service: MachineCluster, input: ViewInput): Card {
   const members = membersOf(input.cluster, service);
-  const running = members.filter((machine) => {
-    const group = input.cluster.groups.get(machine.group);
-    return (input.observed('virtual_machine', machine.name) ?? roleOf(group ?? machine, input).state) === 'online';
-  }).length;
-  const declared = running === members.length && running > 0 ? 'online' : running > 0 ? 'partial_online' : 'offline';
-  const state = input.observed(service.kind, service.name) ?? declared;
+  const { services } = input.statuses;
+  const running = members.filter((machine) => services.ofMachine(machine).service === 'available').length;
+  const { state, reason } = services.ofMachineCluster(service);
   const kind = service.kind === 'guest_cluster' ? 'guest cluster' : 'NLB cluster';
   const all = formatCount(members.length, 'member');
   const count =
@@ -248,7 +206,7 @@ export function serviceCard(service: MachineCluster, input: ViewInput): Card {
   return {
     ...elementCard(machineClusterId(service), service.kind, service.name, state),
     detail: joinDetails(
-      lacksQuorum(service, input) ? 'no quorum' : state === 'roles_down' ? stateDetail(state)?.detail : kind,
+      input.statuses.lacksQuorum(service) ? 'no quorum' : reason === 'roles_down' ? stateDetail(reason)?.detail : kind,
       count,
     ),
   };

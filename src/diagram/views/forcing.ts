@@ -16,14 +16,14 @@ function hasFailed({ key }: Disk, { source }: ViewInput): boolean {
   return last?.phrase.form === 'fail disk';
 }
 
-function isMember(node: ClusterNode, { stateView }: ViewInput): boolean {
-  return ['up', 'paused', 'draining'].includes(stateView.nodeState(node));
+function isMember(node: ClusterNode, { statuses }: ViewInput): boolean {
+  return statuses.of(node)?.service === 'available';
 }
 
 function diskTargets(disk: Disk, input: ViewInput): readonly string[] {
   const { cluster, stateView } = input;
   const target = storagesOf(cluster, disk).find((storage) => storage !== stateView.sourceStorageOf(disk));
-  if (!target || input.observed('storage', target.name) === 'failed' || hasFailed(disk, input)) return [];
+  if (!target || input.statuses.of(target)?.state === 'failed' || hasFailed(disk, input)) return [];
   const isUsable = cluster.nodes.all.some((node) => isMember(node, input) && hasWorkingPath(node, target, input));
   return isUsable ? [ids.replica(disk.name, target.name), ids.disk(disk.name)] : [];
 }
@@ -37,7 +37,7 @@ function groupTargets(group: Group, input: ViewInput): readonly string[] {
   const isWaiting = group.guestCluster === undefined && input.source.run?.awaitsForcedFailover(group.name) === true;
   const targets = replicas
     .flatMap(({ key }) => cluster.nodes.get(key) ?? [])
-    .filter((node) => stateView.nodeState(node) === 'up' && (isWaiting || node.name !== stateView.ownerOf(group)))
+    .filter((node) => input.nodeState(node) === 'up' && (isWaiting || node.name !== stateView.ownerOf(group)))
     .map((node) => ids.replica(name, node.name));
   return targets.length === 0 ? [] : [...targets, ids.group(group.name), ids.resource(name)];
 }

@@ -1,30 +1,21 @@
 /** The input of every view: the design, its state, its findings and the choices of the reader. */
 
 import type { Finding } from '../../language/declaration';
-import { Connectivity } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
-import {
-  isDiskResource,
-  type ClusterNode,
-  type Disk,
-  type Group,
-  type Network,
-  type Site,
-  type Storage,
-} from '../../model/elements';
+import { isDiskResource, type ClusterNode, type Group, type Site } from '../../model/elements';
 import { findGroup } from '../../model/guest-clusters';
-import { pathNetworksOf } from '../../model/networks';
 import { siteOf } from '../../model/sites';
 import type { RunInput } from '../../run/input';
-import { observedState } from '../../run/observed';
-import { shownNodeState, type NodeStop } from '../../run/node-stops';
 import type { ClusterState } from '../../run/state';
-import type { Subject, SubjectKind } from '../../run/trace';
+import type { Moment } from '../../run/status/moment';
+import type { ShownState } from '../../run/status/states';
+import { Statuses } from '../../run/status/statuses';
+import type { Subject } from '../../run/trace';
 import { anchorsOf, findingCounts, isOneCard } from '../anchors';
 import type { Diagram, DiagramOptions, FindingCount } from '../diagram';
 import { ids, parseId, resourceId, roleId } from '../ids';
 import type { LayoutBlock } from '../layout/blocks';
-import { stateFor, stateViewOf, type Deviations, type StateView } from '../state-view';
+import { stateViewOf, type Owners } from '../state-view';
 import { missingDependencies } from './missing-dependencies';
 
 /** The run that a diagram shows a step of. */
@@ -32,48 +23,23 @@ export interface DiagramRun {
   readonly initial: ClusterState;
   /** Views use the end to choose one layout for all steps. */
   readonly final: ClusterState;
+  readonly finalStatuses: Statuses;
   /** The actions that have been carried out. */
   readonly actions: RunInput['actions'];
   /** Keys of the elements whose state or owner changes at any time in the run. The same object for every step. */
   readonly changing: ReadonlySet<string>;
-  /** The last stop of each node, by its name. */
-  readonly stops: ReadonlyMap<string, NodeStop>;
-  /** Whether this is the last step. */
-  readonly hasEnded: boolean;
-  /** Whether a virtual machine or another role is in an outage that never ends. */
-  staysDown(subject: Subject): boolean;
-  /** Whether such a role still runs in part at the end. */
-  endsPartial(subject: Subject): boolean;
-  /** Whether a service or application is in an outage at this step. */
-  isDown(subject: Subject): boolean;
-  /** Whether it has an outage at any time in the run. */
+  /** Whether a service or application has an outage at any time in the run. */
   hasOutage(subject: Subject): boolean;
-  /** Whether a role is down because no other node can confirm that this network works on this node. Takes names. */
-  countsAsFailed(network: string, node: string): boolean;
   /** Whether quorum was forced, and the availability group of a role has not been forced to fail over since. */
   awaitsForcedFailover(role: string): boolean;
 }
 
-/** What the simulation says about the failure of the selected element. */
-export interface SelectedFailure {
-  readonly sentence: Diagram['sentence'];
-  /** Ids of the elements that stay down, are interrupted, or are not tested. */
-  readonly lost: ReadonlySet<string>;
-  readonly dependents: Diagram['dependents'];
-}
-
 /** The design and the state that a diagram shows. */
-export interface DiagramSource {
-  readonly cluster: Cluster;
-  /** Left out: everything is as the design declares it. */
-  readonly state?: ClusterState | undefined;
+export interface DiagramSource extends Moment {
   /** Without `state`: a state that has the owners of the disks in no group. */
   readonly sharedDisks?: ClusterState | undefined;
-  /** Without `state`: the exceptions to what is declared. */
-  readonly deviations?: Deviations | undefined;
   readonly run?: DiagramRun | undefined;
   readonly findings?: readonly Finding[] | undefined;
-  readonly failure?: SelectedFailure | undefined;
 }
 
 /** A source and the options, with what all views derive from them. */
@@ -85,10 +51,10 @@ export interface ViewInput {
   readonly options: DiagramOptions;
   /** The width without the margins, in px. */
   readonly width: number;
-  readonly stateView: StateView;
-  /** Owners and states at the start and at the end of the run; undefined without a run. */
-  readonly initialView: StateView | undefined;
-  readonly finalView: StateView | undefined;
+  readonly stateView: Owners;
+  /** Owners at the start and at the end of the run; undefined without a run. */
+  readonly initialView: Owners | undefined;
+  readonly finalView: Owners | undefined;
   readonly findings: ReadonlyMap<string, FindingCount>;
   /** The id under which this view shows the selected element. */
   readonly selected: string | undefined;
@@ -96,19 +62,11 @@ export interface ViewInput {
   /** Ids that leave their merged cards. */
   readonly pinned: ReadonlySet<string>;
   readonly unfolded: ReadonlySet<string>;
-  /** The connections through the switches and adapters that work. */
-  readonly connectivity: Connectivity;
-  /** Keys of the storages that work, but to which no running host has a path any more. */
-  readonly unreachableStorages: ReadonlySet<string>;
+  readonly statuses: Statuses;
   /** Keys of the disks that have failed in the run, or whose source storage has failed or is unreachable. */
   readonly failedDisks: ReadonlySet<string>;
   readonly missingIn: ReturnType<typeof missingDependencies>;
-  /** Returns the state that is shown for a node: `no_quorum` instead of `down` if its host runs. */
-  readonly nodeState: (node: ClusterNode) => string;
-  /** Returns the observed state of an element; undefined if there is no state. */
-  observed(kind: SubjectKind, name: string): string | undefined;
-  /** Whether an action has disconnected a node from a network or storage. All are given by key. */
-  readonly isDisconnected: (node: string, kind: 'network' | 'storage', key: string) => boolean;
+  readonly nodeState: (node: ClusterNode) => ShownState;
 }
 
 /** A view that is ready to be placed. */
@@ -176,56 +134,6 @@ function matchesOf(cluster: Cluster, { view, search = '' }: DiagramOptions): Rea
   return new Set(found.map(({ id }) => id));
 }
 
-function disconnections(actions: DiagramRun['actions']): ReadonlySet<string> {
-  const cut = new Set<string>();
-  for (const { phrase } of actions) {
-    const [verb, kind = ''] = phrase.form.split(' ');
-    const key = [kind, ...phrase.arguments.map(({ words }) => words[0]?.text.toLowerCase())].join('\n');
-    if (verb === 'disconnect') cut.add(key);
-    if (verb === 'connect') cut.delete(key);
-  }
-  return cut;
-}
-
-function unreachableStoragesOf(
-  { cluster, state, run }: DiagramSource,
-  { connectivity, nodeState, isDisconnected }: Pick<ViewInput, 'connectivity' | 'nodeState' | 'isDisconnected'>,
-): ReadonlySet<string> {
-  if (!run) return new Set();
-  const hasNetwork = (node: ClusterNode, storage: Storage): boolean => {
-    const networks = pathNetworksOf(storage).flatMap(({ key }) => cluster.networks.get(key) ?? []);
-    const works = ({ key, name }: Network): boolean =>
-      state?.get('network', name, 'state') !== 'down' && !isDisconnected(node.key, 'network', key);
-    return networks.length === 0 || networks.some(works);
-  };
-  const isUsable = (node: ClusterNode, storage: Storage): boolean =>
-    nodeState(node) !== 'down' &&
-    hasNetwork(node, storage) &&
-    connectivity.reachesStorage(node, storage) &&
-    !isDisconnected(node.key, 'storage', storage.key);
-  const unused = cluster.storages.all.filter((storage) => !cluster.nodes.all.some((node) => isUsable(node, storage)));
-  const designed = unused.length > 0 ? new Connectivity(cluster) : undefined;
-  const lost = unused.filter((storage) => cluster.nodes.all.some((node) => designed?.reachesStorage(node, storage)));
-  return new Set(lost.map(({ key }) => key));
-}
-
-function failedDisksOf(
-  { cluster, state, run }: DiagramSource,
-  stateView: StateView,
-  unreachable: ReadonlySet<string>,
-): ReadonlySet<string> {
-  if (!state || !run) return new Set();
-  const hasFailed = (element: Disk | Storage | undefined): boolean =>
-    element !== undefined &&
-    run.changing.has(element.key) &&
-    state.get(element.kind, element.name, 'state') === 'failed';
-  const failed = cluster.disks.all.filter((disk) => {
-    const storage = stateView.sourceStorageOf(disk);
-    return hasFailed(disk) || hasFailed(storage) || unreachable.has(storage?.key ?? '');
-  });
-  return new Set(failed.map(({ key }) => key));
-}
-
 /** Prepares a source for a view. */
 export function viewInputOf(source: DiagramSource, options: DiagramOptions): ViewInput {
   const { cluster, state, deviations, run, findings = [] } = source;
@@ -233,16 +141,13 @@ export function viewInputOf(source: DiagramSource, options: DiagramOptions): Vie
   const selected = options.selected === undefined ? undefined : shownId(cluster, options, options.selected);
   const matches = matchesOf(cluster, options);
   const pinned = new Set([...(selected === undefined ? [] : [selected]), ...[...matches].slice(0, maxPinned)]);
-  const cut = disconnections(run?.actions ?? []);
   const stateView = stateViewOf(cluster, state, deviations);
-  const paths: Pick<ViewInput, 'connectivity' | 'nodeState' | 'isDisconnected'> = {
-    connectivity: new Connectivity(cluster, (part) => stateView.isDeviceDown(part)),
-    nodeState: (node) => shownNodeState(node, stateView.nodeState(node), run?.stops),
-    isDisconnected: (node, kind, key) => cut.size > 0 && cut.has(`${kind}\n${node}\n${key}`),
-  };
-  const unreachableStorages = unreachableStoragesOf(source, paths);
+  const statuses = new Statuses(source);
+  const { infrastructure } = statuses;
+  const failedDisks = run ? cluster.disks.all.filter((disk) => infrastructure.isDiskLost(disk)) : [];
   return {
-    ...paths,
+    statuses,
+    nodeState: (node) => infrastructure.nodeState(node),
     source,
     cluster,
     sites: [...new Set(cluster.nodes.all.flatMap((node) => cluster.sites.get(siteOf(cluster, node)) ?? []))],
@@ -256,12 +161,7 @@ export function viewInputOf(source: DiagramSource, options: DiagramOptions): Vie
     matches,
     pinned,
     unfolded: new Set(options.unfolded),
-    unreachableStorages,
-    failedDisks: failedDisksOf(source, stateView, unreachableStorages),
+    failedDisks: new Set(failedDisks.map(({ key }) => key)),
     missingIn: missingDependencies(cluster, findings),
-    observed: (kind, name) => {
-      const recorded = stateFor(name, state, deviations);
-      return recorded && observedState(cluster, recorded, { kind, name });
-    },
   };
 }

@@ -3,12 +3,13 @@
 import type { ClusterNode, Disk, Replica, Storage } from '../../model/elements';
 import { carriesClients } from '../../model/networks';
 import { availabilityGroupOf, storagesOf } from '../../model/replicas';
+import type { ShownState } from '../../run/status/states';
 import { formatCount } from '../../util/text';
 import { mergeAlike } from '../filter/merge';
 import { ids } from '../ids';
 import type { Card } from '../layout/card';
 import { worstState } from '../paint/states';
-import { elementCard, isOnNetwork } from './elements';
+import { elementCard } from './elements';
 import type { ViewInput } from './input';
 import { replicaState, type ReplicaHolder } from './replication';
 import { isScaleOut, stateDetail, type Role } from './roles';
@@ -71,11 +72,12 @@ export function isAvailabilityGroupRole({ info: { kind } }: Role): boolean {
 }
 
 /** Returns the state of a scale-out file server on one node. */
-function stateOnNode({ state }: Role, node: ClusterNode, input: ViewInput): string | undefined {
-  if (!['up', 'paused', 'draining'].includes(input.stateView.nodeState(node))) return 'offline';
+function stateOnNode({ state }: Role, node: ClusterNode, input: ViewInput): ShownState | undefined {
+  if (input.statuses.of(node)?.service !== 'available') return 'offline';
   const networks = input.cluster.networks.all.filter(carriesClients);
   const leadsToClients = (network: (typeof networks)[number]): boolean =>
-    isOnNetwork(node, network, input) && input.connectivity.reachesOutside(node, network);
+    input.statuses.infrastructure.hasLink(node, network) &&
+    input.statuses.infrastructure.connectivity.reachesOutside(node, network);
   return state === 'online' && networks.length > 0 && !networks.some(leadsToClients) ? 'cut_off' : state;
 }
 

@@ -1,37 +1,24 @@
-/** The state of replicas and of the links between sites, and the direction in which data flows at the current step. */
+/** The direction in which the data of replicas flows at the current step. */
 
-import type { ClusterNode, Disk, Site, Storage } from '../../model/elements';
+import type { ClusterNode, Disk, Storage } from '../../model/elements';
 import { linkOfSites } from '../../model/links';
 import { availabilityGroupOf, storagesOf } from '../../model/replicas';
 import { siteOf } from '../../model/sites';
+import type { ShownState } from '../../run/status/states';
 import { replicaSubject } from '../../run/subjects';
-import { storageState } from './elements';
 import type { ViewInput } from './input';
 
 /** What holds a copy: a node for an availability group, a storage for a disk. */
 export type ReplicaHolder = ClusterNode | Storage;
 
-/** Returns the state of the copy of a disk or availability group. On a node without quorum it is intact, but `offline`. */
-export function replicaState(owner: string, holder: ReplicaHolder, input: ViewInput): string {
-  const held = holder.kind === 'node' ? input.nodeState(holder) : storageState(holder, input);
-  if (held === 'down' || held === 'failed') return 'down';
-  if (held === 'unreachable') return held;
-  const own = input.source.state?.get('replica', replicaSubject(owner, holder.name).name, 'state') ?? 'secondary';
-  return held === 'no_quorum' && own !== 'outdated' ? 'offline' : String(own);
+/** `owner` is the name of the disk or availability group. */
+export function replicaState(owner: string, holder: ReplicaHolder, input: ViewInput): ShownState {
+  return input.statuses.infrastructure.replicaState(replicaSubject(owner, holder.name));
 }
 
 function isDisconnected(one: string | undefined, other: string | undefined, input: ViewInput): boolean {
   const link = linkOfSites(input.cluster, one ?? '', other ?? '');
-  return link !== undefined && input.observed('link', link.name) === 'down';
-}
-
-/** Returns `down` for a link that has failed, `unreachable` if all nodes of one of its sites are down, and else `up`. */
-export function linkState(one: Site, other: Site, input: ViewInput): string {
-  const { cluster } = input;
-  if (isDisconnected(one.key, other.key, input)) return 'down';
-  const isLost = ({ key }: Site): boolean =>
-    cluster.nodes.all.every((node) => siteOf(cluster, node) !== key || input.nodeState(node) === 'down');
-  return isLost(one) || isLost(other) ? 'unreachable' : 'up';
+  return link !== undefined && input.statuses.infrastructure.linkState(link) === 'down';
 }
 
 /** From the copy that is in use to another one. */
@@ -44,9 +31,9 @@ export interface Replication<T extends ReplicaHolder = ReplicaHolder> {
 const working: ReadonlySet<string> = new Set(['primary', 'secondary', 'outdated']);
 
 function replication<T extends ReplicaHolder>(owner: string, from: T, to: T, input: ViewInput): Replication<T> {
-  const { cluster, source } = input;
+  const { cluster } = input;
   const isStopped =
-    source.state?.get('cluster', cluster.name, 'state') === 'stopped' ||
+    input.statuses.infrastructure.clusterState() === 'stopped' ||
     ![from, to].every((holder) => working.has(replicaState(owner, holder, input))) ||
     isDisconnected(siteOf(cluster, from), siteOf(cluster, to), input);
   return { from, to, isStopped };

@@ -9,11 +9,9 @@ import {
   type VirtualMachine,
 } from '../../model/elements';
 import { machineMb, runningMemory } from '../../model/memory';
-import { providersOf } from '../../model/needs/storage';
 import { isConnected, networkOfAddress } from '../../model/networks';
 import { machinesOf, possibleOwners, shouldRun } from '../../model/owners';
-import { observedState } from '../../run/observed';
-import type { ClusterState } from '../../run/state';
+import { isImpaired, isQueued, type ShownState, type Status } from '../../run/status/states';
 import { memoize } from '../../util/memoize';
 import { formatCount, formatList, formatNumber } from '../../util/text';
 import type { ShapeKind } from '../diagram';
@@ -23,8 +21,8 @@ import { joinDetails, formatBytes } from '../labels';
 import { nameListOf, type Card } from '../layout/card';
 import { stateLook, worstState } from '../paint/states';
 import type { ColorRole as Color } from '../paint/theme';
-import { stateFor, type StateView } from '../state-view';
-import { steadyCache, type ViewInput } from './input';
+import { type Owners } from '../state-view';
+import { steadyCache, type ViewInput, type DiagramRun } from './input';
 
 /** The properties of a role that do not change during a run. */
 export interface RoleInfo {
@@ -41,17 +39,13 @@ export interface RoleInfo {
 }
 
 /** A role at the current step. */
-export interface Role {
+export interface Role extends Status {
   readonly id: string;
   readonly info: RoleInfo;
   /** Name of its owner. */
   readonly node: string | undefined;
   /** The IP address at which it serves on that node. */
   readonly address: string | undefined;
-  /** The state in the simulation at this step. */
-  readonly observed: string;
-  /** The state that is shown: the observed one, `no_storage` or `stays_down`. */
-  readonly state: string;
   /** The node on which it was at the start of the run, if that is another one. */
   readonly from: string | undefined;
   /** Whether the run changes its node or state at any time. */
@@ -94,27 +88,8 @@ const roleInfoOf = memoize((element: Group | VirtualMachine): RoleInfo => {
   return info;
 });
 
-interface Placement {
-  readonly node: string | undefined;
-  readonly state: string;
-}
-
-function placementOf(
-  cluster: Cluster,
-  state: ClusterState | undefined,
-  stateView: StateView,
-  info: RoleInfo,
-): Placement {
-  const {
-    group,
-    machines: [machine],
-    kind,
-    name,
-  } = info;
-  const node = group ? stateView.ownerOf(group) : machine && stateView.hostOf(machine);
-  if (!state) return { node, state: info.isWanted && node !== undefined ? 'online' : 'offline' };
-  const subject = { kind: kind === 'virtual_machine' ? kind : 'group', name } as const;
-  return { node, state: observedState(cluster, state, subject) ?? 'offline' };
+function nodeOf({ group, machines: [machine] }: RoleInfo, owners: Owners): string | undefined {
+  return group ? owners.ownerOf(group) : machine && owners.hostOf(machine);
 }
 
 function mayChange({ group, machines }: RoleInfo, node: string | undefined, changing: ReadonlySet<string>): boolean {
@@ -126,52 +101,13 @@ function mayChange({ group, machines }: RoleInfo, node: string | undefined, chan
   );
 }
 
-const paused = 'paused';
-
-/** A virtual machine that is paused without its storage is down for its users, but its resource stays online. */
-function isPaused({ machines }: RoleInfo, { node, state }: Placement, input: ViewInput): boolean {
-  const recorded = input.source.state;
-  if (state !== 'down' || machines.length === 0 || node === undefined) return false;
-  return (
-    recorded?.get('node', node, 'state') !== 'down' &&
-    machines.every((one) => recorded?.get('resource', one.name, 'state') === 'online' && usesFailedDisk(one, input))
-  );
-}
-
-function problemOf({ isWanted, machines }: RoleInfo, state: string, input: ViewInput): string | undefined {
-  if (!input.source.run)
-    return isWanted && (state === 'offline' || state === 'failed' || queued.has(state)) ? 'cannot start' : undefined;
-  for (const { workloads } of state === 'online' ? machines : []) {
-    const failed = workloads.find(({ name }) => input.observed('workload', name) === 'failed');
+function problemOf({ machines }: RoleInfo, status: Status, { source, statuses }: ViewInput): string | undefined {
+  if (!source.run) return status.service === 'unavailable' && status.reason !== 'cut_off' ? 'cannot start' : undefined;
+  for (const { workloads } of isImpaired(status) ? [] : machines) {
+    const failed = workloads.find((workload) => statuses.services.ofWorkload(workload).reason === 'failed');
     if (failed) return `${failed.name} failed`;
   }
   return undefined;
-}
-
-/** States of a role that waits for a node. */
-const queued: ReadonlySet<string> = new Set(['queued', 'anti_affinity_conflict']);
-
-function usesFailedDisk(resource: Resource, { cluster, failedDisks }: ViewInput): boolean {
-  if (failedDisks.size === 0) return false;
-  if (isDiskResource(resource)) return failedDisks.has(resource.disk.key);
-  return providersOf(cluster, resource).some(({ kind, key }) => kind === 'disk' && failedDisks.has(key));
-}
-
-/**
- * A role is without storage as soon as a disk fails, although the cluster notices later. One that never returns stays down
- * at the end of the run, and already while it waits for a node in vain.
- */
-function shownState({ name, group, machines }: RoleInfo, observed: string, input: ViewInput): string {
-  const { run } = input.source;
-  if (!run) return queued.has(observed) ? 'offline' : observed;
-  if (observed === 'online') {
-    const lacksDisk = !run.hasEnded && (group?.resources ?? machines).some((one) => usesFailedDisk(one, input));
-    return lacksDisk ? 'no_storage' : observed;
-  }
-  if (!run.hasEnded && !queued.has(observed)) return observed;
-  const subjects = machines.length > 0 ? machines : [{ kind: 'group', name } as const];
-  if (!subjects.some((subject) => run.staysDown(subject))) return observed;
-  return run.hasEnded && subjects.every((subject) => run.endsPartial(subject)) ? 'partial_online' : 'stays_down';
 }
 
 /** Returns the address among `resources` that is online, or else one in a subnet of the node, or else the first. */
@@ -186,39 +122,39 @@ export function addressAmong(
     const [owner, network] = [cluster.nodes.get(node?.toLowerCase()), networkOfAddress(cluster, one)];
     return owner && network && isConnected(owner, network);
   });
-  const online = addresses.filter(({ name }) => input.observed('resource', name) === 'online');
+  const online = (input.source.state ? addresses : usable).filter(
+    (address) => input.statuses.services.ofResource(address).state === 'online',
+  );
   return [online, usable, addresses].find(({ length }) => length > 0)?.find(({ values }) => values.address)?.values
     .address;
 }
 
 /** Returns one role, also of a guest cluster: its nodes are virtual machines. */
 export function roleOf(element: Group | VirtualMachine, input: ViewInput): Role {
-  const { cluster, source, stateView, initialView, finalView } = input;
+  const { source, statuses, stateView, initialView } = input;
   const { run } = source;
   const info = roleInfoOf(element);
-  const now = placementOf(cluster, stateFor(info.name, source.state, source.deviations), stateView, info);
-  const state = shownState(info, now.state, input);
-  const role = {
+  const node = nodeOf(info, stateView);
+  const status = element.kind === 'group' ? statuses.services.ofRole(element) : statuses.services.ofMachine(element);
+  const problem = problemOf(info, status, input);
+  const firstNode = run?.changing.has(element.key) && initialView ? nodeOf(info, initialView) : node;
+  return {
     id: info.id,
     info,
-    node: now.node,
-    address: info.machines.length > 0 ? undefined : addressAmong(info.group?.resources ?? [], now.node, input),
-    observed: now.state,
-    state,
-    from: undefined,
-    isAffected: state === 'no_storage',
-    problem: isPaused(info, now, input) ? paused : problemOf(info, now.state, input),
+    node,
+    address: info.machines.length > 0 ? undefined : addressAmong(info.group?.resources ?? [], node, input),
+    service: status.service,
+    reason: status.reason,
+    state: status.state,
+    from: node === undefined || firstNode === node ? undefined : firstNode,
+    isAffected: run !== undefined && (problem !== undefined || isChangedBy(run, element, info)),
+    problem,
   };
-  if (!run || !initialView || !finalView || !mayChange(info, now.node, run.changing)) return role;
-  const first = placementOf(cluster, run.initial, initialView, info);
-  const differs = ({ node, state: other }: Placement): boolean => node !== first.node || other !== first.state;
-  const isAffected =
-    role.isAffected ||
-    role.problem !== undefined ||
-    run.changing.has(element.key) ||
-    differs(now) ||
-    differs(placementOf(cluster, run.final, finalView, info));
-  return { ...role, from: now.node === undefined || first.node === now.node ? undefined : first.node, isAffected };
+}
+
+function isChangedBy(run: DiagramRun, element: Group | VirtualMachine, { machines }: RoleInfo): boolean {
+  if (run.changing.has(element.key)) return true;
+  return machines.length > 0 ? machines.some(({ key }) => run.changing.has(key)) : run.hasOutage(element);
 }
 
 /** Returns the groups of the host cluster and the virtual machines outside any group. */
@@ -230,7 +166,6 @@ const mapRoles = steadyCache<Role>();
 
 /** Returns the roles of the host cluster in the order of the file. */
 export function rolesOf(input: ViewInput): readonly Role[] {
-  if (input.failedDisks.size > 0) return roleElementsOf(input.cluster).map((element) => roleOf(element, input));
   return mapRoles(
     input,
     roleElementsOf(input.cluster),
@@ -249,37 +184,16 @@ export function changedFirst<T>(items: readonly T[], changes: (item: T) => boole
   return changed.length === 0 ? items : changed.concat(items.filter((item) => !changes(item)));
 }
 
-/** Returns the state that is shown for a resource or workload: that of its role, if both are in the same state. */
-export function stateInRole(observed: string, role: Role): string {
-  return observed === role.observed && role.state !== 'partial_online' ? role.state : observed;
-}
-
-/** Whether a resource that is offline ran before its role was left down. An address can be that of another subnet. */
-function isLost(resource: Resource, { state }: Role, { source, initialView }: ViewInput): boolean {
-  const isLeftDown = source.run?.hasEnded === true && (state === 'partial_online' || state === 'stays_down');
-  return isLeftDown && resource.kind !== 'ip_address' && initialView?.resourceState(resource) === 'online';
-}
-
-/** Returns the state of a resource. */
-export function resourceState(resource: Resource, role: Role, input: ViewInput): string {
-  const observed = input.observed('resource', resource.name) ?? input.stateView.resourceState(resource);
-  if (observed === 'offline' && isLost(resource, role, input)) return 'stays_down';
-  if (observed !== 'online') return stateInRole(observed, role);
-  if (role.state === 'online' || !usesFailedDisk(resource, input)) return observed;
-  return isDiskResource(resource) ? 'failed' : 'no_storage';
-}
-
-/** States in which a role holds no memory on its node. */
-const withoutMemory: ReadonlySet<string> = new Set(['offline', 'failed', 'down', ...queued]);
+const withoutMemory: ReadonlySet<ShownState> = new Set<ShownState>(['offline', 'failed', 'down', 'stays_down']);
 
 /** Returns the memory in MB that the role uses on its node. */
-export function memoryOf({ info, observed, problem }: Role): number {
-  return withoutMemory.has(observed) && problem !== paused ? 0 : info.mb;
+export function memoryOf({ info, reason }: Role): number {
+  return withoutMemory.has(reason) || isQueued(reason) ? 0 : info.mb;
 }
 
 /** Whether the role is off because the design says so. */
-export function isOff({ info, state }: Role): boolean {
-  return state === 'offline' && !info.isWanted;
+export function isOff({ service, state }: Role): boolean {
+  return service === 'off' && state === 'offline';
 }
 
 /** Roles with the same key can share a card. Those that are off join those that are online. */
@@ -335,7 +249,7 @@ export function roleCard({ id, members, toggle }: MergedEntry<Role>, cluster: Cl
       ? ({ detail: origin, detailColor: 'accent-text' } as const)
       : undefined;
   const problem = first.problem === undefined ? undefined : ({ detail: first.problem, detailColor: 'failed' } as const);
-  const isCutOff = state === 'stays_down' && shown.every(({ observed }) => observed === 'cut_off');
+  const isCutOff = state === 'stays_down' && shown.every(({ reason }) => reason === 'cut_off');
   const trouble = stateDetail(state);
   const word = state === 'stays_down' && shown.length > 1 ? 'stay down' : trouble?.detail;
   const change =
@@ -367,12 +281,12 @@ export function roleCard({ id, members, toggle }: MergedEntry<Role>, cluster: Cl
 }
 
 /** Returns the card of a role on a node. A single clustered role can be dragged to its other possible owners. */
-export function movableRoleCard(entry: MergedEntry<Role>, { cluster, source, stateView }: ViewInput): Card {
+export function movableRoleCard(entry: MergedEntry<Role>, { cluster, source, nodeState }: ViewInput): Card {
   const card = roleCard(entry, cluster);
   const [{ info, node: owner }] = entry.members;
   if (entry.toggle || !info.group) return card;
   const others = possibleOwners(cluster, info.group).filter(({ name }) => name !== owner);
-  const targets = source.run ? others.filter((node) => stateView.nodeState(node) === 'up') : others;
+  const targets = source.run ? others.filter((node) => nodeState(node) === 'up') : others;
   return { ...card, moveTargets: targets.map(({ name }) => ids.node(name)) };
 }
 

@@ -6,8 +6,7 @@ import { runResult, type Affected } from '../../analysis/result/result';
 import { describeMissingAddress } from '../../checks/queries/addresses';
 import { connectedOwners } from '../../checks/queries/owners';
 import type { Cluster } from '../../model/cluster';
-import { lastStops, shownNodeState } from '../../run/node-stops';
-import { endState } from '../../run/state';
+import { statusesAt } from '../../run/status/statuses';
 import type { Run } from '../../run/trace';
 import { distinct } from '../../util/arrays';
 import { formatSome, paragraph } from '../../util/text';
@@ -53,10 +52,8 @@ export function describeMissingAddresses(
 
 /** Like {@link describeMissingAddresses}, for the end of a run. */
 export function describeMissingAddressesIn(cluster: Cluster, run: Run): string {
-  const [state, stops] = [endState(run), lastStops(run, Infinity)];
-  const failed = cluster.nodes.all.filter(
-    (node) => shownNodeState(node, String(state.get('node', node.name, 'state')), stops) === 'down',
-  );
+  const { infrastructure } = statusesAt(cluster, run);
+  const failed = cluster.nodes.all.filter((node) => infrastructure.nodeState(node) === 'down');
   return describeMissingAddresses(cluster, lossesIn(cluster, run), new Set(failed.map(({ key }) => key)));
 }
 

@@ -15,8 +15,7 @@ import {
 import { forcibleElements } from '../../diagram/views/forcing';
 import { viewInputOf, type DiagramSource } from '../../diagram/views/input';
 import { shownLinks } from '../../diagram/views/overview/sites';
-import { replicaState } from '../../diagram/views/replication';
-import { memoryOf, resourceState, roleOf, rolesOf, type Role } from '../../diagram/views/roles';
+import { memoryOf, roleOf, rolesOf, type Role } from '../../diagram/views/roles';
 import {
   isAvailabilityGroup,
   isVirtualMachine,
@@ -32,6 +31,7 @@ import { quorumSetup } from '../../model/quorum';
 import { elementMenu, type MenuItem } from '../../protocol/element-menu';
 import type { RowTone, SideBarRow } from '../../protocol/side-bar';
 import { adapterSubject, replicaSubject } from '../../run/subjects';
+import { subjectOf } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { formatCount, formatNumber, formatSome } from '../../util/text';
 import { describeCopy, describeTier } from './recovery';
@@ -45,10 +45,9 @@ function replicaEntry(input: TreeInput, owner: string, replica: Replica): TreeEn
   const subject = replicaSubject(owner, name);
   const { nodes, storages } = input.cluster;
   const holder = input.cluster.disks.get(owner.toLowerCase())?.replica === replica ? storages.get(key) : nodes.get(key);
-  const state =
-    holder && input.source.state ? replicaState(owner, holder, input) : input.observed(subject.kind, subject.name);
+  const state = input.source.state && input.statuses.infrastructure.replicaState(subject);
   const description = joinDetails(
-    state,
+    stateLook(state)?.word,
     isSynchronous ? 'synchronous' : 'asynchronous',
     isAutomatic ? 'automatic' : 'manual',
   );
@@ -57,22 +56,27 @@ function replicaEntry(input: TreeInput, owner: string, replica: Replica): TreeEn
     { id: ids.replica(owner, holder?.name ?? name), kind: 'replica', name, state },
     description,
   );
-  return { row: { ...row, label: `Replica on ${name}`, tone: state === 'outdated' ? 'warning' : row.tone } };
+  return { row: { ...row, label: `Replica on ${name}` } };
 }
 
 function workloadEntries(input: TreeInput, resource: Resource | undefined): readonly TreeEntry[] {
   return (resource && isVirtualMachine(resource) ? resource.workloads : []).map(({ name }) => ({
-    row: plainRow(input, { id: ids.workload(name), kind: 'workload', name, state: input.observed('workload', name) }),
+    row: plainRow(input, {
+      id: ids.workload(name),
+      kind: 'workload',
+      name,
+      state: input.statuses.of(subjectOf('workload', name))?.state,
+    }),
   }));
 }
 
-function resourceEntry(input: TreeInput, role: Role, resource: Resource): TreeEntry {
+function resourceEntry(input: TreeInput, resource: Resource): TreeEntry {
   const { name, kind } = resource;
   const element = {
     id: resourceId(resource),
     kind: resourceKinds[kind],
     name,
-    state: resourceState(resource, role, input),
+    state: input.statuses.services.ofResource(resource).state,
   };
   const replicas = isAvailabilityGroup(resource) ? resource.replicas.map((one) => replicaEntry(input, name, one)) : [];
   return entryOf(
@@ -94,7 +98,7 @@ function roleEntry(input: TreeInput, role: Role): TreeEntry {
   if (resources.length + (machine?.workloads.length ?? 0) === 0) return { row };
   return lazyEntry(row, () => [
     ...workloadEntries(input, machine),
-    ...resources.map((one) => resourceEntry(input, role, one)),
+    ...resources.map((one) => resourceEntry(input, one)),
   ]);
 }
 
@@ -128,7 +132,7 @@ function adapterEntry(input: TreeInput, node: ClusterNode, { name, values }: Ada
     id: ids.adapter(node.name, name),
     kind: 'adapter',
     name,
-    state: input.observed(subject.kind, subject.name),
+    state: input.statuses.of(subject)?.state,
   };
   const networks = values.networks?.map((network) => network.name).join(', ');
   return {
@@ -166,8 +170,7 @@ function nodeEntries(input: TreeInput, roles: readonly Role[]): readonly TreeEnt
     inner: readonly LocationKind[],
   ): TreeEntry => {
     const { kind, name } = location;
-    const [only = 'up', other] = new Set(nodes.map(input.nodeState));
-    const state = other === undefined && (only === 'down' || only === 'no_quorum') ? only : 'up';
+    const state = input.statuses.infrastructure.stateOfNodes(nodes);
     const row = plainRow(
       input,
       { id: ids[kind](name), kind, name, state },
@@ -222,7 +225,7 @@ function storageEntries(input: TreeInput): readonly TreeEntry[] {
     id: ids.witness(witness),
     kind: 'witness',
     name: 'Witness',
-    state: input.observed('witness', witness),
+    state: input.statuses.of(subjectOf('witness', witness))?.state,
   };
   return [...storages, { row: plainRow(input, element, witness) }];
 }
@@ -230,7 +233,11 @@ function storageEntries(input: TreeInput): readonly TreeEntry[] {
 function networkEntries(input: TreeInput): readonly TreeEntry[] {
   const { networks, switches, servers } = input.cluster;
   const entry = (kind: 'switch' | 'server', name: string, description: string): TreeEntry => ({
-    row: plainRow(input, { id: ids[kind](name), kind, name, state: input.observed(kind, name) }, description),
+    row: plainRow(
+      input,
+      { id: ids[kind](name), kind, name, state: input.statuses.of(subjectOf(kind, name))?.state },
+      description,
+    ),
   });
   return [
     ...networks.all.map((network) => {
@@ -328,7 +335,7 @@ export function sideBarSections(
   const others = [...serviceEntries(input), ...ruleEntries(input)];
   const counted = (all: number, problems: number, word: string): string =>
     joinDetails(formatNumber(all), problems > 0 ? `${formatNumber(problems)} ${word}` : undefined);
-  const notOnline = roles.filter(({ info, state }) => info.isWanted && state !== 'online').length;
+  const notOnline = roles.filter(({ service }) => service === 'unavailable' || service === 'partial').length;
   const nodes = cluster.nodes.all;
   const withoutQuorum = nodes.filter((node) => input.nodeState(node) === 'no_quorum').length;
   const notUp = nodes.filter((node) => input.nodeState(node) !== 'up').length - withoutQuorum;

@@ -5,9 +5,8 @@ import { isConfiguration, isVirtualMachine, type Group } from '../../model/eleme
 import { allGroups, findGroup } from '../../model/guest-clusters';
 import type { LayerView, RunPosition } from '../../protocol/timeline';
 import { countWhile } from '../../run/columns';
-import { historyOf } from '../../run/history';
-import { observedState } from '../../run/observed';
-import { eventOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
+import { statusesAt } from '../../run/status/statuses';
+import { eventOf, subjectOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import { distinct, groupBy } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
 import { formatCount, formatSome, paragraph } from '../../util/text';
@@ -55,16 +54,16 @@ function describeState(subjects: readonly Pick<Subject, 'name'>[], state: string
 
 /** `starts`: those since the stop before. There is nothing to show if none of their resources is online any more. */
 function describeLayer(cluster: Cluster, run: Run, stop: number, starts: readonly Start[]): LayerView | undefined {
-  const state = historyOf(run).at(stop);
-  const isOnline = (subject: Subject): boolean => observedState(cluster, state, subject) === 'online';
+  const statuses = statusesAt(cluster, run, stop);
+  const isOnline = (subject: Subject): boolean => statuses.of(subject)?.state === 'online';
   const online = starts.map(({ event }) => event.subject).filter(isOnline);
   if (online.length === 0) return undefined;
   const roles = distinct(starts.map(({ role }) => role));
   const starting = roles.flatMap(({ resources }) => {
-    const pending = resources.filter(({ name }) => state.get('resource', name, 'state') === 'online_pending');
+    const pending = resources.filter(({ name }) => statuses.reported(subjectOf('resource', name)) === 'online_pending');
     // A virtual machine starts with its configuration.
     const machines = pending.some(isConfiguration)
-      ? resources.filter(isVirtualMachine).filter((one) => observedState(cluster, state, one) === 'pending')
+      ? resources.filter(isVirtualMachine).filter((one) => statuses.of(one)?.state === 'pending')
       : [];
     return [...pending.filter((one) => !isConfiguration(one)), ...machines];
   });

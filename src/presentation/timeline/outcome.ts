@@ -3,13 +3,10 @@
 import { formatApplications } from '../../analysis/failures/wording';
 import type { Mark } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
-import { shouldRun } from '../../model/owners';
 import type { PhaseView } from '../../protocol/timeline';
-import { historyOf } from '../../run/history';
-import { observedState } from '../../run/observed';
-import { isOfApplication, isAvailable } from '../../run/outages';
-import type { ClusterState } from '../../run/state';
-import { roleState } from '../../run/subjects';
+import { isOfApplication } from '../../run/outages';
+import { firstStepOfOutage } from '../../run/status/outage-steps';
+import { statusesAt } from '../../run/status/statuses';
 import { subjectKey, type Outage, type Run, type Subject } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { formatSome } from '../../util/text';
@@ -32,35 +29,14 @@ export function subjectsIn(cluster: Cluster, outages: readonly Outage[]): readon
   );
 }
 
-/** Returns the roles that are down in a guest cluster that still runs. Any other subject stops as a whole. */
-export function stoppedPartsOf(cluster: Cluster, state: ClusterState, subject: Subject): readonly Subject[] {
-  if (subject.kind !== 'guest_cluster' || observedState(cluster, state, subject) === 'down') return [subject];
-  const roles = cluster.guestClusters.get(subject.name.toLowerCase())?.groups ?? [];
-  const down = roles.filter((role) => shouldRun(role) && observedState(cluster, state, role) !== 'online');
-  return down.length > 0 ? down : [subject];
-}
-
-function isDownAt(run: Run, step: number, { kind, name }: Subject): boolean {
-  const state = historyOf(run).at(step);
-  return !isAvailable(roleState(state.get(kind, name, 'state'), state.get(kind, name, 'reachable')));
-}
-
 /** Returns the outages of services that begin at the stop of a phase, without those of another action at the same time. */
 export function outagesBeginningIn(run: Run, { stop, episode }: Phase): readonly Outage[] {
-  const event = run.events[stop - 1];
-  const time_ms = event?.time_ms ?? 0;
-  const isInLaterPhase = ({ began }: Outage): boolean =>
-    began !== null && began > stop && run.events[began - 1]?.time_ms === time_ms;
-  const outages = run.outages.filter(
-    (outage) => outage.from_ms === time_ms && !isOfApplication(outage) && !isInLaterPhase(outage),
-  );
-  const [before, next] = [run.events[episode.first - 2], run.events[episode.last]];
-  if (before?.time_ms !== time_ms && next?.time_ms !== time_ms) return outages;
-  // A service whose I/O waits is still online, although its outage has begun.
-  const isHeld = event?.details?.rule === 'held-io';
-  return outages.filter(
-    ({ subject }) => !(before && isDownAt(run, before.id, subject)) && (isHeld || isDownAt(run, stop, subject)),
-  );
+  const time_ms = run.events[stop - 1]?.time_ms ?? 0;
+  return run.outages.filter((outage) => {
+    if (outage.from_ms !== time_ms || isOfApplication(outage)) return false;
+    const first = Math.max(1, firstStepOfOutage(run, outage));
+    return episode.first <= first && first <= stop;
+  });
 }
 
 /** Returns the result of the whole run as its last phase. */
@@ -73,20 +49,17 @@ export function describeEnd(cluster: Cluster, run: Run): PhaseWords {
 export function describeOutcome(cluster: Cluster, run: Run, first: number, last: number): PhaseWords {
   const timeOf = (id: number): number => run.events[id - 1]?.time_ms ?? 0;
   const [start_ms, end_ms] = [first > 1 ? timeOf(first) : -1, timeOf(last)];
-  const state = historyOf(run).at(last);
   // The next action can follow at the same time: the outages that it causes have not begun yet.
   const outages = run.outages.filter(
     (outage) =>
-      !isOfApplication(outage) &&
-      (outage.from_ms < end_ms || (outage.from_ms === end_ms && isDownAt(run, last, outage.subject))) &&
-      (outage.to_ms ?? Infinity) > start_ms,
+      !isOfApplication(outage) && firstStepOfOutage(run, outage) <= last && (outage.to_ms ?? Infinity) > start_ms,
   );
   const down = subjectsIn(
     cluster,
     outages.filter(({ to_ms }) => to_ms === null || to_ms > end_ms),
   );
   const stillDown = down.length > 0 ? `${withVerb(down, 'is', 'are')} still down` : '';
-  const isStopped = state.get('cluster', cluster.name, 'state') === 'stopped';
+  const isStopped = statusesAt(cluster, run, last).infrastructure.clusterState() === 'stopped';
   const stop = isStopped ? run.events.findLast((event) => event.id <= last && isClusterStop(event)) : undefined;
   if (stop) return { ...describeStop(cluster, run, stop, stillDown), state: 'failed' };
   const [caution] = cautionsIn(cluster, run, first, last);

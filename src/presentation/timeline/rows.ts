@@ -6,22 +6,20 @@
 import { runResult, type RunResult } from '../../analysis/result/result';
 import { stateLook, worstState } from '../../diagram/paint/states';
 import type { Cluster } from '../../model/cluster';
-import { isVirtualMachine, type ClusterNode, type Group } from '../../model/elements';
+import { isVirtualMachine, type Group } from '../../model/elements';
 import { allGroups, findGroup } from '../../model/guest-clusters';
 import type { TimelineBar, TimelineRow } from '../../protocol/timeline';
 import { memberOfSubject } from '../../run/applications';
 import { losesDataIn } from '../../run/data-loss';
-import { countWhile } from '../../run/columns';
-import { historyOf, type History } from '../../run/history';
-import { lastStops, nodeStops, shownNodeState } from '../../run/node-stops';
-import { observedState } from '../../run/observed';
+import { historyOf } from '../../run/history';
+import { nodeStops } from '../../run/node-stops';
 import { totalDuration } from '../../run/outages';
-import { lostResourcesOfPartialRole, remainingServicesOf } from '../../run/partial-roles';
-import type { ClusterState } from '../../run/state';
+import { firstStepOfOutage, outagesOfSubject } from '../../run/status/outage-steps';
+import { statusesAt } from '../../run/status/statuses';
 import { declaredSubjects, holderOfReplica } from '../../run/subjects';
-import { subjectKey, subjectOf, type Outage, type Run, type Subject } from '../../run/trace';
+import { subjectKey, subjectOf, type Run, type Subject } from '../../run/trace';
 import { present, distinct, groupBy } from '../../util/arrays';
-import { countOf, formatState, shortListOf } from '../../util/text';
+import { countOf, shortListOf } from '../../util/text';
 import { formatOutageTotal } from '../result/reasons';
 
 /** More rows of a kind than this are merged. */
@@ -43,50 +41,54 @@ interface Row extends Omit<TimelineRow, 'outage' | 'members'> {
 }
 
 /** Reads the state at the start and after each of the steps, and keeps the readings that differ. */
-function barsOf(
-  history: History,
-  steps: readonly number[],
-  read: (state: ClusterState, step: number) => Reading,
-): TimelineBar[] {
+function barsOf(steps: readonly number[], read: (step: number) => Reading): TimelineBar[] {
   const bars: TimelineBar[] = [];
   for (const step of [...new Set([0, ...steps])].sort((one, other) => one - other)) {
-    const now = read(history.at(step), step);
+    const now = read(step);
     const before = bars.at(-1);
     if (now.state !== before?.state || now.text !== before.text) bars.push({ step, ...now });
   }
   return bars;
 }
 
-/** Returns the steps at which the observed state of a virtual machine or role can change. */
-function stepsOf(cluster: Cluster, history: History, { kind, name }: Subject): readonly number[] {
-  const own = history.changesOf({ kind, name });
+/** Returns the steps at which the outages of a subject begin and end. */
+function stepsOfOutages(run: Run, subject: Subject): readonly number[] {
+  return outagesOfSubject(run, subject).flatMap((outage) => [firstStepOfOutage(run, outage), outage.ended ?? 0]);
+}
+
+/** Returns the steps at which the status of an element can change. */
+function stepsOf(cluster: Cluster, run: Run, { kind, name }: Subject): readonly number[] {
+  const history = historyOf(run);
+  const own = [...history.changesOf({ kind, name }), ...stepsOfOutages(run, { kind, name })];
+  if (kind === 'node') return [...own, ...nodeStops(run).flatMap(({ node, step }) => (node === name ? step : []))];
   const holder = kind === 'replica' ? holderOfReplica(cluster, name) : undefined;
-  if (holder) return [...own, ...stepsOf(cluster, history, holder)];
+  if (holder) return [...own, ...stepsOf(cluster, run, holder)];
   if (kind === 'workload' || kind === 'virtual_machine') {
     const key = kind === 'workload' ? cluster.workloads.get(name.toLowerCase())?.machine : name.toLowerCase();
     const machine = cluster.virtualMachines.get(key);
     const group = cluster.groups.get(machine?.group);
-    const host = group ? stepsOf(cluster, history, subjectOf('group', group.name)) : [];
+    const host = group ? stepsOf(cluster, run, subjectOf('group', group.name)) : [];
     return [...own, ...history.changesOf(subjectOf('virtual_machine', machine?.name ?? '')), ...host];
   }
   if (kind === 'guest_cluster') {
     const groups = cluster.guestClusters.get(name.toLowerCase())?.groups ?? [];
-    return [...own, ...groups.flatMap((group) => stepsOf(cluster, history, subjectOf('group', group.name)))];
+    return [...own, ...groups.flatMap((group) => stepsOf(cluster, run, subjectOf('group', group.name)))];
   }
   if (kind !== 'group') return own;
-  const group = cluster.groups.get(name.toLowerCase());
-  const machines = (group?.resources.filter(isVirtualMachine) ?? []).flatMap((machine) => [
-    ...history.changesOf(subjectOf('resource', machine.name), 'state'),
-    ...history.changesOf(subjectOf('virtual_machine', machine.name), 'state'),
+  const group = findGroup(cluster, name.toLowerCase());
+  if (!group) return own;
+  const resources = group.resources.flatMap((resource) => [
+    ...history.changesOf(subjectOf('resource', resource.name), 'state'),
+    ...(isVirtualMachine(resource) ? [...history.changesOf(resource, 'state'), ...stepsOfOutages(run, resource)] : []),
   ]);
   const moves = [0, ...history.changesOf({ kind, name }, 'owner')];
   const owners = new Set(moves.map((step) => String(history.at(step).get(kind, name, 'owner'))));
   // The owner of a role in a guest cluster is a virtual machine.
   const ofOwner = (owner: string): readonly number[] =>
-    group
+    group.guestCluster === undefined
       ? history.changesOf(subjectOf('node', owner), 'state')
-      : stepsOf(cluster, history, subjectOf('virtual_machine', owner));
-  return [...own, ...machines, ...[...owners].flatMap(ofOwner)];
+      : stepsOf(cluster, run, subjectOf('virtual_machine', owner));
+  return [...own, ...resources, ...[...owners].flatMap(ofOwner)];
 }
 
 /** Returns how long bars are not online, in ms. The result counts a guest cluster as a whole, not each of its roles. */
@@ -100,37 +102,25 @@ function timeNotOnline({ events }: Run, bars: readonly TimelineBar[]): number {
   );
 }
 
-function lastStepAt({ events }: Run, time_ms: number): number {
-  return countWhile(events.length, (index) => (events[index]?.time_ms ?? 0) <= time_ms);
-}
-
-/** An outage can begin before any state changes, for example while requests wait in vain. */
-function firstStepOf(run: Run, { from_ms, began }: Outage): number {
-  return Math.min(began ?? 0, lastStepAt(run, from_ms));
-}
-
-function readingOf(state: string): Reading {
-  return { state, text: stateLook(state)?.word ?? formatState(state) };
-}
-
-function nodeRow(run: Run, history: History, node: ClusterNode): Row {
-  const { name } = node;
-  const stops = nodeStops(run).flatMap((stop) => (stop.node === name ? [stop.step] : []));
-  const bars = barsOf(history, [...history.changesOf(subjectOf('node', name)), ...stops], (state, step) => {
-    const recorded = String(state.get('node', name, 'state') ?? 'offline');
-    return readingOf(recorded === 'down' ? shownNodeState(node, recorded, lastStops(run, step)) : recorded);
+/** Bars show the reason, also at the end: the total beside them says what stays down. */
+function statusBars(cluster: Cluster, run: Run, subject: Subject): readonly TimelineBar[] {
+  return barsOf(stepsOf(cluster, run, subject), (step) => {
+    const state = statusesAt(cluster, run, step).of(subject)?.reason ?? 'offline';
+    return { state, text: stateLook(state).word };
   });
-  return { kind: 'node', name, bars, outage_ms: undefined };
 }
 
-function quorumRow(cluster: Cluster, history: History): Row {
-  const bars = barsOf(history, history.changesOf(subjectOf('cluster', cluster.name)), (state) => {
-    const count = (property: 'present' | 'votes' | 'needed'): number =>
-      Number(state.get('cluster', cluster.name, property));
-    const isRunning = state.get('cluster', cluster.name, 'state') !== 'stopped';
-    const isForced = isRunning && count('present') < count('needed');
-    const text = isForced ? 'forced' : `${count('present')} of ${countOf(count('votes'), 'vote')}`;
-    return { state: isForced ? 'partial_online' : isRunning ? 'online' : 'down', text };
+function quorumRow(cluster: Cluster, run: Run): Row {
+  const history = historyOf(run);
+  const bars = barsOf(history.changesOf(subjectOf('cluster', cluster.name)), (step) => {
+    const state = statusesAt(cluster, run, step).infrastructure.clusterState();
+    if (state === 'forced') return { state, text: 'forced' };
+    const count = (property: 'present' | 'votes'): number =>
+      Number(history.at(step).get('cluster', cluster.name, property));
+    return {
+      state: state === 'running' ? 'online' : 'down',
+      text: `${count('present')} of ${countOf(count('votes'), 'vote')}`,
+    };
   });
   return { kind: 'quorum', name: 'Quorum', bars, outage_ms: undefined };
 }
@@ -195,12 +185,7 @@ function merged(rows: readonly Row[], max: number, kept: readonly string[] = [])
 
 function withOutage({ outage_ms, isPartial, members, ...own }: Row): TimelineRow {
   const row = { ...own, ...(members && { members: members.map(withOutage) }) };
-  if (outage_ms === undefined) return { ...row, outage: '' };
-  // A role that never gets a node does not wait: it is down.
-  const isLost = (bar: TimelineBar): boolean =>
-    outage_ms === Infinity && bar === row.bars.at(-1) && stateLook(bar.state)?.glyph === 'queued';
-  const bars = row.bars.map((bar) => (isLost(bar) ? { ...bar, state: 'stays_down', text: 'stays down' } : bar));
-  return { ...row, bars, outage: formatOutageTotal(outage_ms, isPartial) };
+  return { ...row, outage: outage_ms === undefined ? '' : formatOutageTotal(outage_ms, isPartial) };
 }
 
 function asNotTested(row: TimelineRow): TimelineRow {
@@ -238,18 +223,13 @@ function applicationRows(
     ({ subject }) => subject.name,
   );
   const rows = cluster.applications.all.map(({ name }): Row => {
-    const states = new Map([[0, 'online']]);
     const own = outages.get(name) ?? [];
-    for (const outage of own) {
-      states.set(firstStepOf(run, outage), 'down');
-      if (outage.ended !== null) states.set(outage.ended, 'online');
-    }
     return {
       kind: 'application',
       name,
       outage_ms: totalDuration(own),
       ...lossOf(subjectOf('application', name)),
-      bars: Array.from(states, ([step, state]) => ({ step, ...readingOf(state) })),
+      bars: statusBars(cluster, run, subjectOf('application', name)),
     };
   });
   const { applications } = runResult(cluster, run).outcome;
@@ -271,43 +251,21 @@ function applicationRows(
 
 /** Computes the rows in slices. Takes time proportional to the size of the design and the number of changes. */
 export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, readonly TimelineRow[], undefined> {
-  const history = historyOf(run);
+  const atEnd = statusesAt(cluster, run);
   const totals = new Map(runResult(cluster, run).affected.map((one) => [subjectKey(one.subject), one.outage_ms]));
   const totalOf = (subject: Subject): number => totals.get(subjectKey(subject)) ?? 0;
   const endingSteps = stepsEndingOutages(runResult(cluster, run));
   const losesData = losesDataIn(cluster, run);
   const lossOf = (subject: Subject): Pick<Row, 'mayLoseData'> =>
     present(memberOfSubject(cluster, subject)).some(losesData) ? { mayLoseData: true } : {};
-  const stalled = groupBy(
-    run.outages.filter((outage) => firstStepOf(run, outage) < (outage.began ?? 0)),
-    ({ subject }) => subjectKey(subject),
-  );
-  const rowOf = (
-    kind: Row['kind'],
-    subject: Subject,
-    outage_ms: number | undefined,
-    parts: readonly Subject[] = [],
-  ): Row => {
-    const stalls = [subject, ...parts]
-      .flatMap((one) => stalled.get(subjectKey(one)) ?? [])
-      .map((outage) => ({ first: firstStepOf(run, outage), end: outage.began ?? 0 }));
-    const isPartial = lostResourcesOfPartialRole(cluster, run, subject).length > 0;
-    const back = lastStepAt(
-      run,
-      Math.max(0, ...remainingServicesOf(cluster, run, subject).map(({ back_ms }) => back_ms)),
-    );
-    const steps = [
-      ...stepsOf(cluster, history, subject),
-      ...(isPartial ? [back] : []),
-      ...stalls.flatMap(({ first, end }) => [first, end]),
-    ];
-    const bars = barsOf(history, steps, (at, step) => {
-      const state = observedState(cluster, at, subject) ?? 'offline';
-      const isStalled = state === 'online' && stalls.some(({ first, end }) => first <= step && step < end);
-      return readingOf(isStalled ? 'down' : isPartial && state === 'failed' && step >= back ? 'partial_online' : state);
-    });
-    return { kind, name: subject.name, bars, outage_ms, isPartial, ...lossOf(subject) };
-  };
+  const rowOf = (kind: Row['kind'], subject: Subject, outage_ms: number | undefined): Row => ({
+    kind,
+    name: subject.name,
+    bars: statusBars(cluster, run, subject),
+    outage_ms,
+    isPartial: atEnd.of(subject)?.service === 'partial',
+    ...lossOf(subject),
+  });
   const serviceRow = (kind: Row['kind'] & Subject['kind'], name: string): Row =>
     rowOf(kind, { kind, name }, totalOf({ kind, name }));
   const roleRow = ({ name, resources, guestCluster }: Group): Row => {
@@ -317,7 +275,6 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
       machines.length > 0 ? 'virtual_machine' : 'group',
       subject,
       Math.max(...[subject, ...machines].map(totalOf)),
-      machines,
     );
     if (guestCluster !== undefined) return { ...row, outage_ms: timeNotOnline(run, row.bars) };
     const step = endingSteps.get(subjectKey(machines[0] ?? subject));
@@ -332,8 +289,8 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
   const isAffected = ({ bars, outage_ms = 0 }: Row): boolean => bars.length > 1 || outage_ms > 0;
   const isInGuests = ({ kind, name }: Row): boolean =>
     kind === 'group' && findGroup(cluster, name.toLowerCase())?.guestCluster !== undefined;
-  const nodes = cluster.nodes.all.map((node) => nodeRow(run, history, node));
-  const quorum = quorumRow(cluster, history);
+  const nodes = cluster.nodes.all.map((node) => rowOf('node', node, undefined));
+  const quorum = quorumRow(cluster, run);
   const clusters = [...cluster.guestClusters.all, ...cluster.nlbClusters.all].map(({ kind, name }) =>
     serviceRow(kind, name),
   );

@@ -6,10 +6,8 @@ import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import type { PhaseView } from '../../protocol/timeline';
 import { historyOf } from '../../run/history';
-import { observedState } from '../../run/observed';
-import { isAvailable } from '../../run/outages';
-import { downSubjectsOf, remainingServicesOf } from '../../run/partial-roles';
-import { stateOf } from '../../run/subjects';
+import { remainingServicesOf } from '../../run/partial-roles';
+import { statusesAt, downSubjectsOf } from '../../run/status/statuses';
 import { subjectKey, subjectOf, type Outage, type Run, type TraceEvent } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { capitalised, countOf, formatList, formatSome, paragraph } from '../../util/text';
@@ -17,14 +15,7 @@ import { describeApplicationsAt } from '../result/applications';
 import { withVerb } from '../result/headline';
 import { actionVerbs, describeAction, describeRefused, subjectName, verbOf } from './actions';
 import { describeGuestStops, describePauses, pausesAt } from './interruptions';
-import {
-  describeEnd,
-  describeOutcome,
-  outagesBeginningIn,
-  stoppedPartsOf,
-  subjectsIn,
-  type PhaseWords,
-} from './outcome';
+import { describeEnd, describeOutcome, outagesBeginningIn, subjectsIn, type PhaseWords } from './outcome';
 import { isClusterStop, isNewPrimary, isOwnerChange, phasesOf, type Phase, type PhaseKind } from './phases';
 
 /** Returns `HostA and HostB fail`, or lists actions of different kinds. */
@@ -87,7 +78,7 @@ function waitBefore(run: Run, phase: Phase): string {
 function abortedStarts({ cluster, run, phase }: Context): readonly Outage[] {
   if (phase.kind !== 'action') return [];
   const hasStarted = ({ subject }: Outage, step: number): boolean =>
-    ['online', 'online_pending'].includes(String(stateOf(cluster, historyOf(run).at(step), subject)));
+    ['online', 'online_pending'].includes(String(statusesAt(cluster, run, step).reported(subject)));
   const earlier = run.outages.filter(
     ({ subject, began, ended }) =>
       subject.kind === 'virtual_machine' && (began ?? 0) < phase.first && (ended ?? Infinity) > phase.stop,
@@ -99,8 +90,10 @@ function abortedStarts({ cluster, run, phase }: Context): readonly Outage[] {
 function describeLosses(context: Context): string | undefined {
   const { cluster, run, phase } = context;
   const newOutages = [...outagesBeginningIn(run, phase), ...abortedStarts(context)];
-  const state = historyOf(run).at(phase.stop);
-  const stopped = subjectsIn(cluster, newOutages).flatMap((subject) => stoppedPartsOf(cluster, state, subject));
+  const statuses = statusesAt(cluster, run, phase.stop);
+  const stopped = subjectsIn(cluster, newOutages).flatMap((subject) =>
+    downSubjectsOf(cluster, run, subject, phase.stop),
+  );
   const pauses = pausesAt(run, phase.stop).filter(({ id }) => id >= phase.episode.first);
   if (pauses.length > 0) {
     const paused = new Set(pauses.map(({ subject }) => subjectKey(subject)));
@@ -108,17 +101,14 @@ function describeLosses(context: Context): string | undefined {
     return describePauses(run, pauses) + (others.length > 0 ? ` ${withVerb(others, 'stops', 'stop')}.` : '');
   }
   if (stopped.length === 0) return undefined;
-  const states = newOutages.map(({ subject: { kind, name } }) => state.get(kind, name, 'state'));
-  // An outage counts from the time at which I/O began to wait.
-  if (states.every(isAvailable) && run.events[phase.stop - 1]?.details?.rule === 'held-io')
+  const reasons = stopped.map((subject) => statuses.of(subject)?.reason);
+  if (reasons.every((reason) => reason === 'no_storage') && run.events[phase.stop - 1]?.details?.rule === 'held-io')
     return `${withVerb(stopped, 'waits', 'wait')} for storage.`;
-  const isCutOff = newOutages.every(({ reason }, index) => reason === 'cut_off' || states[index] === 'cut_off');
-  if (isCutOff) return `${withVerb(stopped, 'is', 'are')} cut off from clients.`;
-  const byExtent = groupBy(stopped, (one) =>
-    remainingServicesOf(cluster, run, one).some(
-      ({ name }) => observedState(cluster, state, subjectOf('resource', name)) === 'online',
-    ),
+  const isCutOff = newOutages.every(
+    ({ subject, reason }) => reason === 'cut_off' || statuses.of(subject)?.reason === 'cut_off',
   );
+  if (isCutOff) return `${withVerb(stopped, 'is', 'are')} cut off from clients.`;
+  const byExtent = groupBy(stopped, (subject) => statuses.of(subject)?.service === 'partial');
   return paragraph(
     ...[...byExtent].map(([isPartial, some]) => `${withVerb(some, 'stops', 'stop')}${isPartial ? ' in part' : ''}.`),
   );
@@ -332,7 +322,10 @@ const describers: Readonly<Record<PhaseKind, (context: Context) => PhaseWords>> 
 /** Formats the time at which what the label says happens. What follows, such as a replica that catches up, does not delay it. */
 function formatTimeOfPhase({ cluster, run, phase, events, previous }: Context, { label }: PhaseWords): string {
   const [start_ms, stop_ms] = [timeOf(run, phase.first - 1), timeOf(run, phase.stop)];
-  if (label === 'Detected') return formatRounded(timeOf(run, events.find(isHostMembership)?.id ?? phase.first));
+  if (label === 'Detected') {
+    const detected = formatRounded(timeOf(run, events.find(isHostMembership)?.id ?? phase.first));
+    return detected === formatRounded(stop_ms) ? detected : `from ${detected}`;
+  }
   if (label === 'Stays down') return 'at the end';
   if (label === 'Partly back' && phase.last === run.events.length) {
     const roles = runResult(cluster, run).down.flatMap(({ subject }) => downSubjectsOf(cluster, run, subject));

@@ -5,6 +5,7 @@ import type { PausedStep } from '../../debug/playback';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { allGroups } from '../../model/guest-clusters';
+import { describeInlineState } from '../../presentation/inline-state';
 import { describeResult, formatAffected } from '../../presentation/result/headline';
 import { formatOutageTotal } from '../../presentation/result/reasons';
 import { describeRun } from '../../presentation/timeline/story';
@@ -21,12 +22,12 @@ import {
 } from '../../protocol/branch';
 import { countWhile } from '../../run/columns';
 import { sharedSteps } from '../../run/history';
-import { observedState, stateAtStep } from '../../run/observed';
 import { totalDuration } from '../../run/outages';
+import { statusesAt } from '../../run/status/statuses';
 import { subjectKey, type Outage, type Run } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
-import { formatSome, formatState } from '../../util/text';
+import { formatSome } from '../../util/text';
 import type { ServerContext } from '../requests';
 import { stepOf, type RunningSimulation, type Simulations } from './simulation/sessions';
 
@@ -59,12 +60,12 @@ type Kind = DifferenceRow['kind'];
 /** Maximum number of rows to list. The rest is only counted. */
 const limits = { rows: 500, outages: 200 } as const;
 
-function comparedIn({ design, run, state, step }: PausedStep, kind: Kind, name: string): ComparedState {
-  const observed = observedState(design.cluster, state, { kind, name });
-  if (observed === undefined) return { state: null, text: 'not in this run' };
-  const now = stateAtStep(observed, run, step);
-  const owner = state.get(kind, name, 'owner');
-  return { state: now, text: typeof owner === 'string' ? `${formatState(now)} on ${owner}` : formatState(now) };
+const statusesOf = memoize(({ design, run, step }: PausedStep) => statusesAt(design.cluster, run, step));
+
+function comparedIn(paused: PausedStep, kind: Kind, name: string): ComparedState {
+  const status = statusesOf(paused).of({ kind, name });
+  if (!status) return { state: null, text: 'not in this run' };
+  return { state: status.state, text: describeInlineState({ kind, name }, status, paused.state).text };
 }
 
 /**

@@ -2,24 +2,23 @@
 
 import { declaredKeys, coverableElements, type CoverableElement } from '../../analysis/scenarios';
 import type { PausedStep } from '../../debug/playback';
+import { joinDetails } from '../../diagram/labels';
 import type { Declaration } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { Cluster } from '../../model/cluster';
 import { formatTime } from '../../model/duration';
+import { describeInlineState } from '../../presentation/inline-state';
 import {
   lineStatesRequest,
   type LineState,
   type LineStatesParams,
   type LineStatesResult,
-  type StateTone,
 } from '../../protocol/simulation';
 import { countUpTo, type History } from '../../run/history';
-import { lastStops, shownNodeState } from '../../run/node-stops';
-import { observedState, stateAtStep } from '../../run/observed';
-import { freeMemory } from '../../run/subjects';
-import { causesOf, type Run, type StateProperty, type Subject, type TraceEvent } from '../../run/trace';
+import { statusesAt } from '../../run/status/statuses';
+import { freeMemory, declaredSubject } from '../../run/subjects';
+import { causesOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import { memoize } from '../../util/memoize';
-import { formatState } from '../../util/text';
 import { describeFreeMemory } from '../lsp/free-memory';
 import type { ServerContext } from '../requests';
 import type { Workspace } from '../workspace/workspace';
@@ -130,10 +129,10 @@ async function lineStates(
   if (!running) return null;
   const { run, history, step, event } = running.presentation;
   const placed = visible(open.document, workspace.analyse(open).design.cluster, params);
-  const wordsOf = stateWords(running.presentation);
+  const wordsOf = stateWords(running.presentation.design.cluster, running.presentation);
   const changed = event ? changedBy(event) : new Set<string>();
   return placed.flatMap(({ line, declared }): LineState[] => {
-    const words = wordsOf(declared);
+    const words = wordsOf(declared.subject);
     if (!words) return [];
     const isChanged = declaredKeys(declared.subject).some((key) => changed.has(key));
     const because = lastChange(run, history, step, subjectsOf(declared));
@@ -141,63 +140,24 @@ async function lineStates(
   });
 }
 
-/** The state of an element, shown at the end of its line. */
-interface StateWords {
-  readonly text: string;
-  readonly tone: StateTone;
-}
-
-/** States that mean healthy or in transition. In all other states, the element is out of service. */
-const tones: Readonly<Record<string, StateTone>> = {
-  up: 'well',
-  online: 'well',
-  running: 'well',
-  joining: 'changing',
-  paused: 'changing',
-  pending: 'changing',
-  online_pending: 'changing',
-  offline_pending: 'changing',
-  partial_online: 'changing',
-  starting: 'changing',
-};
-
 /**
- * Returns a function that describes the state of an element. It returns undefined if the run has no state for the
- * element. Free memory is only computed if a node is requested.
+ * Returns a function that describes the state of an element. It returns undefined if the run has no such element. Free
+ * memory is only computed if a node is requested.
  */
-function stateWords({
-  design: { cluster },
-  run,
-  state,
-  step,
-}: PausedStep): (one: CoverableElement) => StateWords | undefined {
+export function stateWords(
+  cluster: Cluster,
+  { run, state, step }: Pick<PausedStep, 'run' | 'state' | 'step'>,
+): (subject: Subject) => Pick<LineState, 'text' | 'tone'> | undefined {
+  const statuses = statusesAt(cluster, run, step);
   let free: ReadonlyMap<string, number> | undefined;
-  return ({ subject }) => {
-    const { kind, name } = subject;
-    const word = (property: StateProperty): string | undefined => {
-      const value = state.get(kind, name, property);
-      return value === null || value === '' ? undefined : String(value);
-    };
-    const observed = observedState(cluster, state, subject);
-    if (observed === undefined) return undefined;
-    const now = stateAtStep(observed, run, step);
-    const host = kind === 'node' && now === 'down' ? cluster.nodes.get(name.toLowerCase()) : undefined;
-    if (host && shownNodeState(host, now, lastStops(run, step)) === 'no_quorum')
-      return { text: 'up, but no quorum', tone: 'out' };
-    const place = kind === 'resource' ? word('on') : word('owner');
-    const votes = kind === 'cluster' || kind === 'guest_cluster' ? word('present') : undefined;
-    if (kind === 'node') free ??= freeMemory(cluster, state);
-    const node = kind === 'node' && now !== 'down' ? cluster.nodes.get(name.toLowerCase()) : undefined;
-    const left = node?.values.memory === undefined ? undefined : free?.get(node.key);
-    const count = `${votes ?? '0'} of ${word('votes') ?? '0'} votes`;
-    const isForced = now === 'running' && Number(votes) < Number(word('needed'));
-    const parts = [
-      place === undefined ? formatState(now) : `${formatState(now)} on ${place}`,
-      word('status') === observed ? undefined : word('status'),
-      votes === undefined ? undefined : isForced ? 'forced quorum' : `${count}, ${word('needed') ?? '0'} needed`,
-      left === undefined ? undefined : describeFreeMemory(left),
-    ];
-    return { text: parts.flatMap((part) => (part ? [formatState(part)] : [])).join(' · '), tone: tones[now] ?? 'out' };
+  return (subject) => {
+    const status = declaredSubject(cluster, subject.kind, subject.name) && statuses.of(subject);
+    if (!status) return undefined;
+    const words = describeInlineState(subject, status, state);
+    const node = subject.kind === 'node' ? cluster.nodes.get(subject.name.toLowerCase()) : undefined;
+    if (node?.values.memory === undefined || statuses.reported(node) === 'down') return words;
+    free ??= freeMemory(cluster, state);
+    return { ...words, text: joinDetails(words.text, describeFreeMemory(free.get(node.key) ?? 0)) };
   };
 }
 

@@ -32,7 +32,7 @@ describe('the time line of runs with switches, paths, replicas and domain contro
 
   it.each([
     [switchless, ['0s restart switch Office'], 'Office', ['up', 'down', 'up']],
-    [twoPaths, ['1m fail disk CSV1', '5m repair disk CSV1'], 'Files', ['online', 'down', 'online']],
+    [twoPaths, ['1m fail disk CSV1', '5m repair disk CSV1'], 'Files', ['online', 'no_storage', 'online']],
     [sql, ['0s fail node DB2', '1h repair node DB2'], 'AG on DB2', ['secondary', 'down', 'outdated', 'secondary']],
   ])('case %# has a row for the device, role or replica', (design, actions, name, states) => {
     const cluster = clusterOf(design);

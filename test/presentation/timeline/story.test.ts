@@ -1,12 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { viewInputOf } from '../../../src/diagram/views/input';
+import { rolesOf } from '../../../src/diagram/views/roles';
 import { formatRounded } from '../../../src/model/duration';
+import { sourceInRun } from '../../../src/presentation/diagram-source';
+import { statusesAt } from '../../../src/run/status/statuses';
 import { runToEnd } from '../../../src/util/slices';
 import { phaseStop, phasesOf } from '../../../src/presentation/timeline/phases';
 import { timelineRows } from '../../../src/presentation/timeline/rows';
 import { describePhases, describeRun } from '../../../src/presentation/timeline/story';
-import { historyOf } from '../../../src/run/history';
-import { observedState } from '../../../src/run/observed';
 import { simulate } from '../../../src/simulation/simulate';
 import { databaseDesign } from '../recovery/designs';
 import { example } from './support';
@@ -72,7 +74,7 @@ describe('the phases of a run', () => {
     );
     const phases = describePhases(pair, runOf(pair, ['0s fail node HV-01']));
     expect(phases.slice(1, 4).map(({ label, when }) => `${label} ${when}`)).toEqual([
-      'Detected 20 s',
+      'Detected from 20 s',
       'Waits for 4 min',
       'Fails over 4 min 20 s',
     ]);
@@ -241,7 +243,7 @@ describe('in any run', () => {
     );
   });
 
-  it('the bar of a role has its observed state at every step, and is not online during an outage', () => {
+  it('the bar of a role has its status at every step, and is not online during an outage', () => {
     fc.assert(
       fc.property(anyRun, (actions) => {
         const run = runOf(lab, actions);
@@ -250,7 +252,7 @@ describe('in any run', () => {
           const isSettled = run.events[id]?.time_ms !== time_ms;
           for (const { name, bars } of rows) {
             const shown = bars.findLast(({ step }) => step <= id)?.state;
-            expect(shown).toBe(observedState(lab, historyOf(run).at(id), { kind: 'group', name }));
+            expect(shown).toBe(statusesAt(lab, run, id).of({ kind: 'group', name })?.reason);
             const isOut = run.outages.some(
               ({ subject, from_ms, to_ms }) =>
                 subject.name === name && from_ms <= time_ms && time_ms < (to_ms ?? Infinity),
@@ -281,5 +283,11 @@ describe('the load balancer', () => {
     expect(run.events.some(({ text }) => text.includes('to balance'))).toBe(true);
     const phases = describePhases(cluster, run).map(({ label, when, headline }) => `${label} ${when}: ${headline}`);
     expect(phases.join(', ')).toMatch(expected);
+  });
+
+  it('is not drawn as a consequence of the failure', () => {
+    const source = sourceInRun(cluster, [], runOf(cluster, ['0s fail node HV-03']));
+    const moved = rolesOf(viewInputOf(source, { view: 'overview', width: 540 })).filter(({ from }) => from);
+    expect(moved.map(({ info }) => info.name)).toEqual(['V']);
   });
 });

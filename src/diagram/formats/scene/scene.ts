@@ -5,6 +5,7 @@
 
 import type { Finding } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
+import type { Status } from '../../../run/status/states';
 import type { ShapeKind, ViewName } from '../../diagram';
 import type { StateView } from '../../state-view';
 
@@ -21,9 +22,9 @@ export interface SceneNode {
   readonly label: string;
   readonly detail: string;
   readonly parent: string | undefined;
+  /** The state of the cluster, which only JSON has. */
   readonly state: string | undefined;
-  /** What Mermaid and DOT say instead of `state`, which JSON keeps. */
-  readonly shownState?: string;
+  readonly status?: Status | undefined;
 }
 
 export interface SceneEdge {

@@ -10,10 +10,10 @@ import {
   type Resource,
   type VirtualMachine,
 } from '../../../model/elements';
-import { machineOfWorkload } from '../../../model/applications';
 import { guestOf, membersOf } from '../../../model/guest-clusters';
 import { runningMemory } from '../../../model/memory';
 import { machinesOf } from '../../../model/owners';
+import type { ShownState } from '../../../run/status/states';
 import { formatSome } from '../../../util/text';
 import { formatBytes, joinDetails, kindNames, resourceKinds, resourceTypeName } from '../../labels';
 import { detailStyle } from '../../layout/card';
@@ -22,17 +22,8 @@ import { textWidth } from '../../paint/text';
 import { applicationCard } from './applications';
 import type { DependencyInput } from './focus';
 import type { DependencyElement } from './needs';
-import {
-  deviceCard,
-  elementCard,
-  lacksQuorum,
-  networkCard,
-  networkRoles,
-  ownedDisk,
-  serviceCard,
-  storageCard,
-} from '../elements';
-import { resourceState, roleCard, roleOf, stateDetail, stateInRole } from '../roles';
+import { deviceCard, elementCard, networkCard, networkRoles, ownedDisk, serviceCard, storageCard } from '../elements';
+import { roleCard, roleOf, stateDetail } from '../roles';
 
 function widestOf(texts: readonly string[]): string {
   return texts.reduce((one, other) => (textWidth(other, detailStyle) > textWidth(one, detailStyle) ? other : one));
@@ -73,22 +64,15 @@ function resourceDetail(resource: Resource, group: Group, cluster: Cluster): str
 
 /** The card of a resource in the frame of its role. */
 export function resourceCard(resource: Resource, group: Group, input: DependencyInput): TaggedCard {
-  const role = roleOf(group, input);
-  const observed = resourceState(resource, role, input);
-  // A virtual machine counts as pending with its role, but its resource only starts after those that it depends on.
-  const isWaiting = observed === 'pending' && input.stateView.resourceState(resource) === 'offline';
-  const state = isWaiting ? 'offline' : observed;
+  const { state } = input.statuses.services.ofResource(resource);
   const kind = resource.kind === 'resource' ? 'service' : resourceKinds[resource.kind];
   const detail = resourceDetail(resource, group, input.cluster);
   const card = { ...elementCard(input.graph.idOf(resource), kind, resource.name, state), detail };
   if (kind !== 'ip_address') return card;
-  const isUnused =
-    state === 'offline' &&
-    (role.state === 'online' || (input.source.run?.hasEnded === true && input.source.run.endsPartial(group)));
   return {
     ...card,
     reservedDetail: widestOf([detail, 'not in use']),
-    ...(isUnused && { detail: 'not in use', description: detail }),
+    ...(state === 'standby' && { detail: 'not in use', description: detail }),
   };
 }
 
@@ -98,7 +82,7 @@ function placedCard(element: Group | VirtualMachine, input: DependencyInput): Ta
   const [id, group] = [graph.idOf(element), graph.groupOf(element)];
   const role = roleOf(group ?? element, input);
   const isOneOfSeveral = element.kind === 'virtual_machine' && role.id !== id;
-  const state = isOneOfSeveral ? resourceState(element, role, input) : role.state;
+  const state = isOneOfSeveral ? input.statuses.services.ofMachine(element).state : role.state;
   const whole = roleCard({ id, members: [{ ...role, state }], toggle: undefined }, cluster);
   const isTroubled = whole.detailColor !== undefined && whole.detailColor !== 'accent-text';
   const place = `on ${role.node ?? 'no node'}`;
@@ -126,9 +110,10 @@ export function frameCard(group: Group, input: DependencyInput): TaggedCard {
 }
 
 /** Returns the state that the card of an element shows. For thousands of roles, it is cheaper than their cards. */
-export function stateOfElement(element: DependencyElement, input: DependencyInput): string | undefined {
-  if (element.kind !== 'group' && element.kind !== 'virtual_machine') return dependencyCard(element, input).state;
-  return roleOf(input.graph.groupOf(element) ?? element, input).state;
+export function stateOfElement(element: DependencyElement, input: DependencyInput): ShownState | undefined {
+  if (element.kind === 'group') return input.statuses.services.ofRole(element).state;
+  if (element.kind === 'virtual_machine') return input.statuses.services.ofMachine(element).state;
+  return dependencyCard(element, input).state;
 }
 
 /** Returns the card of an element outside a frame. */
@@ -155,12 +140,10 @@ export function dependencyCard(element: DependencyElement, input: DependencyInpu
     case 'guest_cluster':
     case 'nlb_cluster': {
       const card = withDetail(serviceCard(element, input), kindNames[element.kind]);
-      return lacksQuorum(element, input) ? { ...card, detail: 'no quorum' } : card;
+      return input.statuses.lacksQuorum(element) ? { ...card, detail: 'no quorum' } : card;
     }
     case 'workload': {
-      const host = group ?? machineOfWorkload(cluster, element);
-      const role = host && roleOf(host, input);
-      const state = role && stateInRole(input.observed('workload', element.name) ?? role.observed, role);
+      const { state } = input.statuses.services.ofWorkload(element);
       return withDetail(elementCard(id, 'workload', element.name, state), kindNames.workload);
     }
     case 'disk': {

@@ -2,6 +2,7 @@
 
 import { carriesHeartbeats } from '../../../model/networks';
 import { quorumSetup } from '../../../model/quorum';
+import type { ShownState } from '../../../run/status/states';
 import { formatCount } from '../../../util/text';
 import { ids } from '../../ids';
 import type { TaggedCard } from '../../layout/tagged-card';
@@ -12,7 +13,7 @@ import type { ViewInput } from '../input';
 
 const quorumId = 'quorum';
 
-function quorumState(input: ViewInput): string {
+function quorumState(input: ViewInput): ShownState {
   const { hasQuorum, isForced } = votesOf(input);
   return isForced ? 'forced' : hasQuorum ? 'online' : 'failed';
 }

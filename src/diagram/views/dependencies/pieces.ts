@@ -206,8 +206,7 @@ function withInfrastructure(
     pinnedElements,
     source: { run },
   } = input;
-  const hasFailed = (disk: Disk): boolean =>
-    input.isAffected(disk) && run?.final.get('disk', disk.name, 'state') === 'failed';
+  const hasFailed = (disk: Disk): boolean => input.isAffected(disk) && run?.finalStatuses.reported(disk) === 'failed';
   const hasError = (disk: Disk): boolean => findings.get(ids.disk(disk.name))?.severity === 'error';
   const unused = cluster.disks.all.filter(run ? hasFailed : hasError).filter((disk) => !graph.groupOf(disk));
   const pinned = [...pinnedElements].filter((element) => !graph.groupOf(element));

@@ -2,6 +2,7 @@
 
 import type { Group } from '../../../model/elements';
 import { findGroup } from '../../../model/guest-clusters';
+import type { ShownState } from '../../../run/status/states';
 import { distinct, groupBy, ofEach, present } from '../../../util/arrays';
 import { formatCount } from '../../../util/text';
 import { joinDetails } from '../../labels';
@@ -13,7 +14,6 @@ import { effectLooks } from '../../paint/effects';
 import { stateLook, worstState } from '../../paint/states';
 import { describeEffect, mergeEffects } from '../../preview';
 import { withEffect } from '../selection';
-import { lackingMembers } from './applications';
 import { boxesOf, isInPiece, type PieceArrow, type PieceNeed, type SiblingBox } from './boxes';
 import { dependencyCard, frameCard, resourceCard, stateOfElement } from './cards';
 import type { DependencyInput } from './focus';
@@ -89,7 +89,7 @@ function isOffline(state: string | undefined): boolean {
 }
 
 /** The state of a count. Roles that are off do not change it. */
-function commonState(all: readonly (string | undefined)[]): string | undefined {
+function commonState(all: readonly (ShownState | undefined)[]): ShownState | undefined {
   const states = distinct(all).filter((state) => !isOffline(state));
   if (states.length === 0) return 'offline';
   const working = states.filter((state) => (stateLook(state)?.glyph ?? 'online') === 'online');
@@ -354,7 +354,9 @@ export class DependencyRows {
   #lookOf({ needs }: PieceArrow, isDimmed: boolean): Pick<GraphArrow, 'style' | 'emphasis'> {
     const { input } = this;
     const isLacking = [...groupBy(needs, ({ user }) => user)].some(([user, own]) => {
-      const lacking = new Set(user.kind === 'application' ? drawnNeeds(lackingMembers(user, input)) : []);
+      const lacking = new Set(
+        user.kind === 'application' ? drawnNeeds(input.statuses.services.lackingMembers(user)) : [],
+      );
       return (
         lacking.size > 0 &&
         own.some(({ gates, need }) => [need, ...gates].every((part) => isUnmet(part, (leaf) => lacking.has(leaf))))

@@ -149,11 +149,11 @@ function cabledStorageCard(storage: Storage, input: ViewInput): Card {
   const card = storageCard(storage, input);
   const disks = cluster.disks.all.filter(({ values }) => values.storage?.key === storage.key);
   const attached = cluster.nodes.all.filter((node) => storagePaths(node, storage).length > 0);
-  const counts = attached.map((node) => input.connectivity.workingPaths(node, storage).length);
+  const counts = attached.map((node) => input.statuses.infrastructure.connectivity.workingPaths(node, storage).length);
   const [least, max] = [Math.min(...counts), Math.max(...counts)];
   const paths = `${least < max ? `${least} to ` : ''}${formatCount(max, 'path')} from each node`;
   // A node can be disconnected from a storage although its adapters and cables work.
-  const isCut = ({ key }: ClusterNode): boolean => input.isDisconnected(key, 'storage', storage.key);
+  const isCut = (node: ClusterNode): boolean => input.statuses.infrastructure.isDisconnected(node, storage);
   const cut = cluster.nodes.all.some(isCut)
     ? cluster.nodes.all.filter(
         (node) => isCut(node) || (attached.includes(node) && !hasWorkingPath(node, storage, input)),
@@ -230,11 +230,11 @@ function rowsOf(
 }
 
 function cableStyle({ from, to }: CableLink, { proposed }: Cabling, input: ViewInput): LineStyle {
-  const { cluster, stateView } = input;
+  const { cluster, statuses } = input;
   const hasFailed = (end: LinkEnd): boolean =>
     end?.kind === 'storage'
-      ? input.observed('storage', end.name) === 'failed'
-      : end !== undefined && stateView.isDeviceDown(end);
+      ? statuses.infrastructure.storageState(end) === 'failed'
+      : end !== undefined && statuses.infrastructure.isDeviceDown(end);
   const isOff = (end: LinkEnd): boolean => {
     const node = end?.kind === 'adapter' ? cluster.nodes.get(end.node) : undefined;
     return node !== undefined && input.nodeState(node) === 'down';

@@ -2,6 +2,7 @@
 
 import { farEnd } from '../../../model/cabling';
 import type { Adapter, Switch } from '../../../model/elements';
+import type { ShownState } from '../../../run/status/states';
 import { formatCount } from '../../../util/text';
 import { mergeAlike, type MergedEntry } from '../../filter/merge';
 import { deviceId, ids } from '../../ids';
@@ -41,11 +42,9 @@ const minAdapterWidth = 50;
 const maxNameWidth = 210;
 
 /** Returns `failed` or `no_link` if the adapter does not work. */
-export function adapterProblem(adapter: Adapter, { cluster, stateView }: ViewInput): string | undefined {
-  if (stateView.isDeviceDown(adapter)) return 'failed';
-  const end = farEnd(cluster, adapter);
-  const other = end?.kind === 'switch' ? end.switch : end?.kind === 'adapter' ? end.adapter : undefined;
-  return other && stateView.isDeviceDown(other) ? 'no_link' : undefined;
+export function adapterProblem(adapter: Adapter, { statuses }: ViewInput): ShownState | undefined {
+  const state = statuses.infrastructure.adapterState(adapter);
+  return state === 'up' ? undefined : state;
 }
 
 function farEndName(adapter: Adapter, { cluster }: ViewInput): string | undefined {

@@ -13,6 +13,7 @@ import { isPool } from '../../../model/pools';
 import { areInDifferentSites } from '../../../model/sites';
 import { isStated } from '../../../model/stated';
 import { networksBySwitch, networksOfMachine, ofClients } from '../../../model/virtual-switches';
+import type { ShownState } from '../../../run/status/states';
 import { formatCount, formatList, formatNumber } from '../../../util/text';
 import { mergeAlike } from '../../filter/merge';
 import { ids } from '../../ids';
@@ -21,7 +22,7 @@ import { cardGap, cardGrid, frame, markBlock, padding, stack, type LayoutBlock }
 import type { Card } from '../../layout/card';
 import { legend } from '../../layout/legend';
 import { label } from '../../paint/marks';
-import { elementCard, isOnNetwork, networkCard, networkRoles, storageCard } from '../elements';
+import { elementCard, networkCard, networkRoles, storageCard } from '../elements';
 import type { View, ViewInput } from '../input';
 import { networkChanges } from '../network-changes';
 import { countedInImage, namesBehindCount, someNames } from '../image-names';
@@ -62,17 +63,17 @@ function roleOnNetwork(whole: Role, network: Network, input: ViewInput): Role {
   const role = { ...whole, address: addressAmong(addresses, whole.node, input) };
   if (!group || machines.length > 0 || !['online', 'partial_online'].includes(role.state)) return role;
   const owner = cluster.nodes.get(role.node?.toLowerCase());
-  const declared = !owner || isConnected(owner, network) ? 'online' : 'offline';
-  const states = addresses.map(({ name }) => input.observed('resource', name) ?? declared);
+  const usable = input.source.state || !owner || isConnected(owner, network) ? addresses : [];
+  const states = usable.map((address) => input.statuses.services.ofResource(address).state);
   if (states.includes('online')) return role;
   return { ...role, state: states.includes('failed') ? 'failed' : 'standby', from: undefined };
 }
 
 function nodeCards(network: Network, isDown: boolean, input: ViewInput): readonly Card[] {
-  const stateOf = (node: ClusterNode): string => {
-    if (input.source.run?.countsAsFailed(network.name, node.name)) return 'counts_as_failed';
+  const stateOf = (node: ClusterNode): ShownState => {
+    if (input.statuses.infrastructure.countsAsFailed(network, node)) return 'counts_as_failed';
     const own = input.nodeState(node);
-    return own !== 'down' && (isDown || !isOnNetwork(node, network, input)) ? 'no_link' : own;
+    return own !== 'down' && (isDown || !input.statuses.infrastructure.hasLink(node, network)) ? 'no_link' : own;
   };
   const cards = input.cluster.nodes.all
     .filter((node) => isConnected(node, network))

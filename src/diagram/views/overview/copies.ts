@@ -12,7 +12,6 @@ import { label } from '../../paint/marks';
 import { wrapText } from '../../paint/text';
 import { deviceCard, elementCard, storageCard } from '../elements';
 import type { ViewInput } from '../input';
-import { resourceState, roleOf } from '../roles';
 
 type Destination = NonNullable<ReturnType<typeof destinationOf>>;
 
@@ -38,12 +37,11 @@ function destinationCard(destination: Destination, input: ViewInput): Card {
     const card = deviceCard(destination, input);
     return { ...card, detail: joinDetails(card.detail, cluster.sites.get(siteOf(cluster, destination))?.name) };
   }
-  const role = roleOf(cluster.groups.get(destination.group) ?? destination, input);
   return elementCard(
     machineId(destination),
     destination.kind,
     destination.name,
-    resourceState(destination, role, input),
+    input.statuses.services.ofMachine(destination).state,
   );
 }
 

@@ -2,6 +2,7 @@
 
 import type { ClusterNode } from '../../../model/elements';
 import { locationOfNode, nestedLocationKinds } from '../../../model/locations';
+import type { ShownState } from '../../../run/status/states';
 import { groupBy } from '../../../util/arrays';
 import { formatCount } from '../../../util/text';
 import { mergeAlike, type MergedEntry } from '../../filter/merge';
@@ -22,7 +23,7 @@ import { nameWidth, naturalWidth, withListLines, wordWidth, type Card } from '..
 import { moveArrows, type MoveEnd } from '../../layout/moves';
 import { label } from '../../paint/marks';
 import { worstState } from '../../paint/states';
-import { elementCard, stateOfNodes } from '../elements';
+import { elementCard } from '../elements';
 import type { ViewInput } from '../input';
 import { linkedSites, type ShownLink } from './sites';
 import { quorumNotes, statusLine } from './status';
@@ -45,7 +46,7 @@ export interface NodeWithRoles {
   readonly id: string;
   readonly name: string;
   readonly node: ClusterNode;
-  readonly state: string;
+  readonly state: ShownState;
   readonly roles: readonly Role[];
   /** The scale-out file servers and availability groups of the whole cluster. */
   readonly spreadRoles: readonly Role[];
@@ -282,7 +283,7 @@ export function nodeArea(
   };
   const framePart = (card: Card, parts: readonly Part[]): Part => {
     const all = parts.flatMap((part) => part.hosts);
-    const state = stateOfNodes(all.map((host) => host.state));
+    const state = input.statuses.infrastructure.stateOfNodes(all.map((host) => host.node));
     const whole: Card = { ...card, state, style: 'outline', detailPlace: 'behind' };
     return {
       id: card.id,

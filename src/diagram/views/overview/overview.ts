@@ -24,8 +24,7 @@ import {
   type LineStyle,
 } from '../../layout/blocks';
 import type { Card } from '../../layout/card';
-import { stateLook } from '../../paint/states';
-import { deviceCard, elementCard, isOnNetwork, networkCard, networkRoles } from '../elements';
+import { deviceCard, elementCard, networkCard, networkRoles } from '../elements';
 import { margins, viewInputOf, type View, type ViewInput } from '../input';
 import { networkChanges } from '../network-changes';
 import { destinationArea, isOnlyDestination } from './copies';
@@ -68,7 +67,7 @@ function networkBar({ id, members, toggle }: MergedEntry<NetworkItem>, input: Vi
     };
   }
   const { nodes } = input.cluster;
-  const connected = nodes.all.filter((node) => isOnNetwork(node, first.network, input)).length;
+  const connected = nodes.all.filter((node) => input.statuses.infrastructure.hasLink(node, first.network)).length;
   const { subnet, role } = first.network.values;
   const some = connected < nodes.all.length ? `${connected} of ${nodes.all.length} nodes` : undefined;
   const trouble = stateDetail(first.state);
@@ -89,7 +88,9 @@ function linkStyle(
   const links = hosts.flatMap((host) =>
     networks.map(({ network, state }) => {
       if (!isConnected(host.node, network)) return 'none';
-      return !isOnNetwork(host.node, network, input) || state === 'down' || host.state === 'down' ? 'broken' : 'link';
+      return !input.statuses.infrastructure.hasLink(host.node, network) || state === 'down' || host.state === 'down'
+        ? 'broken'
+        : 'link';
     }),
   );
   if (links.every((one) => one === 'none')) return undefined;
@@ -196,13 +197,13 @@ const maxDevices = 3;
  * The Network view shows all.
  */
 function deviceCards(input: ViewInput): readonly Card[] {
-  const { cluster, source, stateView, findings, pinned } = input;
+  const { cluster, source, statuses, findings, pinned } = input;
   const switches = cluster.switches.all.filter(({ key, name }) => {
     const id = ids.switch(name);
     return source.run ? source.run.changing.has(key) || pinned.has(id) : findings.has(id) || pinned.has(id);
   });
   const adapters = adaptersOf(cluster)
-    .filter((adapter) => stateView.isDeviceDown(adapter))
+    .filter((adapter) => statuses.infrastructure.isDeviceDown(adapter))
     .map((adapter): Card => {
       const detail = `on ${cluster.nodes.get(adapter.node)?.name ?? ''}`;
       return {
@@ -303,7 +304,7 @@ function summarize(
   const sites = used > 1 ? ` in ${used} sites` : '';
   const nodes = `${up < hosts.length ? `${up} of ` : ''}${formatCount(hosts.length, 'node')}${sites}`;
   if (roles.length === 0) return `${cluster.name || 'The cluster'} has ${nodes} and no roles`;
-  const running = roles.filter(({ state }) => stateLook(state)?.glyph === 'online').length;
+  const running = roles.filter(({ service }) => service === 'available').length;
   const all = formatCount(roles.length, roles.length > 20 ? roleNoun(roles) : 'role');
   const some = running < roles.length ? `${formatNumber(running)} of ` : '';
   return `${some}${all} ${running === 1 ? 'runs' : 'run'} on ${nodes}`;
@@ -328,7 +329,8 @@ function fit(input: ViewInput, now: ReturnType<typeof prepare>): LayoutBlock {
   if (!source.run || height === undefined) return now.layOut({});
   if (now.hosts.length > maxNodesToFit) return now.layOut({ networks: true, secondLines: true, storage: true });
   // The end of the run has to fit too, so that most steps have the same layout.
-  const last = prepare(viewInputOf({ ...source, state: source.run.final, findings: [] }, options));
+  const end = source.at && { ...source.at, step: source.at.run.events.length };
+  const last = prepare(viewInputOf({ ...source, at: end, state: source.run.final, findings: [] }, options));
   let lowest: { readonly block: LayoutBlock; readonly height: number } | undefined;
   for (const folding of foldings) {
     const block = now.layOut(folding);

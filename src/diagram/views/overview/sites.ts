@@ -14,7 +14,7 @@ import { paintLine } from '../../paint/lines';
 import { label } from '../../paint/marks';
 import { elementCard } from '../elements';
 import type { ViewInput } from '../input';
-import { linkState, replicationsOf } from '../replication';
+import { replicationsOf } from '../replication';
 import { stateDetail } from '../roles';
 
 /** The link between two sites at the current step. */
@@ -34,10 +34,11 @@ export function shownLinks(input: ViewInput): readonly ShownLink[] {
     running.some(({ from, to }) => siteOf(cluster, from) === source.key && siteOf(cluster, to) === target.key);
   return sites.flatMap((first, index) =>
     sites.slice(index + 1).map((second, offset): ShownLink => {
-      const state = linkState(first, second, input);
+      const link = linkOfSites(cluster, first.key, second.key);
+      const state = link && input.statuses.infrastructure.linkState(link);
       const replicatesTo = [replicates(second, first), replicates(first, second)] as const;
       const targets = [first, second].filter((_, end) => replicatesTo[end]).map(({ name }) => name);
-      const [one, other] = linkOfSites(cluster, first.key, second.key)?.sites ?? [first, second];
+      const [one, other] = link?.sites ?? [first, second];
       const card: Card = {
         ...elementCard(ids.link(one.name, other.name), 'link', `${one.name} to ${other.name}`, state),
         detail: targets.length > 0 ? `replicates to ${targets.join(' and ')}` : undefined,

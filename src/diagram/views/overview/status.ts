@@ -3,6 +3,7 @@
 import { formatRounded } from '../../../model/duration';
 import type { ClusterNode } from '../../../model/elements';
 import { mbPerGb, nodeMb } from '../../../model/memory';
+import type { ShownState } from '../../../run/status/states';
 import { formatNumber } from '../../../util/text';
 import { markBlock, type LayoutBlock } from '../../layout/blocks';
 import { detailStyle } from '../../layout/card';
@@ -16,7 +17,7 @@ import { isGhost, memoryOf, stateDetail, type Role } from '../roles';
 interface ShownNode {
   readonly name: string;
   readonly node: ClusterNode;
-  readonly state: string;
+  readonly state: ShownState;
 }
 
 function formatMemory(usedMb: number, totalMb: number): string {
@@ -36,14 +37,14 @@ export function statusLine(
   hosts: readonly ShownNode[],
   roles: readonly Role[],
   width: number,
-  { source }: ViewInput,
+  { statuses }: ViewInput,
 ): { block: LayoutBlock; text: string } {
   const trouble = stateDetail(worstState(hosts.map(({ state }) => state)));
   if (trouble) {
     const color = trouble.detailColor;
     const [stop, other] = new Set(
       hosts.map(({ name, state }) => {
-        const since_ms = state === 'down' ? source.run?.stops.get(name)?.time_ms : undefined;
+        const since_ms = state === 'down' ? statuses.infrastructure.stops?.get(name)?.time_ms : undefined;
         return since_ms === undefined ? undefined : `down since ${formatRounded(since_ms)}`;
       }),
     );

@@ -5,6 +5,8 @@ import type { Storage } from '../../../model/elements';
 import { reaches } from '../../../model/owners';
 import { siteOf } from '../../../model/sites';
 import { quorumSetup, witnessKinds } from '../../../model/quorum';
+import { declaredState } from '../../../run/status/moment';
+import { subjectOf } from '../../../run/trace';
 import { groupBy } from '../../../util/arrays';
 import { formatCount } from '../../../util/text';
 import { mergeAlike, type MergedEntry } from '../../filter/merge';
@@ -78,7 +80,7 @@ function diskCard({ id, members, toggle }: MergedEntry<OwnedDisk>, input: ViewIn
 /** Says in one line what has happened to the disks of a storage. A disk that only lacks its owner does not impair it. */
 function describeChanges(disks: readonly OwnedDisk[], input: ViewInput): Partial<Card> {
   const troubled = disks.filter(
-    ({ state, disk }) => state !== 'online' && state !== input.initialView?.diskState(disk),
+    ({ state, disk }) => state !== 'online' && (!input.source.run || state !== declaredState(input.cluster, disk)),
   );
   const worst = worstState(troubled.map(({ state }) => state));
   const trouble = stateDetail(worst);
@@ -162,7 +164,8 @@ function quorumBox(input: ViewInput, folding: Folding): LowerBox | undefined {
   )
     return undefined;
   const isWitness = witness !== undefined && disk === undefined;
-  const observed = (witness === undefined ? undefined : input.observed('witness', witness)) ?? 'online';
+  const observed =
+    (witness === undefined ? undefined : input.statuses.of(subjectOf('witness', witness))?.state) ?? 'online';
   const isAboutWitness = isWitness || (observed === 'failed' && hasQuorum && !isForced);
   const own = isAboutWitness ? observed : 'online';
   // A witness that works gets no tick while the cluster has no quorum.
@@ -303,7 +306,7 @@ export function serviceArea(input: ViewInput, folding: Folding): LayoutBlock {
   const all = machineClustersOf(cluster).map((service) => ({
     id: machineClusterId(service),
     service,
-    state: input.observed(service.kind, service.name) ?? serviceCard(service, input).state,
+    state: input.statuses.services.ofMachineCluster(service).state,
   }));
   const entries = mergeAlike(all, input, {
     scope: 'guests',

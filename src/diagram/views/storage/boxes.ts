@@ -1,6 +1,7 @@
 /** The box of a role in the Storage view: its name, and a row for each of its disks. Sizes are in px. */
 
 import { hostVolumeOf } from '../../../model/paths';
+import type { ShownState } from '../../../run/status/states';
 import { formatCount } from '../../../util/text';
 import { inTreeOrder } from '../../files';
 import { mergeAlike, type MergedEntry } from '../../filter/merge';
@@ -50,7 +51,7 @@ function groupName({ role, disks }: DiskGroup): string {
 }
 
 /** Returns the worst state of a role and its disks. A role that is meant to be off counts as online. */
-export function groupState({ role, disks }: DiskGroup): string {
+export function groupState({ role, disks }: DiskGroup): ShownState {
   if (role && role.state !== 'online' && !isOff(role)) return role.state;
   return disks.find(({ state }) => state !== 'online' && state !== 'offline')?.state ?? 'online';
 }

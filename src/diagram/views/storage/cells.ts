@@ -58,14 +58,14 @@ interface Cell {
 }
 
 function cellsOf({ disks, users, storage }: StorageRow, input: StorageInput): readonly Cell[] {
-  const { cluster, stateView } = input;
+  const { cluster } = input;
   const [owned, lostDisks] = [groupBy(disks, ({ owner }) => owner), groupBy(disks, ({ from }) => from)];
   const [roles, lostRoles] = [groupBy(users, ({ node }) => node), groupBy(users, ({ from }) => from)];
   const cut = new Set(disks.flatMap((disk) => input.ownership.nodesWithoutPath(disk)));
   const isServed = ({ disk, owner }: OwnedDisk): boolean => {
     const node = cluster.nodes.get(owner?.toLowerCase());
     if (!node || !disk.values.shared_volume) return false;
-    return stateView.nodeState(node) !== 'down' && hasWorkingPath(node, storage, input);
+    return !['down', 'no_quorum'].includes(input.nodeState(node)) && hasWorkingPath(node, storage, input);
   };
   const isRedirected = (node: ClusterNode): boolean => {
     const wanted = roles.get(node.name)?.filter((role) => !isOff(role)) ?? [];

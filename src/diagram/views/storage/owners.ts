@@ -1,5 +1,6 @@
 /** Places the boxes of a storage: in the columns of their nodes or, if these are too narrow, under their names. Sizes are in px. */
 
+import type { ShownState } from '../../../run/status/states';
 import { groupBy } from '../../../util/arrays';
 import { formatCount } from '../../../util/text';
 import { mergeAlike, type MergedEntry } from '../../filter/merge';
@@ -171,7 +172,7 @@ interface Owner {
   readonly id: string;
   readonly name: string;
   /** undefined for the groups that no node owns. */
-  readonly state: string | undefined;
+  readonly state: ShownState | undefined;
   readonly groups: readonly DiskGroup[];
   readonly left: readonly DiskGroup[];
 }

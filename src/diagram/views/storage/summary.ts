@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../util/arrays';
 import { formatCount, formatList, formatNumber } from '../../../util/text';
-import { countDisks, diskNoun, storageState } from '../elements';
+import { countDisks, diskNoun } from '../elements';
 import type { View } from '../input';
 import { nameOrCount, type Ownership } from './ownership';
 
@@ -13,7 +13,7 @@ function nameOwners(all: readonly (string | undefined)[]): string {
 
 function describeFailure({ input, disks }: Ownership): string | undefined {
   for (const storage of input.cluster.storages.all) {
-    const state = storageState(storage, input);
+    const state = input.statuses.infrastructure.storageState(storage);
     if (state === 'online' || !disks.some((disk) => disk.storage === storage)) continue;
     if (state === 'failed') return `${storage.name} has failed`;
     if (state === 'unreachable') return `No running node has a path to ${storage.name}`;

@@ -97,8 +97,11 @@ export function createResultDocuments({
       await applyEdits(history, await server.request(applyRemedyRequest, { uri: uri.toString(), run, remedy }));
     },
     addScenario: async (uri, run) => {
-      const summary = await applyEdits(history, await server.request(addScenarioRequest, { uri: uri.toString(), run }));
-      void vscode.window.showInformationMessage(summary);
+      const edits = await server.request(addScenarioRequest, { uri: uri.toString(), run });
+      void vscode.window.showInformationMessage(await applyEdits(history, edits));
+      const added = edits && 'added' in edits ? edits.added : undefined;
+      const found = added === undefined ? undefined : await locateElement(server, uri, added);
+      if (found) await revealRange(found.uri, found.range, true);
     },
     recoveryActions: async (uri, run) => {
       const plan = (await server.request(recoveryRequest, { uri: uri.toString(), run }))?.recovery?.plan;

@@ -2,21 +2,19 @@
 
 import { runResult } from '../../../analysis/result/result';
 import { ids, machineId, resourceId } from '../../../diagram/ids';
-import { stateLook } from '../../../diagram/paint/states';
 import { affectsOnlySome, mergeEffects, type Effect } from '../../../diagram/preview';
 import { findElement } from '../../../diagram/views/dependencies/focus';
 import { dependencyGraphOf, type DependencyGraph } from '../../../diagram/views/dependencies/graph';
 import { isResource, leavesOf, type DependencyElement } from '../../../diagram/views/dependencies/needs';
-import { ownedDisksOf } from '../../../diagram/views/elements';
 import { viewInputOf, type ViewInput } from '../../../diagram/views/input';
-import { resourceState, roleOf } from '../../../diagram/views/roles';
 import type { Cluster } from '../../../model/cluster';
 import { isVirtualMachine, type Group } from '../../../model/elements';
 import { allGroups } from '../../../model/guest-clusters';
 import { machinesOf } from '../../../model/owners';
 import { sourceInRun } from '../../../presentation/diagram-source';
 import { kindsWithOutages, shouldServe, totalDuration } from '../../../run/outages';
-import { downSubjectsOf, lostResourcesOfPartialRole } from '../../../run/partial-roles';
+import { isImpaired } from '../../../run/status/states';
+import { statusesAt, type Statuses } from '../../../run/status/statuses';
 import { subjectOf, type Run, type Subject } from '../../../run/trace';
 import { append, groupBy } from '../../../util/arrays';
 
@@ -40,9 +38,7 @@ export function untestedSubjects(cluster: Cluster, run: Run): readonly Subject[]
 
 function effectOfOutage(cluster: Cluster, run: Run, subject: Subject, outage_ms: number): Effect {
   if (outage_ms < Infinity) return { level: 'interrupted', outage_ms };
-  const runsInPart =
-    lostResourcesOfPartialRole(cluster, run, subject).length > 0 ||
-    !downSubjectsOf(cluster, run, subject).includes(subject);
+  const runsInPart = statusesAt(cluster, run).of(subject)?.service === 'partial';
   return runsInPart ? { level: 'partial' } : staysDown;
 }
 
@@ -86,19 +82,13 @@ function dependentsIn(group: Group, failed: DependencyElement, graph: Dependency
   return dependents;
 }
 
-/** Whether the last step of the run shows a state as a problem. An address of another subnet is only offline. */
-function isProblem(state: string): boolean {
-  return stateLook(state)?.tint !== undefined;
-}
-
 /** Adds the resources of a role that stay down, and those that come back and need the failed element. */
-function addResources(effects: Effects, group: Group, failedId: string, atEnd: ViewInput): void {
+function addResources(effects: Effects, group: Group, failedId: string, atStart: Statuses, atEnd: ViewInput): void {
   const { cluster, source, initialView = atEnd.stateView } = atEnd;
-  const role = roleOf(group, atEnd);
   const restarted: string[] = [];
   for (const resource of group.resources) {
-    if (isVirtualMachine(resource) || initialView.resourceState(resource) !== 'online') continue;
-    if (isProblem(resourceState(resource, role, atEnd))) effects.set(resourceId(resource), staysDown);
+    if (isVirtualMachine(resource) || atStart.services.ofResource(resource).state !== 'online') continue;
+    if (isImpaired(atEnd.statuses.services.ofResource(resource))) effects.set(resourceId(resource), staysDown);
     else if (source.run?.changing.has(resource.key) === true) restarted.push(resourceId(resource));
   }
   if (restarted.length === 0) return;
@@ -112,6 +102,7 @@ function addResources(effects: Effects, group: Group, failedId: string, atEnd: V
 /** Returns the effects by the ids of their elements. `failed` is the subject of the action. */
 export function* failureEffects(cluster: Cluster, run: Run, failed: Subject): Generator<unknown, Effects, undefined> {
   const atEnd = viewInputOf(sourceInRun(cluster, [], run), { view: 'dependencies', width: 0 });
+  const atStart = statusesAt(cluster, run, 0);
   const failedId = idOfSubject(cluster, failed);
   const effects = effectsOnServices(cluster, run);
   for (const [index, group] of allGroups(cluster).entries()) {
@@ -120,11 +111,10 @@ export function* failureEffects(cluster: Cluster, run: Run, failed: Subject): Ge
     const effect = effectOnMachinesOf(group, cluster, effects) ?? effects.get(id);
     if (effect) effects.set(id, effect);
     if (effect || group.resources.some(({ key }) => atEnd.source.run?.changing.has(key)))
-      addResources(effects, group, failedId, atEnd);
+      addResources(effects, group, failedId, atStart, atEnd);
   }
-  for (const { id, state } of ownedDisksOf(atEnd)) if (isProblem(state)) effects.set(id, staysDown);
-  for (const { key, name } of cluster.storages.all)
-    if (atEnd.unreachableStorages.has(key)) effects.set(ids.storage(name), staysDown);
+  for (const element of [...cluster.disks.all, ...cluster.storages.all])
+    if (atEnd.statuses.of(element)?.service === 'unavailable') effects.set(idOfSubject(cluster, element), staysDown);
   if (!runResult(cluster, run).isClusterRunning) effects.set(ids.cluster(cluster.name), staysDown);
   // Only services and resources can come back without a repair.
   if (failed.kind !== 'resource' && !kindsWithOutages.has(failed.kind)) effects.set(failedId, staysDown);

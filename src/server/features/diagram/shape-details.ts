@@ -2,81 +2,43 @@
 
 import { shapesOfFindings } from '../../../diagram/anchors';
 import type { ViewName } from '../../../diagram/diagram';
-import { deviceId, parseId } from '../../../diagram/ids';
+import { parseId } from '../../../diagram/ids';
 import { stateLook } from '../../../diagram/paint/states';
-import { applicationState } from '../../../diagram/views/dependencies/applications';
-import { networkCard, ownedDisk, storageCard } from '../../../diagram/views/elements';
+import { subjectOfElement } from '../../../diagram/subjects';
+import { ownedDisk } from '../../../diagram/views/elements';
 import { groupOfElement, viewInputOf, type DiagramSource, type ViewInput } from '../../../diagram/views/input';
-import { adapterProblem } from '../../../diagram/views/network/nodes';
-import { shownLinks } from '../../../diagram/views/overview/sites';
-import { resourceState, roleOf } from '../../../diagram/views/roles';
-import { adaptersOf } from '../../../model/cabling';
 import type { ShapeDetailsResult, ShapeFinding } from '../../../protocol/diagram';
+import type { Subject } from '../../../run/trace';
 import { elementFactsOf } from '../../lsp/hover';
 import type { ChangingFact } from '../../lsp/infrastructure-facts';
 import type { Analysis } from '../../workspace/workspace';
 import { shapeFindingOf } from './findings';
 
-interface Status {
-  /** Keyword of the block that declares the element. */
-  readonly kind: string;
-  readonly state: string | undefined;
-  readonly owner?: string | undefined;
+const reportTexts = {
+  online: 'The cluster still reports it as online.',
+  unmonitored: 'The cluster reports it as unmonitored.',
+} as const;
+
+function ownerOf(id: string, input: ViewInput): string | undefined {
+  const { cluster, stateView } = input;
+  const { kind, key } = parseId(id);
+  const disk = kind === 'disk' ? cluster.disks.get(key) : undefined;
+  if (disk) return ownedDisk(disk, input).owner;
+  const machine = kind === 'virtual_machine' ? cluster.virtualMachines.get(key) : undefined;
+  if (machine) return stateView.hostOf(machine);
+  const role = groupOfElement(cluster, id);
+  return role && stateView.ownerOf(role);
 }
 
-/** Returns the state and owner that the diagrams show; undefined for an element without them. */
-function statusOf(id: string, input: ViewInput): Status | undefined {
-  const { cluster } = input;
-  const { kind, key } = parseId(id);
-  switch (kind) {
-    case 'node': {
-      const node = cluster.nodes.get(key);
-      return node && { kind, state: input.nodeState(node) };
-    }
-    case 'application': {
-      const application = cluster.applications.get(key);
-      return application && { kind, state: applicationState(application, input) };
-    }
-    case 'link':
-      return { kind, state: shownLinks(input).find(({ card }) => card.id === id)?.card.state };
-    case 'network': {
-      const network = cluster.networks.get(key);
-      return network && { kind, state: networkCard(network, input).state };
-    }
-    case 'switch':
-    case 'server': {
-      const device = (kind === 'switch' ? cluster.switches : cluster.servers).get(key);
-      return device && { kind, state: input.stateView.deviceState(device) };
-    }
-    case 'adapter': {
-      const adapter = adaptersOf(cluster).find((one) => deviceId(cluster, one) === id);
-      return adapter && { kind, state: adapterProblem(adapter, input) ?? 'up' };
-    }
-    case 'storage': {
-      const storage = cluster.storages.get(key);
-      return storage && { kind, state: storageCard(storage, input).state };
-    }
-    case 'disk': {
-      const disk = cluster.disks.get(key);
-      return disk && { ...ownedDisk(disk, input), kind };
-    }
-    case 'group':
-    case 'resource':
-    case 'virtual_machine': {
-      const element = groupOfElement(cluster, id) ?? (kind === 'group' ? undefined : cluster.virtualMachines.get(key));
-      const role = element && roleOf(element, input);
-      const resource = kind === 'resource' ? cluster.resources.get(key) : undefined;
-      return (
-        role && {
-          kind: resource?.kind ?? kind,
-          state: resource ? resourceState(resource, role, input) : role.state,
-          owner: role.node,
-        }
-      );
-    }
-    default:
-      return undefined;
-  }
+function notesOn(id: string, subject: Subject, { cluster, source, statuses }: ViewInput): readonly string[] {
+  const { key } = parseId(id);
+  const resource = subject.kind === 'resource' ? cluster.resources.get(key) : undefined;
+  const omitted: readonly ChangingFact[] = source.run
+    ? ['state', 'owner', 'free_memory', 'replica']
+    : ['state', 'owner'];
+  const facts = elementFactsOf(cluster, { kind: resource?.kind ?? subject.kind, key }, omitted);
+  const report = statuses.misleadingReport(subject);
+  return report ? [reportTexts[report], ...facts] : facts;
 }
 
 function findingsOn(id: string, view: ViewName, { design, findings }: Analysis): readonly ShapeFinding[] {
@@ -96,18 +58,16 @@ export function shapeDetailsOf(
   const input = viewInputOf(source, { view, width: 0, selected });
   // The other views show a resource as its role.
   const id = view === 'dependencies' ? selected : (input.selected ?? selected);
-  const status = statusOf(id, input);
-  const omitted: readonly ChangingFact[] = source.run
-    ? ['state', 'owner', 'free_memory', 'replica']
-    : ['state', 'owner'];
+  const subject = subjectOfElement(source.cluster, id);
+  const status = subject && input.statuses.of(subject);
   // The card has space for about one finding, so an error that has a fix comes first.
   const rank = ({ severity, fixes }: ShapeFinding): number => (severity === 'error' && fixes.length > 0 ? 0 : 1);
   const findings = findingsOn(id, view, analysis).toSorted((one, other) => rank(one) - rank(other));
   if (!status && findings.length === 0) return null;
   const fact = (label: string, value: string | undefined) => (value === undefined ? [] : [{ label, value }]);
   return {
-    facts: [...fact('State', stateLook(status?.state)?.word ?? status?.state), ...fact('Owner', status?.owner)],
-    notes: status ? elementFactsOf(source.cluster, { kind: status.kind, key: parseId(id).key }, omitted) : [],
+    facts: [...fact('State', stateLook(status?.state)?.word), ...fact('Owner', ownerOf(id, input))],
+    notes: status ? notesOn(id, subject, input) : [],
     findings,
   };
 }

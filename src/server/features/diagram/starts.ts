@@ -4,11 +4,11 @@
  * start as declared the last time.
  */
 
-import type { Deviations } from '../../../diagram/state-view';
 import type { DiagramSource } from '../../../diagram/views/input';
 import type { Finding } from '../../../language/declaration';
 import type { Cluster } from '../../../model/cluster';
 import { findDeviations, isStartSlow, sourceAsDeclared, sourceAtStart } from '../../../presentation/diagram-source';
+import type { Deviations } from '../../../run/status/moment';
 import { runToEnd } from '../../../util/slices';
 import { inSlices } from '../../jobs/scheduling';
 

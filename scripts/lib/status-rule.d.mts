@@ -1,0 +1,3 @@
+import type { ESLint } from 'eslint';
+
+export const statusPlugin: ESLint.Plugin;

@@ -1,0 +1,236 @@
+/**
+ * The statuses of virtual machines, roles and applications, and of their parts. In a run, a service is impaired while it
+ * has an outage. Its observed state then only gives the reason.
+ */
+
+import {
+  cachedByMember,
+  machineOfWorkload,
+  needOfApplication,
+  partsOfMember,
+  type Member,
+} from '../../model/applications';
+import {
+  isConfiguration,
+  isDiskResource,
+  isOtherRole,
+  isVirtualMachine,
+  type Application,
+  type Group,
+  type GuestCluster,
+  type NlbCluster,
+  type Resource,
+  type VirtualMachine,
+  type Workload,
+} from '../../model/elements';
+import { findGroup, membersOf } from '../../model/guest-clusters';
+import { elementsLacking, isNeedMet } from '../../model/needs/needs';
+import { disksUsedBy } from '../../model/needs/storage';
+import { machinesOf, shouldRun } from '../../model/owners';
+import { distinct } from '../../util/arrays';
+import { memoize } from '../../util/memoize';
+import { isOffByDesign, servingIn } from '../applications';
+import { countUpTo, historyOf } from '../history';
+import { observedState } from '../observed';
+import { isAccessPoint, resourcesLostBy } from '../partial-roles';
+import { eventOf, subjectOf, type Outage, type Subject } from '../trace';
+import { isTemporary } from '../waits';
+import type { InfrastructureStates } from './infrastructure';
+import { observedAt, stateFor, type Moment } from './moment';
+import { outageAt, unnoticedReason } from './outage-steps';
+import { isImpaired, isQueued, serviceLevels, statusFor, type ShownState, type Status } from './states';
+
+const online = statusFor('online');
+const offline = statusFor('offline');
+const partial = statusFor('partial_online');
+
+export class ServiceStatuses {
+  readonly #moment: Moment;
+  readonly #infrastructure: () => InfrastructureStates;
+
+  constructor(moment: Moment, infrastructure: () => InfrastructureStates) {
+    this.#moment = moment;
+    this.#infrastructure = infrastructure;
+  }
+
+  ofMachine(machine: VirtualMachine): Status {
+    const status = this.#ofService(machine);
+    if (status.reason !== 'down' || !this.#isPaused(machine)) return status;
+    return this.#unavailable('paused_critical', this.#outageOf(machine));
+  }
+
+  ofWorkload(workload: Workload): Status {
+    const status = this.#ofService(workload);
+    const machine = machineOfWorkload(this.#moment.cluster, workload);
+    const host = machine && this.ofMachine(machine);
+    return host && isImpaired(host) && status.reason !== 'failed' ? host : status;
+  }
+
+  ofRole(role: Group): Status {
+    const machines = machinesOf(role);
+    if (machines.length > 0) return this.#ofMachineRole(role, machines);
+    return this.#ofOtherRole(role);
+  }
+
+  ofResource(resource: Resource): Status {
+    if (isVirtualMachine(resource)) return this.ofMachine(resource);
+    const role = findGroup(this.#moment.cluster, resource.group);
+    if (!role) return offline;
+    const state = this.#resourceState(resource, role);
+    if (state === 'online') return online;
+    const whole = this.ofRole(role);
+    const isAddress = resource.kind === 'ip_address';
+    if (state === 'offline') {
+      if (isAddress && this.#hasAddress(role)) return statusFor('standby');
+      if (!isImpaired(whole) || isAddress || !this.#ranAtStart(resource)) return offline;
+    }
+    const isLeftDown = whole.state === 'stays_down' || (whole.service === 'partial' && this.#hasEnded());
+    const staysDown = isLeftDown && (state === 'offline' || (state === whole.reason && state !== 'failed'));
+    return { service: 'unavailable', reason: state, state: staysDown ? 'stays_down' : state };
+  }
+
+  /** A guest cluster works in part while some of its roles do. An NLB cluster below its minimum does not. */
+  ofMachineCluster(service: GuestCluster | NlbCluster): Status {
+    const { cluster, state, deviations } = this.#moment;
+    if (!stateFor(service.name, state, deviations))
+      return membersOf(cluster, service).every((member) => isOffByDesign(cluster, member)) ? offline : online;
+    const status = this.#ofService(service);
+    if (!isImpaired(status) || service.kind === 'nlb_cluster') return status;
+    const roles = service.groups.filter((role) => shouldRun(role) && role.resources.length > 0);
+    return roles.some((role) => this.ofRole(role).service !== 'unavailable') ? partial : status;
+  }
+
+  ofApplication(application: Application): Status {
+    if (!this.#moment.at) return servingAt(this.#moment)(application) ? online : statusFor('down');
+    const outage = this.#outageOf(application);
+    return outage ? this.#unavailable('down', outage) : online;
+  }
+
+  /** Returns the members for lack of which an application is down. */
+  lackingMembers(application: Application): readonly Member[] {
+    if (!isImpaired(this.ofApplication(application))) return [];
+    const serves = (member: Member): boolean =>
+      servingAt(this.#moment)(member) && !partsOfMember(member).some((part) => this.#outageOf(part));
+    return distinct(elementsLacking(needOfApplication(this.#moment.cluster, application), serves));
+  }
+
+  #outageOf(subject: Subject): Outage | undefined {
+    return this.#moment.at && outageAt(this.#moment.at, subject);
+  }
+
+  #hasEnded(): boolean {
+    const { at } = this.#moment;
+    return at !== undefined && at.step === at.run.events.length;
+  }
+
+  /** Without an outage, the observed state decides: outside a run, and among the events of one instant. */
+  #ofService(service: Member): Status {
+    const { cluster, state, deviations, at } = this.#moment;
+    if (!stateFor(service.name, state, deviations)) return isOffByDesign(cluster, service) ? offline : online;
+    const outage = this.#outageOf(service);
+    const observed = outage ? this.#observedInOutage(service, outage) : observedAt(this.#moment, service);
+    if (at && outage && observed === 'online') return this.#unavailable(unnoticedReason(at.run, outage), outage);
+    if (!outage && serviceLevels[observed] === 'available') return statusFor(observed);
+    if (!outage && isOffByDesign(cluster, service)) return statusFor(observed === 'down' ? 'offline' : observed, 'off');
+    return this.#unavailable(observed === 'partial_online' ? 'down' : observed, outage);
+  }
+
+  #observedInOutage(service: Member, outage: Outage): ShownState {
+    const observed = observedAt(this.#moment, service);
+    if (observed === 'down' && outage.reason === 'disk') return 'no_storage';
+    if (observed !== 'unmonitored') return observed;
+    // The cluster calls a virtual machine unmonitored whether it runs or not.
+    const guest = this.#moment.state?.get(service.kind, service.name, 'state');
+    if (guest === 'serving') return 'online';
+    return guest === 'cut_off' || guest === 'starting' ? guest : 'down';
+  }
+
+  /** A service that never returns stays down at the end of the run, and already while it waits for a node in vain. */
+  #unavailable(reason: ShownState, outage: Outage | undefined): Status {
+    const { at } = this.#moment;
+    if (!at) return statusFor(isQueued(reason) ? 'offline' : reason, 'unavailable');
+    const why = outage?.waits.at(-1)?.why;
+    const isCutShort = at.run.input.until_ms !== undefined && (!why || isTemporary(why));
+    if (isCutShort) return statusFor(reason, 'unavailable');
+    if (isQueued(reason) && outage?.to_ms === null) return statusFor('stays_down');
+    return { service: 'unavailable', reason, state: this.#hasEnded() ? 'stays_down' : reason };
+  }
+
+  #isPaused(machine: VirtualMachine): boolean {
+    const { at, state } = this.#moment;
+    if (!at || state?.get('resource', machine.name, 'state') !== 'online') return false;
+    if (state.get('node', String(state.get('resource', machine.name, 'on')), 'state') === 'down') return false;
+    const changes = historyOf(at.run).changesOf(machine, 'state');
+    return eventOf(at.run.events, changes[countUpTo(changes, at.step) - 1] ?? 0)?.code === 'paused';
+  }
+
+  /** A role is as available as its virtual machines, and as the other services in it. */
+  #ofMachineRole(role: Group, machines: readonly VirtualMachine[]): Status {
+    const all = machines.map((machine) => this.ofMachine(machine));
+    const impaired = all.find(isImpaired);
+    const available = all.find(({ service }) => service === 'available');
+    if (impaired) return available ? partial : impaired;
+    const hasOnlyMachines = role.resources.every(
+      (resource) => isVirtualMachine(resource) || isConfiguration(resource) || isDiskResource(resource),
+    );
+    if (hasOnlyMachines) return available ?? all[0] ?? offline;
+    const own = this.#ofService(role);
+    return available && isImpaired(own) ? partial : own;
+  }
+
+  readonly #ofOtherRole = memoize((role: Group): Status => {
+    const status = this.#ofService(role);
+    if (!isImpaired(status) || !isOtherRole(role)) return status;
+    const lost = resourcesLostBy(
+      role,
+      (resource) => this.#resourceState(resource, role) === 'online',
+      (resource) => this.#ranAtStart(resource) || isAccessPoint(resource) || !this.#ranAtStart(role),
+    );
+    if (lost.length === 0) return status;
+    return status.reason === 'pending' ? statusFor('pending', 'partial') : partial;
+  });
+
+  #ranAtStart({ kind, name }: Resource | Group): boolean {
+    const { cluster, at } = this.#moment;
+    const subject = subjectOf(kind === 'group' ? kind : 'resource', name);
+    return at !== undefined && observedState(cluster, at.run.initial, subject) === 'online';
+  }
+
+  #hasAddress(role: Group): boolean {
+    return role.resources.some(
+      (resource) => resource.kind === 'ip_address' && this.#resourceState(resource, role) === 'online',
+    );
+  }
+
+  /** The resources that stop when the cluster notices an outage have not worked since that outage began. */
+  #resourceState(resource: Resource, role: Group): ShownState {
+    const { cluster, at } = this.#moment;
+    const subject = subjectOf('resource', resource.name);
+    const observed = observedAt(this.#moment, subject);
+    if (!at || observed !== 'online') return observed;
+    const infrastructure = this.#infrastructure();
+    const disk = isDiskResource(resource) ? cluster.disks.get(resource.disk.key) : undefined;
+    if (disk && infrastructure.isDiskLost(disk)) return infrastructure.diskState(disk);
+    const outage = [role, ...machinesOf(role)].map((service) => this.#outageOf(service)).find(Boolean);
+    if (!outage) return observed;
+    if (disksUsedBy(cluster, resource).some((used) => infrastructure.isDiskLost(used))) return 'no_storage';
+    if (outage.began === null || outage.began <= at.step) return observed;
+    const whenNoticed = observedState(cluster, historyOf(at.run).at(outage.began), subject);
+    return whenNoticed === 'online' ? observed : unnoticedReason(at.run, outage);
+  }
+}
+
+/** Returns a function that checks whether a member serves by its recorded state, or else as it is declared. */
+const servingAt = memoize(({ cluster, state, deviations }: Moment): ((member: Member) => boolean) => {
+  if (state) return servingIn(cluster, state);
+  const started = deviations && servingIn(cluster, deviations.state);
+  const isWorking = (part: Member): boolean =>
+    started && deviations.names.has(part.name) ? started(part) : !isOffByDesign(cluster, part);
+  const serves: (member: Member) => boolean = cachedByMember(
+    cluster,
+    (member) =>
+      partsOfMember(member).every(isWorking) &&
+      (member.kind !== 'application' || isNeedMet(needOfApplication(cluster, member), serves)),
+  );
+  return serves;
+});
