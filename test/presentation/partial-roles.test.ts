@@ -12,7 +12,6 @@ import { failureOutcome } from '../../src/server/features/diagram/failure-outcom
 import { runToEnd } from '../../src/util/slices';
 import { run as runCommand } from '../cli/run';
 import { diagramAfter, shapeOf } from '../diagram/draw';
-import { exampleText } from '../diagram/examples';
 import { clusterOf } from '../support/design';
 import { faultsNamed } from '../support/plan';
 import { runOf } from '../support/result';
@@ -39,30 +38,24 @@ describe('a role that has lost resources', () => {
   });
 
   it.each([
-    ['fail disk Dump', 'Sales', 'partially online after an outage of 10.5 s: Dump stays down', twoSubnets],
-    ['fail resource "Orders address" permanently', 'Orders database', 'stays down', exampleText('guests')],
-  ])('is named for the selection after %s', (action, name, detail, text) => {
-    const outcome = runToEnd(failureOutcome(clusterOf(text), action));
+    ['disk:Dump', 'Sales', 'partial', 'without Dump', twoSubnets],
+    ['disk:Data', 'Share', 'down', '', guestWithRoles],
+  ])('is named for the selection %s', (element, name, level, remark, text) => {
+    const outcome = runToEnd(failureOutcome(clusterOf(text), element));
     expect(outcome?.sentence.lead).toContain(`: ${name} `);
-    expect(outcome?.dependents?.listed).toMatchObject([{ name, detail }]);
+    expect(outcome?.dependents?.groups).toMatchObject([{ level, listed: [{ name, remark }] }]);
   });
 });
 
 describe('the rest of a partially online role', () => {
   it.each([
-    ['fails over', twoSubnets, 'Engine was interrupted for 10.5 s.', '16 s', true],
-    [
-      'keeps running',
-      twoSubnets.replace('physical_disk Dump', '$& { restart_action = restart }'),
-      '',
-      'at the end',
-      false,
-    ],
-  ])('%s', (_, text, interruption, when, isMarked) => {
+    ['fails over', twoSubnets, 'Engine was interrupted for 10.5 s.', '16 s'],
+    ['keeps running', twoSubnets.replace('physical_disk Dump', '$& { restart_action = restart }'), '', 'at the end'],
+  ])('%s', (_, text, interruption, when) => {
     const phases = describePhases(...runOf(text, 'at 0s fail disk Dump'));
     expect(phases[0]?.sentence).toContain('Sales stops in part.');
     expect(phases.at(-1)).toMatchObject({ when, sentence: `Disk Dump is unavailable. ${interruption}`.trim() });
-    expect(runToEnd(failureOutcome(clusterOf(text), 'fail disk Dump'))?.lost.has('resource:Engine')).toBe(isMarked);
+    expect(runToEnd(failureOutcome(clusterOf(text), 'disk:Dump'))?.effects.has('resource:Engine')).toBe(false);
   });
 
   it.each([

@@ -120,7 +120,7 @@ describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', (
   it('has all its tabs in the narrowest panel, also in a wide font', async () => {
     const page = await open(lab, { view: 'dependencies' });
     await page.setViewportSize({ width: 460, height: 600 });
-    await page.addStyleTag({ content: '* { font-family: "DejaVu Sans", Verdana !important }' });
+    await page.evaluate(() => document.body.style.setProperty('--vscode-font-family', '"DejaVu Sans", Verdana'));
     await page.locator('.diagram-column[style*="460px"]').waitFor();
     await expect.poll(() => page.locator('.tabs > .in-menu').allTextContents()).toEqual([]);
   });

@@ -4,6 +4,7 @@
  */
 export interface Locator {
   click(options?: { readonly position: { readonly x: number; readonly y: number } }): Promise<void>;
+  allTextContents(): Promise<string[]>;
   allInnerTexts(): Promise<string[]>;
   hover(options?: {
     readonly force?: boolean;
