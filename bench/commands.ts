@@ -47,26 +47,35 @@ function usageOf(args: readonly string[]): { readonly ms: number; readonly mb: n
   return { ms: (userCPUTime + systemCPUTime) / 1000, mb: maxRSS / 1024 };
 }
 
-/** Returns the time of each command, and then the peak memory of all. */
-function measureDesign(design: MeasuredDesign, runs: number, { bundles }: Places): readonly Figure[] {
+function runCommand(args: readonly string[], text: string, runs: number, { bundles }: Places) {
   const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-bench-'));
-  const [file, preload] = [path.join(folder, 'design.hacluster'), path.join(folder, 'usage.cjs')];
+  const file = path.join(folder, 'design.hacluster');
+  const preload = path.join(folder, 'usage.cjs');
   writeFileSync(preload, reporter);
+  writeFileSync(file, text);
+  const usage = Array.from({ length: runs }, () => usageOf(['-r', preload, path.join(bundles, 'cli.js'), ...args, file]));
+  rmSync(folder, { recursive: true });
+  return usage;
+}
+
+/** Runs a command on a design several times, and returns the processor time of each run in ms. */
+export function processorTimes(args: readonly string[], text: string, runs: number, places: Places): readonly number[] {
+  return runCommand(args, text, runs, places).map(({ ms }) => ms);
+}
+
+/** Returns the time of each command, and then the peak memory of all. */
+function measureDesign(design: MeasuredDesign, runs: number, places: Places): readonly Figure[] {
   const text = (design.sites === 1 ? mixedDesign : twoSiteDesign)(design.nodes, design.machines);
   const figures: Figure[] = [];
   let peakMb = 0;
   for (const { args, aim } of measuredCommands) {
-    writeFileSync(file, text + (args[0] === 'targets' ? mixedTiers : ''));
-    const usage = Array.from({ length: runs }, () =>
-      usageOf(['-r', preload, path.join(bundles, 'cli.js'), ...args, file]),
-    );
+const usage = runCommand(args, text + (args[0] === 'targets' ? mixedTiers : ''), runs, places);
     const times = usage.map(({ ms }) => ms);
     figures.push(
       figureOf(`${designLabel(design)}: ${args.join(' ')}`, 'ms', times, aim && figures[0] && aim * figures[0].median),
     );
     peakMb = Math.max(peakMb, ...usage.map(({ mb }) => mb));
   }
-  rmSync(folder, { recursive: true });
   return [...figures, figureOf(`${designLabel(design)}: peak memory`, 'MB', [peakMb], maxMemoryMb)];
 }
 

@@ -11,6 +11,7 @@ import { measureMachineTable } from './machine-table';
 import { tableOf, type Figure, type Places } from './measure';
 import { pageOf } from './page';
 import { measureProperties } from './properties';
+import { measureQuestions } from './questions';
 import { measureEarlier } from './rivals/earlier';
 import { measurePacemaker } from './rivals/pacemaker';
 import { measureScram } from './rivals/scram';
@@ -23,6 +24,7 @@ type Part = (nodes: number, machines: number, places: Places) => readonly Figure
 /** The parts that fill the page, by the name that `--only` knows them by. */
 const pageParts: Readonly<Record<string, Part>> = {
   commands: measureCommands,
+  questions: measureQuestions,
   capacity: measureCapacityPage,
   large: measureLargeCommands,
   server: measureServing,

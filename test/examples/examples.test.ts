@@ -8,10 +8,13 @@ import { createDocument } from '../../src/language/document';
 import { format } from '../../src/language/format/format';
 import { readDesign } from '../../src/model/design';
 import { faultKinds } from '../../src/model/kinds';
+import { capacitySummary } from '../../src/presentation/capacity/verdict';
 import { inputOfScenario, problemsOfInput } from '../../src/run/input';
 import { endState } from '../../src/run/state';
 import type { Run } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
+import { runToEnd } from '../../src/util/slices';
+import { answersOf } from '../support/questions';
 
 const folder = path.resolve(import.meta.dirname, '../../examples');
 const files = readdirSync(folder).filter((file) => file.endsWith('.hacluster'));
@@ -29,6 +32,11 @@ describe.each(files)('%s', (file) => {
 
   it('leaves no single failure untested', () => {
     expect(possibleFaults(cluster, faultKinds).flatMap((fault) => untestedAmong(cluster, [fault]))).toEqual([]);
+  });
+
+  it('leaves no question open', () => {
+    expect(answersOf(cluster)).toMatchObject({ ofSurvival: [], ofTargets: [] });
+    expect(runToEnd(capacitySummary(cluster)).questions).toEqual([]);
   });
 
   it('has scenarios', () => {

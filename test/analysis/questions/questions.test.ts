@@ -1,0 +1,146 @@
+import { describe, expect, it } from 'vitest';
+import { errorFindings } from '../../../src/checks/check';
+import { simulateSingleFaults } from '../../../src/presentation/overview';
+import { describeQuestion } from '../../../src/presentation/questions/verdict';
+import { tolerancePageSteps } from '../../../src/presentation/tolerance/steps';
+import { answerEdits } from '../../../src/server/features/questions';
+import { runToEnd } from '../../../src/util/slices';
+import { run } from '../../cli/run';
+import { clusterOf, designOf, editedDesign } from '../../support/design';
+import { answersOf, guessingDesign } from '../../support/questions';
+import { targetsVerdictOf } from '../../support/targets';
+import { tieredDesign } from '../../support/tiered-design';
+
+const full = guessingDesign({ nodeGb: 43 });
+const growing = guessingDesign({ webGb: 48, maximumGb: 200 });
+const slowBoot = guessingDesign({ webRto: '7m' });
+const slowTogether = guessingDesign({ appRto: '9m' });
+const unplaced = guessingDesign().replaceAll(/(\/24") {2}site = \w+/g, '$1');
+const lateMail = tieredDesign({ gold: 'rto = 15m  disaster_rto = 10h  disaster_rpo = 1d' });
+
+describe('the open questions of targets', () => {
+  // prettier-ignore
+  it.each([
+    ['enough to spare', guessingDesign(), []],
+    ['full nodes', full, ['memory_reserve E,W']],
+    ['a reserve in defaults', `${full}defaults { node { memory_reserve = 2GB } }`, []],
+    ['dynamic memory', growing, ['memory_demand WEB']],
+    ['only the virtual machine that would be late', slowBoot, ['boot_time WEB']],
+    ['a target that is missed anyway', guessingDesign({ webRto: '1m' }), []],
+    ['a workload', guessingDesign({ appRto: '7m', machine: 'boot_time = 1m' }), ['online_time Ledger']],
+    ['two guesses that only matter together', slowTogether, ['boot_time APP', 'online_time Ledger']],
+    ['SQL Server', guessingDesign({ sqlRto: '90s' }), ['online_time Instance']],
+    ['a name that changes its subnet', guessingDesign({ nameRto: '5m' }), ['reconnect_time Listener']],
+    ['subnets without a site', unplaced, ['site EastLAN,WestLAN']],
+    ['a virtual machine that is restored later', lateMail, ['domain_controllers C']],
+    ['restores that are all in time', tieredDesign(), []],
+  ])('%s', (_, text, expected) => {
+    expect(answersOf(clusterOf(text)).ofTargets.map(({ attribute, names }) => `${attribute} ${names.join()}`)).toEqual(expected);
+  });
+
+  // prettier-ignore
+  it.each([
+    [/^How long does WEB need to boot\? We counted 1 min\. With 3 min, WEB would be down for 7 min 41 s after the loss of E\. Its target is 7 min\.$/, slowBoot],
+    [/With 3 min, and with a cautious answer to the other question, APP would be down/, slowTogether],
+    [/We counted the startup memory\. With 96 GB, \w+ would stay down/, growing],
+    [/^Which computers are your domain controllers\? If the domain had to wait for MAIL, Shop would be down for 10 h/, lateMail],
+  ])('says %s', (expected, text) => {
+    expect(answersOf(clusterOf(text)).ofTargets.map(describeQuestion)[0]).toMatch(expected);
+  });
+});
+
+describe('an answer', () => {
+  // prettier-ignore
+  it.each([
+    ['setValue', ['2.5'], /defaults \{\s+node \{ memory_reserve = 2.5GB \}/, full],
+    ['setValue', ['2'], /node E \{[^}]*memory_reserve = 2GB *\}/, guessingDesign({ nodeGb: 43, node: 'memory_reserve = 1GB  assumed = ["memory_reserve"]' })],
+    ['setValue', ['90 s'], /virtual_machine WEB \{.*boot_time = 90s/, slowBoot],
+    ['keepValue', [], /memory_demand = 39321MB/, growing],
+    ['selectComputers', ['DB'], /domain_controllers = \[DB\]/, lateMail],
+    ['noDomain', [], /domain_controllers = \[\]/, lateMail],
+    ['domainElsewhere', [], /domain_controllers = \[DC1\][^]*\nserver DC1\n/, lateMail],
+    ['setSites', ['East', 'West'], /network WestLAN \{.*site = West/, unplaced],
+    ['setSites', [], /node W \{.*networks = \[EastLAN, WestLAN, Heartbeat\]/, unplaced],
+  ] as const)('%s %j writes %s', (action, texts, expected, text) => {
+    const design = designOf(text);
+    const before = answersOf(design.cluster);
+    const changes = before.ofTargets.map((question) => answerEdits(design, { ...question, action, texts }));
+    const edited = editedDesign(design, changes.flatMap((change) => ('edits' in change ? change.edits : [])));
+    expect(edited.documents[0]?.text()).toMatch(expected);
+    expect(errorFindings(edited).map(({ message }) => message)).toEqual([]);
+    expect(answersOf(edited.cluster)).toMatchObject({ met: before.met, ofTargets: [] });
+  });
+
+  it.each([
+    ['is no time', '1m }', slowBoot],
+    ['is in the design already', '2 min', guessingDesign({ web: 'boot_time = 1m' })],
+  ])('is refused if it %s', (_, typed, text) => {
+    const answer = { action: 'setValue', attribute: 'boot_time', kind: 'virtual_machine', names: ['WEB'], texts: [typed] } as const;
+    expect(answerEdits(designOf(text), answer)).toHaveProperty('refused');
+  });
+});
+
+describe('the same question', () => {
+  const text = tieredDesign({ memory: '35GB' });
+  const question = 'How much memory does Windows itself need on H1, H2 and H3?';
+
+  it.each(['verify --strict', 'targets', 'capacity --no-alternatives'])('is printed by %s, which succeeds', async (command) => {
+    const args = [...command.split(' '), '-'];
+    const { status, stdout } = await run(args, text);
+    expect(status).toBe(0);
+    expect(stdout).toContain(`\n\nOpen questions:\n  - ${question}\n`);
+    expect(JSON.parse((await run([...args, '--format', 'json'], text)).stdout)).toMatchObject({
+      open_questions: [{ attribute: 'memory_reserve', subjects: { 0: { kind: 'node', name: 'H1' } } }],
+    });
+  });
+
+  it('leads Please confirm in the report', async () => {
+    const { stdout } = await run(['export', '-', '--to', 'markdown'], text);
+    expect(stdout).toContain('meets its targets, with 1 open question');
+    expect(stdout).toContain(`Please confirm\n\n- ${question}`);
+  });
+
+  it('follows the verdicts of the side bar', () => {
+    const early: unknown[] = [];
+    const { sideBar } = runToEnd(simulateSingleFaults(designOf(text)), (step) => early.push(...(step?.sideBar ?? [])));
+    expect(early[0]).toMatchObject({ key: 'targets', tone: 'good' });
+    expect(sideBar.slice(0, 2)).toMatchObject(['targets', 'tolerance'].map((page) => ({ tone: 'warning', rows: [{ label: question, page }] })));
+  });
+
+  it('follows the table of failures', () => {
+    const steps = [...tolerancePageSteps(clusterOf(text), { failures: 1, kinds: ['node', 'storage'] })];
+    expect(steps.findLast((step) => 'questions' in step)).toMatchObject({ questions: [{ question }] });
+  });
+});
+
+describe('reconnect_time', () => {
+  const downtimeOf = (text: string, name: string): number =>
+    targetsVerdictOf(text).results.find(({ holder }) => holder.name === name)?.downtime.option.downtime.ms ?? NaN;
+  const withShop = (needs: string): string => `${guessingDesign()}application Shop { needs = ${needs}  tier = Name }`;
+
+  it.each([
+    ['a role', guessingDesign(), 'AG', 'AG', 600_000],
+    ['a name whose subnets reach both sites', unplaced, 'AG', 'AG', 0],
+    ['an application', withShop('AG and WEB'), 'Shop', 'AG', 600_000],
+    ['an application whose alternative is reachable first', withShop('AG or WEB'), 'Shop', 'WEB', 0],
+  ])('for %s', (_, text, name, backWith, added_ms) => {
+    const slow = text.replace('IP1 or IP2', '$&  reconnect_time = 10m');
+    expect(downtimeOf(slow, name)).toBe(downtimeOf(text, backWith) + added_ms);
+  });
+});
+
+describe('an application that stays down while every role runs', () => {
+  // prettier-ignore
+  it.each([
+    ['S1', '--kinds node', 0, /^C survives any one node\.\n/],
+    ['S1', '--kinds node,server', 1, /^C survives any one node, but Shop stays down after the loss of S1\.\n/],
+    ['(S1 or S2)', '--kinds server', 0, /^C survives any one server\.\n/],
+    ['(S1 or S2)', '--kinds server --failures 2', 1, /, but Shop stays down after the loss of S1 and S2 together\.\n/],
+    ['(S1 or S2)', '--kinds server --failures 2 --ordered', 1, /, but Shop stays down after the loss of S1, then S2\.\n/],
+  ])('needs %s: verify --strict %s exits with %i', async (needs, options, status, expected) => {
+    const text = `${tieredDesign().replace('WEB and DB', `WEB and ${needs}`)}server S1\nserver S2\n`;
+    const outcome = await run(['verify', '-', '--strict', ...options.split(' ')], text);
+    expect(outcome.stdout).toMatch(expected);
+    expect(outcome.status).toBe(status);
+  });
+});

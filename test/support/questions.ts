@@ -1,0 +1,73 @@
+/** A design to which every guess applies, and the open questions of a design. */
+import { FailureSimulator } from '../../src/analysis/failures/simulator';
+import { verificationQuestions } from '../../src/analysis/questions/survival';
+import { targetQuestions } from '../../src/analysis/questions/targets';
+import { targetsOfDesign } from '../../src/analysis/targets/misses';
+import { verifyRequired } from '../../src/analysis/tolerance/required';
+import type { Cluster } from '../../src/model/cluster';
+import { questionViews } from '../../src/presentation/questions/view';
+import { runToEnd } from '../../src/util/slices';
+
+const usual = {
+  nodeGb: 128,
+  /** The startup memory of WEB. It can grow to `maximumGb`. */
+  webGb: 8,
+  maximumGb: 8,
+  webRto: '1h',
+  appRto: '1h',
+  sqlRto: '1h',
+  nameRto: '1h',
+  /** These are further attributes of the elements. */
+  node: '',
+  machine: '',
+  web: '',
+  workload: '',
+  sql: '',
+  name: '',
+};
+
+export type GuessingOptions = Partial<typeof usual>;
+
+/** Two sites with one node each. As it is, it has so much to spare that no guess matters. */
+export function guessingDesign(options: GuessingOptions = {}): string {
+  const values = { ...usual, ...options };
+  const tiers = { Web: values.webRto, App: values.appRto, Sql: values.sqlRto, Name: values.nameRto };
+  return `cluster C { version = "2022"  auto_balancer_mode = disabled  quorum { witness = "account" } }
+site East
+site West
+network EastLAN { subnet = "10.1.0.0/24"  site = East }
+network WestLAN { subnet = "10.2.0.0/24"  site = West }
+network Heartbeat { role = cluster }
+node E { site = East  memory = ${values.nodeGb}GB  ${values.node} }
+node W { site = West  memory = ${values.nodeGb}GB  ${values.node} }
+storage EastSAN { kind = sas  site = East  nodes = [E] }
+storage WestSAN { kind = sas  site = West  nodes = [W] }
+disk CSV { storage = EastSAN  shared_volume = true  volume "C:/ClusterStorage/V"  replica WestSAN }
+disk Data { storage = EastSAN  volume "F:"  replica WestSAN }
+${Object.entries(tiers).map(([name, rto]) => `tier ${name} { rto = ${rto}  disaster_rto = 1d }`).join('\n')}
+group WEB { owner = E  tier = Web  virtual_machine WEB { memory = ${values.webGb}GB  maximum_memory = ${values.maximumGb}GB  ${values.machine}  ${values.web}  vhd "C:/ClusterStorage/V/WEB.vhdx" } }
+group APP { owner = W  tier = App  virtual_machine APP { memory = 32GB  ${values.machine}  vhd "C:/ClusterStorage/V/APP.vhdx"  workload Ledger { ${values.workload} } } }
+group SQL { owner = E  tier = Sql  physical_disk Data  resource Instance { type = "SQL Server"  depends_on = Data  ${values.sql} } }
+group AG {
+  owner = E
+  tier = Name
+  ip_address IP1 { address = "10.1.0.9" }
+  ip_address IP2 { address = "10.2.0.9" }
+  network_name Listener { depends_on = IP1 or IP2  ${values.name} }
+  availability_group Sales { depends_on = Listener  replica E  replica W }
+}
+`;
+}
+
+/** Returns the answers of `verify` and `targets`, each with its questions. */
+export function answersOf(cluster: Cluster) {
+  const simulator = new FailureSimulator(cluster);
+  const verification = runToEnd(verifyRequired(simulator, { failures: undefined, kinds: undefined, ordered: false }));
+  const targets = runToEnd(targetsOfDesign(simulator));
+  return {
+    survives: verification.counterexamples.length === 0,
+    met: (targets?.results ?? []).filter(({ status }) => status === 'met').map(({ holder, scope }) => `${holder.name} ${scope}`),
+    ofSurvival: questionViews(cluster, runToEnd(verificationQuestions(cluster, verification))),
+    ofTargets: questionViews(cluster, runToEnd(targetQuestions(simulator, targets, []))),
+  };
+}
