@@ -3,6 +3,7 @@ import { assumptionsOf } from '../../src/analysis/failures/assumptions';
 import { possibleFaults } from '../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { untestedAmong } from '../../src/analysis/failures/untested';
+import { verificationQuestions } from '../../src/analysis/questions/survival';
 import { simulationFindings } from '../../src/analysis/rules/rules';
 import { verifyTolerance } from '../../src/analysis/tolerance/verify';
 import { checkDesign } from '../../src/checks/check';
@@ -94,7 +95,7 @@ function problemsOf(answers: NewDesignAnswers): readonly string[] {
   );
   // Either site of Storage Replica can run everything.
   const kinds = ['node', answers.kind === 'storage-replica' ? 'site' : 'switch'] as const;
-  const { counterexamples } = runToEnd(
+  const verification = runToEnd(
     verifyTolerance(new FailureSimulator(design.cluster), { failures: 1, kinds, ordered: false }),
   );
   const { cluster } = design;
@@ -108,7 +109,8 @@ function problemsOf(answers: NewDesignAnswers): readonly string[] {
     ...findings.filter(({ severity }) => severity === 'error' || severity === 'warning').map(({ message }) => message),
     ...(format(document) === document.text() ? [] : ['It is not formatted.']),
     ...(verdicts.length > 0 && verdicts.every(({ passed }) => passed) ? [] : ['Its scenario does not pass.']),
-    ...(counterexamples.length === 0 ? [] : ['It does not survive every failure.']),
+    ...(runToEnd(verificationQuestions(cluster, verification)).length === 0 ? [] : ['A question is open.']),
+    ...(verification.counterexamples.length === 0 ? [] : ['It does not survive every failure.']),
   ];
 }
 

@@ -32,7 +32,7 @@ export type GuessingOptions = Partial<typeof usual>;
 export function guessingDesign(options: GuessingOptions = {}): string {
   const values = { ...usual, ...options };
   const tiers = { Web: values.webRto, App: values.appRto, Sql: values.sqlRto, Name: values.nameRto };
-  return `cluster C { version = "2022"  auto_balancer_mode = disabled  quorum { witness = "account" } }
+  return `cluster C { version = "2022"  auto_balancer_mode = off  quorum { witness = "account" } }
 site East
 site West
 network EastLAN { subnet = "10.1.0.0/24"  site = East }

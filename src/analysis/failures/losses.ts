@@ -25,6 +25,8 @@ export interface Loss {
   readonly why: DownReason;
   /** The reason as the engine has it, which can be more exact. */
   readonly exactWhy?: WaitReason | undefined;
+  /** With the exact reason `failed`: why the resource fails, such as an address outside its subnet. */
+  readonly detail?: string | undefined;
   /** With the reason `disk`: what it lacks, such as `disk LUN1`. */
   readonly missing?: readonly string[] | undefined;
   /** What is down of a service that still runs in part: roles of a guest cluster, or the role itself. */
@@ -57,6 +59,7 @@ export function lossIn(run: Run, service: Service, obstacle?: Wait): Loss {
     service,
     why: downReasonOf(wait.why),
     exactWhy: wait.why,
+    detail: wait.why === 'failed' ? wait.detail : undefined,
     missing: wait.why === 'disk' ? wait.names : undefined,
   };
 }
@@ -132,6 +135,8 @@ export function describeReason(losses: readonly Omit<Loss, 'service'>[]): string
   if (!why) return '';
   const missing = why === 'disk' ? distinct(losses.flatMap((loss) => loss.missing ?? [])) : [];
   if (missing.length > 0) return `${shortListOf(missing, 3)} ${missing.length === 1 ? 'is' : 'are'} unavailable`;
+  const details = distinct(losses.map(({ detail }) => detail));
+  if (details.length === 1 && details[0]) return details[0];
   const texts = distinct(losses.map((loss) => loss.exactWhy && exactTexts[loss.exactWhy]));
   if (texts.length === 1 && texts[0]) return texts[0];
   return (losses.length > 1 ? pluralTexts[why] : undefined) ?? downReasonTexts[why];

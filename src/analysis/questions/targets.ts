@@ -1,8 +1,8 @@
 /** The open questions of the targets that are met. */
 import { membersBehind, partsOfMember } from '../../model/applications';
-import type { Cluster } from '../../model/cluster';
+import type { Scope } from '../../model/tiers';
 import { memberOfSubject } from '../../run/applications';
-import { distinct, groupBy, present } from '../../util/arrays';
+import { distinct, groupBy, present, isSameList } from '../../util/arrays';
 import type { Fault } from '../failures/faults';
 import { narrowOutcome } from '../failures/outcome';
 import { FailureSimulator } from '../failures/simulator';
@@ -14,8 +14,8 @@ import { timedRecovery } from '../recovery/timed-runs';
 import { figureNames } from '../targets/misses';
 import { judgeFigure, type TargetResult, type TargetsVerdict } from '../targets/targets';
 import { cautiousCluster } from './cautious-cluster';
-import { openGuesses } from './guesses';
-import type { CautiousMiss, GuessQuestion, OpenQuestion } from './question';
+import { openGuesses, type OpenGuess } from './guesses';
+import type { CautiousMiss, GuessQuestion, OpenQuestion, Consequence } from './question';
 import { subnetQuestions } from './subnets';
 import { decisiveGuesses, type Trial, type Work } from './trials';
 
@@ -40,39 +40,55 @@ function worstMissFirst(left: CautiousMiss, right: CautiousMiss): number {
   );
 }
 
-function targetsTrial(today: FailureSimulator, met: readonly TargetResult[], allFaults: readonly Fault[]): Trial {
-  const byScope = groupBy(met, ({ scope }) => scope);
-  const downToday = new Set(today.atRest.down.map(({ position }) => position));
-  return function* (open, withMore) {
-    const simulator = new FailureSimulator(cautiousCluster(today.cluster, open));
+/** Holds the results that are met today to their targets again, with cautious values. */
+class TargetTrials {
+  /** The faults of the scopes in which a target is met. */
+  readonly faults: readonly Fault[];
+  readonly #met: ReadonlyMap<Scope, readonly TargetResult[]>;
+  readonly #variants: { readonly open: readonly OpenGuess[]; readonly simulator: FailureSimulator }[];
+
+  constructor(readonly today: FailureSimulator, { results, faults }: TargetsVerdict) {
+    this.#met = groupBy(results.filter(({ status }) => status === 'met'), ({ scope }) => scope);
+    this.#variants = [{ open: [], simulator: today }];
+    this.faults = faults.filter((fault) => this.#met.has(scopeOf(today.cluster, fault)));
+  }
+
+  #simulatorWith(guesses: readonly OpenGuess[]): FailureSimulator {
+    const open = guesses.filter(({ guess }) => !guess.waitsForLastMachine);
+    const known = this.#variants.find((variant) => isSameList(variant.open, open));
+    const simulator = known?.simulator ?? new FailureSimulator(cautiousCluster(this.today.cluster, open));
+    if (!known) this.#variants.push({ open, simulator });
+    return simulator;
+  }
+
+  *run(open: readonly OpenGuess[], faults: readonly Fault[]): Work<Consequence | undefined> {
+    const simulator = this.#simulatorWith(open);
+    const downToday = new Set(this.today.atRest.down.map(({ position }) => position));
     const atRest = narrowOutcome(simulator.atRest, ({ position }) => !downToday.has(position));
     if (atRest.down.length > 0) return { kind: 'down', outcome: atRest };
 
     const waitsForLastMachine = open.some(({ guess }) => guess.waitsForLastMachine);
-    const faults = withMore?.kind === 'missed' ? distinct(withMore.misses.map(({ fault }) => fault)) : allFaults;
     const misses: (readonly CautiousMiss[])[] = [];
-    for (const [done, fault] of faults.entries()) {
-      const scope = scopeOf(today.cluster, fault);
-      const results = byScope.get(scope);
-      if (!results) continue;
-      const progress = { done, total: faults.length };
+    for (const fault of faults) {
+      const scope = scopeOf(this.today.cluster, fault);
+      const progress = { done: this.faults.indexOf(fault), total: this.faults.length };
       yield progress;
       for (const outcome of simulator.outcomes([fault])) {
         const simulated = new SimulatedRecovery(simulator, outcome, yield* timedRecovery(simulator, outcome, progress));
-        misses.push(missesIn(new RecoveryPlan(simulated, { scope, waitsForLastMachine }), fault, results));
+        misses.push(missesIn(new RecoveryPlan(simulated, { scope, waitsForLastMachine }), fault, this.#met.get(scope) ?? []));
       }
     }
     const [worst, ...others] = misses.flat().sort(worstMissFirst);
     return worst && { kind: 'missed', misses: [worst, ...others] };
-  };
+  }
 }
 
 /** Asks only about the parts of the services that would be late, if the times of the other elements do not matter. */
-function* narrowed(cluster: Cluster, question: GuessQuestion, trial: Trial): Work<GuessQuestion> {
+function* narrowed(trials: TargetTrials, question: GuessQuestion): Work<GuessQuestion> {
   const { guess, elements, consequence, together } = question;
-  if (guess.about !== 'time' || consequence.kind !== 'missed') return question;
+  if (consequence.kind !== 'missed') return question;
   const members = distinct(consequence.misses.map(({ result }) => result.holder))
-    .flatMap((holder) => [...membersBehind(cluster, holder)])
+    .flatMap((holder) => [...membersBehind(trials.today.cluster, holder)])
     .flatMap(partsOfMember);
   const blocks = new Set(
     members.flatMap((member) => (member.kind === 'group' ? member.resources.map(({ block }) => block) : member.block)),
@@ -80,9 +96,22 @@ function* narrowed(cluster: Cluster, question: GuessQuestion, trial: Trial): Wor
   const own = elements.filter(({ block }) => blocks.has(block));
   const others = elements.filter(({ block }) => !blocks.has(block));
   if (own.length === 0 || others.length === 0) return question;
-  if (yield* trial([...together, { guess, elements: others }], consequence)) return question;
-  const ofOwn = yield* trial([...together, { guess, elements: own }], consequence);
+  const faults = distinct(consequence.misses.map(({ fault }) => fault));
+  if (yield* trials.run([...together, { guess, elements: others }], faults)) return question;
+  const ofOwn = yield* trials.run([...together, { guess, elements: own }], faults);
   return ofOwn ? { ...question, elements: own, consequence: ofOwn } : question;
+}
+
+/** With more misses after one failure, a question is about all its elements. */
+const maxNamedMisses = 20;
+
+/** A question comes from the first failure that shows it. For a time, the later failures show who else would be late. */
+function* completed(trials: TargetTrials, question: GuessQuestion): Work<GuessQuestion> {
+  const { guess, together, consequence: first } = question;
+  if (guess.about !== 'time' || first.kind !== 'missed' || first.misses.length > maxNamedMisses) return question;
+  const faults = trials.faults.slice(trials.faults.indexOf(first.misses[0].fault));
+  const consequence = (yield* trials.run([...together, question], faults)) ?? first;
+  return yield* narrowed(trials, { ...question, consequence });
 }
 
 /** `errors`: those of the design. With any, no target counts as met. */
@@ -91,12 +120,11 @@ export function* targetQuestions(
   found: TargetsVerdict | undefined,
   errors: readonly unknown[],
 ): Work<readonly OpenQuestion[]> {
-  const met = found?.results.filter(({ status }) => status === 'met') ?? [];
-  if (!found || met.length === 0 || errors.length > 0) return [];
+  if (!found?.results.some(({ status }) => status === 'met') || errors.length > 0) return [];
   const { cluster } = simulator;
-  const trial = targetsTrial(simulator, met, found.faults);
+  const trials = new TargetTrials(simulator, found);
+  const parts = trials.faults.map((fault): Trial => (open) => trials.run(open, [fault]));
   const questions: OpenQuestion[] = [...subnetQuestions(cluster)];
-  for (const question of yield* decisiveGuesses(openGuesses(cluster), trial))
-    questions.push(yield* narrowed(cluster, question, trial));
+  for (const question of yield* decisiveGuesses(openGuesses(cluster), ...parts)) questions.push(yield* completed(trials, question));
   return questions;
 }

@@ -5,11 +5,8 @@ import type { Consequence, GuessQuestion } from './question';
 
 export type Work<T> = Generator<Progress, T, undefined>;
 
-/**
- * Calculates an answer again with cautious values; undefined if it holds. `withMore` is the consequence of these and
- * further guesses, which tells a trial where to look.
- */
-export type Trial = (open: readonly OpenGuess[], withMore?: Consequence) => Work<Consequence | undefined>;
+/** Calculates an answer, or a part of it, again with cautious values; undefined if it holds. */
+export type Trial = (open: readonly OpenGuess[]) => Work<Consequence | undefined>;
 
 /** Leaves out each guess without which the answer still breaks. */
 function* neededTogether(all: readonly OpenGuess[], ofAll: Consequence, trial: Trial): Work<readonly GuessQuestion[]> {
@@ -17,7 +14,7 @@ function* neededTogether(all: readonly OpenGuess[], ofAll: Consequence, trial: T
   let consequence = ofAll;
   for (const candidate of all) {
     const others = needed.filter((open) => open !== candidate);
-    const without = others.length > 1 ? yield* trial(others, consequence) : undefined;
+    const without = others.length > 1 ? yield* trial(others) : undefined;
     if (!without) continue;
     needed = others;
     consequence = without;
@@ -30,14 +27,22 @@ function* neededTogether(all: readonly OpenGuess[], ofAll: Consequence, trial: T
   }));
 }
 
-/** Tries all guesses at once. If that breaks the answer, returns those that do so alone, or else together. */
-export function* decisiveGuesses(all: readonly OpenGuess[], trial: Trial): Work<readonly GuessQuestion[]> {
-  const ofAll = all.length > 0 ? yield* trial(all) : undefined;
-  if (!ofAll) return [];
-  const questions: GuessQuestion[] = [];
-  for (const open of all) {
-    const consequence = all.length === 1 ? ofAll : yield* trial([open], ofAll);
-    if (consequence) questions.push({ kind: 'guess', ...open, consequence, together: [] });
+/**
+ * Tries all guesses at once on each part of an answer. Where that breaks it, each is tried alone. Returns the guesses that
+ * break the answer alone or, if there are none, those that do so together.
+ */
+export function* decisiveGuesses(all: readonly OpenGuess[], ...parts: readonly Trial[]): Work<readonly GuessQuestion[]> {
+  const alone = new Map<OpenGuess, GuessQuestion>();
+  let together: readonly GuessQuestion[] = [];
+  for (const trial of parts) {
+    const undecided = all.filter((open) => !alone.has(open));
+    const ofAll = undecided.length > 0 ? yield* trial(undecided) : undefined;
+    if (!ofAll) continue;
+    for (const open of undecided) {
+      const consequence = undecided.length === 1 ? ofAll : yield* trial([open]);
+      if (consequence) alone.set(open, { kind: 'guess', ...open, consequence, together: [] });
+    }
+    if (alone.size + together.length === 0) together = yield* neededTogether(undecided, ofAll, trial);
   }
-  return questions.length > 0 ? questions : yield* neededTogether(all, ofAll, trial);
+  return alone.size > 0 ? all.flatMap((open) => alone.get(open) ?? []) : together;
 }

@@ -14,7 +14,7 @@ import {
 import { resultToJson, scenarioResult, type ExpectationResult, type ScenarioResult } from '../../interchange/run-json';
 import type { Cluster } from '../../model/cluster';
 import { describeErrors } from '../../presentation/assumptions';
-import { assumedOfDesign } from '../../presentation/result/assumptions';
+import { assumedOfDesign, assumedOfRestarts } from '../../presentation/result/assumptions';
 import { describeRefusal, describeResult } from '../../presentation/result/headline';
 import { describeUntestedScenario } from '../../presentation/result/untested';
 import type { Run } from '../../run/trace';
@@ -33,6 +33,7 @@ function withNotes(cluster: Cluster, run: Run, result: ScenarioResult, strict: b
   const notes = [
     ...runResult(cluster, run).refused.map(describeRefusal),
     ...(result.passed ? assumedOfDesign(cluster, run) : []),
+    ...assumedOfRestarts(run),
     ...result.expectations.flatMap(({ text, note }) => (note === undefined ? [] : `expect ${text}: ${note}`)),
   ];
   return {

@@ -92,8 +92,9 @@ export function hostsNeededView(cluster: Cluster, sizing: QuestionedSizing, valu
   const isSized = isLoadKnown(cluster);
   const stated = (name: 'growth' | 'free_space' | 'processors_per_core'): number | undefined =>
     settings && isStated(cluster, settings, name) ? settings.values[name] : undefined;
-  // The table of alternatives names the limit of each row.
-  const reasons = [whyNotToday(sizing), (!isSized || needed.count === undefined) && whyNotFewer(sizing)];
+  // The table of alternatives names the limit of each row, but not which target it is.
+  const isLimitInTable = isSized && needed.count !== undefined && needed.shortage?.kind !== 'targets';
+  const reasons = [whyNotToday(sizing), !isLimitInTable && whyNotFewer(sizing)];
   return {
     part: 'hosts',
     values,

@@ -51,7 +51,7 @@ function withCautiousText(design: Design): Design {
 
 describe.each([
   ['with little to spare', anyTightDesign, 120],
-  ['of any kind', anyDesignWithTargets, 20],
+  ['of any kind', anyDesignWithTargets.map(([text]) => text), 20],
 ])('a random design %s', (_, anyText, runs) => {
   it('stays green with the cautious values, if it has no open question', () => {
     const staysGreen = (text: string): void => {

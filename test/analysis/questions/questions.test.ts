@@ -16,7 +16,7 @@ const growing = guessingDesign({ webGb: 48, maximumGb: 200 });
 const slowBoot = guessingDesign({ webRto: '7m' });
 const slowTogether = guessingDesign({ appRto: '9m' });
 const unplaced = guessingDesign().replaceAll(/(\/24") {2}site = \w+/g, '$1');
-const lateMail = tieredDesign({ gold: 'rto = 15m  disaster_rto = 10h  disaster_rpo = 1d' });
+const lateMail = tieredDesign({ gold: 'rto = 15m  disaster_rto = 620m  disaster_rpo = 1d' });
 
 describe('the open questions of targets', () => {
   // prettier-ignore
@@ -53,7 +53,6 @@ describe('an answer', () => {
   // prettier-ignore
   it.each([
     ['setValue', ['2.5'], /defaults \{\s+node \{ memory_reserve = 2.5GB \}/, full],
-    ['setValue', ['2'], /node E \{[^}]*memory_reserve = 2GB *\}/, guessingDesign({ nodeGb: 43, node: 'memory_reserve = 1GB  assumed = ["memory_reserve"]' })],
     ['setValue', ['90 s'], /virtual_machine WEB \{.*boot_time = 90s/, slowBoot],
     ['keepValue', [], /memory_demand = 39321MB/, growing],
     ['selectComputers', ['DB'], /domain_controllers = \[DB\]/, lateMail],

@@ -201,7 +201,7 @@ group E { owner = N1  virtual_machine E { memory = 16GB  vhd "C:\\ClusterStorage
       'that new nodes with the recommended reserve need one more',
       smallDesign(3, ['60', '60', '60', '60']),
       ['--host-memory', '128GB'],
-      /^You need 3 nodes of 128 GB\.\n.*\n\nWith the recommended memory_reserve of 11 GB, you need 5 nodes\./m,
+      /^You need 3 nodes of 128 GB\.\n.*\n\nOpen questions:\n.*\n +We counted 2 GB\. With 11 GB, you would need 5 nodes\./m,
     ],
     [
       'how many are needed with another reserve',

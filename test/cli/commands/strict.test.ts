@@ -24,8 +24,6 @@ describe('--strict', () => {
     ['test -', '', 1, 'nothing was tested'],
     ['test -', `${failing('node A')}\nscenario T { at 0s fail node B }`, 1, 'NOT TESTED: T'],
     ['test -', web('10.0.0.5') + failing('node A'), 0, 'passed: S'],
-    ['test -', web('10.9.0.5') + failing('node A'), 1, 'IP cannot come online'],
-    ['verify -', web('10.9.0.5'), 1, 'if all roles can start'],
     ['verify -', '', 0, 'survives'],
     ['verify - --kinds node,network', '', 1, 'some failures are not tested'],
     ['verify - --kinds node,site', '', 1, 'declares no site'],
@@ -44,6 +42,16 @@ describe('--strict', () => {
     expect([(await run(['verify', '-'], text)).status, status]).toEqual([0, 1]);
     expect(stderr).toContain('runs no virtual machine or role');
   });
+});
+
+it.each([
+  ['verify -', web('10.9.0.5'), 1, 'Web: 10.9.0.5 is not in 10.0.0.0/24'],
+  ['test -', web('10.9.0.5') + failing('node A'), 1, 'FAILED: S'],
+  ['test -', 'scenario S { at 0s restart node B; expect all services serving }', 0, 'is away for 5 minutes'],
+])('without --strict, %s %s | %d', async (command, more, expected, text) => {
+  const { status, stdout } = await run(command.split(' '), design + more);
+  expect(stdout).toContain(text);
+  expect(status).toBe(expected);
 });
 
 it('simulate says like test that an expectation is not tested', async () => {

@@ -40,7 +40,7 @@ describe('the remedies of a missed target', () => {
     [
       'a slow restore',
       tiered.slowRestore,
-      [replica, 'Repair or replace SAN within 4 h', 'Restore from Nightly at 2 Gbps', 'Accept an RTO of 10 h'],
+      ['Restore from Nightly at 2 Gbps', replica, 'Repair or replace SAN within 4 h', 'Accept an RTO of 10 h'],
     ],
     ['an old backup', tiered.oldBackup, ['Run Nightly every 4 h', replica, 'Accept an RPO of 1 d']],
     ['both targets', tiered.strict, [replica, 'Accept an RTO of 10 h and an RPO of 1 d']],
