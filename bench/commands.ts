@@ -53,7 +53,9 @@ function runCommand(args: readonly string[], text: string, runs: number, { bundl
   const preload = path.join(folder, 'usage.cjs');
   writeFileSync(preload, reporter);
   writeFileSync(file, text);
-  const usage = Array.from({ length: runs }, () => usageOf(['-r', preload, path.join(bundles, 'cli.js'), ...args, file]));
+  const usage = Array.from({ length: runs }, () =>
+    usageOf(['-r', preload, path.join(bundles, 'cli.js'), ...args, file]),
+  );
   rmSync(folder, { recursive: true });
   return usage;
 }
@@ -69,7 +71,7 @@ function measureDesign(design: MeasuredDesign, runs: number, places: Places): re
   const figures: Figure[] = [];
   let peakMb = 0;
   for (const { args, aim } of measuredCommands) {
-const usage = runCommand(args, text + (args[0] === 'targets' ? mixedTiers : ''), runs, places);
+    const usage = runCommand(args, text + (args[0] === 'targets' ? mixedTiers : ''), runs, places);
     const times = usage.map(({ ms }) => ms);
     figures.push(
       figureOf(`${designLabel(design)}: ${args.join(' ')}`, 'ms', times, aim && figures[0] && aim * figures[0].median),

@@ -89,7 +89,9 @@ function questionRow(label: string, figures: readonly Figure[]): Row {
   const cells = questionCommands.flatMap((command) => {
     const tried = figures.find(({ name }) => name === `${label}: ${command}`);
     const stated = figures.find(({ name }) => name === `${label}: ${command}, all stated`);
-    return tried && stated ? marked(`${seconds(tried.median)} (${(tried.median / stated.median).toFixed(1)} ×)`, tried) : [];
+    return tried && stated
+      ? marked(`${seconds(tried.median)} (${(tried.median / stated.median).toFixed(1)} ×)`, tried)
+      : [];
   });
   return { label, cells };
 }
@@ -134,8 +136,11 @@ export function pageOf(
     `The figure in parentheses is the multiple of \`check\`. The aims are at most ${aims.join(', ')}, and 1 GB of memory.`,
     'In two sites, `capacity` simulates the loss of each site and of each storage for every number of nodes that it tries, together with the steps of an administrator. `capacity --no-alternatives` skips the other sizes of nodes. In the editor, the main answer comes first. These times are for 300 virtual machines:',
     editorTable(usualHeadlines),
-'To find [open questions](open-questions.md), an answer is calculated again with cautious values. These designs have 300 virtual machines with dynamic memory, and state none of the guessed values. The figure in parentheses compares the time with that of a design that states them all. The aim is at most 2 ×. `check` runs no such trials.',
-table(['design', ...questionCommands.map((command) => `\`${command}\``)], Object.keys(questionDesigns).map((label) => questionRow(label, figures))),
+    'To find [open questions](open-questions.md), an answer is calculated again with cautious values. These designs have 300 virtual machines with dynamic memory, and state none of the guessed values. The figure in parentheses compares the time with that of a design that states them all. The aim is at most 2 ×. `check` runs no such trials.',
+    table(
+      ['design', ...questionCommands.map((command) => `\`${command}\``)],
+      Object.keys(questionDesigns).map((label) => questionRow(label, figures)),
+    ),
     `## ${formatNumber(machines)} virtual machines`,
     `The design has ${nodes} nodes. Each command ran once.`,
     commandTable([designLabel({ nodes, machines, sites: 1 })]),

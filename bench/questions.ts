@@ -19,7 +19,10 @@ function guessingDesign(share: number, rto: string): string {
 function stated(text: string): string {
   return text
     .replace('version =', 'domain_controllers = []  $&')
-    .replace('defaults {', '$& node { memory_reserve = 2GB }  virtual_machine { boot_time = 1m  memory_demand = 512MB }');
+    .replace(
+      'defaults {',
+      '$& node { memory_reserve = 2GB }  virtual_machine { boot_time = 1m  memory_demand = 512MB }',
+    );
 }
 
 export const questionDesigns = {
@@ -32,8 +35,15 @@ export const questionCommands = ['verify', 'targets'];
 export function measureQuestions(_nodes: number, _machines: number, places: Places): readonly Figure[] {
   return Object.entries(questionDesigns).flatMap(([label, design]) =>
     questionCommands.flatMap((command) => {
-      const without = figureOf(`${label}: ${command}, all stated`, 'ms', processorTimes([command], stated(design()), runs, places));
-      return [without, figureOf(`${label}: ${command}`, 'ms', processorTimes([command], design(), runs, places), aim * without.median)];
+      const without = figureOf(
+        `${label}: ${command}, all stated`,
+        'ms',
+        processorTimes([command], stated(design()), runs, places),
+      );
+      return [
+        without,
+        figureOf(`${label}: ${command}`, 'ms', processorTimes([command], design(), runs, places), aim * without.median),
+      ];
     }),
   );
 }

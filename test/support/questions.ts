@@ -44,7 +44,9 @@ storage EastSAN { kind = sas  site = East  nodes = [E] }
 storage WestSAN { kind = sas  site = West  nodes = [W] }
 disk CSV { storage = EastSAN  shared_volume = true  volume "C:/ClusterStorage/V"  replica WestSAN }
 disk Data { storage = EastSAN  volume "F:"  replica WestSAN }
-${Object.entries(tiers).map(([name, rto]) => `tier ${name} { rto = ${rto}  disaster_rto = 1d }`).join('\n')}
+${Object.entries(tiers)
+  .map(([name, rto]) => `tier ${name} { rto = ${rto}  disaster_rto = 1d }`)
+  .join('\n')}
 group WEB { owner = E  tier = Web  virtual_machine WEB { memory = ${values.webGb}GB  maximum_memory = ${values.maximumGb}GB  ${values.machine}  ${values.web}  vhd "C:/ClusterStorage/V/WEB.vhdx" } }
 group APP { owner = W  tier = App  virtual_machine APP { memory = 32GB  ${values.machine}  vhd "C:/ClusterStorage/V/APP.vhdx"  workload Ledger { ${values.workload} } } }
 group SQL { owner = E  tier = Sql  physical_disk Data  resource Instance { type = "SQL Server"  depends_on = Data  ${values.sql} } }
@@ -66,7 +68,9 @@ export function answersOf(cluster: Cluster) {
   const targets = runToEnd(targetsOfDesign(simulator));
   return {
     survives: verification.counterexamples.length === 0,
-    met: (targets?.results ?? []).filter(({ status }) => status === 'met').map(({ holder, scope }) => `${holder.name} ${scope}`),
+    met: (targets?.results ?? [])
+      .filter(({ status }) => status === 'met')
+      .map(({ holder, scope }) => `${holder.name} ${scope}`),
     ofSurvival: questionViews(cluster, runToEnd(verificationQuestions(cluster, verification))),
     ofTargets: questionViews(cluster, runToEnd(targetQuestions(simulator, targets, []))),
   };

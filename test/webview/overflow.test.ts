@@ -149,7 +149,10 @@ describe.skipIf(!hasBrowser)('a page of 540 px in a wide font (needs scripts/wor
     result: ['.remedies[aria-busy=false]', () => result('three-node-lab', failure)],
     recovery: ['.recovery', () => result('sql-two-sites', '0s fail site London')],
     targets: ['.target-details ul', () => planning('targets', targets({ ...tiered.strict, ...tiered.noSpeed }))],
-    questions: ['.open-questions', () => planning('targets', targets({ memory: '35GB', gold: 'rto = 7m  disaster_rto = 10h  disaster_rpo = 1d' }))],
+    questions: [
+      '.open-questions',
+      () => planning('targets', targets({ memory: '35GB', gold: 'rto = 7m  disaster_rto = 10h  disaster_rpo = 1d' })),
+    ],
     tiers: ['.first-tiers', () => planning('targets', targets(tiered.noTiers))],
     tolerance: ['.grid td', () => planning('tolerance', tolerance())],
     availability: ['.answer', () => planning('availability', tolerance())],

@@ -47,8 +47,14 @@ class TargetTrials {
   readonly #met: ReadonlyMap<Scope, readonly TargetResult[]>;
   readonly #variants: { readonly open: readonly OpenGuess[]; readonly simulator: FailureSimulator }[];
 
-  constructor(readonly today: FailureSimulator, { results, faults }: TargetsVerdict) {
-    this.#met = groupBy(results.filter(({ status }) => status === 'met'), ({ scope }) => scope);
+  constructor(
+    readonly today: FailureSimulator,
+    { results, faults }: TargetsVerdict,
+  ) {
+    this.#met = groupBy(
+      results.filter(({ status }) => status === 'met'),
+      ({ scope }) => scope,
+    );
     this.#variants = [{ open: [], simulator: today }];
     this.faults = faults.filter((fault) => this.#met.has(scopeOf(today.cluster, fault)));
   }
@@ -75,7 +81,9 @@ class TargetTrials {
       yield progress;
       for (const outcome of simulator.outcomes([fault])) {
         const simulated = new SimulatedRecovery(simulator, outcome, yield* timedRecovery(simulator, outcome, progress));
-        misses.push(missesIn(new RecoveryPlan(simulated, { scope, waitsForLastMachine }), fault, this.#met.get(scope) ?? []));
+        misses.push(
+          missesIn(new RecoveryPlan(simulated, { scope, waitsForLastMachine }), fault, this.#met.get(scope) ?? []),
+        );
       }
     }
     const [worst, ...others] = misses.flat().sort(worstMissFirst);
@@ -123,8 +131,13 @@ export function* targetQuestions(
   if (!found?.results.some(({ status }) => status === 'met') || errors.length > 0) return [];
   const { cluster } = simulator;
   const trials = new TargetTrials(simulator, found);
-  const parts = trials.faults.map((fault): Trial => (open) => trials.run(open, [fault]));
+  const parts = trials.faults.map(
+    (fault): Trial =>
+      (open) =>
+        trials.run(open, [fault]),
+  );
   const questions: OpenQuestion[] = [...subnetQuestions(cluster)];
-  for (const question of yield* decisiveGuesses(openGuesses(cluster), ...parts)) questions.push(yield* completed(trials, question));
+  for (const question of yield* decisiveGuesses(openGuesses(cluster), ...parts))
+    questions.push(yield* completed(trials, question));
   return questions;
 }

@@ -31,7 +31,10 @@ function* neededTogether(all: readonly OpenGuess[], ofAll: Consequence, trial: T
  * Tries all guesses at once on each part of an answer. Where that breaks it, each is tried alone. Returns the guesses that
  * break the answer alone or, if there are none, those that do so together.
  */
-export function* decisiveGuesses(all: readonly OpenGuess[], ...parts: readonly Trial[]): Work<readonly GuessQuestion[]> {
+export function* decisiveGuesses(
+  all: readonly OpenGuess[],
+  ...parts: readonly Trial[]
+): Work<readonly GuessQuestion[]> {
   const alone = new Map<OpenGuess, GuessQuestion>();
   let together: readonly GuessQuestion[] = [];
   for (const trial of parts) {

@@ -13,7 +13,11 @@ const manual = [
   { label: 'Diagrams', detail: 'Overview, dependencies, storage and network', page: 'diagrams.md' },
   { label: 'Stepping', detail: 'Phases of a failover, breakpoints and scenarios', page: 'stepping.md' },
   { label: 'Targets', detail: 'Applications, recovery targets, backups and replicas', page: 'targets.md' },
-  { label: 'Open questions', detail: 'Values that your design leaves out, and that decide an answer', page: 'open-questions.md' },
+  {
+    label: 'Open questions',
+    detail: 'Values that your design leaves out, and that decide an answer',
+    page: 'open-questions.md',
+  },
   {
     label: 'Planning',
     detail: 'Failure tolerance, availability, moves, capacity and maintenance',

@@ -353,7 +353,11 @@ export function orderSection(
     ...copyLinkItems(cluster),
     ...(targets ? lagItems(cluster) : []),
     ...[...others].map(([ms, some]) => ({ name: namesOrCount(some, 'element'), size: [], conditions: [repaired(ms)] })),
-    ...[...(targets?.requires.keepingData ?? [])].map(({ name }) => ({ name: `Data of ${name}`, size: [], conditions: ['Is intact after a failure of the server.'] })),
+    ...[...(targets?.requires.keepingData ?? [])].map(({ name }) => ({
+      name: `Data of ${name}`,
+      size: [],
+      conditions: ['Is intact after a failure of the server.'],
+    })),
     ...((targets?.requires.hasReaction ?? cases.length + procedures.length > 0)
       ? [{ name: 'Administrator', size: [], conditions: [reaction] }]
       : []),

@@ -32,11 +32,16 @@ function withCautiousText(design: Design): Design {
   const { cluster } = design;
   const { nodes, virtualMachines, workloads, resources } = cluster;
   const write = (element: AnyElement, values: Record<string, string>) =>
-    withValues(element, Object.fromEntries(Object.entries(values).filter(([name]) => !isStated(cluster, element, name))));
+    withValues(
+      element,
+      Object.fromEntries(Object.entries(values).filter(([name]) => !isStated(cluster, element, name))),
+    );
   const size = (bytes: number): string => `${bytes / bytesPerMb}MB`;
   return editedDesign(design, [
     ...nodes.all.flatMap((node) =>
-      write(node, { memory_reserve: size(Math.max(node.values.memory_reserve, recommendedReserve(node.values.memory ?? 0))) }),
+      write(node, {
+        memory_reserve: size(Math.max(node.values.memory_reserve, recommendedReserve(node.values.memory ?? 0))),
+      }),
     ),
     ...virtualMachines.all.flatMap((machine) => {
       const { memory = 0, maximum_memory = 0 } = machine.values;
@@ -45,7 +50,9 @@ function withCautiousText(design: Design): Design {
     }),
     ...workloads.all.flatMap((workload) => write(workload, { online_time: '2m' })),
     ...resources.all.filter(isSqlServer).flatMap((instance) => write(instance, { online_time: '1m' })),
-    ...resources.all.filter(({ kind }) => kind === 'network_name').flatMap((name) => write(name, { reconnect_time: '20m' })),
+    ...resources.all
+      .filter(({ kind }) => kind === 'network_name')
+      .flatMap((name) => write(name, { reconnect_time: '20m' })),
   ]);
 }
 

@@ -74,7 +74,13 @@ describe('an answer', () => {
     ['is no time', '1m }', slowBoot],
     ['is in the design already', '2 min', guessingDesign({ web: 'boot_time = 1m' })],
   ])('is refused if it %s', (_, typed, text) => {
-    const answer = { action: 'setValue', attribute: 'boot_time', kind: 'virtual_machine', names: ['WEB'], texts: [typed] } as const;
+    const answer = {
+      action: 'setValue',
+      attribute: 'boot_time',
+      kind: 'virtual_machine',
+      names: ['WEB'],
+      texts: [typed],
+    } as const;
     expect(answerEdits(designOf(text), answer)).toHaveProperty('refused');
   });
 });
@@ -83,15 +89,18 @@ describe('the same question', () => {
   const text = tieredDesign({ memory: '35GB' });
   const question = 'How much memory does Windows itself need on H1, H2 and H3?';
 
-  it.each(['verify --strict', 'targets', 'capacity --no-alternatives'])('is printed by %s, which succeeds', async (command) => {
-    const args = [...command.split(' '), '-'];
-    const { status, stdout } = await run(args, text);
-    expect(status).toBe(0);
-    expect(stdout).toContain(`\n\nOpen questions:\n  - ${question}\n`);
-    expect(JSON.parse((await run([...args, '--format', 'json'], text)).stdout)).toMatchObject({
-      open_questions: [{ attribute: 'memory_reserve', subjects: { 0: { kind: 'node', name: 'H1' } } }],
-    });
-  });
+  it.each(['verify --strict', 'targets', 'capacity --no-alternatives'])(
+    'is printed by %s, which succeeds',
+    async (command) => {
+      const args = [...command.split(' '), '-'];
+      const { status, stdout } = await run(args, text);
+      expect(status).toBe(0);
+      expect(stdout).toContain(`\n\nOpen questions:\n  - ${question}\n`);
+      expect(JSON.parse((await run([...args, '--format', 'json'], text)).stdout)).toMatchObject({
+        open_questions: [{ attribute: 'memory_reserve', subjects: { 0: { kind: 'node', name: 'H1' } } }],
+      });
+    },
+  );
 
   it('leads Please confirm in the report', async () => {
     const { stdout } = await run(['export', '-', '--to', 'markdown'], text);
@@ -103,7 +112,9 @@ describe('the same question', () => {
     const early: unknown[] = [];
     const { sideBar } = runToEnd(simulateSingleFaults(designOf(text)), (step) => early.push(...(step?.sideBar ?? [])));
     expect(early[0]).toMatchObject({ key: 'targets', tone: 'good' });
-    expect(sideBar.slice(0, 2)).toMatchObject(['targets', 'tolerance'].map((page) => ({ tone: 'warning', rows: [{ label: question, page }] })));
+    expect(sideBar.slice(0, 2)).toMatchObject(
+      ['targets', 'tolerance'].map((page) => ({ tone: 'warning', rows: [{ label: question, page }] })),
+    );
   });
 
   it('follows the table of failures', () => {
