@@ -151,6 +151,7 @@ function actionsIn(state: string | undefined, actions: readonly ElementAction[])
     case 'stays_down':
     case 'failed':
     case 'offline':
+    case 'standby':
     case 'stopped':
     case 'quarantined':
       return ['repair', ...actions.filter((action) => action === 'moveTo')];

@@ -8,7 +8,9 @@ import { clusterOf } from '../support/design';
 import { twoSubnets } from '../support/two-subnets';
 
 const lab = `${exampleText('three-node-lab')}
-nlb_cluster Both { members = [WEB-01, SQL-01]  minimum = 2 }`;
+nlb_cluster Both { members = [WEB-01, SQL-01]  minimum = 2 }
+group Mixed { virtual_machine Tool { memory = 1GB }  generic_service Agent }
+group Idle { virtual_machine Spare { memory = 1GB  state = off }  generic_service Sensor }`;
 
 // design | action | phase | element | state | service | what the cluster reports instead
 const table = `
@@ -32,6 +34,9 @@ const table = `
   lab | fail disk CSV2      | 0  | application Shop | down            | unavailable |
   lab | fail disk CSV2      | -1 | nlb_cluster Both | stays_down      | unavailable |
   lab | fail node LAB-03    | 1  | resource SQL-01  | down            | unavailable | unmonitored
+  lab | offline resource Tool | -1 | group Mixed    | partial_online  | partial     |
+  lab | offline resource Tool | -1 | group Idle     | online          | available   |
+  sql | offline group Sales | -1 | resource A       | stays_down      | unavailable |
   lab | stop node LAB-03    | -1 | resource SQL-01  | online          | available   |`;
 
 const rows = table

@@ -52,9 +52,8 @@ export interface ViewInput {
   /** The width without the margins, in px. */
   readonly width: number;
   readonly stateView: Owners;
-  /** Owners at the start and at the end of the run; undefined without a run. */
+  /** Owners at the start of the run; undefined without a run. */
   readonly initialView: Owners | undefined;
-  readonly finalView: Owners | undefined;
   readonly findings: ReadonlyMap<string, FindingCount>;
   /** The id under which this view shows the selected element. */
   readonly selected: string | undefined;
@@ -155,7 +154,6 @@ export function viewInputOf(source: DiagramSource, options: DiagramOptions): Vie
     width: options.width - 2 * margins.side,
     stateView,
     initialView: run && stateViewOf(cluster, run.initial),
-    finalView: run && stateViewOf(cluster, run.final),
     findings: findingCounts(cluster, view, findings),
     selected,
     matches,

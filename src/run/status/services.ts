@@ -26,13 +26,14 @@ import {
 import { findGroup, membersOf } from '../../model/guest-clusters';
 import { elementsLacking, isNeedMet } from '../../model/needs/needs';
 import { disksUsedBy } from '../../model/needs/storage';
+import { isConnected, networkOfAddress } from '../../model/networks';
 import { machinesOf, shouldRun } from '../../model/owners';
 import { distinct } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
 import { isOffByDesign, servingIn } from '../applications';
 import { countUpTo, historyOf } from '../history';
 import { observedState } from '../observed';
-import { isAccessPoint, resourcesLostBy } from '../partial-roles';
+import { isAccessPoint, resourcesLostBy, isService } from '../partial-roles';
 import { eventOf, subjectOf, type Outage, type Subject } from '../trace';
 import { isTemporary } from '../waits';
 import type { InfrastructureStates } from './infrastructure';
@@ -79,10 +80,10 @@ export class ServiceStatuses {
     const state = this.#resourceState(resource, role);
     if (state === 'online') return online;
     const whole = this.ofRole(role);
-    const isAddress = resource.kind === 'ip_address';
     if (state === 'offline') {
-      if (isAddress && this.#hasAddress(role)) return statusFor('standby');
-      if (!isImpaired(whole) || isAddress || !this.#ranAtStart(resource)) return offline;
+      if (resource.kind === 'ip_address' && (whole.service !== 'unavailable' || this.#isInOtherSubnet(resource, role)))
+        return this.#hasAddress(role) ? statusFor('standby') : offline;
+      if (!isImpaired(whole) || !this.#ranAtStart(resource)) return offline;
     }
     const isLeftDown = whole.state === 'stays_down' || (whole.service === 'partial' && this.#hasEnded());
     const staysDown = isLeftDown && (state === 'offline' || (state === whole.reason && state !== 'failed'));
@@ -167,15 +168,15 @@ export class ServiceStatuses {
   /** A role is as available as its virtual machines, and as the other services in it. */
   #ofMachineRole(role: Group, machines: readonly VirtualMachine[]): Status {
     const all = machines.map((machine) => this.ofMachine(machine));
+    for (const resource of shouldRun(role) ? role.resources : []) {
+      if (isVirtualMachine(resource) || isConfiguration(resource) || !isService(resource)) continue;
+      const state = this.#resourceState(resource, role);
+      all.push(state === 'online' ? online : this.#unavailable(state, undefined));
+    }
     const impaired = all.find(isImpaired);
     const available = all.find(({ service }) => service === 'available');
     if (impaired) return available ? partial : impaired;
-    const hasOnlyMachines = role.resources.every(
-      (resource) => isVirtualMachine(resource) || isConfiguration(resource) || isDiskResource(resource),
-    );
-    if (hasOnlyMachines) return available ?? all[0] ?? offline;
-    const own = this.#ofService(role);
-    return available && isImpaired(own) ? partial : own;
+    return available ?? all[0] ?? offline;
   }
 
   readonly #ofOtherRole = memoize((role: Group): Status => {
@@ -194,6 +195,13 @@ export class ServiceStatuses {
     const { cluster, at } = this.#moment;
     const subject = subjectOf(kind === 'group' ? kind : 'resource', name);
     return at !== undefined && observedState(cluster, at.run.initial, subject) === 'online';
+  }
+
+  #isInOtherSubnet(address: Resource, role: Group): boolean {
+    const { cluster, state } = this.#moment;
+    const owner = cluster.nodes.get(String(state?.get('group', role.name, 'owner')).toLowerCase());
+    const network = networkOfAddress(cluster, address);
+    return owner !== undefined && network !== undefined && !isConnected(owner, network);
   }
 
   #hasAddress(role: Group): boolean {

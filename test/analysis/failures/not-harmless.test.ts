@@ -111,7 +111,6 @@ ${text}`);
   it.each([
     [address('10.0.0.6'), 'green'],
     [address('10.0.0.5'), 'amber'],
-    [address('10.0.1.6'), 'amber'],
     [machine('VM', '', 'minimum_memory = 8GB'), 'amber'],
     [machine('One', '', 'vhd "S:\\a.vhdx"') + machine('Two', '', 'vhd "S:\\a.vhdx"'), 'amber'],
   ])('whether a role can start: %s', (text, mark) => {

@@ -122,10 +122,10 @@ describe('hacluster verify', () => {
     expect([status, stdout.slice(0, opening.length)]).toEqual([1, opening]);
   });
 
-  it('says which memory is not counted', async () => {
+  it('asks about dynamic memory that would not fit', async () => {
     const growing = soundDesign.replace('memory        = 2GB', 'memory = 2GB  maximum_memory = 6GB');
     expect((await run(['verify', put(folder, 'growing.hacluster', growing)])).stdout).toMatch(
-      /\nWhat this assumes:\n {2}- 1 virtual machine has dynamic memory and counts with its startup memory; up to 4 GB more can be in use\.\n$/,
+      /\nOpen questions:\n {2}- How much dynamic memory does VM1 really use\?\n/,
     );
   });
 

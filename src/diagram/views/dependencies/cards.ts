@@ -64,7 +64,11 @@ function resourceDetail(resource: Resource, group: Group, cluster: Cluster): str
 
 /** The card of a resource in the frame of its role. */
 export function resourceCard(resource: Resource, group: Group, input: DependencyInput): TaggedCard {
-  const { state } = input.statuses.services.ofResource(resource);
+  const status = input.statuses.services.ofResource(resource);
+  // A virtual machine is pending with its role, but its resource only starts after those that it depends on.
+  const isWaiting =
+    isVirtualMachine(resource) && status.state === 'pending' && input.statuses.reported(resource) === 'offline';
+  const state = isWaiting ? 'offline' : status.state;
   const kind = resource.kind === 'resource' ? 'service' : resourceKinds[resource.kind];
   const detail = resourceDetail(resource, group, input.cluster);
   const card = { ...elementCard(input.graph.idOf(resource), kind, resource.name, state), detail };
@@ -119,7 +123,7 @@ export function stateOfElement(element: DependencyElement, input: DependencyInpu
 /** Returns the card of an element outside a frame. */
 export function dependencyCard(element: DependencyElement, input: DependencyInput): TaggedCard {
   if ('card' in element) return element.card;
-  const { cluster, graph } = input;
+  const { graph } = input;
   const [id, group] = [graph.idOf(element), graph.groupOf(element)];
   /** The detail gives way to a state that is not the normal one. */
   const withDetail = (card: TaggedCard, detail: string): TaggedCard => ({

@@ -108,13 +108,18 @@ export function* failureEffects(cluster: Cluster, run: Run, failed: Subject): Ge
   for (const [index, group] of allGroups(cluster).entries()) {
     if (index % groupsInSlice === 0) yield;
     const id = ids.group(group.name);
-    const effect = effectOnMachinesOf(group, cluster, effects) ?? effects.get(id);
+    const endsPartial =
+      atEnd.statuses.services.ofRole(group).service === 'partial' && !isImpaired(atStart.services.ofRole(group));
+    const effect: Effect | undefined = endsPartial
+      ? { level: 'partial' }
+      : (effectOnMachinesOf(group, cluster, effects) ?? effects.get(id));
     if (effect) effects.set(id, effect);
     if (effect || group.resources.some(({ key }) => atEnd.source.run?.changing.has(key)))
       addResources(effects, group, failedId, atStart, atEnd);
   }
   for (const element of [...cluster.disks.all, ...cluster.storages.all])
-    if (atEnd.statuses.of(element)?.service === 'unavailable') effects.set(idOfSubject(cluster, element), staysDown);
+    if (atEnd.statuses.of(element)?.service === 'unavailable' && atStart.of(element)?.service !== 'unavailable')
+      effects.set(idOfSubject(cluster, element), staysDown);
   if (!runResult(cluster, run).isClusterRunning) effects.set(ids.cluster(cluster.name), staysDown);
   // Only services and resources can come back without a repair.
   if (failed.kind !== 'resource' && !kindsWithOutages.has(failed.kind)) effects.set(failedId, staysDown);

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { stateLook } from '../../../../src/diagram/paint/states';
 import { diagramRequest } from '../../../../src/protocol/diagram';
 import { lineStatesRequest } from '../../../../src/protocol/simulation';
 import { runRequest } from '../../../../src/protocol/timeline';
-import { formatState } from '../../../../src/util/text';
 import { startClient, type TestClient } from '../../client';
 import { lineOf } from '../../two-nodes-2008';
 
@@ -41,13 +41,9 @@ describe('diagram, editor and time line', () => {
       const drawn = await client.request(diagramRequest, { uri, view: 'overview', width: 540 });
       const shape = drawn.kind === 'diagram' ? drawn.diagram.shapes.find((one) => one.id === id) : undefined;
       const [inEditor] = (await client.request(lineStatesRequest, { uri, ranges: [{ start: line, end: line }] })) ?? [];
-      // The diagram shows a lost disk before the cluster notices it, and at the end that a role stays down.
-      // The bar is down from then on if the requests never succeed.
-      const isUnnoticed = shape?.state === 'no_storage' && /disk|storage/.test(action);
-      const seen = isUnnoticed ? 'online' : shape?.state;
-      const state = isUnnoticed && ofBar === 'down' ? 'online' : ofBar;
-      const shown = step === view?.times.length && state !== 'online' ? 'stays_down' : state;
-      expect([step, seen, inEditor?.text.split(/ on | · /)[0]]).toEqual([step, shown, formatState(state)]);
+      // At the end, a bar keeps its reason, and the total beside it says that the role stays down.
+      const shown = step === view?.times.length && ofBar !== 'online' ? 'stays_down' : ofBar;
+      expect([step, shape?.state, inEditor?.text.split(/ on | · /)[0]]).toEqual([step, shown, stateLook(shown)?.word]);
     }
   });
 });
