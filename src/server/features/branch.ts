@@ -65,7 +65,9 @@ const statusesOf = memoize(({ design, run, step }: PausedStep) => statusesAt(des
 function comparedIn(paused: PausedStep, kind: Kind, name: string): ComparedState {
   const status = statusesOf(paused).of({ kind, name });
   if (!status) return { state: null, text: 'not in this run' };
-  return { state: status.state, text: describeInlineState({ kind, name }, status, paused.state).text };
+  // An element that is down in both runs does not differ just because one of them has ended.
+  const state = status.reason;
+  return { state, text: describeInlineState({ kind, name }, { ...status, state }, paused.state).text };
 }
 
 /**
