@@ -21,7 +21,7 @@ import { joinDetails, formatBytes } from '../labels';
 import { nameListOf, type Card } from '../layout/card';
 import { stateLook, worstState } from '../paint/states';
 import type { ColorRole as Color } from '../paint/theme';
-import { type Owners } from '../state-view';
+import type { Owners } from '../state-view';
 import { steadyCache, type ViewInput, type DiagramRun } from './input';
 
 /** The properties of a role that do not change during a run. */

@@ -311,7 +311,7 @@ export function serviceArea(input: ViewInput, folding: Folding): LayoutBlock {
   const entries = mergeAlike(all, input, {
     scope: 'guests',
     over: maxServices,
-    keyOf: ({ service, state }) => `${service.kind}/${state ?? ''}`,
+    keyOf: ({ service, state }) => `${service.kind}/${state}`,
   });
   const columns = columnsFor(entries.length, width, minBoxWidth, gap);
   return grid(entries, { width, columns, gap }, ({ id, members, toggle }, each) => {

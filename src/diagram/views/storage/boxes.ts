@@ -74,7 +74,7 @@ function diskCard(owned: OwnedDisk, contents: readonly DiskContent[], isMounted:
   return {
     ...elementCard(id, isPassthrough ? 'passthrough' : kind, name, state),
     detail: joinDetails(isPassthrough ? 'pass-through' : paths, describeSize(disk, contents)),
-    ...(stateLook(state)?.glyph === 'failed' && state !== 'down' && stateDetail(state)),
+    ...(stateLook(state).glyph === 'failed' && state !== 'down' && stateDetail(state)),
     description: joinDetails(isMounted ? 'mount point' : undefined, owner && `owner ${owner}`),
     style: 'row',
     bold: true,

@@ -258,7 +258,7 @@ function countCell(cell: Cell, width: number, hasWords: boolean, input: StorageI
   const effectColor = effect && effectLooks[effect.level].color;
   const color = effectColor ?? trouble ?? (roles.some(({ from }) => from !== undefined) ? 'accent-text' : undefined);
   const troubled =
-    effect?.share?.count ?? roles.filter((role) => !isOff(role) && stateLook(role.state)?.role === trouble).length;
+    effect?.share?.count ?? roles.filter((role) => !isOff(role) && stateLook(role.state).role === trouble).length;
   const total = hasWords ? formatCount(roles.length, roleNoun(roles)) : String(roles.length);
   const part = width >= 100 ? `${troubled} of ${total}` : `${troubled}/${roles.length}`;
   const count = roles.length === 0 ? '' : path !== 'none' && troubled > 0 && troubled < roles.length ? part : total;
