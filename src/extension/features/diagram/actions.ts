@@ -16,7 +16,7 @@ import type { ActionChange, RunPosition, SessionAction } from '../../../protocol
 import type { Disposable } from '../../shared/async';
 import { commands } from '../../shared/commands';
 import { requestFromSession } from '../../shared/debugging';
-import { revealLine, revealRange, toEditorRange } from '../../shared/designs';
+import { revealLine, revealRange, toEditorRange, editorOf } from '../../shared/designs';
 import { errorMessageOf, UserError } from '../../shared/errors';
 import type { EditHistory } from '../../shared/history';
 import { applyQuickFix } from '../../shared/quick-fixes';
@@ -101,7 +101,8 @@ export function createResultDocuments({
       void vscode.window.showInformationMessage(await applyEdits(history, edits));
       const added = edits && 'added' in edits ? edits.added : undefined;
       const found = added === undefined ? undefined : await locateElement(server, uri, added);
-      if (found) await revealRange(found.uri, found.range, true);
+      // Opening the text could cover the diagram.
+      if (found && editorOf(found.uri)) await revealRange(found.uri, found.range, true);
     },
     recoveryActions: async (uri, run) => {
       const plan = (await server.request(recoveryRequest, { uri: uri.toString(), run }))?.recovery?.plan;
