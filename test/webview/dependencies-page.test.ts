@@ -14,7 +14,8 @@ describe.skipIf(!hasBrowser)('applications in the panel', () => {
     await expect.poll(() => applications.count()).toBe(1);
     expect([await unreadable(page), await accessibilityProblems(page)]).toEqual([[], []]);
     await page.locator('.show-control select').selectOption('All');
-    await expect.poll(() => applications.count()).toBe(3);
+    // Accounts also has a card among the needs of Desktops.
+    await expect.poll(() => applications.count()).toBe(4);
   });
 
   it('come first in the time line, whose merged rows unfold', async () => {
