@@ -173,6 +173,10 @@ export const sources = {
     title: 'Failover Clustering topology overview',
     url: `${clustering}/topologies`,
   },
+  thinProvisioning: {
+    title: 'Storage thin provisioning in Azure Local',
+    url: `${learn}/azure/azure-local/manage/manage-thin-provisioning-23h2`,
+  },
   faultDomains: { title: 'Fault domain awareness', url: `${clustering}/fault-domains` },
   volumeResiliency: {
     title: 'Fault tolerance and storage efficiency',

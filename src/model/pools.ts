@@ -74,10 +74,13 @@ export function isPool({ values }: Pick<Storage, 'values'>): boolean {
   return values.kind === 'storage_spaces_direct';
 }
 
-/** Returns the servers of a pool. Its racks count if every server is in one; two racks only if the release supports that. */
+/**
+ * Returns the servers of a pool. Its racks count if it is rack-aware and every server is in one; two racks only if the
+ * release supports that.
+ */
 export function serversOf({ nodes, profile }: Cluster, storage: Storage, all = nodes.all): PoolServers {
   const servers = all.filter((node) => reaches(node, storage));
-  const byRack = serversByRack(servers);
+  const byRack = storage.values.rack_aware ? serversByRack(servers) : [];
   if (byRack.length > 2) return { servers, racks: undefined, faultDomains: byRack };
   const [first, second] = byRack;
   return { servers, racks: profile.rackAwarePools && first && second ? [first, second] : undefined };
@@ -119,7 +122,7 @@ export function whyResiliencyUnsupported(
   { servers, racks }: Pick<PoolServers, 'racks'> & { readonly servers: { readonly length: number } },
 ): string | undefined {
   const { requires, fits, inRacks, needsRacks } = layouts[resiliency];
-  if (needsRacks && !racks) return 'it requires all servers to be in two racks';
+  if (needsRacks && !racks) return 'it requires a rack-aware pool with all servers in two racks';
   if (racks && !inRacks) return 'with two racks, only mirrors are possible';
   return fits(servers.length) ? undefined : `it requires ${requires}`;
 }

@@ -18,6 +18,8 @@ type Settings = Readonly<Record<string, Readonly<Record<string, string>>>>;
 const contexts: Readonly<Record<string, Settings>> = {
   'network role': { network: { subnet: '"10.0.0.0/24"' } },
   'disk resiliency': { storage: { kind: 'storage_spaces_direct' } },
+  'disk thin': { storage: { kind: 'storage_spaces_direct' } },
+  'storage rack_aware': { storage: { kind: 'storage_spaces_direct' } },
   'vhd kind': { vhd: { size: '1GB' } },
   'virtual_machine virtual_tpm': { virtual_machine: { generation: '2' } },
   resource: { resource: { type: '"Other"' } },

@@ -133,7 +133,8 @@ export const scriptCoverage: { readonly [B in BlockName]: BlockCoverage<Attribut
     attributes: {
       ...each(storage, 'kind', 'site', 'rack', 'drives', 'drive_size', 'drive_type', 'cache_size'),
       ...each(paths, 'nodes', 'networks', 'switches', 'path_timeout'),
-      repair_time: 'planning',
+      rack_aware: 'scripted',
+      ...each('planning', 'repair_time', 'rebuild_time'),
       description: 'planning',
       ...reliability,
     },
@@ -141,7 +142,7 @@ export const scriptCoverage: { readonly [B in BlockName]: BlockCoverage<Attribut
   disk: {
     block: 'scripted',
     attributes: {
-      ...each('scripted', 'size', 'clustered', 'shared_volume', 'resiliency'),
+      ...each('scripted', 'size', 'clustered', 'shared_volume', 'resiliency', 'thin'),
       ...each(diskPlaces, 'storage', 'lun'),
       ...reliability,
     },

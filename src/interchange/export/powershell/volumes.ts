@@ -57,6 +57,7 @@ export function rackSteps(volumes: readonly Disk[], cluster: Cluster): readonly 
   const all = volumes.map((disk) => layoutOf(disk, cluster));
   const inRacks = all.filter(isInTwoRacks);
   const faultDomain = '(Get-StoragePool -FriendlyName $pool).FaultDomainAwarenessDefault';
+  const serverIsFaultDomain = `${faultDomain}  # Has to be StorageScaleUnit.`;
   if (all.some(({ faultDomains }) => faultDomains))
     return ['# The design counts on copies in different racks.', `${faultDomain}  # Has to be StorageRack.`];
   if (inRacks.some(({ racks }) => racks))
@@ -66,10 +67,12 @@ export function rackSteps(volumes: readonly Disk[], cluster: Cluster): readonly 
       "(Get-StoragePool -FriendlyName $pool).CimInstanceProperties['Version'].Value  # Has to be 29 or more.",
       `${faultDomain}  # Has to be StorageRack.`,
     ];
+  if (volumes.some(({ values }) => cluster.storages.get(values.storage?.key)?.values.rack_aware === false))
+    return ['# The design counts on copies in different nodes, whatever their racks.', serverIsFaultDomain];
   return inRacks.some(({ resiliency }) => resiliency !== 'two_way_mirror')
     ? [
         '# Two racks are too few fault domains for these volumes, so the pool has to keep the server as its fault domain.',
-        `${faultDomain}  # Has to be StorageScaleUnit.`,
+        serverIsFaultDomain,
       ]
     : [];
 }
@@ -86,11 +89,12 @@ export function volumeObstacle(disk: Disk, cluster: Cluster): string | undefined
 
 /** The command that creates a volume in `$pool` and adds it to the cluster, or a comment that says why there is none. */
 export function newVolume(disk: Disk, cluster: Cluster): string {
-  const { size, shared_volume: isShared } = disk.values;
+  const { size, shared_volume: isShared, thin } = disk.values;
   const obstacle = volumeObstacle(disk, cluster);
   if (obstacle !== undefined) return `# ${commentText(obstacle)}`;
   const { resiliency } = layoutOf(disk, cluster);
   const system = isShared ? 'CSVFS_ReFS' : 'ReFS';
   const layout = layouts[resiliency](size === undefined ? '(Read-Host Size)' : writeSize(size));
-  return `New-Volume -StoragePoolFriendlyName $pool -FriendlyName ${literal(volumeName(disk))} -FileSystem ${system} ${layout}`;
+  const provisioning = thin ? ' -ProvisioningType Thin' : '';
+  return `New-Volume -StoragePoolFriendlyName $pool -FriendlyName ${literal(volumeName(disk))} -FileSystem ${system} ${layout}${provisioning}`;
 }
