@@ -179,7 +179,7 @@ describe.skipIf(!hasBrowser)('a page of 540 px in a wide font (needs scripts/wor
   );
 
   it('puts the tabs that do not fit into a menu, but never the selected one', async () => {
-    const page = await panel(text, { size: [460, 600] });
+    const page = await panel(text, { size: [400, 600] });
     await useWideFont(page);
     await page.getByRole('button', { name: 'More tabs' }).click();
     await screenshot(page, 'wide-font-tabs');
