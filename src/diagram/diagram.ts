@@ -107,6 +107,8 @@ export interface Shape extends Box {
   readonly toggle: { readonly id: string; readonly unfolded: boolean } | undefined;
   /** Whether the cluster would now accept *Force Quorum* for this node, or *Force Failover* for this element. */
   readonly canForce: boolean;
+  /** Whether it keeps a fault although it may work again. */
+  readonly canRepair: boolean;
   /** Whether the shape matches the search. */
   readonly isMatch: boolean;
   /** For a role that can be dragged: the ids of the nodes that can take it. */

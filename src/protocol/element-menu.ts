@@ -62,6 +62,8 @@ interface MenuSubject {
   readonly state?: string | undefined;
   /** Whether the cluster would now accept the `forced` item of its kind. */
   readonly canForce?: boolean | undefined;
+  /** Whether it keeps a fault although it may work again. */
+  readonly canRepair?: boolean | undefined;
   /** The most severe of its findings. */
   readonly findings?: { readonly severity: string } | undefined;
 }
@@ -167,7 +169,8 @@ function actionsIn(state: string | undefined, actions: readonly ElementAction[])
 }
 
 /** Returns the items for an element, separated by spaces, as the `when` clauses in package.json expect them. */
-export function elementMenu({ element, kind, state, findings, canForce }: MenuSubject, isSimulating: boolean): string {
+export function elementMenu(subject: MenuSubject, isSimulating: boolean): string {
+  const { element, kind, state, findings, canForce, canRepair } = subject;
   const prefix = element.slice(0, element.indexOf(':'));
   const menu = prefix === 'resource' ? (resourceMenus[kind] ?? resource) : menus[prefix];
   // The drive or share of a path, and a device, have no declaration.
@@ -176,8 +179,9 @@ export function elementMenu({ element, kind, state, findings, canForce }: MenuSu
   const edits = needsFix ? ['fix', ...menu.edits] : menu.edits;
   // A simulated repair does not help an element that is down because of an error in the design.
   const actions = actionsIn(state, menu.actions).filter((action) => !needsFix || action !== 'repair');
+  const repair = canRepair === true && !actions.includes('repair') ? ['repair'] : [];
   const forced = canForce === true && menu.forced ? [menu.forced] : [];
-  return [...actions, ...forced, ...(isSimulating ? [] : edits), ...menu.views, 'goToText'].join(' ');
+  return [...repair, ...actions, ...forced, ...(isSimulating ? [] : edits), ...menu.views, 'goToText'].join(' ');
 }
 
 /**

@@ -112,6 +112,16 @@ export function isLastingResourceFault({ form, options }: ActionPhrase): boolean
   return form === 'fail resource on node' || (form === 'fail resource' && options.includes('permanently'));
 }
 
+/** Returns the keys of the resources that these actions have left with a lasting fault. */
+export function resourcesWithLastingFault(performed: readonly ActionPhrase[]): ReadonlySet<string> {
+  const keys = new Set<string>();
+  for (const phrase of performed) {
+    if (isLastingResourceFault(phrase)) keys.add(nameInSlot(phrase, 'RESOURCE').toLowerCase());
+    else if (phrase.form === 'repair resource') keys.delete(nameInSlot(phrase, 'RESOURCE').toLowerCase());
+  }
+  return keys;
+}
+
 /** Checks whether two actions do the same at the same time, however they are spelled. */
 export function isSameAction(one: TimedAction | undefined, other: TimedAction | undefined): boolean {
   const keyOf = ({ time_ms, phrase: { form, options, arguments: slots } }: TimedAction): string =>

@@ -26,7 +26,14 @@ function largeDiagram(diagram: Diagram, { search = '', step = 0 }): Diagram {
   const shift = diagram.selected === undefined ? 0 : 700;
   const card = (id: string, of: string, x: number, y: number, more?: Partial<Shape>): Shape => ({
     ...{ id, element: of, kind: 'disk', name: id, accessibleName: id, x, y, width: 120, height: 40 },
-    ...{ state: undefined, findings: undefined, toggle: undefined, moveTargets: undefined, canForce: false },
+    ...{
+      state: undefined,
+      findings: undefined,
+      toggle: undefined,
+      moveTargets: undefined,
+      canForce: false,
+      canRepair: false,
+    },
     isMatch: search !== '' && of.includes(search),
     ...more,
   });

@@ -119,8 +119,10 @@ export function Drawing(props: DrawingProps): VNode {
   useMotion(diagram, step);
   const root = useScrolling(props);
   const [drag, press] = useRoleDrag(diagram, isSimulating, send);
-  const menuOf = ({ element, kind, state, findings, canForce }: Shape): string | undefined =>
-    element === undefined ? undefined : menuContext(uri, { element, kind, state, findings, canForce }, isSimulating);
+  const menuOf = ({ element, kind, state, findings, canForce, canRepair }: Shape): string | undefined =>
+    element === undefined
+      ? undefined
+      : menuContext(uri, { element, kind, state, findings, canForce, canRepair }, isSimulating);
   const [focused, setFocused] = useState<string>();
   const byId = useMemo(() => new Map(shapes.map((shape) => [shape.id, shape])), [shapes]);
   const tabStop = byId.get(focused ?? '') ?? shapes[0];

@@ -8,7 +8,7 @@ import type { Cluster } from '../../model/cluster';
 import { isVirtualMachine, type Group, type Resource } from '../../model/elements';
 import { findGroup, guestOf } from '../../model/guest-clusters';
 import type { Ref } from '../../model/values';
-import { unique } from '../../util/arrays';
+import { append, unique } from '../../util/arrays';
 import { dependencyTermsOf } from '../queries/dependencies';
 import type { DesignEdit } from './change-element';
 import { removeTerm } from './dependency';
@@ -79,7 +79,12 @@ export function supportsStartOrder(cluster: Cluster, role: Group): boolean {
 /** Returns the names that a role starts after, right or wrong, and then the roles of its cluster that make no cycle. */
 export function possibleEarlierRoles(cluster: Cluster, role: Group): readonly Pick<Group, 'key' | 'name'>[] {
   const roles = guestOf(cluster, role)?.groups ?? cluster.groups.all;
-  const others = roles.filter((other) => !startsAfter(cluster, other, role));
+  const followers = new Map<string, string[]>();
+  for (const { key, values } of roles) for (const ref of values.starts_after ?? []) append(followers, ref.key, key);
+  const later = new Set([role.key]);
+  // The loop also visits the keys that it adds.
+  for (const key of later) for (const follower of followers.get(key) ?? []) later.add(follower);
+  const others = roles.filter(({ key }) => !later.has(key));
   return unique([...(role.values.starts_after ?? []), ...others], ({ key }) => key);
 }
 

@@ -6,6 +6,7 @@ import type { Diagram, FindingCount, Shape } from '../diagram';
 import type { Canvas, PlacedCard } from '../layout/blocks';
 import { forcibleElements } from '../views/forcing';
 import type { ViewInput } from '../views/input';
+import { repairableElements } from '../views/repairs';
 import { kindNames } from '../labels';
 import { describeEffect } from '../preview';
 import { isFormer, paintCard } from './cards';
@@ -45,6 +46,7 @@ export function paint(
   const { options, findings: counts, matches, selected } = input;
   const { isImage = false } = options;
   const forcible = forcibleElements(input);
+  const repairable = repairableElements(input);
   const shapes: Shape[] = [];
   const groups: Tree[] = [];
   const uses = new Map<string, number>();
@@ -74,6 +76,7 @@ export function paint(
       findings,
       toggle,
       canForce: forcible.has(card.element ?? ''),
+      canRepair: repairable.has(card.element ?? ''),
       isMatch,
       moveTargets: card.moveTargets,
       locations: card.locations,

@@ -56,6 +56,8 @@ const tones: Readonly<Record<GlyphName, RowTone>> = {
 export interface TreeInput extends ViewInput {
   /** The ids of the elements that offer *Force Quorum* or *Force Failover*. */
   readonly forcible: ReadonlySet<string>;
+  /** The ids of the elements that offer *Repair* although they may work again. */
+  readonly repairable: ReadonlySet<string>;
 }
 
 interface Element {
@@ -80,7 +82,17 @@ export function elementRow(input: TreeInput, { id, kind, name, state }: Element,
     detail: hasError ? finding.message : undefined,
     icon: tone === 'bad' ? 'error' : (icons[kind] ?? 'circle-small'),
     tone,
-    menu: elementMenu({ element: id, kind, state, findings: finding, canForce: input.forcible.has(id) }, isSimulating),
+    menu: elementMenu(
+      {
+        element: id,
+        kind,
+        state,
+        findings: finding,
+        canForce: input.forcible.has(id),
+        canRepair: input.repairable.has(id),
+      },
+      isSimulating,
+    ),
   };
 }
 

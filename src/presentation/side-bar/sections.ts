@@ -13,6 +13,7 @@ import {
   type OwnedDisk,
 } from '../../diagram/views/elements';
 import { forcibleElements } from '../../diagram/views/forcing';
+import { repairableElements } from '../../diagram/views/repairs';
 import { viewInputOf, type DiagramSource } from '../../diagram/views/input';
 import { shownLinks } from '../../diagram/views/overview/sites';
 import { memoryOf, roleOf, rolesOf, type Role } from '../../diagram/views/roles';
@@ -328,7 +329,7 @@ export function sideBarSections(
   outcomes: ReadonlyMap<string, ScenarioOutcome>,
 ): readonly TreeEntry[] {
   const view = viewInputOf(source, { view: 'overview', width: 0 });
-  const input = { ...view, forcible: forcibleElements(view) };
+  const input = { ...view, forcible: forcibleElements(view), repairable: repairableElements(view) };
   const { cluster } = input;
   const roles = rolesOf(input);
   const storages = storageEntries(input);

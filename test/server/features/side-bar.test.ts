@@ -239,6 +239,7 @@ describe('an item of the menu', () => {
     ['resource:Data', 'offline resource Data', 'online resource Data'],
     ['group:My Files', 'fail resource Files permanently', 'repair resource Files'],
     ['group:My Files', 'fail resource Files on node B', 'repair resource Files'],
+    ['group:My Files', 'fail resource Data on node B', 'repair resource Data'],
   ])('repairs %s after “%s” with “%s”', async (element, fault, expected) => {
     client.open(uri, lab);
     await simulate(`0s ${fault}`);

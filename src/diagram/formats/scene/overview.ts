@@ -1,6 +1,6 @@
-/** The scene of the Overview: nodes by site and rack with their virtual machines, guest clusters and NLB clusters. */
+/** The scene of the Overview: nodes by site and rack with their virtual machines and other roles, guest clusters and NLB clusters. */
 
-import type { ClusterNode, VirtualMachine } from '../../../model/elements';
+import { isOtherRole, type ClusterNode, type Group, type VirtualMachine } from '../../../model/elements';
 import { membersOf } from '../../../model/guest-clusters';
 import { locationOfNode, nestedLocationKinds, type Location } from '../../../model/locations';
 import { bytesPerMb, nodeMb } from '../../../model/memory';
@@ -70,6 +70,13 @@ function machineNode(machine: VirtualMachine, input: SceneInput): SceneNode {
   const { memory } = machine.values;
   const detail = joinDetails(memory === undefined ? undefined : formatBytes(memory), words);
   return { id: machineId(machine), kind: 'virtual_machine', label: machine.name, detail, parent: home, state };
+}
+
+function roleNode(role: Group, { stateView }: SceneInput): SceneNode {
+  const owner = stateView.ownerOf(role);
+  const parent = owner === undefined ? undefined : ids.node(owner);
+  const state = stateView.groupState(role);
+  return { id: ids.group(role.name), kind: 'group', label: role.name, detail: 'role', parent, state };
 }
 
 /** Returns a text such as `guest cluster, 2 members`. */
@@ -199,8 +206,9 @@ function serviceNodes(
 export function overviewScene(input: SceneInput): SceneGraph {
   const machines = input.cluster.virtualMachines.all.map((machine) => machineNode(machine, input));
   const services = machineClustersOf(input.cluster).map((one) => serviceNodes(one, input));
+  const roles = input.cluster.groups.all.filter(isOtherRole).map((role) => roleNode(role, input));
   return {
-    nodes: [...hosts(input), ...apart(machines), ...machines, ...services.map(({ node }) => node)],
+    nodes: [...hosts(input), ...apart(machines), ...machines, ...services.map(({ node }) => node), ...roles],
     edges: services.flatMap(({ edges }) => edges),
   };
 }

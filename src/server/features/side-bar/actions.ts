@@ -9,6 +9,7 @@ import { isConfiguration, isDiskResource, type Group, type Resource } from '../.
 import { siteLinks } from '../../../model/links';
 import type { ElementAction } from '../../../protocol/element-menu';
 import type { ClusterState } from '../../../run/state';
+import { present } from '../../../util/arrays';
 import { lastPerformed } from '../simulation/actions';
 import { failureOnOwner, resourceRepair } from '../simulation/resource-faults';
 
@@ -100,7 +101,8 @@ export function actionText(
     if (action === 'fail') return resource && failureOf(cluster, resource, state);
     if (action === 'failOnEveryNode') return resource && `fail resource ${writeName(resource.name)} permanently`;
     if (action === 'failOnce') return resource && `fail resource ${writeName(resource.name)}`;
-    const repair = action === 'repair' ? resource && repairOf(resource, performed) : undefined;
+    const repairable = kind === 'group' ? (group?.resources ?? []) : present(resource);
+    const [repair] = action === 'repair' ? repairable.flatMap((own) => present(repairOf(own, performed))) : [];
     if (repair !== undefined) return repair;
   }
   if (kind === 'node' && action === 'repair') {
