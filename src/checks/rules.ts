@@ -107,6 +107,7 @@ import { diskInTwoGroups } from './rules/storage/disk-in-two-groups';
 import { driveLetterConflict } from './rules/storage/drive-letter-conflict';
 import { driveLettersExhausted } from './rules/storage/drive-letters-exhausted';
 import { driveSize } from './rules/storage/drive-size';
+import { fewVolumes } from './rules/storage/few-volumes';
 import { fileAttachedTwice } from './rules/storage/file-attached-twice';
 import { folderUnavailable } from './rules/storage/folder-unavailable';
 import { guidAmbiguous } from './rules/storage/guid-ambiguous';
@@ -244,6 +245,7 @@ export const allRules: readonly Rule[] = [
   fileAttachedTwice,
   poolOverfull,
   driveSize,
+  fewVolumes,
   poolUnsupported,
   sharedVolumeDependency,
   resiliencyUnsupported,

@@ -2,11 +2,14 @@
  * The space of a Storage Spaces Direct pool: from its drives through reserve and resiliency to the size of its volumes. Sizes in bytes.
  * Sources: "Plan volumes", "Fault tolerance and storage efficiency" and "Nested resiliency" (Microsoft).
  */
+import { atVersion, type ByVersion } from '../language/schema/version';
+import { groupBy, sum, sumBy } from '../util/arrays';
 import type { Cluster } from './cluster';
 import type { ClusterNode, Disk, Storage } from './elements';
 import { reaches } from './owners';
 import { defaultResiliency, isPool, poolsOf, racksOfVolume, type Pool, type Resiliency } from './pools';
 import { usableReplicaOf } from './replicas';
+import { sizesInPool } from './thin-volumes';
 
 /** The hardware on which the efficiency of a volume depends. */
 interface PoolHardware {
@@ -66,32 +69,41 @@ export function footprintFactor(
 /** The racks that each piece of a mirror is in. Parity is assumed to use all of them. */
 const mirrorCopies: Readonly<Partial<Record<Resiliency, number>>> = { two_way_mirror: 2, three_way_mirror: 3 };
 
-/** A rack holds only one copy of the same data, so drives of a rack that is much larger than the others cannot be filled. */
-function fillableServers(resiliency: Resiliency, racks: readonly (readonly unknown[])[]): number {
-  const width = mirrorCopies[resiliency] ?? racks.length;
-  const sizes = racks.map(({ length }) => length).sort((left, right) => right - left);
+/** Returns the number of servers in each rack over which a volume is spread. */
+function rackSizesOf(resiliency: Resiliency, pool: Pool): readonly number[] | undefined {
+  return (pool.racks ?? racksOfVolume(resiliency, pool))?.map(({ length }) => length);
+}
+
+/** Each rack holds its share of the copies, so drives of a rack that is much larger than the others cannot be filled. */
+function fillableServers(resiliency: Resiliency, rackSizes: readonly number[]): number {
+  const sizes = rackSizes.toSorted((left, right) => right - left);
+  // Of three copies in two racks, the smaller rack only has to hold one.
+  if (sizes.length === 2 && resiliency === 'three_way_mirror') return Math.min(sum(sizes), 3 * Math.min(...sizes));
+  const width = mirrorCopies[resiliency] ?? sizes.length;
   // Even if the largest racks have a copy of everything, the others have to hold the rest.
-  const limits = Array.from({ length: width }, (_, largest) => {
-    const others = sizes.slice(largest).reduce((sum, size) => sum + size, 0);
-    return (others * width) / (width - largest);
-  });
+  const limits = Array.from({ length: width }, (_, largest) => (sum(sizes.slice(largest)) * width) / (width - largest));
   return Math.min(...limits);
 }
 
 /** Returns the number of servers in each rack, if these are too unequal for a volume to fill all drives. */
 export function limitingRacks(resiliency: Resiliency, pool: Pool): readonly number[] | undefined {
-  const racks = racksOfVolume(resiliency, pool);
-  return racks && fillableServers(resiliency, racks) < pool.servers.length
-    ? racks.map(({ length }) => length)
-    : undefined;
+  const sizes = rackSizesOf(resiliency, pool);
+  return sizes && fillableServers(resiliency, sizes) < pool.servers.length ? sizes : undefined;
 }
 
-/** Like `footprintFactor`, for a pool that may count racks. Their number then decides the efficiency of parity. */
+/** Like `footprintFactor`, for a pool that may count racks. With three or more, their number decides the efficiency of parity. */
 function factorInPool(resiliency: Resiliency, pool: Pool, hardware: PoolHardware): number {
-  const racks = racksOfVolume(resiliency, pool);
-  if (!racks) return footprintFactor(resiliency, hardware);
-  const usableShare = fillableServers(resiliency, racks) / hardware.servers;
-  return footprintFactor(resiliency, { ...hardware, servers: racks.length }) / usableShare;
+  const sizes = rackSizesOf(resiliency, pool);
+  if (!sizes) return footprintFactor(resiliency, hardware);
+  const usableShare = fillableServers(resiliency, sizes) / hardware.servers;
+  const servers = pool.racks ? hardware.servers : sizes.length;
+  return footprintFactor(resiliency, { ...hardware, servers }) / usableShare;
+}
+
+/** A pool with all that takes space in it. */
+export interface SizedPool extends Pool {
+  /** Returns the size with which a volume counts, without its copies. */
+  readonly sizeOf: (disk: Disk) => number;
 }
 
 /** The volumes of a pool that have one resiliency. */
@@ -105,7 +117,7 @@ export interface VolumeSpace {
 
 /** The steps from the drives of a pool to its usable space. */
 export interface PoolSpace {
-  readonly pool: Pool;
+  readonly pool: SizedPool;
   readonly drives: number;
   readonly driveSize: number;
   /** All capacity drives; cache drives add nothing. */
@@ -118,29 +130,57 @@ export interface PoolSpace {
 }
 
 /** Returns the pools of a design, each with its own volumes and the replicas that it holds of other disks. */
-export function poolsWithReplicas(cluster: Cluster): readonly Pool[] {
+export function poolsWithReplicas(cluster: Cluster): readonly SizedPool[] {
+  const sizeOf = sizesInPool(cluster);
   return poolsOf(cluster, cluster.nodes.all).map((pool) => {
     const replicas = cluster.disks.all
       .filter((disk) => usableReplicaOf(cluster, disk)?.key === pool.storage.key)
       .map((disk) => ({ disk, resiliency: disk.values.resiliency ?? defaultResiliency(pool) }));
-    return { ...pool, volumes: [...pool.volumes, ...replicas] };
+    return { ...pool, volumes: [...pool.volumes, ...replicas], sizeOf };
   });
 }
 
-/** Calculates the space of a pool; undefined if its drives are not declared. `sizeOf` replaces the declared size of a volume. */
-export function poolSpace(pool: Pool, sizeOf = (disk: Disk): number => disk.values.size ?? 0): PoolSpace | undefined {
-  const { drives, drive_size: driveSize, drive_type: type } = pool.storage.values;
-  if (drives === undefined || driveSize === undefined) return undefined;
-  const hardware = { servers: pool.servers.length, drives, isAllFlash: type !== 'hdd' };
-  const volumes = [...new Set(pool.volumes.map(({ resiliency }) => resiliency))].map((resiliency) => {
-    const disks = pool.volumes.filter((one) => one.resiliency === resiliency).map(({ disk }) => disk);
-    const size = disks.reduce((sum, disk) => sum + sizeOf(disk), 0);
-    return { resiliency, disks, size, footprint: Math.round(size * factorInPool(resiliency, pool, hardware)) };
+/** Capacity drives that each node needs. */
+export const minimumDrives = 4;
+
+const maximumSizes: ByVersion<{ readonly node: number; readonly pool: number }> = {
+  '2008': { node: 100, pool: 1000 },
+  '2019': { node: 400, pool: 4000 },
+};
+
+/** Returns how many TB of drives a node and a pool can have ("Storage Spaces Direct hardware requirements"). */
+export function maximumRawTb({ version }: Cluster): { readonly node: number; readonly pool: number } {
+  return atVersion(maximumSizes, version);
+}
+
+function hardwareOf({ servers, storage: { values } }: Pool): PoolHardware {
+  return { servers: servers.length, drives: values.drives ?? minimumDrives, isAllFlash: values.drive_type !== 'hdd' };
+}
+
+/** Returns the space that the volumes of a pool take, by their resiliency. */
+export function volumeSpaces(pool: SizedPool): readonly VolumeSpace[] {
+  return [...groupBy(pool.volumes, ({ resiliency }) => resiliency)].map(([resiliency, volumes]) => {
+    const disks = volumes.map(({ disk }) => disk);
+    const size = sumBy(disks, pool.sizeOf);
+    return { resiliency, disks, size, footprint: Math.round(size * factorInPool(resiliency, pool, hardwareOf(pool))) };
   });
-  const size = volumes.reduce((sum, one) => sum + one.size, 0);
-  const footprint = volumes.reduce((sum, one) => sum + one.footprint, 0);
+}
+
+/** Returns how many drives a pool keeps free for repairs. */
+export function reserveDrives({ servers }: Pool): number {
+  return Math.min(servers.length, maxReserveDrives);
+}
+
+/** Calculates the space of a pool; undefined if its drives are not declared. */
+export function poolSpace(pool: SizedPool): PoolSpace | undefined {
+  const { drives, drive_size: driveSize } = pool.storage.values;
+  if (drives === undefined || driveSize === undefined) return undefined;
+  const hardware = hardwareOf(pool);
+  const volumes = volumeSpaces(pool);
+  const size = sumBy(volumes, (volume) => volume.size);
+  const footprint = sumBy(volumes, (volume) => volume.footprint);
   const raw = hardware.servers * drives * driveSize;
-  const reserve = Math.min(hardware.servers, maxReserveDrives) * driveSize;
+  const reserve = reserveDrives(pool) * driveSize;
   const factor = size > 0 ? footprint / size : factorInPool(defaultResiliency(pool), pool, hardware);
   return { pool, drives, driveSize, raw, reserve, volumes, footprint, usable: Math.round((raw - reserve) / factor) };
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { sizeUnits } from '../../src/language/schema/units';
-import { footprintFactor, missingSpace, poolSpace } from '../../src/model/pool-space';
-import { poolsOf, type Resiliency } from '../../src/model/pools';
+import { footprintFactor, missingSpace, poolSpace, poolsWithReplicas } from '../../src/model/pool-space';
+import { type Resiliency } from '../../src/model/pools';
 import { clusterOf } from '../support/design';
 
 /** Returns raw space, reserve, footprint, usable and missing space in TB. `volumes`: the resiliency of each volume of 12 TB. */
@@ -20,7 +20,7 @@ function stepsTb(nodes: number, volumes: readonly Resiliency[], racks = ''): rea
       ),
     ].join('\n'),
   );
-  return poolsOf(cluster, cluster.nodes.all)
+  return poolsWithReplicas(cluster)
     .flatMap((pool) => poolSpace(pool) ?? [])
     .flatMap((space) => [space.raw, space.reserve, space.footprint, space.usable, missingSpace(space)])
     .map((bytes) => bytes / sizeUnits.TB);
@@ -46,6 +46,10 @@ describe('the space of a pool', () => {
     ['AABC', 'three_way_mirror', 48],
     ['AABC', 'two_way_mirror', 24],
     ['AAAABC', 'two_way_mirror', 36],
+    ['AABB', 'four_copies', 48],
+    ['AAB', 'two_way_mirror', 36],
+    ['AAB', 'three_way_mirror', 36],
+    ['AAAB', 'three_way_mirror', 48],
     // Eight servers alone would need 18 TB.
     ['AABBCCDD', 'dual_parity', 24],
   ])('in the racks %s, a %s of 12 TB takes %i TB', (racks, resiliency, footprint) => {

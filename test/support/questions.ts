@@ -75,3 +75,14 @@ export function answersOf(cluster: Cluster) {
     ofTargets: questionViews(cluster, runToEnd(targetQuestions(simulator, targets, []))),
   };
 }
+
+/** A pool whose nodes are in these racks, one letter for each node. It has to survive the loss of a rack. */
+export function poolInRacks(racks: string, pool = '', volume = ''): string {
+  return `cluster C { version = "2025"  must_survive = [node, rack]  quorum { witness = "account" } }
+${Array.from(new Set(racks), (rack) => `rack ${rack}`).join('\n')}
+${Array.from(racks, (rack, index) => `node N${index} { memory = 128GB  rack = ${rack} }`).join('\n')}
+storage Pool { kind = storage_spaces_direct  ${pool} }
+disk CSV { storage = Pool  shared_volume = true  ${volume}  volume "C:/ClusterStorage/V" }
+group WEB { virtual_machine WEB { memory = 8GB  vhd "C:/ClusterStorage/V/WEB.vhdx" } }
+`;
+}

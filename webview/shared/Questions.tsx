@@ -39,6 +39,15 @@ function ValueForm({ value, example, keep, view, answer }: FormProps<'value'>): 
   );
 }
 
+function SwitchForm({ answer }: FormProps<'switch'>): VNode {
+  return (
+    <div class="question-form">
+      <Button onClick={() => answer('setValue', 'true')}>Yes</Button>
+      <Button onClick={() => answer('setValue', 'false')}>No</Button>
+    </div>
+  );
+}
+
 function ComputersForm({ answer }: FormProps<'computers'>): VNode {
   return (
     <div class="question-form">
@@ -89,6 +98,7 @@ function Question({ view }: { readonly view: QuestionView }): VNode {
       <b>{question}</b>
       <p>{reason}</p>
       {form.kind === 'value' && <ValueForm {...form} view={view} answer={answer} />}
+      {form.kind === 'switch' && <SwitchForm {...form} view={view} answer={answer} />}
       {form.kind === 'computers' && <ComputersForm {...form} view={view} answer={answer} />}
       {form.kind === 'sites' && <SitesForm {...form} view={view} answer={answer} />}
     </li>

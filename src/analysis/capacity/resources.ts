@@ -1,7 +1,6 @@
 /** Whether a cluster has enough processors and pool space. Unlike memory, these never prevent a failover, so they are calculated, not simulated. */
 import type { Cluster } from '../../model/cluster';
-import type { Disk } from '../../model/elements';
-import { missingSpace, poolSpace, poolsWithReplicas, type PoolSpace } from '../../model/pool-space';
+import { missingSpace, poolSpace, poolsWithReplicas, type PoolSpace, type SizedPool } from '../../model/pool-space';
 import { allowedProcessors, coresOf, type ProcessorLimit } from '../../model/processors';
 import { afterWorstLoss, type Remaining, type Tolerance } from './tolerance';
 import type { DemandTotals } from './totals';
@@ -26,14 +25,17 @@ export function processorSupply(cluster: Cluster, requirements: ProcessorRequire
   return nodes.length === 0 ? undefined : { cores, virtual, loss };
 }
 
-/** Returns the size of a volume, or the size that it needs if that is more. */
-function volumeSize({ key, values }: Disk, { byDisk }: DemandTotals): number {
-  return Math.max(values.size ?? 0, byDisk.get(key) ?? 0);
+/** Returns the pools of a cluster, in which each volume counts with the size that it needs if that is more than it takes today. */
+export function neededPools(cluster: Cluster, { byDisk }: DemandTotals): readonly SizedPool[] {
+  return poolsWithReplicas(cluster).map((pool) => ({
+    ...pool,
+    sizeOf: (disk) => Math.max(pool.sizeOf(disk), byDisk.get(disk.key) ?? 0),
+  }));
 }
 
 /** Returns the space of the pools that declare their drives. */
 export function poolSpaces(cluster: Cluster, totals: DemandTotals): readonly PoolSpace[] {
-  return poolsWithReplicas(cluster).flatMap((pool) => poolSpace(pool, (disk) => volumeSize(disk, totals)) ?? []);
+  return neededPools(cluster, totals).flatMap((pool) => poolSpace(pool) ?? []);
 }
 
 /** Too few processors, or too little space in a pool. */

@@ -2,10 +2,12 @@
 import { durationUnits } from '../../language/schema/units';
 import type { BlockName } from '../../language/schema/schema';
 import type { Cluster } from '../../model/cluster';
-import { isSqlServer, type VirtualMachine } from '../../model/elements';
+import { isSqlServer, type Storage, type VirtualMachine } from '../../model/elements';
 import { bytesPerMb, recommendedReserve } from '../../model/memory';
+import { poolsOf } from '../../model/pools';
 import { type AnyElement, isStated } from '../../model/stated';
 import { present } from '../../util/arrays';
+import { capitalised } from '../../util/text';
 import { initiallyRunningMachines } from '../failures/services';
 import { hasCopies } from '../recovery/copy-uses';
 import { namesWithSeveralAddresses } from '../recovery/reconnect';
@@ -42,6 +44,14 @@ function canGrow({ values: { memory = 0, minimum_memory, maximum_memory } }: Vir
   return maximum_memory === undefined ? minimum_memory !== undefined : maximum_memory > memory;
 }
 
+/** Only a rack-aware pool can have four copies, so such a volume answers the question. */
+function poolsInRacks(cluster: Cluster): readonly Storage[] {
+  return poolsOf(cluster, cluster.nodes.all)
+    .filter(({ racks, faultDomains }) => racks ?? faultDomains)
+    .filter(({ volumes }) => volumes.every(({ disk }) => disk.values.resiliency !== 'four_copies'))
+    .map(({ storage }) => storage);
+}
+
 const minute = durationUnits.m;
 
 /** To add a guess, add a row here, and one to the table in docs/open-questions.md. */
@@ -64,6 +74,13 @@ export const guesses: readonly Guess[] = [
       value: ({ values: { memory = 0 } }) => Math.floor((0.8 * memory) / bytesPerMb) * bytesPerMb,
     },
     question: (names, does) => `How much dynamic memory ${does} ${names} really use?`,
+  }),
+  guess({
+    attribute: 'rack_aware',
+    about: 'survival',
+    elements: poolsInRacks,
+    cautious: () => false,
+    question: (names, does) => `${capitalised(does)} ${names} keep the copies of the data in different racks?`,
   }),
   guess({
     attribute: 'boot_time',

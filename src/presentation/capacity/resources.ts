@@ -11,8 +11,13 @@ import type { StorageTotals } from '../../analysis/capacity/storage';
 import { afterWorstLoss, withRecoveredKinds } from '../../analysis/capacity/tolerance';
 import { isLoadKnown, isStorageSized } from '../../analysis/capacity/uncounted';
 import { machineOverheadMb, nodeMb, formatMemory } from '../../model/memory';
-import { formatSpace, usualMirrorShare, type PoolSpace, type VolumeSpace } from '../../model/pool-space';
-import type { Pool } from '../../model/pools';
+import {
+  formatSpace,
+  usualMirrorShare,
+  type PoolSpace,
+  type SizedPool,
+  type VolumeSpace,
+} from '../../model/pool-space';
 import type { PoolSteps, ResourceRow } from '../../protocol/capacity';
 import { distinct, sumBy } from '../../util/arrays';
 import { formatCount, formatList, formatNumber, formatSome, paragraph } from '../../util/text';
@@ -123,7 +128,7 @@ export function resourceRows(needed: HostsNeeded): readonly ResourceRow[] {
   ];
 }
 
-function volumesStep(pool: Pool, volume: VolumeSpace): PoolSteps['steps'][number] {
+function volumesStep(pool: SizedPool, volume: VolumeSpace): PoolSteps['steps'][number] {
   const { resiliency, disks, size, footprint } = volume;
   const racks = formatUnequalRacks({ pool, volumes: [volume] });
   const mirrored = resiliency === 'mirror_accelerated_parity' ? `, if ${usualMirrorShare * 100}% is mirrored` : '';

@@ -46,6 +46,7 @@ const wordLabels: ReadonlyMap<string, string> = new Map(
     iscsi: 'iSCSI',
     sas: 'SAS',
     smb: 'SMB',
+    nvme: 'NVMe',
     ssd: 'SSD',
     hdd: 'HDD',
     storage_spaces_direct: 'Storage Spaces Direct',

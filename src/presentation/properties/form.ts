@@ -15,6 +15,7 @@ import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import { collectionOfKind } from '../../model/kinds';
 import { resolvePath } from '../../model/paths';
+import { isPool } from '../../model/pools';
 import type {
   FieldChoice,
   Form,
@@ -249,6 +250,13 @@ function sectionOf(
   };
 }
 
+/** Checks whether a block is a pool, or a volume in one. */
+function isInPool({ storages, disks }: Cluster, { keyword, label }: FormBlock): boolean {
+  const key = label.toLowerCase();
+  const storage = storages.get(keyword === 'disk' ? disks.get(key)?.values.storage?.key : key);
+  return storage !== undefined && isPool(storage);
+}
+
 /** Sections with rows stay in view, and so do the first that can get some and, with tiers or copies, Recovery. Several others are folded into one. */
 function markSecondary(
   { tiers, replications, backups }: Cluster,
@@ -344,6 +352,10 @@ export function presentForm(
   const sections = markSecondary(
     design.cluster,
     all.filter((one) => one.fields.length + one.rows.length + one.additions.length > 0),
+  ).map((section) =>
+    section.title === 'Storage Spaces Direct' && isInPool(design.cluster, first)
+      ? { ...section, isOpen: true, isSecondary: false }
+      : section,
   );
   return {
     icon: isBlockName(first.keyword) ? iconOf(first.keyword) : 'resource',

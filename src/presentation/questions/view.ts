@@ -103,6 +103,14 @@ function valueDetails(question: GuessQuestion, kind: string): Details {
   };
 }
 
+function switchDetails(question: GuessQuestion, kind: string): Details {
+  return {
+    reason: `We counted on that. If not${describeTogether(question)}, ${describeConsequence(question.consequence)}`,
+    advice: `Set ${question.guess.attribute} to true or false in ${question.elements.length === 1 ? 'the' : 'each'} ${kind}.`,
+    form: { kind: 'switch' },
+  };
+}
+
 function domainDetails(question: GuessQuestion): Details {
   const { consequence } = question;
   const controller = consequence.kind === 'missed' ? consequence.misses[0].controller : undefined;
@@ -111,6 +119,13 @@ function domainDetails(question: GuessQuestion): Details {
     advice: 'Set domain_controllers in the cluster, or domain_controllers = [] if there is no domain.',
     form: { kind: 'computers' },
   };
+}
+
+function detailsOf(question: GuessQuestion, kind: string): Details {
+  const { guess, elements } = question;
+  if (guess.waitsForLastMachine) return domainDetails(question);
+  const isSwitch = elements.some((element) => typeof countedValue(guess, element) === 'boolean');
+  return isSwitch ? switchDetails(question, kind) : valueDetails(question, kind);
 }
 
 function guessView(question: GuessQuestion): QuestionView {
@@ -122,7 +137,7 @@ function guessView(question: GuessQuestion): QuestionView {
     kind,
     names,
     question: guess.question(formatSome(names), names.length === 1 ? 'does' : 'do'),
-    ...(guess.waitsForLastMachine ? domainDetails(question) : valueDetails(question, kind)),
+    ...detailsOf(question, kind),
   };
 }
 

@@ -4,11 +4,12 @@ import { withValues } from '../../../src/checks/edits/new-blocks';
 import type { Design } from '../../../src/model/design';
 import { isSqlServer } from '../../../src/model/elements';
 import { bytesPerMb, recommendedReserve } from '../../../src/model/memory';
+import { isPool } from '../../../src/model/pools';
 import { type AnyElement, isStated } from '../../../src/model/stated';
 import { answerEdits } from '../../../src/server/features/questions';
 import { designOf, editedDesign } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
-import { answersOf, guessingDesign, type GuessingOptions } from '../../support/questions';
+import { answersOf, guessingDesign, type GuessingOptions, poolInRacks } from '../../support/questions';
 import { anyDesignWithTargets } from '../laws/any-targets';
 
 const seconds = (min: number, max: number) => fc.noBias(fc.integer({ min, max })).map((value) => `${value}s`);
@@ -27,10 +28,17 @@ const anyTightDesign = fc
   .array(anyShortage, { minLength: 1, maxLength: 2 })
   .map((shortages) => guessingDesign(shortages.reduce((all, next) => ({ ...all, ...next }))));
 
+const anyPoolInRacks = fc
+  .tuple(
+    fc.constantFrom('AB', 'AABB', 'AAABBB', 'ABC', 'AAABBBCCC'),
+    fc.constantFrom('', 'resiliency = two_way_mirror'),
+  )
+  .map(([racks, volume]) => poolInRacks(racks, '', volume));
+
 /** Writes the cautious values of the manual into the text. It does not read the table of guesses. */
 function withCautiousText(design: Design): Design {
   const { cluster } = design;
-  const { nodes, virtualMachines, workloads, resources } = cluster;
+  const { nodes, virtualMachines, workloads, resources, storages, disks } = cluster;
   const write = (element: AnyElement, values: Record<string, string>) =>
     withValues(
       element,
@@ -48,6 +56,10 @@ function withCautiousText(design: Design): Design {
       const demand = maximum_memory > memory && { memory_demand: size(Math.min(2 * memory, maximum_memory)) };
       return write(machine, { boot_time: '3m', ...demand });
     }),
+    ...storages.all
+      .filter(isPool)
+      .filter(() => disks.all.every(({ values }) => values.resiliency !== 'four_copies'))
+      .flatMap((pool) => write(pool, { rack_aware: 'false' })),
     ...workloads.all.flatMap((workload) => write(workload, { online_time: '2m' })),
     ...resources.all.filter(isSqlServer).flatMap((instance) => write(instance, { online_time: '1m' })),
     ...resources.all
@@ -58,6 +70,7 @@ function withCautiousText(design: Design): Design {
 
 describe.each([
   ['with little to spare', anyTightDesign, 120],
+  ['with a pool in racks', anyPoolInRacks, 16],
   ['of any kind', anyDesignWithTargets.map(([text]) => text), 20],
 ])('a random design %s', (_, anyText, runs) => {
   it('stays green with the cautious values, if it has no open question', () => {
@@ -74,7 +87,7 @@ describe.each([
   it('no longer has a question that was answered', () => {
     const losesQuestion = (text: string): void => {
       const design = designOf(text);
-      const actions = { value: 'keepValue', computers: 'noDomain', sites: 'setSites' } as const;
+      const actions = { value: 'keepValue', switch: 'keepValue', computers: 'noDomain', sites: 'setSites' } as const;
       const today = answersOf(design.cluster);
       for (const question of [...today.ofSurvival, ...today.ofTargets]) {
         const change = answerEdits(design, { ...question, action: actions[question.form.kind], texts: [] });

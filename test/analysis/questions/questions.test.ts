@@ -7,7 +7,7 @@ import { answerEdits } from '../../../src/server/features/questions';
 import { runToEnd } from '../../../src/util/slices';
 import { run } from '../../cli/run';
 import { clusterOf, designOf, editedDesign } from '../../support/design';
-import { answersOf, guessingDesign } from '../../support/questions';
+import { answersOf, guessingDesign, poolInRacks } from '../../support/questions';
 import { targetsVerdictOf } from '../../support/targets';
 import { tieredDesign } from '../../support/tiered-design';
 
@@ -46,6 +46,30 @@ describe('the open questions of targets', () => {
     [/^Which computers are your domain controllers\? If the domain had to wait for MAIL, Shop would be down for 10 h/, lateMail],
   ])('says %s', (expected, text) => {
     expect(answersOf(clusterOf(text)).ofTargets.map(describeQuestion)[0]).toMatch(expected);
+  });
+});
+
+describe('the question whether a pool is rack-aware', () => {
+  it.each([
+    ['decides the loss of a rack', poolInRacks('AAABBB'), 1],
+    ['does not matter with one node in each rack', poolInRacks('ABC'), 0],
+    ['is answered by the attribute', poolInRacks('AAABBB', 'rack_aware = true'), 0],
+    ['is answered by four copies', poolInRacks('AAABBB', '', 'resiliency = four_copies'), 0],
+  ])('%s', (_, text, count) => {
+    const { survives, ofSurvival } = answersOf(clusterOf(text));
+    expect([survives, ofSurvival.length]).toEqual([true, count]);
+  });
+
+  it('says what happens otherwise, and No makes that the verdict', () => {
+    const design = designOf(poolInRacks('AAABBB'));
+    const questions = answersOf(design.cluster).ofSurvival;
+    expect(questions.map(describeQuestion)).toEqual([
+      'Does Pool keep the copies of the data in different racks? We counted on that. If not, WEB would stay down after the loss of rack A.',
+    ]);
+    const edits = questions
+      .map((question) => answerEdits(design, { ...question, action: 'setValue', texts: ['false'] }))
+      .flatMap((change) => ('edits' in change ? change.edits : []));
+    expect(answersOf(editedDesign(design, edits).cluster).survives).toBe(false);
   });
 });
 

@@ -16,7 +16,7 @@ describe('fixing all', () => {
     ['scenario S { at 0s fail node N1, expect M1 online at 9m }', 'scenario S { at 0s fail node N1; expect M1 online at 9m }'],
     ['scenario S { expect M1 online  at 5m fail node N1 }', 'scenario S { expect M1 online;  at 5m fail node N1 }'],
     ['group G { ip_address I { network = LAN  address = DHCP } }', 'group G { ip_address I { network = LAN } }'],
-    ['storage P { kind = storage_spaces_direct  drive_type = NVMe }', 'storage P { kind = storage_spaces_direct  drive_type = ssd }'],
+    ['storage P { kind = storage_spaces_direct  drive_type = NVMe }', 'storage P { kind = storage_spaces_direct  drive_type = nvme }'],
     ['defaults { disk { resiliency = nested_mirror_accelerated_parity } }', 'defaults { disk { resiliency = mirror_accelerated_parity } }'],
     ['network X { subnet = ["10.0.0.0/24"] }', 'network X { subnet = "10.0.0.0/24" }'],
     ['role G { ip I { network = LAN } }', 'group G { ip_address I { network = LAN } }'],

@@ -85,3 +85,50 @@ describe('the drives of a pool', () => {
     ]);
   });
 });
+
+describe('the layout of a pool', () => {
+  const nodesIn = (attribute: string, places: string): string =>
+    [
+      ...Array.from(new Set(places), (place) => `${attribute} ${place}`),
+      ...Array.from(places, (place, index) => `node N${index} { memory = 64GB  ${attribute} = ${place} }`),
+    ].join('\n');
+  const twoNodes = 'node N0 { memory = 64GB }\nnode N1 { memory = 64GB }';
+  const codes = /pool-|few-volumes|resiliency-unsupported|without-effect/;
+
+  // The drives of a node have 8 TB.
+  // prettier-ignore
+  it.each<readonly [name: string, version: string, nodes: string, pool: string, volume: string, file: string, found: readonly string[]]>([
+    ['a thin volume with small files', '2025', twoNodes, '', 'size = 9TB  thin = true', 'size = 1TB', []],
+    ['a thin volume with large files', '2025', twoNodes, '', 'size = 9TB  thin = true', 'size = 8500GB', ['warning storage/pool-overfull']],
+    ['a thin volume with a dynamic file', '2025', twoNodes, '', 'size = 9TB  thin = true', 'size = 8500GB  used_size = 1TB  kind = dynamic', []],
+    ['a thin volume with a fixed file', '2025', twoNodes, '', 'size = 9TB  thin = true', 'size = 8500GB  used_size = 1TB  kind = fixed', ['warning storage/pool-overfull']],
+    ['a thin volume with a file of unknown size', '2025', twoNodes, '', 'size = 9TB  thin = true', '', ['warning storage/pool-overfull']],
+    ['a fixed volume with small files', '2025', twoNodes, '', 'size = 9TB', 'size = 1TB', ['error storage/pool-overfull']],
+    ['unequal racks', '2025', nodesIn('rack', 'AAB'), '', 'size = 9TB', '', ['warning storage/pool-overfull', 'warning storage/pool-unsupported']],
+    ['unequal racks that it does not know', '2025', nodesIn('rack', 'AAB'), 'rack_aware = false', 'size = 9TB  resiliency = two_way_mirror', '', []],
+    ['four copies without racks', '2025', nodesIn('rack', 'AABB'), 'rack_aware = false', 'resiliency = four_copies', '', ['error storage/resiliency-unsupported']],
+    ['the default without racks', '2025', nodesIn('rack', 'AABB'), 'rack_aware = false', '', '', []],
+    ['two racks before 2025', '2022', nodesIn('rack', 'AB'), 'rack_aware = true', '', '', ['hint value/without-effect']],
+    ['two sites', '2025', nodesIn('site', 'AB'), '', '', '', ['warning storage/pool-unsupported']],
+    ['nested parity in 2016', '2016', twoNodes, '', 'resiliency = mirror_accelerated_parity', '', ['warning storage/resiliency-unsupported']],
+    ['nested parity in 2019', '2019', twoNodes, '', 'resiliency = mirror_accelerated_parity', '', []],
+    ['one large volume', '2025', twoNodes, '', 'size = 11TB  thin = true', 'size = 1TB', ['hint storage/few-volumes']],
+  ])('with %s', (_, version, nodes, pool, volume, file, found) => {
+    const design = designOf(`cluster C { version = "${version}" }
+${nodes}
+storage Pool { kind = storage_spaces_direct  drives = 4  drive_size = 2TB  ${pool} }
+disk V { storage = Pool  shared_volume = true  ${volume}  volume "C:/ClusterStorage/V" }
+group VM { virtual_machine VM { memory = 8GB  vhd "C:/ClusterStorage/V/os.vhdx" { ${file} } } }`);
+    const findings = checkDesign(design).filter(({ code }) => codes.test(code));
+    expect(findings.map(({ severity, code }) => `${severity} ${code}`).sort()).toEqual(found);
+  });
+
+  it.each([
+    ['drives = 2', 'info'],
+    ['drives = 2  cache_size = 1TB', 'warning'],
+    ['drives = 1', 'warning'],
+  ])('with %s, which only Azure Local may allow, has a finding of the severity %s', (attributes, severity) => {
+    const findings = checkDesign(designOf(poolDesign(attributes, [])));
+    expect(findings.filter(({ code }) => code === 'storage/pool-unsupported')).toMatchObject([{ severity }]);
+  });
+});

@@ -2,14 +2,22 @@
 import type { Fix } from '../../../language/declaration';
 import { sizeUnits, writeSize } from '../../../language/schema/units';
 import type { Disk } from '../../../model/elements';
-import { formatSpace, missingSpace, poolSpace, poolsWithReplicas, type PoolSpace } from '../../../model/pool-space';
+import {
+  formatSpace,
+  limitingRacks,
+  minimumDrives,
+  missingSpace,
+  poolSpace,
+  poolsWithReplicas,
+  type PoolSpace,
+} from '../../../model/pool-space';
 import { isPool } from '../../../model/pools';
+import { paragraph } from '../../../util/text';
 import { setAttribute } from '../../edits/text';
 import type { Checked } from '../../facts/types';
 import { isPlausible } from '../../queries/quantities';
 import { hasSyntaxErrors, writtenValueOf } from '../../queries/syntax';
 import type { DesignRule, Found } from '../../rule';
-import { minimumDrives } from './pool-unsupported';
 import { leastDiskSize } from './volume-overfull';
 
 export const poolOverfull: DesignRule = {
@@ -30,6 +38,12 @@ function sizeOf({ values }: Disk): number {
   return values.size ?? 0;
 }
 
+/** Checks whether the volumes could not even be created. Thin ones can, and whether two racks count is often only assumed. */
+function exceedsDrives({ pool, raw }: PoolSpace): boolean {
+  const volumes = pool.volumes.filter(({ disk }) => !disk.values.thin);
+  return (poolSpace({ ...pool, volumes, racks: undefined })?.footprint ?? 0) > raw;
+}
+
 /** The finding is at the largest volume if that alone can make up for the missing space, and otherwise at the drives. */
 function overfull(design: Checked, space: PoolSpace): Found {
   const { pool, raw, reserve, footprint, usable } = space;
@@ -45,11 +59,16 @@ function overfull(design: Checked, space: PoolSpace): Found {
           `Pool ${storage.name} has less than ${formatSpace(reserve)} free, too little to repair its data before a failed drive is replaced.`,
           `Its volumes take ${taken} of ${has} with their copies. ${fits}`,
         ];
+  const racks = pool.volumes.map(({ resiliency }) => limitingRacks(resiliency, pool)).find(Boolean);
   const drives = writtenValueOf(storage, 'drives');
   return {
     message,
-    detail,
-    severity: footprint > raw ? 'error' : 'warning',
+    detail: paragraph(
+      detail,
+      pool.volumes.some(({ disk }) => disk.values.thin) && 'Thin volumes count with the size of their files.',
+      racks && `Some drives cannot be filled, because the racks have ${racks.join(' + ')} nodes.`,
+    ),
+    severity: exceedsDrives(space) ? 'error' : 'warning',
     place: smaller ? writtenValueOf(smaller.disk, 'size') : drives,
     related: smaller
       ? [
@@ -78,7 +97,8 @@ function moreDrives(space: PoolSpace): readonly Fix[] {
 }
 
 function smallerVolume(design: Checked, space: PoolSpace): { readonly disk: Disk; readonly fix: Fix } | undefined {
-  const [disk] = space.volumes.flatMap(({ disks }) => disks).sort((one, other) => sizeOf(other) - sizeOf(one));
+  const fixed = space.volumes.flatMap(({ disks }) => disks).filter(({ values }) => !values.thin);
+  const [disk] = fixed.sort((one, other) => sizeOf(other) - sizeOf(one));
   const alike = disk && space.volumes.find(({ disks }) => disks.includes(disk));
   if (!disk || !alike || hasSyntaxErrors(disk.declaration)) return undefined;
   const fitting = sizeOf(disk) - (missingSpace(space) * alike.size) / alike.footprint;

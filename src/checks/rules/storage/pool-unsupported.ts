@@ -1,11 +1,14 @@
-/** Finds drives that Storage Spaces Direct does not support ("Storage Spaces Direct hardware requirements", Microsoft). */
+/** Finds drives, racks and sites that Storage Spaces Direct does not support ("Storage Spaces Direct hardware requirements", Microsoft). */
 import { blockHeaderOf, type CommonCause } from '../../../language/declaration';
 import { sizeUnits } from '../../../language/schema/units';
-import { isAtLeast, atVersion, type ByVersion } from '../../../language/schema/version';
+import { isAtLeast } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
 import type { Storage } from '../../../model/elements';
+import { maximumRawTb, minimumDrives } from '../../../model/pool-space';
 import { isPool, serversOf } from '../../../model/pools';
-import { countOf } from '../../../util/text';
+import { siteOf } from '../../../model/sites';
+import { distinct } from '../../../util/arrays';
+import { countOf, formatList } from '../../../util/text';
 import { attributeIn } from '../../edits/text';
 import { setValueOf } from '../../edits/value-fixes';
 import { elementsIn } from '../../queries/elements';
@@ -20,7 +23,13 @@ export const poolUnsupported: DeclarationRule = {
   check: (declaration, { cluster }) =>
     elementsIn(declaration, 'storage').flatMap((storage) =>
       isPool(storage)
-        ? [...tooFewDrives(storage), ...withoutCache(storage), ...tooLarge(cluster, storage)]
+        ? [
+            ...tooFewDrives(storage),
+            ...withoutCache(storage),
+            ...tooLarge(cluster, storage),
+            ...inUnequalRacks(cluster, storage),
+            ...inSeveralSites(cluster, storage),
+          ]
         : withoutKind(cluster, storage),
     ),
 };
@@ -42,20 +51,20 @@ function withoutKind(cluster: Cluster, storage: Storage): readonly Found[] {
   return cause ? [{ message: cause.message, place: cause.place, fixes: cause.fixes, cause }] : [];
 }
 
-/** Capacity drives in each node. */
-export const minimumDrives = 4;
-
-/** Raw capacity in TB. */
-const maximumSizes: ByVersion<{ readonly node: number; readonly pool: number }> = {
-  '2008': { node: 100, pool: 1000 },
-  '2019': { node: 400, pool: 4000 },
-};
+/** Azure Local, and pools in virtual machines, need only this many drives in each node if they have no cache. */
+const minimumWithoutCache = 2;
 
 function tooFewDrives(pool: Storage): readonly Found[] {
-  const { drives } = pool.values;
+  const { drives, drive_type, cache_size = 0 } = pool.values;
   if (drives === undefined || drives >= minimumDrives) return [];
   const message = `Pool ${pool.name} has ${countOf(drives, 'capacity drive')} in each node, but Windows Server requires at least ${minimumDrives}.`;
-  return [{ message, place: writtenValueOf(pool, 'drives'), fixes: [setValueOf(pool, 'drives', `${minimumDrives}`)] }];
+  const found = {
+    message,
+    place: writtenValueOf(pool, 'drives'),
+    fixes: [setValueOf(pool, 'drives', `${minimumDrives}`)],
+  };
+  if (drives < minimumWithoutCache || cache_size > 0 || drive_type === 'hdd') return [found];
+  return [{ ...found, severity: 'info', detail: 'Azure Local and pools in virtual machines can do with two.' }];
 }
 
 function withoutCache(pool: Storage): readonly Found[] {
@@ -71,7 +80,7 @@ function withoutCache(pool: Storage): readonly Found[] {
 function tooLarge(cluster: Cluster, pool: Storage): readonly Found[] {
   const { drives, drive_size } = pool.values;
   if (drives === undefined || drive_size === undefined) return [];
-  const maximum = atVersion(maximumSizes, cluster.version);
+  const maximum = maximumRawTb(cluster);
   const inNode = (drives * drive_size) / sizeUnits.TB;
   const [size, limit, where] =
     inNode > maximum.node
@@ -81,4 +90,23 @@ function tooLarge(cluster: Cluster, pool: Storage): readonly Found[] {
   const message = `Pool ${pool.name} has ${Math.ceil(size)} TB of drives ${where}, but ${releaseName(cluster.version)} supports at most ${limit} TB.`;
   const detail = 'Use fewer or smaller drives.';
   return [{ message, detail, place: writtenValueOf(pool, 'drive_size') }];
+}
+
+function inUnequalRacks(cluster: Cluster, pool: Storage): readonly Found[] {
+  const sizes = serversOf(cluster, pool).racks?.map(({ length }) => length) ?? [];
+  if (distinct(sizes).length < 2) return [];
+  const message = `Pool ${pool.name} has ${sizes.join(' + ')} nodes in its two racks, but a rack-aware pool needs the same number in each.`;
+  const detail = 'Add or move a node. If the pool does not spread its copies over the racks, set rack_aware = false.';
+  const fixes = [{ ...setValueOf(pool, 'rack_aware', 'false'), preferred: false }];
+  return [{ message, detail, place: writtenValueOf(pool, 'nodes'), fixes }];
+}
+
+/** The racks of a rack-aware pool can be in neighboring buildings, which a design may call sites. */
+function inSeveralSites(cluster: Cluster, pool: Storage): readonly Found[] {
+  const { servers, racks, faultDomains } = serversOf(cluster, pool);
+  const sites = distinct(servers.flatMap((server) => cluster.sites.get(siteOf(cluster, server))?.name ?? []));
+  if (sites.length < 2 || racks || faultDomains) return [];
+  const message = `Pool ${pool.name} has nodes in the sites ${formatList(sites)}, but one pool cannot be stretched over sites.`;
+  const detail = 'Give each site its own pool, and replicate the volumes between them.';
+  return [{ message, detail, place: writtenValueOf(pool, 'nodes') }];
 }

@@ -1,5 +1,6 @@
 /** The rule `storage/resiliency-unsupported`, explained in docs/rules/storage/resiliency-unsupported.md. */
 
+import { isAtLeast } from '../../../language/schema/version';
 import { ofEach } from '../../../util/arrays';
 import type { Cluster } from '../../../model/cluster';
 import type { Disk } from '../../../model/elements';
@@ -38,15 +39,14 @@ function unsupported(cluster: Cluster, disk: Disk): readonly Found[] {
     ];
   }
   const pool = serversOf(cluster, storage);
-  const reason = whyResiliencyUnsupported(resiliency, pool);
   const suitable = defaultResiliency(pool);
+  // Not preferred: the pool can lack a node, and another resiliency survives other failures.
+  const fixes = [{ title: `Use ${suitable}`, preferred: false, edits: [{ place, newText: suitable }] }];
+  if (resiliency === 'mirror_accelerated_parity' && pool.servers.length === 2 && !isAtLeast(cluster.version, '2019')) {
+    const message = `Disk ${disk.name} has nested parity, because pool ${storage.name} has two servers. That needs Windows Server 2019 or later.`;
+    return [{ message, severity: 'warning', place, fixes }];
+  }
+  const reason = whyResiliencyUnsupported(resiliency, pool);
   if (reason === undefined || pool.servers.length < 2) return [];
-  return [
-    {
-      message: `Disk ${disk.name} cannot be a ${resiliency} in pool ${storage.name}: ${reason}.`,
-      place,
-      // Not preferred: the pool can lack a node, and another resiliency survives other failures.
-      fixes: [{ title: `Use ${suitable}`, preferred: false, edits: [{ place, newText: suitable }] }],
-    },
-  ];
+  return [{ message: `Disk ${disk.name} cannot be a ${resiliency} in pool ${storage.name}: ${reason}.`, place, fixes }];
 }

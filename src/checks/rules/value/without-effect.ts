@@ -6,6 +6,7 @@ import type { SchemaWord } from '../../../model/bind/written-words';
 import type { Cluster } from '../../../model/cluster';
 import type { Element, Group } from '../../../model/elements';
 import { machinesOf } from '../../../model/owners';
+import { isPool, serversOf } from '../../../model/pools';
 import { isSharePath } from '../../../model/quorum';
 import { ofEach, present } from '../../../util/arrays';
 import { attributeIn } from '../../edits/text';
@@ -88,7 +89,29 @@ const ofResource: readonly Condition<{ readonly values: { readonly restart_actio
   },
 ];
 
-const conditional = [ofCluster, ofQuorum, ofRole, ofMachine, ofResource].flat().flatMap(({ attributes }) => attributes);
+const ofStorage: Conditions<'storage'> = [
+  {
+    attributes: ['rack_aware'],
+    applies: (storage, cluster) => {
+      const { racks, faultDomains } = serversOf(cluster, storage);
+      return storage.values.rack_aware && !racks && !faultDomains;
+    },
+    reason: 'it needs all nodes in at least three racks, or in two from Windows Server 2025',
+  },
+];
+
+const ofDisk: Conditions<'disk'> = [
+  {
+    attributes: ['thin'],
+    applies: ({ values }, { storages }) =>
+      present(storages.get(values.storage?.key)).some((storage) => !isPool(storage)),
+    reason: 'the storage is not Storage Spaces Direct',
+  },
+];
+
+const conditional = [ofCluster, ofQuorum, ofStorage, ofDisk, ofRole, ofMachine, ofResource]
+  .flat()
+  .flatMap(({ attributes }) => attributes);
 
 /** Finds settings that another setting cancels. One in `defaults` is meant for other blocks. */
 export const valueWithoutEffect: DeclarationRule = {
@@ -108,6 +131,8 @@ export const valueWithoutEffect: DeclarationRule = {
         ofEach(settings, ({ quorum }) => present(quorum)),
         ofQuorum,
       ),
+      ...find(elementsIn(bound, 'storage'), ofStorage),
+      ...find(elementsIn(bound, 'disk'), ofDisk),
       ...find(groupsIn(bound), ofRole),
       ...find(machinesIn(bound), ofMachine),
       ...find(resourcesIn(bound), ofResource),
