@@ -161,6 +161,12 @@ describe('reconnect_time', () => {
     const slow = text.replace('IP1 or IP2', '$&  reconnect_time = 10m');
     expect(downtimeOf(slow, name)).toBe(downtimeOf(text, backWith) + added_ms);
   });
+
+  it('gets the finding if it makes a role late', async () => {
+    const slow = guessingDesign({ nameRto: '5m' }).replace('IP1 or IP2', '$&\nreconnect_time = 10m\n');
+    const line = slow.split('\n').indexOf('reconnect_time = 10m') + 1;
+    expect((await run(['check', '-'], slow)).stdout).toMatch(new RegExp(`design/target-not-met.\n.*:${line}:\\d+: This decides`));
+  });
 });
 
 describe('an application that stays down while every role runs', () => {

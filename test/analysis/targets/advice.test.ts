@@ -58,3 +58,11 @@ it.each([
 ])('the answer %s', async (_, text, expected) => {
   expect((await run(['targets', '-'], text)).stdout).toMatch(expected);
 });
+
+it.each([
+  ['1TB', true],
+  ['0GB', false],
+])('the report lists the data of a server with %s: %s', async (size, isListed) => {
+  const { stdout } = await run(['export', '-', '--to', 'markdown'], withLab('and Lab', `data_size = ${size}`));
+  expect(/Data of Lab.*Is intact after a failure of the server/.test(stdout)).toBe(isListed);
+});
