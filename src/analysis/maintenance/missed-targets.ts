@@ -1,12 +1,14 @@
 /** Holds the outages of a maintenance plan to the RTO for the failure of a component. */
+import type { Member } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import { tierHoldersOf, type TierHolder } from '../../model/tiers';
 import { memberOutagesIn } from '../../run/applications';
 import type { Run } from '../../run/trace';
+import { reconnectTimesIn } from '../recovery/reconnect';
 import { targetsOfHolder } from '../recovery/scope';
 
 export interface MissedRto extends Pick<TierHolder, 'kind' | 'name'> {
-  /** Its longest outage; Infinity if it stays down. */
+  /** Its longest outage, with the time that clients need to reconnect; Infinity if it stays down. */
   readonly ms: number;
   readonly rto_ms: number;
 }
@@ -15,12 +17,16 @@ export interface MissedRto extends Pick<TierHolder, 'kind' | 'name'> {
 export function missedRtosIn(cluster: Cluster, run: Run, atRest: Run): readonly MissedRto[] {
   const outagesOf = memberOutagesIn(cluster, run);
   const outagesAtRestOf = memberOutagesIn(cluster, atRest);
-  return [...tierHoldersOf(cluster)].flatMap(([holder, tier]) => {
-    const planned = outagesOf(holder).filter(
+  const longestOutageOf = (member: Member): number => {
+    const planned = outagesOf(member).filter(
       ({ from_ms, to_ms }) =>
-        !outagesAtRestOf(holder).some((usual) => usual.from_ms === from_ms && usual.to_ms === to_ms),
+        !outagesAtRestOf(member).some((usual) => usual.from_ms === from_ms && usual.to_ms === to_ms),
     );
-    const ms = Math.max(0, ...planned.map(({ from_ms, to_ms }) => (to_ms ?? Infinity) - from_ms));
+    return Math.max(0, ...planned.map(({ from_ms, to_ms }) => (to_ms ?? Infinity) - from_ms));
+  };
+  const reconnectOf = reconnectTimesIn(cluster, run, atRest, longestOutageOf);
+  return [...tierHoldersOf(cluster)].flatMap(([holder, tier]) => {
+    const ms = longestOutageOf(holder) + reconnectOf(holder);
     const { rto_ms } = targetsOfHolder(cluster, holder, tier, 'component');
     return ms > rto_ms ? { kind: holder.kind, name: holder.name, ms, rto_ms } : [];
   });

@@ -2,12 +2,14 @@
 import { addBlocks, addDefault, withValues } from '../../checks/edits/new-blocks';
 import { type FormEdit, removeAssumption } from '../../checks/edits/properties/attributes';
 import { readTyped } from '../../checks/edits/properties/typed-values';
+import { attributeIn } from '../../checks/edits/text';
 import { UnusedValues } from '../../checks/edits/unused-values';
 import type { Edit } from '../../language/declaration';
 import { attributeSchema, blocks } from '../../language/schema/schema';
-import { writeDuration, writeSize } from '../../language/schema/units';
+import { bytesOf, writeDuration, writeSize } from '../../language/schema/units';
 import { writeName } from '../../language/tokens';
 import type { Design } from '../../model/design';
+import { locationKinds } from '../../model/kinds';
 import { isConnected } from '../../model/networks';
 import { isAssumed } from '../../model/stated';
 import { groupBy, present } from '../../util/arrays';
@@ -29,13 +31,27 @@ function stateForAll(design: Design, { guess: { attribute }, elements }: OpenGue
   });
 }
 
+/** A size that another attribute limits suits only some elements, so it never goes into `defaults`. */
+function stateUpToLimit({ guess, elements }: OpenGuess, written: string, limitedBy: string): readonly Edit[] {
+  const bytes = Number.parseFloat(written) * (bytesOf(written.replace(/^[\d.]+/, '')) ?? 1);
+  return elements.flatMap((element) => {
+    const limit: unknown = Reflect.get(element.values, limitedBy);
+    const isTooLarge = typeof limit === 'number' && bytes > limit;
+    return stateValue(element, guess.attribute, isTooLarge ? writeSize(limit) : written);
+  });
+}
+
 /** Gives all elements of a question the value that the user has typed. */
 export function answerWithValue(design: Design, open: OpenGuess, text: string): FormEdit {
   const [first] = open.elements;
   const schema = first && attributeSchema(blocks[first.kind], open.guess.attribute);
   if (!schema) return { edits: [] };
   const value = readTyped(text, schema, { cluster: design.cluster, keyword: first.kind, candidates: [] });
-  return 'refused' in value ? value : { edits: stateForAll(design, open, value.written) };
+  if ('refused' in value) return value;
+  const limitedBy = schema.type === 'size' && open.guess.counted ? schema.atMost?.attribute : undefined;
+  return {
+    edits: limitedBy ? stateUpToLimit(open, value.written, limitedBy) : stateForAll(design, open, value.written),
+  };
 }
 
 function writeValue({ kind }: GuessedElement, attribute: string, value: GuessedValue): string {
@@ -61,9 +77,17 @@ export function listDomainControllers({ cluster }: Design, names: readonly strin
 }
 
 /** Adds a server without a site, which no failure of a site takes down, and lists it. */
-export function addOutsideDomainController(design: Design): readonly Edit[] {
+export function addOutsideDomainController(design: Design): FormEdit {
+  const ofServers = design.cluster.bound.flatMap(({ defaults }) => present(defaults.blocks.get('server')));
+  if (ofServers.some(({ block }) => locationKinds.some((kind) => attributeIn(block, kind))))
+    return {
+      refused:
+        'A new server would get its location from defaults. Add a server with its real site, and select it as the domain controller.',
+    };
   const name = new UnusedValues(design.cluster).name('DC1');
-  return [...listDomainControllers(design, [name]), ...addBlocks(design, [{ keyword: 'server', label: name }])];
+  return {
+    edits: [...listDomainControllers(design, [name]), ...addBlocks(design, [{ keyword: 'server', label: name }])],
+  };
 }
 
 /** `sites` has the name of a site for each network that is only there. Without any, the nodes list their networks. */

@@ -3,7 +3,10 @@ import type { Cluster } from '../../model/cluster';
 import { present } from '../../util/arrays';
 import type { HostsNeeded } from '../capacity/hosts-needed';
 import { createLimitFinder } from '../capacity/limit';
+import { findLostTargets, type LostTarget, mustKeep, withUnlimitedReplicaServers } from '../capacity/lost-targets';
 import type { ExplainedSizing, SizingChoices } from '../capacity/sizing';
+import { FailureSimulator } from '../failures/simulator';
+import { resultKey } from '../targets/misses';
 import { cautiousCluster } from './cautious-cluster';
 import { type OpenGuess, openGuesses } from './guesses';
 import type { GuessQuestion } from './question';
@@ -11,6 +14,17 @@ import { decisiveGuesses, type Work } from './trials';
 
 function isAboutReserve({ guess }: OpenGuess): boolean {
   return guess.attribute === 'memory_reserve';
+}
+
+/** Checks whether a variant of the nodes misses a target that the answer keeps. */
+function* losesTarget({ targets, built }: HostsNeeded, variant: Cluster): Work<boolean> {
+  if (!targets) return false;
+  const lostIn = (cluster: Cluster): Work<readonly LostTarget[]> =>
+    findLostTargets(targets.today, new FailureSimulator(withUnlimitedReplicaServers(cluster)));
+  const lost = (yield* lostIn(variant)).filter((target) => mustKeep(targets, target));
+  if (lost.length === 0) return false;
+  const lostAnyway = new Set((yield* lostIn(built)).map(resultKey));
+  return lost.some((target) => !lostAnyway.has(resultKey(target)));
 }
 
 /** Tries the guesses about memory on the nodes of an answer. A reserve that the user has chosen counts as stated. */
@@ -26,7 +40,9 @@ export function* capacityQuestions(
   );
   const findLimit = createLimitFinder({ failures: needed.failures, kinds: needed.kinds });
   const questions = yield* decisiveGuesses(all, function* (open) {
-    return (yield* findLimit(cautiousCluster(built, open))) && { kind: 'nodes', count };
+    const cautious = cautiousCluster(built, open);
+    const isTooFew = (yield* findLimit(cautious)) !== undefined || (yield* losesTarget(needed, cautious));
+    return isTooFew ? { kind: 'nodes', count } : undefined;
   });
   const inDesign = openGuesses(cluster);
   return questions.flatMap((question) =>

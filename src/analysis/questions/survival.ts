@@ -3,7 +3,7 @@ import type { Cluster } from '../../model/cluster';
 import { type FaultKind, locationKinds } from '../../model/kinds';
 import { mustSurvive } from '../../model/must-survive';
 import { present } from '../../util/arrays';
-import type { Fault } from '../failures/faults';
+import { type Fault, possibleFaults } from '../failures/faults';
 import { isFatal, type Outcome } from '../failures/outcome';
 import { servicesOf } from '../failures/services';
 import { FailureSimulator } from '../failures/simulator';
@@ -32,8 +32,12 @@ function* survivalQuestions(
 
 /** Returns the questions of `hacluster verify`. */
 export function* verificationQuestions(cluster: Cluster, verification: Verification): Work<readonly OpenQuestion[]> {
-  const { counterexamples, survived, kinds, combinesOnlyNodes } = verification;
-  if (counterexamples.length > 0 || survived === 0) return [];
+  const { counterexamples, survived, kinds, failures, combinesOnlyNodes } = verification;
+  if (survived === 0) return [];
+  if (counterexamples.length > 0) {
+    const atOnce = combinesOnlyNodes ? 1 : failures;
+    return yield* toleranceQuestions(cluster, possibleFaults(cluster, kinds), atOnce, counterexamples);
+  }
   const requests: readonly VerifyRequest[] = combinesOnlyNodes
     ? [
         { ...verification, kinds: ['node'] },

@@ -2,8 +2,10 @@
 import { cachedByMember, type Member, needOfMember } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import type { Resource } from '../../model/elements';
+import { allGroups } from '../../model/guest-clusters';
 import { elementsBackFirst, elementsIn } from '../../model/needs/needs';
 import { dependencyKeys } from '../../model/values';
+import { historyOf } from '../../run/history';
 import { type ClusterState, endState } from '../../run/state';
 import type { Run } from '../../run/trace';
 import { memoize } from '../../util/memoize';
@@ -16,19 +18,23 @@ function addressesOf({ resources }: Cluster, name: Resource): readonly Resource[
 
 /** Returns the network names that can change their address. */
 export const namesWithSeveralAddresses = memoize((cluster: Cluster) =>
-  cluster.groups.all
+  allGroups(cluster)
     .flatMap(({ resources }) => resources.filter((resource) => resource.kind === 'network_name'))
     .filter((name) => addressesOf(cluster, name).length > 1),
 );
 
-/** Checks whether a name ends a run without any of the addresses that its clients know. */
+/** Checks whether a name comes online in a run without any of the addresses that its clients know. */
 function hasNewAddress(cluster: Cluster, name: Resource, run: Run, atRest: Run): boolean {
   const onlineIn = (state: ClusterState): readonly Resource[] =>
     addressesOf(cluster, name).filter((address) => state.get('resource', address.name, 'state') === 'online');
-  const asWritten = run.input.actions[0]?.time_ms === 0 ? onlineIn(run.initial) : [];
-  const before = asWritten.length > 0 ? asWritten : onlineIn(endState(atRest));
-  const after = onlineIn(endState(run));
-  return after.length > 0 && !after.some((address) => before.includes(address));
+  const firstAction_ms = run.input.actions[0]?.time_ms ?? Infinity;
+  const asWritten = firstAction_ms === 0 ? onlineIn(run.initial) : [];
+  const known = asWritten.length > 0 ? asWritten : onlineIn(endState(atRest));
+  return run.events.some(({ id, time_ms, subject, to }) => {
+    if (time_ms < firstAction_ms || to !== 'online' || subject.kind !== 'resource' || subject.name !== name.name)
+      return false;
+    return !onlineIn(historyOf(run).at(id)).some((address) => known.includes(address));
+  });
 }
 
 /** Returns a function that gives the time in ms which clients of a member need after its outage in a run. */

@@ -319,15 +319,15 @@ export function designVerdict(cluster: Cluster, tested: TestedFailures): DesignV
   const [full, named = '', counted = ''] = describeApplicationLosses(tested);
   if (full === undefined || mark === 'red' || mark === 'none') return ofServices;
   const joint = mark === 'green' ? ', but ' : '. ';
+  const whole = [headline + joint + full, headline + joint + named] as const;
+  const fitting = fittingHeadline(...whole, `${label}, but ${named}`, `${label}, but ${counted}`);
+  const { notSurvived, sentence } = ofServices;
+  const isLossLeftOut = notSurvived !== undefined && !whole.includes(fitting);
   return {
     ...ofServices,
     mark: 'amber',
-    headline: fittingHeadline(
-      headline + joint + full,
-      headline + joint + named,
-      `${label}, but ${named}`,
-      `${label}, but ${counted}`,
-    ),
+    headline: fitting,
+    sentence: isLossLeftOut ? `It does not survive ${notSurvived}.` : sentence,
     predicate: predicate + joint + full,
     brief: [label, rest ? `${rest}. ${named}` : `but ${named}`],
   };

@@ -56,7 +56,7 @@ export function answerEdits(design: Design, answer: QuestionAnswer): FormEdit {
     case 'noDomain':
       return { edits: listDomainControllers(design, []) };
     case 'domainElsewhere':
-      return { edits: addOutsideDomainController(design) };
+      return addOutsideDomainController(design);
   }
 }
 

@@ -46,6 +46,12 @@ it('does not claim that a smaller reserve saves the node for the targets', () =>
   expect(runToEnd(explainSizing(clusterOf(preempting))).remarks.decisive.map(({ kind }) => kind)).toEqual(['machines']);
 });
 
+it('asks for the reserve if it decides whether the nodes keep a target', async () => {
+  const text = edited(preempting, ['memory = 100GB  memory_reserve = 8GB', 'memory = 104GB']);
+  const { stdout } = await run(['capacity', '-', '--no-alternatives', '--format', 'json'], text);
+  expect(JSON.parse(stdout)).toMatchObject({ hosts_needed: 3, open_questions: [{ attribute: 'memory_reserve' }] });
+});
+
 it('keeps the targets with the smallest nodes', () => {
   const smallestFor = (text: string): number => {
     const cluster = clusterOf(edited(text, ['100GB', '120GB']));

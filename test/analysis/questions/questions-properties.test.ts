@@ -92,7 +92,10 @@ describe.each([
       for (const question of [...today.ofSurvival, ...today.ofTargets]) {
         const change = answerEdits(design, { ...question, action: actions[question.form.kind], texts: [] });
         const after = answersOf(editedDesign(design, 'edits' in change ? change.edits : []).cluster);
-        expect([...after.ofSurvival, ...after.ofTargets].map((left) => left.question)).not.toContain(question.question);
+        const askedAgain = [...after.ofSurvival, ...after.ofTargets]
+          .filter(({ kind, attribute }) => kind === question.kind && attribute === question.attribute)
+          .flatMap(({ names }) => names.filter((name) => question.names.includes(name)));
+        expect(askedAgain).toEqual([]);
         expect([after.survives, after.met]).toEqual([today.survives, today.met]);
       }
     };

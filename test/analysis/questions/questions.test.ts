@@ -78,6 +78,7 @@ describe('an answer', () => {
   it.each([
     ['setValue', ['2.5'], /defaults \{\s+node \{ memory_reserve = 2.5GB \}/, full],
     ['setValue', ['90 s'], /virtual_machine WEB \{.*boot_time = 90s/, slowBoot],
+    ['setValue', ['40'], /virtual_machine WEB \{.*memory_demand = 40GB/, growing],
     ['keepValue', [], /memory_demand = 39321MB/, growing],
     ['selectComputers', ['DB'], /domain_controllers = \[DB\]/, lateMail],
     ['noDomain', [], /domain_controllers = \[\]/, lateMail],
@@ -92,6 +93,25 @@ describe('an answer', () => {
     expect(edited.documents[0]?.text()).toMatch(expected);
     expect(errorFindings(edited).map(({ message }) => message)).toEqual([]);
     expect(answersOf(edited.cluster)).toMatchObject({ met: before.met, ofTargets: [] });
+  });
+
+  it('gives no virtual machine more demand than its maximum, and leaves defaults alone', () => {
+    const design = designOf(`cluster C { version = "2022" }
+      node A { memory = 256GB }
+      group Large { virtual_machine Large { memory = 32GB  maximum_memory = 64GB } }
+      group Small { virtual_machine Small { memory = 2GB  maximum_memory = 4GB } }`);
+    const question = { attribute: 'memory_demand', kind: 'virtual_machine', names: ['Large', 'Small'] };
+    const change = answerEdits(design, { ...question, action: 'setValue', texts: ['40 GB'] });
+    const text = editedDesign(design, 'edits' in change ? change.edits : []).documents[0]?.text();
+    expect(text?.match(/defaults|memory_demand = \w+/g)).toEqual(['memory_demand = 40GB', 'memory_demand = 4GB']);
+  });
+
+  it('adds no domain controller that would inherit a site', () => {
+    const design = designOf(`${lateMail}site Annex\ndefaults { server { site = Annex } }`);
+    const question = { attribute: 'domain_controllers', kind: 'cluster', names: ['C'] };
+    expect(answerEdits(design, { ...question, action: 'domainElsewhere', texts: [] })).toEqual({
+      refused: expect.stringContaining('from defaults') as string,
+    });
   });
 
   it.each([
@@ -141,11 +161,39 @@ describe('the same question', () => {
     );
   });
 
+  it('is printed by verify for the nodes, although a storage is not survived', async () => {
+    const { status, stdout } = await run(['verify', '-', '--kinds', 'node,storage'], text);
+    expect([status, stdout]).toEqual([1, expect.stringContaining(question)]);
+  });
+
   it('follows the table of failures', () => {
     const steps = [...tolerancePageSteps(clusterOf(text), { failures: 1, kinds: ['node', 'storage'] })];
     expect(steps.findLast((step) => 'questions' in step)).toMatchObject({ questions: [{ question }] });
   });
 });
+
+function guestListener(stated: string): string {
+  const site = (name: string, subnet: number): string => `site ${name}
+    network ${name}LAN { subnet = "10.${subnet}.0.0/24"  site = ${name}  virtual_switches = ["${name}"] }
+    node ${name}Host { site = ${name}  memory = 128GB }
+    group ${name}SQL { owner = ${name}Host  virtual_machine ${name}SQL { memory = 8GB } }`;
+  return `cluster C { version = "2022"  auto_balancer_mode = off  quorum { witness = "hosts" } }
+    network Heartbeat { role = cluster }
+    ${site('East', 1)}
+    ${site('West', 2)}
+    guest_cluster Guests {
+      members = [EastSQL, WestSQL]
+      quorum { witness = "guests" }
+      group Sales {
+        owner = EastSQL
+        ip_address IP1 { address = "10.1.0.9"  possible_owners = [EastSQL] }
+        ip_address IP2 { address = "10.2.0.9"  possible_owners = [WestSQL] }
+        network_name Listener { depends_on = IP1 or IP2  ${stated} }
+      }
+    }
+    tier Gold { rto = 5m  disaster_rto = 5m }
+    application Shop { needs = Sales  tier = Gold }`;
+}
 
 describe('reconnect_time', () => {
   const downtimeOf = (text: string, name: string): number =>
@@ -162,10 +210,30 @@ describe('reconnect_time', () => {
     expect(downtimeOf(slow, name)).toBe(downtimeOf(text, backWith) + added_ms);
   });
 
+  it.each([
+    ['', 'met', ['reconnect_time']],
+    ['reconnect_time = 20m', 'missed', []],
+  ])('in a guest cluster with “%s” is %s, and asks for %j', (stated, status, asked) => {
+    const text = guestListener(stated);
+    expect(targetsVerdictOf(text).results.map((result) => result.status)).toEqual([status, status]);
+    expect(answersOf(clusterOf(text)).ofTargets.map(({ attribute }) => attribute)).toEqual(asked);
+  });
+
+  it.each([
+    ['0s', []],
+    ['10m', [{ name: 'AG' }]],
+  ])('of %s makes maintenance miss %j', async (time, missed) => {
+    const text = guessingDesign({ nameRto: '5m' }).replace('IP1 or IP2', `$&  reconnect_time = ${time}`);
+    const { stdout } = await run(['maintenance', '-', '--format', 'json'], text);
+    expect(JSON.parse(stdout)).toMatchObject({ missed_targets: missed });
+  });
+
   it('gets the finding if it makes a role late', async () => {
     const slow = guessingDesign({ nameRto: '5m' }).replace('IP1 or IP2', '$&\nreconnect_time = 10m\n');
     const line = slow.split('\n').indexOf('reconnect_time = 10m') + 1;
-    expect((await run(['check', '-'], slow)).stdout).toMatch(new RegExp(`design/target-not-met.\n.*:${line}:\\d+: This decides`));
+    expect((await run(['check', '-'], slow)).stdout).toMatch(
+      new RegExp(`design/target-not-met.\n.*:${line}:\\d+: This decides`),
+    );
   });
 });
 
