@@ -50,15 +50,19 @@ export interface ImportReviewParams {
   readonly choices: ImportChoices;
 }
 
-export interface ImportReview {
-  /** The cluster that is shown, and those to choose from if the files have several. */
-  readonly cluster: string;
-  readonly clusters: readonly string[];
+/** The columns that can have tiers and applications. */
+export interface TargetColumnChoice {
   /** The titles of the columns in the lists of virtual machines. */
   readonly columns: readonly string[];
   /** Those that are read, chosen or preselected; empty for none. */
   readonly tierColumn?: string;
   readonly applicationColumn?: string;
+}
+
+export interface ImportReview extends TargetColumnChoice {
+  /** The cluster that is shown, and those to choose from if the files have several. */
+  readonly cluster: string;
+  readonly clusters: readonly string[];
   /** Hosts in the files, which new ones can replace. */
   readonly hostsInFiles: number;
   /** The new nodes that the design has, chosen or proposed. Null: it has the hosts of the files. */

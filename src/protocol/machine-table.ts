@@ -127,11 +127,16 @@ export type TableEdit =
   | { readonly type: 'undo' }
   | { readonly type: 'redo' };
 
+/** A row of a pasted sheet. `otherCells` are those in columns that the table does not have, by their titles. */
+export interface SheetRow extends RowChange {
+  readonly otherCells?: RowChange['texts'];
+}
+
 export type FromMachineTable =
   | TableEdit
   | { readonly type: 'view'; readonly view: TableView }
   | { readonly type: 'select'; readonly elements: readonly string[] }
   /** A pasted sheet that adds virtual machines gets the preview of an update. */
-  | { readonly type: 'sheet'; readonly rows: readonly RowChange[]; readonly note: string }
+  | { readonly type: 'sheet'; readonly rows: readonly SheetRow[]; readonly note: string }
   | { readonly type: 'csv'; readonly text: string }
   | { readonly type: 'verdict' };

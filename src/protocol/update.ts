@@ -1,7 +1,7 @@
 /** The requests and page messages of *Update from Inventory*. */
 import { RequestType } from 'vscode-jsonrpc';
 import type { PlannedFile } from './files';
-import type { ChosenFile, RefusedInput } from './interchange';
+import type { ChosenFile, RefusedInput, TargetColumnChoice } from './interchange';
 import type { PageVerdictView } from './pages';
 
 /** What an inventory or a pasted sheet states about a virtual machine. */
@@ -9,11 +9,23 @@ export interface ListedMachine {
   readonly name: string;
   /** By the keys of the columns in the table of virtual machines. */
   readonly texts: Readonly<Record<string, string>>;
+  /** The cells of a pasted sheet that belong to no column of the table, by their titles. */
+  readonly otherCells?: Readonly<Record<string, string>>;
+  /** The attributes that it does not have, such as the limits of dynamic memory. */
+  readonly unset?: readonly string[];
+  /** Whether an import would bring its role online. */
+  readonly isRoleOnline?: boolean;
+  /** The figures that stand in for the real ones. */
+  readonly estimates?: Readonly<Partial<Record<'memory' | 'storage', 'in use' | 'provisioned' | undefined>>>;
+  /** The figures that the input should have, and that cannot be read. */
+  readonly unreadable?: readonly ('memory' | 'processors' | 'storage' | 'state')[];
+  /** The bytes of its virtual hard disks that are in use. */
+  readonly usedStorage?: number | undefined;
   /** Texts that are not compared, and only fill in a new virtual machine. */
   readonly ifNew?: Readonly<Record<string, string>>;
   /** Why the row may not be a virtual machine. As a new one, it is not selected at first. */
   readonly doubt?: string | undefined;
-  /** The sizes of its virtual hard disks, if it has several. `path` is empty unless it is known. */
+  /** Its disks, unless the input only has their total. `path` and `size` are empty unless they are known. */
   readonly disks?: readonly { readonly path: string; readonly size: string }[] | undefined;
 }
 
@@ -21,8 +33,11 @@ export interface MachineList {
   readonly machines: readonly ListedMachine[];
   /** The names in rows that were left out. These virtual machines are not missing. */
   readonly leftOut: readonly string[];
-  /** Whether a row or a size could not be used. */
-  readonly isPartial?: boolean;
+  /** Those of them whose figures are impossible. */
+  readonly unusable?: readonly string[];
+  /** The number of rows that have a size, but no name. */
+  readonly unnamedRows?: number;
+  readonly columns?: TargetColumnChoice;
   /** How the input was read. */
   readonly remarks: readonly { readonly kind: string; readonly text: string }[];
 }
@@ -53,6 +68,9 @@ export interface UpdatePreview {
   readonly changes: readonly UpdateChange[];
   /** The number of virtual machines without a difference. */
   readonly same: number;
+  /** The virtual machines that are not compared, or only in part. `gaps` says why, unless `changes` does. */
+  readonly notCompared: readonly string[];
+  readonly gaps: readonly string[];
   /** False if a row, a size or a virtual machine of the design is not compared. */
   readonly isComplete: boolean;
   /** What the user has to know before applying, such as rows that were left out. */
@@ -60,7 +78,11 @@ export interface UpdatePreview {
   readonly assumptions: readonly string[];
 }
 
+/** The titles that the user has chosen. An empty one stands for none. */
+export type ChosenColumns = Partial<Pick<TargetColumnChoice, 'tierColumn' | 'applicationColumn'>>;
+
 export interface UpdatePreviewParams {
+  readonly columns?: ChosenColumns;
   readonly uri: string;
   /** Names the input in sentences. */
   readonly title: string;
@@ -104,6 +126,7 @@ export type ToUpdatePage =
       readonly type: 'preview';
       readonly preview: UpdatePreview;
       readonly selected: readonly string[];
+      readonly columns?: TargetColumnChoice | undefined;
       /** The number of changes that were just applied. */
       readonly applied: number;
     } & ClusterChoice)
@@ -113,6 +136,7 @@ export type ToUpdatePage =
 export type FromUpdatePage =
   | { readonly type: 'select'; readonly selected: readonly string[] }
   | { readonly type: 'cluster'; readonly name: string }
+  | { readonly type: 'columns'; readonly columns: ChosenColumns }
   | { readonly type: 'files' }
   | { readonly type: 'apply' }
   | { readonly type: 'undo' };

@@ -1,16 +1,21 @@
+import type { InputFile } from '../../src/interchange/import';
 import { readMachineList } from '../../src/interchange/import/machine-list';
 import type { Design } from '../../src/model/design';
 import { applyDifferences } from '../../src/presentation/update/apply';
-import { findDifferences, type Difference } from '../../src/presentation/update/differences';
+import type { Difference } from '../../src/presentation/update/difference';
+import { findDifferences } from '../../src/presentation/update/differences';
+import { designedNames } from '../../src/presentation/update/matching';
 import type { MachineList } from '../../src/protocol/update';
 
-export function listIn(text: string, name = 'vms.csv'): MachineList {
+/** With a design, columns are also recognized by its tiers and applications. */
+export function listInFiles(files: readonly InputFile[], design?: Design): MachineList {
   const decode = (bytes: Uint8Array): string => new TextDecoder().decode(bytes);
-  return readMachineList([{ name, bytes: new TextEncoder().encode(text) }], {
-    decode,
-    cluster: undefined,
-    hosts: undefined,
-  });
+  const names = design ? designedNames(design) : { machines: [], tier: [], application: [] };
+  return readMachineList(files, { decode, cluster: undefined, hosts: undefined }, names);
+}
+
+export function listIn(text: string, name = 'vms.csv', design?: Design): MachineList {
+  return listInFiles([{ name, bytes: new TextEncoder().encode(text) }], design);
 }
 
 export function differencesOf(design: Design, list: MachineList): readonly Difference[] {

@@ -87,7 +87,7 @@ async function update(client: TestClient): Promise<object> {
     fileOf('vms.csv', 'Name,RAM (GB),Disk (GB),Application\nBUILD-01,1,2400,Build\nWAREHOUSE-SQL-01,64,1200,Warehouse'),
   ];
   const answer = await client.request(updatePreviewRequest, { uri, title: 'vms.csv', input: { files, cluster: null } });
-  return { type: 'preview', ...answer, selected: [], applied: 0 };
+  return { type: 'preview', ...answer, columns: 'list' in answer && answer.list.columns, selected: [], applied: 0 };
 }
 
 async function form(client: TestClient): Promise<object> {

@@ -7,6 +7,7 @@ import { Button, LinkButton } from '../shared/controls';
 import { Fold } from '../shared/Fold';
 import { usePageState, type PageHost } from '../shared/host';
 import { Notice, VerdictLine } from '../shared/parts';
+import { TargetFields } from './choices';
 import './update.css';
 
 type Message<T> = Extract<ToUpdatePage | FromUpdatePage, { readonly type: T }>;
@@ -154,7 +155,7 @@ export function UpdatePage({ host }: { readonly host: PageHost<ToUpdatePage, Fro
         )}
       </Notice>
     );
-  const { preview, cluster, clusters, applied } = content;
+  const { preview, cluster, clusters, columns, applied } = content;
   const selected = new Set(content.selected);
   const select: TableProps['select'] = (changes, isSelected) => {
     for (const { id } of changes) selected[isSelected ? 'add' : 'delete'](id);
@@ -183,12 +184,27 @@ export function UpdatePage({ host }: { readonly host: PageHost<ToUpdatePage, Fro
               </select>
             </label>
           )}
+          {columns && (
+            <TargetFields
+              key={JSON.stringify(columns)}
+              review={columns}
+              choose={(chosen) => host.send({ type: 'columns', columns: chosen })}
+            />
+          )}
           {Object.entries(sections).map(([key, section]) => {
             const changes = preview.changes.filter(
               ({ kind, problem }) => (problem === undefined ? kind : 'problem') === key,
             );
             return changes.length > 0 && <ChangeTable key={key} {...{ section, changes, selected, select }} />;
           })}
+          {preview.gaps.length > 0 && (
+            <section>
+              <h3>Not compared</h3>
+              {preview.gaps.map((gap) => (
+                <p key={gap}>{gap}</p>
+              ))}
+            </section>
+          )}
           {preview.notes.map((note) => (
             <p key={note} class="quiet">
               {note}

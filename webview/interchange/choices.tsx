@@ -1,7 +1,8 @@
 /** The fields of the page *Import*: the nodes, the virtual machines to leave out, and the name and release of the cluster. */
 import type { VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import type { HostChoice, ImportChoices, ImportReview } from '../../src/protocol/interchange';
+import type { HostChoice, ImportChoices, ImportReview, TargetColumnChoice } from '../../src/protocol/interchange';
+import type { ChosenColumns } from '../../src/protocol/update';
 import { formatCount } from '../../src/util/text';
 import { InputField } from '../shared/Field';
 import { SizingFields } from '../shared/SizingFields';
@@ -169,8 +170,13 @@ interface NewClusterProps {
   readonly choose: (changes: Partial<ImportChoices>) => void;
 }
 
+interface TargetProps {
+  readonly review: TargetColumnChoice;
+  readonly choose: (columns: ChosenColumns) => void;
+}
+
 /** The columns from which tiers and applications are kept. */
-export function TargetFields({ review, choose }: NewClusterProps): VNode | null {
+export function TargetFields({ review, choose }: TargetProps): VNode | null {
   const { columns, tierColumn, applicationColumn } = review;
   const [chosen, setChosen] = useState({ tierColumn, applicationColumn });
   const field = (name: 'tierColumn' | 'applicationColumn', label: string): VNode => (

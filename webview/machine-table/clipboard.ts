@@ -81,6 +81,7 @@ function pasteLines(
   hasTitles = false,
 ): void {
   const texts = new Map<string, Record<string, string>>();
+  const otherCells = new Map<string, Record<string, string>>();
   const skipped = new Set<string>();
   for (const [index, line] of lines.entries()) {
     const known = ids[index];
@@ -90,6 +91,7 @@ function pasteLines(
     for (const [column, text] of line.entries()) {
       const { title = `column ${column + 1}`, head, unit } = columns[column] ?? {};
       if (head && head.readOnly === undefined) row[head.key] = unit && /\d\s*$/.test(text) ? `${text} ${unit}` : text;
+      else if (hasTitles && !head) otherCells.set(id, { ...otherCells.get(id), ...(text !== '' && { [title]: text }) });
       else if (head?.key !== 'outage' && text !== state.cell(id, head?.key ?? '').text) skipped.add(title);
     }
     // Another case is the same name.
@@ -105,7 +107,10 @@ function pasteLines(
   }
   const note = skipped.size > 0 ? `Not pasted: ${formatSome([...skipped])}.` : '';
   if (hasTitles && texts.size > 0) {
-    const rows = [...texts].map(([id, row]) => ({ texts: { name: state.cell(id, 'name').text, ...row } }));
+    const rows = [...texts].map(([id, row]) => ({
+      texts: { name: state.cell(id, 'name').text, ...row },
+      otherCells: otherCells.get(id) ?? {},
+    }));
     return state.send({ type: 'sheet', rows, note });
   }
   state.edit({ type: 'change', texts });

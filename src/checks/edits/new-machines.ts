@@ -122,17 +122,20 @@ function usualMachine({ virtualMachines }: Cluster): VirtualMachine | undefined 
   return lowest(sizes, ({ length }) => -length)?.at(-1);
 }
 
-function fileFormat({ version }: Cluster): string {
+export function fileFormat({ version }: Cluster): string {
   return version.startsWith('2008') ? 'vhd' : 'vhdx';
 }
 
 const onNewDisk = 'new';
 
+/** The value of `place` for a virtual machine without a disk. */
+export const withoutDisk = 'none';
+
 /** A place, and the blocks that declare it if it is new. */
 type ChosenPlace = Pick<FilePlace, 'path' | 'nodes'> & { readonly blocks?: readonly NewTopBlock[] };
 
 /** Asks where the files of new virtual machines go. On request they share a new volume, or each gets a disk. */
-class PlaceChoice {
+export class PlaceChoice {
   readonly #places: readonly FilePlace[];
   readonly #isShared: boolean;
   #added: ChosenPlace | undefined;
@@ -209,7 +212,10 @@ export const machineTemplate: TemplateOf = (context) => {
       ...(parent ? [] : [{ ...field('group', 'owner', writeOptionalName(owner)), automatic: 'the emptiest node' }]),
     ],
     write: (name, values) => {
-      const chosen = place.choose(values['place'], name, bytesIn(values['disk_size']) + bytesIn(values['memory']));
+      const hasDisk = values['place'] !== withoutDisk;
+      const chosen: ChosenPlace | undefined = hasDisk
+        ? place.choose(values['place'], name, bytesIn(values['disk_size']) + bytesIn(values['memory']))
+        : { path: '', nodes: cluster.nodes.all };
       if (!chosen) return noDriveLetter;
       const file = unused.file(`${chosen.path}\\${folderNameOf(name)}`, `os.${fileFormat(cluster)}`);
       const own = attributesOf('virtual_machine', values);
@@ -222,7 +228,7 @@ export const machineTemplate: TemplateOf = (context) => {
           generation: own['generation'] ?? statedValue(design, model, 'generation'),
           virtual_switches: own['virtual_switches'] ?? statedValue(design, model, 'virtual_switches'),
         },
-        blocks: [{ keyword: 'vhd', label: file, attributes: { size: values['disk_size'] } }],
+        blocks: hasDisk ? [{ keyword: 'vhd', label: file, attributes: { size: values['disk_size'] } }] : [],
       };
       const blocks = chosen.blocks ?? [];
       if (parent) return { blocks, inner: [machine] };

@@ -4,7 +4,9 @@ import type { InputFile } from '../../interchange/import';
 import { readMachineList } from '../../interchange/import/machine-list';
 import type { Design } from '../../model/design';
 import { applyDifferences, verdictAfterUpdate } from '../../presentation/update/apply';
-import { findDifferences, type Difference } from '../../presentation/update/differences';
+import type { Difference } from '../../presentation/update/difference';
+import { findDifferences } from '../../presentation/update/differences';
+import { designedNames } from '../../presentation/update/matching';
 import { presentUpdate, updateLines } from '../../presentation/update/preview';
 import type { UpdateChange } from '../../protocol/update';
 import { groupBy, present } from '../../util/arrays';
@@ -32,16 +34,16 @@ import { notRunOutcome, runWithProgress } from './common';
 type ListOptions = Pick<ImportCall, 'cluster' | 'exclude' | 'tierColumn' | 'applicationColumn'>;
 
 /** Of several clusters in the files, that with the name of the design is taken unless one is named. Throws `UsageError`. */
-function readDifferences(design: Design, files: readonly InputFile[], options: ListOptions) {
+function readDifferences(design: Design, files: readonly InputFile[], options: ListOptions, isCompared = false) {
   const { cluster, exclude = [], tierColumn: tier, applicationColumn: application } = options;
   const named = (found: readonly string[]): string | undefined =>
     found.find((name) => name.toLowerCase() === design.cluster.name.toLowerCase());
-  const designed = design.cluster.virtualMachines.all.map(({ name }) => name);
-  const list = readAndImport((all, how) => readMachineList(all, how, designed), files, {
+  const list = readAndImport((all, how) => readMachineList(all, how, designedNames(design)), files, {
     cluster: cluster.length > 0 ? cluster : named,
     hosts: undefined,
     exclude,
     columns: { tier, application },
+    isCompared,
   });
   const differences = findDifferences(design, list);
   if ('refused' in differences) throw new UsageError(differences.refused);
@@ -68,9 +70,9 @@ export function compareWithList(
   readonly text: string;
 } {
   const [list = '', file = ''] = listAt === 0 ? call.files : call.files.toReversed();
-  const { differences, preview } = readDifferences(design, readInputs([list], stdin), {
-    cluster: present(call.cluster),
-  });
+  const read = readDifferences(design, readInputs([list], stdin), { cluster: present(call.cluster) }, true);
+  const { preview } = read;
+  const differences = read.differences.filter(({ isRepeated }) => !isRepeated);
   const stated = settings.differences.filter(({ verdict }) => verdict !== 'unknown');
   const ofHosts = stated.filter(({ subject }) => subject.kind === 'node');
   const known = groupBy(stated, ({ subject, part = subject, setting = '' }) => `${setting} ${part.name.toLowerCase()}`);
@@ -153,7 +155,7 @@ export function updateCommand(
     return paragraph(`${title}.`, detail);
   };
   const afterwards = selected.length > 0 ? describeVerdict() : undefined;
-  const { changes, same, notes, assumptions } = preview;
+  const { changes, same, notCompared, gaps, notes, assumptions } = preview;
   const report = {
     version: 1,
     same,
@@ -166,7 +168,8 @@ export function updateCommand(
       selected: isSelected(one),
       problem: one.problem ?? null,
     })),
-    notes: [...notes, ...assumptions],
+    not_compared: notCompared,
+    notes: [...gaps, ...notes, ...assumptions],
     afterwards: afterwards ?? null,
     written: writes.map(({ file }) => file),
   };

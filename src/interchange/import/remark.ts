@@ -1,4 +1,5 @@
 /** The report of an import, and the error for an input that cannot be imported. */
+import { sumBy } from '../../util/arrays';
 import { countOf, formatList, paragraph } from '../../util/text';
 import { plainText } from './draft';
 
@@ -20,6 +21,8 @@ interface RemarkDetails {
   readonly isUnmatched?: true;
   /** It is about rows that count, but may be totals. */
   readonly mayBeSum?: true;
+  /** It is about so many rows without a name. */
+  readonly unnamedRows?: number;
 }
 
 /** An input that cannot be imported. The message names the cause, the place and what to do. */
@@ -87,6 +90,10 @@ export class ImportReport {
 
   possibleSums(): readonly string[] {
     return this.#entries.flatMap((one) => (one.mayBeSum ? one.subjects : []));
+  }
+
+  unnamedRows(): number {
+    return sumBy(this.#entries, ({ unnamedRows }) => unnamedRows);
   }
 
   /** Returns the comments for the cluster block. */

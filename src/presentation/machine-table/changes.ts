@@ -4,11 +4,11 @@ import { newNameProblem } from '../../checks/edits/add-elements';
 import { addToApplications, applicationNamesIn, removeFromApplications } from '../../checks/edits/application-members';
 import { moveFiles } from '../../checks/edits/move-to-volume';
 import { addBlocks, inLineBreaksOf, type NewTopBlock } from '../../checks/edits/new-blocks';
-import { machineTemplate, spreadOverPlaces } from '../../checks/edits/new-machines';
+import { machineTemplate, spreadOverPlaces, withoutDisk } from '../../checks/edits/new-machines';
 import { placedEdits, type PlacedEdit } from '../../checks/edits/placed-edits';
 import { changeAttribute } from '../../checks/edits/properties/attributes';
 import { readTyped, withoutQuotes } from '../../checks/edits/properties/typed-values';
-import { bytesIn } from '../../checks/edits/templates';
+import { bytesIn, type TemplateContext } from '../../checks/edits/templates';
 import { UnusedValues } from '../../checks/edits/unused-values';
 import { hasSyntaxErrors } from '../../checks/queries/syntax';
 import { machineId, parseId } from '../../diagram/ids';
@@ -70,7 +70,7 @@ export function writtenSize({ cluster }: Design, column: string, text = ''): str
 }
 
 /** Takes the words of inventories, such as `poweredOn`. */
-function stateIn(text: string): string {
+export function stateIn(text: string): string {
   const word = text.toLowerCase().replace(/[\s_-]/g, '');
   return Object.entries(powerStateWords).find(([, words]) => words.test(word))?.[0] ?? text;
 }
@@ -79,18 +79,24 @@ function newNameIn({ texts }: RowChange): string {
   return withoutQuotes(texts['name']?.trim() ?? '');
 }
 
-function templateIn(design: Design, unused: UnusedValues) {
+export function templateContext(design: Design, unused: UnusedValues): TemplateContext {
   const { cluster } = design;
   const offered = new UnusedValues(cluster);
-  return machineTemplate({ design, cluster, parent: undefined, near: () => undefined, selected: [], offered, unused });
+  return { design, cluster, parent: undefined, near: () => undefined, selected: [], offered, unused };
 }
 
-/** Returns the sizes of the usual virtual machine, by the keys of their columns. */
+/** Returns the sizes of the usual virtual machine, by the keys of their columns. It only has a disk if others have one. */
 export function usualSizes(design: Design): RowChange['texts'] {
-  const template = templateIn(design, new UnusedValues(design.cluster));
+  const template = machineTemplate(templateContext(design, new UnusedValues(design.cluster)));
   const valueOf = (field: string): string =>
     ('fields' in template ? template.fields.find(({ name }) => name === field)?.value : undefined) ?? '';
-  return { memory: valueOf('memory'), processors: valueOf('processors'), storage: valueOf('disk_size') };
+  const { all } = design.cluster.virtualMachines;
+  const hasDisks = all.length === 0 || all.some(({ vhds }) => vhds.length > 0);
+  return {
+    memory: valueOf('memory'),
+    processors: valueOf('processors'),
+    ...(hasDisks && { storage: valueOf('disk_size') }),
+  };
 }
 
 /** Adds the usual virtual machine for each new row. Its sizes are set at once, because they decide its owner and its volume. */
@@ -101,10 +107,11 @@ function addMachines(design: Design, changes: readonly RowChange[]): TableEdits 
   if (documents.some(({ declarations }) => declarations.some(hasSyntaxErrors)))
     return { refused: 'The design has a syntax error. Fix it first.' };
   const unused = new UnusedValues(cluster);
-  const template = templateIn(design, unused);
+  const template = machineTemplate(templateContext(design, unused));
   if ('refused' in template) return template;
   const usual = Object.fromEntries(template.fields.map(({ name, value }) => [name, value]));
   const placeFor = spreadOverPlaces(cluster);
+  const usualStorage = usualSizes(design)['storage'];
   const added: NewTopBlock[] = [];
   for (const [index, change] of changes.entries()) {
     if (change.machine) continue;
@@ -112,8 +119,8 @@ function addMachines(design: Design, changes: readonly RowChange[]): TableEdits 
     const problem = newNameProblem(design, { kind: 'virtual_machine' }, template, name);
     if (problem !== undefined) return refusalAt(index, 'name', problem);
     const memory = writtenSize(design, 'memory', change.texts['memory']) ?? usual['memory'];
-    const disk_size = writtenSize(design, 'storage', change.texts['storage']) ?? usual['disk_size'];
-    const place = placeFor(bytesIn(disk_size)) ?? usual['place'];
+    const disk_size = writtenSize(design, 'storage', change.texts['storage']) ?? usualStorage;
+    const place = disk_size === undefined ? withoutDisk : (placeFor(bytesIn(disk_size)) ?? usual['place']);
     unused.reserveName(name);
     const text = template.write(name, { ...usual, memory, disk_size, place }, added.length === 0);
     if ('refused' in text) return refusalAt(index, 'name', text.refused);

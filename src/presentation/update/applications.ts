@@ -10,7 +10,7 @@ import { nameIn } from '../../interchange/import/inventory/targets';
 import { membersBehind } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
-import type { VirtualMachine } from '../../model/elements';
+import type { Application, VirtualMachine } from '../../model/elements';
 import { groupBy, unique } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
 
@@ -35,17 +35,21 @@ const namingApplications = memoize((cluster: Cluster) =>
   ),
 );
 
+export function applicationsNaming(cluster: Cluster, machine: VirtualMachine): readonly Application[] {
+  return (namingApplications(cluster).get(machine) ?? []).map(({ application }) => application);
+}
+
 /** Compares the cells in the design and in a list. As in an import, a virtual machine that does not run joins no application. */
 export function changedMemberships(
   cluster: Cluster,
   machine: VirtualMachine,
-  inDesign: string,
-  inList: string,
+  { inDesign, inList }: Readonly<Record<'inDesign' | 'inList', string>>,
+  isRunning: boolean,
 ): readonly Membership[] {
   const [has, wanted] = [applicationsIn(cluster, inDesign), applicationsIn(cluster, inList)];
   const isIn = (names: readonly string[], name: string): boolean =>
     names.some((one) => one.toLowerCase() === name.toLowerCase());
-  const direct = (namingApplications(cluster).get(machine) ?? []).map(({ application }) => application);
+  const direct = applicationsNaming(cluster, machine);
   const left = direct.filter(({ name }) => wanted.length > 0 && !isIn(wanted, name));
   // An application can need it through one that it leaves.
   const isLost = (name: string): boolean => {
@@ -54,7 +58,7 @@ export function changedMemberships(
       !!application && !direct.includes(application) && left.some((one) => membersBehind(cluster, application).has(one))
     );
   };
-  const joined = machine.values.state === 'running' ? wanted.filter((name) => !isIn(has, name) || isLost(name)) : [];
+  const joined = isRunning ? wanted.filter((name) => !isIn(has, name) || isLost(name)) : [];
   return [
     ...joined.map((application) => ({ machine: machine.key, application, joins: true })),
     ...left.map(({ name }) => ({ machine: machine.key, application: name, joins: false })),

@@ -7,15 +7,16 @@ import { designFailures } from '../../analysis/tolerance/single-faults';
 import { checkDesign } from '../../checks/check';
 import { blocksSimulation } from '../../checks/codes';
 import type { Deleted } from '../../checks/edits/delete-element';
-import { addBlocks, inLineBreaksOf, withValues } from '../../checks/edits/new-blocks';
+import { addBlocks, inLineBreaksOf } from '../../checks/edits/new-blocks';
 import { placedEdits } from '../../checks/edits/placed-edits';
-import { joinedEdits, removeAssumption } from '../../checks/edits/properties/attributes';
+import { joinedEdits } from '../../checks/edits/properties/attributes';
 import { machineId } from '../../diagram/ids';
 import { assumedTargets } from '../../interchange/import/inventory/targets';
 import type { Edit, Finding } from '../../language/declaration';
 import { writeDuration } from '../../language/schema/units';
 import { writeString } from '../../language/tokens';
 import type { Design } from '../../model/design';
+import type { VirtualMachine } from '../../model/elements';
 import type { RefusedInput } from '../../protocol/interchange';
 import type { RowChange } from '../../protocol/machine-table';
 import type { PageVerdictView } from '../../protocol/pages';
@@ -26,10 +27,11 @@ import { DesignDraft } from '../machine-table/draft';
 import { verdictOnTargets, describeDesignErrors, leadingVerdict, statusWith } from '../targets/verdict';
 import { verdictOnFailures } from '../tolerance/single-faults';
 import { joinApplications, leaveApplications } from './applications';
-import type { Difference } from './differences';
-import { removeMachines } from './removals';
+import type { Difference } from './difference';
+import { diskEdits, usedStorageEdits } from './disks';
+import { removeComments, removedBlocks, removeMachines } from './removals';
 
-/** `removed` names all that goes with the removed virtual machines. */
+/** `removed` names what else goes with the removed virtual machines. */
 export interface UpdatedDesign {
   readonly before: Design;
   readonly draft: DesignDraft;
@@ -58,13 +60,6 @@ function addTiers(design: Design, names: readonly string[]): readonly Edit[] {
   );
 }
 
-function resizeDisks(differences: readonly Difference[]): readonly Edit[] {
-  return differences.flatMap(({ machine, disk }) => {
-    const vhd = disk && machine?.vhds[disk.index];
-    return vhd ? [...withValues(vhd, { size: disk.size }), ...removeAssumption(vhd, 'size')] : [];
-  });
-}
-
 function rowChanges({ cluster }: Design, differences: readonly Difference[]): readonly RowChange[] {
   const positions = new Map(cluster.virtualMachines.all.map((machine, position) => [machine, position]));
   const byName = groupBy(
@@ -80,12 +75,12 @@ function rowChanges({ cluster }: Design, differences: readonly Difference[]): re
   });
 }
 
-function describeDeleted({ chosen, dependents, expectations }: Deleted): string {
+function describeDeleted(applications: readonly string[], { dependents, expectations }: Deleted): string {
+  const others = [...applications.map((name) => `the application ${name}`), ...dependents];
   return paragraph(
-    `This removes ${formatSome(chosen)}.`,
-    dependents.length > 0 && `It also removes ${formatSome(dependents)}.`,
+    others.length > 0 && `The update also removes ${formatSome(others)}.`,
     expectations.length > 0 &&
-      `It removes ${formatCount(expectations.length, 'expectation')}: ${formatSome(expectations.map(({ scenario, text }) => `“${text}” in ${scenario}`))}.`,
+      `The update removes ${formatCount(expectations.length, 'expectation')}: ${formatSome(expectations.map(({ scenario, text }) => `“${text}” in ${scenario}`))}.`,
   );
 }
 
@@ -94,7 +89,9 @@ export function applyDifferences(design: Design, differences: readonly Differenc
   const draft = new DesignDraft(design);
   const apply = (edits: readonly Edit[]): void =>
     draft.apply(placedEdits(inLineBreaksOf(draft.design, edits), draft.design.documents) ?? []);
-  apply([...resizeDisks(differences), ...addTiers(design, newTiersOf(design, differences))]);
+  const disks = diskEdits(design, differences);
+  if ('refused' in disks) return disks;
+  apply([...disks.edits, ...addTiers(design, newTiersOf(design, differences))]);
   const rows = rowChanges(design, differences);
   // New virtual machines come second, so that they find their nodes after the others have grown.
   for (const some of [rows.filter(({ machine }) => machine), rows.filter(({ machine }) => !machine)]) {
@@ -105,6 +102,7 @@ export function applyDifferences(design: Design, differences: readonly Differenc
     const name = texts?.['name'] ?? design.cluster.virtualMachines.all[machine?.position ?? -1]?.name;
     return { refused: cell && name ? `${name}, ${cell.column} “${texts?.[cell.column] ?? ''}”: ${refused}` : refused };
   }
+  if (differences.some(({ usedStorage }) => usedStorage)) apply(usedStorageEdits(draft.design, differences));
   const memberships = differences.flatMap((one) => one.memberships ?? []);
   const leave = (now: Design) => joinedEdits([...leaveApplications(now, memberships).values()]);
   for (const step of memberships.length > 0 ? [joinApplications, leave] : []) {
@@ -114,14 +112,15 @@ export function applyDifferences(design: Design, differences: readonly Differenc
   }
   const missing = differences.filter(({ kind }) => kind === 'missing');
   if (missing.length === 0) return { before: design, draft, removed: '' };
-  const { virtualMachines } = draft.design.cluster;
-  const removal = removeMachines(
-    draft.design,
-    missing.flatMap(({ machine }) => present(virtualMachines.get(machine?.key))),
-  );
+  const machinesIn = ({ cluster }: Design): readonly VirtualMachine[] =>
+    missing.flatMap(({ machine }) => present(cluster.virtualMachines.get(machine?.key)));
+  apply(removeComments(draft.design, machinesIn(draft.design)));
+  const machines = machinesIn(draft.design);
+  const applications = removedBlocks(draft.design, machines).applications.map(({ name }) => name);
+  const removal = removeMachines(draft.design, machines);
   if ('refused' in removal) return removal;
   apply(removal.edits);
-  return { before: design, draft, removed: describeDeleted(removal.deleted) };
+  return { before: design, draft, removed: describeDeleted(applications, removal.deleted) };
 }
 
 /** Returns the errors and warnings that the design did not have before, errors first. */
@@ -132,8 +131,6 @@ function addedFindings(before: Design, after: readonly Finding[]): readonly Find
   const old = groupBy(checkDesign(before), keyOf);
   return [...groupBy(serious, keyOf)].flatMap(([key, own]) => own.slice(old.get(key)?.length ?? 0));
 }
-
-const maxNamedFindings = 3;
 
 export function* verdictAfterUpdate({
   before,
@@ -163,19 +160,11 @@ export function* verdictAfterUpdate({
     formatCount(length, `new ${severity}`),
   );
   const [title, other] = added.length > 0 ? [`has ${formatList(counts)}`, verdict.predicate] : [verdict.predicate];
-  const named = added.slice(0, maxNamedFindings).map(({ message }) => message);
-  const sentence = verdict.mark !== 'green' && verdict.sentence;
+  const reason = added[0]?.message ?? (verdict.mark !== 'green' && !isMissed && verdict.sentence);
   const isGood = verdict.mark === 'green' && errors.length + added.length === 0;
   return {
     state: verdict.mark === 'red' || hasNewError ? 'failed' : isGood ? 'online' : 'pending',
     title: `Afterwards the design ${title}`,
-    detail: paragraph(
-      ...named,
-      other && `It ${other}.`,
-      verdict.mark === 'red' && tolerance,
-      sentence,
-      ...errors,
-      removed,
-    ),
+    detail: paragraph(reason, other && `It ${other}.`, verdict.mark === 'red' && tolerance, ...errors, removed),
   };
 }

@@ -1,13 +1,31 @@
 /** Words the differences between a list of virtual machines and a design, for the page and for a terminal. */
 
+import { spreadOverPlaces } from '../../checks/edits/new-machines';
 import type { Design } from '../../model/design';
 import type { MachineList, UpdateChange, UpdatePreview } from '../../protocol/update';
-import { distinct, groupBy } from '../../util/arrays';
-import { formatList, formatNumber, formatSome } from '../../util/text';
+import { distinct, groupBy, unique } from '../../util/arrays';
+import { formatCount, formatList, formatNumber, formatSome } from '../../util/text';
 import { columnLines } from '../columns';
 import { machineColumnsOf } from '../machine-table/columns';
-import { newTiersOf } from './apply';
-import type { Difference } from './differences';
+import { applyDifferences, newTiersOf } from './apply';
+import { keyOf, type Difference } from './difference';
+import { matchRows, type Gap } from './matching';
+
+/** Names the storage that the update adds if the design has no volume for new disks. */
+function describeNewStorage(design: Design, differences: readonly Difference[]): readonly string[] {
+  const withDisk = differences.filter(
+    ({ kind, texts, disk, problem }) =>
+      !problem && (kind === 'new' ? texts?.['storage'] : disk && disk.index === undefined),
+  );
+  if (withDisk.length === 0 || spreadOverPlaces(design.cluster)(0) !== undefined) return [];
+  const updated = applyDifferences(design, withDisk);
+  if ('refused' in updated) return [];
+  const added = (['storages', 'disks'] as const).flatMap((kind) =>
+    updated.draft.design.cluster[kind].all.filter(({ key }) => !design.cluster[kind].get(key)),
+  );
+  const names = formatSome(added.map(({ kind, name }) => `${kind} ${name}`));
+  return added.length > 0 ? [`The design has no volume for new disks, so the update adds ${names}.`] : [];
+}
 
 /** What the update fills in, because the list does not state it or the design lacks it. */
 function describeMadeUp(design: Design, differences: readonly Difference[]): readonly string[] {
@@ -33,6 +51,76 @@ function describeMadeUp(design: Design, differences: readonly Difference[]): rea
   ];
 }
 
+const gapSentences: Readonly<Record<Gap['reason'], (names: string) => string>> = {
+  'unreadable memory': (names) => `The memory of ${names} is missing or cannot be read.`,
+  'unreadable processors': (names) => `The processors of ${names} cannot be read.`,
+  'unreadable storage': (names) => `The size of a disk of ${names} is missing or cannot be read.`,
+  'unreadable state': (names) => `The state of ${names} is not a known word, and counts as running.`,
+  'estimated memory': (names) => `The inventory only has the memory in use of ${names}.`,
+  'estimated storage': (names) =>
+    `The inventory does not have the disk sizes of ${names}. In RVTools, they are in the sheet vDisk.`,
+  'left out': (names) => `The update leaves out ${names}.`,
+  numbered: (names) => `${names} may be among the rows that have the same name.`,
+};
+
+const maxNamedGaps = 20;
+
+function describeGaps(gaps: readonly Gap[], unnamedRows: number): readonly string[] {
+  const namesOf = (own: readonly Gap[]): readonly string[] => own.map(({ name }) => name);
+  return [
+    ...[...groupBy(gaps, ({ reason }) => reason)].map(([reason, own]) =>
+      gapSentences[reason](formatSome(namesOf(own), maxNamedGaps)),
+    ),
+    ...(unnamedRows > 0 ? [`The name is missing in ${formatCount(unnamedRows, 'row')}.`] : []),
+  ];
+}
+
+type Verbs = readonly [singular: string, plural: string];
+
+function countClause(count: number, [singular, plural]: Verbs, hasNoun: boolean): string {
+  return `${hasNoun ? formatCount(count, 'VM') : formatNumber(count)} ${count === 1 ? singular : plural}`;
+}
+
+const namesIn = (all: readonly { readonly name: string }[]): readonly string[] =>
+  unique(
+    all.map(({ name }) => name),
+    keyOf,
+  );
+
+function headlineOf(differences: readonly Difference[], gaps: readonly Gap[], unnamedRows: number): string {
+  const countOf = (section: Difference['kind'] | 'problem'): number => {
+    const own = differences.filter(({ kind, problem }) => (problem === undefined ? kind : 'problem') === section);
+    return (
+      namesIn(own.filter(({ isRepeated }) => !isRepeated)).length + own.filter(({ isRepeated }) => isRepeated).length
+    );
+  };
+  const counts: readonly (readonly [number, Verbs])[] = [
+    [countOf('new'), ['is new', 'are new']],
+    [countOf('changed'), ['has changed', 'have changed']],
+    [countOf('missing'), ['is missing', 'are missing']],
+    [countOf('problem'), ['cannot be updated', 'cannot be updated']],
+    [namesIn(gaps).length, ['is not fully compared', 'are not fully compared']],
+  ];
+  const clauses = [
+    ...counts.filter(([count]) => count > 0).map(([count, verbs], index) => countClause(count, verbs, index === 0)),
+    ...(unnamedRows > 0 ? [`${formatCount(unnamedRows, 'row')} cannot be read`] : []),
+  ];
+  return clauses.join(', ') || 'The design is up to date';
+}
+
+/** The simulation spreads the roles without an owner by their memory, so a change of the load can move any of them. */
+function describeOwnerless({ cluster }: Design, differences: readonly Difference[]): readonly string[] {
+  const count = cluster.groups.all.filter(({ values }) => values.owner === undefined).length;
+  const changesLoad = differences.some(
+    ({ kind, texts = {}, problem }) =>
+      !problem && (kind !== 'changed' || ['memory', 'memory_demand', 'state'].some((key) => key in texts)),
+  );
+  if (count < 2 || !changesLoad) return [];
+  return [
+    `${formatCount(count, 'role')} have no owner, so they can start on other nodes after the update. To keep a role on its node, set its owner node.`,
+  ];
+}
+
 /** `title` names the list. */
 export function presentUpdate(
   design: Design,
@@ -40,32 +128,18 @@ export function presentUpdate(
   differences: readonly Difference[],
   title: string,
 ): UpdatePreview {
-  const countOf = (kind: Difference['kind']): number =>
-    distinct(differences.filter((one) => one.kind === kind).map(({ name }) => name)).length;
-  const [added, changed] = [countOf('new'), countOf('changed')];
-  const same = list.machines.length - added - changed;
-  const clause = (count: number, [one, many]: readonly [string, string], hasNoun: boolean): string =>
-    `${formatNumber(count)}${hasNoun ? (count === 1 ? ' VM' : ' VMs') : ''} ${count === 1 ? one : many}`;
-  const counts = [
-    [added, ['is new', 'are new']],
-    [changed, ['has changed', 'have changed']],
-    [countOf('missing'), ['is missing', 'are missing']],
-  ] as const;
+  const { rows, repeated, gaps } = matchRows(design, list);
+  const { unnamedRows = 0 } = list;
+  const notSame = new Set([...differences, ...gaps].map(({ name }) => keyOf(name)));
+  const same = rows.filter(({ name }) => !notSame.has(keyOf(name))).length;
   const remarks = (isLeftOut: boolean): readonly string[] =>
     list.remarks.filter(({ kind }) => (kind !== 'assumed') === isLeftOut).map(({ text }) => text);
-  const listed = new Set(list.machines.map(({ name }) => name.toLowerCase()));
-  const isSkipped = (key: string): boolean => !listed.has(key) && !!design.cluster.virtualMachines.get(key);
-  const isComplete = !list.isPartial && !list.leftOut.some((name) => isSkipped(name.toLowerCase()));
   const onlyIfNew = machineColumnsOf(design.cluster).flatMap(({ head: { key, label } }) =>
-    list.machines.some(({ texts, ifNew }) => ifNew?.[key] && !(key in texts)) ? label : [],
+    list.machines.some(({ ifNew }) => ifNew?.[key]) ? label : [],
   );
   return {
-    headline:
-      counts
-        .filter(([count]) => count > 0)
-        .map(([count, verbs], index) => clause(count, verbs, index === 0))
-        .join(', ') || (isComplete ? 'The design is up to date' : 'No differences, but not everything is compared'),
-    sentence: `${title}, compared with ${design.cluster.name}. ${clause(same, ['is the same', 'are the same'], true)}.`,
+    headline: headlineOf(differences, gaps, unnamedRows),
+    sentence: `${title}, compared with ${design.cluster.name}. ${countClause(same, ['is the same', 'are the same'], true)}.`,
     changes: differences.map(({ id, kind, name, setting, inDesign, inList, action, note, isPreselected, problem }) => ({
       id,
       kind,
@@ -79,14 +153,21 @@ export function presentUpdate(
       problem,
     })),
     same,
-    isComplete,
-    notes: [...describeMadeUp(design, differences), ...remarks(true)],
+    notCompared: namesIn([...gaps, ...repeated]),
+    isComplete: gaps.length + repeated.length + unnamedRows === 0,
+    gaps: describeGaps(gaps, unnamedRows),
+    notes: [
+      ...describeMadeUp(design, differences),
+      ...describeNewStorage(design, differences),
+      ...describeOwnerless(design, differences),
+      ...remarks(true),
+    ],
     assumptions: [
       ...remarks(false),
       ...(onlyIfNew.length > 0
         ? [`Only used for new virtual machines, and not compared for the others: ${formatList(onlyIfNew)}.`]
         : []),
-      ...(added > 0
+      ...(differences.some(({ kind, texts }) => kind === 'new' && texts?.['storage'])
         ? [
             'A new virtual machine gets one disk of its total size. Unless the inventory names its node, it starts on the node with the most free memory.',
           ]
@@ -100,16 +181,16 @@ export function presentUpdate(
 
 /** Returns the preview for a terminal. With `isSelected`, each change has a box. */
 export function updateLines(
-  { headline, sentence, changes, notes }: UpdatePreview,
+  { headline, sentence, changes, gaps, notes }: UpdatePreview,
   isSelected?: (change: UpdateChange) => boolean,
 ): readonly string[] {
   const cellsOf = (change: UpdateChange): readonly string[] => {
     const { kind, name, setting, inDesign, inList, action, note, problem } = change;
     const box = isSelected && problem === undefined ? `[${isSelected(change) ? 'x' : ' '}] ` : '';
     const values =
-      kind === 'changed'
+      setting !== ''
         ? [setting, action ?? `${inDesign || 'none'} → ${inList || 'none'}`]
-        : kind === 'new'
+        : kind !== 'missing'
           ? [inList]
           : [];
     return problem === undefined
@@ -124,6 +205,7 @@ export function updateLines(
       const own = changes.filter(({ kind, problem }) => (problem === undefined ? kind : 'problem') === section);
       return own.length > 0 ? ['', `${heading}:`, ...columnLines(own.map(cellsOf))] : [];
     }),
+    ...(gaps.length > 0 ? ['', 'Not compared:', ...gaps.map((gap) => `  ${gap}`)] : []),
     ...(notes.length > 0 ? ['', ...notes] : []),
   ];
 }

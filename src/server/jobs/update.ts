@@ -5,12 +5,18 @@ import { readMachineList } from '../../interchange/import/machine-list';
 import type { Design } from '../../model/design';
 import { applyDifferences, verdictAfterUpdate, type UpdatedDesign } from '../../presentation/update/apply';
 import { findDifferences } from '../../presentation/update/differences';
+import { designedNames } from '../../presentation/update/matching';
+import { withOtherColumns } from '../../presentation/update/pasted';
 import { presentUpdate } from '../../presentation/update/preview';
 import type { PageVerdictView, RefusedInput } from '../../protocol/interchange';
 import type { UpdateParams, UpdatePreviewParams, UpdatePreviewResult } from '../../protocol/update';
 import { decodeImportedText, importChosen, inputFiles, refusalOf } from './import';
 
-export function previewUpdate(design: Design, { title, input }: UpdatePreviewParams): UpdatePreviewResult {
+export function previewUpdate(
+  design: Design,
+  { title, input, columns = {} }: UpdatePreviewParams,
+): UpdatePreviewResult {
+  const chosenColumns = { tier: columns.tierColumn, application: columns.applicationColumn };
   try {
     const {
       imported: list,
@@ -19,11 +25,15 @@ export function previewUpdate(design: Design, { title, input }: UpdatePreviewPar
     } = 'files' in input
       ? importChosen(
           (cluster) =>
-            readMachineList(inputFiles(input.files), { decode: decodeImportedText, cluster, hosts: undefined }),
+            readMachineList(
+              inputFiles(input.files),
+              { decode: decodeImportedText, cluster, hosts: undefined, columns: chosenColumns },
+              designedNames(design),
+            ),
           input.cluster,
           design.cluster.name,
         )
-      : { imported: input, clusters: [], chosen: undefined };
+      : { imported: withOtherColumns(design, input), clusters: [], chosen: undefined };
     const differences = findDifferences(design, list);
     if ('refused' in differences) return differences;
     return { list, preview: presentUpdate(design, list, differences, title), cluster: chosen, clusters };

@@ -28,6 +28,8 @@ Changed:
 Not in the inventory:
   [ ] OLD
 
+3 roles have no owner, so they can start on other nodes after the update. To keep a role on its node, set its owner node.
+
 Afterwards the design survives any one node
 Nothing was changed. Add --write to apply 2 changes. Add --all for 2 unselected changes.
 `);
@@ -77,7 +79,6 @@ Nothing was changed. Add --write to apply 2 changes. Add --all for 2 unselected 
     ['\0\u0001\u0002', text, /bad\.csv/],
     ['vCPU,RAM (GB)\n2,8', text, /no names/],
     ['Name,vCPU,RAM (GB)\n,2,8\n,4,8', text, /no names/],
-    ['Name,RAM (GB)\nA,8\nB,8\nC,8\na,16', text, /more than one row for A/],
     ['Name,RAM (GB)\nA,8', `${text}group {`, /Not updated/],
   ])('refuses %j', async (csv, before, message) => {
     const design = put(folder, 'kept.hacluster', before);

@@ -15,6 +15,21 @@ const labelsOf = ({ text }: ImportedDesign, keyword: string): readonly (string |
 const diskSizes = ({ text }: ImportedDesign): readonly number[] =>
   [...text.matchAll(/vhd .* size = (\d+)GB/g)].map(([, size]) => Number(size));
 
+describe('a column with a word for memory among others', () => {
+  it.each([
+    ['RAM_Planned', true],
+    ['Target Memory (GB)', true],
+    ['NewRAM', true],
+    ['Memory Used (GB)', false],
+    ['Host RAM', false],
+    ['Programs', false],
+  ])('%s is the memory: %s', (title, isRead) => {
+    const read = (): string => importRows(`Name,vCPU,${title} / A,2,8 / B,2,16`).text;
+    if (isRead) expect(read()).toMatch(/memory += 16GB/);
+    else expect(read).toThrow(/no column for the memory/);
+  });
+});
+
 describe('a second list', () => {
   const plain = 'Name,vCPU,RAM GB / A,2,8 / B,2,8';
   const placed = (column: string): string => `Name,vCPU,RAM GB,${column} / A,2,8,x.example.test / B,2,8,Y`;
@@ -97,6 +112,8 @@ describe('a list', () => {
     ['Name,RAM GB,Disk,Capacity GB / A,8,Hard disk 1,50 / A,,Hard disk 2,50', ['A'], [50, 50]],
     ['Name,RAM GB,Disk,Total Disk GB / A,8,Hard disk 1,50 / A,8,Hard disk 2,50', ['A'], [50]],
     ['Name,RAM GB,MAC / A,8,a / A,8,b / B,8,c', ['A', 'B'], []],
+    ['Name,RAM GB,Network / A,8,LAN / A,8,DMZ / B,8,LAN', ['A', 'B'], []],
+    ['Name,RAM GB,Network,IP / A,8,LAN,10.0.0.1 / A,8,DMZ,10.0.1.1 / B,8,LAN,10.0.0.3', ['A', 'A 2', 'B'], []],
     ['Name,RAM GB,IP Address / A,8,10.0.0.1 / A,8,10.0.0.2 / B,8,10.0.0.3', ['A', 'A 2', 'B'], []],
     ['Name,RAM GB,Disk GB / A,8,50 / A,8,60 / B,8,70', ['A', 'A 2', 'B'], [50, 60, 70]],
     ['Name,RAM GB,Datastore,Disk GB / A,8,x,50 / A,8,y,60 / B,8,x,70', ['A', 'A 2', 'B'], [50, 60, 70]],

@@ -45,7 +45,9 @@ describe('the differences between an inventory and a design', () => {
     ['DB,64,,,n/a,-', ''],
     ['DB,96,4,,,', 'x DB memory 64 GB 96 GB; x DB processors 1 4'],
     ['WEB1,4,,50,,', '- WEB1 memory 8 GB 4 GB smaller; - WEB1 storage 60 GB 50 GB smaller'],
-    ['DB,64,,2500,,', '! DB storage 2,100 GB 2,500 GB'],
+    ['DB,64,,2500,,', 'x DB storage 2,100 GB 2,500 GB changes data.vhdx'],
+    ['DB,64,,90,,', '! DB storage 2,100 GB 90 GB smaller'],
+    ['DB,96\nMAIL,8\nMail,4\nMAIL 2,4', 'x DB memory 64 GB 96 GB; ! MAIL 8 GB; ! Mail 4 GB; ! MAIL 2 4 GB'],
     ['DB,64,,,Top,', 'x DB tier Gold Top'],
     ['DB,64,,,Slow,', '- DB tier Gold Slow weaker'],
     ['DB,64,,,Lossy,', '- DB tier Gold Lossy weaker'],
@@ -67,18 +69,24 @@ describe('the differences between an inventory and a design', () => {
   it.each([
     ['Name,RAM (GB),Disk 1 (GB),Disk 2 (GB)\nDB,64,100,2400', 'x DB data.vhdx 2,000 GB 2,400 GB'],
     ['Name,RAM (GB),Disk 1 (GB),Disk 2 (GB)\nDB,64,2000,150', 'x DB os.vhdx 100 GB 150 GB'],
-    ['Name,RAM (GB),Disk 1 (GB),Disk 2 (GB)\nDB,64,2400,150', '! DB storage 2,100 GB 2,550 GB'],
-    ['VM,Powerstate,Memory,Provisioned MiB\nWEB1,poweredOn,8192,90000', ''],
+    [
+      'Name,RAM (GB),Disk 1 (GB),Disk 2 (GB)\nDB,64,2400,150',
+      'x DB os.vhdx 100 GB 150 GB; x DB data.vhdx 2,000 GB 2,400 GB',
+    ],
+    ['Name,RAM (GB),Disk 1 (GB),Disk 2 (GB),Disk 3 (GB)\nDB,64,100,5,2000', 'x DB new disk 5 GB'],
+    ['Name,RAM (GB),Disk 1 (GB)\nDB,64,2000', '- DB os.vhdx 100 GB removed'],
+    ['VM,Powerstate,Memory,Provisioned MiB\nWEB1,poweredOn,8192,90000', '- WEB1 storage 60 GB 90,000 MB provisioned'],
+    ['Name,RAM (GB),Used Space (GB)\nWEB1,8,70', 'x WEB1 storage 60 GB 70 GB in use'],
     ['Name,RAM (GB),Used Space (GB)\nWEB1,8,20', ''],
-  ])('compares only sizes of disks: %j', (csv, expected) => {
+  ])('compares the disks: %j', (csv, expected) => {
     expect(shown(csv, csv.startsWith('VM') ? 'RVTools_tabvInfo.csv' : undefined)).toBe(expected);
   });
 
   it.each([
     ['[DS] DB/data.vmdk', '[DS] DB/OS.vmdk', ['os.vhdx 150 GB', 'data.vhdx 2,400 GB']],
     ['D:\\data.vhdx', 'D:\\boot.vhdx', ['os.vhdx 150 GB', 'data.vhdx 2,400 GB']],
-    ['D:\\a.vhdx', 'D:\\b.vhdx', ['storage 2,550 GB']],
-  ])('pairs the disks %s and %s by their file names', (large, small, expected) => {
+    ['D:\\a.vhdx', 'D:\\b.vhdx', ['os.vhdx 150 GB', 'data.vhdx 2,400 GB']],
+  ])('pairs the disks %s and %s by their file names or sizes', (large, small, expected) => {
     const disks = [
       { path: large, size: '2400GB' },
       { path: small, size: '150GB' },
@@ -98,6 +106,60 @@ describe('the differences between an inventory and a design', () => {
     const list = listIn(`${titles}\nDB,64\nWEB1,8\nWEB2,8\n${rows}`);
     const { isComplete, headline, changes } = presentUpdate(design, list, differencesOf(design, list), '');
     expect([changes, isComplete, headline.includes('up to date')]).toEqual([[], expected, expected]);
+  });
+
+  it.each([
+    ['WEB1,8,four,60', 'processors of WEB1'],
+    ['WEB1,8,1,###', 'size of a disk of WEB1'],
+    ['WEB1,much,1,60', 'memory of WEB1'],
+    ['WEB1,8,9999,60', 'leaves out WEB1'],
+  ])('counts and names %j, and does not call it the same', (row, gap) => {
+    const list = listIn(`${titles}\nDB,64\nMAIL,8,1,60\nWEB2,8,1,60\n${row}`);
+    expect(presentUpdate(design, list, differencesOf(design, list), '')).toMatchObject({
+      headline: '1 VM is not fully compared',
+      same: 3,
+      notCompared: ['WEB1'],
+      gaps: [expect.stringContaining(gap)],
+    });
+  });
+
+  it('does not remove a virtual machine that an import has numbered', () => {
+    const numbered = designOf(`${text}group "MAIL 2" { virtual_machine "MAIL 2" { memory = 4GB } }`);
+    const list = listIn(`${titles}\nDB,64\nWEB1,8\nWEB2,8\nMAIL,16\nMAIL,2`);
+    expect(updated(numbered, list, true)).toEqual(numbered.documents.map((document) => document.text()));
+  });
+
+  it.each([
+    ['state = off', '', 'On', true],
+    ['', 'state = offline', 'On', true],
+    ['', '', 'Off', false],
+  ])('with %j in a role with %j, selects the state %s at first: %s', (own, ofRole, state, isPreselected) => {
+    const stopped = designOf(`${hardware}group A { ${ofRole}  virtual_machine A { memory = 8GB  ${own} } }`);
+    const found = differencesOf(stopped, listIn(`Name,RAM (GB),State\nA,8,${state}`));
+    expect(found).toMatchObject([{ setting: 'state', isPreselected }]);
+  });
+
+  it.each([
+    ['Class,Tier', 'gold,SSD', 'Top,HDD', 'Class', ''],
+    ['Class,System', 'Gold,Shop', 'New,"CRM, Mail"', 'Class', 'System'],
+    ['Class,Notes', 'A,Shop floor', 'B,', '', ''],
+  ])('finds the tiers and applications in the columns %s', (columns, first, second, tierColumn, applicationColumn) => {
+    const list = listIn(`Name,RAM (GB),${columns}\nDB,64,${first}\nWEB1,8,${second}`, undefined, design);
+    expect(list.columns).toMatchObject({ tierColumn, applicationColumn });
+  });
+
+  it.each([
+    ['1', 'NICs'],
+    ['2', ''],
+  ])('takes numbers for tiers only if they are those of the design: %s', (cell, tierColumn) => {
+    const tiers = 'tier "1" { rto = 1h }\ntier "2" { rto = 4h }';
+    const numeric = designOf(`${hardware}${tiers}\ngroup A { tier = "1"  virtual_machine A { memory = 8GB } }`);
+    expect(listIn(`Name,RAM (GB),NICs\nA,8,${cell}`, undefined, numeric).columns).toMatchObject({ tierColumn });
+  });
+
+  it('finds the tiers in a pasted column with any title', () => {
+    const user = new TableUser([text]).paste('Name\tRAM\tClass\nDB\t64\tTop');
+    expect(user.column('tier')[0]).toBe('Top');
   });
 
   it('does not take a row that cannot be read for a missing virtual machine', () => {
@@ -144,7 +206,7 @@ describe('an update', () => {
     ],
     [
       'WEB1,8',
-      /This removes WEB2\. It also removes the scenario “Stop”\. It removes 1 expectation: “expect WEB2 online” in the scenario “Node”\./,
+      /The update also removes the scenario “Stop”\. The update removes 1 expectation: “expect WEB2 online” in the scenario “Node”\./,
     ],
   ])('of %j says what it does to the design', (rows, expected) => {
     const before = designOf(`${text}scenario "Node" {\n  expect WEB2 online\n}
@@ -188,14 +250,13 @@ scenario "Stop" {\n  at 0s stop virtual_machine WEB2\n  expect WEB2 offline\n}\n
       owner,
     ]);
     for (const list of [file, pasted])
-      expect(presentUpdate(design, list, differencesOf(design, list), '').notes.join(' ')).toMatch(notes);
+      expect(presentUpdate(design, list, differencesOf(design, list), '').notes.slice(0, -1).join(' ')).toMatch(notes);
   });
 
   it.each([
     ['Priority', 'High', 'priority = high', 'Priority'],
     ['HA Restart Priority', 'lowest', 'priority = low', 'Priority'],
     ['Priority', 'No auto start', 'priority = no_auto_start', 'Priority'],
-    ['State', 'poweredOff', 'state = off', 'State'],
     ['OS,Firmware', '"Debian, ""12""",bios', 'guest_os = "Debian, ', 'Generation and Operating system'],
     ['Cluster rule(s),Cluster rule name(s)', 'Anti Affinity,Web [1] or 2', '["Web [1] or 2"]', 'Anti-affinity classes'],
   ])('takes %s as %s for a new virtual machine, and names it as not compared', (columns, cells, written, named) => {
@@ -213,6 +274,36 @@ scenario "Stop" {\n  at 0s stop virtual_machine WEB2\n  expect WEB2 offline\n}\n
     expect(updated(design, listIn(JSON.stringify(collected({ Groups: groups })), 'collected.json'))[0]).toMatch(
       /group SQL \{[^{]*priority = high/,
     );
+  });
+
+  it.each([
+    ['# B is old\nB\nC', 'C'],
+    ['# old\nB # too\n# new\nC', '# new\nC'],
+    ['# Web servers\nB\nC', '# Web servers\nC'],
+  ])('removes the comments of B in %j', (before, after) => {
+    const written = (lines: string): string =>
+      `${hardware}${lines.replace(/^[BC]/gm, 'group $& { virtual_machine $& { memory = 8GB } }')}\n`;
+    expect(updated(designOf(written(before)), listIn('Name,RAM (GB)\nC,8'), true)).toEqual([written(after)]);
+  });
+
+  it.each([
+    ['Name,RAM (GB)\nA,8\nNEW,4', false],
+    ['Name,RAM (GB),Disk (GB)\nA,8,\nNEW,4,50', true],
+    ['Name,RAM (GB),Disk (GB)\nA,8,50', true],
+  ])('of %j adds and announces a storage: %s', (csv, isAdded) => {
+    const bare = designOf('cluster C { }\nnode H1 { memory = 64GB }\ngroup A { virtual_machine A { memory = 8GB } }\n');
+    const list = listIn(csv);
+    const notes = presentUpdate(bare, list, differencesOf(bare, list), '').notes.join();
+    expect([/vhd|storage/.test(updated(bare, list).join()), notes.includes('adds storage SAN')]).toEqual([
+      isAdded,
+      isAdded,
+    ]);
+  });
+
+  it('follows the storage in use, on which restore times depend', () => {
+    const thin = text.replace('1.vhdx" { size = 60GB', '$&  used_size = 10GB');
+    const list = listIn('Name,RAM (GB),Disk (GB),Used Space (GB)\nWEB1,8,90,70\nWEB2,8,60,20');
+    expect(updated(designOf(thin), list)).toEqual([thin.replace('60GB  used_size = 10GB', '90GB  used_size = 70GB')]);
   });
 
   it('declares a new tier with assumed targets, and a new application', () => {

@@ -7,6 +7,7 @@ import {
   updateEditsRequest,
   updatePreviewRequest,
   updateVerdictRequest,
+  type ChosenColumns,
   type FromUpdatePage,
   type MachineList,
   type ToUpdatePage,
@@ -24,9 +25,18 @@ const title = 'Update from Inventory';
 const typingPause_ms = 400;
 
 /** The URIs of files, or a pasted sheet. */
-type UpdateSource = { readonly files: readonly string[]; readonly cluster: string | null } | MachineList;
+type UpdateSource =
+  { readonly files: readonly string[]; readonly cluster: string | null; readonly chosen?: ChosenColumns } | MachineList;
 
-const parseFromUpdate: PageParser<FromUpdatePage> = ({ type, selected, name }) => {
+function titlesIn({ tierColumn, applicationColumn }: Readonly<Record<string, unknown>>): ChosenColumns {
+  return {
+    ...(typeof tierColumn === 'string' && { tierColumn }),
+    ...(typeof applicationColumn === 'string' && { applicationColumn }),
+  };
+}
+
+const parseFromUpdate: PageParser<FromUpdatePage> = ({ type, selected, name, columns }) => {
+  if (type === 'columns') return isRecord(columns) ? { type, columns: titlesIn(columns) } : undefined;
   if (type === 'select') return isStringList(selected) ? { type, selected } : undefined;
   if (type === 'cluster') return typeof name === 'string' ? { type, name } : undefined;
   return type === 'files' || type === 'apply' || type === 'undo' ? { type } : undefined;
@@ -61,6 +71,15 @@ class UpdatePanel extends PagePanel<ToUpdatePage> {
       cluster: {
         task: 'read the files',
         run: ({ name }) => 'files' in this.source && this.preview({ ...this.source, cluster: name }),
+      },
+      columns: {
+        task: 'read the files',
+        run: ({ columns }) => {
+          if (!('files' in this.source)) return;
+          this.source = { ...this.source, chosen: { ...this.source.chosen, ...columns } };
+          this.#laterChoices = undefined;
+          return this.preview();
+        },
       },
       files: {
         task: 'open the files',
@@ -100,8 +119,18 @@ class UpdatePanel extends PagePanel<ToUpdatePage> {
 
   #previewMessage(): readonly ToUpdatePage[] {
     if (!this.#shown) return [];
-    const { preview, cluster, clusters } = this.#shown;
-    return [{ type: 'preview', preview, cluster, clusters, selected: this.#selected, applied: this.#applied }];
+    const { preview, cluster, clusters, list } = this.#shown;
+    return [
+      {
+        type: 'preview',
+        preview,
+        cluster,
+        clusters,
+        columns: list.columns,
+        selected: this.#selected,
+        applied: this.#applied,
+      },
+    ];
   }
 
   /** Shows the answer of the server, or its error, unless something has changed in the meantime. */
@@ -131,7 +160,8 @@ class UpdatePanel extends PagePanel<ToUpdatePage> {
             ? {
                 uri,
                 title: fileNamesOf(source.files),
-                input: { ...source, files: await readChosenFiles(source.files) },
+                input: { cluster: source.cluster, files: await readChosenFiles(source.files) },
+                columns: source.chosen ?? {},
               }
             : { uri, title: 'The pasted sheet', input: source },
         ),

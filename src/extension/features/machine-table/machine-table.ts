@@ -92,7 +92,11 @@ class MachineTablePanel extends PagePanel<ToMachineTable> {
       sheet: {
         task: 'paste the sheet',
         run: ({ rows, note }) => {
-          const machines = rows.map(({ texts: { name = '', ...texts } }) => ({ name: name.trim(), texts }));
+          const machines = rows.map(({ texts: { name = '', ...texts }, otherCells = {} }) => ({
+            name: name.trim(),
+            texts,
+            otherCells,
+          }));
           const remarks = note === '' ? [] : [{ kind: 'left_out', text: note }];
           const list: MachineList = { machines, leftOut: [], remarks };
           return vscode.commands.executeCommand(commands.updateFromInventory, uri, list);

@@ -1,6 +1,6 @@
 /** Validates the messages and the stored state of the table of virtual machines. */
 
-import type { FromMachineTable, RowChange, TableView } from '../../../protocol/machine-table';
+import type { FromMachineTable, RowChange, SheetRow, TableView } from '../../../protocol/machine-table';
 import { isPosition, isRecord, isStringList } from '../../../protocol/parse';
 
 /** What is missing or invalid gets its default. */
@@ -22,13 +22,17 @@ function isRowChange(value: unknown): value is RowChange {
   return (machine === undefined || isMachine) && isRecord(texts) && isStringList(Object.values(texts));
 }
 
+function isSheetRow(value: unknown): value is SheetRow {
+  return isRecord(value) && isRowChange({ texts: value['otherCells'] ?? {} }) && isRowChange(value);
+}
+
 export function parseFromMachineTable(value: Readonly<Record<string, unknown>>): FromMachineTable | undefined {
   const { type, rows, element, elements, message, title, text, view, note } = value;
   switch (type) {
     case 'change':
       return Array.isArray(rows) && rows.every(isRowChange) ? { type, rows } : undefined;
     case 'sheet':
-      return Array.isArray(rows) && rows.every(isRowChange) && typeof note === 'string'
+      return Array.isArray(rows) && rows.every(isSheetRow) && typeof note === 'string'
         ? { type, rows, note }
         : undefined;
     case 'fix':

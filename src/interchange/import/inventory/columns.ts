@@ -192,6 +192,8 @@ export const inventoryFields = {
     disk: { names: 'Disk' },
     size: { title: 'size', usual: diskSize, names: 'Capacity, Size, Disk Size' },
     path: { names: 'Path, Disk Path, Filename' },
+    isOptical: { names: 'CDROM, Is CDROM, DVD, Is DVD, Optical' },
+    deviceType: { names: 'Device Type, Disk Type, Drive Type, Media, Media Type, Device, Type' },
     isRaw: { names: 'Raw' },
     isThin: { names: 'Thin, Thin Provisioned' },
     sharingMode: { names: 'Sharing Mode' },
@@ -282,6 +284,8 @@ export const deviceColumns = {
 export const deviceLabels = {
   adapter: /mac(?!hine)|^(?:v?nic|(?:network)?adapter)(?:name|label|id|key|num|number|no|index)?$/,
   disk: /^(?:vm|v|virtual|hard)?(?:disk|drive|volume|vhdx?|vmdk)(?:name|label|uu?id|id|key|num|number|no|index|letter|path|file|filename)?$|^(?:scsi|lun)(?:id|unit)?$/,
+  /** A network only names an adapter if the rows are equal in all else. */
+  network: /^(?:vm|v|virtual)?(?:network|portgroup|vlan|switch)(?:name|label|id)?$/,
   /** Cells that name a disk, whatever their column is called. */
   diskCell: /\.(?:vmdk|a?vhdx?|qcow2)$|^(?:hard )?disk ?\d+$/i,
 } as const;

@@ -29,6 +29,8 @@ export interface InventoryDisk {
   readonly shared: string | undefined;
 }
 
+export type MachineFigure = 'memory' | 'processors' | 'storage' | 'state';
+
 /** Sizes are in bytes. */
 export interface InventoryMachine extends InventoryLocation {
   readonly name: string;
@@ -50,6 +52,10 @@ export interface InventoryMachine extends InventoryLocation {
   readonly guestOs: string | undefined;
   readonly generation: number | undefined;
   readonly disks: readonly InventoryDisk[];
+  /** Whether its disks are made up from their total size. */
+  readonly hasOnlyTotal: boolean;
+  /** The figures that the input should have, and that cannot be read. */
+  readonly unreadable: readonly MachineFigure[];
   /** The storage that is provisioned for it, if the input has no disks for it. */
   readonly unlistedStorage: number | undefined;
   readonly storageInUse: number | undefined;

@@ -9,6 +9,7 @@ import type { InventoryDisk, InventoryMachine, InventoryNote } from './elements'
 import { idKey, nameKey, rowFinder, vcenterOf, type MachineRow } from './join';
 import { withoutSums } from './sums';
 import type { InventoryRow } from './table';
+import { nameIn } from './targets';
 
 /** The rows of the other sheets. `copies` are those of further lists of the same virtual machines. */
 interface DetailRows {
@@ -77,6 +78,7 @@ const notes = {
     (names) =>
       `A disk of ${names} is left out because its size is negative or above 1,024 TB. To count it, correct its row.`,
   ],
+  noDisk: ['assumed', (names) => `Optical drives and images below 1 MB are not disks, and are left out in ${names}.`],
   usedDisk: [
     'assumed',
     (names) => `The input only has the storage in use of ${names}: each virtual machine gets one disk of that size.`,
@@ -109,6 +111,22 @@ function reasonToLeaveOut(row: InventoryRow<'machines'>, memory: number | undefi
 
 const hasPossibleSize = (disk: InventoryRow<'disks'>): boolean =>
   flawIn({ storage: present(disk.figure('size')) }, false) === undefined;
+
+/** An optical drive is not a disk, and neither is an image below 1 MB, such as that of cloud-init. */
+function isDisk(row: InventoryRow<'disks'>): boolean {
+  const size = row.figure('size') ?? 0;
+  const isOptical =
+    row.flag('isOptical') === true ||
+    /^(?:cd|dvd)(?:[\s/_-]?(?:rom|dvd|drive)|$)|^(?:iso|optical)\b/i.test(row.text('deviceType') ?? '') ||
+    /^(?:cd\/dvd|cd-?rom|dvd drive)/i.test(row.text('disk') ?? '') ||
+    /\.iso$/i.test(row.text('path') ?? '');
+  return !isOptical && !(size > 0 && size < 2 ** 20);
+}
+
+/** Checks whether a cell has a text that is neither a number nor a sign that there is none. */
+function isUnreadable(row: InventoryRow<'machines'>, field: FieldName<'machines'>): boolean {
+  return row.number(field) === undefined && nameIn(row.text(field)).some((text) => !/^0[\s.,0]*[a-z]*$/i.test(text));
+}
 
 /** A virtual machine whose state is not known counts as running, so that no memory is missing in the plan. */
 function stateOf(row: InventoryRow<'machines'>): readonly [InventoryMachine['state'], InventoryNote?] {
@@ -189,7 +207,9 @@ function reportUnnamed(rows: readonly InventoryRow<'machines'>[], report: Import
     (row) => row.text('name') === undefined && (['memory', ...sizeFields] as const).some((field) => row.number(field)),
   );
   for (const [what, some] of groupBy(sized, (row) => (row.number('memory') ? 'memory' : 'storage')))
-    report.add('left_out', 'rows', `Left out: ${formatCount(some.length, 'row')} with ${what}, but without a name.`);
+    report.add('left_out', 'rows', `Left out: ${formatCount(some.length, 'row')} with ${what}, but without a name.`, {
+      unnamedRows: some.length,
+    });
 }
 
 /** Finds the rows of a virtual machine in the other sheets, and joins them. */
@@ -254,6 +274,7 @@ export class MachineReader {
         'left_out',
         'rows',
         `Left out: ${formatCount(unnamed.length, 'disk')} without the name of a virtual machine. Fill it in on each row.`,
+        { unnamedRows: unnamed.length },
       );
     for (const disk of disks) {
       const name = disk.text('name');
@@ -310,7 +331,9 @@ export class MachineReader {
     const [state, stateNote] = stateOf(row);
     // In RVTools, Provisioned includes swap files and snapshots, so it is not the size of a disk.
     const provisioned = number('storage') ?? number('provisioned');
-    const [allDisks, allPartitions] = [this.#find.disks(listRow), this.#find.partitions(listRow)];
+    const drives = this.#find.disks(listRow);
+    const allDisks = drives.filter(isDisk);
+    const allPartitions = this.#find.partitions(listRow);
     const [diskRows, partitionRows] = [allDisks.filter(hasPossibleSize), allPartitions.filter(hasPossibleSize)];
     const partitions = sumBy(partitionRows, (one) => one.number('size')) || undefined;
     const total = isRvtools && provisioned ? number('storage') : (provisioned ?? partitions ?? number('storageInUse'));
@@ -322,6 +345,7 @@ export class MachineReader {
     const isSpread = disks.length > 0 && new Set(volumes).size > 1;
     // In VMware, the storage in use includes a swap file as large as the memory.
     const usedByDisks = (number('storageInUse') ?? 0) - (memory ?? 0);
+    const hasImpossibleDisk = ![...allDisks, ...allPartitions].every(hasPossibleSize);
     const own: readonly (InventoryNote | false | undefined)[] = [
       isRvtools && ownMemory === undefined && otherMemory !== undefined && notes.otherSheet,
       otherMemory !== undefined && otherMemory !== memory && notes.otherMemory,
@@ -329,7 +353,8 @@ export class MachineReader {
       /^physical$/i.test(row.text('serverType') ?? '') && notes.physical,
       stateNote,
       disksNote,
-      ![...allDisks, ...allPartitions].every(hasPossibleSize) && notes.impossibleDisk,
+      hasImpossibleDisk && notes.impossibleDisk,
+      allDisks.length < drives.length && notes.noDisk,
       sizeOf(disks) > 0 && usedByDisks > sizeOf(disks) * 1.25 && notes.moreInUse,
       isSpread && notes.severalVolumes,
       hasOneDisk && (provisioned ? !isSpread && notes.oneDisk : partitions ? notes.partitionsDisk : notes.usedDisk),
@@ -342,6 +367,15 @@ export class MachineReader {
     };
     // Hyper-V assigns no memory to a virtual machine that does not run.
     const needsMemory = state === 'running' || row.text('assignedMemory') === undefined;
+    const unreadable = {
+      memory: (memory ?? assigned) === undefined && (needsMemory || isUnreadable(row, 'memory')),
+      processors: processors === undefined && isUnreadable(row, 'processors'),
+      storage:
+        hasImpossibleDisk ||
+        disks.some(({ size }) => size === undefined) ||
+        (diskRows.length === 0 && sizeFields.some((field) => isUnreadable(row, field))),
+      state: stateNote !== undefined && stateNote !== notes.noState,
+    };
     return {
       name,
       memory: memory ?? assigned,
@@ -360,6 +394,8 @@ export class MachineReader {
       guestOs: row.text('guestOs') ?? copy?.text('guestOs'),
       generation: entryOf(generations, row.text('firmware')?.toLowerCase()),
       disks,
+      hasOnlyTotal: hasOneDisk,
+      unreadable: (['memory', 'processors', 'storage', 'state'] as const).filter((figure) => unreadable[figure]),
       volume: row.text('volume'),
       unlistedStorage: hasOneDisk || listed.length > 0 ? undefined : provisioned,
       storageInUse: number('storageInUse'),

@@ -184,6 +184,12 @@ class DeviceRows {
     return [...groupBy(rows, keyOf).values()];
   }
 
+  #labelsOf(group: Group): readonly Column[] {
+    const networks = this.#adapters.filter(({ key }) => deviceLabels.network.test(key));
+    const others = [...this.#adapters, ...this.#disks, ...this.#sizes].filter((column) => !networks.includes(column));
+    return differs(group, (row) => textsIn(row, others)) ? this.#labels : [...this.#labels, ...networks];
+  }
+
   /** Joins equal rows if a column names their devices. None are joined if the names do not tell the virtual machines apart. */
   #groupsByName(rows: readonly Row[], report: ImportReport): readonly Group[] {
     const equal = this.#equalRows(rows);
@@ -194,7 +200,8 @@ class DeviceRows {
       (names > 1 || this.#labels.some((column) => this.#disks.includes(column)));
     if (!areNamed) return rows.map((row) => [row]);
     const machines = equal.flatMap((group) => {
-      const split = splitByDevice(group, (row) => textsIn(row, this.#labels).trim());
+      const labels = this.#labelsOf(group);
+      const split = splitByDevice(group, (row) => textsIn(row, labels).trim());
       if (split.length > 1)
         report.collect(
           'assumed',

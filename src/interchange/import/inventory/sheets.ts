@@ -17,7 +17,7 @@ import {
   type TableKind,
 } from './columns';
 import { rvtools, inventoryTools, type InventoryTool } from './tools';
-import { diskSizeColumn, storageColumn } from './size-columns';
+import { diskSizeColumn, memoryColumn, storageColumn } from './size-columns';
 
 const kinds = Object.keys(tableSigns) as TableKind[];
 
@@ -124,6 +124,8 @@ function columnsOf(headers: readonly Column[], kind: TableKind): InventorySheet[
       [...free].filter((one) => !isCustom(one) && matches(one)),
     );
   }
+  if (kind === 'machines' && !found.has('memory') && !found.has('assignedMemory') && found.has('name'))
+    take('memory', memoryColumn([...free].filter((one) => !isCustom(one))));
   if (kind === 'machines' && !hasTotal() && ![...found.keys()].some(isDiskField))
     take('storage', storageColumn([...free].filter((one) => !isCustom(one))));
   return new Map(fields.flatMap(([name]) => (found.has(name) ? [[name, found.get(name) ?? []] as const] : [])));

@@ -1,4 +1,4 @@
-/** Finds the size of disks under a header that `columns.ts` does not list, by the words in it. The patterns match keys of columns. */
+/** Finds the size of disks or memory under a header that `columns.ts` does not list, by the words in it. The patterns match keys of columns. */
 import type { ColumnHeader } from './columns';
 
 export const diskWords =
@@ -38,6 +38,20 @@ export function diskSizeColumn<T extends ColumnHeader>(columns: readonly T[]): r
   const sizes = columns.filter(isSize);
   const withUnit = sizes.filter(({ unit }) => unit !== undefined);
   return onlyOne(withUnit.length > 0 ? withUnit : sizes.filter(({ key }) => sizeWords.test(key)));
+}
+
+/** Other figures of memory than what a virtual machine has, and the memory of other things. */
+const otherMemory =
+  /%|pct|cent|us[aeo]|util|consum|commit|free|avail|belegt|nutz|frei|libre|activ|avg|average|mean|peak|p9|demand|min|limit|reserv|share|weight|prio|buffer|balloon|swap|overhead|dynamic|hot|host|node|esx|cluster|phys|install|video|gpu|graphic|disk|cache|type|speed|slot|per|cost|price/i;
+
+/** Returns the only column whose title has a word for memory among others, such as `RAM_Planned`. */
+export function memoryColumn<T extends ColumnHeader & { readonly title: string }>(columns: readonly T[]): readonly T[] {
+  const found = columns.filter(({ title }) => {
+    const words = title.replace(/(?<=\p{Ll}{2})(?=\p{Lu})|(?<=RAM)(?=\p{Lu}\p{Ll})/gu, ' ').split(/\P{L}+/u);
+    const isMemory = words.some((word) => /^(?:v?ram|v?mem|v?memory|arbeitsspeicher|m[eé]moire|memoria)$/i.test(word));
+    return isMemory && !otherMemory.test(title);
+  });
+  return found.length === 1 ? found : [];
 }
 
 /** Checks whether a column is worth naming to someone who looks for the sizes of disks. */

@@ -83,7 +83,7 @@ describe('pasting into the table of virtual machines', () => {
   });
 
   it('names the columns that it leaves out', () => {
-    expect(open().paste('Name\tNotes\tvCPU\nDB\told\t2').state.notice).toBe('Not pasted: Notes.');
+    expect(open().paste('Name\tNotes\tvCPU\nDB\told\t2').state.notice).toBe('Columns that are not read: Notes.');
   });
 
   it('spreads new rows over volumes without a size', () => {

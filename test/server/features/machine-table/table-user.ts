@@ -4,7 +4,8 @@ import { createDocument } from '../../../../src/language/document';
 import { readDesign, type Design } from '../../../../src/model/design';
 import { textAfter } from '../../../../src/presentation/machine-table/draft';
 import { presentMachineTable } from '../../../../src/presentation/machine-table/table';
-import type { ColumnChoices, FromMachineTable, RowChange } from '../../../../src/protocol/machine-table';
+import { withOtherColumns } from '../../../../src/presentation/update/pasted';
+import type { ColumnChoices, FromMachineTable, SheetRow } from '../../../../src/protocol/machine-table';
 import { planTableChange } from '../../../../src/server/features/machine-table/machine-table';
 import { copyCells, pasteCells } from '../../../../webview/machine-table/clipboard';
 import { TableState } from '../../../../webview/machine-table/state';
@@ -77,10 +78,11 @@ export class TableUser {
   }
 
   /** Applies all that the preview offers, except removals. */
-  #applySheet(rows: readonly RowChange[], note: string): void {
-    const machines = rows.map(({ texts: { name = '', ...texts } }) => ({ name, texts }));
-    this.texts = updated(this.design, { machines, leftOut: this.column('name'), remarks: [] }, true);
-    this.state.notice = note || undefined;
+  #applySheet(rows: readonly SheetRow[], note: string): void {
+    const machines = rows.map(({ texts: { name = '', ...texts }, otherCells = {} }) => ({ name, texts, otherCells }));
+    const list = withOtherColumns(this.design, { machines, leftOut: this.column('name'), remarks: [] });
+    this.texts = updated(this.design, list, true);
+    this.state.notice = note || list.remarks[0]?.text;
     this.refresh();
   }
 

@@ -1,0 +1,95 @@
+/** Matches the rows of a list with the virtual machines of a design by name, and finds out what cannot be compared. */
+
+import { UniqueNames } from '../../interchange/import/draft';
+import type { DesignedNames } from '../../interchange/import/inventory/named-columns';
+import type { Design } from '../../model/design';
+import type { VirtualMachine } from '../../model/elements';
+import { runningMemory } from '../../model/memory';
+import { tierOf } from '../../model/tiers';
+import type { ListedMachine, MachineList } from '../../protocol/update';
+import { groupBy, present } from '../../util/arrays';
+import { roundedMb } from '../machine-table/columns';
+import { applicationsNaming } from './applications';
+import { bytesOfCell, keyOf } from './difference';
+import { storageOf } from './disks';
+
+type Figure = NonNullable<ListedMachine['unreadable']>[number];
+
+/** Why a virtual machine, or one of its figures, is not compared. */
+export interface Gap {
+  readonly name: string;
+  readonly reason: `unreadable ${Figure}` | `estimated ${'memory' | 'storage'}` | 'left out' | 'numbered';
+}
+
+export interface Matches {
+  /** The rows with a name of their own, without the figures that cannot be compared. */
+  readonly rows: readonly ListedMachine[];
+  /** The rows whose name does not tell which virtual machine they are. */
+  readonly repeated: readonly ListedMachine[];
+  readonly missing: readonly VirtualMachine[];
+  readonly gaps: readonly Gap[];
+}
+
+export function designedNames({ cluster }: Design): DesignedNames {
+  const namesOf = (elements: readonly { readonly name: string }[]): readonly string[] =>
+    elements.map(({ name }) => name);
+  return {
+    tier: namesOf(cluster.tiers.all),
+    application: namesOf(cluster.applications.all),
+    machines: cluster.virtualMachines.all.map((machine) => ({
+      name: machine.name,
+      tier: namesOf(present(tierOf(cluster, machine))),
+      application: namesOf(applicationsNaming(cluster, machine)),
+    })),
+  };
+}
+
+function repeatedKeys(all: readonly { readonly name: string }[]): readonly string[] {
+  return [...groupBy(all, ({ name }) => keyOf(name))].flatMap(([key, { length }]) => (length > 1 ? key : []));
+}
+
+/** Checks whether a figure that is not the real one tells anything. What is in use only does if the design does not have more. */
+function isComparable(design: Design, machine: VirtualMachine, row: ListedMachine, key: 'memory' | 'storage'): boolean {
+  const listed = roundedMb(bytesOfCell(design, key, row.texts[key]));
+  const designed = roundedMb(key === 'memory' ? runningMemory(machine) : storageOf(design.cluster, machine));
+  if (row.estimates?.[key] === 'provisioned') return listed > 0 && designed > 0;
+  // The sum of the disks that have a size is too small, but these disks can be compared one by one.
+  if (row.unreadable?.includes('storage') && key === 'storage') return listed >= designed || machine.vhds.length > 1;
+  return row.estimates?.[key] === undefined || listed >= designed;
+}
+
+export function matchRows(design: Design, { machines, leftOut, unusable = [] }: MachineList): Matches {
+  const { virtualMachines } = design.cluster;
+  const allRows = [...machines, ...unusable.map((name) => ({ name }))];
+  const repeatedNames = new Set([...repeatedKeys(allRows), ...repeatedKeys(virtualMachines.all)]);
+  const importedNames = new UniqueNames([]);
+  const gaps: Gap[] = [];
+  const rows: ListedMachine[] = [];
+  const repeated: ListedMachine[] = [];
+  for (const row of machines) {
+    const { name, unreadable = [] } = row;
+    // An import numbers the second row with a name, and then also a row that has this numbered name.
+    if (keyOf(importedNames.take(name)) !== keyOf(name) || repeatedNames.has(keyOf(name))) {
+      repeated.push(row);
+      continue;
+    }
+    const machine = virtualMachines.get(keyOf(name));
+    const skipped = (['memory', 'storage'] as const).filter(
+      (key) => machine && !isComparable(design, machine, row, key),
+    );
+    for (const figure of unreadable) gaps.push({ name, reason: `unreadable ${figure}` });
+    for (const key of skipped) if (row.estimates?.[key]) gaps.push({ name, reason: `estimated ${key}` });
+    rows.push({ ...row, texts: { ...row.texts, ...Object.fromEntries(skipped.map((key) => [key, ''])) } });
+  }
+  const listed = new Set(machines.map(({ name }) => keyOf(name)));
+  const leftOutKeys = new Set(leftOut.map(keyOf));
+  const missing: VirtualMachine[] = [];
+  for (const machine of virtualMachines.all.filter(({ key }) => !listed.has(key))) {
+    const { name, key } = machine;
+    if (leftOutKeys.has(key)) gaps.push({ name, reason: 'left out' });
+    else if (repeatedNames.has(key.replace(/( \d+)+$/, ''))) gaps.push({ name, reason: 'numbered' });
+    else missing.push(machine);
+  }
+  for (const name of unusable) if (!virtualMachines.get(keyOf(name))) gaps.push({ name, reason: 'left out' });
+  return { rows, repeated, missing, gaps };
+}
