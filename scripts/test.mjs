@@ -13,10 +13,11 @@ import { parseArgs } from 'node:util';
 import { afterSecondTry, broken, countsLine, judge, slowestFiles, summarize } from './lib/counts.mjs';
 import { removeTree } from './lib/file-tree.mjs';
 import { PlainError } from './lib/plain-error.mjs';
-import { installProject, installWorkbench } from './lib/prepare.mjs';
+import { buildProject, installProject, installWorkbench } from './lib/prepare.mjs';
 import { inProject } from './lib/project.mjs';
 import { runAndRead, runMain } from './lib/run.mjs';
 import { howToGetChromium, installChromium } from './workbench/chromium.mjs';
+import { serverNode } from './workbench/node.mjs';
 
 /** Folders whose tests start other programs: npm, PowerShell, the bundled command, scripts, or a browser. */
 const tools = ['test/package/', 'test/powershell/', 'test/program/', 'test/scripts/'];
@@ -126,25 +127,33 @@ async function suitesInLanes({ runs, lanes }) {
   return results;
 }
 
-/** @param {ReturnType<typeof options>} options */
-async function runAll({ runs, lanes }) {
-  installProject();
-  removeTree(compiled);
-  const results = [];
-  for (const run of runs) if (!run.inLane) results.push(await suite(run));
-  const inLanes = runs.filter(({ inLane }) => inLane);
-  if (runs.some(({ title }) => inBrowser.has(title))) installWorkbench();
-  if (runs.some(({ title }) => !onSources.has(title))) {
-    heading('build');
-    const { code } = await runAndRead([inProject('scripts/build.mjs')]);
-    if (code !== 0) return [...results, { title: 'build', ...broken('no further suite was run') }];
-  }
-  if (runs.some(({ title }) => onPackage.has(title))) {
+/** Builds and installs the extension, as far as the suites need it. @param {readonly string[]} titles */
+async function prepareExtension(titles) {
+  if (titles.some((title) => inBrowser.has(title))) installWorkbench();
+  if (titles.some((title) => !onSources.has(title))) buildProject();
+  if (titles.some((title) => onPackage.has(title))) {
     const { packageAndInstall } = await import('./lib/installed-workbench.mjs');
     process.env['HACLUSTER_INSTALLED'] = inProject('out/extensions');
     await packageAndInstall(process.env['HACLUSTER_INSTALLED']);
   }
-  return [...results, ...(await suitesInLanes({ runs: inLanes, lanes }))];
+}
+
+/** @param {ReturnType<typeof options>} options */
+async function runAll({ runs, lanes }) {
+  const titles = runs.map(({ title }) => title);
+  // A Node.js that is too old for the VS Code server is refused before the tests and the large downloads.
+  if (titles.some((title) => inBrowser.has(title) && title !== 'pages')) serverNode();
+  installProject();
+  removeTree(compiled);
+  const results = [];
+  for (const run of runs) if (!run.inLane) results.push(await suite(run));
+  try {
+    await prepareExtension(titles);
+  } catch (error) {
+    console.error(error instanceof PlainError ? error.message : error);
+    return [...results, { title: 'build', ...broken('no further suite was run') }];
+  }
+  return [...results, ...(await suitesInLanes({ runs: runs.filter(({ inLane }) => inLane), lanes }))];
 }
 
 let total = { passed: 0, failed: 1, skipped: 0 };
