@@ -151,3 +151,8 @@ export function pluralOf(noun: string): string {
 export function paragraph(...sentences: readonly (string | false | undefined)[]): string {
   return sentences.filter(Boolean).join(' ');
 }
+
+/** Ends each line with CR LF. The classic console of Windows runs pasted lines in reverse order if they end with LF. */
+export function withWindowsLineEnds(text: string): string {
+  return text.replace(/\r?\n/g, '\r\n');
+}

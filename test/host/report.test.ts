@@ -21,6 +21,9 @@ describe('the report of a design', () => {
 
   it('has a runbook that is saved alone', async () => {
     const { document } = await showFile('reported.hacluster', twoNodes);
-    assert.match(await saved(document.uri, 'runbook.md', 'hacluster.saveRunbook'), /^# \S+: runbook for [^]*Repair /);
+    assert.match(
+      await saved(document.uri, 'runbook.md', 'hacluster.saveRunbook'),
+      /^# \S+: runbook for .*\r\n[^]*Repair /,
+    );
   });
 });

@@ -3,6 +3,7 @@
 import * as vscode from 'vscode';
 import { designReportRequest, type DesignReportResult } from '../../protocol/result';
 import { runbookRequest } from '../../protocol/runbook';
+import { withWindowsLineEnds } from '../../util/text';
 import { commands, registerCommand } from '../shared/commands';
 import { UserError } from '../shared/errors';
 import { showMarkdown } from '../shared/manual';
@@ -29,7 +30,7 @@ async function saveRunbook({ server, version }: Services, uri: vscode.Uri, given
   if (!target) return;
   const params = { uri: uri.toString(), origin: reportOptions(target, version).origin };
   const text = await textOf('runbook', () => server.request(runbookRequest, params));
-  await writeWhole(vscode.workspace.fs, target, new TextEncoder().encode(text));
+  await writeWhole(vscode.workspace.fs, target, new TextEncoder().encode(withWindowsLineEnds(text)));
   await showMarkdown(target);
 }
 
