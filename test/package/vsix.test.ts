@@ -38,6 +38,12 @@ const packed = execFileSync(process.execPath, [vsce, 'ls', '--no-dependencies', 
   .split('\n')
   .filter((line) => line !== '');
 
+/** Returns the files that a page links to, as paths from the top of the project. */
+function linkedFiles(page: string): readonly string[] {
+  const links = readFileSync(path.join(root, page), 'utf8').matchAll(/\]\(([\w./-]+)[#)]/g);
+  return [...links].map(([, file = '']) => path.posix.join(path.posix.dirname(page), file));
+}
+
 describe('the VSIX', () => {
   it('holds what package.json names, and package.json names the extension itself', () => {
     expect(named).toEqual(expect.arrayContaining(['dist/extension.js', 'dist/web/extension.js']));
@@ -96,6 +102,14 @@ describe('the VSIX', () => {
       ([, link, source]) => link ?? source ?? '',
     );
     expect(targets.filter((target) => !/^(?:https:|#)/.test(target))).toEqual([]);
+  });
+
+  it('holds every file that one of its pages links to', () => {
+    const linked = packed
+      .filter((file) => file.endsWith('.md'))
+      .flatMap((page) => linkedFiles(page).map((file) => ({ page, file })));
+    expect(linked.length).toBeGreaterThan(100);
+    expect(linked.filter(({ file }) => !packed.includes(file))).toEqual([]);
   });
 
   it('has an icon of 128 px or more', () => {
