@@ -20,10 +20,10 @@ jobs:
           name: screenshots
           path: out/screenshots
           if-no-files-found: ignore
-  start:
-    # npm start on Windows, in folders with a space and non-ASCII letters.
+  windows:
+    # npm start and npm test on Windows, in folders with a space and non-ASCII letters.
     runs-on: windows-latest
-    timeout-minutes: 30
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6
         with:
@@ -47,6 +47,13 @@ jobs:
             if (-not $npm.HasExited) { $npm.Kill($true) }
             Get-Content start.txt, out/logs/start.log -ErrorAction Continue
           }
+      - name: npm test
+        if: ${{ !cancelled() }}
+        shell: pwsh
+        working-directory: Jürgen Müller/project
+        run: |
+          $env:TEMP = $env:TMP = (New-Item -ItemType Directory -Force ../Temp).FullName
+          npm.cmd test -- --strict --require-browser
   desktop:
     # The host suite in desktop VS Code, which @vscode/test-electron downloads.
     strategy:

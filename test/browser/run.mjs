@@ -1,10 +1,11 @@
 // Runs test/browser/*.spec.mjs one after the other against the packed extension in a real workbench; the counts come last.
 //   panel result              only specs whose file name contains one of these
 //   --except=first-failover   all others
-import { existsSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import Mocha from 'mocha';
 import { countsLine, trackDurations, trackFailedFiles } from '../../scripts/lib/counts.mjs';
+import { removeTree } from '../../scripts/lib/file-tree.mjs';
 import { installWorkbench } from '../../scripts/lib/prepare.mjs';
 import { inProject } from '../../scripts/lib/project.mjs';
 import { runMain } from '../../scripts/lib/run.mjs';
@@ -22,7 +23,7 @@ const unwanted = names.filter((name) => name.startsWith(except)).map((name) => n
 function removeOldFailures() {
   const screenshots = inProject('out/screenshots');
   const names = existsSync(screenshots) ? readdirSync(screenshots) : [];
-  for (const name of names) if (name.startsWith('failed-')) rmSync(path.join(screenshots, name));
+  for (const name of names) if (name.startsWith('failed-')) removeTree(path.join(screenshots, name));
 }
 
 await runMain(async () => {

@@ -1,9 +1,10 @@
 /** Runs commands in the test process, with temporary files. */
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll } from 'vitest';
+import { removeTree } from '../../scripts/lib/file-tree.mjs';
 import { parseArguments } from '../../src/cli/parse';
 import type { CommandOutcome } from '../../src/cli/call';
 import { runCall } from '../../src/cli/commands';
@@ -22,7 +23,7 @@ export async function run(args: readonly string[], stdin: string | Uint8Array = 
 export function temporaryFolder(): string {
   const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-'));
   afterAll(() => {
-    rmSync(folder, { recursive: true });
+    removeTree(folder);
   });
   return folder;
 }

@@ -1,19 +1,12 @@
-import { execFileSync, spawnSync } from 'node:child_process';
-import {
-  appendFileSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  readdirSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { execFileSync, execSync } from 'node:child_process';
+import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { copyTree } from '../../scripts/lib/file-tree.mjs';
+import { copyTree, removeTree } from '../../scripts/lib/file-tree.mjs';
 import { isInstalled } from '../../scripts/lib/install.mjs';
+import { findOnPath } from '../../scripts/lib/which.mjs';
 import { verdictOverMcp } from '../support/mcp';
 
 const root = path.resolve(__dirname, '../..');
@@ -22,7 +15,11 @@ const scratch = mkdtempSync(path.join(tmpdir(), 'hacluster-npm-'));
 const limit = 300_000;
 
 function run(program: string, args: readonly string[], cwd: string, env: NodeJS.ProcessEnv = {}): string {
-  return execFileSync(program, args, { cwd, encoding: 'utf8', shell: windows, env: { ...process.env, ...env } });
+  const options = { cwd, encoding: 'utf8', env: { ...process.env, ...env } } as const;
+  if (!windows) return execFileSync(program, args, options);
+  // npm is a batch file, which needs a shell. It only finds its own folder if it is called by its whole path.
+  const words = [findOnPath(program) ?? program, ...args];
+  return execSync(words.map((word) => `"${word}"`).join(' '), options);
 }
 
 /** Installs a package in an empty folder without any user settings, and runs the command. */
@@ -89,7 +86,7 @@ describe('the npm package', () => {
     files = packed.files.map((file) => file.path);
   }, limit);
   afterAll(() => {
-    rmSync(scratch, { recursive: true, force: true });
+    removeTree(scratch);
   });
 
   it('holds the built command and pages, no sources', () => {
@@ -117,11 +114,11 @@ describe('the npm package', () => {
     limit,
   );
 
-  const hasGit = spawnSync('git', ['--version'], { shell: windows }).status === 0;
+  const hasGit = findOnPath('git') !== undefined;
   it.skipIf(!hasGit)(
     'installs a working command from a git address',
     () => {
-      const address = `git+file://${createRepository('repository')}`;
+      const address = `git+${pathToFileURL(createRepository('repository')).href}`;
       expect(versionInstalledFrom('from-git', address)).toBe(version);
     },
     limit,

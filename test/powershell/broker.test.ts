@@ -1,8 +1,9 @@
 /** The addresses that the build script gives the Replica Broker. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { removeTree } from '../../scripts/lib/file-tree.mjs';
 import { buildScript } from '../../src/interchange/export/powershell/script';
 import { designOf } from '../support/design';
 import { hardwareOf } from './lab';
@@ -40,7 +41,7 @@ const found = `Get-ClusterResource | Where-Object { $_.Name -like 'IP Address B*
 describe.runIf(isInstalled)('the Replica Broker', () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-broker-'));
   afterAll(() => {
-    rmSync(folder, { recursive: true });
+    removeTree(folder);
   });
   beforeAll(() => {
     for (const { text, options, index } of cases)

@@ -1,8 +1,9 @@
 /** Every example and every choice of New Design… is built in a new cluster, or its script says what is left to the administrator. */
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { removeTree } from '../../scripts/lib/file-tree.mjs';
 import {
   connectionChoices,
   defaultAnswers,
@@ -80,7 +81,7 @@ describe.each(cases)('the build script of $name', ({ script: { text } }) => {
 
 const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-builds-'));
 afterAll(() => {
-  rmSync(folder, { recursive: true });
+  removeTree(folder);
 });
 
 interface Result {

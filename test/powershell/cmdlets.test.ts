@@ -1,8 +1,9 @@
 /** Holds every kind of script against Microsoft's cmdlet reference for each release, with a tool that is not part of the project. */
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { removeTree } from '../../scripts/lib/file-tree.mjs';
 import { planMaintenance } from '../../src/analysis/maintenance/plan';
 import { compareSettings, designSide, fixScript } from '../../src/interchange/compare';
 import { maintenanceChecklist } from '../../src/interchange/export/checklist';
@@ -107,7 +108,7 @@ function scriptsFor(version: Version): Readonly<Record<string, string>> {
 
 const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-cmdlets-'));
 afterAll(() => {
-  rmSync(folder, { recursive: true });
+  removeTree(folder);
 });
 
 describe.runIf(isInstalled && hasTool)('the scripts', () => {

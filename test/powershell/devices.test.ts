@@ -1,8 +1,9 @@
 /** Virtual TPMs, assigned devices and MAC addresses: build, repair, collect, import and compare. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { removeTree } from '../../scripts/lib/file-tree.mjs';
 import { compareSettings, designSide, importedSide } from '../../src/interchange/compare';
 import { buildScript } from '../../src/interchange/export/powershell/script';
 import { clusterOf, designOf } from '../support/design';
@@ -100,7 +101,7 @@ const cases: readonly Case[] = [
 
 const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-devices-'));
 afterAll(() => {
-  rmSync(folder, { recursive: true });
+  removeTree(folder);
 });
 
 const sideOf = (attributes: string) => designSide(clusterOf(designWith(attributes)));

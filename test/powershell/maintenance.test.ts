@@ -1,10 +1,11 @@
 /** Runs maintenance checklists on a cluster in memory. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { removeTree } from '../../scripts/lib/file-tree.mjs';
 import { planMaintenance } from '../../src/analysis/maintenance/plan';
 import { maintenanceChecklist } from '../../src/interchange/export/checklist';
 import { literal } from '../../src/interchange/export/powershell/text';
@@ -149,7 +150,7 @@ function filesOf(name: string, design: string, lab: Lab): Readonly<Record<string
 
 const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-checklist-'));
 afterAll(() => {
-  rmSync(folder, { recursive: true });
+  removeTree(folder);
 });
 
 function resultOf(name: string): Readonly<Record<'log' | 'error' | 'shown', string>> {

@@ -1,7 +1,8 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { removeTree } from '../../scripts/lib/file-tree.mjs';
 import { buildScript } from '../../src/interchange/export/powershell/script';
 import { designOf } from '../support/design';
 import { hardwareOf } from './lab';
@@ -216,7 +217,7 @@ const cases: readonly (readonly [string, change: string, Partial<Result>])[] = [
 
 const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-reruns-'));
 afterAll(() => {
-  rmSync(folder, { recursive: true });
+  removeTree(folder);
 });
 
 describe.runIf(isInstalled)('a build script that runs again after', () => {

@@ -1,8 +1,9 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { removeTree } from '../../scripts/lib/file-tree.mjs';
 import { compareSettings, designSide, importedSide, type SettingDifference } from '../../src/interchange/compare';
 import { impliesReplicaBroker } from '../../src/interchange/export/powershell/replication';
 import { buildScript } from '../../src/interchange/export/powershell/script';
@@ -121,7 +122,7 @@ const designs = [
 
 const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-powershell-'));
 afterAll(() => {
-  rmSync(folder, { recursive: true });
+  removeTree(folder);
 });
 
 const read = (...names: readonly string[]): string => readText(folder, ...names);

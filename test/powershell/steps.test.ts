@@ -1,8 +1,9 @@
 /** Single changes of a design, made by the build script and by the script of a comparison. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { removeTree } from '../../scripts/lib/file-tree.mjs';
 import { designSide } from '../../src/interchange/compare';
 import { buildScript } from '../../src/interchange/export/powershell/script';
 import { clusterOf, designOf } from '../support/design';
@@ -360,7 +361,7 @@ const runs = [
 
 const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-steps-'));
 afterAll(() => {
-  rmSync(folder, { recursive: true });
+  removeTree(folder);
 });
 
 describe.runIf(isInstalled)('in PowerShell', () => {

@@ -1,9 +1,10 @@
 /** Collect, import, export or compare, run the script: the cluster is unchanged, also when parts of the collected data are missing. */
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { removeTree } from '../../scripts/lib/file-tree.mjs';
 import { designSide, importedSide } from '../../src/interchange/compare';
 import { buildScript } from '../../src/interchange/export/powershell/script';
 import { writeImport } from '../../src/interchange/import';
@@ -128,7 +129,7 @@ function scriptsOf(collected: Collected, gaps: readonly Gap[]): Readonly<Record<
 
 const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-unchanged-'));
 afterAll(() => {
-  rmSync(folder, { recursive: true });
+  removeTree(folder);
 });
 
 describe.runIf(isInstalled)('the scripts of an unedited import', () => {

@@ -1,8 +1,9 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
+import { removeTree } from '../../scripts/lib/file-tree.mjs';
 import { bundleProgram } from './program';
 
 /**
@@ -50,7 +51,7 @@ interface Checked {
 const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-neovim-'));
 
 afterAll(() => {
-  rmSync(folder, { recursive: true });
+  removeTree(folder);
 });
 
 it('Neovim, set up as the manual says, shows what hacluster check finds', async ({ skip }) => {

@@ -2,6 +2,7 @@ import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 import type { Readable, Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -118,7 +119,7 @@ describe('the bundled program', () => {
   });
 
   it('draws text in a PNG file without fonts of the system', async () => {
-    const { toPng } = (await import(path.join(folder, 'png.js'))) as typeof Png;
+    const { toPng } = (await import(pathToFileURL(path.join(folder, 'png.js')).href)) as typeof Png;
     const words = [
       '',
       '<text y="20">VM1</text>',
@@ -151,7 +152,8 @@ describe('the bundled program', () => {
   });
 });
 
-describe('Ctrl-C ends the program and reports the unfinished command', () => {
+// On Windows, `kill` ends a process without a signal that it could handle.
+describe.skipIf(process.platform === 'win32')('Ctrl-C ends the program and reports the unfinished command', () => {
   const stopped = { code: 130, stdout: '', stderr: "hacluster: stopped; 'check -' is not finished.\n" };
   const large = 'node A { memory = 1GB }\n'.repeat(400_000);
 

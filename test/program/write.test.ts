@@ -7,7 +7,6 @@ import {
   mkdirSync,
   readFileSync,
   readdirSync,
-  rmSync,
   statSync,
   symlinkSync,
   utimesSync,
@@ -16,6 +15,7 @@ import {
 } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { removeTree } from '../../scripts/lib/file-tree.mjs';
 import { bundleProgram, runShell } from './program';
 import { put, run, soundDesign, temporaryFolder } from '../cli/run';
 
@@ -104,7 +104,7 @@ fs.writeSync = (handle, bytes, from, length, position) => {
     ]);
     const [, copy = ''] = /its old content is in ([^\n]+)\.\n/.exec(stderr) ?? [];
     expect([code, readFileSync(copy, 'utf8')]).toEqual([2, wordy]);
-    rmSync(path.dirname(copy), { recursive: true });
+    removeTree(path.dirname(copy));
   });
 });
 
@@ -121,7 +121,9 @@ describe('an answer is never written over what it comes from', () => {
       'vms.csv': 'Server Name,Cores,Memory (In MB)\nweb,2,4096\n',
     };
     const own = folderWith(`over ${name}`, files);
-    symlinkSync('a.hacluster', path.join(own, 'other.svg'));
+    // Windows only lets administrators create a symbolic link to a file.
+    const link = process.platform === 'win32' ? linkSync : symlinkSync;
+    link(path.join(own, 'a.hacluster'), path.join(own, 'other.svg'));
     const view = command === 'graph' ? ['--view', 'storage'] : [];
     const { status, stderr } = await run([command, path.join(own, input), ...view, '-o', path.join(own, output)]);
     expect([status, stderr]).toEqual([2, expect.stringContaining('this command reads it')]);
@@ -214,7 +216,7 @@ it('removes what a killed write of the same file left beside it a while ago, and
   const own = folderWith('leftovers', { 'a.hacluster': wordy, 'b.hacluster': wordy, '.hacluster-mine.tmp': 'mine' });
   const write = async (file: string): Promise<readonly string[]> => {
     writeFileSync(path.join(own, file), wordy);
-    await runShell('cd "$1" && node "$2" format --write "$3"', [own, program, file]);
+    await once(spawn(process.execPath, [program, 'format', '--write', file], { cwd: own, stdio: 'ignore' }), 'close');
     return readdirSync(own).sort();
   };
   let leftover = '';
@@ -264,7 +266,7 @@ describe.skipIf(process.platform !== 'linux')('what the system protects', () => 
     const [, copy = ''] = /Its old content is in (.+)\.\n/.exec(stderr) ?? [];
     expect([code, path.basename(copy)]).toEqual([0, 'a.hacluster']);
     expect(readFileSync(copy, 'utf8')).toBe(wordy);
-    rmSync(path.dirname(copy), { recursive: true });
+    removeTree(path.dirname(copy));
     expect(contentsOf(own)['a.hacluster']).toContain('virtual_machine "WEB"');
   });
 

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import Mocha from 'mocha';
@@ -17,6 +17,7 @@ import {
   trackFailedFiles,
   type Judged,
 } from '../../scripts/lib/counts.mjs';
+import { removeTree } from '../../scripts/lib/file-tree.mjs';
 
 const judged = (code: number, ...lines: string[]): Judged =>
   judge({ code, output: `✓ all that was said before\n${lines.join('\n')}\n` });
@@ -115,7 +116,7 @@ describe('a run of Vitest', () => {
   function runVitest(...files: string[]): Judged {
     const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-counts-'));
     onTestFinished(() => {
-      rmSync(folder, { recursive: true });
+      removeTree(folder);
     });
     writeFileSync(path.join(folder, 'vitest.config.mjs'), 'export default { test: { globals: true } };');
     for (const [index, text] of files.entries()) writeFileSync(path.join(folder, `${index}.test.mjs`), text);

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { copyTree, removeTree } from '../../scripts/lib/file-tree.mjs';
+import { projectFiles } from '../support/project-files';
 
 let scratch: string;
 const at = (...parts: string[]): string => path.join(scratch, ...parts);
@@ -31,10 +32,8 @@ it('removing a folder keeps what its links lead to, and can be repeated', () => 
   expect([existsSync(at('links')), existsSync(at('source/inner/ü.txt'))]).toEqual([false, true]);
 });
 
-it('no script imports cpSync or rmSync, which fail on Windows in paths with non-ASCII letters', () => {
-  const scripts = ['', 'lib', 'workbench'].flatMap((name) => {
-    const folder = path.resolve(__dirname, '../../scripts', name);
-    return readdirSync(folder).flatMap((file) => (file.endsWith('.mjs') ? [path.join(folder, file)] : []));
-  });
-  expect(scripts.filter((file) => /^import \{[^}]*\b(?:cp|rm)Sync\b/m.test(readFileSync(file, 'utf8')))).toEqual([]);
+it('no script or test imports cpSync or rmSync, which fail on Windows in paths with non-ASCII letters', () => {
+  const files = projectFiles().filter((file) => /^(?:scripts|test)\/.*\.(?:mjs|ts)$/.test(file));
+  expect(files).toContain('scripts/lib/run.mjs');
+  expect(files.filter((file) => /^import \{[^}]*\b(?:cp|rm)Sync\b/m.test(readFileSync(file, 'utf8')))).toEqual([]);
 });

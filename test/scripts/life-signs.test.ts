@@ -1,18 +1,22 @@
 import { spawnSync } from 'node:child_process';
-import { closeSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, mkdirSync, mkdtempSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { removeTree } from '../../scripts/lib/file-tree.mjs';
 
 const module = new URL('../../scripts/lib/life-signs.mjs', import.meta.url).href;
 
 /** Blocks, as npm does, until the size of the folder has been printed, for at most two minutes. */
 const program = `
-  import { spawnSync } from 'node:child_process';
+  import { readFileSync } from 'node:fs';
   import { withLifeSigns } from ${JSON.stringify(module)};
   const [folder, printed] = process.argv.slice(2);
-  const wait = 'until grep -q "3 MB" "$0"; do sleep 0.1; done';
-  withLifeSigns(folder, () => spawnSync('sh', ['-c', wait, printed], { timeout: 120_000 }), 0.05);
+  const block = () => {
+    for (let tries = 0; tries < 1200 && !readFileSync(printed, 'utf8').includes('3 MB'); tries += 1)
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 100);
+  };
+  withLifeSigns(folder, block, 0.05);
 `;
 
 it('an installation shows its progress while npm blocks the script', () => {
@@ -28,5 +32,5 @@ it('an installation shows its progress while npm blocks the script', () => {
   closeSync(output);
   expect(status).toBe(0);
   expect(readFileSync(printed, 'utf8')).toMatch(/… \d+ s, 3 MB\n/);
-  rmSync(scratch, { recursive: true });
+  removeTree(scratch);
 });

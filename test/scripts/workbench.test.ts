@@ -1,8 +1,9 @@
 import { spawn } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
+import { removeTree } from '../../scripts/lib/file-tree.mjs';
 import { linkPackages } from '../../scripts/workbench/packages.mjs';
 import { watchServer, windowAddress } from '../../scripts/workbench/server.mjs';
 
@@ -11,7 +12,7 @@ const packages = path.join(scratch, 'project/node_modules');
 const vscode = path.join(packages, 'code-server/lib/vscode');
 
 afterEach(() => {
-  rmSync(scratch, { recursive: true, force: true });
+  removeTree(scratch);
 });
 
 describe("VS Code's packages", () => {

@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import ts from 'typescript';
 import { describe, expect, it } from 'vitest';
+import { projectFiles } from '../support/project-files';
 
 const root = new URL('../../', import.meta.url);
 
@@ -47,9 +48,7 @@ function shownIn(value: unknown, path: string): readonly string[] {
 
 describe('texts that are shown as they are', () => {
   it('have no marks of Markdown and name no document that a reader does not have', () => {
-    const files = ['src', 'webview'].flatMap((folder) =>
-      readdirSync(new URL(folder, root), { recursive: true, encoding: 'utf8' }).map((name) => `${folder}/${name}`),
-    );
+    const files = ['src', 'webview'].flatMap((folder) => projectFiles(folder));
     const sources = files.filter((name) => /\.tsx?$/.test(name) && !markdownWriters.test(name));
     expect(sources.length).toBeGreaterThan(300);
     expect(sources.flatMap(textsOf).filter((text) => marks.test(text) && isWords(text))).toEqual([]);

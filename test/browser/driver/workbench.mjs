@@ -1,6 +1,7 @@
 // Windows of the real workbench: one server and one browser for the whole run, and one window that groups of tests use in turn.
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { removeTree } from '../../../scripts/lib/file-tree.mjs';
 import { startInstalledWorkbench } from '../../../scripts/lib/installed-workbench.mjs';
 import { examplesFolder } from '../../../scripts/lib/project.mjs';
 import { launchBrowser, launchWorkbenchBrowser, newPage } from '../../../scripts/workbench/browser.mjs';
@@ -80,7 +81,7 @@ export async function closeWorkbench() {
 function fill(folder, designs) {
   const examples = new Set(readdirSync(examplesFolder));
   for (const name of readdirSync(folder)) {
-    if (!examples.has(name)) rmSync(path.join(folder, name), { recursive: true, force: true });
+    if (!examples.has(name)) removeTree(path.join(folder, name));
   }
   const all = [...examples].map((name) => [name, readFileSync(path.join(examplesFolder, name), 'utf8')]);
   for (const [name, text] of [...all, ...Object.entries(designs)]) {

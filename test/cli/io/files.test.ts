@@ -1,11 +1,12 @@
 import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdirSync, readFileSync, truncateSync } from 'node:fs';
 import path from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { runShell } from '../../program/program';
 import { put, run, soundDesign, temporaryFolder } from '../run';
 
 const folder = temporaryFolder();
+const isWindows = process.platform === 'win32';
 /** Contains `–` and `€`, which Latin-1 lacks, and `ü`, whose Latin-1 byte is invalid in UTF-8. */
 const western = `# Büro – A€\n${soundDesign}`;
 const legacy = Buffer.from(
@@ -34,10 +35,13 @@ describe('a file that cannot be read: one line, status 2', () => {
   it.each<readonly [string, RegExp]>([
     [path.join(folder, 'missing.hacluster'), /missing\.hacluster: there is no such file: check the path/],
     [path.join(folder, 'missing', 'a.hacluster'), /there is no such file/],
-    [path.join(put(folder, 'file', ''), 'a.hacluster'), /part of the path is not a directory/],
+    [
+      path.join(put(folder, 'file', ''), 'a.hacluster'),
+      isWindows ? /there is no such file/ : /part of the path is not a directory/,
+    ],
     [directory, /it is a directory/],
     [huge, /larger than 32 MB/],
-    ['/dev/zero', /it is not a regular file/],
+    ...(isWindows ? [] : [['/dev/zero', /it is not a regular file/] as const]),
   ])('%s', async (file, message) => {
     for (const command of [
       ['check', file],
@@ -82,8 +86,9 @@ describe('names with * and ?, which Windows shells do not expand', () => {
   });
 
   it('report that no file matches', async () => {
-    const { status, stderr } = await run(['check', path.join(own, 'c*.hacluster')]);
-    expect([status, stderr]).toEqual([2, `hacluster: no file matches ${own}/c*.hacluster. Check the path.\n`]);
+    const pattern = path.join(own, 'c*.hacluster');
+    const { status, stderr } = await run(['check', pattern]);
+    expect([status, stderr]).toEqual([2, `hacluster: no file matches ${pattern}. Check the path.\n`]);
   });
 });
 
@@ -226,9 +231,11 @@ describe('a file that is not text', () => {
   });
 });
 
-describe.skipIf(process.platform === 'win32')('pipes and devices', () => {
+describe.skipIf(isWindows)('pipes and devices', () => {
   const pipe = path.join(folder, 'pipe');
-  execFileSync('mkfifo', [pipe]);
+  beforeAll(() => {
+    execFileSync('mkfifo', [pipe]);
+  });
 
   it('a pipe that a program writes to is read', async () => {
     const written = runShell('cat "$1" > "$2"', [put(folder, 'piped.hacluster', western), pipe]);

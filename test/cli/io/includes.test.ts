@@ -31,7 +31,9 @@ async function errorsOf(file: string): Promise<readonly string[]> {
   return report.files.flatMap((one) =>
     one.diagnostics
       .filter(({ severity }) => severity === 'error')
-      .map(({ code, range }) => `${path.relative(folder, one.file)}:${range.start.line} ${code}`),
+      .map(
+        ({ code, range }) => `${path.relative(folder, one.file).replaceAll(path.sep, '/')}:${range.start.line} ${code}`,
+      ),
   );
 }
 

@@ -1,9 +1,10 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { build } from 'esbuild';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { bundles } from '../../../scripts/lib/bundles.mjs';
+import { removeTree } from '../../../scripts/lib/file-tree.mjs';
 import { simulationFindings } from '../../../src/analysis/rules/rules';
 import { failedExpectations } from '../../../src/analysis/rules/scenario/failed-expectation';
 import { createDocument } from '../../../src/language/document';
@@ -26,7 +27,7 @@ beforeAll(async () => {
   await build({ absWorkingDir, bundle: true, ...bundle, outfile: script });
 });
 afterAll(() => {
-  rmSync(scratch, { recursive: true });
+  removeTree(scratch);
 });
 
 const uri = 'file:///c.hacluster';

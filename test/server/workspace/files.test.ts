@@ -1,9 +1,10 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
+import { removeTree } from '../../../scripts/lib/file-tree.mjs';
 import { noFiles, type FileReader } from '../../../src/server/workspace/files';
 import { includedUriOf } from '../../../src/server/workspace/includes';
 import { fileUriOfPath, nodeFiles, pathOfFileUri } from '../../../src/server/workspace/node-files';
@@ -11,7 +12,7 @@ import { fileUriOfPath, nodeFiles, pathOfFileUri } from '../../../src/server/wor
 const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-'));
 const folderUri = pathToFileURL(folder).href;
 afterAll(() => {
-  rmSync(folder, { recursive: true });
+  removeTree(folder);
 });
 
 function put(name: string, content: string | Uint8Array): string {
@@ -30,7 +31,7 @@ put('parts/deep/disks.hacluster', '');
 put('parts/notes.txt', '');
 put('node_modules/x/a.hacluster', '');
 put('.git/a.hacluster', '');
-symlinkSync(folder, path.join(folder, 'parts', 'round'));
+symlinkSync(folder, path.join(folder, 'parts', 'round'), 'junction');
 
 const files = nodeFiles(noFiles);
 
@@ -48,19 +49,20 @@ describe('local files', () => {
     ['none', `${folderUri}/none.hacluster`, /^there is no such file: check the path\.$/],
     ['a folder', folderUri, /^it is a directory/],
     ['one beyond all bounds', huge, /^it is larger than 32 MB/],
-    ['one that has no end', 'file:///dev/zero', /^it is not a regular file/],
     ['an address that is no path', 'file:///a%2Fb', /./],
   ])('give the reason if they cannot be read: %s', async (_, uri, reason) => {
     const found = await files.read(uri);
     expect('missing' in found && found.missing).toMatch(reason);
   });
 
-  it.skipIf(process.platform === 'win32')('do not block on a pipe', async () => {
+  it.skipIf(process.platform === 'win32')('do not block on a pipe or a device', async () => {
     const pipe = path.join(folder, 'pipe');
     execFileSync('mkfifo', [pipe]);
-    expect(await files.read(pathToFileURL(pipe).href)).toMatchObject({
-      missing: expect.stringMatching(/^it is not a regular file/) as string,
-    });
+    for (const uri of [pathToFileURL(pipe).href, 'file:///dev/zero']) {
+      expect(await files.read(uri)).toMatchObject({
+        missing: expect.stringMatching(/^it is not a regular file/) as string,
+      });
+    }
   });
 
   it('are found in the folders of the workspace, except in ignored folders and through links', async () => {

@@ -1,0 +1,1 @@
+export function findOnPath(program: string): string | undefined;
