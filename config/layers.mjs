@@ -32,6 +32,9 @@ export const layers = {
     layers: [...core, 'src/io'],
     packages: [
       'commander',
+      'picocolors',
+      'string-width',
+      'wrap-ansi',
       '@modelcontextprotocol/server',
       'zod',
       'diff',

@@ -3,8 +3,10 @@
  * outcome).
  */
 
+import type { Progress } from '../analysis/progress';
 import type { FaultKind } from '../model/kinds';
 import type { ViewName } from '../diagram/diagram';
+import type { Printout } from '../presentation/printout';
 import { escapedJson, escapeControls } from './output';
 
 /** A call of `hacluster check`. In all calls, a file is a path, or `-` for standard input. */
@@ -237,22 +239,45 @@ export interface NewContent {
   readonly bytes: Uint8Array;
 }
 
-/** The result of a command: its output, the files to write, and its exit status. */
+/** The result of a command: what it prints, the files to write, and its exit status. */
 export interface CommandOutcome {
   readonly status: number;
-  readonly stdout: string;
+  /** A string is data, such as JSON or a script, and is never wrapped or colored. */
+  readonly stdout: string | Printout;
   /** Whether standard output is the content of a file. Its control characters are then only replaced on a terminal. */
   readonly isFileText?: true;
-  readonly stderr: string;
+  /** A string has a message on each line. */
+  readonly stderr: string | Printout;
   /** Written by the caller of the command, before anything is printed. */
   readonly writes?: readonly NewContent[];
+  /** Whether standard output names the files that are written. */
+  readonly namesWrites?: boolean;
 }
 
-/** Receives the progress of a long command, for example `120 of 2080 sets checked`. */
-export type OnProgress = (progress: string) => void;
+/** An outcome whose texts are laid out. */
+export interface CommandOutput extends Pick<CommandOutcome, 'status' | 'writes'> {
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+/** Returns the messages for standard error as parts. */
+export function asPrintout(messages: string | Printout): Printout {
+  if (typeof messages !== 'string') return messages;
+  return messages === '' ? [] : [messages.replace(/\n$/, '')];
+}
+
+/** The progress of one task of a command. `what` follows its numbers: `moves tested`. */
+export interface TaskProgress extends Progress {
+  readonly what: string;
+}
+
+export type OnProgress = (progress: TaskProgress) => void;
+
+/** Receives the progress of a whole command, for example `120 of 2080 sets checked`. */
+export type OnProgressMessage = (message: string) => void;
 
 /** Returns the outcome of a command that prints `stdout` and either succeeds or has found problems. */
-export function printedOutcome(stdout: string, isSuccess: boolean): CommandOutcome {
+export function printedOutcome(stdout: string | Printout, isSuccess: boolean): CommandOutcome {
   return { status: isSuccess ? exitStatuses.success : exitStatuses.problemsFound, stdout, stderr: '' };
 }
 
@@ -265,13 +290,13 @@ export function formatJson(value: unknown): string {
 export class UsageError extends Error {}
 
 /** Returns the outcome of a call that cannot be used: one line on standard error. */
-export function usageErrorOutcome(message: string): CommandOutcome {
+export function usageErrorOutcome(message: string): CommandOutput {
   const line = escapeControls(message.replace(/\s*[\r\n]+\s*/g, ' ').trim());
   return { status: exitStatuses.usageError, stdout: '', stderr: `hacluster: ${line}\n` };
 }
 
 /** Returns the outcome of an unexpected error, in one line. */
-export function internalErrorOutcome(error: unknown, what: string): CommandOutcome {
+export function internalErrorOutcome(error: unknown, what: string): CommandOutput {
   const message = error instanceof Error ? error.message : String(error);
   return usageErrorOutcome(`internal error in '${what}': ${message}. Please report it and attach the design.`);
 }

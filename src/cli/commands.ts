@@ -7,11 +7,15 @@ import {
   UsageError,
   type Call,
   type CommandOutcome,
+  type CommandOutput,
   type OnProgress,
+  type OnProgressMessage,
 } from './call';
 import { withNotes } from './io/notes';
 import { matchingFiles } from './io/read';
-import { escapeControls } from './output';
+import { countProgress } from './progress';
+import { pipes, type Display } from './terminal/display';
+import { layOutOutcome } from './terminal/outcome';
 
 /** Loads only the command that is called, so that the program starts quickly. */
 async function dispatch(call: Call, stdin: Uint8Array, onProgress: OnProgress): Promise<CommandOutcome> {
@@ -59,20 +63,22 @@ async function dispatch(call: Call, stdin: Uint8Array, onProgress: OnProgress): 
 export async function runCall(
   call: Call,
   stdin: Uint8Array,
-  onProgress: OnProgress = () => undefined,
-): Promise<CommandOutcome> {
+  onProgress: OnProgressMessage = () => undefined,
+  display: Display = pipes,
+): Promise<CommandOutput> {
   const run = async (): Promise<CommandOutcome> => {
     try {
       const expanded = 'files' in call ? { ...call, files: call.files.flatMap(matchingFiles) } : call;
-      return await dispatch(expanded, stdin, onProgress);
+      return await dispatch(expanded, stdin, countProgress(onProgress));
     } catch (error) {
-      return error instanceof UsageError
-        ? usageErrorOutcome(error.message)
-        : internalErrorOutcome(error, describeCall(call));
+      if (error instanceof UsageError) return usageErrorOutcome(error.message);
+      throw error;
     }
   };
-  // `check` prints no notes about files, because it reports the same as findings.
-  const outcome = await (call.command === 'check' ? run() : withNotes(run));
-  const { stdout, stderr, isFileText } = outcome;
-  return { ...outcome, stdout: isFileText ? stdout : escapeControls(stdout), stderr: escapeControls(stderr) };
+  try {
+    // `check` prints no notes about files, because it reports the same as findings.
+    return layOutOutcome(await (call.command === 'check' ? run() : withNotes(run)), display);
+  } catch (error) {
+    return internalErrorOutcome(error, describeCall(call));
+  }
 }

@@ -14,13 +14,14 @@ import {
   usageErrorOutcome,
   UsageError,
   type Call,
-  type CommandOutcome,
-  type OnProgress,
+  type CommandOutput,
+  type OnProgressMessage,
 } from './call';
 import { resolveFolder } from './io/folders';
 import { writeFiles } from './io/write';
 import { escapeControls } from './output';
 import { parseArguments } from './parse';
+import { describeStream, type Display } from './terminal/display';
 import type { CommandWork } from './worker-messages';
 import { runInWorker } from './worker-thread';
 
@@ -35,9 +36,9 @@ const stopSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 /** Shells report a program that a signal ended as 128 plus the number of the signal. */
 const firstSignalStatus = 128;
 
-function end({ status, stdout, isFileText, stderr }: CommandOutcome): void {
+function end({ status, stdout, stderr }: CommandOutput): void {
   process.exitCode = status;
-  process.stdout.write(isFileText && process.stdout.isTTY ? escapeControls(stdout) : stdout);
+  process.stdout.write(stdout);
   process.stderr.write(stderr);
 }
 
@@ -85,15 +86,15 @@ function isQuick({ call, stdin }: CommandWork): boolean {
   );
 }
 
-async function run(work: CommandWork, onProgress: OnProgress): Promise<CommandOutcome> {
+async function run(work: CommandWork, onProgress: OnProgressMessage): Promise<CommandOutput> {
   if (!isQuick(work)) return runInWorker(work, onProgress);
   const { runCall } = await import('./worker');
-  return runCall(work.call, work.stdin, onProgress);
+  return runCall(work.call, work.stdin, onProgress, work.display);
 }
 
 /** Shows the progress of a command on one line of a terminal, and remembers the last message. */
 interface ProgressLine {
-  readonly onProgress: OnProgress;
+  readonly onProgress: OnProgressMessage;
   readonly last: () => string;
   readonly clear: () => void;
 }
@@ -128,18 +129,24 @@ async function serveChat(names: readonly string[]): Promise<void> {
   (await import('./mcp/server')).serveMcp(folders);
 }
 
+function displayOf(isVerbose: boolean): Display {
+  const { stdout, stderr, env } = process;
+  return { stdout: describeStream(stdout, env), stderr: describeStream(stderr, env), isVerbose };
+}
+
 async function main(): Promise<void> {
   watchOutput();
   const parsed = parseArguments(process.argv.slice(2));
   if ('outcome' in parsed) {
-    end(parsed.outcome);
+    const { layOutOutcome } = await import('./terminal/outcome');
+    end(layOutOutcome(parsed.outcome, displayOf(false)));
     return;
   }
   if ('serve' in parsed) {
     await (parsed.serve === 'lsp' ? serveEditor() : serveChat(parsed.folders));
     return;
   }
-  const { call } = parsed;
+  const { call, isVerbose } = parsed;
   const progress = createProgressLine();
   const stop = (signal: (typeof stopSignals)[number]): void => {
     const done = progress.last() === '' ? '' : `: ${progress.last()}`;
@@ -150,7 +157,7 @@ async function main(): Promise<void> {
   };
   for (const signal of stopSignals) process.once(signal, stop);
   const stdin = readsStandardInput(call) ? await readInput() : new Uint8Array();
-  const outcome = await run({ call, stdin }, progress.onProgress);
+  const outcome = await run({ call, stdin, display: displayOf(isVerbose) }, progress.onProgress);
   progress.clear();
   const written = writeFiles(outcome, (text) => process.stderr.write(`hacluster: ${escapeControls(text)}\n`));
   for (const signal of stopSignals) process.off(signal, stop);

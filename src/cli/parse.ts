@@ -1,14 +1,15 @@
 /** Turns the arguments of `hacluster` into a call, or answers at once with help, the version or an error. */
 import { Command, CommanderError } from 'commander';
 import { addCommands } from './arguments';
-import { usageErrorOutcome, type Call, type CommandOutcome } from './call';
+import { usageErrorOutcome, type Call, type CommandOutput } from './call';
 import { wholeNumber } from './option-values';
 import { version } from './version';
 
 type ServerRequest = { readonly serve: 'lsp' } | { readonly serve: 'mcp'; readonly folders: readonly string[] };
 
 /** Result of reading arguments: a call to run, a finished answer (help, version or an error), or a request to start a server. */
-type ParsedArguments = { readonly call: Call } | { readonly outcome: CommandOutcome } | ServerRequest;
+type ParsedArguments =
+  { readonly call: Call; readonly isVerbose: boolean } | { readonly outcome: CommandOutput } | ServerRequest;
 
 function addServers(program: Command, serve: (request: ServerRequest) => void): void {
   program
@@ -25,7 +26,7 @@ function addServers(program: Command, serve: (request: ServerRequest) => void): 
 }
 
 function createProgram(
-  take: (call: Call) => void,
+  take: (call: Call, isVerbose: boolean) => void,
   serve: (request: ServerRequest) => void,
   write: (text: string) => void,
 ): Command {
@@ -35,14 +36,19 @@ function createProgram(
     .exitOverride()
     .configureOutput({ writeOut: write, writeErr: () => undefined })
     .addHelpText('after', '\nExit status: 0 success, 1 problems found, 2 invalid arguments or unreadable file.');
-  addCommands(program, take);
+  let isVerbose = false;
+  addCommands(program, (call) => take(call, isVerbose));
+  for (const command of program.commands) {
+    command.option('--verbose', 'in a terminal, also print details such as assumptions and events');
+    command.on('option:verbose', () => (isVerbose = true));
+  }
   addServers(program, serve);
   return program;
 }
 
 const shown: ReadonlySet<string> = new Set(['commander.helpDisplayed', 'commander.help', 'commander.version']);
 
-function reportUsageError({ message }: CommanderError, program: Command, args: readonly string[]): CommandOutcome {
+function reportUsageError({ message }: CommanderError, program: Command, args: readonly string[]): CommandOutput {
   const command = program.commands.find((one) => one.name() === args[0]);
   const help = command ? `hacluster ${command.name()} --help` : 'hacluster --help';
   const plain = message.replace(/^error: /, '').replace(/[.\s]+$/, '');
@@ -54,7 +60,7 @@ export function parseArguments(args: readonly string[]): ParsedArguments {
   const results: ParsedArguments[] = [];
   let help = '';
   const program = createProgram(
-    (call) => results.push({ call }),
+    (call, isVerbose) => results.push({ call, isVerbose }),
     (request) => results.push(request),
     (text) => {
       help += text;

@@ -19,5 +19,5 @@ export { runCall };
 const work: unknown = workerData;
 if (isWork(work)) {
   if (work.folders) restrictReading(work.folders);
-  void runCall(work.call, work.stdin, onProgress).then((outcome) => parentPort?.postMessage(outcome));
+  void runCall(work.call, work.stdin, onProgress, work.display).then((outcome) => parentPort?.postMessage(outcome));
 }

@@ -15,6 +15,7 @@ import type { Assumption } from '../protocol/assumptions';
 import type { AssumptionFix } from '../protocol/pages';
 import { distinct, groupBy } from '../util/arrays';
 import { formatCount, formatList, formatSome, paragraph } from '../util/text';
+import { details, listItems, section, variants, type Printout } from './printout';
 import { formatFault } from './verdict';
 
 interface Named {
@@ -62,6 +63,11 @@ const gaps: Readonly<Record<UntestedFaults['missing'], Gap>> = {
 /** Returns an assumption that no line of the design replaces. */
 export function assumed(text: string): Assumption {
   return { text, advice: '', untested: 0, fix: null };
+}
+
+/** Returns a sentence about something that an answer does not cover. */
+export function leftOut(text: string): Assumption {
+  return { ...assumed(text), isLeftOut: true };
 }
 
 function goTo({ kind, name }: Named): AssumptionFix {
@@ -302,13 +308,13 @@ export const kindsOfPlaces: readonly FaultKind[] = [...locationKinds, 'link'];
 /** Says that the failures of some kinds were not simulated. */
 export function skippedKinds(kinds: readonly FaultKind[], why: string): readonly Assumption[] {
   const names = formatList(kinds.map((kind) => elementKinds[kind].plural));
-  return kinds.length === 0 ? [] : [assumed(`Failures of ${names} are left out: ${why}.`)];
+  return kinds.length === 0 ? [] : [leftOut(`Failures of ${names} are left out: ${why}.`)];
 }
 
 /** Names those of some kinds of failures that were asked for, but that the design has no element for. */
 export function undeclaredFailures(cluster: Cluster, kinds: readonly FaultKind[]): readonly Assumption[] {
   const undeclared = formatList(undeclaredKinds(cluster, kinds), 'or');
-  return undeclared === '' ? [] : [assumed(`The design declares no ${undeclared}, so that loss is not tested.`)];
+  return undeclared === '' ? [] : [leftOut(`The design declares no ${undeclared}, so that loss is not tested.`)];
 }
 
 /** Returns an assumption as a line of a report or a terminal. */
@@ -316,12 +322,28 @@ export function describeAssumption({ text, advice }: Assumption): string {
   return advice === '' ? text : `${text} ${advice}`;
 }
 
-/** Returns the list that ends the text of a command, after an empty line; nothing if it is empty. */
-export function assumptionLines(assumptions: readonly Assumption[]): readonly string[] {
-  if (assumptions.length === 0) return [];
-  // Neighbors with the same advice give it once.
-  const texts = assumptions.map((one, index) =>
-    one.advice === assumptions[index + 1]?.advice ? one.text : describeAssumption(one),
+/** Neighbors with the same advice give it once. */
+function assumptionItems(assumptions: readonly Assumption[]): Printout {
+  return listItems(
+    assumptions.map((one, index) =>
+      one.advice === assumptions[index + 1]?.advice ? one.text : describeAssumption(one),
+    ),
   );
-  return ['', 'What this assumes:', ...texts.map((text) => `  - ${text}`)];
+}
+
+/** Returns the list that ends the text of a command. A terminal shows what was not tested, and counts the rest. */
+export function assumptionLines(assumptions: readonly Assumption[]): Printout {
+  if (assumptions.length === 0) return [];
+  const title = 'What this assumes:';
+  const notTested = assumptions.filter(({ untested, isLeftOut }) => untested > 0 || isLeftOut);
+  const others = assumptions.filter((assumption) => !notTested.includes(assumption));
+  return [
+    variants(
+      () => section(title, assumptionItems(assumptions)),
+      () => [
+        ...section('Not tested:', assumptionItems(notTested)),
+        ...details(formatCount(others.length, 'assumption'), section(title, assumptionItems(others))),
+      ],
+    ),
+  ];
 }

@@ -17,6 +17,7 @@ import type { Subject } from '../run/trace';
 import { distinct, groupBy, present, sumBy } from '../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber, formatSome, paragraph, withArticle } from '../util/text';
 import { assumed, assumptionLines, designAssumptions, skippedKinds, untestedFailures } from './assumptions';
+import { answer, markOfState, table, type Part, type Printout } from './printout';
 import { formatFault } from './verdict';
 
 const { year_ms, mttr_ms } = availabilityAssumptions;
@@ -239,27 +240,23 @@ export function availabilityView(cluster: Cluster, availability: Availability): 
   };
 }
 
-function tableLines(rows: readonly DowntimeRow[]): readonly string[] {
-  const all = [{ name: 'A year', down: 'Down', available: 'Available', cause: 'Mostly because of' }, ...rows];
-  const width = (column: 'name' | 'down' | 'available'): number => Math.max(...all.map((row) => row[column].length));
-  return all.map(({ name, down, available, cause }) =>
-    [name.padEnd(width('name')), down.padStart(width('down')), available.padStart(width('available')), cause]
-      .join('  ')
-      .trimEnd(),
+function downtimeTable(rows: readonly DowntimeRow[]): Part {
+  return table(
+    rows.map(({ name, down, available, cause }) => [name, down, available, cause]),
+    { head: ['A year', 'Down', 'Available', 'Mostly because of'], numbers: [1, 2], indent: 0 },
   );
 }
 
 /** Formats an estimate for a terminal. */
-export function availabilityText({ verdict, missing, rows, note, assumptions }: AvailabilityView): string {
+export function availabilityText({ verdict, missing, rows, note, assumptions }: AvailabilityView): Printout {
   const kinds = formatList(missing.map(({ kind }) => kind));
   const example = missing[0]?.kind === 'node' ? 'mtbf = 730d  mttr = 4h' : 'mtbf = 3650d  mttr = 1d';
   return [
-    `${verdict.title}.`,
+    answer(markOfState(verdict.state), `${verdict.title}.`),
     ...(verdict.detail ? [verdict.detail] : []),
     ...(kinds ? [`Add rates to the ${kinds} blocks, such as ${example}.`] : []),
-    ...(rows.length > 0 ? ['', ...tableLines(rows)] : []),
+    ...(rows.length > 0 ? ['', downtimeTable(rows)] : []),
     ...(note ? [note] : []),
     ...assumptionLines(assumptions),
-    '',
-  ].join('\n');
+  ];
 }

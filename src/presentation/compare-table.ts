@@ -25,7 +25,7 @@ import type { Assumption } from '../protocol/assumptions';
 import type { ComparedCell, ComparedRow, DesignsView, DifferentFailureView } from '../protocol/interchange';
 import { present, groupBy, sumBy } from '../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber } from '../util/text';
-import { assumed, designAssumptions, untestedFailures, wholeNetworks } from './assumptions';
+import { designAssumptions, untestedFailures, wholeNetworks, leftOut } from './assumptions';
 import type { SideNames } from './compare';
 import { describeLonger, describeNamesDown, formatKind } from './compare-designs';
 import { describeDesignErrors, statusWith, verdictOnTargets } from './targets/verdict';
@@ -247,7 +247,7 @@ function assumptionsOf(comparison: SafetyComparison, names: SideNames): readonly
     ...untestedFailures(
       single.results.flatMap(({ untested, notTested }) => (untested && notTested.length > 0 ? untested : [])),
     ),
-    ...single.skipped.map((kind) => assumed(`The ${pluralOfKind(kind)} are not tested: there are too many.`)),
+    ...single.skipped.map((kind) => leftOut(`The ${pluralOfKind(kind)} are not tested: there are too many.`)),
   ];
   const [a, b] = [of(comparison.a), of(comparison.b)];
   const isIn = (all: readonly Assumption[], { text }: Assumption): boolean => all.some((one) => one.text === text);

@@ -17,6 +17,7 @@ import type { FaultKind } from '../model/kinds';
 import { distinct, groupBy } from '../util/arrays';
 import { capitalised, formatList } from '../util/text';
 import { assumptionLines, designAssumptions, redundantData, untestedFailures, wholeNetworks } from './assumptions';
+import { answer, heading, type Printout } from './printout';
 import { designVerdict } from './tolerance/design-verdict';
 import { describeChecked } from './tolerance/verdict';
 
@@ -34,13 +35,13 @@ function effectLines(
   sets: Sets,
   { partial }: Pick<CutSets, 'partial'>,
   describe: (losses: readonly Loss[]) => string,
-): readonly string[] {
+): Printout {
   const byEffect = groupBy(sets, (set) => describe(partial.get(faultsKey(set)) ?? []));
-  return [...byEffect].flatMap(([effect, some]) => [`${effect} after the loss of:`, ...setLines(some), '']);
+  return [...byEffect].flatMap(([effect, some]) => [heading(`${effect} after the loss of:`), ...setLines(some), '']);
 }
 
-function nothingFails(kinds: readonly FaultKind[]): string {
-  return `The design has no ${formatList(kinds, 'or')} that can fail.\n`;
+function nothingFails(kinds: readonly FaultKind[]): Printout {
+  return [answer('amber', `The design has no ${formatList(kinds, 'or')} that can fail.`)];
 }
 
 /** Says what was checked, and what that assumes. */
@@ -48,7 +49,7 @@ function closingLines(
   cluster: Cluster,
   { order, sets, checked, untested }: Omit<CutSets, 'of'>,
   kinds: readonly FaultKind[],
-): readonly string[] {
+): Printout {
   const alone = sets.flatMap((set): readonly Fault[] => (set.length === 1 ? set : []));
   return [
     `${describeChecked(checked, order, faultsWithoutCabledNetworks(cluster, kinds))}.`,
@@ -58,36 +59,35 @@ function closingLines(
       ...wholeNetworks(cluster, alone),
       ...untestedFailures(untested),
     ]),
-    '',
   ];
 }
 
 /** Formats the verdict on one element, and its cut sets, one on each line. */
-export function cutSetsText(cluster: Cluster, found: CutSets, kinds: readonly FaultKind[]): string {
+export function cutSetsText(cluster: Cluster, found: CutSets, kinds: readonly FaultKind[]): Printout {
   const { of, order, sets, untested } = found;
-  if (sets[0]?.length === 0) return `${describeState('atRest', of.name, 1)}.\n`;
+  if (sets[0]?.length === 0) return [answer('red', `${describeState('atRest', of.name, 1)}.`)];
   const faults = faultsWithoutCabledNetworks(cluster, kinds);
   if (faults.length === 0) return nothingFails(kinds);
   const fatal = sets.map((set) => ({ ...noOutage, faults: set }));
-  const { predicate } = designVerdict(cluster, { faults, failures: order, fatal, untested, unprotected: [] });
+  const { mark, predicate } = designVerdict(cluster, { faults, failures: order, fatal, untested, unprotected: [] });
   const describe = ([loss]: readonly Loss[]): string => (loss ? describeDown([loss.service], [loss]) : 'It stays down');
   return [
-    `${of.name} ${predicate}.`,
+    answer(mark, `${of.name} ${predicate}.`),
     ...(sets.length > 0 ? ['', ...effectLines(sets, found, describe)] : []),
     ...closingLines(cluster, found, kinds),
-  ].join('\n');
+  ];
 }
 
 /** Formats the cut sets that all services share, and then the further ones of alike services. */
-export function allCutSetsText(cluster: Cluster, found: AllCutSets, kinds: readonly FaultKind[]): string {
+export function allCutSetsText(cluster: Cluster, found: AllCutSets, kinds: readonly FaultKind[]): Printout {
   const { alike } = found;
-  if (alike.length === 0) return 'The design runs no virtual machine or role.\n';
+  if (alike.length === 0) return [answer('amber', 'The design runs no virtual machine or role.')];
   if (faultsWithoutCabledNetworks(cluster, kinds).length === 0) return nothingFails(kinds);
   const all = alike.flatMap(({ services }) => services);
   const sets = distinct(alike.flatMap((one) => one.sets));
   const ofEach = alike.map((one) => new Set(one.sets));
   const shared = new Set(sets.filter((set) => set.length > 0 && ofEach.every((own) => own.has(set))));
-  const linesOf = (services: readonly Service[], own: Sets): readonly string[] => {
+  const linesOf = (services: readonly Service[], own: Sets): Printout => {
     if (own[0]?.length === 0) return [`${describeServices('atRest', services, maxNames)}.`, ''];
     const further = own.filter((set) => !shared.has(set));
     return effectLines(further, found, (losses) => {
@@ -98,9 +98,11 @@ export function allCutSetsText(cluster: Cluster, found: AllCutSets, kinds: reado
   const formatShared = (some: readonly Service[]): string =>
     some.length > 1 ? capitalised(formatServices(some, all.length)) : formatServices(some);
   return [
-    ...(sets.length === 0 ? ['No tested failure keeps a service down.'] : []),
+    ...(sets.length === 0
+      ? [answer(found.untested.length > 0 ? 'amber' : 'green', 'No tested failure keeps a service down.')]
+      : []),
     ...effectLines([...shared], found, (losses) => describeDown(all, losses, formatShared)),
     ...alike.flatMap((one) => linesOf(one.services, one.sets)),
     ...closingLines(cluster, { ...found, sets }, kinds),
-  ].join('\n');
+  ];
 }

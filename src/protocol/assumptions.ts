@@ -11,6 +11,8 @@ export interface Assumption {
   readonly advice: string;
   /** The number of failures that were not tested; 0 for an assumption. */
   readonly untested: number;
+  /** Whether it names something else that the answer does not cover, such as a whole kind of failure. */
+  readonly isLeftOut?: true;
   readonly fix: AssumptionFix | null;
 }
 

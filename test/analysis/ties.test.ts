@@ -1,4 +1,5 @@
 /** Every verdict knows what ties a virtual machine to a node. */
+import { layOut } from '../../src/cli/terminal/layout';
 import { nodeAssumptions } from '../../src/presentation/capacity/assumptions';
 import { wordsOf } from '../checks/support';
 import { runOf } from '../simulation/support';
@@ -125,7 +126,7 @@ describe('verdicts about a TPM or a device', () => {
   ])('maintenance counts the losses of a second failure by reason (%#)', (groups, text) => {
     const cluster = clusterOf(withGpus(groups));
     const plan = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 600_000 }));
-    expect(maintenanceText(cluster, plan)).toContain(`fails meanwhile, ${text}`);
+    expect(layOut(maintenanceText(cluster, plan))).toContain(`fails meanwhile, ${text}`);
   });
 
   it.each([
@@ -142,6 +143,6 @@ describe('verdicts about a TPM or a device', () => {
     const cluster = clusterOf(design);
     const plan = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 600_000 }));
     expect(plan.isPossible).toBe(isPossible);
-    expect(maintenanceText(cluster, plan)).toContain(text);
+    expect(layOut(maintenanceText(cluster, plan))).toContain(text);
   });
 });

@@ -6,12 +6,12 @@ import path from 'node:path';
 import { afterAll } from 'vitest';
 import { removeTree } from '../../scripts/lib/file-tree.mjs';
 import { parseArguments } from '../../src/cli/parse';
-import type { CommandOutcome } from '../../src/cli/call';
+import type { CommandOutput } from '../../src/cli/call';
 import { runCall } from '../../src/cli/commands';
 import { writeFiles } from '../../src/cli/io/write';
 
 /** Runs a command in this process and returns its result. */
-export async function run(args: readonly string[], stdin: string | Uint8Array = ''): Promise<CommandOutcome> {
+export async function run(args: readonly string[], stdin: string | Uint8Array = ''): Promise<CommandOutput> {
   const parsed = parseArguments(args);
   if ('serve' in parsed) throw new Error('An editor is served by the program only.');
   if ('outcome' in parsed) return parsed.outcome;

@@ -7,6 +7,7 @@ import { scenarioStatements } from '../../src/analysis/result/scenario';
 import { simulationFindings } from '../../src/analysis/rules/rules';
 import { planEffects } from '../../src/analysis/tolerance/effects';
 import { reportedFailures } from '../../src/analysis/tolerance/report';
+import { layOut } from '../../src/cli/terminal/layout';
 import { replayedRun } from '../../src/interchange/hatrace/replay';
 import { savedTrace } from '../../src/interchange/hatrace/write';
 import { resultToJson } from '../../src/interchange/run-json';
@@ -195,7 +196,7 @@ application Archive { needs = Old }`);
   it('lead a maintenance plan', () => {
     const cluster = clusterOf(withLab.replace('priority = high', 'priority = low'));
     const plan = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 600_000 }));
-    expect(maintenanceText(cluster, plan)).toMatch(
+    expect(layOut(maintenanceText(cluster, plan))).toMatch(
       /\nRecords is interrupted for .+\. Tests keeps running\. 1 virtual machine is/,
     );
   });

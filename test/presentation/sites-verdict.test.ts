@@ -7,6 +7,7 @@ import { planMaintenance } from '../../src/analysis/maintenance/plan';
 import { simulationFindings } from '../../src/analysis/rules/rules';
 import { designFailures, listSingleFaults } from '../../src/analysis/tolerance/single-faults';
 import { verifyTolerance } from '../../src/analysis/tolerance/verify';
+import { layOut } from '../../src/cli/terminal/layout';
 import type { FaultKind } from '../../src/model/kinds';
 import { designAssumptions } from '../../src/presentation/assumptions';
 import { maintenanceText } from '../../src/presentation/maintenance/text';
@@ -118,7 +119,9 @@ describe('the verdict on a design with sites', () => {
   ])('says what verify leaves out with the kinds %s', (kinds, sentence) => {
     const simulator = new FailureSimulator(clusterOf(sql));
     const verification = runToEnd(verifyTolerance(simulator, { failures: 1, kinds, ordered: false }));
-    expect(/--kinds (.*)\./.exec(verificationText(simulator, verification, undefined, 'a'))?.[1]).toBe(sentence);
+    expect(/--kinds (.*)\./.exec(layOut(verificationText(simulator, verification, undefined, 'a')))?.[1]).toBe(
+      sentence,
+    );
   });
 
   it.each([
@@ -192,7 +195,9 @@ describe('what a verdict leaves out', () => {
   it('is named in a maintenance plan', () => {
     const cluster = clusterOf(wide(''));
     const plan = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 60_000 }));
-    expect(maintenanceText(cluster, plan)).toContain('Failures of sites and links are left out: while a node is off');
+    expect(layOut(maintenanceText(cluster, plan))).toContain(
+      'Failures of sites and links are left out: while a node is off',
+    );
   });
 
   it.each(

@@ -12,6 +12,7 @@ import { reactionTimeOf } from '../../model/tiers';
 import { designAssumptions } from '../../presentation/assumptions';
 import { availabilityText, availabilityView } from '../../presentation/availability';
 import { allCutSetsText, cutSetsText } from '../../presentation/cut-sets';
+import type { Printout } from '../../presentation/printout';
 import { distinct } from '../../util/arrays';
 import {
   printedOutcome,
@@ -122,7 +123,7 @@ export function cutSetsCommand(call: CutSetsCall, stdin: Uint8Array, onProgress:
   if (errors.length > 0) return notRunOutcome(call.format, documents[0]?.file ?? call.file, errors);
   const { order, kinds } = call;
   const simulator = new FailureSimulator(cluster);
-  const printed = (json: () => unknown, text: () => string): CommandOutcome =>
+  const printed = (json: () => unknown, text: () => Printout): CommandOutcome =>
     printedOutcome(call.format === 'json' ? formatJson(json()) : withDesignErrors(text(), design), true);
   if (call.of === undefined) {
     const all = runWithProgress(findAllCutSets(simulator, { order, kinds }), 'combinations checked', onProgress);

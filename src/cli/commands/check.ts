@@ -1,39 +1,74 @@
 /** `hacluster check`: prints the findings of designs as text, JSON or SARIF. */
 
 import { simulationFindings } from '../../analysis/rules/rules';
+import { fixAll } from '../../checks/fix';
 import { withLaterFindings } from '../../checks/suppressions';
 import { knownCodes } from '../../checks/codes';
 import texts from '../../checks/rule-pages.json';
-import { checkReport, diagnosticsOf, type CheckReport, type FileDiagnostics } from '../../interchange/diagnostics';
+import { checkReport, diagnosticsOf, type CheckReport } from '../../interchange/diagnostics';
 import { toSarif, type SarifRule } from '../../interchange/sarif';
+import type { Finding } from '../../language/declaration';
+import { answer, variants, type AnswerMark, type Printout } from '../../presentation/printout';
+import { groupBy, sumBy } from '../../util/arrays';
 import { runToEnd } from '../../util/slices';
+import { paragraph } from '../../util/text';
 import { printedOutcome, formatJson, type CheckCall, type CommandOutcome } from '../call';
 import { checkSource, importHint, readSource, type LoadedDesign } from '../io/read';
 import { version } from '../version';
-import { countsLine, diagnosticLines } from './diagnostics';
+import { annotatedDiagnosticLines, countsLine, diagnosticLines } from './diagnostics';
 
-function textOf({ files, counts }: CheckReport): string {
-  return [...files.flatMap(diagnosticLines), countsLine(counts, files.length), ''].join('\n');
-}
-
-function print(report: CheckReport, format: CheckCall['format']): string {
-  if (format === 'text') return textOf(report);
-  return formatJson(format === 'json' ? report : toSarif(report, version, sarifRules()));
-}
-
-/** Returns the findings of each file, including those that need simulations. */
-function withSimulationFindings({ design, findings, files }: LoadedDesign): readonly FileDiagnostics[] {
+/** Adds the findings that need simulations to those of each file. */
+function withSimulationFindings(loaded: LoadedDesign): LoadedDesign {
+  const { design, findings } = loaded;
   const simulated = runToEnd(simulationFindings(design, findings));
-  return simulated.length === 0 ? files : diagnosticsOf(design.documents, withLaterFindings(findings, simulated));
+  if (simulated.length === 0) return loaded;
+  return { ...loaded, files: diagnosticsOf(design.documents, withLaterFindings(findings, simulated)) };
+}
+
+/** Counts the findings that `hacluster fix` corrects. It tries the fixes, because that command skips those that do not work. */
+function countFixable({ design, findings }: LoadedDesign): number {
+  const fixable = findings.filter(({ fixes }) => fixes.some(({ preferred, snippet }) => preferred && !snippet));
+  if (fixable.length === 0) return 0;
+  const keyOf = ({ code, message }: Finding): string => `${code} ${message}`;
+  const fixed = fixAll(design.documents);
+  if (fixed.applied.length === 0) return 0;
+  const left = groupBy(fixed.findings, keyOf);
+  return sumBy([...groupBy(fixable, keyOf)], ([key, same]) => Math.max(0, same.length - (left.get(key)?.length ?? 0)));
+}
+
+function markOf({ counts }: CheckReport, isSuccess: boolean): AnswerMark {
+  if (!isSuccess) return 'red';
+  return counts.warning > 0 ? 'amber' : 'green';
+}
+
+function checkText(designs: readonly LoadedDesign[], report: CheckReport, isSuccess: boolean): Printout {
+  const mark = markOf(report, isSuccess);
+  const total = countsLine(report.counts, report.files.length);
+  const inTerminal = (): Printout => {
+    const fixable = sumBy(designs, countFixable);
+    return [
+      ...designs.flatMap(({ design, files }) =>
+        files.flatMap((file, index) => annotatedDiagnosticLines(file, design.documents[index]?.text() ?? '')),
+      ),
+      answer(mark, paragraph(total, fixable > 0 && `'hacluster fix' would correct ${fixable}.`)),
+    ];
+  };
+  return [variants(() => [...report.files.flatMap(diagnosticLines), answer(mark, total)], inTerminal)];
 }
 
 export function checkCommand({ files, format, maxWarnings }: CheckCall, stdin: Uint8Array): CommandOutcome {
   const sources = files.map((file) => readSource(file, stdin));
-  const report = checkReport(sources.flatMap((source) => withSimulationFindings(checkSource(source))));
+  const designs = sources.map((source) => withSimulationFindings(checkSource(source)));
+  const report = checkReport(designs.flatMap((design) => design.files));
   const tooMany = maxWarnings !== undefined && report.counts.warning > maxWarnings;
+  const isSuccess = report.counts.error === 0 && !tooMany;
+  const texts = {
+    text: () => checkText(designs, report, isSuccess),
+    json: () => formatJson(report),
+    sarif: () => formatJson(toSarif(report, version, sarifRules())),
+  };
   const hints = sources.flatMap(({ name }) => importHint(name) ?? []);
-  const stderr = hints.map((hint) => `hacluster: ${hint}\n`).join('');
-  return { ...printedOutcome(print(report, format), report.counts.error === 0 && !tooMany), stderr };
+  return { ...printedOutcome(texts[format](), isSuccess), stderr: hints.map((hint) => `hacluster: ${hint}`) };
 }
 
 /** Describes each rule with the text of its page in docs/rules. */

@@ -16,6 +16,7 @@ import type { Design } from '../../model/design';
 import { durationOf } from '../../model/duration';
 import type { ClusterNode } from '../../model/elements';
 import { describeErrors, describeWhyUntested } from '../../presentation/assumptions';
+import { answer, withSummary, type Printout } from '../../presentation/printout';
 import { describeQuestion } from '../../presentation/questions/verdict';
 import type { QuestionView } from '../../protocol/questions';
 import { inputOfScenario, problemsOfInput, type RunInput, type TimedAction } from '../../run/input';
@@ -24,6 +25,7 @@ import type { Subject } from '../../run/trace';
 import { runToEnd } from '../../util/slices';
 import { formatList, nearest } from '../../util/text';
 import { printedOutcome, formatJson, UsageError, type CommandOutcome, type OnProgress } from '../call';
+import { layOut } from '../terminal/layout';
 import { diagnosticLines } from './diagnostics';
 
 /** Reads an action after `--at` or `--after`; its default time is 0s. Throws `UsageError`. */
@@ -108,8 +110,16 @@ export function notRunOutcome(
   what = 'Not simulated',
 ): CommandOutcome {
   if (format === 'json') return printedOutcome(formatJson({ version: 1, errors }), false);
-  const lines = [...diagnosticLines({ file, diagnostics: errors }), `${what}: fix these errors first.`, ''];
-  return printedOutcome(lines.join('\n'), false);
+  const summary = answer('red', `${what}: fix these errors first.`);
+  return printedOutcome([withSummary([summary], diagnosticLines({ file, diagnostics: errors }))], false);
+}
+
+/** Sends standard output to the file that `-o` names, if any. */
+export function withOutputFile(outcome: CommandOutcome, file: string | undefined): CommandOutcome {
+  if (file === undefined) return outcome;
+  const { stdout } = outcome;
+  const text = typeof stdout === 'string' ? stdout : layOut(stdout);
+  return { ...outcome, stdout: '', writes: [{ file, bytes: new TextEncoder().encode(text) }] };
 }
 
 /** Returns the errors outside the scenarios. The checks that simulate are not run. */
@@ -118,8 +128,8 @@ export function designErrors(design: Design): readonly Finding[] {
 }
 
 /** Ends the text of an answer with a sentence about the errors of the design, if it has any. */
-export function withDesignErrors(text: string, design: Design): string {
-  return [text, ...describeErrors(designErrors(design)).map((sentence) => `${sentence}\n`)].join('\n');
+export function withDesignErrors(text: Printout, design: Design): Printout {
+  return [...text, ...describeErrors(designErrors(design)).flatMap((sentence) => ['', sentence])];
 }
 
 /** Maximum number of progress messages of a task. */
@@ -130,7 +140,7 @@ export function runWithProgress<T>(work: Generator<Progress, T, undefined>, what
   let reported = -1;
   return runToEnd(work, ({ done, total }) => {
     const share = Math.floor((done * messages) / Math.max(total, 1));
-    if (share !== reported) onProgress(`${done} of ${total} ${what}`);
+    if (share !== reported) onProgress({ done, total, what });
     reported = share;
   });
 }

@@ -29,12 +29,21 @@ import { importBlocks } from '../../interchange/import';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import { assumptionLines } from '../../presentation/assumptions';
-import { columnLines } from '../../presentation/columns';
 import { describeConsequence, importNames, kindText, mayDiffer, type SideNames } from '../../presentation/compare';
 import { designNames, designsVerdict } from '../../presentation/compare-designs';
 import { designsView, withErrorsOfDesigns } from '../../presentation/compare-table';
+import {
+  answer,
+  heading,
+  markOfState,
+  section,
+  table,
+  variants,
+  type Part,
+  type Printout,
+} from '../../presentation/printout';
 import type { Assumption } from '../../protocol/assumptions';
-import { countOf, formatSome } from '../../util/text';
+import { countOf, formatCount, formatSome } from '../../util/text';
 import {
   printedOutcome,
   formatJson,
@@ -53,7 +62,7 @@ import {
   refuseInputAsOutput,
   standardInput,
 } from '../io/read';
-import { notRunOutcome, runWithProgress } from './common';
+import { notRunOutcome, runWithProgress, withOutputFile } from './common';
 import { compareWithList } from './update';
 
 /** A design with such an error can be compared: the value is missing on one side. */
@@ -120,10 +129,8 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
   const listed = designed && listAt >= 0 ? compareWithList(designed, call, listAt, settings, stdin) : undefined;
   const comparison = listed?.comparison ?? settings;
   const isSame = comparison.differences.every(({ verdict }) => verdict === 'unknown');
-  const write = (content: string): CommandOutcome =>
-    call.output === undefined
-      ? printedOutcome(content, isSame)
-      : { ...printedOutcome('', isSame), writes: [{ file: call.output, bytes: new TextEncoder().encode(content) }] };
+  const write = (content: string | Printout): CommandOutcome =>
+    withOutputFile(printedOutcome(content, isSame), call.output);
   if (call.format === 'powershell') return { ...write(fixScript(a, b, comparison, call.files)), isFileText: true };
   if (listed) {
     const { same, differences } = comparison;
@@ -144,7 +151,7 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
       ...nothingSimulated,
     };
     const hosts = differenceSections(namesOf(call.files, [a, b]), [a, b], listed.ofHosts);
-    const text = [...hosts, ...(hosts.length > 0 ? ['Virtual machines:'] : []), listed.text].join('\n');
+    const text = [...hosts, ...(hosts.length > 0 ? [heading('Virtual machines:')] : []), ...listed.text];
     return write(call.format === 'text' ? text : formatJson(report));
   }
   const [first, second] = [a.simulated(b.cluster), b.simulated(a.cluster)];
@@ -166,12 +173,21 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
     return withErrorsOfDesigns(found, designs);
   };
   if (call.format === 'text') {
-    const names = namesOf(call.files, [a, b]);
     const safety = areDesigns ? findSafety() : undefined;
-    const outcome = safety
-      ? designsText(safety, names)
-      : consequencesText(findConsequences(), sidesOf(names, [a, b]), incomplete);
-    return write(compareText(names, [a, b], comparison, outcome));
+    const consequences = safety ? [] : findConsequences();
+    const textWith = (names: SideNames): Printout => {
+      const outcome = safety
+        ? designsText(safety, names)
+        : consequencesText(consequences, sidesOf(names, [a, b]), incomplete);
+      return compareText(names, [a, b], comparison, outcome);
+    };
+    // Without their extension, the names leave more space for the table.
+    const shortFiles = call.files.map((file) => (areDesigns ? file.replace(/\.hacluster$/i, '') : file));
+    const inTerminal = (): Printout => [
+      ...(safety ? [] : [settingsAnswer(comparison), '']),
+      ...textWith(namesOf(shortFiles, [a, b])),
+    ];
+    return write([variants(() => textWith(namesOf(call.files, [a, b])), inTerminal)]);
   }
   const safety = findSafety();
   const consequences = findConsequences(safety);
@@ -261,7 +277,7 @@ function sidesOf({ a, b }: SideNames, sides: readonly [ComparedSide, ComparedSid
 
 /** The lines about failures, which come before the settings, and what they assume, which comes last. */
 interface OutcomeText {
-  readonly lines: readonly string[];
+  readonly lines: Printout;
   readonly assumptions: readonly Assumption[];
 }
 
@@ -278,35 +294,35 @@ function consequencesText(
 }
 
 function designsText(safety: SafetyComparison, names: SideNames): OutcomeText {
-  const { title, detail } = designsVerdict(safety, names);
+  const { state, title, detail } = designsVerdict(safety, names);
   const { rows, failures, assumptions } = designsView(safety, names);
-  const table = [['', names.a, names.b], ...rows.map(({ label, a, b }) => [label, a.text, b.text])];
+  const cells = rows.map(({ label, a, b }) => [label, a.text, b.text]);
   const different = failures.map(({ kind, name, text }) => `  ${kind} ${name}: ${text}`);
   const rest = different.length - maxShown.failures;
   const lines = [
-    `${title}.`,
+    answer(markOfState(state), `${title}.`),
     detail,
     '',
-    ...columnLines(table),
-    ...(different.length > 0 ? ['', 'Failures that end differently:', ...different.slice(0, maxShown.failures)] : []),
+    table(cells, { head: ['', names.a, names.b] }),
+    ...section('Failures that end differently:', different.slice(0, maxShown.failures)),
     ...(rest > 0 ? [`  … and ${rest} more.`] : []),
   ];
   return { lines, assumptions };
 }
 
-function section(
-  heading: string,
+function settingsSection(
+  title: string,
   all: readonly SettingDifference[],
   [a, b]: readonly [ComparedSide, ComparedSide],
-): readonly string[] {
-  return all.length > 0 ? [`${heading}:`, ...linesOf(all, isAsBuilt([b, a])), ''] : [];
+): Printout {
+  return all.length > 0 ? [heading(`${title}:`), ...linesOf(all, isAsBuilt([b, a])), ''] : [];
 }
 
 function differenceSections(
   sideNames: SideNames,
   sides: readonly [ComparedSide, ComparedSide],
   differences: readonly SettingDifference[],
-): readonly string[] {
+): Printout {
   const names = sidesOf(sideNames, sides);
   const headings: readonly (readonly [DifferenceKind, string])[] = [
     ['different', `Different (${names.a} → ${names.b})`],
@@ -314,13 +330,21 @@ function differenceSections(
     ['only_b', isAsBuilt(sides) ? 'Only real' : `Only ${names.b}`],
     ['unknown', 'Not in the snapshot'],
   ];
-  return headings.flatMap(([verdict, heading]) =>
-    section(
-      heading,
+  return headings.flatMap(([verdict, title]) =>
+    settingsSection(
+      title,
       differences.filter((one) => one.verdict === verdict),
       sides,
     ),
   );
+}
+
+/** The answer for a real cluster, of which no verdict says whether it is safer. */
+function settingsAnswer({ differences }: Comparison): Part {
+  const count = differences.filter(({ verdict }) => verdict !== 'unknown').length;
+  if (count > 0) return answer('red', `${formatCount(count, 'setting differs', 'settings differ')}.`);
+  if (differences.length > 0) return answer('amber', 'No setting differs, but not all are compared.');
+  return answer('green', 'No setting differs.');
 }
 
 /** Formats a comparison: the failures first, then the settings by verdict, then differences of the current state. */
@@ -329,7 +353,7 @@ function compareText(
   sides: readonly [ComparedSide, ComparedSide],
   { same, differences, state }: Comparison,
   { lines, assumptions }: OutcomeText,
-): string {
+): Printout {
   const names = sidesOf(sideNames, sides);
   const unknown = differences.filter(({ verdict }) => verdict === 'unknown').length;
   const count = differences.length - unknown;
@@ -343,13 +367,12 @@ function compareText(
     ...(madeUp !== undefined && (lines.length > 0 || count > 0) ? [madeUp, ''] : []),
     ...(lines.length > 0 ? [...lines, ''] : []),
     ...differenceSections(sideNames, sides, differences),
-    ...section(
+    ...settingsSection(
       `${sides.some(({ snapshot }) => snapshot) ? 'At the moment' : 'Placement and state'} (${names.a} → ${names.b})`,
       state,
       sides,
     ),
     `Settings: ${counts.join(', ')}.${unknown > 0 ? ` ${mayDiffer}` : ''}`,
     ...assumptionLines(assumptions),
-    '',
-  ].join('\n');
+  ];
 }

@@ -10,7 +10,7 @@ import { inlineLayout } from '../../diagram/layout/engine';
 import { printedOutcome, formatJson, type CommandOutcome, type ExportCall, type OnProgress } from '../call';
 import { checkSource, errorsBeforeRun, readSource, refuseInputAsOutput, type LoadedDesign } from '../io/read';
 import { version } from '../version';
-import { notRunOutcome, runWithProgress } from './common';
+import { notRunOutcome, runWithProgress, withOutputFile } from './common';
 
 /** Returns the errors that prevent an export. A missing value does not: it is left out. */
 function errorsBeforeExport(checked: LoadedDesign): readonly Diagnostic[] {
@@ -59,13 +59,8 @@ export async function exportCommand(
   if (errors.length > 0)
     return notRunOutcome(to === 'json' ? 'json' : 'text', documents[0]?.file ?? file, errors, 'Not exported');
   const { content, stderr = '' } = await contentOf(checked, call, onProgress);
-  if (output === undefined)
-    return {
-      ...printedOutcome(content, true),
-      ...((to === 'powershell' || to === 'csv') && { isFileText: true }),
-      stderr,
-    };
-  return { ...printedOutcome('', true), stderr, writes: [{ file: output, bytes: new TextEncoder().encode(content) }] };
+  const isFileText = to === 'powershell' || to === 'csv';
+  return withOutputFile({ ...printedOutcome(content, true), stderr, ...(isFileText && { isFileText }) }, output);
 }
 
 /** Writes the report of a design; `today` is a date such as `2026-12-20`. */

@@ -3,7 +3,8 @@
 import { createTwoFilesPatch, FILE_HEADERS_ONLY } from 'diff';
 import { fixAll, type AppliedFix } from '../../checks/fix';
 import { allRules } from '../../checks/rules';
-import { countOf, formatList, nearest } from '../../util/text';
+import { answer, listItems, variants, type Printout } from '../../presentation/printout';
+import { countOf, formatCount, formatList, nearest } from '../../util/text';
 import { printedOutcome, formatJson, UsageError, type CommandOutcome, type FixCall } from '../call';
 import {
   binaryErrors,
@@ -41,14 +42,37 @@ function diffOf({ source, text }: FixedSource): string {
 }
 
 /** Lists the applied fixes before the diff, because programs that apply a diff ignore this part. */
-function textOf(files: readonly FixedSource[], applied: readonly AppliedFix[], errors: number): string {
+function fixText(
+  files: readonly FixedSource[],
+  applied: readonly AppliedFix[],
+  errors: number,
+  write: boolean,
+): Printout {
   const left = errors > 0 ? [`Left to correct by hand: ${countOf(errors, 'error')}. See 'hacluster check'.`] : [];
+  const mark = errors > 0 ? 'amber' : 'green';
   if (applied.length === 0)
-    return [`Nothing to fix automatically in ${formatList(files.map(({ source }) => source.name))}.`, ...left, ''].join(
-      '\n',
-    );
+    return [
+      answer(mark, `Nothing to fix automatically in ${formatList(files.map(({ source }) => source.name))}.`),
+      ...left,
+    ];
   const done = applied.map(({ code, title }) => `${code}: ${title}`);
-  return [...done, ...left, ...files.filter(({ changed }) => changed).map(diffOf)].join('\n');
+  const diff = {
+    kind: 'diff',
+    text: files
+      .filter(({ changed }) => changed)
+      .map(diffOf)
+      .join('\n'),
+  } as const;
+  const fixes = formatCount(applied.length, 'fix', 'fixes');
+  const summary = write
+    ? answer(mark, `Applied ${fixes}.`)
+    : answer('none', `Nothing was changed. Add --write to apply ${fixes}.`);
+  return [
+    variants(
+      () => [...done, ...left, diff],
+      () => [summary, ...left, '', ...listItems(done), '', diff],
+    ),
+  ];
 }
 
 /** `hacluster fix`: applies preferred fixes until there are none left, in the file and its includes. Only `--write` changes files. */
@@ -66,7 +90,7 @@ export function fixCommand({ file, rule, write, format }: FixCall, stdin: Uint8A
   });
   const writes = write ? encodeSources(fixed.filter(({ changed }) => changed)) : [];
   const left = findings.filter(({ severity }) => severity === 'error');
-  if (format === 'text') return { ...printedOutcome(textOf(fixed, applied, left.length), true), writes };
+  if (format === 'text') return { ...printedOutcome(fixText(fixed, applied, left.length, write), true), writes };
   const files = fixed.map(({ source, text, changed }) => ({ file: source.name, changed, text }));
   return { ...printedOutcome(formatJson({ version: 1, applied, files }), true), writes };
 }

@@ -2,6 +2,7 @@
 
 import { createDocument } from '../../language/document';
 import { format as formatDocument } from '../../language/format/format';
+import { answer, withSummary, type Printout } from '../../presentation/printout';
 import { countOf } from '../../util/text';
 import { printedOutcome, formatJson, type CommandOutcome, type FormatCall } from '../call';
 import { binaryErrors, encodeSources, readSource, refuseStandardInput, type SourceFile } from '../io/read';
@@ -25,16 +26,16 @@ const messages = {
   write: { one: 'formatted', sum: 'formatted' },
 } as const;
 
-function listOf(all: readonly Formatted[], mode: 'check' | 'write'): string {
+function listOf(all: readonly Formatted[], mode: 'check' | 'write'): Printout {
   const changed = all.filter((one) => one.changed);
   const { one, sum } = messages[mode];
   const lines = changed.map(({ source }) => `${escapeControlsInLine(source.name)}: ${one}`);
-  return [...lines, `${countOf(changed.length, 'file')} ${sum}, ${all.length - changed.length} unchanged.`, ''].join(
-    '\n',
-  );
+  const mark = mode === 'check' && changed.length > 0 ? 'red' : 'green';
+  const total = `${countOf(changed.length, 'file')} ${sum}, ${all.length - changed.length} unchanged.`;
+  return [withSummary([answer(mark, total)], lines)];
 }
 
-function print(all: readonly Formatted[], { format: formatCommand, mode }: FormatCall): string {
+function print(all: readonly Formatted[], { format: formatCommand, mode }: FormatCall): string | Printout {
   if (formatCommand === 'json') {
     const files = all.map(({ source, text, changed }) => ({
       file: source.name,
@@ -56,6 +57,6 @@ export function formatCommand(call: FormatCall, stdin: Uint8Array): CommandOutco
   const all = sources.map(formatSource);
   const writes = mode === 'write' ? encodeSources(all.filter(({ changed }) => changed)) : [];
   const isSuccess = mode !== 'check' || all.every(({ changed }) => !changed);
-  const outcome = { ...printedOutcome(print(all, call), isSuccess), writes };
+  const outcome = { ...printedOutcome(print(all, call), isSuccess), writes, namesWrites: true };
   return mode === 'print' && call.format === 'text' ? { ...outcome, isFileText: true } : outcome;
 }

@@ -106,7 +106,7 @@ async function draw(design: Design, call: GraphCall, source: DiagramSource, run:
 
 function refused(call: GraphCall, name: string, errors: readonly Diagnostic[]): CommandOutcome {
   if (call.format === 'json') return printedOutcome(formatJson({ version: 1, view: call.view, errors }), false);
-  return printedOutcome([...diagnosticLines({ file: name, diagnostics: errors }), ''].join('\n'), false);
+  return printedOutcome(diagnosticLines({ file: name, diagnostics: errors }), false);
 }
 
 /**

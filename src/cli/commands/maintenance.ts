@@ -13,7 +13,7 @@ import { describeImpossible, describeWarnings } from '../../presentation/mainten
 import { maintenanceText } from '../../presentation/maintenance/text';
 import { printedOutcome, formatJson, type CommandOutcome, type MaintenanceCall, type OnProgress } from '../call';
 import { readSource, readToRun, refuseInputAsOutput } from '../io/read';
-import { hostNamed, notRunOutcome, runWithProgress, withDesignErrors } from './common';
+import { hostNamed, notRunOutcome, runWithProgress, withDesignErrors, withOutputFile } from './common';
 
 function riskJson({ host, down, lost }: NonNullable<MaintenanceStep['risk']>): unknown {
   const vms = down.filter(({ machine }) => machine).length;
@@ -103,10 +103,7 @@ export function maintenanceCommand(call: MaintenanceCall, stdin: Uint8Array, onP
     scenario: () => maintenanceScenario(cluster, plan),
     powershell: () => maintenanceChecklist(cluster, plan, describeWarnings(plan)),
   };
-  const content = texts[call.format]();
-  if (call.output === undefined)
-    return { ...printedOutcome(content, plan.isPossible), ...(call.format === 'powershell' && { isFileText: true }) };
-  const writes = [{ file: call.output, bytes: new TextEncoder().encode(content) }];
-  const stderr = plan.isPossible ? '' : `${describeImpossible(plan)}\n`;
-  return { ...printedOutcome('', plan.isPossible), stderr, writes };
+  const outcome = printedOutcome(texts[call.format](), plan.isPossible);
+  const stderr = plan.isPossible || call.output === undefined ? '' : `${describeImpossible(plan)}\n`;
+  return withOutputFile({ ...outcome, stderr, ...(call.format === 'powershell' && { isFileText: true }) }, call.output);
 }

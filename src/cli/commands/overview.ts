@@ -40,5 +40,5 @@ export function overviewCommand({ file }: OverviewCall, stdin: Uint8Array, onPro
     ...(rows.length > 0 ? ['', 'If it fails [the action to simulate]:', ...rows] : []),
     ...assumptionLines(assumptionsOfFailures(cluster, failures)),
   ];
-  return printedOutcome(`${lines.join('\n')}\n`, mark !== 'red');
+  return printedOutcome(lines, mark !== 'red');
 }

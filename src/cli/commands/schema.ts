@@ -4,5 +4,5 @@ import { schemaToJson, schemaToText } from '../../interchange/schema';
 import { printedOutcome, formatJson, type CommandOutcome, type SchemaCall } from '../call';
 
 export function schemaCommand({ format }: SchemaCall): CommandOutcome {
-  return printedOutcome(format === 'json' ? formatJson(schemaToJson()) : schemaToText(), true);
+  return printedOutcome(format === 'json' ? formatJson(schemaToJson()) : [schemaToText().trimEnd()], true);
 }

@@ -1,30 +1,20 @@
 /** `hacluster simulate`: prints one run as text or as JSON. */
 
 import { findRecovery, type Recovery } from '../../analysis/recovery/recovery';
-import { runResult, type Affected } from '../../analysis/result/result';
-import { untestedScenario } from '../../analysis/result/untested';
+import { runResult } from '../../analysis/result/result';
 import { locatorOf, type Diagnostic } from '../../interchange/diagnostics';
 import { resultToJson, runToJson, type Locate } from '../../interchange/run-json';
 import type { Cluster } from '../../model/cluster';
-import { formatDuration, formatRounded } from '../../model/duration';
 import { stepInstruction } from '../../presentation/recovery/recovery';
 import { situationAfter } from '../../presentation/recovery/situation';
-import { recoveryLines } from '../../presentation/recovery/text';
-import { runAssumptions } from '../../presentation/result/assumptions';
 import { describeResult } from '../../presentation/result/headline';
-import { describeOutageRow, formatOutageTotal } from '../../presentation/result/reasons';
-import { recoveryView } from '../../presentation/result/recovery';
-import { describeUntestedScenario } from '../../presentation/result/untested';
+import { runText } from '../../presentation/result/text';
 import type { RunInput } from '../../run/input';
-import type { Run, TraceEvent } from '../../run/trace';
+import type { Run } from '../../run/trace';
 import { simulate as run } from '../../simulation/simulate';
-import { groupBy } from '../../util/arrays';
-import { runToEnd } from '../../util/slices';
-import { formatSome } from '../../util/text';
 import { printedOutcome, formatJson, UsageError, type CommandOutcome, type SimulateCall } from '../call';
 import { readSource, readToRun } from '../io/read';
-import { inputOfActions, inputOfName, refuseProblems, withDesignErrors } from './common';
-import { diagnosticLines } from './diagnostics';
+import { inputOfActions, inputOfName, notRunOutcome, refuseProblems, withDesignErrors } from './common';
 
 const usage = 'Use --scenario NAME or --at "0s fail node NAME"';
 
@@ -39,8 +29,7 @@ function inputOf({ scenario, at, file }: SimulateCall, cluster: Cluster): RunInp
 function refused(call: SimulateCall, name: string, input: RunInput, errors: readonly Diagnostic[]): CommandOutcome {
   if (call.format === 'json')
     return printedOutcome(formatJson({ version: 1, scenario: input.scenario, events: [], errors }), false);
-  const lines = [...diagnosticLines({ file: name, diagnostics: errors }), 'Not simulated: fix these errors first.', ''];
-  return printedOutcome(lines.join('\n'), false);
+  return notRunOutcome('text', name, errors);
 }
 
 export function simulateCommand(call: SimulateCall, stdin: Uint8Array): CommandOutcome {
@@ -59,7 +48,7 @@ export function simulateCommand(call: SimulateCall, stdin: Uint8Array): CommandO
   const text =
     format === 'json'
       ? runJson(cluster, result, locatorOf(documents))
-      : withDesignErrors(runText(cluster, result), design);
+      : withDesignErrors(runText(cluster, result, file), design);
   return printedOutcome(text, isSuccess);
 }
 
@@ -86,77 +75,4 @@ function runJson(cluster: Cluster, run: Run, locate: Locate): string {
     data_loss: [...new Set(result.dataLoss.map(({ subject }) => subject.name))],
     recovery: recovery ? recoveryJson(cluster, recovery) : null,
   });
-}
-
-function eventLines(events: readonly TraceEvent[]): readonly string[] {
-  const times = events.map(({ time_ms }) => formatDuration(time_ms));
-  const timeWidth = times.reduce((max, time) => Math.max(max, time.length), 0);
-  const idWidth = String(events.at(-1)?.id ?? 0).length;
-  return events.map(({ id, cause, text }, index) => {
-    const because = cause === null ? '' : `  (because of ${cause})`;
-    return `${(times[index] ?? '').padStart(timeWidth)}  ${String(id).padStart(idWidth)}  ${text}${because}`;
-  });
-}
-
-/** Keeps the seconds after hours, too: a short outage would otherwise begin and end at the same time. */
-function formatInstant(time_ms: number): string {
-  return time_ms < 60_000 ? formatRounded(time_ms) : formatDuration(Math.round(time_ms / 1000) * 1000);
-}
-
-function describeOutages({ outages, outage_ms, isPartial }: Affected, reason: string): string {
-  const periods = outages.map(
-    ({ from_ms, to_ms }) => `from ${formatInstant(from_ms)}${to_ms === null ? '' : ` to ${formatInstant(to_ms)}`}`,
-  );
-  return `${formatOutageTotal(outage_ms, isPartial)}, ${formatSome(periods)}; ${reason}`;
-}
-
-function section(title: string, lines: readonly string[]): readonly string[] {
-  return lines.length === 0 ? [] : ['', title, ...lines];
-}
-
-/** Formats a run as text: the events, each with its number and that of its cause, then the result, outages, recovery, expectations and assumptions. */
-function runText(cluster: Cluster, run: Run): string {
-  const { input, events, verdicts, waiting, end_ms, bounded } = run;
-  const { headline, sentence, notes } = describeResult(cluster, run, findRecovery(cluster, run));
-  const { applications, affected, reasonOf } = runResult(cluster, run);
-  const describe = (own: Affected, isOneOfSeveral = false): string => {
-    const reason = reasonOf(own);
-    // These reasons are predicates in the singular; the others are whole clauses.
-    const each = isOneOfSeveral && (reason.kind === 'interrupted' || reason.kind === 'members') ? 'each ' : '';
-    return describeOutages(own, each + describeOutageRow(run, own, reason));
-  };
-  const outageLines = (all: readonly Affected[]): readonly string[] =>
-    [...groupBy(all, (own) => describe(own)).values()].map(
-      (alike) => `  ${alike.map(({ subject }) => subject.name).join(', ')}: ${describe(alike[0], alike.length > 1)}`,
-    );
-  const untested = untestedScenario(cluster, run);
-  const met = untested ? 'NOT TESTED' : 'passed';
-  // The result already names the failures that are not tested.
-  const why = untested?.kind === 'faults' ? undefined : describeUntestedScenario(cluster, run);
-  const verdictLines = verdicts.flatMap(({ passed, text, detail, note }) => [
-    `  ${passed ? met : 'FAILED'}: ${text} (${detail})`,
-    ...(note === undefined ? [] : [`    ${note}`]),
-  ]);
-  return [
-    input.scenario,
-    ...eventLines(events),
-    `${formatInstant(end_ms)}: ${bounded ? 'stopped after too many events' : 'the run ends'}.`,
-    ...section(
-      `${headline}.`,
-      [sentence, ...notes.map(({ text }) => text)].map((text) => `  ${text}`),
-    ),
-    ...section('Applications:', outageLines(applications)),
-    ...section('Outages:', outageLines(affected)),
-    ...recoveryLines(runToEnd(recoveryView(cluster, run))),
-    ...section(
-      'Repeats indefinitely:',
-      waiting.map((text) => `  ${text}`),
-    ),
-    ...section('Expected:', why === undefined ? verdictLines : [...verdictLines, `  ${why}`]),
-    ...section(
-      'Assumptions:',
-      runAssumptions(cluster, run).map(({ text, page }) => `  ${text} See docs/${page}`),
-    ),
-    '',
-  ].join('\n');
 }

@@ -2,7 +2,7 @@
 
 import { runResult } from '../../analysis/result/result';
 import { runScenario } from '../../analysis/scenarios';
-import { locatorOf } from '../../interchange/diagnostics';
+import { locatorOf, type Location } from '../../interchange/diagnostics';
 import {
   testReport,
   toJunit,
@@ -11,14 +11,24 @@ import {
   type TestReport,
   type TestTimes,
 } from '../../interchange/junit';
-import { resultToJson, scenarioResult, type ExpectationResult, type ScenarioResult } from '../../interchange/run-json';
+import { resultToJson, scenarioResult, type ScenarioResult } from '../../interchange/run-json';
 import type { Cluster } from '../../model/cluster';
 import { describeErrors } from '../../presentation/assumptions';
+import {
+  answer,
+  markedResult,
+  section,
+  unwrapped,
+  variants,
+  withSummary,
+  type Part,
+  type Printout,
+} from '../../presentation/printout';
 import { assumedOfDesign, assumedOfRestarts } from '../../presentation/result/assumptions';
 import { describeRefusal, describeResult } from '../../presentation/result/headline';
 import { describeUntestedScenario } from '../../presentation/result/untested';
 import type { Run } from '../../run/trace';
-import { countOf } from '../../util/text';
+import { countOf, paragraph } from '../../util/text';
 import { printedOutcome, formatJson, usageErrorOutcome, type CommandOutcome, type TestCall } from '../call';
 import { readSource, readToRun, type SourceFile } from '../io/read';
 import { designErrors } from './common';
@@ -66,7 +76,7 @@ function resultOf(source: SourceFile, times: Map<ScenarioResult, number>, strict
   return { file: source.name, scenarios, ...(refused.length > 0 && { refused }), ...(notes.length > 0 && { notes }) };
 }
 
-const printers: Readonly<Record<TestCall['format'], (report: TestReport, times: TestTimes) => string>> = {
+const printers: Readonly<Record<TestCall['format'], (report: TestReport, times: TestTimes) => string | Printout>> = {
   text: testText,
   json: formatJson,
   junit: toJunit,
@@ -99,35 +109,29 @@ function nothingTested({ files }: TestReport): string | undefined {
   return `hacluster: nothing was tested, because ${why}.\n`;
 }
 
-function expectationLine({ file, range, text, detail }: ExpectationResult): string {
-  return `  ${file}:${range.start.line + 1}:${range.start.character + 1}: expected ${text}: ${detail}`;
+/** Begins with its place, for the problem matchers of editors. */
+function locatedLine({ file, range }: Location, text: string): Part {
+  return unwrapped(`  ${file}:${range.start.line + 1}:${range.start.character + 1}: ${text}`);
 }
 
 /** A scenario can pass although something stays down, so a result that says more follows it. */
-function scenarioLines({
-  name,
-  passed,
-  expectations,
-  result,
-  not_tested,
-  notes = [],
-}: ScenarioResult): readonly string[] {
+function scenarioLines({ name, passed, expectations, result, not_tested, notes = [] }: ScenarioResult): Printout {
+  const verdict = passed ? markedResult('green', `passed: ${name}`) : markedResult('red', `FAILED: ${name}`);
   return [
-    ...(not_tested === undefined
-      ? [`${passed ? 'passed' : 'FAILED'}: ${name}`]
-      : [`NOT TESTED: ${name}`, `  ${not_tested}`]),
-    ...expectations.filter((one) => !one.passed).map(expectationLine),
+    ...(not_tested === undefined ? [verdict] : [markedResult('amber', `NOT TESTED: ${name}`), `  ${not_tested}`]),
+    ...expectations.filter((one) => !one.passed).map((one) => locatedLine(one, `expected ${one.text}: ${one.detail}`)),
     ...(result.mark === 'red' || (passed && result.mark === 'amber') ? [`  result: ${result.headline}.`] : []),
     ...notes.map((note) => `  ${note}`),
   ];
 }
 
-function refusedLines({ name, file, range, message }: RefusedScenarioResult): readonly string[] {
-  return [`NOT RUN: ${name}`, `  ${file}:${range.start.line + 1}:${range.start.character + 1}: ${message}`];
+function refusedLines(refused: RefusedScenarioResult): Printout {
+  return [markedResult('red', `NOT RUN: ${refused.name}`), locatedLine(refused, refused.message)];
 }
 
-function fileLines({ file, scenarios, errors = [], refused = [], notes = [] }: FileResult): readonly string[] {
-  if (errors.length > 0) return [...diagnosticLines({ file, diagnostics: errors }), `${file}: not simulated.`];
+function fileLines({ file, scenarios, errors = [], refused = [], notes = [] }: FileResult): Printout {
+  if (errors.length > 0)
+    return [...diagnosticLines({ file, diagnostics: errors }), markedResult('red', `${file}: not simulated.`)];
   return [
     ...scenarios.flatMap(scenarioLines),
     ...refused.flatMap(refusedLines),
@@ -135,8 +139,16 @@ function fileLines({ file, scenarios, errors = [], refused = [], notes = [] }: F
   ];
 }
 
-/** Formats a test report: a line for each scenario, its failed expectations below it, and the totals at the end. */
-function testText({ files, passed, failed }: TestReport): string {
+/** In a terminal, the scenarios of several files are listed under their names. */
+function resultLines(files: readonly FileResult[]): Part {
+  const plain = (): Printout => files.flatMap(fileLines);
+  return variants(plain, () =>
+    files.length > 1 ? files.flatMap((result) => section(result.file, fileLines(result))) : plain(),
+  );
+}
+
+/** Formats a test report: a line for each scenario, its failed expectations below it, and the totals. */
+function testText({ files, passed, failed }: TestReport): Printout {
   const refused = files.reduce((sum, file) => sum + (file.refused?.length ?? 0), 0);
   const proven = files
     .flatMap(({ scenarios }) => scenarios)
@@ -146,5 +158,14 @@ function testText({ files, passed, failed }: TestReport): string {
   const sum = `${countOf(proven.length, 'scenario')} passed, ${failed} failed${others}.`;
   const down = proven.filter(({ result }) => result.mark === 'red');
   const remark = down.length > 0 ? [`Something stays down in ${countOf(down.length, 'passed scenario')}.`] : [];
-  return [...files.flatMap(fileLines), ...remark, sum, ''].join('\n');
+  const broken = files.filter(({ errors }) => errors !== undefined).length;
+  const isComplete = untested === 0 && proven.some(({ expectations }) => expectations.length > 0);
+  const markOfSuccess = isComplete ? 'green' : 'amber';
+  const mark = failed + refused + broken > 0 ? 'red' : markOfSuccess;
+  const notSimulated = broken > 0 && `${countOf(broken, 'file')} not simulated.`;
+  const summary = variants(
+    () => [...remark, answer(mark, sum)],
+    () => [answer(mark, paragraph(sum, notSimulated)), ...remark],
+  );
+  return [withSummary([summary], [resultLines(files)])];
 }

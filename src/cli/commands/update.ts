@@ -3,6 +3,7 @@ import type { Comparison, SettingDifference } from '../../interchange/compare';
 import type { InputFile } from '../../interchange/import';
 import { readMachineList } from '../../interchange/import/machine-list';
 import type { Design } from '../../model/design';
+import { details, heading, listItems, unwrapped, type Printout } from '../../presentation/printout';
 import { applyDifferences, verdictAfterUpdate } from '../../presentation/update/apply';
 import type { Difference } from '../../presentation/update/difference';
 import { findDifferences } from '../../presentation/update/differences';
@@ -67,7 +68,7 @@ export function compareWithList(
   readonly comparison: Comparison;
   readonly ofHosts: readonly SettingDifference[];
   readonly isComplete: boolean;
-  readonly text: string;
+  readonly text: Printout;
 } {
   const [list = '', file = ''] = listAt === 0 ? call.files : call.files.toReversed();
   const read = readDifferences(design, readInputs([list], stdin), { cluster: present(call.cluster) }, true);
@@ -96,12 +97,13 @@ export function compareWithList(
       adoption: undefined,
     };
   };
-  const offer = differences.length > 0 ? ['', `To update the design: hacluster import "${list}" --into "${file}"`] : [];
+  const offer =
+    differences.length > 0 ? ['', unwrapped(`To update the design: hacluster import "${list}" --into "${file}"`)] : [];
   return {
     comparison: { same: preview.same, differences: [...ofHosts, ...differences.map(settingOf)], state: [] },
     ofHosts,
     isComplete: preview.isComplete,
-    text: [...updateLines(preview), ...offer, ''].join('\n'),
+    text: [...updateLines(preview), ...offer],
   };
 }
 
@@ -180,8 +182,9 @@ export function updateCommand(
     '',
     ...(afterwards ? [afterwards] : []),
     nextStep(call, selected.length, others),
-    '',
   ];
-  const stderr = assumptions.length > 0 ? `Assumed:\n${assumptions.map((text) => `  - ${text}\n`).join('')}` : '';
-  return { ...printedOutcome(lines.join('\n'), true), stderr, writes };
+  const assumed = assumptions.length > 0 ? [heading('Assumed:'), ...listItems(assumptions)] : [];
+  // After the changes are written, a second call with --verbose would no longer find them.
+  const stderr = call.write ? assumed : details(formatCount(assumptions.length, 'assumption'), assumed);
+  return { ...printedOutcome(lines, true), stderr, writes };
 }

@@ -1,7 +1,7 @@
 /** Collects notes for standard error, such as a file's old encoding, from any depth of a command. */
 
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { exitStatuses, type CommandOutcome } from '../call';
+import { asPrintout, exitStatuses, type CommandOutcome } from '../call';
 
 /** The notes of the running command. */
 const storage = new AsyncLocalStorage<Set<string>>();
@@ -16,9 +16,10 @@ export async function withNotes(run: () => Promise<CommandOutcome>): Promise<Com
   const notes = new Set<string>();
   const outcome = await storage.run(notes, run);
   if (notes.size === 0) return outcome;
+  const { status, stderr: messages } = outcome;
   const stderr =
-    outcome.status === exitStatuses.usageError
-      ? `${[outcome.stderr.trimEnd(), ...notes].join(' ')}\n`
-      : `${[...notes].map((note) => `hacluster: ${note}\n`).join('')}${outcome.stderr}`;
+    status === exitStatuses.usageError && typeof messages === 'string'
+      ? `${[messages.trimEnd(), ...notes].join(' ')}\n`
+      : [...[...notes].map((note) => `hacluster: ${note}`), ...asPrintout(messages)];
   return { ...outcome, stderr };
 }

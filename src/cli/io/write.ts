@@ -28,7 +28,7 @@ import {
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { systemErrorCode, describeSystemError } from '../../io/text-files';
-import { usageErrorOutcome, UsageError, type CommandOutcome, type NewContent } from '../call';
+import { usageErrorOutcome, UsageError, type CommandOutput, type NewContent } from '../call';
 
 /** New content that is on the disk but has not replaced the old yet. The steps that are likely to fail are done. */
 interface Prepared {
@@ -43,7 +43,7 @@ interface Prepared {
  *
  * Call it on the main thread: signals are handled between two tasks, so Ctrl-C cannot interrupt it.
  */
-export function writeFiles(outcome: CommandOutcome, warn: (text: string) => void): CommandOutcome {
+export function writeFiles(outcome: CommandOutput, warn: (text: string) => void): CommandOutput {
   const { writes = [] } = outcome;
   const prepared: Prepared[] = [];
   let current = '';

@@ -1,11 +1,13 @@
 /** Arranges the output of commands for a chat: the result first, and in pages. */
 
 import type { CheckReport, Diagnostic } from '../../interchange/diagnostics';
+import type { Printout } from '../../presentation/printout';
 import { groupBy } from '../../util/arrays';
 import { formatCount, formatNumber } from '../../util/text';
-import { exitStatuses, UsageError, type CommandOutcome } from '../call';
+import { exitStatuses, UsageError, type CommandOutput } from '../call';
 import { countsLine, diagnosticLines } from '../commands/diagnostics';
 import { escapeControls } from '../output';
+import { layOut } from '../terminal/layout';
 
 /** GitHub Copilot moves a result above 8 KiB into a file. The rest is for the line that names the next page. */
 const pageBytes = 7800;
@@ -36,7 +38,7 @@ const maxAlike = 5;
 
 const severities = ['error', 'warning', 'info', 'hint'] as const;
 
-function findingLines(finding: Diagnostic & { readonly file: string }): readonly string[] {
+function findingLines(finding: Diagnostic & { readonly file: string }): Printout {
   return [
     ...diagnosticLines({ file: finding.file, diagnostics: [finding] }),
     ...finding.fixes.map(({ title }) => `  Fix: ${title}`),
@@ -58,14 +60,14 @@ export function checkAnswer({ files, counts }: CheckReport, rule: string | undef
             : []),
         ])
       : (byCode.get(rule)?.flatMap(findingLines) ?? [`No finding has the code ${rule}.`]);
-  return [countsLine(counts, files.length), ...lines].join('\n');
+  return layOut([countsLine(counts, files.length), ...lines]).trimEnd();
 }
 
 /**
  * Rearranges the sections that `simulate` prints. The first has a title, the events and the end of the run, and the
  * second the result. `search` selects events.
  */
-export function simulateAnswer({ stdout, status }: CommandOutcome, search: string | undefined): string {
+export function simulateAnswer({ stdout, status }: CommandOutput, search: string | undefined): string {
   const [log = '', result, ...sections] = stdout.trimEnd().split(/\n\n(?=\S)/);
   // A design with errors is not simulated.
   if (result === undefined) return stdout;

@@ -4,7 +4,7 @@ import { Command, type Option } from 'commander';
 import * as z from 'zod';
 import type { CheckReport } from '../../interchange/diagnostics';
 import { addCommands } from '../arguments';
-import type { Call, CommandOutcome } from '../call';
+import type { Call, CommandOutput } from '../call';
 import { parseList } from '../option-values';
 import { checkAnswer, simulateAnswer } from './answers';
 
@@ -20,7 +20,7 @@ export interface DesignTool {
   readonly summary?: {
     readonly argument: string;
     readonly description: string;
-    readonly answer: (outcome: CommandOutcome, value: string | undefined) => string;
+    readonly answer: (outcome: CommandOutput, value: string | undefined) => string;
   };
 }
 

@@ -19,7 +19,7 @@ import type { AlternativeRow, CapacityAlternatives, NodeSizeView } from '../../p
 import { distinct } from '../../util/arrays';
 import { formatCount, formatNumber, formatSome, paragraph } from '../../util/text';
 import { assumed } from '../assumptions';
-import { columnLines } from '../columns';
+import { heading, table, type Printout } from '../printout';
 import type { ReportSection, ReportTable } from '../report/document';
 import { describeCorrections, describeGivenUp, describeStopped, limitLabel } from './remarks';
 import { describeLimit, describeLostTargets, describeUnknownLoad, formatNodeSize, formatTested } from './sentences';
@@ -171,11 +171,11 @@ export function alternativesSections(alternatives: readonly Alternative[]): read
 }
 
 /** Formats the table in aligned columns; empty without alternatives. */
-export function alternativesText(alternatives: readonly Alternative[]): string {
-  if (alternatives.length === 0) return '';
-  const table = alternativesTable(alternatives);
-  const lines = columnLines([table.head, ...table.rows], table.numbers);
-  return [`Alternatives${describeSurvived(alternatives)}, the fewest cores to license first:`, ...lines].join('\n');
+export function alternativesText(alternatives: readonly Alternative[]): Printout {
+  if (alternatives.length === 0) return [];
+  const { head, rows, numbers } = alternativesTable(alternatives);
+  const title = `Alternatives${describeSurvived(alternatives)}, the fewest cores to license first:`;
+  return [heading(title), table(rows, { head, numbers })];
 }
 
 /** Says what has changed in the design. */

@@ -12,7 +12,7 @@ import { locationKinds } from '../../model/kinds';
 import type { Assumption } from '../../protocol/assumptions';
 import { distinct, groupBy } from '../../util/arrays';
 import { formatCount, formatList, formatSome } from '../../util/text';
-import { assumed, designAssumptions, skippedKinds, untestedFailures } from '../assumptions';
+import { assumed, designAssumptions, leftOut, skippedKinds, untestedFailures } from '../assumptions';
 
 /** Further nodes are simulated as copies of an existing one, which a direct cable does not allow. */
 function describeDirectCables(cluster: Cluster, { count = 0 }: HostsNeeded): readonly string[] {
@@ -62,7 +62,9 @@ export function describeUncounted(cluster: Cluster, { totals }: HostsNeeded): re
       return [];
     const [text, advice] = gaps[missing];
     const fix = { action: 'goToText', kind: first.kind, name: first.name } as const;
-    return [{ text: `${text} ${formatSome(elements.map(({ name }) => name))}.`, advice, untested: 0, fix }];
+    return [
+      { text: `${text} ${formatSome(elements.map(({ name }) => name))}.`, advice, untested: 0, isLeftOut: true, fix },
+    ];
   });
 }
 
@@ -89,11 +91,13 @@ export function nodeAssumptions(cluster: Cluster, needed: HostsNeeded): readonly
           `For the loss of a ${formatList(kept, 'or')}, the nodes keep capacity for the roles that can be recovered today.`,
         ]
       : []),
-    ...(ignored.length > 0 ? [`The nodes are not counted for the loss of a ${formatList(ignored, 'or')}.`] : []),
   ];
   return [
     ...describeUncounted(cluster, needed),
     ...texts.map(assumed),
+    ...(ignored.length > 0
+      ? [leftOut(`The nodes are not counted for the loss of a ${formatList(ignored, 'or')}.`)]
+      : []),
     ...skippedKinds(undeclaredKinds(cluster), 'the design declares none'),
     ...(kinds.length > 0 ? designAssumptions(owned, kinds) : []),
     ...untestedFailures(untestedAmong(cluster, possibleFaults(cluster, distinct([...needed.kinds, ...unlocated])))),

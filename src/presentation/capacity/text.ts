@@ -8,7 +8,7 @@ import type { Cluster } from '../../model/cluster';
 import { bytesPerMb, formatMemory } from '../../model/memory';
 import { formatCount, formatNumber, paragraph } from '../../util/text';
 import { assumed, assumptionLines } from '../assumptions';
-import { columnLines } from '../columns';
+import { answer, heading, markOfState, table, type AnswerMark, type Part, type Printout } from '../printout';
 import { questionLines } from '../questions/verdict';
 import { questionViews } from '../questions/view';
 import { describeUncountedMemory } from '../verdict';
@@ -30,37 +30,50 @@ import { sizingVerdict } from './verdict';
 /** The topic that is printed first. */
 export type CapacityTopic = 'hosts' | 'more' | 'replaced';
 
-/** Returns the end of a sentence, and the reason for the number if that was asked for. */
-function moreText(cluster: Cluster, found: Capacity, request: CapacityRequest, isAsked: boolean): string {
+/** Says how many more virtual machines fit on some nodes. If that was asked for, it is the answer, with its reason. */
+function moreLines(
+  nodes: string,
+  cluster: Cluster,
+  found: Capacity,
+  request: CapacityRequest,
+  isAsked: boolean,
+): Printout {
   const { more, survives, limit } = found;
   const size = formatMachineSize(request);
+  const say = (mark: AnswerMark, text: string): Part =>
+    isAsked ? answer(mark, `${nodes}, ${text}`) : `${nodes}, ${text}`;
   const unknown = describeUnknownLoad(cluster);
-  if (unknown) return `further virtual machines are not counted: ${unknown}.`;
-  if (!survives && limit) return `no more virtual machines fit.\n${describeLimit(limit)}`;
+  if (unknown) return [say('amber', `further virtual machines are not counted: ${unknown}.`)];
+  if (!survives && limit) return [say('red', 'no more virtual machines fit.'), describeLimit(limit)];
   if (more === 0)
-    return `no more virtual machines of ${size} fit.${isAsked ? `\n${describeWhyNotMore(found, request)}` : ''}`;
-  const answer = paragraph(
+    return [
+      say('none', `no more virtual machines of ${size} fit.`),
+      ...(isAsked ? [describeWhyNotMore(found, request)] : []),
+    ];
+  const fitting = paragraph(
     `${formatCount(more, 'more virtual machine')} of ${size} ${more === 1 ? 'fits' : 'fit'}, ${formatNotCounting(cluster)}.`,
     describePlacement(found),
   );
-  if (!isAsked) return answer;
-  return `${answer}\nWhy not ${formatNumber(tooManyOf(found))}? ${describeWhyNotMore(found, request)}`;
+  return [
+    say('none', fitting),
+    ...(isAsked ? [`Why not ${formatNumber(tooManyOf(found))}? ${describeWhyNotMore(found, request)}`] : []),
+  ];
 }
 
 /** Formats rows of a name, a value and an explanation in aligned columns; empty without rows. */
-function table(title: string, rows: readonly (readonly string[])[]): string {
-  return rows.length === 0 ? '' : [`${title}:`, ...columnLines(rows, [1])].join('\n');
+function titledTable(title: string, rows: readonly (readonly string[])[]): Printout {
+  return rows.length === 0 ? [] : [heading(`${title}:`), table(rows, { numbers: [1] })];
 }
 
-function tables(needed: HostsNeeded): readonly string[] {
+function tables(needed: HostsNeeded): readonly Printout[] {
   const resources = resourceRows(needed).map(
     ({ name, needed: amount, available, isLimit }) =>
       [isLimit ? `${name} (limit)` : name, available === null ? amount : `${amount} of ${available}`] as const,
   );
   return [
-    table(resourcesTitle(needed), resources),
+    titledTable(resourcesTitle(needed), resources),
     ...poolSteps(needed).map(({ title, steps }) =>
-      table(
+      titledTable(
         title,
         steps.map(({ name, size, why }) => [name, size, why]),
       ),
@@ -72,11 +85,15 @@ function hostsText(
   cluster: Cluster,
   sizing: QuestionedSizing,
   alternatives: readonly Alternative[],
-): readonly string[] {
+): readonly Printout[] {
   const { needed, remarks, questions = [] } = sizing;
-  const { title, detail } = sizingVerdict(cluster, sizing);
-  const verdict = [`${title}.`, detail, ...questionLines(questionViews(cluster, questions))].join('\n');
-  const reasons = [...remarksOf(needed, remarks), ...reasonLines(sizing)].join('\n');
+  const { state, title, detail } = sizingVerdict(cluster, sizing);
+  const verdict = [
+    answer(markOfState(state), `${title}.`),
+    detail,
+    ...questionLines(questionViews(cluster, questions)),
+  ];
+  const reasons = [...remarksOf(needed, remarks), ...reasonLines(sizing)];
   if (servicesOf(cluster).length === 0) return [verdict, reasons];
   return [verdict, reasons, alternativesText(alternatives), ...tables(needed)];
 }
@@ -88,20 +105,26 @@ export function capacityText(
   more: MoreAnswers | undefined,
   first: CapacityTopic,
   alternatives: readonly Alternative[],
-): string {
+): Printout {
   const { needed } = sizing;
   const grown = needed.growth > 0 ? ' and without growth' : '';
   const { replaced } = more ?? {};
-  const texts = {
+  const texts: Readonly<Record<CapacityTopic, readonly Printout[]>> = {
     hosts: hostsText(cluster, sizing, alternatives),
     more:
       more && (more.now.survives || first === 'more')
-        ? [`On today’s nodes${grown}, ${moreText(cluster, more.now, more.request, first === 'more')}`]
+        ? [moreLines(`On today’s nodes${grown}`, cluster, more.now, more.request, first === 'more')]
         : [],
     replaced:
       more && replaced
         ? [
-            `With ${formatMemory(replaced.memory / bytesPerMb)} in ${replaced.host}${grown}, ${moreText(cluster, replaced.capacity, more.request, true)}`,
+            moreLines(
+              `With ${formatMemory(replaced.memory / bytesPerMb)} in ${replaced.host}${grown}`,
+              cluster,
+              replaced.capacity,
+              more.request,
+              true,
+            ),
           ]
         : [],
   };
@@ -114,5 +137,6 @@ export function capacityText(
       ...describeAlternatives(alternatives, needed),
     ].map(assumed),
   ];
-  return [paragraphs.filter(Boolean).join('\n\n'), ...assumptionLines(assumptions), ''].join('\n');
+  const separated = paragraphs.flatMap((parts) => (parts.length > 0 ? ['', ...parts] : [])).slice(1);
+  return [...separated, ...assumptionLines(assumptions)];
 }

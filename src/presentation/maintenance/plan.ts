@@ -126,8 +126,13 @@ function ticksOf(start: string, end_ms: number): MaintenanceView['ticks'] {
   }));
 }
 
+/** A possible plan is only green if it interrupts nothing and always survives a second failure. */
+export function stateOfPossiblePlan(plan: Maintenance): PageVerdictView['state'] {
+  return plan.interrupted.length === 0 && timeWithoutReserve(plan) === 0 ? 'online' : 'pending';
+}
+
 function maintenanceVerdict(plan: Maintenance, start: string): PageVerdictView {
-  const { steps, interrupted, isPossible } = plan;
+  const { steps, isPossible } = plan;
   if (!isPossible)
     return {
       state: 'failed',
@@ -137,7 +142,7 @@ function maintenanceVerdict(plan: Maintenance, start: string): PageVerdictView {
   const nodes =
     steps.length === 1 ? 'The node is' : steps.length === 2 ? 'Both nodes are' : `All ${steps.length} nodes are`;
   return {
-    state: interrupted.length === 0 && timeWithoutReserve(plan) === 0 ? 'online' : 'pending',
+    state: stateOfPossiblePlan(plan),
     title: `${nodes} updated by ${clock(start, steps.at(-1)?.to_ms ?? 0)}${formatMissedRtos(plan)}`,
     detail: afterApplications(plan, describeOutcome(plan, 'VM')),
   };

@@ -7,9 +7,19 @@ import type { Cluster } from '../../model/cluster';
 import { distinct, groupBy, present, sumBy } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatSome } from '../../util/text';
 import { assumptionLines } from '../assumptions';
-import { columnLines } from '../columns';
+import {
+  answer,
+  heading,
+  markOfState,
+  section,
+  table,
+  withoutExtraEmptyLines,
+  type Part,
+  type Printout,
+} from '../printout';
 import { describeAdvice } from './advice';
 import { afterApplications, formatMissedRtos } from './applications';
+import { stateOfPossiblePlan } from './plan';
 import {
   catchUpLabel,
   describeDisplaced,
@@ -53,7 +63,7 @@ function movesCell(plan: Maintenance, { moves, roleMoves, atShutdown, rolesAtShu
 }
 
 /** A row for each node. A phase that takes no time on any of them has no column. */
-function stepTable(cluster: Cluster, plan: Maintenance): readonly string[] {
+function stepTable(cluster: Cluster, plan: Maintenance): Printout {
   if (plan.steps.length === 0) return [];
   const all: readonly (readonly [string, (step: MaintenanceStep) => number])[] = [
     ['Drain', (step) => step.drained_ms - step.from_ms],
@@ -68,7 +78,7 @@ function stepTable(cluster: Cluster, plan: Maintenance): readonly string[] {
     movesCell(plan, step),
   ]);
   const numbers = phases.map((_, index) => index + 1);
-  return columnLines([['Node', ...phases.map(([name]) => name), 'Moves'], ...rows], numbers);
+  return [table(rows, { head: ['Node', ...phases.map(([name]) => name), 'Moves'], numbers })];
 }
 
 /** Says what an administrator has to do beside a drain, and what breaks down. */
@@ -107,41 +117,47 @@ function headingOf({ staysDown, isPartial }: PlannedOutage): string {
 }
 
 function interruptedLines({ explanation, interruptions }: InterruptionGroup): readonly string[] {
-  const lines = [...groupBy(interruptions, headingOf)].map(([heading, outages]) => {
+  const lines = [...groupBy(interruptions, headingOf)].map(([title, outages]) => {
     const names = outages
       .slice(0, maxListed)
       .map((outage) => outage.service.name + (outage.staysDown ? '' : ` (${formatInterruption(outage)})`));
     const rest = outages.length - names.length;
-    return `${heading}: ${formatList(rest > 0 ? [...names, `${rest} more (--format json lists all)`] : names)}.`;
+    return `${title}: ${formatList(rest > 0 ? [...names, `${rest} more (--format json lists all)`] : names)}.`;
   });
   return [...lines, `  ${explanation}`];
 }
 
-function verdictLines(plan: Maintenance): readonly Line[] {
+function verdictLines(plan: Maintenance): readonly (Line | Part)[] {
   const { steps, isPossible } = plan;
   const [obstacle = '', ...others] = describeObstacles(plan);
   if (!isPossible)
     return [
-      `${outageHeadline(plan)}.`,
+      answer('red', `${outageHeadline(plan)}.`),
       afterApplications(plan, `${obstacle}.`),
-      ...(others.length > 0 ? ['', 'Also:', ...others.map((one) => `  ${one}.`)] : []),
+      ...section(
+        'Also:',
+        others.map((one) => `  ${one}.`),
+      ),
       '',
-      'What to do:',
+      heading('What to do:'),
       ...describeAdvice(plan).map((one) => `  ${one}.`),
       steps.some(({ shortage }) => shortage?.movesHelp) && '  To plan these moves, add --move-first.',
     ];
-  if (steps.length === 0) return ['No node is up, so there is nothing to plan.'];
+  if (steps.length === 0) return [answer('amber', 'No node is up, so there is nothing to plan.')];
   const nodes =
     steps.length === 1 ? 'The node is' : steps.length === 2 ? 'Both nodes are' : `All ${steps.length} nodes are`;
   return [
-    `${nodes} updated after ${formatSeconds(steps.at(-1)?.to_ms ?? 0)}${formatMissedRtos(plan)}.`,
+    answer(
+      markOfState(stateOfPossiblePlan(plan)),
+      `${nodes} updated after ${formatSeconds(steps.at(-1)?.to_ms ?? 0)}${formatMissedRtos(plan)}.`,
+    ),
     afterApplications(plan, describeOutcome(plan, 'virtual machine')),
   ];
 }
 
 /** Formats a maintenance plan. */
-export function maintenanceText(cluster: Cluster, plan: Maintenance): string {
-  const lines: readonly Line[] = [
+export function maintenanceText(cluster: Cluster, plan: Maintenance): Printout {
+  const lines: readonly (Line | Part)[] = [
     ...verdictLines(plan),
     '',
     ...stepTable(cluster, plan),
@@ -153,11 +169,9 @@ export function maintenanceText(cluster: Cluster, plan: Maintenance): string {
     ...groupInterruptions(cluster, plan).flatMap(interruptedLines),
     describeDisplaced(plan),
     describeLeftOut(cluster, plan),
+  ];
+  return [
+    ...withoutExtraEmptyLines(lines.filter((line) => line !== false && line !== undefined)),
     ...assumptionLines(maintenanceAssumptions(cluster, plan)),
   ];
-  return `${lines
-    .filter((line) => typeof line === 'string')
-    .join('\n')
-    .replaceAll('\n\n\n', '\n\n')
-    .trimEnd()}\n`;
 }

@@ -3,6 +3,7 @@ import type { PageVerdictView } from '../../protocol/pages';
 import type { QuestionView } from '../../protocol/questions';
 import { formatCount, paragraph } from '../../util/text';
 import { fittingHeadline } from '../headline-length';
+import { section, type Printout } from '../printout';
 import type { DesignVerdict } from '../tolerance/design-verdict';
 
 export function formatQuestionCount({ length }: readonly unknown[]): string {
@@ -40,11 +41,9 @@ export function describeQuestion({ question, reason }: QuestionView): string {
 }
 
 /** Returns the lines that follow a verdict in a terminal, beginning with an empty one. */
-export function questionLines(questions: readonly QuestionView[]): readonly string[] {
-  if (questions.length === 0) return [];
-  return [
-    '',
+export function questionLines(questions: readonly QuestionView[]): Printout {
+  return section(
     'Open questions:',
-    ...questions.flatMap(({ question, reason, advice }) => [`  - ${question}`, `    ${reason}`, `    ${advice}`]),
-  ];
+    questions.flatMap(({ question, reason, advice }) => [`  - ${question}`, `    ${reason}`, `    ${advice}`]),
+  );
 }

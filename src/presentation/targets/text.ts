@@ -2,7 +2,7 @@
 import type { TargetCase, TargetCell, TargetRow, TargetsView, TargetOffer } from '../../protocol/targets';
 import { paragraph } from '../../util/text';
 import { assumptionLines } from '../assumptions';
-import { columnLines } from '../columns';
+import { answer, listItems, markOfState, section, table, variants, type Printout } from '../printout';
 import { questionLines } from '../questions/verdict';
 
 export const targetColumns = ['Name', 'Tier', 'Downtime', 'RTO', 'Data loss up to', 'RPO', 'Result'];
@@ -34,18 +34,21 @@ function offerLines({ label }: TargetRow, offers: readonly TargetOffer[] = []): 
 export function targetsText(
   { verdict, questions = [], sections, requires, assumptions }: TargetsView,
   offers?: ReadonlyMap<string, readonly TargetOffer[]>,
-): string {
+): Printout {
+  const mark = markOfState(verdict.state);
   return [
-    paragraph(`${verdict.title}.`, verdict.detail),
+    variants(
+      () => [answer(mark, paragraph(`${verdict.title}.`, verdict.detail))],
+      () => [answer(mark, `${verdict.title}.`), verdict.detail],
+    ),
     ...questionLines(questions),
-    ...sections.flatMap(({ title, remark, rows }) => [
-      '',
-      `${title}${remark && ` (${remark})`}:`,
-      ...columnLines([targetColumns, ...rows.map(targetCells)]),
-      ...rows.flatMap((row) => [...missedCases([row]).flatMap(caseLines), ...offerLines(row, offers?.get(row.key))]),
-    ]),
-    ...(requires.length > 0 ? ['', 'What these times require:', ...requires.map((text) => `  - ${text}`)] : []),
+    ...sections.flatMap(({ title, remark, rows }) =>
+      section(`${title}${remark && ` (${remark})`}:`, [
+        table(rows.map(targetCells), { head: targetColumns }),
+        ...rows.flatMap((row) => [...missedCases([row]).flatMap(caseLines), ...offerLines(row, offers?.get(row.key))]),
+      ]),
+    ),
+    ...section('What these times require:', listItems(requires)),
     ...assumptionLines(assumptions),
-    '',
-  ].join('\n');
+  ];
 }

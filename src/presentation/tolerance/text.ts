@@ -32,6 +32,16 @@ import {
 } from '../assumptions';
 import { formatTolerated } from '../capacity/sentences';
 import { moveFailureTexts } from '../moves';
+import {
+  answer,
+  heading,
+  quoteArgument,
+  section,
+  unwrapped,
+  withoutExtraEmptyLines,
+  type Part,
+  type Printout,
+} from '../printout';
 import { questionLines, withQuestions } from '../questions/verdict';
 import { describeUncountedMemory, describeUnprotected, formatAction, formatFault } from '../verdict';
 import { designVerdict, describeApplicationLosses } from './design-verdict';
@@ -43,12 +53,6 @@ const maxNames = 12;
 
 function describeRest({ length }: readonly unknown[], noun: string): readonly string[] {
   return length > maxShown ? [`… and ${formatCount(length - maxShown, noun)} more. --format json lists all.`] : [];
-}
-
-/** Quotes an argument so that PowerShell and POSIX shells take it literally. A name with an apostrophe needs their own escape. */
-function quoted(argument: string): string {
-  if (/^[\w./-]+$/.test(argument)) return argument;
-  return /^[\w./\\: -]+$/.test(argument) ? `"${argument}"` : `'${argument.replaceAll("'", "''")}'`;
 }
 
 /** Says whether the placement policy or the design is the cause of missing memory. */
@@ -64,13 +68,16 @@ function describePlacement(simulator: FailureSimulator, counterexample: Outcome)
     : [];
 }
 
-function commandLine({ actions }: Outcome, file: string): string {
-  const options = actions.map((action) => `--at ${quoted(formatAction(action))}`);
-  return ['To see it: hacluster simulate', quoted(file), ...options].join(' ');
+function commandLine({ actions }: Outcome, file: string): Part {
+  const options = actions.map((action) => `--at ${quoteArgument(formatAction(action))}`);
+  return unwrapped(['    To see it: hacluster simulate', quoteArgument(file), ...options].join(' '));
 }
 
-function worseLines(worse: Outcome, file: string): readonly string[] {
-  return [`It is worse ${afterSettling}: ${describeServices('down', worse.down, maxNames)}.`, commandLine(worse, file)];
+function worseLines(worse: Outcome, file: string): Printout {
+  return [
+    `    It is worse ${afterSettling}: ${describeServices('down', worse.down, maxNames)}.`,
+    commandLine(worse, file),
+  ];
 }
 
 function counterexampleLines(
@@ -79,12 +86,11 @@ function counterexampleLines(
   ordered: boolean,
   file: string,
   isFirst: boolean,
-): readonly string[] {
+): Printout {
   const faults = one.faults.map(formatFault);
   const loss = `After the loss of ${ordered ? faults.join(', then ') : formatList(faults)}`;
   const start = one.isAfterSettling ? afterSettling : 'from the placement as written';
-  const heading =
-    faults.length === 0 ? 'Without any failure' : simulator.starts.length > 1 ? `${loss}, ${start}` : loss;
+  const title = faults.length === 0 ? 'Without any failure' : simulator.starts.length > 1 ? `${loss}, ${start}` : loss;
   const names = (services: readonly Service[]): string => formatServiceNames(services, maxNames);
   const isAnyPartial = one.lost.some(({ parts }) => parts);
   const lost = describeByReason(
@@ -98,20 +104,22 @@ function counterexampleLines(
     ...lost,
     ...(losing.length > 0 ? [`${describeState('data', formatSome(losing, maxNames), losing.length)}.`] : []),
     ...describePlacement(simulator, one),
+  ];
+  return [
+    `  ${title}:`,
+    ...details.map((line) => `    ${line}`),
     // After the first command, only those with their own times say anything new.
     ...(one.actions.some(({ time_ms }) => isFirst || time_ms > 0) ? [commandLine(one, file)] : []),
     ...(worse ? worseLines(worse, file) : []),
   ];
-  return [`  ${heading}:`, ...details.map((line) => `    ${line}`)];
 }
 
-function moveLines(moves: readonly MoveTest[]): readonly string[] {
+function moveLines(moves: readonly MoveTest[]): Printout {
   const lines = moves.flatMap(({ group, to, why }) =>
     why ? [`  ${group.name} on ${to.name}: ${moveFailureTexts[why][1]}`] : [],
   );
   const sum = `${formatCount(moves.length, 'move')} tested, ${formatNumber(lines.length)} failed.`;
-  const failed = ['', 'Moves that fail:', ...lines.slice(0, maxShown), ...describeRest(lines, 'move')];
-  return [...(lines.length > 0 ? failed : []), sum];
+  return [...section('Moves that fail:', [...lines.slice(0, maxShown), ...describeRest(lines, 'move')]), sum];
 }
 
 /** The answer comes first, so an output that ends with status 1 never begins with what is survived. */
@@ -119,7 +127,7 @@ function verdictLines(
   { cluster, services }: FailureSimulator,
   verification: Verification,
   questions: readonly QuestionView[],
-): readonly string[] {
+): Printout {
   const { ordered, checked, kinds, counterexamples, untested, unprotected, applicationLosses } = verification;
   const failures = verification.combinesOnlyNodes ? 1 : verification.failures;
   const faults = possibleFaults(cluster, kinds);
@@ -130,13 +138,18 @@ function verdictLines(
     const rest =
       survived === undefined ? [] : [`It does survive ${survived}${describeUnprotected(unprotected, 'VM')}.`];
     const [applications] = describeApplicationLosses(tested);
-    return [`${cluster.name} does not survive ${notSurvived}.`, ...rest, ...(applications ? [`${applications}.`] : [])];
+    return [
+      answer('red', `${cluster.name} does not survive ${notSurvived}.`),
+      ...rest,
+      ...(applications ? [`${applications}.`] : []),
+    ];
   }
   if (mark !== 'red' && services.length > 0) {
-    if (failures === 0) return ['No failures were simulated. Use --failures 1 to simulate each single failure.'];
-    if (checked === 0) return [`The design has no ${formatList(kinds, 'or')} that can fail.`];
+    if (failures === 0)
+      return [answer('amber', 'No failures were simulated. Use --failures 1 to simulate each single failure.')];
+    if (checked === 0) return [answer('amber', `The design has no ${formatList(kinds, 'or')} that can fail.`)];
   }
-  return [`${cluster.name} ${predicate}.`, ...(cluster.nodes.all.length === 0 ? [verdict.sentence] : [])];
+  return [answer(mark, `${cluster.name} ${predicate}.`), ...(cluster.nodes.all.length === 0 ? [verdict.sentence] : [])];
 }
 
 /** The editor tests every kind, so its verdict can name failures that this one has not tried. */
@@ -155,7 +168,7 @@ export function verificationText(
   file: string,
   findings: readonly Finding[] = [],
   questions: readonly QuestionView[] = [],
-): string {
+): Printout {
   const { cluster } = simulator;
   const { counterexamples, checked, survived, failures, kinds, ordered, untested } = verification;
   const shown = counterexamples
@@ -169,13 +182,13 @@ export function verificationText(
     ? `Checked ${formatCount(checked, 'way')} to lose ${formatTolerated(verification)}`
     : describeChecked(checked, failures, possibleFaults(cluster, kinds), ordered);
   const sum = `${tried}: ${formatNumber(survived)} survived.`;
-  return [
-    ...(failedMoves > 0 && counterexamples.length === 0 ? [ofMoves] : []),
+  const lines = withoutExtraEmptyLines([
+    ...(failedMoves > 0 && counterexamples.length === 0 ? [answer('red', ofMoves)] : []),
     ...verdictLines(simulator, verification, questions),
     ...describeErrors(findings),
     ...(questions.length > 0 ? [...questionLines(questions), ''] : []),
     ...(shown.length > 0
-      ? ['', 'What stays down:', ...shown, ...describeRest(counterexamples, 'counterexample'), '']
+      ? ['', heading('What stays down:'), ...shown, ...describeRest(counterexamples, 'counterexample'), '']
       : []),
     ...(isChecked ? [sum] : []),
     ...(isChecked && counterexamples.length === 0 && verification.unprotected.length > 0
@@ -186,6 +199,9 @@ export function verificationText(
       ? ['Combinations that contain a listed one are not listed. They can keep more down.']
       : []),
     ...(moves ? moveLines(moves) : []),
+  ]);
+  return [
+    ...lines,
     ...assumptionLines([
       ...designAssumptions(cluster, kinds),
       ...redundantData(
@@ -199,9 +215,5 @@ export function verificationText(
       ...untestedFailures(untested),
       ...(isChecked ? undeclaredFailures(cluster, kinds) : []),
     ]),
-  ]
-    .join('\n')
-    .replaceAll('\n\n\n', '\n\n')
-    .trimEnd()
-    .concat('\n');
+  ];
 }

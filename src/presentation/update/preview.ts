@@ -5,8 +5,8 @@ import type { Design } from '../../model/design';
 import type { MachineList, UpdateChange, UpdatePreview } from '../../protocol/update';
 import { distinct, groupBy, unique } from '../../util/arrays';
 import { formatCount, formatList, formatNumber, formatSome } from '../../util/text';
-import { columnLines } from '../columns';
 import { machineColumnsOf } from '../machine-table/columns';
+import { answer, section, table, type Printout } from '../printout';
 import { applyDifferences, newTiersOf } from './apply';
 import { keyOf, type Difference } from './difference';
 import { matchRows, type Gap } from './matching';
@@ -181,9 +181,9 @@ export function presentUpdate(
 
 /** Returns the preview for a terminal. With `isSelected`, each change has a box. */
 export function updateLines(
-  { headline, sentence, changes, gaps, notes }: UpdatePreview,
+  { headline, sentence, changes, gaps, notes, isComplete }: UpdatePreview,
   isSelected?: (change: UpdateChange) => boolean,
-): readonly string[] {
+): Printout {
   const cellsOf = (change: UpdateChange): readonly string[] => {
     const { kind, name, setting, inDesign, inList, action, note, problem } = change;
     const box = isSelected && problem === undefined ? `[${isSelected(change) ? 'x' : ' '}] ` : '';
@@ -199,13 +199,16 @@ export function updateLines(
   };
   const sections = { new: 'New', changed: 'Changed', missing: 'Not in the inventory', problem: 'Cannot be applied' };
   return [
-    `${headline}.`,
+    answer(isComplete && changes.length === 0 ? 'green' : 'amber', `${headline}.`),
     sentence,
-    ...Object.entries(sections).flatMap(([section, heading]) => {
-      const own = changes.filter(({ kind, problem }) => (problem === undefined ? kind : 'problem') === section);
-      return own.length > 0 ? ['', `${heading}:`, ...columnLines(own.map(cellsOf))] : [];
+    ...Object.entries(sections).flatMap(([key, title]) => {
+      const own = changes.filter(({ kind, problem }) => (problem === undefined ? kind : 'problem') === key);
+      return own.length > 0 ? section(`${title}:`, [table(own.map(cellsOf))]) : [];
     }),
-    ...(gaps.length > 0 ? ['', 'Not compared:', ...gaps.map((gap) => `  ${gap}`)] : []),
+    ...section(
+      'Not compared:',
+      gaps.map((gap) => `  ${gap}`),
+    ),
     ...(notes.length > 0 ? ['', ...notes] : []),
   ];
 }

@@ -12,6 +12,7 @@ import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { verifyTolerance } from '../../../src/analysis/tolerance/verify';
 import { attributeIn, removeStatement, setAttribute } from '../../../src/checks/edits/text';
 import { editedDocument } from '../../../src/checks/fix';
+import { layOut } from '../../../src/cli/terminal/layout';
 import { sizeUnits, writeSize } from '../../../src/language/schema/units';
 import type { Cluster } from '../../../src/model/cluster';
 import { readDesign } from '../../../src/model/design';
@@ -119,7 +120,7 @@ describe('capacity', () => {
           seen.built += 1;
         }
 
-        const said = capacityText(cluster, sizing, more, 'hosts', []);
+        const said = layOut(capacityText(cluster, sizing, more, 'hosts', []));
         expect(/design does not (?:survive|run)/.test(said), said).toBe(!now.survives);
       }),
       { numRuns: propertyRuns(30) },

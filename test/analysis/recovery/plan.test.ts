@@ -6,6 +6,7 @@ import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { findDamage } from '../../../src/analysis/recovery/plan/damage';
 import { findRecoveryMethods, type CopyLeft } from '../../../src/analysis/recovery/plan/methods';
 import { failureEffects } from '../../../src/analysis/tolerance/effects';
+import { layOut } from '../../../src/cli/terminal/layout';
 import type { Member } from '../../../src/model/applications';
 import { dataOwnersOf } from '../../../src/model/copies';
 import { DestroyedData } from '../../../src/model/needs/data';
@@ -212,7 +213,7 @@ describe('what reads the plan', () => {
     [server('mttr = 1h') + at('//S/s/b.vhdx', 'protected_by = [Daily]  tier = Rest'), 'domain_controllers = [S]', 'Set protected_by in the server.'],
     [`${server('mttr = 1h')}application Files { needs = S  tier = Rest }`, '', 'or data_size = 0GB if it holds no data.'],
   ])('the answer %#', (text, settings, expected) => {
-    expect(targetsText(runToEnd(new TargetsPlanner(designOf(designWith(text, settings)), []).view()))).toContain(expected);
+    expect(layOut(targetsText(runToEnd(new TargetsPlanner(designOf(designWith(text, settings)), []).view())))).toContain(expected);
   });
 
   it.each([

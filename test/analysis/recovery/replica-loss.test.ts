@@ -1,5 +1,6 @@
 /** What is lost when a replica takes over: in the steps of a recovery, and in the targets. */
 import { expect, it } from 'vitest';
+import { layOut } from '../../../src/cli/terminal/layout';
 import { describeResult } from '../../../src/presentation/result/headline';
 import { recoveryLines } from '../../../src/presentation/recovery/text';
 import { targetsText } from '../../../src/presentation/targets/text';
@@ -26,7 +27,7 @@ it.each([
   [database('asynchronous').replace('witness_site = London', ''), `0s ${cut}; 1m fail site London`, 'Prefer repairing DB1 or DB2: DR lacks'],
   [twoDisks, '0s disconnect site North from site South; 1m fail site North', 'SouthSAN is up to 1 min behind for Data, and up to 3 min behind for Bulk.'],
 ])('counts from the loss of contact, and adds the lag: %#', (design, actions, expected) => {
-  expect(recoveryLines(recoveryAfter(design, actions)).join('\n')).toContain(expected);
+  expect(layOut(recoveryLines(recoveryAfter(design, actions))).trimEnd()).toContain(expected);
 });
 
 // prettier-ignore
@@ -71,7 +72,7 @@ it.each([
 
 function targetsOf(design: string): string {
   const tiered = `${design}\ntier Gold { rto = 2h  rpo = 30s }\ndefaults { group { tier = Gold } }`;
-  return targetsText(runToEnd(new TargetsPlanner(designOf(tiered), []).view()));
+  return layOut(targetsText(runToEnd(new TargetsPlanner(designOf(tiered), []).view())));
 }
 
 it.each([

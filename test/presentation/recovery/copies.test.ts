@@ -1,5 +1,6 @@
 /** The ways back from replicas and backups, in the result of a run and in the runbook. */
 import { describe, expect, it } from 'vitest';
+import { layOut } from '../../../src/cli/terminal/layout';
 import { recoveryLines } from '../../../src/presentation/recovery/text';
 import { writeRunbook } from '../../../src/presentation/report/report';
 import { runToEnd } from '../../../src/util/slices';
@@ -46,7 +47,7 @@ describe('the result of a run', () => {
       /V does not start: B has 512 MB too little memory/,
     ],
   ])('with %s', (_, design, actions, expected) => {
-    expect(recoveryLines(recoveryAfter(design, actions)).join('\n')).toMatch(expected);
+    expect(layOut(recoveryLines(recoveryAfter(design, actions))).trimEnd()).toMatch(expected);
   });
 
   it('has no copy for what is repaired', () => {

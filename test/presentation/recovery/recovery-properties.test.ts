@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { findRecovery } from '../../../src/analysis/recovery/recovery';
+import { layOut } from '../../../src/cli/terminal/layout';
 import { recoveryLines } from '../../../src/presentation/recovery/text';
 import { recoveryView } from '../../../src/presentation/result/recovery';
 import type { RecoveryView } from '../../../src/protocol/result';
@@ -58,7 +59,11 @@ it('says for each step what to do, and warns before data can be lost', { timeout
     expect(early.filter((command) => /FORCE|Quorum|Set-SR/.test(command))).toEqual([]);
     expect(notRestored(view)).toEqual([]);
     expect(instructionsIn(view).filter(({ where, text }) => where + text === '')).toEqual([]);
-    expect(recoveryLines(view).filter((line) => /undefined|null|\w {2}\w| [.:,]|\w $/.test(line))).toEqual([]);
+    expect(
+      layOut(recoveryLines(view))
+        .split('\n')
+        .filter((line) => /undefined|null|\w {2}\w| [.:,]|\w $/.test(line)),
+    ).toEqual([]);
   });
   fc.assert(property, { numRuns: propertyRuns(100) });
   expect(described).toBeGreaterThan(0);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { layOut } from '../../../src/cli/terminal/layout';
 import { recoveryLines } from '../../../src/presentation/recovery/text';
 import {
   databaseDesign,
@@ -230,6 +231,6 @@ describe('the instructions of a recovery', () => {
     ['quotes', databaseDesign({ dr: "D'R’$x" }), london, /-Name 'D''R’’\$x'[^]*REPLICA ON N'D''R’\$x' WITH/],
     ['a bracket in SQL', databaseDesign({ name: 'a]; DROP b' }), london, /GROUP \[a\]\]; DROP b\] FORCE/],
   ])('have %s', (_, design, actions, expected) => {
-    expect(recoveryLines(recoveryAfter(design, actions)).join('\n')).toMatch(expected);
+    expect(layOut(recoveryLines(recoveryAfter(design, actions))).trimEnd()).toMatch(expected);
   });
 });

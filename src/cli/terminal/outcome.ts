@@ -1,0 +1,29 @@
+/** Turns the outcome of a command into the texts for standard output and standard error. */
+
+import type { Printout } from '../../presentation/printout';
+import { formatSome } from '../../util/text';
+import { asPrintout, type CommandOutcome, type CommandOutput } from '../call';
+import { escapeControls, escapeControlsInLine } from '../output';
+import type { Display } from './display';
+import { layOut } from './layout';
+
+function standardOutput({ stdout, isFileText }: CommandOutcome, display: Display): string {
+  if (typeof stdout !== 'string') return layOut(stdout, display.stdout, display.isVerbose);
+  return isFileText && display.stdout.columns === undefined ? stdout : escapeControls(stdout);
+}
+
+/** Scripts know the names of their files, and some take any text on standard error for a failure. */
+function writtenFiles({ writes = [], namesWrites }: CommandOutcome, { stderr }: Display): Printout {
+  if (writes.length === 0 || namesWrites || stderr.columns === undefined) return [];
+  return [`Wrote ${formatSome(writes.map(({ file }) => escapeControlsInLine(file)))}.`];
+}
+
+export function layOutOutcome(outcome: CommandOutcome, display: Display): CommandOutput {
+  const { status, writes, stderr } = outcome;
+  return {
+    status,
+    stdout: standardOutput(outcome, display),
+    stderr: layOut([...writtenFiles(outcome, display), ...asPrintout(stderr)], display.stderr, display.isVerbose),
+    ...(writes && { writes }),
+  };
+}

@@ -1,0 +1,112 @@
+/** What a command prints, as parts without a layout. The command line lays them out for a pipe or a terminal. */
+
+import type { Severity } from '../language/declaration';
+
+export type AnswerMark = 'green' | 'amber' | 'red' | 'none';
+
+export interface Table {
+  readonly kind: 'table';
+  readonly head: readonly string[] | undefined;
+  readonly rows: readonly (readonly string[])[];
+  /** The columns that are aligned to the right. */
+  readonly numbers: readonly number[];
+  readonly indent: number;
+}
+
+/** A line of a design, with the characters from `start` to `end` underlined. */
+export interface SourceLine {
+  readonly kind: 'source';
+  readonly number: number;
+  readonly text: string;
+  readonly start: number;
+  readonly end: number;
+  readonly severity: Severity;
+}
+
+/**
+ * A string is a paragraph, or an empty line. Its leading spaces are its indentation, and after `- ` or `1. ` it is an
+ * item of a list.
+ */
+export type Part =
+  | string
+  | Table
+  | SourceLine
+  | { readonly kind: 'answer' | 'result'; readonly mark: AnswerMark; readonly text: string }
+  | { readonly kind: 'heading' | 'unwrapped' | 'diff'; readonly text: string }
+  | { readonly kind: 'finding'; readonly place: string; readonly severity: Severity; readonly text: string }
+  | { readonly kind: 'details'; readonly summary: string; readonly parts: Printout; readonly brief: Printout }
+  | { readonly kind: 'variants'; readonly pipe: () => Printout; readonly terminal: () => Printout };
+
+export type Printout = readonly Part[];
+
+/** The sentence that answers the question of a command. */
+export function answer(mark: AnswerMark, text: string): Part {
+  return { kind: 'answer', mark, text };
+}
+
+/** One of several results, such as that of a scenario. */
+export function markedResult(mark: AnswerMark, text: string): Part {
+  return { kind: 'result', mark, text };
+}
+
+const stateMarks: Readonly<Record<string, AnswerMark>> = { online: 'green', pending: 'amber', failed: 'red' };
+
+/** Returns the mark for the state whose glyph a page shows beside a verdict. */
+export function markOfState(state: string): AnswerMark {
+  return stateMarks[state] ?? 'none';
+}
+
+export function heading(text: string): Part {
+  return { kind: 'heading', text };
+}
+
+/** A line that is copied or read by a program, such as a command. */
+export function unwrapped(text: string): Part {
+  return { kind: 'unwrapped', text };
+}
+
+/** Quotes an argument so that PowerShell and POSIX shells take it literally. A name with an apostrophe needs their own escape. */
+export function quoteArgument(argument: string): string {
+  if (/^[\w./-]+$/.test(argument)) return argument;
+  return /^[\w./\\: -]+$/.test(argument) ? `"${argument}"` : `'${argument.replaceAll("'", "''")}'`;
+}
+
+export function table(
+  rows: Table['rows'],
+  { head, numbers = [], indent = 2 }: Partial<Pick<Table, 'head' | 'numbers' | 'indent'>> = {},
+): Part {
+  return { kind: 'table', head, rows, numbers, indent };
+}
+
+/** Returns an empty line, a heading and its content; nothing without content. */
+export function section(title: string, content: Printout): Printout {
+  return content.length === 0 ? [] : ['', heading(title), ...content];
+}
+
+export function listItems(texts: readonly string[]): readonly string[] {
+  return texts.map((text) => `  - ${text}`);
+}
+
+/** Parts that a terminal only shows with `--verbose`. Otherwise it shows `brief`, and offers `summary`: `3 assumptions`. */
+export function details(summary: string, parts: Printout, brief: Printout = []): Printout {
+  return parts.length === 0 ? brief : [{ kind: 'details', summary, parts, brief }];
+}
+
+/** Scripts rely on what a pipe gets, so a terminal can have other parts. Only the variant that is printed is computed. */
+export function variants(pipe: () => Printout, terminal: () => Printout): Part {
+  return { kind: 'variants', pipe, terminal };
+}
+
+/** A summary comes first in a terminal, and last in a pipe. */
+export function withSummary(summary: Printout, parts: Printout): Part {
+  return variants(
+    () => [...parts, ...summary],
+    () => [...summary, '', ...parts],
+  );
+}
+
+/** Removes empty lines at both ends, and those that follow another one. */
+export function withoutExtraEmptyLines<T extends Part>(parts: readonly T[]): readonly T[] {
+  const last = parts.findLastIndex((part) => part !== '');
+  return parts.filter((part, index) => part !== '' || (index > 0 && index < last && parts[index - 1] !== ''));
+}

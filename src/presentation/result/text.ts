@@ -1,0 +1,128 @@
+/** The text of `hacluster simulate`. A terminal begins with the result and the phases, and a pipe with all events. */
+
+import { findRecovery } from '../../analysis/recovery/recovery';
+import { runResult, type Affected } from '../../analysis/result/result';
+import { untestedScenario } from '../../analysis/result/untested';
+import type { Cluster } from '../../model/cluster';
+import { formatDuration, formatRounded } from '../../model/duration';
+import type { RecoveryView } from '../../protocol/result';
+import type { Run } from '../../run/trace';
+import { groupBy } from '../../util/arrays';
+import { runToEnd } from '../../util/slices';
+import { formatCount, formatSome, paragraph } from '../../util/text';
+import { answer, details, quoteArgument, section, table, variants, type Printout } from '../printout';
+import { recoveryLines, recoveryOutline } from '../recovery/text';
+import { describePhases, describeRun } from '../timeline/story';
+import { runAssumptions } from './assumptions';
+import { describeResult } from './headline';
+import { describeOutageRow, formatOutageTotal } from './reasons';
+import { recoveryView } from './recovery';
+import { describeUntestedScenario } from './untested';
+
+/** Keeps the seconds after hours, too: a short outage would otherwise begin and end at the same time. */
+function formatInstant(time_ms: number): string {
+  return time_ms < 60_000 ? formatRounded(time_ms) : formatDuration(Math.round(time_ms / 1000) * 1000);
+}
+
+function describeOutages({ outages, outage_ms, isPartial }: Affected, reason: string): string {
+  const periods = outages.map(
+    ({ from_ms, to_ms }) => `from ${formatInstant(from_ms)}${to_ms === null ? '' : ` to ${formatInstant(to_ms)}`}`,
+  );
+  return `${formatOutageTotal(outage_ms, isPartial)}, ${formatSome(periods)}; ${reason}`;
+}
+
+/** Lists the events, each with its number and that of its cause, and the end of the run. */
+function eventLines({ events, end_ms, bounded }: Run, indent: number): Printout {
+  const rows = events.map(({ id, time_ms, cause, text }) => [
+    formatDuration(time_ms),
+    String(id),
+    cause === null ? text : `${text}  (because of ${cause})`,
+  ]);
+  const end = `${formatInstant(end_ms)}: ${bounded ? 'stopped after too many events' : 'the run ends'}.`;
+  return [table(rows, { numbers: [0, 1], indent }), ' '.repeat(indent) + end];
+}
+
+function resultLines(cluster: Cluster, run: Run): Printout {
+  const { mark, headline, sentence, notes } = describeResult(cluster, run, findRecovery(cluster, run));
+  return [answer(mark, `${headline}.`), ...[sentence, ...notes.map(({ text }) => text)].map((text) => `  ${text}`)];
+}
+
+function outageSections(cluster: Cluster, run: Run): Printout {
+  const { applications, affected, reasonOf } = runResult(cluster, run);
+  const describe = (own: Affected, isOneOfSeveral = false): string => {
+    const reason = reasonOf(own);
+    // These reasons are predicates in the singular; the others are whole clauses.
+    const each = isOneOfSeveral && (reason.kind === 'interrupted' || reason.kind === 'members') ? 'each ' : '';
+    return describeOutages(own, each + describeOutageRow(run, own, reason));
+  };
+  const outageLines = (all: readonly Affected[]): Printout =>
+    [...groupBy(all, (own) => describe(own)).values()].map(
+      (alike) => `  ${alike.map(({ subject }) => subject.name).join(', ')}: ${describe(alike[0], alike.length > 1)}`,
+    );
+  return [...section('Applications:', outageLines(applications)), ...section('Outages:', outageLines(affected))];
+}
+
+function repeatedSection({ waiting }: Run): Printout {
+  return section(
+    'Repeats indefinitely:',
+    waiting.map((text) => `  ${text}`),
+  );
+}
+
+function expectedSection(cluster: Cluster, run: Run): Printout {
+  const untested = untestedScenario(cluster, run);
+  const met = untested ? 'NOT TESTED' : 'passed';
+  // The result already names the failures that are not tested.
+  const why = untested?.kind === 'faults' ? undefined : describeUntestedScenario(cluster, run);
+  const lines = run.verdicts.flatMap(({ passed, text, detail, note }) => [
+    `  ${passed ? met : 'FAILED'}: ${text} (${detail})`,
+    ...(note === undefined ? [] : [`    ${note}`]),
+  ]);
+  return section('Expected:', why === undefined ? lines : [...lines, `  ${why}`]);
+}
+
+/** Lists the phases as the editor shows them. The words of the last phase are those of the result. */
+function phaseSection(cluster: Cluster, run: Run): Printout {
+  const rows = describePhases(cluster, run).map(({ when, label, headline, sentence }, index, all) => [
+    when,
+    index === all.length - 1 ? `${label}.` : paragraph(`${headline}.`, sentence),
+  ]);
+  return section(`${describeRun(cluster, run)}:`, [table(rows, { numbers: [0] })]);
+}
+
+function recoverySections(view: RecoveryView | null, file: string): Printout {
+  if (!view) return [];
+  const outline = recoveryOutline(view, `hacluster export ${quoteArgument(file)} --to runbook -o runbook.html`);
+  const hasInstructions = view.plan !== null || view.followUps.length > 0;
+  return hasInstructions ? details('the recovery in full', recoveryLines(view), outline) : outline;
+}
+
+/** Formats a run. `file` is the name of the design, for the command that writes its runbook. */
+export function runText(cluster: Cluster, run: Run, file: string): Printout {
+  const recovery = runToEnd(recoveryView(cluster, run));
+  const assumptions = runAssumptions(cluster, run).map(({ text, page }) => `  ${text} See docs/${page}`);
+  const failed = run.verdicts.filter(({ passed }) => !passed).length;
+  const inPipe = (): Printout => [
+    run.input.scenario,
+    ...eventLines(run, 0),
+    '',
+    ...resultLines(cluster, run),
+    ...outageSections(cluster, run),
+    ...recoveryLines(recovery),
+    ...repeatedSection(run),
+    ...expectedSection(cluster, run),
+    ...section('Assumptions:', assumptions),
+  ];
+  const inTerminal = (): Printout => [
+    ...(failed > 0 ? [answer('red', `${formatCount(failed, 'expectation')} failed.`)] : []),
+    ...resultLines(cluster, run),
+    ...phaseSection(cluster, run),
+    ...details(formatCount(run.events.length, 'event'), section('Events:', eventLines(run, 2))),
+    ...details('each outage', outageSections(cluster, run)),
+    ...recoverySections(recovery, file),
+    ...repeatedSection(run),
+    ...expectedSection(cluster, run),
+    ...details(formatCount(assumptions.length, 'assumption'), section('Assumptions:', assumptions)),
+  ];
+  return [variants(inPipe, inTerminal)];
+}
