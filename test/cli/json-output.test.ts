@@ -43,7 +43,7 @@ describe('JSON output', () => {
 
   it('of check as SARIF follows version 2.1.0', async () => {
     const { stdout } = await run(['check', twice, '--format', 'sarif']);
-    const uri = encodeURI(twice.replaceAll('\\', '/'));
+    const uri = encodeURI(process.platform === 'win32' ? `file:///${twice.replaceAll('\\', '/')}` : twice);
     const region = { startLine: 7, startColumn: 16, endLine: 7, endColumn: 21 };
     expect(JSON.parse(stdout)).toMatchObject({
       version: '2.1.0',

@@ -17,8 +17,11 @@ scenario "S${evil}" {
   expect "VM${evil}" offline
 }
 `;
-const file = put(folder, `a${evil}\n.hacluster`, `${design}\nnodes "${evil}" { }\n`);
-const running = put(folder, `b${evil}.hacluster`, design);
+
+/** Windows allows no characters below the space in the name of a file. */
+const allowedName = (name: string): string => (process.platform === 'win32' ? name.replace(/[^ -\uFFFF]/g, '') : name);
+const file = put(folder, allowedName(`a${evil}\n.hacluster`), `${design}\nnodes "${evil}" { }\n`);
+const running = put(folder, allowedName(`b${evil}.hacluster`), design);
 
 describe('control characters from a file never reach the terminal', () => {
   it.each<readonly [string, readonly string[]]>([

@@ -111,7 +111,7 @@ describe('hacluster import', () => {
 
   it('suggests next steps that size an inventory without hosts', async () => {
     const servers = put(folder, 'servers.csv', '*Server name,*Cores,*Memory (In MB),*OS name\nAPP,4,8192,Linux\n');
-    const output = path.join(folder, 'servers.hacluster');
+    const output = path.join(folder, 'my servers.hacluster');
     expect((await run(['check', servers])).stderr).toContain(`hacluster import "${servers}" -o cluster.hacluster`);
     expect((await run(['import', servers, '-o', output])).stderr).toMatch(
       /--hosts 6 [^]*\nNext:\n {2}hacluster capacity /,
@@ -121,7 +121,7 @@ describe('hacluster import', () => {
       stdout: expect.stringMatching(/^Cluster has no nodes/) as string,
     });
     const planned = await run(['import', servers, '-o', output, '--hosts', '3', '--host-memory', '64 GiB']);
-    expect(planned.stderr).toContain(`hacluster verify ${output}`);
+    expect(planned.stderr).toContain(`hacluster verify "${output}"`);
     expect(readFileSync(output, 'utf8')).toContain('node "HV03" { memory = 64GB  memory_reserve = 6GB }');
     expect((await run(['verify', output])).status).toBe(0);
   });

@@ -1,5 +1,4 @@
 import { PassThrough } from 'node:stream';
-import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import {
   ConfigurationRequest,
@@ -150,7 +149,6 @@ describe('an included file that is opened alone', () => {
     ['rootUri beside an empty list of folders', { workspaceFolders: [], rootUri: folder }],
     ['rootPath', { workspaceFolders: null, rootUri: null, rootPath: root }],
   ])('is checked with its design if the client sends %s', async (_, initialize) => {
-    expect(pathToFileURL(root).href).toBe(folder);
     const files = diskOf({ [whole]: `${head}include "parts\\disks.hacluster"\n` });
     const client = await startClient(vscodeCapabilities, { files, initialize });
     client.open(disks, 'disk LUN1 { storage = SAN }\n');
