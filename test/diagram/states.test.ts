@@ -6,9 +6,11 @@ import type { Cluster } from '../../src/model/cluster';
 import { sourceInRun } from '../../src/presentation/diagram-source';
 import { historyOf } from '../../src/run/history';
 import { inputOfScenario } from '../../src/run/input';
-import type { Run } from '../../src/run/trace';
+import { statusesAt } from '../../src/run/status/statuses';
+import { subjectOf, type Run } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
 import { clusterOf } from '../support/design';
+import { twoSubnets } from '../support/two-subnets';
 import { contains, diagramAfter, diagramOf, draw, shapeOf, stepsOf } from './draw';
 import { examples, exampleText } from './examples';
 import { threeNodes } from './three-nodes';
@@ -107,5 +109,25 @@ describe('the votes', () => {
   ])('say why they differ from the design, case %#', async (text, actions, expected) => {
     const { shapes } = await diagramAfter(text, actions, { view: 'overview' });
     expect(shapes.find(({ kind }) => kind === 'witness')?.accessibleName).toContain(expected);
+  });
+});
+
+describe('what is lost with a disk or its storage', () => {
+  it('includes the mount points of that disk in Storage', async () => {
+    const diagram = await diagramAfter(twoSubnets, ['0s fail disk Root'], { view: 'storage' });
+    expect(shapeOf(diagram, 'disk:Data').state).toBe('stays_down');
+  });
+
+  it('includes a disk witness before the cluster has noticed', () => {
+    const cluster = clusterOf(`cluster C { version = "2022"  quorum { witness = Q } }
+      network LAN
+      network Paths { role = none }
+      node A { memory = 8GB }
+      node B { memory = 8GB }
+      storage SAN { kind = iscsi  networks = [Paths] }
+      disk Q { storage = SAN  size = 1GB }`);
+    const run = simulate(cluster, inputOfActions(['0s fail network Paths'], 'test'));
+    const step = run.events.find(({ subject, to }) => subject.name === 'Paths' && to === 'down')?.id;
+    expect(statusesAt(cluster, run, step).of(subjectOf('witness', 'Q'))?.state).toBe('unreachable');
   });
 });

@@ -100,7 +100,7 @@ export function ownedDisk(disk: Disk, input: ViewInput): OwnedDisk {
   const first = initialView?.ownerOfDisk(disk);
   const isWitness = cluster.quorum?.values.witness?.key === disk.key;
   const storage = stateView.sourceStorageOf(disk);
-  const state = input.statuses.infrastructure.diskState(disk);
+  const { state } = input.statuses.ofDisk(disk);
   return {
     id,
     name: disk.name,

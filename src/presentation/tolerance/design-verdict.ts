@@ -93,7 +93,7 @@ function formatAlternatives(faults: readonly Fault[], all: readonly Fault[], nam
   if (!first || faults.length <= maxNamed) return formatList([...others, ...places, ...links].map(name), 'or');
   return isOneKind
     ? `${formatNumber(faults.length)} of ${formatNumber(count)} ${elementKinds[first.kind].plural}`
-    : `${name(first)} or of ${formatCount(faults.length - 1, 'other element')}`;
+    : `${name(first)} or ${formatCount(faults.length - 1, 'other element')}`;
 }
 
 /** Names the largest failures of which every one is survived. Beside nodes, only sites and racks with nodes are worth naming. */

@@ -165,6 +165,13 @@ export class InfrastructureStates {
     return ofStorage === 'failed' && observed === 'online' ? ofStorage : observed;
   }
 
+  /** A witness is lost with its disk, although the cluster notices that later. */
+  witnessState(witness: Subject): ShownState {
+    const observed = observedAt(this.#moment, witness);
+    const disk = this.#moment.cluster.disks.get(witness.name.toLowerCase());
+    return disk && observed === 'online' && this.isDiskLost(disk) ? this.diskState(disk) : observed;
+  }
+
   /** Whether a disk has failed in the run, or its source storage has failed or is unreachable. */
   isDiskLost(disk: Disk): boolean {
     const { cluster, state, at } = this.#moment;

@@ -1,6 +1,7 @@
 /** The status of every element at one moment. All displays read it here, so that they agree. */
 
 import type { Cluster } from '../../model/cluster';
+import type { Disk } from '../../model/elements';
 import { findGroup } from '../../model/guest-clusters';
 import { siteLinks } from '../../model/links';
 import { locationOfNode } from '../../model/locations';
@@ -48,9 +49,20 @@ export class Statuses {
         return ifFound(cluster.nlbClusters.get(key), (nlb) => services.ofMachineCluster(nlb));
       case 'application':
         return ifFound(cluster.applications.get(key), (application) => services.ofApplication(application));
+      case 'disk':
+        return ifFound(cluster.disks.get(key), (disk) => this.ofDisk(disk));
       default:
         return ifFound(this.#infrastructureState(subject, key), statusFor);
     }
+  }
+
+  /** A disk that works is still of no use while its resource is down, as a mount point is without its root. */
+  ofDisk(disk: Disk): Status {
+    const own = statusFor(this.infrastructure.diskState(disk));
+    const resource = this.#moment.cluster.diskResources.get(disk.key);
+    if (!resource || isImpaired(own)) return own;
+    const ofResource = this.services.ofResource(resource);
+    return isImpaired(ofResource) ? ofResource : own;
   }
 
   /** Returns the state that the cluster reports for an element. It can lag behind the status. */
@@ -94,8 +106,8 @@ export class Statuses {
         return ifFound(cluster.networks.get(key), (network) => infrastructure.networkState(network));
       case 'storage':
         return ifFound(cluster.storages.get(key), infrastructure.storageState);
-      case 'disk':
-        return ifFound(cluster.disks.get(key), (disk) => infrastructure.diskState(disk));
+      case 'witness':
+        return infrastructure.witnessState(subject);
       case 'replica':
         return infrastructure.replicaState(subject);
       case 'link': {

@@ -166,7 +166,8 @@ function quorumBox(input: ViewInput, folding: Folding): LowerBox | undefined {
   const isWitness = witness !== undefined && disk === undefined;
   const observed =
     (witness === undefined ? undefined : input.statuses.of(subjectOf('witness', witness))?.state) ?? 'online';
-  const isAboutWitness = isWitness || (observed === 'failed' && hasQuorum && !isForced);
+  const isLost = observed === 'failed' || observed === 'unreachable';
+  const isAboutWitness = isWitness || (isLost && hasQuorum && !isForced);
   const own = isAboutWitness ? observed : 'online';
   // A witness that works gets no tick while the cluster has no quorum.
   const quorum = isForced ? 'forced' : hasQuorum ? 'online' : isWitness ? 'too_few_votes' : 'failed';
