@@ -7,8 +7,8 @@ import type { QuestionAnswer } from './pages';
 export type AnswerForm =
   /** `value` is what was counted; empty if that is not one value. `keep`: the label of the button that states it then. */
   | { readonly kind: 'value'; readonly value: string; readonly example: string; readonly keep: string }
-  /** Yes or no. */
-  | { readonly kind: 'switch' }
+  /** `text` is the value that an option stands for. */
+  | { readonly kind: 'choice'; readonly options: readonly { readonly label: string; readonly text: string }[] }
   | { readonly kind: 'computers' }
   | { readonly kind: 'sites'; readonly sites: readonly string[] };
 

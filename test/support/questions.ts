@@ -9,10 +9,12 @@ import { questionViews } from '../../src/presentation/questions/view';
 import { runToEnd } from '../../src/util/slices';
 
 const usual = {
+  witness: 'account',
   nodeGb: 128,
   /** The startup memory of WEB. It can grow to `maximumGb`. */
   webGb: 8,
   maximumGb: 8,
+  disasterRto: '1d',
   webRto: '1h',
   appRto: '1h',
   sqlRto: '1h',
@@ -32,7 +34,7 @@ export type GuessingOptions = Partial<typeof usual>;
 export function guessingDesign(options: GuessingOptions = {}): string {
   const values = { ...usual, ...options };
   const tiers = { Web: values.webRto, App: values.appRto, Sql: values.sqlRto, Name: values.nameRto };
-  return `cluster C { version = "2022"  auto_balancer_mode = off  quorum { witness = "account" } }
+  return `cluster C { version = "2022"  auto_balancer_mode = off  quorum { witness = "${values.witness}" } }
 site East
 site West
 network EastLAN { subnet = "10.1.0.0/24"  site = East }
@@ -45,7 +47,7 @@ storage WestSAN { kind = sas  site = West  nodes = [W] }
 disk CSV { storage = EastSAN  shared_volume = true  volume "C:/ClusterStorage/V"  replica WestSAN }
 disk Data { storage = EastSAN  volume "F:"  replica WestSAN }
 ${Object.entries(tiers)
-  .map(([name, rto]) => `tier ${name} { rto = ${rto}  disaster_rto = 1d }`)
+  .map(([name, rto]) => `tier ${name} { rto = ${rto}  disaster_rto = ${values.disasterRto} }`)
   .join('\n')}
 group WEB { owner = E  tier = Web  virtual_machine WEB { memory = ${values.webGb}GB  maximum_memory = ${values.maximumGb}GB  ${values.machine}  ${values.web}  vhd "C:/ClusterStorage/V/WEB.vhdx" } }
 group APP { owner = W  tier = App  virtual_machine APP { memory = 32GB  ${values.machine}  vhd "C:/ClusterStorage/V/APP.vhdx"  workload Ledger { ${values.workload} } } }

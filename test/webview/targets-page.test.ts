@@ -4,6 +4,7 @@ import type { FromPlanPage, ToPlanPage } from '../../src/protocol/planning';
 import { TargetsPlanner } from '../../src/server/features/targets';
 import { runToEnd } from '../../src/util/slices';
 import { designOf } from '../support/design';
+import { guessingDesign } from '../support/questions';
 import { tiered, tieredDesign } from '../support/tiered-design';
 import { accessibilityProblems } from './accessibility';
 import { hasBrowser, type Page } from './harness/browser.mjs';
@@ -14,7 +15,7 @@ describe.skipIf(!hasBrowser)('the page Targets (needs scripts/workbench)', () =>
   const { blank, send, lastSent } = usePlanningPage<ToPlanPage, FromPlanPage>('targets');
   const open = async (text: string, theme?: string): Promise<Page> => {
     const [page, planner] = [await blank(theme), new TargetsPlanner(designOf(text), [])];
-    await send(page, { type: 'answer', answer: runToEnd(planner.view()) });
+    await send(page, { type: 'answer', answer: runToEnd(planner.viewWithQuestions()) });
     await send(page, { type: 'answer', answer: runToEnd(planner.offers({})) });
     await send(page, { type: 'done' });
     await page.locator('main[aria-busy=false]').waitFor();
@@ -29,6 +30,19 @@ describe.skipIf(!hasBrowser)('the page Targets (needs scripts/workbench)', () =>
     const page = await open(text, theme);
     await screenshot(page, `targets-${theme}`);
     expect(await accessibilityProblems(page)).toEqual([]);
+  });
+
+  it.each([
+    ['Set', guessingDesign({ webRto: '7m' }), { attribute: 'boot_time', names: ['WEB'], texts: ['1 min'] }],
+    [
+      'West',
+      guessingDesign({ witness: '//Files/Witness', disasterRto: '30m' }),
+      { attribute: 'witness_site', texts: ['West'] },
+    ],
+  ])('sends the answer to a question with the button %s', async (label, text, answer) => {
+    const page = await open(text);
+    await page.locator(`.open-questions :text-is("${label}")`).click();
+    await expect.poll(() => lastSent(page)).toMatchObject({ answer: { action: 'setValue', ...answer } });
   });
 
   it('sends the tiers as they were typed and assigned', async () => {

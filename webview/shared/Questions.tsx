@@ -39,11 +39,14 @@ function ValueForm({ value, example, keep, view, answer }: FormProps<'value'>): 
   );
 }
 
-function SwitchForm({ answer }: FormProps<'switch'>): VNode {
+function ChoiceForm({ options, answer }: FormProps<'choice'>): VNode {
   return (
     <div class="question-form">
-      <Button onClick={() => answer('setValue', 'true')}>Yes</Button>
-      <Button onClick={() => answer('setValue', 'false')}>No</Button>
+      {options.map(({ label, text }) => (
+        <Button key={text} onClick={() => answer('setValue', text)}>
+          {label}
+        </Button>
+      ))}
     </div>
   );
 }
@@ -98,7 +101,7 @@ function Question({ view }: { readonly view: QuestionView }): VNode {
       <b>{question}</b>
       <p>{reason}</p>
       {form.kind === 'value' && <ValueForm {...form} view={view} answer={answer} />}
-      {form.kind === 'switch' && <SwitchForm {...form} view={view} answer={answer} />}
+      {form.kind === 'choice' && <ChoiceForm {...form} view={view} answer={answer} />}
       {form.kind === 'computers' && <ComputersForm {...form} view={view} answer={answer} />}
       {form.kind === 'sites' && <SitesForm {...form} view={view} answer={answer} />}
     </li>

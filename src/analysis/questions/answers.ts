@@ -13,7 +13,7 @@ import { locationKinds } from '../../model/kinds';
 import { isConnected } from '../../model/networks';
 import { isAssumed } from '../../model/stated';
 import { groupBy, present } from '../../util/arrays';
-import { countedValue, type GuessedElement, type GuessedValue, type OpenGuess } from './guesses';
+import { countedValue, type GuessedElement, type OpenGuess } from './guesses';
 
 function stateValue(element: GuessedElement, attribute: string, written: string): readonly Edit[] {
   return [...withValues(element, { [attribute]: written }), ...removeAssumption(element, attribute)];
@@ -41,12 +41,19 @@ function stateUpToLimit({ guess, elements }: OpenGuess, written: string, limited
   });
 }
 
-/** Gives all elements of a question the value that the user has typed. */
+function placeInNewSite(design: Design, open: OpenGuess): readonly Edit[] {
+  const name = new UnusedValues(design.cluster).name('Elsewhere');
+  return [...stateForAll(design, open, name), ...addBlocks(design, [{ keyword: 'site', label: name }])];
+}
+
+/** Gives all elements of a question the value that the user has typed or selected. No site means a new one. */
 export function answerWithValue(design: Design, open: OpenGuess, text: string): FormEdit {
   const [first] = open.elements;
   const schema = first && attributeSchema(blocks[first.kind], open.guess.attribute);
   if (!schema) return { edits: [] };
-  const value = readTyped(text, schema, { cluster: design.cluster, keyword: first.kind, candidates: [] });
+  const { cluster } = design;
+  if (schema.type === 'reference' && text === '') return { edits: placeInNewSite(design, open) };
+  const value = readTyped(text, schema, { cluster, keyword: first.kind, candidates: cluster.sites.all });
   if ('refused' in value) return value;
   const limitedBy = schema.type === 'size' && open.guess.counted ? schema.atMost?.attribute : undefined;
   return {
@@ -54,17 +61,13 @@ export function answerWithValue(design: Design, open: OpenGuess, text: string): 
   };
 }
 
-function writeValue({ kind }: GuessedElement, attribute: string, value: GuessedValue): string {
-  const type = attributeSchema(blocks[kind], attribute)?.type;
-  if (type === 'size') return writeSize(Number(value));
-  return type === 'duration' ? writeDuration(Number(value)) : String(value);
-}
-
-/** Gives each element the value that was counted for it. */
+/** Gives each element the size or time that was counted for it. */
 export function answerAsCounted({ guess, elements }: OpenGuess): readonly Edit[] {
-  return elements.flatMap((element) =>
-    stateValue(element, guess.attribute, writeValue(element, guess.attribute, countedValue(guess, element))),
-  );
+  return elements.flatMap((element) => {
+    const isSize = attributeSchema(blocks[element.kind], guess.attribute)?.type === 'size';
+    const write = isSize ? writeSize : writeDuration;
+    return stateValue(element, guess.attribute, write(Number(countedValue(guess, element))));
+  });
 }
 
 function writeNames(names: readonly string[]): string {

@@ -65,13 +65,7 @@ export function* withCapacityQuestions(
   chosen: SizingChoices = {},
 ): Work<Required<QuestionedSizing>> {
   const { needed, remarks } = sizing;
-  const found = yield* capacityQuestions(cluster, needed, chosen);
-  const ofReserve = found.find(isAboutReserve);
-  if (ofReserve?.consequence.kind !== 'nodes') return { ...sizing, questions: found };
-  const consequence = { ...ofReserve.consequence, needed: remarks.recommendedReserve?.count };
-  return {
-    ...sizing,
-    remarks: { ...remarks, recommendedReserve: undefined },
-    questions: found.with(found.indexOf(ofReserve), { ...ofReserve, consequence }),
-  };
+  const questions = yield* capacityQuestions(cluster, needed, chosen);
+  const recommendedReserve = questions.some(isAboutReserve) ? undefined : remarks.recommendedReserve;
+  return { ...sizing, remarks: { ...remarks, recommendedReserve }, questions };
 }

@@ -5,7 +5,7 @@ import type { Group, Resource, VirtualMachine } from '../../model/elements';
 import { withNodes } from '../../model/paths';
 import { groupBy, present } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
-import type { GuessedElement, OpenGuess } from './guesses';
+import { type GuessedElement, type OpenGuess, triedValue } from './guesses';
 
 function mapCollection<E extends GuessedElement & { readonly key: string }>(
   { all }: Collection<E>,
@@ -14,10 +14,12 @@ function mapCollection<E extends GuessedElement & { readonly key: string }>(
   return collectionOf(all.map((element) => change(element)));
 }
 
-/** Returns the cluster with cautious values in its nodes, storages, servers, roles, resources and workloads. */
+/** Returns the cluster with cautious values in its settings, nodes, storages, servers, roles, resources and workloads. */
 export function cautiousCluster(cluster: Cluster, open: readonly OpenGuess[]): Cluster {
-  const changes = open.flatMap(({ guess, elements }) =>
-    elements.flatMap((element) => present(guess.cautious?.(element)).map((value) => ({ guess, element, value }))),
+  const changes = open.flatMap((tried) =>
+    tried.elements.flatMap((element) =>
+      present(triedValue(cluster, tried, element)).map((value) => ({ guess: tried.guess, element, value })),
+    ),
   );
   if (changes.length === 0) return cluster;
   const byBlock = groupBy(changes, ({ element }) => element.block);
@@ -45,6 +47,7 @@ export function cautiousCluster(cluster: Cluster, open: readonly OpenGuess[]): C
   const nodes = mapCollection(cluster.nodes, changed);
   return {
     ...cluster,
+    settings: cluster.settings && changed(cluster.settings),
     nodes,
     paths: withNodes(cluster.paths, nodes.all),
     storages: mapCollection(cluster.storages, changed),

@@ -1,13 +1,16 @@
 /** The values that are guessed if a design leaves them out, and the cautious values that are tried in their place. */
-import { durationUnits } from '../../language/schema/units';
+import { durationUnits, sizeUnits } from '../../language/schema/units';
 import type { BlockName } from '../../language/schema/schema';
+import { isAtLeast } from '../../language/schema/version';
 import type { Cluster } from '../../model/cluster';
 import { isSqlServer, type Storage, type VirtualMachine } from '../../model/elements';
 import { bytesPerMb, recommendedReserve } from '../../model/memory';
 import { poolsOf } from '../../model/pools';
 import { type AnyElement, isStated } from '../../model/stated';
-import { present } from '../../util/arrays';
+import type { Ref } from '../../model/values';
+import { groupBy, present } from '../../util/arrays';
 import { capitalised } from '../../util/text';
+import { missingSites } from '../failures/assumptions';
 import { initiallyRunningMachines } from '../failures/services';
 import { hasCopies } from '../recovery/copy-uses';
 import { namesWithSeveralAddresses } from '../recovery/reconnect';
@@ -17,8 +20,17 @@ export interface GuessedElement extends AnyElement {
   readonly name: string;
 }
 
-/** A size in bytes, a time in ms, or a switch. */
-export type GuessedValue = number | boolean;
+/** A size in bytes, a time in ms, a switch, a keyword, or the name of an element. */
+export type GuessedValue = number | boolean | string | Ref;
+
+/** For a question that is answered by selecting one of a few values. */
+export interface Choice {
+  /** What was counted, and the condition for the cautious value, as sentences begin. */
+  readonly counted: string;
+  otherwise(cluster: Cluster): string;
+  /** Each `text` is a value as a user would type it. */
+  options(cluster: Cluster): readonly { readonly label: string; readonly text: string }[];
+}
 
 export interface Guess<E extends GuessedElement = GuessedElement> {
   readonly attribute: string;
@@ -26,11 +38,12 @@ export interface Guess<E extends GuessedElement = GuessedElement> {
   readonly about: 'memory' | 'survival' | 'time';
   /** The elements that can state the attribute. They are all of one kind. */
   elements(cluster: Cluster): readonly E[];
-  cautious?(element: E): GuessedValue;
+  cautious?(element: E, cluster: Cluster): GuessedValue | undefined;
+  readonly choice?: Choice;
   /** In place of a cautious value: services from a copy wait for the virtual machine that is back last. */
   readonly waitsForLastMachine?: true;
-  /** For an attribute without a default: what is counted in its place, and a value that has the same effect. */
-  readonly counted?: { readonly text: string; value(element: E): GuessedValue };
+  /** For a size without a default: what is counted in its place, and a size that has the same effect. */
+  readonly counted?: { readonly text: string; value(element: E): number };
   /** `does` is `does` or `do`, to go with the names. */
   question(names: string, does: string): string;
 }
@@ -50,6 +63,19 @@ function poolsInRacks(cluster: Cluster): readonly Storage[] {
     .filter(({ racks, faultDomains }) => racks ?? faultDomains)
     .filter(({ volumes }) => volumes.every(({ disk }) => disk.values.resiliency !== 'four_copies'))
     .map(({ storage }) => storage);
+}
+
+/** Returns the site whose loss takes the most votes, as one of its nodes names it. */
+function largestSite(cluster: Cluster): Ref | undefined {
+  const sites = cluster.nodes.all.flatMap(
+    ({ values }) => values.site ?? cluster.racks.get(values.rack?.key)?.values.site ?? [],
+  );
+  return [...groupBy(sites, ({ key }) => key).values()].toSorted((left, right) => right.length - left.length)[0]?.[0];
+}
+
+/** Windows 11 requires a TPM (Microsoft, "Windows 11 requirements"), and only generation 2 can have one. */
+function needsTpm({ values }: VirtualMachine): boolean {
+  return values.generation === 2 && /\bwin(?:dows)?\s*11\b/i.test(values.guest_os ?? '');
 }
 
 const minute = durationUnits.m;
@@ -80,7 +106,47 @@ export const guesses: readonly Guess[] = [
     about: 'survival',
     elements: poolsInRacks,
     cautious: () => false,
+    choice: {
+      counted: 'We counted on that',
+      otherwise: () => 'If not',
+      options: () => [
+        { label: 'Yes', text: 'true' },
+        { label: 'No', text: 'false' },
+      ],
+    },
     question: (names, does) => `${capitalised(does)} ${names} keep the copies of the data in different racks?`,
+  }),
+  guess({
+    attribute: 'witness_site',
+    about: 'survival',
+    elements: (cluster) => (missingSites(cluster).witness === undefined ? [] : present(cluster.settings)),
+    cautious: (_, cluster) => largestSite(cluster),
+    choice: {
+      counted: 'We counted on a third site',
+      otherwise: (cluster) => `If it is in ${largestSite(cluster)?.name ?? 'one of the sites'}`,
+      options: ({ sites }) => [
+        ...sites.all.map(({ name }) => ({ label: name, text: name })),
+        { label: 'Another Site', text: '' },
+      ],
+    },
+    question: () => 'In which site is the file share witness?',
+  }),
+  guess({
+    attribute: 'virtual_tpm',
+    about: 'survival',
+    elements: (cluster) =>
+      isAtLeast(cluster.version, '2016') ? initiallyRunningMachines(cluster).filter(needsTpm) : [],
+    cautious: () => 'local',
+    choice: {
+      counted: 'Windows 11 needs a virtual TPM, and we counted on none',
+      otherwise: () => 'If only one node has its certificates',
+      options: () => [
+        { label: 'Every Node', text: 'shared' },
+        { label: 'Only the Owner', text: 'local' },
+        { label: 'There Is No TPM', text: 'off' },
+      ],
+    },
+    question: (names) => `Which nodes have the certificates for the virtual TPM of ${names}?`,
   }),
   guess({
     attribute: 'boot_time',
@@ -124,6 +190,8 @@ export const guesses: readonly Guess[] = [
 export interface OpenGuess {
   readonly guess: Guess;
   readonly elements: readonly GuessedElement[];
+  /** For a size: the part of the way from the counted to the cautious value that is tried. Left out: all of it. */
+  readonly share?: number;
 }
 
 /** Returns the value that answers are calculated with. */
@@ -132,8 +200,20 @@ export function countedValue({ attribute, counted }: Guess, element: GuessedElem
   return typeof value === 'number' || typeof value === 'boolean' ? value : (counted?.value(element) ?? 0);
 }
 
-function isOptimistic(row: Guess, element: GuessedElement): boolean {
-  const cautious = row.cautious?.(element);
+/** Returns the value that is tried. A part of the way to a cautious size is rounded up to whole GB. */
+export function triedValue(
+  cluster: Cluster,
+  { guess: row, share }: OpenGuess,
+  element: GuessedElement,
+): GuessedValue | undefined {
+  const cautious = row.cautious?.(element, cluster);
+  if (share === undefined || typeof cautious !== 'number') return cautious;
+  const counted = Number(countedValue(row, element));
+  return Math.min(cautious, Math.ceil((counted + share * (cautious - counted)) / sizeUnits.GB) * sizeUnits.GB);
+}
+
+function isOptimistic(cluster: Cluster, row: Guess, element: GuessedElement): boolean {
+  const cautious = row.cautious?.(element, cluster);
   const counted = countedValue(row, element);
   return typeof cautious === 'number' ? cautious > Number(counted) : cautious !== counted;
 }
@@ -143,7 +223,7 @@ export function openGuesses(cluster: Cluster): readonly OpenGuess[] {
   return guesses.flatMap((row) => {
     const elements = row
       .elements(cluster)
-      .filter((element) => isOptimistic(row, element) && !isStated(cluster, element, row.attribute));
+      .filter((element) => isOptimistic(cluster, row, element) && !isStated(cluster, element, row.attribute));
     return elements.length > 0 ? { guess: row, elements } : [];
   });
 }

@@ -23,8 +23,8 @@ export type Consequence =
   | { readonly kind: 'down'; readonly outcome: Outcome }
   /** The worst miss comes first. */
   | { readonly kind: 'missed'; readonly misses: readonly [CautiousMiss, ...CautiousMiss[]] }
-  /** `count` nodes are too few. `needed` is set if it is known how many are enough. */
-  | { readonly kind: 'nodes'; readonly count: number; readonly needed?: number | undefined };
+  /** `count` nodes are too few. */
+  | { readonly kind: 'nodes'; readonly count: number };
 
 export interface GuessQuestion extends OpenGuess {
   readonly kind: 'guess';

@@ -27,6 +27,25 @@ function* neededTogether(all: readonly OpenGuess[], ofAll: Consequence, trial: T
   }));
 }
 
+/** Each halves the range in which the answer breaks. */
+const halvings = 3;
+
+/** Looks for a smaller size that already breaks the answer, so that nobody dismisses the question as far-fetched. */
+function* withSmallestSize(question: GuessQuestion, parts: readonly Trial[]): Work<GuessQuestion> {
+  if (question.guess.about !== 'memory') return question;
+  let smallest = question;
+  let harmless = 0;
+  for (let step = 0; step < halvings; step++) {
+    const share = (harmless + (smallest.share ?? 1)) / 2;
+    const smaller = { ...question, share };
+    let consequence: Consequence | undefined;
+    for (const trial of parts) consequence ??= yield* trial([smaller]);
+    if (consequence) smallest = { ...smaller, consequence };
+    else harmless = share;
+  }
+  return smallest;
+}
+
 /**
  * Tries all guesses at once on each part of an answer. Where that breaks it, each is tried alone. Returns the guesses that
  * break the answer alone or, if there are none, those that do so together.
@@ -47,5 +66,9 @@ export function* decisiveGuesses(
     }
     if (alone.size + together.length === 0) together = yield* neededTogether(undecided, ofAll, trial);
   }
-  return alone.size > 0 ? all.flatMap((open) => alone.get(open) ?? []) : together;
+  if (alone.size === 0) return together;
+  const questions: GuessQuestion[] = [];
+  for (const question of all.flatMap((open) => alone.get(open) ?? []))
+    questions.push(yield* withSmallestSize(question, parts));
+  return questions;
 }

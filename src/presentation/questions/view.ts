@@ -1,6 +1,6 @@
 /** An open question in words, with the form for its answer. */
 import { formatFailed, formatServices } from '../../analysis/failures/wording';
-import { countedValue, type GuessedValue } from '../../analysis/questions/guesses';
+import { type Choice, countedValue, type GuessedValue, triedValue } from '../../analysis/questions/guesses';
 import type {
   CautiousMiss,
   Consequence,
@@ -35,12 +35,7 @@ function describeMiss({ result, figure, fault, option }: CautiousMiss): string {
 /** Returns the end of a sentence that begins with a condition. */
 function describeConsequence(consequence: Consequence): string {
   if (consequence.kind === 'missed') return describeMiss(consequence.misses[0]);
-  if (consequence.kind === 'nodes') {
-    const { count, needed } = consequence;
-    return needed === undefined
-      ? `${formatCount(count, 'node')} would not be enough.`
-      : `you would need ${formatCount(needed, 'node')}.`;
-  }
+  if (consequence.kind === 'nodes') return `${formatCount(consequence.count, 'node')} would not be enough.`;
   const { down, faults } = consequence.outcome;
   if (faults.length === 0) return `${formatServices(down)} would not start.`;
   return `${formatServices(down)} would stay down after the loss of ${formatList(faults.map(formatFailed))}.`;
@@ -60,7 +55,7 @@ function formatValues(
   const type = element && attributeSchema(blocks[element.kind], guess.attribute)?.type;
   const format = (value: GuessedValue): string => {
     if (type === 'size') return formatMemory(Number(value) / bytesPerMb);
-    return type === 'duration' ? formatDuration(Number(value)) : String(value);
+    return formatDuration(Number(value));
   };
   return distinct(
     distinct(values)
@@ -75,7 +70,11 @@ function formatRange([first = '', ...others]: readonly string[]): string {
 
 type Details = Pick<QuestionView, 'reason' | 'advice' | 'form'>;
 
-function valueDetails(question: GuessQuestion, kind: string): Details {
+function adviceOf({ guess, elements }: GuessQuestion, kind: string): string {
+  return `Set ${guess.attribute} in ${elements.length === 1 ? 'the' : 'each'} ${kind}.`;
+}
+
+function valueDetails(cluster: Cluster, question: GuessQuestion, kind: string): Details {
   const { guess, elements, triedOn = elements, consequence } = question;
   const counted = formatValues(
     question,
@@ -83,7 +82,7 @@ function valueDetails(question: GuessQuestion, kind: string): Details {
   );
   const cautious = formatValues(
     question,
-    triedOn.flatMap((element) => guess.cautious?.(element) ?? []),
+    triedOn.flatMap((element) => triedValue(cluster, question, element) ?? []),
   );
   const today = guess.counted?.text ?? formatRange(counted);
   const isOneValue = !guess.counted && counted.length === 1;
@@ -93,7 +92,7 @@ function valueDetails(question: GuessQuestion, kind: string): Details {
       `With ${formatRange(cautious)}${describeTogether(question)},`,
       describeConsequence(consequence),
     ),
-    advice: `Set ${guess.attribute} in ${elements.length === 1 ? 'the' : 'each'} ${kind}.`,
+    advice: adviceOf(question, kind),
     form: {
       kind: 'value',
       value: isOneValue ? today : '',
@@ -103,11 +102,11 @@ function valueDetails(question: GuessQuestion, kind: string): Details {
   };
 }
 
-function switchDetails(question: GuessQuestion, kind: string): Details {
+function choiceDetails(cluster: Cluster, question: GuessQuestion, choice: Choice, kind: string): Details {
   return {
-    reason: `We counted on that. If not${describeTogether(question)}, ${describeConsequence(question.consequence)}`,
-    advice: `Set ${question.guess.attribute} to true or false in ${question.elements.length === 1 ? 'the' : 'each'} ${kind}.`,
-    form: { kind: 'switch' },
+    reason: `${choice.counted}. ${choice.otherwise(cluster)}${describeTogether(question)}, ${describeConsequence(question.consequence)}`,
+    advice: adviceOf(question, kind),
+    form: { kind: 'choice', options: choice.options(cluster) },
   };
 }
 
@@ -121,14 +120,13 @@ function domainDetails(question: GuessQuestion): Details {
   };
 }
 
-function detailsOf(question: GuessQuestion, kind: string): Details {
-  const { guess, elements } = question;
-  if (guess.waitsForLastMachine) return domainDetails(question);
-  const isSwitch = elements.some((element) => typeof countedValue(guess, element) === 'boolean');
-  return isSwitch ? switchDetails(question, kind) : valueDetails(question, kind);
+function detailsOf(cluster: Cluster, question: GuessQuestion, kind: string): Details {
+  const { waitsForLastMachine, choice } = question.guess;
+  if (waitsForLastMachine) return domainDetails(question);
+  return choice ? choiceDetails(cluster, question, choice, kind) : valueDetails(cluster, question, kind);
 }
 
-function guessView(question: GuessQuestion): QuestionView {
+function guessView(cluster: Cluster, question: GuessQuestion): QuestionView {
   const { guess, elements } = question;
   const names = elements.map(({ name }) => name);
   const kind = elements[0]?.kind ?? '';
@@ -137,7 +135,7 @@ function guessView(question: GuessQuestion): QuestionView {
     kind,
     names,
     question: guess.question(formatSome(names), names.length === 1 ? 'does' : 'do'),
-    ...detailsOf(question, kind),
+    ...detailsOf(cluster, question, kind),
   };
 }
 
@@ -157,7 +155,7 @@ function subnetView({ sites }: Cluster, { elements }: SubnetQuestion): QuestionV
 /** A question that several answers have is asked once. */
 export function questionViews(cluster: Cluster, questions: readonly OpenQuestion[]): readonly QuestionView[] {
   const views = questions.map((question) =>
-    question.kind === 'guess' ? guessView(question) : subnetView(cluster, question),
+    question.kind === 'guess' ? guessView(cluster, question) : subnetView(cluster, question),
   );
   return unique(views, ({ kind, attribute }) => `${kind} ${attribute}`);
 }

@@ -50,7 +50,7 @@ export function answerEdits(design: Design, answer: QuestionAnswer): FormEdit {
     case 'setValue':
       return answerWithValue(design, open, texts[0] ?? '');
     case 'keepValue':
-      return { edits: answerAsCounted(open) };
+      return open.guess.choice ? planOutdated : { edits: answerAsCounted(open) };
     case 'selectComputers':
       return { edits: listDomainControllers(design, texts) };
     case 'noDomain':

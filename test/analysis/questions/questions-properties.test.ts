@@ -7,6 +7,7 @@ import { bytesPerMb, recommendedReserve } from '../../../src/model/memory';
 import { isPool } from '../../../src/model/pools';
 import { type AnyElement, isStated } from '../../../src/model/stated';
 import { answerEdits } from '../../../src/server/features/questions';
+import { present } from '../../../src/util/arrays';
 import { designOf, editedDesign } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
 import { answersOf, guessingDesign, type GuessingOptions, poolInRacks } from '../../support/questions';
@@ -22,6 +23,10 @@ const anyShortage = fc.oneof<fc.Arbitrary<GuessingOptions>[]>(
   fc.record({ appRto: seconds(420, 620) }),
   fc.record({ sqlRto: seconds(50, 140) }),
   fc.record({ nameRto: seconds(30, 1500) }),
+  fc.constantFrom(
+    { witness: '//Files/Witness', disasterRto: '30m' },
+    { web: 'generation = 2  guest_os = "Windows 11"' },
+  ),
 );
 
 const anyTightDesign = fc
@@ -54,8 +59,12 @@ function withCautiousText(design: Design): Design {
     ...virtualMachines.all.flatMap((machine) => {
       const { memory = 0, maximum_memory = 0 } = machine.values;
       const demand = maximum_memory > memory && { memory_demand: size(Math.min(2 * memory, maximum_memory)) };
-      return write(machine, { boot_time: '3m', ...demand });
+      const tpm = machine.values.guest_os === 'Windows 11' && { virtual_tpm: 'local' };
+      return write(machine, { boot_time: '3m', ...demand, ...tpm });
     }),
+    ...(cluster.quorum?.values.witness?.text === '//Files/Witness' ? present(cluster.settings) : []).flatMap(
+      (settings) => write(settings, { witness_site: 'East' }),
+    ),
     ...storages.all
       .filter(isPool)
       .filter(() => disks.all.every(({ values }) => values.resiliency !== 'four_copies'))
@@ -67,6 +76,9 @@ function withCautiousText(design: Design): Design {
       .flatMap((name) => write(name, { reconnect_time: '20m' })),
   ]);
 }
+
+/** The choices that have the same effect as what is counted. */
+const asCounted: Readonly<Record<string, string>> = { rack_aware: 'true', witness_site: '', virtual_tpm: 'off' };
 
 describe.each([
   ['with little to spare', anyTightDesign, 120],
@@ -87,10 +99,11 @@ describe.each([
   it('no longer has a question that was answered', () => {
     const losesQuestion = (text: string): void => {
       const design = designOf(text);
-      const actions = { value: 'keepValue', switch: 'keepValue', computers: 'noDomain', sites: 'setSites' } as const;
+      const actions = { value: 'keepValue', choice: 'setValue', computers: 'noDomain', sites: 'setSites' } as const;
       const today = answersOf(design.cluster);
       for (const question of [...today.ofSurvival, ...today.ofTargets]) {
-        const change = answerEdits(design, { ...question, action: actions[question.form.kind], texts: [] });
+        const texts = present(asCounted[question.attribute]);
+        const change = answerEdits(design, { ...question, action: actions[question.form.kind], texts });
         const after = answersOf(editedDesign(design, 'edits' in change ? change.edits : []).cluster);
         const askedAgain = [...after.ofSurvival, ...after.ofTargets]
           .filter(({ kind, attribute }) => kind === question.kind && attribute === question.attribute)

@@ -16,6 +16,8 @@ const growing = guessingDesign({ webGb: 48, maximumGb: 200 });
 const slowBoot = guessingDesign({ webRto: '7m' });
 const slowTogether = guessingDesign({ appRto: '9m' });
 const unplaced = guessingDesign().replaceAll(/(\/24") {2}site = \w+/g, '$1');
+const shareWitness = guessingDesign({ witness: '//Files/Witness', disasterRto: '30m' });
+const desktop = guessingDesign({ web: 'generation = 2  guest_os = "Windows 11 Enterprise"' });
 const lateMail = tieredDesign({ gold: 'rto = 15m  disaster_rto = 620m  disaster_rpo = 1d' });
 
 describe('the open questions of targets', () => {
@@ -31,6 +33,8 @@ describe('the open questions of targets', () => {
     ['two guesses that only matter together', slowTogether, ['boot_time APP', 'online_time Ledger']],
     ['SQL Server', guessingDesign({ sqlRto: '90s' }), ['online_time Instance']],
     ['a name that changes its subnet', guessingDesign({ nameRto: '5m' }), ['reconnect_time Listener']],
+    ['a file share witness without a site', shareWitness, ['witness_site C']],
+    ['a guest that needs a TPM', desktop, ['virtual_tpm WEB']],
     ['subnets without a site', unplaced, ['site EastLAN,WestLAN']],
     ['a virtual machine that is restored later', lateMail, ['domain_controllers C']],
     ['restores that are all in time', tieredDesign(), []],
@@ -42,7 +46,8 @@ describe('the open questions of targets', () => {
   it.each([
     [/^How long does WEB need to boot\? We counted 1 min\. With 3 min, WEB would be down for 7 min 41 s after the loss of E\. Its target is 7 min\.$/, slowBoot],
     [/With 3 min, and with a cautious answer to the other question, APP would be down/, slowTogether],
-    [/We counted the startup memory\. With 96 GB, \w+ would stay down/, growing],
+    [/We counted 2 GB\. With 3 GB, \w+ would stay down/, full],
+    [/We counted the startup memory\. With 82 GB, \w+ would stay down/, growing],
     [/^Which computers are your domain controllers\? If the domain had to wait for MAIL, Shop would be down for 10 h/, lateMail],
   ])('says %s', (expected, text) => {
     expect(answersOf(clusterOf(text)).ofTargets.map(describeQuestion)[0]).toMatch(expected);
@@ -79,6 +84,8 @@ describe('an answer', () => {
     ['setValue', ['2.5'], /defaults \{\s+node \{ memory_reserve = 2.5GB \}/, full],
     ['setValue', ['90 s'], /virtual_machine WEB \{.*boot_time = 90s/, slowBoot],
     ['setValue', ['40'], /virtual_machine WEB \{.*memory_demand = 40GB/, growing],
+    ['setValue', [''], /witness_site = Elsewhere[^]*\nsite Elsewhere\n/, shareWitness],
+    ['setValue', ['shared'], /virtual_machine WEB \{.*virtual_tpm = shared/, desktop],
     ['keepValue', [], /memory_demand = 39321MB/, growing],
     ['selectComputers', ['DB'], /domain_controllers = \[DB\]/, lateMail],
     ['noDomain', [], /domain_controllers = \[\]/, lateMail],
