@@ -1,10 +1,12 @@
 /** Phrases that every verdict shares: how faults are named, and what a verdict leaves out or assumes. */
 import type { Fault } from '../analysis/failures/faults';
-import { stoppedMachines, type Service } from '../analysis/failures/services';
+import { initiallyRunningMachines, stoppedMachines, type Service } from '../analysis/failures/services';
 import { formatServiceCount, formatServiceNames } from '../analysis/failures/wording';
 import { writeDuration } from '../language/schema/units';
 import type { Cluster } from '../model/cluster';
-import { formatMemory, machineMb } from '../model/memory';
+import type { VirtualMachine } from '../model/elements';
+import { bytesPerMb, formatMemory, machineMb } from '../model/memory';
+import type { QuestionView } from '../protocol/questions';
 import type { TimedAction } from '../run/input';
 import { formatCount } from '../util/text';
 
@@ -38,11 +40,26 @@ export function describeUnprotected(services: readonly Service[], machineNoun?: 
   return `, except ${formatServiceCount(services, machineNoun)} that ${verb} not protected: ${formatServiceNames(services)}`;
 }
 
-/** Says which memory a verdict does not count: that of virtual machines that do not run. */
-export function describeUncountedMemory(cluster: Cluster): readonly string[] {
+/** Says how much more memory running virtual machines without a `memory_demand` can take than a verdict counts. */
+function describeDynamicMemory(cluster: Cluster): readonly string[] {
+  const extraOf = ({ values: { memory = 0, maximum_memory = 0, memory_demand } }: VirtualMachine): number =>
+    memory_demand === undefined ? maximum_memory - memory : 0;
+  const growing = initiallyRunningMachines(cluster).filter((machine) => extraOf(machine) > 0);
+  if (growing.length === 0) return [];
+  const extraMb = growing.reduce((sum, machine) => sum + extraOf(machine), 0) / bytesPerMb;
+  const counts =
+    growing.length === 1 ? 'has dynamic memory and counts with its' : 'have dynamic memory and count with their';
+  return [
+    `${formatCount(growing.length, 'virtual machine')} ${counts} startup memory; up to ${formatMemory(extraMb)} more can be in use.`,
+  ];
+}
+
+/** Says which memory a verdict does not count: that of virtual machines that do not run, and dynamic memory that no question is about. */
+export function describeUncountedMemory(cluster: Cluster, questions: readonly QuestionView[] = []): readonly string[] {
   const stopped = stoppedMachines(cluster);
   const memory = formatMemory(stopped.reduce((sum, machine) => sum + machineMb(machine), 0));
   const [does, needs] = stopped.length === 1 ? ['does', 'it needs'] : ['do', 'they need'];
   const sentence = `${formatCount(stopped.length, 'virtual machine')} ${does} not run: started, ${needs} another ${memory}.`;
-  return stopped.length > 0 ? [sentence] : [];
+  const isAsked = questions.some(({ attribute }) => attribute === 'memory_demand');
+  return [...(stopped.length > 0 ? [sentence] : []), ...(isAsked ? [] : describeDynamicMemory(cluster))];
 }

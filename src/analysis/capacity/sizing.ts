@@ -6,7 +6,10 @@ import type { FaultKind } from '../../model/kinds';
 import { bytesPerMb, machineMb, recommendedReserve, serverMemoryGb } from '../../model/memory';
 import { logicalProcessorsOf, processorLimitOf, ratioFor, usualPerCore } from '../../model/processors';
 import { initiallyRunningMachines } from '../failures/services';
+import { FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
+import type { ApplicationLoss } from '../tolerance/application-losses';
+import { verifyTolerance } from '../tolerance/verify';
 import { findRemarks, type Remarks } from './decisive';
 import { nodeSizeOf, withOneMoreNode } from './equal-nodes';
 import { hostsNeeded, type HostsNeeded, type SizingRequest } from './hosts-needed';
@@ -64,6 +67,17 @@ export interface Sizing {
    * design, or one more. Undefined if there is none.
    */
   readonly countAsPlaced: number | undefined;
+  /** The applications that stay down after a loss that all roles survive. More nodes do not help them. */
+  readonly applicationLosses: readonly ApplicationLoss[];
+}
+
+function* findApplicationLosses(
+  cluster: Cluster,
+  kinds: readonly FaultKind[],
+): Generator<Progress, readonly ApplicationLoss[], undefined> {
+  if (cluster.applications.all.length === 0) return [];
+  const request = { failures: 1, kinds, ordered: false };
+  return (yield* verifyTolerance(new FailureSimulator(cluster), request)).applicationLosses;
 }
 
 function* findCountAsPlaced(
@@ -93,7 +107,8 @@ export function* sizeCluster(
   const shortages = resourceShortages(cluster, demandTotalsOf(cluster), { ...tolerance, ...allowed });
   const needed = yield* hostsNeeded(cluster, request);
   const countAsPlaced = yield* findCountAsPlaced(cluster, needed, !limit && shortages.length === 0);
-  return { needed, limit, shortages, countAsPlaced };
+  const applicationLosses = yield* findApplicationLosses(cluster, needed.kinds);
+  return { needed, limit, shortages, countAsPlaced, applicationLosses };
 }
 
 export interface ExplainedSizing extends Sizing {

@@ -12,6 +12,7 @@ import {
 import { tooSmallDisks } from '../../analysis/capacity/storage';
 import { isTested, spreadKinds } from '../../analysis/capacity/tolerance';
 import { isLoadKnown, isStorageSized, storageGaps, uncountedIn } from '../../analysis/capacity/uncounted';
+import { possibleFaults } from '../../analysis/failures/faults';
 import { servicesOf } from '../../analysis/failures/services';
 import type { Progress } from '../../analysis/progress';
 import { capacityQuestions } from '../../analysis/questions/capacity';
@@ -22,6 +23,7 @@ import type { QuestionView } from '../../protocol/questions';
 import { distinct } from '../../util/arrays';
 import { capitalised, countOf, formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { questionViews } from '../questions/view';
+import { describeApplicationLosses } from '../tolerance/design-verdict';
 import { describeCorrections, describeSmallDisks, remarksOf } from './remarks';
 import { areSitesAlike, buyingSites, formatToBuy } from './resources';
 import {
@@ -189,11 +191,13 @@ export function sizingVerdict(cluster: Cluster, sizing: Sizing, verb: OwnVerb = 
   if (servicesOf(cluster).length === 0 && isEnoughToday(sizing))
     return { state: 'pending', title: 'Nothing to size yet', detail: 'The design has no roles yet.' };
   const isShort = (needed.count ?? Infinity) > (cluster.nodes.all.length || needed.built.nodes.all.length);
-  const isComplete = !isShort && keepsAll(needed) && hasEnoughStorage(needed) && isLoadKnown(cluster);
+  const [ofApplications] = describeApplicationLosses({ ...sizing, faults: possibleFaults(cluster, needed.kinds) });
+  const isComplete =
+    !isShort && !ofApplications && keepsAll(needed) && hasEnoughStorage(needed) && isLoadKnown(cluster);
   return {
     state: isEnoughToday(sizing) ? (isComplete && isTested(cluster, needed) ? 'online' : 'pending') : 'failed',
     title: describeNeed(needed),
-    detail: describeOutcome(cluster, sizing, verb),
+    detail: paragraph(describeOutcome(cluster, sizing, verb), ofApplications && `But ${ofApplications}.`),
   };
 }
 

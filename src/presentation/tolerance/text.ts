@@ -211,7 +211,7 @@ export function verificationText(
       ...(isBlamedOnBalancer
         ? [assumed('The load balancer moves virtual machines off full nodes every 30 minutes (auto_balancer_mode).')]
         : []),
-      ...describeUncountedMemory(cluster).map(assumed),
+      ...describeUncountedMemory(cluster, questions).map(assumed),
       ...untestedFailures(untested),
       ...(isChecked ? undeclaredFailures(cluster, kinds) : []),
     ]),

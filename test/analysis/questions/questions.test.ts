@@ -245,6 +245,12 @@ describe('reconnect_time', () => {
 });
 
 describe('an application that stays down while every role runs', () => {
+  it('is named by capacity', async () => {
+    const text = `${tieredDesign().replace('WEB and DB', 'WEB and S1')}server S1\n`;
+    const { stdout } = await run(['capacity', '-', '--no-alternatives', '--kinds', 'node,server'], text);
+    expect(stdout).toMatch(/survives any one node or server\. But Shop stays down after the loss of S1\./);
+  });
+
   // prettier-ignore
   it.each([
     ['S1', '--kinds node', 0, /^C survives any one node\.\n/],

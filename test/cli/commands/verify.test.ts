@@ -122,6 +122,16 @@ describe('hacluster verify', () => {
     expect([status, stdout.slice(0, opening.length)]).toEqual([1, opening]);
   });
 
+  it('names dynamic memory that it has no reason to ask about', async () => {
+    const text = `cluster C { version = "2022"  quorum { witness = "account" } }
+      node A { memory = 128GB }
+      node B { memory = 128GB }
+      group RDS { virtual_machine RDS { memory = 8GB  maximum_memory = 200GB } }`;
+    expect((await run(['verify', '-'], text)).stdout).toMatch(
+      /^C survives any one node\.\n[^]*counts with its startup memory; up to 192 GB more can be in use/,
+    );
+  });
+
   it('asks about dynamic memory that would not fit', async () => {
     const growing = soundDesign.replace('memory        = 2GB', 'memory = 2GB  maximum_memory = 6GB');
     expect((await run(['verify', put(folder, 'growing.hacluster', growing)])).stdout).toMatch(
