@@ -1,7 +1,8 @@
-import { mkdirSync, realpathSync, symlinkSync } from 'node:fs';
+import { mkdirSync, realpathSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { designInFolders, isInFolder, resolveFolder } from '../../../src/cli/io/folders';
+import { linkFolder } from '../../support/links';
 import { put, temporaryFolder } from '../run';
 
 const rows = String.raw`
@@ -30,13 +31,15 @@ it.each(rows)('on %s, %s contains %s: %s', (system, folder, file, expected) => {
 
 const root = realpathSync(temporaryFolder());
 
-it('on a drive whose paths the system cannot resolve, designs are read, but no link leads out of the folder', () => {
+it('on a drive whose paths the system cannot resolve, designs are read, but no link leads out of the folder', ({
+  skip,
+}) => {
   const inRoot = (name: string): string => path.join(root, name);
   for (const name of ['designs', 'private']) {
     mkdirSync(inRoot(name));
     put(root, `${name}/a.hacluster`, '');
   }
-  symlinkSync(inRoot('private'), inRoot('designs/link'), 'junction');
+  skip(!linkFolder(inRoot('private'), inRoot('designs/link')), 'the file system has no links');
   const native = vi.spyOn(realpathSync, 'native').mockImplementation(() => {
     throw Object.assign(new Error('illegal operation on a directory'), { code: 'EISDIR' });
   });

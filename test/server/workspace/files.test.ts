@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -8,6 +8,7 @@ import { removeTree } from '../../../scripts/lib/file-tree.mjs';
 import { noFiles, type FileReader } from '../../../src/server/workspace/files';
 import { includedUriOf } from '../../../src/server/workspace/includes';
 import { fileUriOfPath, nodeFiles, pathOfFileUri } from '../../../src/server/workspace/node-files';
+import { linkFolder } from '../../support/links';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-'));
 const folderUri = pathToFileURL(folder).href;
@@ -31,7 +32,7 @@ put('parts/deep/disks.hacluster', '');
 put('parts/notes.txt', '');
 put('node_modules/x/a.hacluster', '');
 put('.git/a.hacluster', '');
-symlinkSync(folder, path.join(folder, 'parts', 'round'), 'junction');
+linkFolder(folder, path.join(folder, 'parts', 'round'));
 
 const files = nodeFiles(noFiles);
 
