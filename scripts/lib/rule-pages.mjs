@@ -22,7 +22,8 @@ function section(text, heading) {
 function readPage(file) {
   const text = readFileSync(inProject(`${folder}/${file}`), 'utf8');
   const [, code = '', finds = '', severity = ''] = /^# (\S+)\n\n([^\n]+)\n\nSeverity: (\w+)/.exec(text) ?? [];
-  return { file, code, finds, severity, why: section(text, 'Why it matters'), fix: section(text, 'How to fix it') };
+  const why = section(text, 'Why it matters');
+  return { file, code, finds, severity, why, fix: section(text, 'How to fix it'), text };
 }
 
 /** Returns all pages, sorted by code. */
@@ -49,10 +50,28 @@ function indexText(pages) {
 /** Links do not work outside the pages, so only their text is kept. */
 const withoutLinks = (text) => text.replace(/\[([^\]]*)\]\([^)]*\)/g, '$1');
 
+/** Only an address on the web is kept. */
+function sourceOf(line) {
+  return { title: withoutLinks(line.replace(/^- /, '')), url: /\]\((https:.*)\)/.exec(line)?.[1] ?? '' };
+}
+
+/** Returns the parts of a page that the command line shows. */
+function pageTexts({ code, finds, why, fix, text }) {
+  return {
+    code,
+    finds,
+    severity: /^Severity: ([^[\n]*)/m.exec(text)?.[1].trim() ?? '',
+    why: withoutLinks(why),
+    fix: withoutLinks(fix),
+    example: /^```diff\n([^]*?)^```/m.exec(text)?.[1] ?? '',
+    sources: section(text, 'Sources').split('\n').filter(Boolean).map(sourceOf),
+  };
+}
+
 /** Returns the generated files, with paths relative to the project. */
 export function filesFromRulePages() {
   const pages = readRulePages();
-  const texts = pages.map(({ code, finds, why, fix }) => ({ code, finds, help: withoutLinks(`${why}\n\n${fix}`) }));
+  const texts = pages.map(pageTexts);
   return [
     { path: index, text: indexText(pages) },
     { path: 'src/checks/rule-pages.json', text: `${JSON.stringify(texts, undefined, 2)}\n` },

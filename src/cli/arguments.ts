@@ -34,18 +34,35 @@ import {
 
 type OnCall = (call: Call) => void;
 
-const filesArgument = ['<files...>', 'design files; - reads standard input'] as const;
+const pathsArgument = [
+  '[paths...]',
+  'design files or folders (default: the current folder); - reads standard input',
+] as const;
 const fileArgument = ['<file>', 'design file; - reads standard input'] as const;
+
+function orCurrentFolder(paths: readonly string[]): readonly string[] {
+  return paths.length > 0 ? paths : ['.'];
+}
 
 function addCheck(program: Command, onCall: OnCall): void {
   program
     .command('check')
     .description('check designs and list the findings')
-    .argument(...filesArgument)
+    .argument(...pathsArgument)
     .addOption(formatOption(['text', 'json', 'sarif']))
     .option('--max-warnings <count>', 'exit with status 1 if there are more warnings than this', wholeNumber)
     .action((files: string[], { format, maxWarnings }: Pick<CheckCall, 'format'> & { maxWarnings?: number }) => {
-      onCall({ command: 'check', files, format, maxWarnings });
+      onCall({ command: 'check', files: orCurrentFolder(files), format, maxWarnings });
+    });
+}
+
+function addExplain(program: Command, onCall: OnCall): void {
+  program
+    .command('explain')
+    .description('explain a rule: why it matters, and how to fix its findings')
+    .argument('<code>', 'code of a finding, for example network/single-path')
+    .action((code: string) => {
+      onCall({ command: 'explain', code });
     });
 }
 
@@ -68,7 +85,10 @@ function addFormat(program: Command, onCall: OnCall): void {
   program
     .command('format')
     .description('print designs in the standard layout')
-    .argument(...filesArgument)
+    .argument(
+      '[paths...]',
+      'design files; with --check or --write also folders (default for --check: the current folder); - reads standard input',
+    )
     .addOption(formatOption(['text', 'json']))
     .addOption(
       new Option('--check', 'only list the files that would change; exit with status 1 if there are any').conflicts(
@@ -76,10 +96,26 @@ function addFormat(program: Command, onCall: OnCall): void {
       ),
     )
     .option('--write', 'write the changes to the files')
-    .action((files: string[], options: Pick<FormatCall, 'format'> & { check?: true; write?: true }) => {
-      const mode = options.write ? 'write' : options.check ? 'check' : 'print';
-      onCall({ command: 'format', files, format: options.format, mode });
-    });
+    .addOption(
+      new Option('-o, --output <file>', 'write to a file instead of standard output').conflicts(['check', 'write']),
+    )
+    .action(
+      (
+        files: string[],
+        options: Pick<FormatCall, 'format' | 'output'> & { check?: true; write?: true },
+        command: Command,
+      ) => {
+        if (files.length === 0 && !options.check) command.error('error: name the design to format, or add --check');
+        const mode = options.write ? 'write' : options.check ? 'check' : 'print';
+        onCall({
+          command: 'format',
+          files: orCurrentFolder(files),
+          format: options.format,
+          mode,
+          output: options.output,
+        });
+      },
+    );
 }
 
 interface SimulateOptions extends Pick<SimulateCall, 'format'> {
@@ -92,7 +128,7 @@ interface SimulateOptions extends Pick<SimulateCall, 'format'> {
 function addSimulate(program: Command, onCall: OnCall): void {
   program
     .command('simulate')
-    .description('simulate a scenario or actions, and print the events with their causes')
+    .description('simulate a scenario or actions, and print the result and what led to it')
     .argument(...fileArgument)
     .addOption(formatOption(['text', 'json']))
     .option('--scenario <name>', 'name of a scenario in the design')
@@ -108,13 +144,13 @@ function addTest(program: Command, onCall: OnCall): void {
   program
     .command('test')
     .description('run all scenarios and check their expectations')
-    .argument(...filesArgument)
+    .argument(...pathsArgument)
     .addOption(formatOption(['text', 'json']))
     .addOption(new Option('--reporter <reporter>', 'report for a CI server').choices(['junit']))
     .option('--strict', 'also exit with status 1 if a scenario is not tested, or there is no expectation')
     .action(
       (files: string[], { format, reporter, strict }: Pick<TestCall, 'format' | 'strict'> & { reporter?: 'junit' }) => {
-        onCall({ command: 'test', files, format: reporter ?? format, strict });
+        onCall({ command: 'test', files: orCurrentFolder(files), format: reporter ?? format, strict });
       },
     );
 }
@@ -320,6 +356,7 @@ function addSchema(program: Command, onCall: OnCall): void {
 export function addCommands(program: Command, onCall: OnCall): void {
   for (const add of [
     addCheck,
+    addExplain,
     addFix,
     addFormat,
     addSimulate,

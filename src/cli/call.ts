@@ -32,6 +32,7 @@ export interface FormatCall {
   readonly files: readonly string[];
   readonly format: 'text' | 'json';
   readonly mode: 'print' | 'check' | 'write';
+  readonly output: string | undefined;
 }
 
 export interface SimulateCall {
@@ -122,6 +123,8 @@ export interface CapacityCall {
   readonly format: 'text' | 'json' | 'design';
   /** Whether `design` changes the files instead of printing the text. */
   readonly write: boolean | undefined;
+  /** The file that `design` writes instead of printing the text. */
+  readonly output: string | undefined;
   /** Whether to compare nodes of usual sizes. */
   readonly alternatives: boolean;
   /** Hosts that may fail at once; undefined: as many as the design tolerates, at least one. */
@@ -210,7 +213,13 @@ export interface SchemaCall {
   readonly format: 'text' | 'json';
 }
 
+export interface ExplainCall {
+  readonly command: 'explain';
+  readonly code: string;
+}
+
 export type Call =
+  | ExplainCall
   | SchemaCall
   | CheckCall
   | FixCall

@@ -1,6 +1,6 @@
 /** The options of `hacluster capacity`. */
 
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import {
   parseCores,
   parseFaultKinds,
@@ -17,6 +17,9 @@ import {
 export function withCapacityOptions(command: Command): Command {
   return command
     .option('--write', 'with --format design: change the files instead of printing the design')
+    .addOption(
+      new Option('-o, --output <file>', 'with --format design: write the design to this file').conflicts('write'),
+    )
     .option('--no-alternatives', 'do not compare nodes of usual sizes, which saves time')
     .option(
       '--failures <count>',

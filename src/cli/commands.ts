@@ -24,6 +24,8 @@ async function dispatch(call: Call, stdin: Uint8Array, onProgress: OnProgress): 
       return (await import('./commands/schema')).schemaCommand(call);
     case 'check':
       return (await import('./commands/check')).checkCommand(call, stdin);
+    case 'explain':
+      return (await import('./commands/explain')).explainCommand(call);
     case 'fix':
       return (await import('./commands/fix')).fixCommand(call, stdin);
     case 'format':

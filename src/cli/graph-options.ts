@@ -31,9 +31,9 @@ export function formatOfFile(name: string | undefined): GraphFormat {
 }
 
 export function viewOption(): Option {
-  return new Option('--view <view>', 'diagram to draw (required); placement is the same as overview')
+  return new Option('--view <view>', 'diagram to draw; placement is the same as overview')
     .choices(graphViews)
-    .makeOptionMandatory();
+    .default('overview');
 }
 
 export function graphFormatOption(): Option {

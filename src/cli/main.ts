@@ -68,7 +68,10 @@ function watchOutput(): void {
 }
 
 /** Commands that run without a worker thread for small files: starting one would take a fifth of their time. */
-const quick = { commands: new Set<Call['command']>(['check', 'fix', 'format', 'schema']), bytes: 100_000 } as const;
+const quick = {
+  commands: new Set<Call['command']>(['check', 'explain', 'fix', 'format', 'schema']),
+  bytes: 100_000,
+} as const;
 
 function isQuick({ call, stdin }: CommandWork): boolean {
   const sizeOf = (file: string): number => {

@@ -28,7 +28,6 @@ describe('an invalid call prints one line to standard error, nothing to standard
     [['simulate', 'a.hacluster', '--at', '0s fail node A', '--until', 'later'], /'later' is invalid.*90s or 2h/],
     [['simulate', 'a.hacluster', '--at', '0s fail node A', '--until', '2 parsecs'], /time with a unit/],
     [['test', 'a.hacluster', '--reporter', 'tap'], /'tap' is invalid.*junit/],
-    [['graph', 'a.hacluster'], /required option '--view <view>'/],
     [['graph', 'a.hacluster', '--view', 'everything'], /'everything' is invalid.*dependencies, storage/],
   ])('%j', async (args, message) => {
     const { status, stdout, stderr } = await run(args);

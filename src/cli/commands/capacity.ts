@@ -50,8 +50,24 @@ import {
   type CommandOutcome,
   type OnProgress,
 } from '../call';
-import { encodeSources, gatherSources, readSource, readToRun, refuseStandardInput, type SourceFile } from '../io/read';
-import { hostNamed, notRunOutcome, runWithProgress, untestedJson, withDesignErrors, questionJson } from './common';
+import {
+  encodeSources,
+  gatherSources,
+  readSource,
+  readToRun,
+  refuseInputAsOutput,
+  refuseStandardInput,
+  type SourceFile,
+} from '../io/read';
+import {
+  hostNamed,
+  notRunOutcome,
+  runWithProgress,
+  untestedJson,
+  withDesignErrors,
+  withOutputFile,
+  questionJson,
+} from './common';
 
 function limitReport({ why, after, actions, service, needsMb, largestFreeMb }: CapacityLimit): object {
   return {
@@ -252,6 +268,10 @@ function compareSizes(
 /** Prints or writes the design with the nodes that it needs. What has changed goes to standard error. */
 function designOutcome(call: CapacityCall, source: SourceFile, design: Design, onProgress: OnProgress): CommandOutcome {
   const { documents } = design;
+  refuseInputAsOutput(
+    call.output,
+    documents.map(({ file }) => file),
+  );
   const needed = nodesToOrder(design, call, onProgress);
   const used = runWithProgress(
     useNodes(withNodes(design), needed),
@@ -275,12 +295,13 @@ function designOutcome(call: CapacityCall, source: SourceFile, design: Design, o
     return refuse(
       `The new nodes also change ${formatList(included)}, and only one file can be printed. Add --write to change all files.`,
     );
-  return { ...printedOutcome(main?.text() ?? '', true), stderr, isFileText: true };
+  return withOutputFile({ ...printedOutcome(main?.text() ?? '', true), stderr, isFileText: true }, call.output);
 }
 
 /** The exit status is 0 whatever the answer is, unless a design is asked for and cannot be written. */
 export function capacityCommand(call: CapacityCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
   if (call.write && call.format !== 'design') throw new UsageError('--write needs --format design.');
+  if (call.output !== undefined && call.format !== 'design') throw new UsageError('-o needs --format design.');
   if (call.write) refuseStandardInput([call.file], 'capacity --write');
   const reader = createDesignReader();
   const source = readSource(call.file, stdin);

@@ -13,7 +13,8 @@ import { groupBy, sumBy } from '../../util/arrays';
 import { runToEnd } from '../../util/slices';
 import { paragraph } from '../../util/text';
 import { printedOutcome, formatJson, type CheckCall, type CommandOutcome } from '../call';
-import { checkSource, importHint, readSource, type LoadedDesign } from '../io/read';
+import { readDesigns } from '../io/design-folders';
+import { checkSource, importHint, type LoadedDesign } from '../io/read';
 import { version } from '../version';
 import { annotatedDiagnosticLines, countsLine, diagnosticLines } from './diagnostics';
 
@@ -57,7 +58,7 @@ function checkText(designs: readonly LoadedDesign[], report: CheckReport, isSucc
 }
 
 export function checkCommand({ files, format, maxWarnings }: CheckCall, stdin: Uint8Array): CommandOutcome {
-  const sources = files.map((file) => readSource(file, stdin));
+  const sources = readDesigns(files, stdin);
   const designs = sources.map((source) => withSimulationFindings(checkSource(source)));
   const report = checkReport(designs.flatMap((design) => design.files));
   const tooMany = maxWarnings !== undefined && report.counts.warning > maxWarnings;
@@ -75,6 +76,9 @@ export function checkCommand({ files, format, maxWarnings }: CheckCall, stdin: U
 export function sarifRules(): ReadonlyMap<string, SarifRule> {
   const severities = new Map(knownCodes.map(({ code, severity }) => [code, severity]));
   return new Map(
-    texts.map(({ code, finds, help }) => [code, { finds, help, severity: severities.get(code) ?? 'warning' }]),
+    texts.map(({ code, finds, why, fix }) => [
+      code,
+      { finds, help: `${why}\n\n${fix}`, severity: severities.get(code) ?? 'warning' },
+    ]),
   );
 }

@@ -102,6 +102,14 @@ export function hostNamed({ nodes }: Cluster, name: string): ClusterNode {
   throw new UsageError(`there is no node "${name}" in the design.${like ? ` Did you mean "${like}"?` : ''}`);
 }
 
+/** Returns the error for a code that is not among the `known` ones. */
+export function unknownRuleError(code: string, known: readonly string[]): UsageError {
+  const meant = known.find((other) => other.endsWith(`/${code}`)) ?? nearest(code, known);
+  const hint =
+    meant === undefined ? "'hacluster check' shows the code of each finding in brackets." : `Did you mean '${meant}'?`;
+  return new UsageError(`unknown rule '${code}'. ${hint}`);
+}
+
 /** Returns the answer of a command that cannot use a design because of errors in it. `what` says what was not done. */
 export function notRunOutcome(
   format: 'text' | 'json',

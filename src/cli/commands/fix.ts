@@ -4,8 +4,8 @@ import { createTwoFilesPatch, FILE_HEADERS_ONLY } from 'diff';
 import { fixAll, type AppliedFix } from '../../checks/fix';
 import { allRules } from '../../checks/rules';
 import { answer, listItems, variants, type Printout } from '../../presentation/printout';
-import { countOf, formatCount, formatList, nearest } from '../../util/text';
-import { printedOutcome, formatJson, UsageError, type CommandOutcome, type FixCall } from '../call';
+import { countOf, formatCount, formatList } from '../../util/text';
+import { printedOutcome, formatJson, type CommandOutcome, type FixCall } from '../call';
 import {
   binaryErrors,
   encodeSources,
@@ -14,19 +14,16 @@ import {
   refuseStandardInput,
   type SourceFile,
 } from '../io/read';
-import { notRunOutcome } from './common';
+import { notRunOutcome, unknownRuleError } from './common';
 
 /** Areas of findings that the parser reports; all others come from `rules`. */
 const readingAreas = /^(?:language|version)\//;
 
 function refuseUnknownRule(code: string | undefined): void {
   if (code === undefined || readingAreas.test(code) || allRules.some((rule) => rule.code === code)) return;
-  const meant = nearest(
+  throw unknownRuleError(
     code,
     allRules.map((rule) => rule.code),
-  );
-  throw new UsageError(
-    `unknown rule '${code}'. ${meant === undefined ? "'hacluster check' shows the code of each finding in brackets." : `Did you mean '${meant}'?`}`,
   );
 }
 

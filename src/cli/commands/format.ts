@@ -4,10 +4,19 @@ import { createDocument } from '../../language/document';
 import { format as formatDocument } from '../../language/format/format';
 import { answer, withSummary, type Printout } from '../../presentation/printout';
 import { countOf } from '../../util/text';
-import { printedOutcome, formatJson, type CommandOutcome, type FormatCall } from '../call';
-import { binaryErrors, encodeSources, readSource, refuseStandardInput, type SourceFile } from '../io/read';
+import { printedOutcome, formatJson, UsageError, type CommandOutcome, type FormatCall } from '../call';
+import { expandFolder } from '../io/design-folders';
+import {
+  binaryErrors,
+  encodeSources,
+  gatherSources,
+  readSource,
+  refuseInputAsOutput,
+  refuseStandardInput,
+  type SourceFile,
+} from '../io/read';
 import { escapeControlsInLine } from '../output';
-import { notRunOutcome } from './common';
+import { notRunOutcome, withOutputFile } from './common';
 
 interface Formatted {
   readonly source: SourceFile;
@@ -49,14 +58,23 @@ function print(all: readonly Formatted[], { format: formatCommand, mode }: Forma
 
 /** `hacluster format`: prints designs in the standard layout, lists those that differ from it, or writes them. */
 export function formatCommand(call: FormatCall, stdin: Uint8Array): CommandOutcome {
-  const { files, mode } = call;
+  const { mode, output } = call;
+  const files = mode === 'print' ? call.files : call.files.flatMap(expandFolder);
+  if (output !== undefined && files.length > 1)
+    throw new UsageError('-o writes one design. To format several files, use --write.');
   if (mode === 'write') refuseStandardInput(files, 'format --write');
   const sources = files.map((file) => readSource(file, stdin));
+  if (output !== undefined)
+    refuseInputAsOutput(
+      output,
+      sources.flatMap((source) => gatherSources(source).sources.map(({ name }) => name)),
+    );
   const errors = binaryErrors(sources);
   if (errors) return notRunOutcome(call.format, files[0] ?? '', errors, 'Not formatted');
   const all = sources.map(formatSource);
   const writes = mode === 'write' ? encodeSources(all.filter(({ changed }) => changed)) : [];
   const isSuccess = mode !== 'check' || all.every(({ changed }) => !changed);
-  const outcome = { ...printedOutcome(print(all, call), isSuccess), writes, namesWrites: true };
-  return mode === 'print' && call.format === 'text' ? { ...outcome, isFileText: true } : outcome;
+  const outcome = printedOutcome(print(all, call), isSuccess);
+  if (mode !== 'print') return { ...outcome, writes, namesWrites: call.format === 'text' };
+  return withOutputFile(call.format === 'text' ? { ...outcome, isFileText: true } : outcome, output);
 }

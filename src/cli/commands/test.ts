@@ -30,7 +30,8 @@ import { describeUntestedScenario } from '../../presentation/result/untested';
 import type { Run } from '../../run/trace';
 import { countOf, paragraph } from '../../util/text';
 import { printedOutcome, formatJson, usageErrorOutcome, type CommandOutcome, type TestCall } from '../call';
-import { readSource, readToRun, type SourceFile } from '../io/read';
+import { readDesigns } from '../io/design-folders';
+import { readToRun, type SourceFile } from '../io/read';
 import { designErrors } from './common';
 import { diagnosticLines } from './diagnostics';
 
@@ -90,7 +91,7 @@ function reportRefused(refused: readonly RefusedScenarioResult[]): string {
 
 /** If a scenario cannot be run, the others still are, and the exit status is that of an invalid call. */
 export function testCommand({ files, format, strict = false }: TestCall, stdin: Uint8Array): CommandOutcome {
-  const sources = files.map((file) => readSource(file, stdin));
+  const sources = readDesigns(files, stdin);
   const times = new Map<ScenarioResult, number>();
   const report = testReport(sources.map((source) => resultOf(source, times, strict)));
   const isSuccess = report.failed === 0 && report.files.every(({ errors }) => errors === undefined);

@@ -92,7 +92,7 @@ function phaseSection(cluster: Cluster, run: Run): Printout {
 
 function recoverySections(view: RecoveryView | null, file: string): Printout {
   if (!view) return [];
-  const outline = recoveryOutline(view, `hacluster export ${quoteArgument(file)} --to runbook -o runbook.html`);
+  const outline = recoveryOutline(view, `hacluster export ${quoteArgument(file)} --to runbook -o runbook.md`);
   const hasInstructions = view.plan !== null || view.followUps.length > 0;
   return hasInstructions ? details('the recovery in full', recoveryLines(view), outline) : outline;
 }

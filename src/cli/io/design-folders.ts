@@ -1,0 +1,75 @@
+/** Finds the designs in the folders that `check`, `test` and `format` are given. */
+
+import { readdirSync, statSync } from 'node:fs';
+import path from 'node:path';
+import { describeSystemError } from '../../io/text-files';
+import { hasCluster } from '../../model/includes';
+import { UsageError } from '../call';
+import { gatherSources, readSource, standardInput, type SourceFile } from './read';
+
+function isFolder(name: string): boolean {
+  try {
+    return name !== standardInput && statSync(name).isDirectory();
+  } catch {
+    // Reading the file reports why it is not available.
+    return false;
+  }
+}
+
+/** Searches subfolders too, except hidden ones and those of npm. Links to folders are not followed. */
+function filesIn(folder: string): readonly string[] {
+  return readdirSync(folder, { withFileTypes: true })
+    .filter(({ name }) => !name.startsWith('.') && name !== 'node_modules')
+    .sort((a, b) => (a.name < b.name ? -1 : 1))
+    .flatMap((entry) => {
+      const name = path.join(folder, entry.name);
+      if (entry.isDirectory()) return filesIn(name);
+      return /\.hacluster$/i.test(name) ? [name] : [];
+    });
+}
+
+/** Returns the name itself or, for a folder, the `.hacluster` files in it. Throws `UsageError` if it has none. */
+export function expandFolder(name: string): readonly string[] {
+  if (!isFolder(name)) return [name];
+  let files: readonly string[];
+  try {
+    files = filesIn(name);
+  } catch (error) {
+    throw new UsageError(`cannot search ${name}: ${describeSystemError(error)}. Name a subfolder or a design.`);
+  }
+  if (files.length > 0) return files;
+  throw new UsageError(`there is no .hacluster file in ${path.resolve(name)}. Name a design or its folder.`);
+}
+
+/** The same for all names of a file, also if an `include` writes it in another case on Windows. */
+function identityOf(name: string): string {
+  const status = statSync(name, { bigint: true, throwIfNoEntry: false });
+  return status && status.ino !== 0n ? `${status.dev} ${status.ino}` : path.resolve(name);
+}
+
+/**
+ * Reads the main file of each design. A file in a folder is left out if another one includes it, because it is read
+ * with that design. Of files that include each other, the one with the `cluster` stays. Throws `UsageError`.
+ */
+export function readDesigns(names: readonly string[], stdin: Uint8Array): readonly SourceFile[] {
+  const sources = names.flatMap(expandFolder).map((file) => readSource(file, stdin));
+  if (!names.some(isFolder)) return sources;
+  const designs = sources.map((source) => {
+    const { sources: own, documents } = gatherSources(source);
+    return {
+      source,
+      identity: identityOf(source.name),
+      files: new Set(own.map(({ name }) => identityOf(name))),
+      hasCluster: documents[0] !== undefined && hasCluster(documents[0]),
+    };
+  });
+  const byRank = designs.toSorted((a, b) => b.files.size - a.files.size || Number(b.hasCluster) - Number(a.hasCluster));
+  const covered = new Set<string>();
+  const mainFiles = new Set<SourceFile>();
+  for (const { source, identity, files } of byRank) {
+    if (covered.has(identity) && !names.includes(source.name)) continue;
+    mainFiles.add(source);
+    for (const file of files) covered.add(file);
+  }
+  return sources.filter((source) => mainFiles.has(source));
+}
