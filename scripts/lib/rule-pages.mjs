@@ -48,11 +48,11 @@ function indexText(pages) {
 }
 
 /** Links do not work outside the pages, so only their text is kept. */
-const withoutLinks = (text) => text.replace(/\[([^\]]*)\]\([^)]*\)/g, '$1');
+const withoutLinks = (text) => text.replace(/\[([^\]]*)\]\((?:<[^>]*>|[^)]*)\)/g, '$1');
 
 /** Only an address on the web is kept. */
 function sourceOf(line) {
-  return { title: withoutLinks(line.replace(/^- /, '')), url: /\]\((https:.*)\)/.exec(line)?.[1] ?? '' };
+  return { title: withoutLinks(line.replace(/^- /, '')), url: /\]\(<?(https:[^>\s]*)>?\)/.exec(line)?.[1] ?? '' };
 }
 
 /** Returns the parts of a page that the command line shows. */

@@ -240,7 +240,7 @@ function addCapacity(program: Command, onCall: OnCall): void {
     .addOption(formatOption(['text', 'json', 'design']))
     .addHelpText(
       'after',
-      '\nExit status: 0 for every answer, also if the nodes are not enough (verify tests that);\n1 if the design cannot be simulated or written; 2 invalid arguments or unreadable file.',
+      '\nExit status: 0 for every answer, also if the nodes are not enough\n(verify tests that); 1 if the design cannot be simulated or written;\n2 invalid arguments or unreadable file.',
     );
   withCapacityOptions(command).action((file: string, options: Omit<CapacityCall, 'command' | 'file'>) => {
     onCall({ command: 'capacity', file, ...options });

@@ -35,7 +35,7 @@ function createProgram(
     .version(version, '--version', 'print the version')
     .exitOverride()
     .configureOutput({ writeOut: write, writeErr: () => undefined })
-    .addHelpText('after', '\nExit status: 0 success, 1 problems found, 2 invalid arguments or unreadable file.');
+    .addHelpText('after', '\nExit status: 0 success, 1 problems found,\n2 invalid arguments or unreadable file.');
   let isVerbose = false;
   addCommands(program, (call) => take(call, isVerbose));
   for (const command of program.commands) {

@@ -9,7 +9,14 @@ describe('an invalid call prints one line to standard error, nothing to standard
     [['chek', 'a.hacluster'], /unknown command 'chek'.*check\?/],
     [['lsp', 'a.hacluster'], /too many arguments/],
     [['schema', '--format', 'xml'], /'xml' is invalid.*text, json/],
-    [['check'], /missing required argument 'files'.*hacluster check --help/],
+    [['verify'], /missing required argument 'file'.*hacluster verify --help/],
+    [['format'], /name the design to format, or add --check/],
+    [['format', '--write'], /name the design to format/],
+    [['format', 'a.hacluster', '--write', '-o', 'b.hacluster'], /cannot be used with option '--write'/],
+    [['format', 'a.hacluster', 'b.hacluster', '-o', 'c.hacluster'], /-o writes one design/],
+    [['capacity', 'a.hacluster', '-o', 'b.hacluster'], /-o needs --format design/],
+    [['explain', 'network/single-pat'], /unknown rule.*Did you mean 'network\/single-path'/],
+    [['explain', 'single-path'], /unknown rule.*Did you mean 'network\/single-path'/],
     [['check', 'a.hacluster', '--formt', 'json'], /unknown option '--formt'.*--format\?/],
     [['check', 'a.hacluster', '--format', 'xml'], /'xml' is invalid.*text, json, sarif/],
     [['check', 'a.hacluster', '--max-warnings', 'many'], /'many' is invalid.*whole number/],
@@ -63,4 +70,8 @@ it.each([
   [['-o', 'picture.txt', '--format', 'dot'], 'dot'],
 ])('graph %j has the format %s', (args, format) => {
   expect(parseArguments(['graph', 'a.hacluster', '--view', 'storage', ...args])).toMatchObject({ call: { format } });
+});
+
+it('graph draws the Overview if no view is named', () => {
+  expect(parseArguments(['graph', 'a.hacluster'])).toMatchObject({ call: { view: 'overview' } });
 });

@@ -9,14 +9,29 @@ import { parseArguments } from '../../src/cli/parse';
 import type { CommandOutput } from '../../src/cli/call';
 import { runCall } from '../../src/cli/commands';
 import { writeFiles } from '../../src/cli/io/write';
+import { pipe, type OutputStream } from '../../src/cli/terminal/display';
 
-/** Runs a command in this process and returns its result. */
-export async function run(args: readonly string[], stdin: string | Uint8Array = ''): Promise<CommandOutput> {
+/** Runs a command in this process and returns its result. Both of its outputs are like `stream`. */
+export async function run(
+  args: readonly string[],
+  stdin: string | Uint8Array = '',
+  stream: OutputStream = pipe,
+): Promise<CommandOutput> {
   const parsed = parseArguments(args);
   if ('serve' in parsed) throw new Error('An editor is served by the program only.');
   if ('outcome' in parsed) return parsed.outcome;
-  const outcome = await runCall(parsed.call, typeof stdin === 'string' ? new TextEncoder().encode(stdin) : stdin);
+  const input = typeof stdin === 'string' ? new TextEncoder().encode(stdin) : stdin;
+  const outcome = await runCall(parsed.call, input, undefined, {
+    stdout: stream,
+    stderr: stream,
+    isVerbose: parsed.isVerbose,
+  });
   return writeFiles(outcome, () => undefined);
+}
+
+/** Runs a command as in a terminal without color. */
+export function runInTerminal(args: readonly string[], columns = 80): Promise<CommandOutput> {
+  return run(args, '', { columns, hasColor: false });
 }
 
 /** Creates a folder for the tests of a file, which is deleted after them. */

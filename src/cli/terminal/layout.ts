@@ -40,9 +40,6 @@ const paragraphStart = /^ *(?:- |\d+\. )?/;
 
 const columnGap = '  ';
 
-/** The characters that stay visible before a mistake, if its line is too long. */
-const sourceContext = 20;
-
 class Layout {
   /** The summaries of the details that were left out. */
   readonly omitted: string[] = [];
@@ -118,7 +115,8 @@ class Layout {
 
   #marked(mark: AnswerMark, text: string, styles: readonly Style[]): readonly string[] {
     const escaped = escapeControls(text);
-    const lines = this.#isTerminal ? this.#hanging(marks[mark].symbol, escaped) : [escaped];
+    const indent = ' '.repeat(escaped.length - escaped.trimStart().length);
+    const lines = this.#isTerminal ? this.#hanging(indent + marks[mark].symbol, escaped.trimStart()) : [escaped];
     return lines.map((line) => this.#paint(line, styles));
   }
 
@@ -127,7 +125,7 @@ class Layout {
     const measure = this.#isTerminal ? stringWidth : (text: string): number => text.length;
     const columns = (all[0] ?? []).map((_, column) => all.map((row) => row[column] ?? ''));
     const available = this.#width - indent - columnGap.length * (columns.length - 1);
-    const widths = fitColumns(columns, available, measure);
+    const widths = fitColumns(columns, available, { measure, hasHead: head !== undefined });
     const aligned = (cell: string, column: number): string => {
       const padding = ' '.repeat(Math.max(0, (widths[column] ?? 0) - measure(cell)));
       return numbers.includes(column) ? padding + cell : cell + padding;
@@ -151,8 +149,9 @@ class Layout {
     const available = this.#width - gutter.length;
     const lead = shown(text.slice(0, start));
     const mistake = shown(text.slice(start, end));
-    const isFarRight = lead.length > sourceContext && stringWidth(lead + mistake) >= available;
-    const before = isFarRight ? `…${Array.from(lead).slice(-sourceContext).join('')}` : lead;
+    const context = Math.ceil(available / 3);
+    const isFarRight = lead.length > context && stringWidth(lead + mistake) >= available;
+    const before = isFarRight ? `…${Array.from(lead).slice(-context).join('')}` : lead;
     const line = cutToWidth(before + mistake + shown(text.slice(end)).trimEnd(), available);
     const offset = stringWidth(before);
     const underline = '^'.repeat(Math.max(1, Math.min(stringWidth(mistake), available - offset)));

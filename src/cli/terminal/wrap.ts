@@ -6,11 +6,11 @@ import { sumBy } from '../../util/arrays';
 
 const noBreakSpace = '\u00A0';
 
-const spaceBeforeUnit = /(?<=\d) (?=(?:s|min|h|d|[MGT]B)\b|%)/g;
+const quantity = /\d (?:d|h|min|s|[MGT]B)\b(?: \d+ (?:h|min|s)\b)*|\d %/g;
 
-/** Keeps a number on the same line as its unit. */
+/** Keeps a quantity such as `5 min 41 s` on one line. */
 function joinUnits(text: string): string {
-  return text.replace(spaceBeforeUnit, noBreakSpace);
+  return text.replace(quantity, (match) => match.replaceAll(' ', noBreakSpace));
 }
 
 /** Wraps a text at spaces. A word that is too long, such as a path, stays whole unless `breaksWords` is set. */
@@ -39,20 +39,27 @@ function narrowed(widths: readonly number[], minimums: readonly number[], availa
   return limitedTo(limit);
 }
 
-/** Returns the width of each column of cells. Words are only broken if the longest ones do not fit side by side. */
+interface ColumnOptions {
+  readonly measure: (text: string) => number;
+  /** Whether the first cell of each column is its title. */
+  readonly hasHead: boolean;
+}
+
+/** Returns the width of each column of cells. Titles wrap first, then the other cells, and words are broken last. */
 export function fitColumns(
   columns: readonly (readonly string[])[],
   available: number,
-  measure: (text: string) => number,
+  { measure, hasHead }: ColumnOptions,
 ): readonly number[] {
   const widest = (texts: readonly string[]): number => texts.reduce((max, text) => Math.max(max, measure(text)), 0);
   const widths = columns.map(widest);
   if (sumBy(widths, (width) => width) <= available) return widths;
-  const longestWords = columns.map((cells) => widest(cells.flatMap((cell) => joinUnits(cell).split(' '))));
-  const atWords = narrowed(widths, longestWords, available);
-  return narrowed(
-    atWords,
-    widths.map(() => minColumnWidth),
-    available,
-  );
+  const words = (cells: readonly string[]): readonly string[] => cells.flatMap((cell) => joinUnits(cell).split(' '));
+  const titleCount = hasHead ? 1 : 0;
+  const minimums = [
+    columns.map((cells) => widest([...words(cells.slice(0, titleCount)), ...cells.slice(titleCount)])),
+    columns.map((cells) => widest(words(cells))),
+    columns.map(() => minColumnWidth),
+  ];
+  return minimums.reduce<readonly number[]>((current, least) => narrowed(current, least, available), widths);
 }

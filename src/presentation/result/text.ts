@@ -10,9 +10,9 @@ import type { Run } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { runToEnd } from '../../util/slices';
 import { formatCount, formatSome, paragraph } from '../../util/text';
-import { answer, details, quoteArgument, section, table, variants, type Printout } from '../printout';
+import { answer, details, markedResult, quoteArgument, section, table, variants, type Printout } from '../printout';
 import { recoveryLines, recoveryOutline } from '../recovery/text';
-import { describePhases, describeRun } from '../timeline/story';
+import { describePhases } from '../timeline/story';
 import { runAssumptions } from './assumptions';
 import { describeResult } from './headline';
 import { describeOutageRow, formatOutageTotal } from './reasons';
@@ -71,37 +71,39 @@ function repeatedSection({ waiting }: Run): Printout {
 
 function expectedSection(cluster: Cluster, run: Run): Printout {
   const untested = untestedScenario(cluster, run);
-  const met = untested ? 'NOT TESTED' : 'passed';
+  const met = untested
+    ? ({ mark: 'amber', word: 'NOT TESTED' } as const)
+    : ({ mark: 'green', word: 'passed' } as const);
   // The result already names the failures that are not tested.
   const why = untested?.kind === 'faults' ? undefined : describeUntestedScenario(cluster, run);
   const lines = run.verdicts.flatMap(({ passed, text, detail, note }) => [
-    `  ${passed ? met : 'FAILED'}: ${text} (${detail})`,
+    markedResult(passed ? met.mark : 'red', `  ${passed ? met.word : 'FAILED'}: ${text} (${detail})`),
     ...(note === undefined ? [] : [`    ${note}`]),
   ]);
   return section('Expected:', why === undefined ? lines : [...lines, `  ${why}`]);
 }
 
-/** Lists the phases as the editor shows them. The words of the last phase are those of the result. */
+/** Lists the phases of the editor. The result above them has the applications and the sentence of the last phase. */
 function phaseSection(cluster: Cluster, run: Run): Printout {
-  const rows = describePhases(cluster, run).map(({ when, label, headline, sentence }, index, all) => [
+  const phases = describePhases(cluster, run, { namesApplications: false });
+  const rows = phases.map(({ when, headline, sentence }, index) => [
     when,
-    index === all.length - 1 ? `${label}.` : paragraph(`${headline}.`, sentence),
+    paragraph(`${headline}.`, index < phases.length - 1 && sentence),
   ]);
-  return section(`${describeRun(cluster, run)}:`, [table(rows, { numbers: [0] })]);
+  return section('What happens:', [table(rows, { numbers: [0] })]);
 }
 
 function recoverySections(view: RecoveryView | null, file: string): Printout {
   if (!view) return [];
   const outline = recoveryOutline(view, `hacluster export ${quoteArgument(file)} --to runbook -o runbook.md`);
   const hasInstructions = view.plan !== null || view.followUps.length > 0;
-  return hasInstructions ? details('the recovery in full', recoveryLines(view), outline) : outline;
+  return hasInstructions ? details('instructions', recoveryLines(view), outline) : outline;
 }
 
 /** Formats a run. `file` is the name of the design, for the command that writes its runbook. */
 export function runText(cluster: Cluster, run: Run, file: string): Printout {
   const recovery = runToEnd(recoveryView(cluster, run));
   const assumptions = runAssumptions(cluster, run).map(({ text, page }) => `  ${text} See docs/${page}`);
-  const failed = run.verdicts.filter(({ passed }) => !passed).length;
   const inPipe = (): Printout => [
     run.input.scenario,
     ...eventLines(run, 0),
@@ -114,11 +116,10 @@ export function runText(cluster: Cluster, run: Run, file: string): Printout {
     ...section('Assumptions:', assumptions),
   ];
   const inTerminal = (): Printout => [
-    ...(failed > 0 ? [answer('red', `${formatCount(failed, 'expectation')} failed.`)] : []),
     ...resultLines(cluster, run),
     ...phaseSection(cluster, run),
     ...details(formatCount(run.events.length, 'event'), section('Events:', eventLines(run, 2))),
-    ...details('each outage', outageSections(cluster, run)),
+    ...details('outages', outageSections(cluster, run)),
     ...recoverySections(recovery, file),
     ...repeatedSection(run),
     ...expectedSection(cluster, run),

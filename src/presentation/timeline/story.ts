@@ -350,7 +350,11 @@ function formatTimeOfPhase({ cluster, run, phase, events, previous }: Context, {
 }
 
 /** Returns the phases of a run in words. The last one is the result of the whole run. */
-export function describePhases(cluster: Cluster, run: Run): readonly Omit<PhaseView, 'decisions'>[] {
+export function describePhases(
+  cluster: Cluster,
+  run: Run,
+  { namesApplications = true } = {},
+): readonly Omit<PhaseView, 'decisions'>[] {
   const phases = phasesOf(run);
   const isSingle = phases[0]?.episode === phases.at(-1)?.episode;
   return phases.map((phase, index) => {
@@ -361,7 +365,8 @@ export function describePhases(cluster: Cluster, run: Run): readonly Omit<PhaseV
     // A last phase that is not an outcome keeps its label, such as that of its action.
     const own = result && kind === 'outcome' ? result : describers[kind](context);
     const when = kind === 'waits' ? `for ${waitBefore(run, phase)}` : formatTimeOfPhase(context, own);
-    const sentence = `${describeApplicationsAt(cluster, run, stop)} ${own.sentence}`.trim();
+    const applications = namesApplications ? describeApplicationsAt(cluster, run, stop) : '';
+    const sentence = `${applications} ${own.sentence}`.trim();
     return {
       ...(result ?? { ...own, sentence }),
       label: own.label,

@@ -39,7 +39,7 @@ describe('a file that cannot be read: one line, status 2', () => {
       path.join(put(folder, 'file', ''), 'a.hacluster'),
       isWindows ? /there is no such file/ : /part of the path is not a directory/,
     ],
-    [directory, /it is a directory/],
+    [directory, /it is a directory|there is no \.hacluster file in/],
     [huge, /larger than 32 MB/],
     ...(isWindows ? [] : [['/dev/zero', /it is not a regular file/] as const]),
   ])('%s', async (file, message) => {

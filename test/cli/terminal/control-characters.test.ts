@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { put, run, temporaryFolder } from './run';
+import { put, run, runInTerminal, temporaryFolder } from '../run';
 
 const folder = temporaryFolder();
 
@@ -37,6 +37,10 @@ describe('control characters from a file never reach the terminal', () => {
     ['simulate', [running, '--scenario', `S${evil}`]],
     ['simulate', [running, '--scenario', `T${evil}`]],
     ['simulate', [running, '--scenario', `S${evil}`, '--format', 'json']],
+    ['simulate', [running, '--scenario', `S${evil}`, '--verbose']],
+    ['test', [running, file]],
+    ['compare', [running, running]],
+    ['explain', [evil]],
     ['verify', [running, '--moves']],
     ['cutsets', [running, '--of', `VM${evil}`]],
     ['availability', [running]],
@@ -50,8 +54,9 @@ describe('control characters from a file never reach the terminal', () => {
     ['check', [path.join(folder, `none${evil}`)]],
     [`check${evil}`, []],
   ])('%j %j', async (command, args) => {
-    const { stdout, stderr } = await run([command, ...args]);
-    expect(stdout + stderr).not.toBe('');
-    expect(obeyed.exec(stdout + stderr)).toBeNull();
+    for (const { stdout, stderr } of [await run([command, ...args]), await runInTerminal([command, ...args])]) {
+      expect(stdout + stderr).not.toBe('');
+      expect(obeyed.exec(stdout + stderr)).toBeNull();
+    }
   });
 });

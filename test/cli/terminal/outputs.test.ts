@@ -1,0 +1,188 @@
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
+import { describe, expect, it } from 'vitest';
+import { put, run, runInTerminal, soundDesign, temporaryFolder } from '../run';
+
+const folder = temporaryFolder();
+
+function example(name: string): string {
+  return readFileSync(path.resolve(import.meta.dirname, `../../../examples/${name}.hacluster`), 'utf8');
+}
+
+const lab = put(folder, 'lab.hacluster', example('three-node-lab'));
+const smaller = put(folder, 'smaller.hacluster', example('three-node-lab').replaceAll('64GB', '32GB'));
+const business = put(folder, 'business.hacluster', example('small-business'));
+const sound = put(folder, 'sound.hacluster', soundDesign);
+const misspelled = put(folder, 'misspelled.hacluster', example('three-node-lab').replace('tolerates', 'tolerats'));
+const twoSites = `cluster SQL { version = "2022"  quorum { model = node_majority } }
+site Main
+site Spare
+network LAN { subnet = "10.1.0.0/24" }
+node SQL1 { site = Main  memory = 64GB }
+node SQL2 { site = Main  memory = 64GB }
+node SQL3 { site = Spare  memory = 64GB }
+group Sales {
+  availability_group Sales {
+    replica SQL1 { }
+    replica SQL3 { }
+  }
+}
+`;
+
+async function screen(args: readonly string[], stdin = ''): Promise<string> {
+  const { stdout, stderr } = await run(args, stdin, { columns: 80, hasColor: false });
+  return `\n${(stdout + stderr).replaceAll(folder + path.sep, '')}`;
+}
+
+describe('a terminal of 80 columns shows', () => {
+  it('the result of simulate first, and then its phases', async () => {
+    expect(await screen(['simulate', lab, '--at', '0s fail node LAB-03'])).toMatchInlineSnapshot(`
+      "
+      √ Shop is back after 6 min 31 s.
+        It waited for SQL-01. Orders, which took longest, started after its virtual
+        machine. SQL-01 moved to LAB-02.
+
+      What happens:
+               0 s  LAB-03 fails. LAB-03 loses power. SQL-01 stops.
+              20 s  The heartbeats of LAB-03 are missed. Quorum holds with 2 of 3
+                    votes.
+         for 4 min  The cluster waits for 4 min. LAB-03 may only have lost its
+                    network.
+        4 min 20 s  SQL-01 fails over to LAB-02. LAB-03 did not come back within
+                    4 min.
+        6 min 31 s  Shop is back after 6 min 31 s.
+
+      Add --verbose for 26 events, outages and 4 assumptions.
+      "
+    `);
+  });
+
+  it('the titles of the steps of a recovery, and the way to the runbook', async () => {
+    expect(await screen(['simulate', '-', '--at', '0s fail site Main'], twoSites)).toMatchInlineSnapshot(`
+      "
+      × Sales stays down until an administrator acts.
+        The cluster stopped: 1 of 3 votes, 2 needed.
+
+      What happens:
+         0 s  Main fails. SQL1 and SQL2 lose power. Sales stops.
+        20 s  The heartbeats of SQL1 and SQL2 are missed.
+        20 s  The cluster stopped: 1 of 3 votes, 2 needed.
+
+      To recover:
+        1. Force quorum on SQL3
+           First keep SQL1 and SQL2 off: otherwise two clusters can run.
+        2. Force Sales to SQL3
+           Data is lost only if SQL1 continued without SQL3.
+        The runbook has all checks and commands:
+          hacluster export - --to runbook -o runbook.md
+
+      Add --verbose for 9 events, outages, instructions and 1 assumption.
+      "
+    `);
+  });
+
+  it('the table of compare, wrapped within its cells', async () => {
+    expect(await screen(['compare', lab, smaller])).toMatchInlineSnapshot(`
+      "
+      × smaller is less safe than lab.
+      It does not survive the loss of any of the 3 nodes; lab survives any one node.
+
+                                   lab                    smaller
+        Any one node               back after 6 min 31 s  BUILD-01 stays down
+        Single points of failure   2: Array, Management   5: Array, Management, 3
+                                                          nodes
+        Nodes                      3 × 64 GB              3 × 32 GB
+        Memory after a node fails  63.8 GB free           256 MB short
+
+      Failures that end differently:
+        node LAB-01: BUILD-01 stays down in smaller only. WEB-01 is interrupted for
+        8 min 37 s in smaller, for at most 5 min 11 s in lab
+        node LAB-03: BUILD-01 stays down in smaller only
+        node LAB-02: BUILD-01 stays down in smaller only
+
+      Different (in lab → in smaller):
+        memory of LAB-01, LAB-02 and LAB-03: 64GB → 32GB
+
+      Settings: 63 the same, 3 different.
+
+      Add --verbose for 1 assumption.
+      "
+    `);
+  });
+
+  it('the line and the fix of each finding of check', async () => {
+    expect(await screen(['check', misspelled])).toMatchInlineSnapshot(`
+      "
+      misspelled.hacluster:6:3: error: A cluster has no attribute 'tolerats'. Did you mean tolerates? [language/unknown-attribute]
+        6 |   tolerats = 1
+          |   ^^^^^^^^
+        Fix: Change to tolerates
+
+      × 1 error in 1 file. 'hacluster fix' would correct 1.
+      "
+    `);
+  });
+});
+
+const textCommands: readonly (readonly [string, ...string[]])[] = [
+  ['simulate', lab, '--at', '0s fail storage Array'],
+  ['test', lab],
+  ['verify', lab],
+  ['targets', business],
+  ['cutsets', lab, '--of', 'SQL-01', '--order', '1'],
+  ['capacity', sound, '--no-alternatives'],
+  ['maintenance', smaller],
+  ['compare', sound, lab],
+  ['format', '--check', lab],
+];
+
+describe.each(textCommands)('%s', (...args) => {
+  it('begins with a mark, and wraps all but commands', async () => {
+    const { stdout } = await runInTerminal([...args, '--verbose'], 70);
+    expect(stdout).toMatch(/^[√!×] /);
+    expect(stdout.split('\n').filter((line) => line.length >= 70 && !line.includes(folder))).toEqual([]);
+  });
+
+  it('has the layout of a pipe if color is forced', async () => {
+    const { stdout } = await run(args, '', { columns: undefined, hasColor: true });
+    expect(stdout).toContain('\u001b[');
+    expect(stripVTControlCharacters(stdout)).toBe((await run(args)).stdout);
+  });
+});
+
+it.each<readonly [string, ...string[]]>([
+  ['check', misspelled, '--format', 'json'],
+  ['check', misspelled, '--format', 'sarif'],
+  ['test', lab, '--format', 'json'],
+  ['format', lab],
+  ['maintenance', lab, '--format', 'powershell'],
+  ['maintenance', lab, '--format', 'scenario'],
+  ['export', lab, '--to', 'powershell'],
+])('data is neither wrapped nor colored: %s %s %s %s', async (...args) => {
+  const { stdout } = await run(args, '', { columns: 40, hasColor: true });
+  expect(stdout).toBe((await run(args)).stdout);
+});
+
+it('counts assumptions, but prints what was not tested', async () => {
+  const args = ['verify', '-', '--kinds', 'node,site,rack'];
+  const design = `${twoSites}storage SAN { kind = fibre_channel }\ndisk Data { storage = SAN  size = 1GB }\n`;
+  const brief = await screen(args, design);
+  expect(brief).toContain('Not tested:\n  - The design declares no rack');
+  expect(brief).toMatch(/\n\nAdd --verbose for \d+ assumptions?\.\n$/);
+  expect(brief).not.toContain('What this assumes:');
+  const verbose = await screen([...args, '--verbose'], design);
+  expect(verbose).toMatch(/Not tested:[^]*What this assumes:/);
+  expect(verbose).not.toContain('--verbose');
+});
+
+it('--verbose adds the events, outages and instructions to a run', async () => {
+  const verbose = await screen(['simulate', '-', '--at', '0s fail site Main', '--verbose'], twoSites);
+  expect(verbose).toMatch(/Events:[^]*\(because of 1\)[^]*Outages:[^]*Start-ClusterNode/);
+});
+
+it('names a written file in a terminal only', async () => {
+  const args = ['graph', lab, '-o', path.join(folder, 'lab.mmd')];
+  expect(await screen(args)).toMatch(/^\nWrote\slab\.mmd\.\n$/);
+  expect(await run(args)).toMatchObject({ status: 0, stdout: '', stderr: '' });
+});
