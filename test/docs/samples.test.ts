@@ -1,8 +1,11 @@
-/** Runs every `$ hacluster` sample of the manual, and compares what it prints. `…` in a sample stands for any text. */
+/**
+ * Runs every `$ hacluster` sample of the manual, and compares what it prints in a terminal that is wide enough for
+ * every line. `…` in a sample stands for any text.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { put, run, temporaryFolder } from '../cli/run';
+import { put, runInTerminal, temporaryFolder } from '../cli/run';
 import { collected, importCollected, machineResources } from '../interchange/import/collected';
 
 const root = path.resolve(import.meta.dirname, '../..');
@@ -65,7 +68,7 @@ describe('the samples of the manual', () => {
 
   it.each(samples)('%s', async (_, commands) => {
     for (const { line, output } of commands) {
-      const { status, stdout, stderr } = await run(argumentsOf(line));
+      const { status, stdout, stderr } = await runInTerminal(argumentsOf(line), 2000);
       expect(status, stderr).toBeLessThan(2);
       const printed = (stdout || stderr).replaceAll(folder + path.sep, '');
       if (output !== '') expect(printed, printed).toMatch(patternOf(output));

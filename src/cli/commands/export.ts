@@ -7,6 +7,7 @@ import { machineCsv } from '../../presentation/machine-table/table';
 import { simulateForReport, writeReport, writeRunbook } from '../../presentation/report/report';
 import type { ReportFormat } from '../../protocol/result';
 import { inlineLayout } from '../../diagram/layout/engine';
+import { withWindowsLineEnds } from '../../util/text';
 import { printedOutcome, formatJson, type CommandOutcome, type ExportCall, type OnProgress } from '../call';
 import { checkSource, errorsBeforeRun, readSource, refuseInputAsOutput, type LoadedDesign } from '../io/read';
 import { version } from '../version';
@@ -60,7 +61,8 @@ export async function exportCommand(
     return notRunOutcome(to === 'json' ? 'json' : 'text', documents[0]?.file ?? file, errors, 'Not exported');
   const { content, stderr = '' } = await contentOf(checked, call, onProgress);
   const isFileText = to === 'powershell' || to === 'csv';
-  return withOutputFile({ ...printedOutcome(content, true), stderr, ...(isFileText && { isFileText }) }, output);
+  const text = to === 'runbook' && output !== undefined ? withWindowsLineEnds(content) : content;
+  return withOutputFile({ ...printedOutcome(text, true), stderr, ...(isFileText && { isFileText }) }, output);
 }
 
 /** Writes the report of a design; `today` is a date such as `2026-12-20`. */
