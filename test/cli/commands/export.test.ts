@@ -62,3 +62,10 @@ describe('hacluster export', () => {
     expect(existsSync(design)).toBe(true);
   });
 });
+
+it('a saved runbook has the line ends of Windows', async () => {
+  const runbook = path.join(folder, 'runbook.md');
+  const { stdout } = await run(['export', design, '--to', 'runbook']);
+  await run(['export', design, '--to', 'runbook', '-o', runbook]);
+  expect(readFileSync(runbook, 'utf8')).toBe(stdout.replaceAll('\n', '\r\n'));
+});
