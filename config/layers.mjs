@@ -19,7 +19,7 @@ export const layers = {
   'src/interchange': { layers: [...engine, 'src/diagram'], packages: ['fflate', 'saxes'] },
   'src/protocol': { layers: ['src/diagram', 'src/simulation'], typesOnly: true, packages: ['vscode-jsonrpc'] },
   'src/presentation': { layers: [...engine, 'src/diagram', 'src/interchange', 'src/protocol'] },
-  'src/io': { layers: ['src/util', 'src/language'], packages: ['node:'] },
+  'src/io': { layers: ['src/util', 'src/language'] },
   'src/debug': {
     layers: [...base, 'src/run', 'src/simulation', 'src/protocol', 'src/presentation'],
     packages: ['@vscode/debugadapter', '@vscode/debugprotocol'],
@@ -45,7 +45,7 @@ export const layers = {
     ],
   },
   'src/extension': {
-    layers: ['src/util', 'src/protocol'],
+    layers: ['src/util', 'src/protocol', 'src/io'],
     packages: ['vscode', 'vscode-languageclient', '@vscode/debugprotocol'],
   },
   webview: {

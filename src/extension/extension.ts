@@ -25,6 +25,7 @@ import { registerTraces } from './features/trace';
 import { ChangePreview } from './shared/change-preview';
 import { createDesignServer, type CreateClient } from './shared/client';
 import { createDesigns, isDesign } from './shared/designs';
+import { warnOfReadOnlyEdits } from './shared/editable';
 import { guard } from './shared/errors';
 import { rulePagesOf } from './shared/manual';
 import { planPage } from './shared/plan-page';
@@ -83,7 +84,7 @@ export function registerFeatures(
   const properties = new PropertiesOpener();
   const memory = context.workspaceState;
   const services = { extensionUri, version, log, server, designs, selection, history, changes, properties, memory };
-  context.subscriptions.push(log, server, designs, selection, history, changes, properties);
+  context.subscriptions.push(log, server, designs, selection, history, changes, properties, warnOfReadOnlyEdits());
   context.subscriptions.push(...[...features, ...platformFeatures].map((register) => register(services)));
 
   const startFor = (document: vscode.TextDocument): void => {

@@ -1,6 +1,5 @@
-/** Decodes and encodes text files, and describes errors of the file system. Used by the command line and the server. */
+/** Decodes and encodes text files, and describes errors of the file system. Decoding also works in a browser. */
 
-import { isUtf8 } from 'node:buffer';
 import { legacyEncoding } from '../language/file-problems';
 import { lostBytes } from '../language/tokens';
 import { describeTooLarge, fileLimits } from '../util/limits';
@@ -30,10 +29,10 @@ export const tooLarge = describeTooLarge(fileLimits);
 export const notAFile = 'it is not a regular file: name a .hacluster file.';
 
 /** Byte order marks (Unicode standard, section 23.8). */
-const marks: readonly (readonly [Encoding['name'], Buffer])[] = [
-  ['UTF-8', Buffer.from([0xef, 0xbb, 0xbf])],
-  ['UTF-16LE', Buffer.from([0xff, 0xfe])],
-  ['UTF-16BE', Buffer.from([0xfe, 0xff])],
+const marks: readonly (readonly [Encoding['name'], readonly number[]])[] = [
+  ['UTF-8', [0xef, 0xbb, 0xbf]],
+  ['UTF-16LE', [0xff, 0xfe]],
+  ['UTF-16BE', [0xfe, 0xff]],
 ];
 
 /** The characters of Windows-1252 for the bytes 0x80 to 0x9F; all others are those of Unicode (Encoding standard, index-windows-1252). */
@@ -46,17 +45,25 @@ const firstLegacy = 0x80;
  * Decodes UTF-8 and UTF-16, with or without a byte order mark, as written by editors and PowerShell. Everything else is
  * decoded as Windows-1252, which defines a character for every byte, so that no text is lost.
  */
-export function decodeText(bytes: Uint8Array, maxBytes: number = fileLimits.bytes): DecodeResult {
-  if (bytes.length > maxBytes) return { refused: tooLarge };
-  const content = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
-  const marked = marks.find(([, mark]) => content.subarray(0, mark.length).equals(mark));
-  const name = marked?.[0] ?? unmarkedEncoding(content);
-  const body = content.subarray(marked?.[1].length ?? 0);
+export function decodedText(bytes: Uint8Array): DecodedText {
+  const marked = marks.find(([, mark]) => mark.every((byte, index) => bytes[index] === byte));
+  const name = marked?.[0] ?? unmarkedEncoding(bytes);
+  const body = bytes.subarray(marked?.[1].length ?? 0);
   return {
     text: textOf(body, name),
     encoding: { name, hasMark: marked !== undefined },
-    isDamaged: isDamaged(body, name),
+    isDamaged: name !== legacyEncoding && !isValid(body, name),
   };
+}
+
+/** The same for a file that must not be larger than a limit. */
+export function decodeText(bytes: Uint8Array, maxBytes: number = fileLimits.bytes): DecodeResult {
+  return bytes.length > maxBytes ? { refused: tooLarge } : decodedText(bytes);
+}
+
+/** Checks whether a text has the character that replaces bytes which could not be decoded. */
+export function hasLostLetters(text: string): boolean {
+  return text.includes(lostBytes);
 }
 
 /** Number of bytes that are examined to detect the encoding. */
@@ -66,7 +73,7 @@ const sampleBytes = 64 * 1024;
  * Detects the encoding of a file without a byte order mark. Most characters of a design are ASCII, so in UTF-16 nearly
  * every second byte is zero.
  */
-function unmarkedEncoding(content: Buffer): Encoding['name'] {
+function unmarkedEncoding(content: Uint8Array): Encoding['name'] {
   const sample = content.subarray(0, sampleBytes);
   let even = 0;
   let odd = 0;
@@ -77,34 +84,24 @@ function unmarkedEncoding(content: Buffer): Encoding['name'] {
   const [fewer, more] = even < odd ? [even, odd] : [odd, even];
   if (content.length % 2 === 0 && more > sample.length / 4 && fewer < more / 10)
     return odd > even ? 'UTF-16LE' : 'UTF-16BE';
-  return isUtf8(content) ? 'UTF-8' : legacyEncoding;
+  return isValid(content, 'UTF-8') ? 'UTF-8' : legacyEncoding;
 }
 
-function isDamaged(body: Buffer, name: Encoding['name']): boolean {
-  if (name === 'UTF-8') return !isUtf8(body);
-  return name !== legacyEncoding && body.length % 2 === 1;
-}
-
-function textOf(body: Buffer, name: Encoding['name']): string {
-  switch (name) {
-    case 'UTF-8':
-      return body.toString('utf8');
-    case 'UTF-16LE':
-      return body.toString('utf16le') + (body.length % 2 === 1 ? lostBytes : '');
-    case 'UTF-16BE':
-      return textOf(swapped(body), 'UTF-16LE');
-    case legacyEncoding:
-      return body
-        .toString('latin1')
-        .replace(/[\u0080-\u009F]/g, (one) => legacyCharacters.charAt(one.charCodeAt(0) - firstLegacy));
+function isValid(body: Uint8Array, name: Encoding['name']): boolean {
+  try {
+    new TextDecoder(name, { fatal: true }).decode(body);
+    return true;
+  } catch (error) {
+    if (error instanceof TypeError) return false;
+    throw error;
   }
 }
 
-/** Swaps the bytes of each pair. A single last byte stays in place. */
-function swapped(bytes: Buffer): Buffer {
-  const copy = Buffer.from(bytes);
-  copy.subarray(0, copy.length - (copy.length % 2)).swap16();
-  return copy;
+function textOf(body: Uint8Array, name: Encoding['name']): string {
+  if (name !== legacyEncoding) return new TextDecoder(name, { ignoreBOM: true }).decode(body);
+  // The decoder of Node.js 20 reads Windows-1252 as Latin-1.
+  const codes = new Uint16Array(body).map((byte) => legacyCharacters.charCodeAt(byte - firstLegacy) || byte);
+  return textOf(new Uint8Array(codes.buffer), 'UTF-16LE');
 }
 
 /** Encodes a text; undefined if the encoding lacks one of its characters. */

@@ -136,6 +136,9 @@ export class WorkspaceEdit {
 
 export const workspace = {
   onDidCloseTextDocument: workbench.documentClosed.on,
+  get textDocuments() {
+    return desktop.documents;
+  },
   get workspaceFolders() {
     return desktop.folders.map(folderOf);
   },
@@ -189,6 +192,7 @@ export class McpStdioServerDefinition {
 export const UIKind = { Desktop: 1 };
 export const env = { uiKind: UIKind.Desktop, openExternal: () => called('openExternal', desktop.hasBrowser) };
 export const Range = Object;
+export const EndOfLine = { CRLF: 2 };
 export const TextEdit = { replace: () => ({}) };
 export const ViewColumn = { Active: -1, Beside: -2 };
 export const CancellationError = class extends Error {};

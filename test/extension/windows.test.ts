@@ -3,7 +3,8 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import type * as vscode from 'vscode';
 import { createConfigurations } from '../../src/extension/features/simulation/launch';
-import { applyFiles, sameUri } from '../../src/extension/shared/designs';
+import { sameUri } from '../../src/extension/shared/designs';
+import { applyFiles } from '../../src/extension/shared/history';
 import { createDesign, pickFolder } from '../../src/extension/shared/open-design';
 import { saveReportFile } from '../../src/extension/shared/save';
 import type { Services } from '../../src/extension/shared/services';
@@ -12,6 +13,8 @@ import { desktop, Uri } from './fake-vscode';
 vi.mock('vscode', () => import('./fake-vscode'));
 
 const uriOf = (address: string): vscode.Uri => Uri.parse(address) as unknown as vscode.Uri;
+
+const emptyText = { encoding: 'utf8', getText: () => '', offsetAt: () => 0 };
 
 beforeEach(() => {
   desktop.reset();
@@ -38,9 +41,9 @@ describe('an edit of a file that its include spells in another case', () => {
     ['open and unchanged', 2, { version: 2, isDirty: true }, [`edit ${onDisk}`]],
     ['open and changed since', 2, { version: 3, isDirty: true }, []],
   ])('%s', async (_, version, now, calls) => {
-    desktop.documents = [{ uri: Uri.parse(onDisk), ...now }];
-    const isApplied = await applyFiles([{ uri: 'file:///c:/Designs/parts.hacluster', version, edits }]);
-    expect([isApplied, desktop.calls]).toEqual([calls.length > 0, calls]);
+    desktop.documents = [{ uri: Uri.parse(onDisk), ...emptyText, ...now }];
+    const reversals = await applyFiles([{ uri: 'file:///c:/Designs/parts.hacluster', version, edits }]);
+    expect([reversals !== undefined, desktop.calls]).toEqual([calls.length > 0, calls]);
   });
 });
 

@@ -12,6 +12,7 @@ import {
 import { languageId, type ServerOptions } from '../../protocol/server';
 import { createDisposables, type Disposable } from './async';
 import { commands } from './commands';
+import { editMiddleware } from './editable';
 import { UserError } from './errors';
 import { answerFileRequests } from './files';
 
@@ -55,6 +56,7 @@ export function createDesignServer(
     outputChannel: log,
     diagnosticPullOptions: { onChange: true, onTabs: true },
     initializationOptions,
+    middleware: editMiddleware,
     uriConverters: { code2Protocol: (uri) => uri.toString(), protocol2Code: (uri) => uriFromServer(uri, rulePages) },
   });
   for (const one of answerFileRequests(client)) disposables.add(one);

@@ -1,7 +1,7 @@
 /** Finds the design that a command refers to and its editors, and applies edits to its files. */
 
 import * as vscode from 'vscode';
-import type { PlannedFile, WireRange } from '../../protocol/files';
+import type { WireRange } from '../../protocol/files';
 import { languageId } from '../../protocol/server';
 import { sameDesignRequest } from '../../protocol/simulation';
 import { unique } from '../../util/arrays';
@@ -180,33 +180,3 @@ export function openDocument(uri: string): vscode.TextDocument | undefined {
   return vscode.workspace.textDocuments.find((document) => sameUri(document.uri, uri));
 }
 
-/**
- * Checks whether a file is still in the version for which its edits were made. If the server has read it from disk, it
- * must have no unsaved changes.
- */
-function isCurrent(document: vscode.TextDocument, { version }: PlannedFile): boolean {
-  return version === null ? !document.isDirty : document.version === version;
-}
-
-/**
- * Opens the files and applies all changes in one step. If a file has changed in the meantime, returns false and changes
- * nothing.
- */
-export async function applyFiles(files: readonly PlannedFile[]): Promise<boolean> {
-  // The server spells a closed file as its `include` does. VS Code can know it by another spelling.
-  const opened = await Promise.all(
-    files.map(async (file) => ({
-      file,
-      document: await vscode.workspace.openTextDocument(vscode.Uri.parse(file.uri)),
-    })),
-  );
-  if (!opened.every(({ document, file }) => isCurrent(document, file))) return false;
-  const edit = new vscode.WorkspaceEdit();
-  for (const { document, file } of opened) {
-    edit.set(
-      document.uri,
-      file.edits.map(({ range, newText }) => vscode.TextEdit.replace(toEditorRange(range), newText)),
-    );
-  }
-  return vscode.workspace.applyEdit(edit);
-}

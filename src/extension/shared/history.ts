@@ -2,7 +2,10 @@
 
 import * as vscode from 'vscode';
 import type { PlannedFile } from '../../protocol/files';
-import { applyFiles, openDocument, toEditorRange } from './designs';
+import { openDocument, toEditorRange } from './designs';
+import { hasUnsavableChanges, openForEdits } from './editable';
+import { UserError } from './errors';
+import { fileNameOfUri } from './files';
 
 /** Edits that restore the text before a change. Offsets count in the text after it. */
 interface Reversal {
@@ -29,6 +32,56 @@ function reversalOf(document: vscode.TextDocument, { edits }: PlannedFile): Reve
       return { start, end: start + length, oldText };
     }),
   };
+}
+
+/** Returns the edits of a reversal for the present version of its document. */
+function plannedReversal({ document, edits }: Reversal): PlannedFile {
+  return {
+    uri: document.uri.toString(),
+    version: document.version,
+    edits: edits.map(({ start, end, oldText }) => ({
+      range: { start: document.positionAt(start), end: document.positionAt(end) },
+      newText: oldText,
+    })),
+  };
+}
+
+/**
+ * Checks whether a file is still in the version for which its edits were made. If the server has read it from disk, it
+ * must have no unsaved changes.
+ */
+function isCurrent(document: vscode.TextDocument, { version }: PlannedFile): boolean {
+  return version === null ? !document.isDirty : document.version === version;
+}
+
+/**
+ * Opens the files, applies all edits in one step, and returns what takes them back. If a file has changed in the meantime,
+ * returns undefined and changes nothing. Throws a `UserError` if an edit would damage text.
+ */
+export async function applyFiles(files: readonly PlannedFile[]): Promise<readonly Reversal[] | undefined> {
+  const opened = await Promise.all(
+    files.map(async (file) => ({ file, document: await openForEdits(vscode.Uri.parse(file.uri), file.edits) })),
+  );
+  if (!opened.every(({ document, file }) => isCurrent(document, file))) return undefined;
+  const reversals = opened.map(({ document, file }) => reversalOf(document, file));
+  const edit = new vscode.WorkspaceEdit();
+  for (const { document, file } of opened) {
+    edit.set(
+      document.uri,
+      file.edits.map(({ range, newText }) => vscode.TextEdit.replace(toEditorRange(range), newText)),
+    );
+  }
+  return (await vscode.workspace.applyEdit(edit)) ? reversals : undefined;
+}
+
+/** Takes back a change if one of its files cannot be saved, and then throws a `UserError`. */
+async function refuseReadOnly(reversals: readonly Reversal[]): Promise<void> {
+  for (const { document } of reversals) {
+    if (!(await hasUnsavableChanges(document))) continue;
+    await applyFiles(reversals.map(plannedReversal));
+    const name = fileNameOfUri(document.uri);
+    throw new UserError(`Nothing was changed: ${name} is read-only. Make it writable, and try again.`);
+  }
 }
 
 interface Change {
@@ -70,11 +123,10 @@ export class EditHistory {
    */
   async apply(files: readonly PlannedFile[], restore?: () => void): Promise<boolean> {
     if (files.length === 0) return true;
-    const reversals = await Promise.all(
-      files.map(async (file) => reversalOf(await vscode.workspace.openTextDocument(vscode.Uri.parse(file.uri)), file)),
-    );
     if (!this.canUndo) this.clear();
-    if (!(await applyFiles(files))) return false;
+    const reversals = await applyFiles(files);
+    if (!reversals) return false;
+    await refuseReadOnly(reversals);
     this.#changes.push({ reversals, restore });
     this.#undone = [];
     this.#noteVersions(reversals);
@@ -104,22 +156,12 @@ export class EditHistory {
   async #reverseLast(from: Change[], to: Change[]): Promise<Change | undefined> {
     const last = this.#isCurrent ? from.pop() : undefined;
     if (!last) return undefined;
-    const planned = last.reversals.map(({ document, edits }) => {
-      const file = {
-        uri: document.uri.toString(),
-        version: document.version,
-        edits: edits.map(({ start, end, oldText }) => ({
-          range: { start: document.positionAt(start), end: document.positionAt(end) },
-          newText: oldText,
-        })),
-      };
-      return { file, reversal: reversalOf(document, file) };
-    });
-    if (!(await applyFiles(planned.map(({ file }) => file)))) {
+    const reversals = await applyFiles(last.reversals.map(plannedReversal));
+    if (!reversals) {
       this.clear();
       return undefined;
     }
-    to.push({ ...last, reversals: planned.map(({ reversal }) => reversal) });
+    to.push({ ...last, reversals });
     this.#noteVersions(last.reversals);
     return last;
   }

@@ -19,6 +19,7 @@ import {
   type Remark,
 } from '../../interchange/import';
 import { targetColumn } from '../../interchange/import/inventory/targets';
+import { decodedText } from '../../io/text-files';
 import { createDocument } from '../../language/document';
 import { isVersion, versions } from '../../language/schema/version';
 import { writeString } from '../../language/tokens';
@@ -217,27 +218,7 @@ export function inputFiles(files: readonly ChosenFile[]): readonly InputFile[] {
   return files.map(({ name, data }) => ({ name, bytes: bytesOf(data) }));
 }
 
-/** Bytes that are looked at to recognize UTF-16 without a byte order mark. */
-const sampled = 1000;
-
-function encodingOf(bytes: Uint8Array): string {
-  const [first, second] = bytes;
-  if (first === 0xff && second === 0xfe) return 'utf-16le';
-  if (first === 0xfe && second === 0xff) return 'utf-16be';
-  const sample = bytes.subarray(0, sampled);
-  const empty = sample.filter((byte, index) => index % 2 === 1 && byte === 0).length;
-  return empty > sample.length / 4 ? 'utf-16le' : 'utf-8';
-}
-
-/** The text of a file that PowerShell, Excel or another program has written. Bytes that are not UTF-8 are read as Windows-1252. */
-export function decodeImportedText(bytes: Uint8Array): string {
-  try {
-    return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
-  } catch (error) {
-    if (!(error instanceof TypeError)) throw error;
-    return new TextDecoder('windows-1252').decode(bytes);
-  }
-}
+export const decodeImportedText = (bytes: Uint8Array): string => decodedText(bytes).text;
 
 /** An import, and its cluster if the files have several. */
 export interface ChosenImport<T> {

@@ -203,12 +203,12 @@ describe('the review of an import', () => {
   });
 
   it.each([
-    ['UTF-8', Buffer.from('Büro')],
-    ['UTF-16 with a mark', Buffer.from('\uFEFFBüro', 'utf16le')],
-    ['UTF-16 without a mark', Buffer.from('Büro', 'utf16le')],
-    ['Windows-1252', Buffer.from('Büro', 'latin1')],
+    ['UTF-8', Buffer.from('Büro–€Š')],
+    ['UTF-16 with a mark', Buffer.from('\uFEFFBüro–€Š', 'utf16le')],
+    ['UTF-16 without a mark', Buffer.from('Das Büro des Leiters–€Š', 'utf16le')],
+    ['Windows-1252', Buffer.from('Büro\x96\x80\x8A', 'latin1')],
   ])('reads text in %s', (_, bytes) => {
-    expect(decodeImportedText(bytes)).toBe('Büro');
+    expect(decodeImportedText(bytes)).toMatch(/^(Das )?Büro( des Leiters)?–€Š$/);
   });
 });
 
