@@ -247,22 +247,21 @@ function addCapacity(program: Command, onCall: OnCall): void {
   });
 }
 
-/**
- * Default time to install updates and restart a host, ms. Our own estimate: it depends on the updates and the hardware.
- */
-const usualUpdateTime = 20 * 60_000;
-
 function addMaintenance(program: Command, onCall: OnCall): void {
   program
     .command('maintenance')
     .description('plan updates of all nodes, one after the other: order, moves, interruptions')
     .argument(...fileArgument)
     .addOption(formatOption(['text', 'json', 'scenario', 'powershell']))
-    .option('--order <nodes>', 'nodes in their order, separated by commas (default: a suggested order)', parseNames)
-    .addOption(
-      new Option('--update-time <time>', 'time to install updates and restart one node')
-        .argParser(parseDuration)
-        .default(usualUpdateTime, '20m'),
+    .option(
+      '--order <nodes>',
+      'nodes in their order, separated by commas (default: maintenance_order, or a suggested order)',
+      parseNames,
+    )
+    .option(
+      '--update-time <time>',
+      'time to install updates and restart one node (default: update_time, or 20m)',
+      parseDuration,
     )
     .option('--move-first', 'if a drain lacks memory, free it with live moves first')
     .option('-o, --output <file>', 'write to a file instead of standard output')

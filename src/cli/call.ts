@@ -154,10 +154,10 @@ export interface MaintenanceCall {
   readonly command: 'maintenance';
   readonly file: string;
   readonly format: 'text' | 'json' | 'scenario' | 'powershell';
-  /** Names of hosts; undefined: all, in the order that the plan suggests. */
+  /** Names of hosts; undefined: all, in the order of the design or the suggested one. */
   readonly order: readonly string[] | undefined;
-  /** Installing updates and restarting one host, ms. */
-  readonly updateTime: number;
+  /** Installing updates and restarting one host, ms; undefined: as in the design. */
+  readonly updateTime: number | undefined;
   readonly moveFirst?: boolean;
   readonly output: string | undefined;
 }

@@ -3,16 +3,10 @@
 import type { Assumption } from './assumptions';
 import type { PageVerdictView } from './interchange';
 
-/** The values that the user has chosen. The server fills in the missing ones. */
+/** What the user tries on the page. All other choices are in the design, because the report depends on them. */
 export interface MaintenanceValues {
-  /** Nodes to update, in their order. */
-  readonly order?: readonly string[];
-  /** Updates and restart of one host. */
-  readonly updateMinutes?: number;
-  /** Whether live moves free the memory that a drain lacks. */
-  readonly moveFirst?: boolean;
-  /** Time of day at which the maintenance starts: `22:00`. */
-  readonly start?: string;
+  /** The nodes to update, in their order, while others are left out. */
+  readonly order?: readonly string[] | undefined;
 }
 
 /** The first names of a list, and how many more there are. */
@@ -101,5 +95,14 @@ export interface MaintenanceView {
   }[];
 }
 
-/** The buttons of the maintenance page, and its field that edits the design. */
-export type MaintenanceAction = 'stepThroughPlan' | 'raisePriority' | 'addScenario' | 'saveChecklist' | 'setSpeed';
+/** The buttons of the maintenance page, and its fields, which edit the design. */
+export type MaintenanceAction =
+  | 'stepThroughPlan'
+  | 'raisePriority'
+  | 'addScenario'
+  | 'saveChecklist'
+  | 'setSpeed'
+  | 'setStart'
+  | 'setUpdateTime'
+  | 'setOrder'
+  | 'setMoveFirst';

@@ -85,6 +85,7 @@ describe('the planning pages of a design', () => {
   it('keep their values while another is shown', async () => {
     const frame = panel(window().page);
     await frame.getByRole('textbox', { name: 'Start time' }).fill('01:00');
+    await window().page.keyboard.press('Enter');
     const verdict = frame.getByRole('heading', { name: /^All 3 nodes are updated by 2:/ });
     await verdict.waitFor();
     await frame.getByRole('button', { name: 'Moves' }).click();

@@ -66,13 +66,13 @@ describe.skipIf(!hasBrowser)('the maintenance page in a browser (needs scripts/w
     const [first = '', second = '', third = ''] = await names();
     await page.getByRole('button', { name: `Update ${first} later` }).click();
     const order = [second, first, third];
-    await expect.poll(() => lastSent(page)).toEqual({ type: 'change', values: { order } });
+    await expect.poll(() => lastSent(page)).toEqual({ type: 'act', action: 'setOrder', texts: order });
     await answer(page, { order });
     await expect.poll(names).toEqual(order);
     await page.getByRole('button', { name: `Leave out ${third}` }).click();
     await answer(page, { order: order.slice(0, 2) });
     await page.getByRole('button', { name: 'Plan All Nodes' }).click();
-    await expect.poll(() => lastSent(page)).toEqual({ type: 'change', values: { order } });
+    await expect.poll(() => lastSent(page)).toEqual({ type: 'change', values: {} });
     await page.getByRole('button', { name: 'Step Through' }).click();
     await expect.poll(() => lastSent(page)).toEqual({ type: 'act', action: 'stepThroughPlan' });
   });

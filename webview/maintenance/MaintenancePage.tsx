@@ -1,8 +1,8 @@
 /** The page *Maintenance*: the order in which the nodes are drained and updated, and the effects on their roles. */
 import type { VNode } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import type { MaintenanceStepView, MaintenanceView, NameList } from '../../src/protocol/maintenance';
-import type { PlanAction, PlanValues } from '../../src/protocol/planning';
+import type { FromPlanPage, PlanAction, PlanValues } from '../../src/protocol/planning';
 import { formatNumber } from '../../src/util/text';
 import { InputField } from '../shared/Field';
 import { Assumptions } from '../shared/Assumptions';
@@ -16,36 +16,29 @@ import './maintenance.css';
 /** The largest values of the fields: a week, and a speed in Gbit/s. */
 const max = { minutes: 10_080, speed: 1000 } as const;
 
-/** Performs an action with the whole plan, or with the plan for one node. */
-type Act = (action: PlanAction, host?: string, typed?: number) => void;
+/** Performs an action with the whole plan, or with the plan for one `host`. */
+type Act = (action: PlanAction, given?: Omit<Extract<FromPlanPage, { type: 'act' }>, 'type' | 'action'>) => void;
 
 interface PartProps {
   readonly plan: MaintenanceView;
-  readonly values: PlanValues;
-  readonly change: (values: PlanValues) => void;
+  readonly act: Act;
 }
 
-const timeOfDay = /^([01]?\d|2[0-3]):[0-5]\d$/;
-
-function Fields({ plan, values, change, act }: PartProps & { readonly act: Act }): VNode {
-  const [start, setStart] = useState(values.start ?? plan.start);
+function Fields({ plan, act }: PartProps): VNode {
+  const [start, setStart] = useState(plan.start);
+  useEffect(() => setStart(plan.start), [plan.start]);
   return (
     <div class="assumptions">
-      <InputField
-        label="Start time"
-        usual="22:00"
-        value={start}
-        onInput={(typed) => {
-          setStart(typed);
-          if (timeOfDay.test(typed)) change({ start: typed.padStart(5, '0') });
-        }}
-      />
+      <div onChange={() => act('setStart', { texts: [start.trim()] })}>
+        <InputField label="Start time" usual="22:00" value={start} onInput={setStart} />
+      </div>
       <NumberField
         label="Update of a node"
         unit="min"
-        value={values.updateMinutes ?? plan.updateMinutes}
+        value={plan.updateMinutes}
         max={max.minutes}
-        onChange={(updateMinutes) => change({ updateMinutes })}
+        waits
+        onChange={(typed) => act('setUpdateTime', { typed })}
       />
       <NumberField
         label="Live migration speed"
@@ -53,7 +46,7 @@ function Fields({ plan, values, change, act }: PartProps & { readonly act: Act }
         value={plan.speed}
         max={max.speed}
         waits
-        onChange={(speed) => act('setSpeed', undefined, speed)}
+        onChange={(typed) => act('setSpeed', { typed })}
       />
     </div>
   );
@@ -185,10 +178,10 @@ interface StepProps {
   readonly order: readonly string[];
   readonly catchUp: string;
   readonly act: Act;
-  readonly change: (values: PlanValues) => void;
+  readonly reorder: (names: readonly string[]) => void;
 }
 
-function Step({ step, index, order, catchUp, act, change }: StepProps): VNode {
+function Step({ step, index, order, catchUp, act, reorder }: StepProps): VNode {
   const { host, when, load, drain, update, back, repair, targets, risk } = step;
   const others = order.filter((name) => name !== host);
   const isAlone = others.length === 0;
@@ -200,24 +193,24 @@ function Step({ step, index, order, catchUp, act, change }: StepProps): VNode {
           <h3 title={host}>{host}</h3>
           <span class="quiet">{when}</span>
         </div>
-        <IconButton title={`Simulate the maintenance of ${host}`} onClick={() => act('stepThroughPlan', host)}>
+        <IconButton title={`Simulate the maintenance of ${host}`} onClick={() => act('stepThroughPlan', { host })}>
           <Icon name="play" />
         </IconButton>
         <IconButton
           title={`Update ${host} earlier`}
           disabled={index === 0}
-          onClick={() => change({ order: others.toSpliced(index - 1, 0, host) })}
+          onClick={() => reorder(others.toSpliced(index - 1, 0, host))}
         >
           <Icon name="up" />
         </IconButton>
         <IconButton
           title={`Update ${host} later`}
           disabled={index === order.length - 1}
-          onClick={() => change({ order: others.toSpliced(index + 1, 0, host) })}
+          onClick={() => reorder(others.toSpliced(index + 1, 0, host))}
         >
           <Icon name="down" />
         </IconButton>
-        <IconButton title={`Leave out ${host}`} disabled={isAlone} onClick={() => change({ order: others })}>
+        <IconButton title={`Leave out ${host}`} disabled={isAlone} onClick={() => reorder(others)}>
           <Icon name="close" />
         </IconButton>
       </header>
@@ -302,8 +295,12 @@ function Interrupted({ interrupted, act }: MaintenanceView & { readonly act: Act
   );
 }
 
-function Plan({ plan, values, change, act }: PartProps & { readonly act: Act }): VNode {
+function Plan({ plan, change, act }: PartProps & { readonly change: (values: PlanValues) => void }): VNode {
   const order = plan.steps.map(({ host }) => host);
+  // A plan for only some nodes is a trial. The design and its report have all of them.
+  const reorder = (names: readonly string[]): void =>
+    names.length < order.length + plan.left.length ? change({ order: names }) : act('setOrder', { texts: names });
+  const hasOwnOrder = plan.order === null && plan.left.length === 0 && order.length > 1;
   const [isWhole, setWhole] = useState(false);
   const shown = isWhole ? order.length : maxSteps;
   const length = <Length count={order.length} isWhole={isWhole} setWhole={setWhole} />;
@@ -313,13 +310,13 @@ function Plan({ plan, values, change, act }: PartProps & { readonly act: Act }):
       {plan.advice !== null && <p>{plan.advice}</p>}
       {plan.movesHelp && (
         <p>
-          <LinkButton onClick={() => change({ moveFirst: true })}>Plan With Live Moves</LinkButton>
+          <LinkButton onClick={() => act('setMoveFirst', { typed: 1 })}>Plan With Live Moves</LinkButton>
         </p>
       )}
       {plan.steps.some(({ moveFirst }) => moveFirst !== null) && (
         <p>
           This plan needs the live moves in its steps. A drain alone does not make them.{' '}
-          <LinkButton onClick={() => change({ moveFirst: false })}>Plan Without Them</LinkButton>
+          <LinkButton onClick={() => act('setMoveFirst', { typed: 0 })}>Plan Without Them</LinkButton>
         </p>
       )}
       <div class="actions">
@@ -333,18 +330,23 @@ function Plan({ plan, values, change, act }: PartProps & { readonly act: Act }):
           Save Checklist…
         </Button>
       </div>
-      <Fields plan={plan} values={values} change={change} act={act} />
+      <Fields plan={plan} act={act} />
       <TimeLine {...plan} shown={shown} />
       {length}
       {plan.left.length > 0 && (
         <p>
           {`Left out: ${plan.left.join(', ')}. `}
-          <LinkButton onClick={() => change({ order: [...order, ...plan.left] })}>Plan All Nodes</LinkButton>
+          <LinkButton onClick={() => change({ order: undefined })}>Plan All Nodes</LinkButton>
         </p>
       )}
       <Interrupted {...plan} act={act} />
       <Fold title="Steps and their order" count={formatNumber(order.length)}>
-        <p class="quiet">{plan.order} Marked roles are interrupted, all others move live.</p>
+        <p class="quiet">
+          {plan.order} Marked roles are interrupted, all others move live.{' '}
+          {hasOwnOrder && (
+            <LinkButton onClick={() => act('setOrder', { texts: [] })}>Use the Suggested Order</LinkButton>
+          )}
+        </p>
         <ol class="steps">
           {plan.steps.slice(0, shown).map((step, index) => (
             <Step
@@ -352,7 +354,7 @@ function Plan({ plan, values, change, act }: PartProps & { readonly act: Act }):
               step={step}
               index={index}
               order={order}
-              change={change}
+              reorder={reorder}
               act={act}
               catchUp={plan.catchUp}
             />
@@ -369,18 +371,11 @@ function Plan({ plan, values, change, act }: PartProps & { readonly act: Act }):
 /** Shows the plan for the values that the user has chosen. */
 export function MaintenancePage({ host }: { readonly host: PlanHost }): VNode {
   const [shown, change] = usePlan(host);
-  const { answers, values = {} } = shown;
-  const plan = answers.maintenance;
-  const act: Act = (action, node, typed) =>
-    host.send({
-      type: 'act',
-      action,
-      ...(node !== undefined && { host: node }),
-      ...(typed !== undefined && { typed }),
-    });
+  const plan = shown.answers.maintenance;
+  const act: Act = (action, given) => host.send({ type: 'act', action, ...given });
   return (
     <PlanPage host={host} shown={shown} verdict={plan?.verdict} waiting="Simulating the maintenance of each node…">
-      {plan && <Plan plan={plan} values={values} change={change} act={act} />}
+      {plan && <Plan plan={plan} change={change} act={act} />}
     </PlanPage>
   );
 }

@@ -62,6 +62,7 @@ const dispensable: ReadonlySet<string> = new Set([
   'preferred_site',
   'starts_after',
   'lower_quorum_priority_node',
+  'maintenance_order',
   'site',
   'rack',
   'witness_site',

@@ -2,6 +2,7 @@
 
 import type { TextFormat } from '../../language/schema/types';
 import { readAddress, readSubnet } from '../../model/addresses';
+import { readTimeOfDay } from '../../util/time-of-day';
 import { namesFile } from './files';
 
 export interface FormatProblem {
@@ -101,6 +102,17 @@ function rootProblem(text: string): FormatProblem | undefined {
   };
 }
 
+function timeOfDayProblem(text: string): FormatProblem | undefined {
+  if (readTimeOfDay(text) !== undefined) return undefined;
+  const [, hour = '', minutes = '00', half = ''] = /^(\d\d?)[:.h]?(\d\d)?\s*([ap]m)?$/i.exec(text.trim()) ?? [];
+  const hours = half === '' ? hour : (Number(hour) % 12) + (half.toLowerCase() === 'pm' ? 12 : 0);
+  return {
+    problem: 'is not a time of day',
+    detail: 'Write hours and minutes on the 24-hour clock, such as "20:30". Until then, the default applies.',
+    guess: `${hours}:${minutes}`,
+  };
+}
+
 /** Each returns undefined for a valid text. */
 export const formatProblems: Readonly<Record<TextFormat, (text: string) => FormatProblem | undefined>> = {
   address: addressProblem,
@@ -109,4 +121,5 @@ export const formatProblems: Readonly<Record<TextFormat, (text: string) => Forma
   path: pathProblem,
   'disk file': (text) => pathProblem(text) ?? extensionProblem(text),
   volume: (text) => rootProblem(text) ?? pathProblem(text),
+  'time of day': timeOfDayProblem,
 };

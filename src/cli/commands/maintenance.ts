@@ -9,6 +9,7 @@ import {
 import { machineNames, type MaintenanceMove } from '../../analysis/maintenance/update-host';
 import { maintenanceChecklist } from '../../interchange/export/checklist';
 import { maintenanceScenario } from '../../interchange/export/maintenance';
+import { maintenanceSettingsOf } from '../../model/maintenance';
 import { describeImpossible, describeWarnings } from '../../presentation/maintenance/advice';
 import { maintenanceText } from '../../presentation/maintenance/text';
 import { printedOutcome, formatJson, type CommandOutcome, type MaintenanceCall, type OnProgress } from '../call';
@@ -91,10 +92,11 @@ export function maintenanceCommand(call: MaintenanceCall, stdin: Uint8Array, onP
   const format = call.format === 'json' ? 'json' : 'text';
   if (errors.length > 0) return notRunOutcome(format, documents[0]?.file ?? call.file, errors);
   for (const name of call.order ?? []) hostNamed(cluster, name);
+  const designed = maintenanceSettingsOf(cluster);
   const work = planMaintenance(cluster, {
-    order: call.order,
-    update_ms: call.updateTime,
-    moveFirst: call.moveFirst === true,
+    order: call.order ?? designed.order,
+    update_ms: call.updateTime ?? designed.update_ms,
+    moveFirst: call.moveFirst ?? designed.moveFirst,
   });
   const plan = runWithProgress(work, 'steps planned and checked', onProgress);
   const texts = {

@@ -179,4 +179,3 @@ export function createDesigns(): Designs {
 export function openDocument(uri: string): vscode.TextDocument | undefined {
   return vscode.workspace.textDocuments.find((document) => sameUri(document.uri, uri));
 }
-

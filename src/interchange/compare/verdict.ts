@@ -36,6 +36,7 @@ const planned: ReadonlySet<string> = new Set([
   'tolerates', 'regroup_time', 'memory_reserve', 'boot_time', 'online_time', 'offline_time', 'mtbf', 'mttr',
   'witness_site', 'domain_controllers', 'processor_ratio', 'local_account', 'cores',
   'must_survive', 'growth', 'free_space', 'processors_per_core', 'reaction_time', 'lag', 'data_size', 'reconnect_time',
+  'maintenance_start', 'update_time', 'maintenance_order', 'move_first',
 ]); // prettier-ignore
 
 /** Kinds of elements that no import has, or that it has under names of its own. Those of a design are reported as unknown. */

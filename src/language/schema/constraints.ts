@@ -27,6 +27,7 @@ export const plausible = {
 export const usual = {
   percentage: { min: 1 },
   reactionTime: { min: m, max: 7 * d },
+  updateTime: { min: m, max: 7 * d },
   timeToRepair: { min: 10 * m },
   downtime: { min: 20 * s, max: 90 * d },
   lag: { max: d },

@@ -83,6 +83,7 @@ export const formSections = [
   'Resiliency',
   'Load balancing',
   'Capacity',
+  'Maintenance',
   'Dynamic memory',
   'Hardware',
   'Paths',
@@ -110,7 +111,7 @@ type Absence =
   | { readonly unknownIfAbsent: UnknownFact | false };
 
 /** What a text stands for. Each attribute of type `path` has the format `path`. */
-export type TextFormat = 'address' | 'subnet' | 'computer name' | 'path' | 'disk file' | 'volume';
+export type TextFormat = 'address' | 'subnet' | 'computer name' | 'path' | 'disk file' | 'volume' | 'time of day';
 
 /** The kinds of values that only one element can have. */
 export type UniqueKind = 'address' | 'computer name' | 'LUN' | 'GUID' | 'share';

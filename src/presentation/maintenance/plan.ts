@@ -3,6 +3,7 @@ import { timeWithoutReserve, type Maintenance, type MaintenanceStep } from '../.
 import { machineNames } from '../../analysis/maintenance/update-host';
 import { outageHeadline } from '../../interchange/export/checklist';
 import type { Cluster } from '../../model/cluster';
+import { maintenanceSettingsOf } from '../../model/maintenance';
 import type { PageVerdictView } from '../../protocol/interchange';
 import type { MaintenanceStepView, MaintenanceView, NameList } from '../../protocol/maintenance';
 import { countOf, paragraph } from '../../util/text';
@@ -30,9 +31,6 @@ import {
 
 const minute = 60_000;
 const day = 24 * 60 * minute;
-
-/** The values that apply until the user chooses others. */
-export const maintenanceDefaults = { updateMinutes: 20, start: '22:00' } as const;
 
 /** Limits of the page: names for each target, labels on the time line, and interrupted services for each reason. */
 const maxShown = { names: 8, ticks: 8, interrupted: 60 } as const;
@@ -148,13 +146,9 @@ function maintenanceVerdict(plan: Maintenance, start: string): PageVerdictView {
   };
 }
 
-/** The plan as the page shows it. `start` is a time of day: `22:00`. */
-export function maintenanceView(
-  cluster: Cluster,
-  plan: Maintenance,
-  start: string,
-  updateMinutes: number,
-): MaintenanceView {
+/** The plan as the page shows it. */
+export function maintenanceView(cluster: Cluster, plan: Maintenance): MaintenanceView {
+  const { start, update_ms } = maintenanceSettingsOf(cluster);
   const { steps } = plan;
   const obstacles = plan.isPossible ? [] : describeObstacles(plan).slice(1);
   return {
@@ -166,7 +160,7 @@ export function maintenanceView(
     displaced: describeDisplaced(plan) ?? null,
     catchUp: catchUpLabel(cluster, 'repair'),
     assumptions: maintenanceAssumptions(cluster, plan),
-    updateMinutes,
+    updateMinutes: update_ms / minute,
     speed: migrationSpeed(cluster) / megabitsPerGigabit,
     start,
     order: describeOrder(plan) ?? null,

@@ -8,12 +8,13 @@ import { planMaintenance } from '../../analysis/maintenance/plan';
 import type { Progress } from '../../analysis/progress';
 import type { Cluster } from '../../model/cluster';
 import { faultKinds } from '../../model/kinds';
+import { maintenanceSettingsOf } from '../../model/maintenance';
 import { isRateAssumed } from '../../model/stated';
 import type { Assumption } from '../../protocol/assumptions';
 import { reportLimits } from '../../util/limits';
 import { capitalised, formatCount, formatList, formatNumber, paragraph } from '../../util/text';
 import { availabilityView } from '../availability';
-import { maintenanceDefaults, maintenanceView } from '../maintenance/plan';
+import { maintenanceView } from '../maintenance/plan';
 import { riskLines, stepLines } from '../maintenance/text';
 import { moveTests } from './acceptance';
 import { reportSection, type ReportSection } from './document';
@@ -56,10 +57,10 @@ function* downtimeParts(simulator: FailureSimulator, known: readonly string[]): 
 
 function* updateParts(simulator: FailureSimulator, known: readonly string[]): SectionWork {
   const { cluster } = simulator;
-  const { start, updateMinutes } = maintenanceDefaults;
-  const plan = yield* planMaintenance(cluster, { order: undefined, update_ms: updateMinutes * 60_000 }, simulator);
+  const plan = yield* planMaintenance(cluster, maintenanceSettingsOf(cluster), simulator);
   if (plan.steps.length === 0) return {};
-  const view = maintenanceView(cluster, plan, start, updateMinutes);
+  const view = maintenanceView(cluster, plan);
+  const { start, updateMinutes } = view;
   const head = ['Node', 'When', 'Moves', 'Drain', 'Update', 'Return', capitalised(view.catchUp)];
   const rows = view.steps.map((step) => [
     step.host,

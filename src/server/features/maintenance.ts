@@ -1,22 +1,34 @@
 /** Runs the plan behind the page *Plan Maintenance*. */
 import { planMaintenance, type Maintenance } from '../../analysis/maintenance/plan';
-import { addBlocks } from '../../checks/edits/new-blocks';
+import { addBlocks, withValues, type WrittenValues } from '../../checks/edits/new-blocks';
 import { setAttribute } from '../../checks/edits/text';
 import { UnusedValues } from '../../checks/edits/unused-values';
 import { maintenanceChecklist } from '../../interchange/export/checklist';
 import { maintenanceScenario } from '../../interchange/export/maintenance';
 import type { Edit } from '../../language/declaration';
-import { writeSpeed } from '../../language/schema/units';
+import { durationUnits, writeDuration, writeSpeed } from '../../language/schema/units';
+import { writeName, writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
+import { maintenanceSettingsOf } from '../../model/maintenance';
 import { carriesHeartbeats } from '../../model/networks';
 import { describeWarnings } from '../../presentation/maintenance/advice';
-import { maintenanceDefaults, maintenanceView } from '../../presentation/maintenance/plan';
+import { maintenanceView } from '../../presentation/maintenance/plan';
 import { megabitsPerGigabit, isSavedForPriority, migrationSpeed } from '../../presentation/maintenance/sentences';
 import { formatAction } from '../../presentation/verdict';
 import type { MaintenanceView, MaintenanceAction, MaintenanceValues } from '../../protocol/maintenance';
+import type { PlanActionResult } from '../../protocol/planning';
+import { readTimeOfDay } from '../../util/time-of-day';
 import { placedEdits } from '../lsp/edits';
-import { appendDeclarations, createCache, fieldEdit, planOutdated, type PlanActions, type PlanWork } from './planner';
+import {
+  appendDeclarations,
+  createCache,
+  fieldEdit,
+  planOutdated,
+  type PlanActionContext,
+  type PlanActions,
+  type PlanWork,
+} from './planner';
 
 /** Returns the edits that give the fastest network for live migrations a speed, in Mbit/s. A design without one gets one. */
 function speedEdits(design: Design, speed: number): readonly Edit[] {
@@ -37,19 +49,21 @@ export class MaintenancePlanner {
 
   constructor(readonly design: Design) {}
 
-  plan({
-    order,
-    updateMinutes = maintenanceDefaults.updateMinutes,
-    moveFirst = false,
-  }: MaintenanceValues): PlanWork<Maintenance> {
-    const request = { order, update_ms: updateMinutes * 60_000, moveFirst };
-    return this.#plans(request, () => planMaintenance(this.design.cluster, request));
+  plan({ order }: MaintenanceValues): PlanWork<Maintenance> {
+    const { cluster } = this.design;
+    const designed = maintenanceSettingsOf(cluster);
+    const request = { ...designed, order: order ?? designed.order };
+    return this.#plans(request, () => planMaintenance(cluster, request));
   }
 
   *view(values: MaintenanceValues): PlanWork<MaintenanceView> {
-    const { start = maintenanceDefaults.start, updateMinutes = maintenanceDefaults.updateMinutes } = values;
-    return maintenanceView(this.design.cluster, yield* this.plan(values), start, updateMinutes);
+    return maintenanceView(this.design.cluster, yield* this.plan(values));
   }
+}
+
+function settingsEdit(design: Design, values: WrittenValues, context: PlanActionContext): PlanActionResult {
+  const { settings } = design.cluster;
+  return settings ? fieldEdit(design, withValues(settings, values), context) : planOutdated;
 }
 
 /** Returns a name that no scenario has: `Maintenance`, `Maintenance 2`. */
@@ -75,6 +89,23 @@ export const maintenanceActions: PlanActions<MaintenanceAction, MaintenancePlann
       .find(({ values }) => values.speed > speed && values.speed < fastest);
     if (next) return { refused: `Live migrations would use ${next.name}, which is faster. Change its speed first.` };
     return fieldEdit(design, speedEdits(design, speed), context);
+  },
+  setStart({ design }, context) {
+    const start = readTimeOfDay(context.texts?.[0] ?? '');
+    if (start === undefined) return { refused: 'Enter the start as hours and minutes, such as 20:30.' };
+    return settingsEdit(design, { maintenance_start: writeString(start) }, context);
+  },
+  setUpdateTime({ design }, context) {
+    const seconds = Math.round((context.typed ?? 0) * 60);
+    if (seconds <= 0) return { refused: 'Enter a time above 0.' };
+    return settingsEdit(design, { update_time: writeDuration(seconds * durationUnits.s) }, context);
+  },
+  setOrder({ design }, context) {
+    const names = context.texts?.map(writeName) ?? [];
+    return settingsEdit(design, { maintenance_order: names.length > 0 ? `[${names.join(', ')}]` : undefined }, context);
+  },
+  setMoveFirst({ design }, context) {
+    return settingsEdit(design, { move_first: context.typed ? 'true' : undefined }, context);
   },
   *raisePriority(planner, { values, edit }) {
     const { cluster, documents } = planner.design;

@@ -9,6 +9,7 @@ import { faultKinds } from '../../../src/model/kinds';
 import { capacitySummary } from '../../../src/presentation/capacity/verdict';
 import { clusterReport } from '../../../src/presentation/report/content';
 import { simulateForReport } from '../../../src/presentation/report/report';
+import { maintenanceSettingsOf, type MaintenanceSettings } from '../../../src/model/maintenance';
 import type { PlanAction, PlanValues } from '../../../src/protocol/planning';
 import { CapacityPlanner } from '../../../src/server/features/capacity';
 import { MaintenancePlanner } from '../../../src/server/features/maintenance';
@@ -30,7 +31,7 @@ ${['X', 'Y', 'Z'].map((name) => `group ${name} { virtual_machine ${name} { memor
 `;
 
 /** Returns the design after an action of a page. */
-function edited(text: string, action: PlanAction, typed?: number, values: PlanValues = {}): Design {
+function edited(text: string, action: PlanAction, given?: number | readonly string[], values: PlanValues = {}): Design {
   let document = documentOf(text);
   const design = readDesign([document]);
   const edit: PlanActionContext['edit'] = (edits) => {
@@ -47,7 +48,8 @@ function edited(text: string, action: PlanAction, typed?: number, values: PlanVa
     capacity: new CapacityPlanner(design),
     maintenance: new MaintenancePlanner(design),
   };
-  runToEnd(planAction(planners, action, { values, typed, document, edit }));
+  const entered = typeof given === 'object' ? { typed: undefined, texts: given } : { typed: given };
+  runToEnd(planAction(planners, action, { values, ...entered, document, edit }));
   return readDesign([document]);
 }
 
@@ -114,6 +116,16 @@ it.each([
   const design = edited(metro('', 8, networks), 'setSpeed', typed);
   expect(design.cluster.networks.all.map(({ values }) => values.speed)).toEqual(speeds);
   expect(runToEnd(new MaintenancePlanner(design).view({})).speed).toBe(typed);
+});
+
+it.each<[PlanAction, number | readonly string[], Partial<MaintenanceSettings>]>([
+  ['setStart', ['8:05'], { start: '08:05' }],
+  ['setStart', ['25:00'], { start: '22:00' }],
+  ['setUpdateTime', 45, { update_ms: 45 * 60_000 }],
+  ['setOrder', ['S2', 'N1', 'S1', 'N2'], { order: ['S2', 'N1', 'S1', 'N2'] }],
+  ['setMoveFirst', 1, { moveFirst: true }],
+])('%s of Maintenance stores %j', (action, given, expected) => {
+  expect(maintenanceSettingsOf(edited(metro('', 8), action, given).cluster)).toMatchObject(expected);
 });
 
 it('further virtual machines are written with the size that the page shows', () => {

@@ -14,6 +14,21 @@ group "VM" { owner = "A 1"  virtual_machine "VM" { memory = 4GB } }
 const file = put(folder, 'c.hacluster', design);
 
 describe('hacluster maintenance', () => {
+  const settings = 'maintenance_start = "20:00"  update_time = 45m  maintenance_order = [B]';
+  const planned = put(folder, 'planned.hacluster', design.replace('"2022"', `$&  ${settings}`));
+
+  it.each([
+    [[], /^ +B .* 45 min[^]*^ +A 1 /m],
+    [['--update-time', '10m', '--order', 'A 1,B'], /^ +A 1 .* 10 min[^]*^ +B /m],
+  ])('follows the design, unless %j override it', async (options, expected) => {
+    expect((await run(['maintenance', planned, ...options])).stdout).toMatch(expected);
+  });
+
+  it('has the same plan as the report', async () => {
+    const { stdout } = await run(['export', planned, '--to', 'markdown']);
+    expect(stdout).toMatch(/\| B +\| 20:00 to 20:4\d [^]*a start at 20:00, and 45 min/);
+  });
+
   it('prints JSON', async () => {
     const { stdout, status } = await run(['maintenance', file, '--update-time', '10m', '--format', 'json']);
     expect(JSON.parse(stdout)).toMatchObject({

@@ -11,9 +11,18 @@ import { designWith } from './planning-design';
 describe('the answers of Plan Maintenance', () => {
   const viewOf = (design: Design, values: PlanValues) => runToEnd(new MaintenancePlanner(design).view(values));
 
+  const withSettings = ({ documents }: Design, settings: string): Design =>
+    designOf(documents[0]?.text().replace(/^cluster .*?\{/m, `$& ${settings} `) ?? '');
+
   it.each<readonly [string, Design, PlanValues, string, RegExp]>([
     ['nothing is interrupted', designWith([4]), {}, 'All 3 nodes are updated by 23:01', /^No role is interrupted\.$/],
-    ['after midnight', designWith([4]), { start: '23:30' }, 'All 3 nodes are updated by 0:31 (+1 day)', /./],
+    [
+      'after midnight',
+      withSettings(designWith([4]), 'maintenance_start = "23:30"'),
+      {},
+      'All 3 nodes are updated by 0:31 (+1 day)',
+      /./,
+    ],
     ['one host', designWith([4]), { order: ['HV-03'] }, 'The node is updated by 22:21', /./],
     [
       'a low priority',
@@ -86,7 +95,10 @@ describe('the answers of Plan Maintenance', () => {
       expect.stringMatching(/^Announce the outage of P/) as string,
     ],
   ])('shows %s in a step', (_, text, step, advice) => {
-    expect(viewOf(designOf(text), { order: ['H1'], moveFirst: true })).toMatchObject({ steps: [step], advice });
+    expect(viewOf(withSettings(designOf(text), 'move_first = true'), { order: ['H1'] })).toMatchObject({
+      steps: [step],
+      advice,
+    });
   });
 
   it.each([
@@ -97,9 +109,14 @@ describe('the answers of Plan Maintenance', () => {
     expect(view).toMatchObject({ verdict: { state: 'failed' }, steps: [{ moveFirst: null }], movesHelp });
   });
 
+  it('updates the nodes that the order of the design leaves out last', () => {
+    const { steps } = viewOf(withSettings(designWith([4]), 'maintenance_order = [HV-03, HV-01]'), {});
+    expect(steps.map(({ host }) => host)).toEqual(['HV-03', 'HV-01', 'HV-02']);
+  });
+
   it('labels the time line with times of day, and a long one with days', () => {
     const labelsFor = (updateMinutes: number): readonly string[] =>
-      viewOf(designWith([8]), { updateMinutes }).ticks.map(({ label }) => label);
+      viewOf(withSettings(designWith([8]), `update_time = ${updateMinutes}m`), {}).ticks.map(({ label }) => label);
     expect(labelsFor(20).slice(0, 3)).toEqual(['22:00', '22:10', '22:20']);
     expect(labelsFor(24 * 60)).toEqual(['22:00', '+1 day', '+2 days', '+3 days']);
   });

@@ -56,6 +56,11 @@ const quorumWidth = 176;
 const maxCards = 6;
 const maxServices = 4;
 
+/** On the card of a witness, votes would read as its own. */
+function clusterVotes({ text, isForced }: { readonly text: string; readonly isForced: boolean }): string {
+  return isForced ? text : `cluster: ${text}`;
+}
+
 function diskCard({ id, members, toggle }: MergedEntry<OwnedDisk>, input: ViewInput): Card {
   const [{ kind, name, owner, from, state, disk }] = members;
   const detailColor = from === undefined ? undefined : 'accent-text';
@@ -68,7 +73,8 @@ function diskCard({ id, members, toggle }: MergedEntry<OwnedDisk>, input: ViewIn
   }
   const votes = kind === 'witness' ? votesOf(input) : undefined;
   const detail =
-    votes?.text ?? (disk.values.clustered || input.stateView.guestClusterOf(disk) ? owned : 'not clustered');
+    (votes && clusterVotes(votes)) ??
+    (disk.values.clustered || input.stateView.guestClusterOf(disk) ? owned : 'not clustered');
   return {
     ...elementCard(id, kind, name, state),
     detail,
@@ -196,7 +202,9 @@ function quorumBox(input: ViewInput, folding: Folding): LowerBox | undefined {
     if (folding.storage === true) {
       // Beside a failed witness, the votes of the cluster would read as its own.
       const trouble = isForced ? undefined : stateDetail(own);
-      const detail = trouble ? joinDetails(trouble.detail, hasQuorum ? 'quorum holds' : 'no quorum') : votes;
+      const detail = trouble
+        ? joinDetails(trouble.detail, hasQuorum ? 'quorum holds' : 'no quorum')
+        : clusterVotes({ text: votes, isForced });
       return cardBlock({ ...card, bold: true, detail, detailColor: trouble?.detailColor ?? color }, width);
     }
     const inner = width - 2 * padding;

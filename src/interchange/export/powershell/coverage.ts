@@ -86,6 +86,7 @@ export const scriptCoverage: { readonly [B in BlockName]: BlockCoverage<Attribut
       maximum_parallel_migrations: 'scripted',
       ...each('planning', 'tolerates', 'domain_controllers', 'processor_ratio', 'witness_site', 'regroup_time'),
       ...each('planning', 'must_survive', 'growth', 'free_space', 'processors_per_core', 'reaction_time'),
+      ...each('planning', 'maintenance_start', 'update_time', 'maintenance_order', 'move_first'),
       ...each('planning', 'customer', 'author', 'description'),
     },
   },
