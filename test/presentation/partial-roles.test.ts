@@ -180,3 +180,8 @@ describe('a share that does not depend on its disk', () => {
     expect(row?.bars.at(-1)?.state).toBe('partial_online');
   });
 });
+
+it('the first phase names an application whose outage the cluster has not noticed yet', () => {
+  const [first] = describePhases(...runOf(`${twoSubnets}\napplication Shop { needs = Sales }`, 'at 0s fail disk Root'));
+  expect(first?.sentence).toMatch(/^Shop is down without Sales\. /);
+});

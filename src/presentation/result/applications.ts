@@ -8,6 +8,7 @@ import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { applicationsOffByDesign } from '../../run/applications';
 import { isOfApplication } from '../../run/outages';
+import { firstStepOfOutage } from '../../run/status/outage-steps';
 import { eventOf, type Run } from '../../run/trace';
 import { distinct } from '../../util/arrays';
 import { formatSome } from '../../util/text';
@@ -20,7 +21,8 @@ export function describeApplicationsAt(cluster: Cluster, run: Run, step: number)
   const open = run.outages
     .filter(isOfApplication)
     .filter(({ subject, began }) => began !== null || !applicationsOffByDesign(cluster).has(subject.name))
-    .filter(({ from_ms, began, ended }) => from_ms <= now_ms && (began ?? 0) <= step && step < (ended ?? Infinity));
+    .filter(({ from_ms, ended }) => from_ms <= now_ms && step < (ended ?? Infinity))
+    .filter((outage) => firstStepOfOutage(run, outage) <= step);
   if (open.length === 0) return '';
   const down = `${formatApplications(open.map(({ subject }) => subject))} ${open.length === 1 ? 'is' : 'are'} down`;
   const named = new Set(open.map(({ subject }) => subject.name));
