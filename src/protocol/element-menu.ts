@@ -168,6 +168,9 @@ function actionsIn(state: string | undefined, actions: readonly ElementAction[])
   }
 }
 
+/** A longer list ends with `more`, which moves its rare items into the submenu `hacluster.more` of package.json. */
+const maxItems = 8;
+
 /** Returns the items for an element, separated by spaces, as the `when` clauses in package.json expect them. */
 export function elementMenu(subject: MenuSubject, isSimulating: boolean): string {
   const { element, kind, state, findings, canForce, canRepair } = subject;
@@ -181,7 +184,8 @@ export function elementMenu(subject: MenuSubject, isSimulating: boolean): string
   const actions = actionsIn(state, menu.actions).filter((action) => !needsFix || action !== 'repair');
   const repair = canRepair === true && !actions.includes('repair') ? ['repair'] : [];
   const forced = canForce === true && menu.forced ? [menu.forced] : [];
-  return [...repair, ...actions, ...forced, ...(isSimulating ? [] : edits), ...menu.views, 'goToText'].join(' ');
+  const items = [...repair, ...actions, ...forced, ...(isSimulating ? [] : edits), ...menu.views, 'goToText'];
+  return [...items, ...(items.length > maxItems ? ['more'] : [])].join(' ');
 }
 
 /**

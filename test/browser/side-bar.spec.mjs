@@ -128,7 +128,7 @@ describe('the side bar, with the mouse', () => {
 
   it('marks a virtual machine that is too large, and refuses its fix after the text has moved', async () => {
     const { page } = window();
-    await fromContextMenu(page, treeRow(page, 'VM-01'), 'Change Memory…');
+    await fromContextMenu(page, treeRow(page, 'VM-01'), 'Change Memory…', 'More');
     // The form of the node that was selected before has a field of the same name.
     await propertiesView(page).getByText('Startup memory').waitFor();
     await textbox(page, 'Memory').fill('64 GB');
@@ -195,7 +195,7 @@ describe('the side bar, with the text editor closed', () => {
 
   it('duplicates, and renames the row with the focus and its folder with F2', async () => {
     const { page } = window();
-    await fromContextMenu(page, treeRow(page, 'RDS-03'), 'Duplicate');
+    await fromContextMenu(page, treeRow(page, 'RDS-03'), 'Duplicate', 'More');
     await treeRow(page, 'RDS-04').and(page.locator('.selected')).waitFor();
     await treeRow(page, 'RDS-03').click();
     await page.keyboard.press('ArrowDown');

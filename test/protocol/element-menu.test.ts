@@ -3,9 +3,20 @@ import { describe, expect, it } from 'vitest';
 import { elementMenu } from '../../src/protocol/element-menu';
 
 interface Entry {
-  readonly command: string;
+  readonly command?: string;
   readonly when: string;
   readonly group: string;
+}
+
+const { contributes } = JSON.parse(readFileSync('package.json', 'utf8')) as {
+  contributes: { menus: Record<string, readonly Entry[]> };
+};
+
+/** Returns the entries that a menu of the manifest shows for a shape with these items. */
+function shownIn(menu: string, items: string): readonly string[] {
+  return (contributes.menus[menu] ?? [])
+    .filter(({ when }) => new RegExp(/haclusterMenu =~ \/(.*)\/$/.exec(when)?.[1] ?? '').test(items))
+    .map(({ command = 'hacluster.more' }) => command.replace('hacluster.', ''));
 }
 
 describe('the context menu of an element', () => {
@@ -25,7 +36,7 @@ describe('the context menu of an element', () => {
       'virtual_machine',
       'offline',
       false,
-      'repair moveTo changeOwner changeMemory moveToVolume dependsOn rename duplicate delete addApplication addToRecovery showInDependencies showInStorage goToText',
+      'repair moveTo changeOwner changeMemory moveToVolume dependsOn rename duplicate delete addApplication addToRecovery showInDependencies showInStorage goToText more',
     ],
     ['replica:Data/Far', 'replica', 'outdated', true, 'goToText'],
     ['affinity_rule:R', 'affinity_rule', undefined, false, 'rename duplicate delete goToText'],
@@ -53,15 +64,28 @@ describe('the context menu of an element', () => {
     expect(elementMenu(role, false)).toMatch(/^moveTo fix /);
   });
 
+  it.each([
+    ['node:A', 'node'],
+    ['group:G', 'group'],
+    ['resource:VM', 'virtual_machine'],
+    ['virtual_machine:VM', 'virtual_machine'],
+    ['resource:IP', 'ip_address'],
+    ['storage:SAN', 'storage'],
+    ['tier:Gold', 'tier'],
+  ])('of %s has at most eight entries at its top level, and each item once', (element, kind) => {
+    const items = elementMenu({ element, kind }, false);
+    const top = shownIn('webview/context', items);
+    const inSubmenu = top.includes('more') ? shownIn('hacluster.more', items) : [];
+    expect(top.length).toBeLessThanOrEqual(8);
+    expect([...top, ...inSubmenu].sort()).toEqual(items.split(' ').sort());
+  });
+
   it('is the same for rows and shapes in the manifest', () => {
-    const { contributes } = JSON.parse(readFileSync('package.json', 'utf8')) as {
-      contributes: { menus: Record<string, readonly Entry[]> };
-    };
     const itemsOf = (menu: string): readonly string[] =>
       (contributes.menus[menu] ?? [])
         // Scenarios and sections have no shapes.
-        .filter(({ command, group }) => group !== 'inline' && !/stepThrough|addTo/.test(command))
-        .map(({ command, group, when }) => `${command} ${group} ${when.split('=~')[1] ?? ''}`);
+        .filter(({ command = '', group }) => group !== 'inline' && !/stepThrough|addTo/.test(command))
+        .map(({ command = '', group, when }) => `${command} ${group} ${when.split('=~')[1] ?? ''}`);
     expect(itemsOf('webview/context')).toContain('hacluster.fail 1_simulate@1  /\\bfail\\b/');
     expect(itemsOf('webview/context')).toEqual(itemsOf('view/item/context'));
   });

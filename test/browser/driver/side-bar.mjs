@@ -24,9 +24,11 @@ export const clickMenuItem = (page, label) =>
  * @param {Page} page
  * @param {import('playwright-core').Locator} target
  * @param {string} label
+ * @param {string} [submenu] the submenu that has the item
  */
-export async function fromContextMenu(page, target, label) {
+export async function fromContextMenu(page, target, label, submenu) {
   await target.click({ button: 'right', position: { x: 60, y: 12 } });
+  if (submenu) await page.getByRole('menuitem', { name: submenu, exact: true }).hover();
   await clickMenuItem(page, label);
 }
 
