@@ -50,14 +50,20 @@ export const additions = {
   ],
   networks: [
     { adds: 'network', label: 'Network', description: 'connected to every node' },
-    { adds: 'switch', label: 'Switch', description: 'without cables' },
+    { adds: 'switch', label: 'Switch', description: 'with an adapter of every node' },
     { adds: 'switches', label: 'Two switches', description: 'with an adapter of every node on each' },
     { adds: 'server', label: 'Server', description: 'outside the cluster, such as a domain controller' },
   ],
   scenarios: [{ adds: 'scenario', label: 'Scenario', description: 'a failure, and what you expect afterwards' }],
 } as const satisfies Readonly<Record<string, readonly Addition[]>>;
 
-const { roles, nodes, storage, networks, scenarios } = additions;
+/** Every kind once, by the section of the side bar. */
+export const additionSections: Readonly<Record<string, readonly Addition[]>> = {
+  Roles: additions.roles,
+  Nodes: additions.nodes,
+  Storage: additions.storage,
+  Networks: additions.networks,
+  Scenarios: additions.scenarios,
+};
 
-/** Every kind once, in the order of the side bar. */
-export const allAdditions: readonly Addition[] = [...roles, ...nodes, ...storage, ...networks, ...scenarios];
+export const allAdditions: readonly Addition[] = Object.values(additionSections).flat();

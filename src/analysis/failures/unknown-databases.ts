@@ -1,6 +1,13 @@
 /** Databases that name no storage: they can be on any disk that nothing else uses, and otherwise count as on local drives. */
 import type { Cluster } from '../../model/cluster';
-import { isDiskResource, isSqlServer, type Disk, type Resource, type Storage } from '../../model/elements';
+import {
+  isAvailabilityGroup,
+  isDiskResource,
+  isSqlServer,
+  type Disk,
+  type Resource,
+  type Storage,
+} from '../../model/elements';
 import { allGroups, findGroup } from '../../model/guest-clusters';
 import type { FaultKind } from '../../model/kinds';
 import { unplacedDatabaseOf, dataPlacesOf } from '../../model/needs/data-places';
@@ -9,6 +16,7 @@ import { sharedPlacesOf } from '../../model/needs/unnamed-files';
 import { reaches } from '../../model/owners';
 import { storagesOf } from '../../model/replicas';
 import { siteOf } from '../../model/sites';
+import { isStated } from '../../model/stated';
 import { ofEach, present } from '../../util/arrays';
 import { elementsFailedBy, possibleFaults } from './faults';
 import type { UntestedFaults } from './outcome';
@@ -35,6 +43,13 @@ function unusedDisks(cluster: Cluster): readonly Disk[] {
   return cluster.disks.all.filter((disk) => !used.has(disk));
 }
 
+/** A replica on a node has storage of its own, so it is not on a disk that the design gives to the cluster. */
+function canHold(cluster: Cluster, disk: Disk, [database, { group }]: User): boolean {
+  const { shared_volume: isShared, clustered } = disk.values;
+  const belongsToCluster = clustered && (isShared || isStated(cluster, disk, 'clustered'));
+  return !(belongsToCluster && group !== undefined && isAvailabilityGroup(database));
+}
+
 /** What is missing about these databases, and where they can be. */
 interface DatabaseGap {
   readonly gap: Omit<UntestedFaults, 'faults'>;
@@ -44,7 +59,9 @@ interface DatabaseGap {
 
 export function databaseGap(cluster: Cluster): DatabaseGap {
   const databases = unplacedDatabases(cluster);
-  const disks = databases.length > 0 ? unusedDisks(cluster) : [];
+  const disks = (databases.length > 0 ? unusedDisks(cluster) : []).filter((disk) =>
+    databases.some((database) => canHold(cluster, disk, database)),
+  );
   const storages = [...new Set(disks.flatMap((disk) => storagesOf(cluster, disk)))];
   return { gap: { ...filesGap(databases), missing: 'database_storage' }, disks, storages };
 }

@@ -13,10 +13,11 @@ import { copyTemplate } from './new-copies';
 import { diskTemplate, replicaTemplate, storageTemplate, volumeTemplate, witnessTemplate } from './new-disks';
 import {
   adapterTemplate,
-  deviceTemplate,
   locationTemplate,
   networkTemplate,
   nodeTemplate,
+  serverTemplate,
+  switchTemplate,
   usualNodeName,
   writeNode,
 } from './new-hardware';
@@ -49,8 +50,8 @@ const kinds: Readonly<Record<AddableKind, KindRow>> = {
   site: ['site', locationTemplate('site', 'Site1')],
   rack: ['rack', locationTemplate('rack', 'Rack1')],
   network: ['network', networkTemplate],
-  switch: ['switch', deviceTemplate('switch', 'Switch1')],
-  server: ['server', deviceTemplate('server', 'Server1')],
+  switch: ['switch', switchTemplate],
+  server: ['server', serverTemplate],
   adapter: ['adapter', adapterTemplate],
   storage: ['storage', storageTemplate],
   disk: ['disk', diskTemplate],

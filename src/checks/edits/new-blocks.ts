@@ -1,8 +1,10 @@
 /** Writes new blocks and copies of blocks in the style of their neighbors. */
 
 import type { Declaration, Edit } from '../../language/declaration';
+import { lex } from '../../language/lexer';
 import { endOfLine } from '../../language/span';
 import { isBareName, writeName, writeString } from '../../language/tokens';
+import type { Item } from '../../language/tree';
 import type { Design } from '../../model/design';
 import { groupBy } from '../../util/arrays';
 import { endWithComments } from './groups';
@@ -55,6 +57,7 @@ export function statedValue(design: Design, at: BlockAt | undefined, name: strin
 
 interface Style {
   readonly quotesLabels: boolean;
+  /** Whether a top-level block with a single attribute takes one line, as an inner one does. */
   readonly isOneLine: boolean;
   /** Of one level. */
   readonly indentation: string;
@@ -62,40 +65,69 @@ interface Style {
   readonly isInherited: (keyword: string, name: string, value: string) => boolean;
 }
 
+const plainStyle: Style = { quotesLabels: false, isOneLine: true, indentation: '  ', isInherited: () => false };
+
 function declarationsBeside({ documents }: Design, { file }: Declaration): readonly Declaration[] {
   return documents.find((document) => document.file === file)?.declarations ?? [];
 }
 
-function styleOf(design: Design, neighbor: BlockAt, { keyword, blocks = [], statements = [] }: NewBlock): Style {
+function styleOf(design: Design, neighbor: BlockAt, { keyword }: NewBlock): Style {
   const { block, declaration } = neighbor;
   const indented = /\{[^\n]*\n([ \t]+)\S/;
   const example = [declaration, ...declarationsBeside(design, declaration)].find(({ text }) => indented.test(text));
-  const isAlike = block.keyword.text === keyword && block.items.length > 0;
   return {
     // Quotes that a name needs say nothing about the style.
     quotesLabels: block.label?.quoted === true && isBareName(block.label.text) && block.keyword.text !== 'cluster',
-    isOneLine: statements.length === 0 && (isAlike ? isOneLine(declaration.text, block.span) : blocks.length === 0),
-    indentation: indented.exec(example?.text ?? '')?.[1] ?? '  ',
+    isOneLine: block.keyword.text === keyword && isOneLine(declaration.text, block.span),
+    indentation: indented.exec(example?.text ?? '')?.[1] ?? plainStyle.indentation,
     isInherited: (kind, name, value) => writtenValue(defaultsBeside(design, declaration, kind), name) === value,
   };
 }
 
-/** Returns the lines of a block. Inner blocks that contain no other block always take one line. */
-function linesOf(block: NewBlock, style: Style, isTop = false): string[] {
+/** So many characters fit between the side bar and the diagram. */
+const lineWidth = 54;
+
+/** Returns the lines of an attribute. A dependency that is wider than `width` continues after its operators. */
+function attributeLines(text: string, width: number, indentation: string): readonly string[] {
+  if (text.length <= width) return [text];
+  const operators = lex(text).tokens.filter(({ start, end }) => ['and', 'or'].includes(text.slice(start, end)));
+  const ends = [...operators.map(({ end }) => end), text.length];
+  const lines: string[] = [];
+  let line = '';
+  for (const [index, end] of ends.entries()) {
+    const term = text.slice(ends[index - 1] ?? 0, end);
+    if (line !== '' && line.length + term.length > width) {
+      lines.push(line);
+      line = indentation + term.trimStart();
+    } else line += term;
+  }
+  return [...lines, line];
+}
+
+/** Returns the lines of a block with one attribute on each. `depth` is the number of blocks around it. */
+function linesOf(block: NewBlock, style: Style, depth: number): string[] {
   const { keyword, label, attributes = {}, blocks = [], statements = [] } = block;
+  const { indentation } = style;
   const header = label === undefined ? keyword : `${keyword} ${(style.quotesLabels ? writeString : writeName)(label)}`;
   const given = Object.entries(attributes).flatMap(([name, value]) =>
     value === undefined || style.isInherited(keyword, name, value) ? [] : [{ name, value }],
   );
-  const inner = [...blocks.flatMap((one) => linesOf(one, style)), ...statements];
-  if (given.length + inner.length === 0) return [label === undefined ? `${header} { }` : header];
-  if (style.isOneLine || (blocks.length === 0 && !isTop)) {
-    return [`${header} { ${[...given.map(({ name, value }) => `${name} = ${value}`), ...inner].join('  ')} }`];
-  }
-  const width = Math.max(...given.map(({ name }) => name.length));
-  const own = given.map(({ name, value }) => `${name.padEnd(width)} = ${value}`);
+  const width = lineWidth - depth * indentation.length;
+  const column = Math.max(...given.map(({ name }) => name.length));
+  const own = given.flatMap(({ name, value }) =>
+    attributeLines(`${name.padEnd(column)} = ${value}`, width - indentation.length, indentation),
+  );
+  const inner = [...blocks.flatMap((child) => linesOf(child, style, depth + 1)), ...statements];
+  if (own.length + inner.length === 0) return [label === undefined ? `${header} { }` : header];
+  const short = `${header} { ${own[0] ?? ''} }`;
+  if (own.length === 1 && inner.length === 0 && short.length <= width && (depth > 0 || style.isOneLine)) return [short];
   const gap = keyword === 'group' && own.length > 0 && inner.length > 0 ? [''] : [];
-  return [`${header} {`, ...[...own, ...gap, ...inner].map((line) => line && style.indentation + line), '}'];
+  return [`${header} {`, ...[...own, ...gap, ...inner].map((line) => line && indentation + line), '}'];
+}
+
+/** Returns the lines of a block that follows no neighbor. `depth` is the number of blocks around it. */
+export function plainLines(block: NewBlock, depth = 0): readonly string[] {
+  return linesOf(block, plainStyle, depth);
 }
 
 /** Inserts lines after a block and the comment at its end. `isApart`: with a blank line between them. */
@@ -175,28 +207,33 @@ export function addBlocks(design: Design, blocks: readonly NewTopBlock[]): reado
     const neighbor = alike && neighborFor(design, keyword);
     if (!neighbor) return [];
     const style = styleOf(design, neighbor, alike[0]);
-    const written = alike.map((block) => linesOf(block, style, true));
+    const written = alike.map((block) => linesOf(block, style, 0));
     const isApart = written.some((lines) => lines.length > 1);
     const lines = written.flatMap((one, index) => (isApart && index > 0 ? ['', ...one] : one));
     return insertAfter(neighbor, lines, isApart || neighbor.block.keyword.text !== keyword);
   });
 }
 
+/** Returns the number of blocks around the items of a block. */
+function depthInside({ block, declaration }: BlockAt): number {
+  const depthAmong = (items: readonly Item[]): number => {
+    const around = items.find(({ span }) => span.start <= block.span.start && block.span.start < span.end);
+    return around?.kind === 'block' ? 1 + depthAmong(around.items) : 0;
+  };
+  return depthAmong(declaration.blocks);
+}
+
 /** Returns the text of a block for a place that the caller chooses: in `parent`, or else at the top level. */
 export function writeBlock(design: Design, block: NewBlock, parent?: BlockAt): string {
   const keyword = usualOrder.find((one) => one === block.keyword);
   const neighbor = parent ?? (keyword && neighborFor(design, keyword));
-  return neighbor ? linesOf(block, styleOf(design, neighbor, block), !parent).join('\n') : '';
+  return neighbor ? linesOf(block, styleOf(design, neighbor, block), parent ? depthInside(parent) : 0).join('\n') : '';
 }
 
 /** Adds blocks to the end of another. */
 export function addInnerBlocks(design: Design, parent: BlockAt, blocks: readonly NewBlock[]): Edit {
-  const { block, declaration } = parent;
-  const isInOneLine = isOneLine(declaration.text, block.span);
-  const statements = blocks.map((one) =>
-    linesOf(one, { ...styleOf(design, parent, one), isOneLine: isInOneLine }).join('\n'),
-  );
-  return insertStatements(parent, statements, block.items.at(-1));
+  const statements = blocks.map((block) => writeBlock(design, block, parent));
+  return insertStatements(parent, statements, parent.block.items.at(-1));
 }
 
 /** Sets or, for undefined, removes attributes of a block. */
@@ -226,7 +263,7 @@ export function addDefault(design: Design, heir: BlockAt, name: string, value: s
   const [defaults, settings] = [lastBlock(declarations, 'defaults'), lastBlock(declarations, 'cluster')];
   if (defaults) return [addInnerBlocks(design, defaults, [inner])];
   const added = { keyword: 'defaults', label: undefined, blocks: [inner] };
-  return settings && [insertAfter(settings, linesOf(added, styleOf(design, settings, added), true), true)];
+  return settings && [insertAfter(settings, linesOf(added, styleOf(design, settings, added), 0), true)];
 }
 
 /** Replaces the label of a block, in quotes if it had them. */

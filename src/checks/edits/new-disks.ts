@@ -158,7 +158,9 @@ export const diskTemplate: TemplateOf = (context) => {
       const share = storage?.values.kind === 'smb' ? unused.volume(`\\\\${storage.name}\\${name}`) : undefined;
       const path = share ?? (shared ? unused.volume() : unused.driveLetter());
       if (path === undefined) return noDriveLetter;
-      const attributes = { ...attributesOf('disk', values), shared_volume: shared };
+      // Otherwise the disk could be the local one of a database.
+      const clustered = (shared ?? share) ? undefined : 'true';
+      const attributes = { clustered, ...attributesOf('disk', values), shared_volume: shared };
       return { blocks: diskBlocks(context, { name, storage, path, attributes }) };
     },
   };

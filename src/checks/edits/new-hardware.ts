@@ -13,6 +13,7 @@ import { adaptersOn, carriesClients, carriesHeartbeats, isConnected } from '../.
 import { reaches } from '../../model/owners';
 import { isPool } from '../../model/pools';
 import type { Ref } from '../../model/values';
+import { connectSwitch, teamNetworks } from './add-switches';
 import { addCopy, statedValue, withLabel, withValues, type WrittenValues } from './new-blocks';
 import {
   attributesOf,
@@ -32,6 +33,7 @@ import {
 } from './templates';
 import { insertion } from './text';
 import { successorOf } from './unused-values';
+import { addSwitchTo, switchFor, writeSwitches } from './virtual-switches';
 
 /** Adds a name to lists, wherever they are written. Elements that inherit a list share it. */
 function joinLists(lists: readonly (readonly Ref[] | undefined)[], name: string): readonly Edit[] {
@@ -173,6 +175,7 @@ export function connectNetwork(cluster: Cluster, name: string, model: Network | 
   );
 }
 
+/** The first network for clients also connects the virtual machines that name no virtual switch. */
 export const networkTemplate: TemplateOf = ({ design, cluster, offered, unused }) => {
   const { networks, nodes, resources } = cluster;
   const model = networks.all.find((one) => carriesHeartbeats(one) && nodes.all.every((node) => isConnected(node, one)));
@@ -180,6 +183,7 @@ export const networkTemplate: TemplateOf = ({ design, cluster, offered, unused }
   const [address] = resources.all.flatMap((one) => (one.kind === 'ip_address' ? (one.values.address ?? []) : []));
   const written = (subnet: string | undefined): string | undefined => subnet && writeString(subnet);
   const subnet = offered.subnet(isForClients && address ? `${address}/24` : undefined);
+  const machines = cluster.virtualMachines.all.filter(({ values }) => !values.virtual_switches);
   const isSecond = networks.all.filter(carriesHeartbeats).length === 1;
   return {
     name: offered.name(isForClients ? 'LAN' : isSecond ? 'Heartbeat' : `Network${networks.all.length + 1}`),
@@ -193,27 +197,49 @@ export const networkTemplate: TemplateOf = ({ design, cluster, offered, unused }
       const [first] = textsIn(values['subnet']);
       const next = first && written(unused.subnet(first));
       const attributes = { ...attributesOf('network', values), subnet: isFirst ? values['subnet'] : next };
-      return { blocks: [{ keyword: 'network', label: name, attributes }], edits: connectNetwork(cluster, name, model) };
+      const edits = connectNetwork(cluster, name, model);
+      const takesMachines = isFirst && isForClients && values['role'] === 'cluster_and_client' && machines.length > 0;
+      if (!takesMachines) return { blocks: [{ keyword: 'network', label: name, attributes }], edits };
+      const virtualSwitch = switchFor(cluster, name);
+      const withSwitch = { virtual_switches: writeSwitches([virtualSwitch]), ...attributes };
+      return {
+        blocks: [{ keyword: 'network', label: name, attributes: withSwitch }],
+        edits: [...edits, ...addSwitchTo(machines, virtualSwitch)],
+      };
     },
   };
 };
 
-export function deviceTemplate(kind: 'switch' | 'server', firstName: string): TemplateOf {
-  return (context) => {
-    const { design, cluster, offered } = context;
-    const { all } = collectionOfKind(cluster, kind);
-    const cable =
-      kind === 'switch'
-        ? field('switch', 'uplinks')
-        : field('server', 'switch', statedValue(design, all.at(-1), 'switch'));
-    return {
-      name: offered.name(nameLike(all, firstName)),
-      maxCount: many,
-      fields: [...(cluster.switches.all.length > 0 ? [cable] : []), ...locationFields(context)],
-      write: (name, values) => ({ blocks: [{ keyword: kind, label: name, attributes: attributesOf(kind, values) }] }),
-    };
+/** Every node gets an adapter on the switch, unless the user empties its networks. */
+export const switchTemplate: TemplateOf = (context) => {
+  const { design, cluster, offered } = context;
+  const { all } = cluster.switches;
+  const team = teamNetworks(cluster);
+  const usual = team.length > 0 ? writeNames(team) : undefined;
+  const networks = { ...field('adapter', 'networks', usual), automatic: 'no cables to the nodes' };
+  return {
+    name: offered.name(nameLike(all, 'Switch1')),
+    fields: [networks, ...(all.length > 0 ? [field('switch', 'uplinks')] : []), ...locationFields(context)],
+    write: (name, values) => ({
+      blocks: [{ keyword: 'switch', label: name, attributes: attributesOf('switch', values) }],
+      edits: connectSwitch(design, name, textsIn(values['networks'])),
+    }),
   };
-}
+};
+
+export const serverTemplate: TemplateOf = (context) => {
+  const { design, cluster, offered } = context;
+  const { all } = cluster.servers;
+  const cable = field('server', 'switch', statedValue(design, all.at(-1), 'switch'));
+  return {
+    name: offered.name(nameLike(all, 'Server1')),
+    maxCount: many,
+    fields: [...(cluster.switches.all.length > 0 ? [cable] : []), ...locationFields(context)],
+    write: (name, values) => ({
+      blocks: [{ keyword: 'server', label: name, attributes: attributesOf('server', values) }],
+    }),
+  };
+};
 
 /** A further adapter joins the team of the node, on the switch with the fewest of its cables. */
 export const adapterTemplate: TemplateOf = ({ cluster, parent }) => {

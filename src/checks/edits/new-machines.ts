@@ -36,6 +36,7 @@ import {
   type TemplateOf,
 } from './templates';
 import { folderNameOf, noDriveLetter, successorOf } from './unused-values';
+import { switchOn, usualMachineNetwork, writeSwitches } from './virtual-switches';
 
 const { GB, TB } = sizeUnits;
 
@@ -196,6 +197,9 @@ export const machineTemplate: TemplateOf = (context) => {
   const model = usualMachine(cluster);
   const fewest = Math.min(...cluster.nodes.all.map(({ values }) => logicalProcessorsOf(values) ?? Infinity));
   const place = new PlaceChoice(context);
+  const network = model ? undefined : usualMachineNetwork(cluster);
+  const firstSwitch = network && switchOn(cluster, network);
+  const switches = firstSwitch ? writeSwitches([firstSwitch.name]) : statedValue(design, model, 'virtual_switches');
   const last = cluster.virtualMachines.all.at(-1)?.name ?? '';
   const diskSize = {
     ...field('vhd', 'size', statedValue(design, model?.vhds[0], 'size') ?? '60GB'),
@@ -211,7 +215,7 @@ export const machineTemplate: TemplateOf = (context) => {
       place.field,
       ...(parent ? [] : [{ ...field('group', 'owner', writeOptionalName(owner)), automatic: 'the emptiest node' }]),
     ],
-    write: (name, values) => {
+    write: (name, values, isFirst) => {
       const hasDisk = values['place'] !== withoutDisk;
       const chosen: ChosenPlace | undefined = hasDisk
         ? place.choose(values['place'], name, bytesIn(values['disk_size']) + bytesIn(values['memory']))
@@ -226,12 +230,13 @@ export const machineTemplate: TemplateOf = (context) => {
           ...own,
           possible_owners: own['possible_owners'] ?? limitedOwners(cluster, chosen.nodes),
           generation: own['generation'] ?? statedValue(design, model, 'generation'),
-          virtual_switches: own['virtual_switches'] ?? statedValue(design, model, 'virtual_switches'),
+          virtual_switches: own['virtual_switches'] ?? switches,
         },
         blocks: hasDisk ? [{ keyword: 'vhd', label: file, attributes: { size: values['disk_size'] } }] : [],
       };
       const blocks = chosen.blocks ?? [];
-      if (parent) return { blocks, inner: [machine] };
+      const edits = firstSwitch && isFirst && own['virtual_switches'] === undefined ? firstSwitch.edits : [];
+      if (parent) return { blocks, inner: [machine], edits };
       const best =
         free.find(({ node }) => node.key === keyIn(values['owner'])) ??
         lowest(free, ({ node, freeMb }) => (chosen.nodes.includes(node) ? -freeMb : Number.MAX_SAFE_INTEGER));
@@ -241,7 +246,7 @@ export const machineTemplate: TemplateOf = (context) => {
         ...Object.fromEntries(others),
         owner: values['owner'] ?? writeOptionalName(best?.node.name),
       };
-      return { blocks: [...blocks, { keyword: 'group', label: name, attributes, blocks: [machine] }] };
+      return { blocks: [...blocks, { keyword: 'group', label: name, attributes, blocks: [machine] }], edits };
     },
   };
 };

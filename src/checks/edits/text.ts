@@ -234,18 +234,41 @@ function signColumn({ declaration }: BlockAt, { name, span }: Attribute): number
 export function insertStatements(at: BlockAt, statements: readonly string[], after: Item | undefined): Edit {
   const { block, declaration } = at;
   const { text } = declaration;
-  if (!block.body) return insertion(declaration, block.header.end, ` { ${inOneLine(at, statements)} }`);
-  if (isOneLine(text, block.body)) return insertInLine(at, block.body, statements, after);
+  if (block.body && isOneLine(text, block.body)) return insertInLine(at, block.body, statements, after);
   const indentation = innerIndentation(at);
   const lineBreak = lineBreakOf(declaration);
-  const lines = statements.flatMap((statement) => statement.split(/\r?\n/)).map((line) => indentation + line);
-  const offset = endOfStatementLine(at, block.body, after ? after.span.end : block.body.start + 1);
-  return insertion(declaration, offset, lines.map((line) => lineBreak + line).join(''));
+  const lines = statements.flatMap((statement) => statement.split(/\r?\n/));
+  const added = lines.map((line) => lineBreak + (line && indentation + line)).join('');
+  if (block.body) {
+    const offset = endOfStatementLine(at, block.body, after ? after.span.end : block.body.start + 1);
+    return insertion(declaration, offset, added);
+  }
+  const end = lineBreak + indentationOf(text, block.span.start);
+  return insertion(
+    declaration,
+    block.header.end,
+    lines.length > 1 ? ` {${added}${end}}` : ` { ${inOneLine(at, lines)} }`,
+  );
 }
 
 /** An action or expectation reaches to the end of its line, unless a semicolon ends it. */
 function needsSemicolons({ block }: BlockAt): boolean {
   return blockSchema(block.keyword.text)?.statements === true;
+}
+
+/** Puts the lines of a statement on one, with two spaces between the items of a block and no aligned signs. */
+function joinLines(statement: string): string {
+  const { tokens } = lex(statement);
+  const pieces = tokens.map(({ kind, start, end }, index) => {
+    const before = tokens[index - 1];
+    const gap = statement.slice(before?.end ?? start, start);
+    const own = statement.slice(start, end);
+    if (kind === '=') return ` ${own}`;
+    if (!gap.includes('\n')) return gap + own;
+    const continues = kind === '}' || ['{', 'and', 'or'].includes(statement.slice(before?.start, before?.end));
+    return (continues ? ' ' : '  ') + own;
+  });
+  return pieces.join('');
 }
 
 /** Joins statements for a block on one line. One with a comment keeps its lines, because the comment would hide the rest. */
@@ -254,7 +277,7 @@ function inOneLine(at: BlockAt, statements: readonly string[]): string {
   const newLine = lineBreakOf(declaration) + indentationOf(declaration.text, block.span.start);
   const written = statements.map((statement) => {
     const last = lex(statement).comments.at(-1);
-    if (!last) return statement.replace(/\r?\n\s*/g, ' ');
+    if (!last) return joinLines(statement);
     return statement.replace(/\r?\n/g, newLine) + (last.span.end === statement.length ? newLine : '');
   });
   return written.join(needsSemicolons(at) ? '; ' : '  ');

@@ -4,9 +4,8 @@ import type { Fix, Place } from '../../language/declaration';
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { modelForWitness, witnessKinds } from '../../model/quorum';
-import { endWithComments } from '../edits/groups';
+import { insertAfter, plainLines } from '../edits/new-blocks';
 import { newWitnessDisk } from '../edits/properties/witness';
-import { insertion, lineBreakOf } from '../edits/text';
 
 const nouns = { disk: 'disk witness', share: 'file share witness', account: 'cloud witness' } as const;
 
@@ -31,8 +30,8 @@ export function keepingWitnessKind(
   const storage = meant === 'disk' && /^[\w -]+$/.test(value.text) ? newWitnessDisk(cluster)?.storage : undefined;
   const [fix] = fixes;
   if (!storage || !fix) return asOtherKind;
-  const { declaration } = storage;
-  const disk = `disk ${writeName(value.text)} { storage = ${writeName(storage.name)}  size = 1GB }`;
-  const edits = [...fix.edits, insertion(declaration, endWithComments(storage), lineBreakOf(declaration) + disk)];
+  const attributes = { storage: writeName(storage.name), size: '1GB' };
+  const disk = plainLines({ keyword: 'disk', label: value.text, attributes });
+  const edits = [...fix.edits, insertAfter(storage, disk, true)];
   return [{ title: `${fix.title}, and declare disk ${value.text}`, preferred: false, edits }, ...asOtherKind];
 }

@@ -4,9 +4,10 @@ import * as vscode from 'vscode';
 import type { MenuItem } from '../../protocol/element-menu';
 import { guard } from './errors';
 
-/** Ids of the commands that features call. Their titles are in package.json; `performAction` and `startRestricted` have none. */
+/** Ids of the commands that features call. Their titles are in package.json; `performAction`, `startDesign` and `startRestricted` have none. */
 export const commands = {
   newDesign: 'hacluster.newDesign',
+  startDesign: 'hacluster.startDesign',
   importCluster: 'hacluster.importCluster',
   openExample: 'hacluster.openExample',
   compareWith: 'hacluster.compareWith',

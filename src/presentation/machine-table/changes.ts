@@ -113,6 +113,7 @@ function addMachines(design: Design, changes: readonly RowChange[]): TableEdits 
   const placeFor = spreadOverPlaces(cluster);
   const usualStorage = usualSizes(design)['storage'];
   const added: NewTopBlock[] = [];
+  const edits: Edit[] = [];
   for (const [index, change] of changes.entries()) {
     if (change.machine) continue;
     const name = newNameIn(change);
@@ -125,8 +126,9 @@ function addMachines(design: Design, changes: readonly RowChange[]): TableEdits 
     const text = template.write(name, { ...usual, memory, disk_size, place }, added.length === 0);
     if ('refused' in text) return refusalAt(index, 'name', text.refused);
     added.push(...(text.blocks ?? []));
+    edits.push(...(text.edits ?? []));
   }
-  return placed(design, inLineBreaksOf(design, addBlocks(design, added)));
+  return placed(design, inLineBreaksOf(design, [...edits, ...addBlocks(design, added)]));
 }
 
 /** Returns the cells of a column that get a text. An empty cell of a new row keeps its usual value. */

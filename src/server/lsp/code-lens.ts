@@ -4,7 +4,7 @@ import type { CodeLens, Command } from 'vscode-languageserver';
 import type { Document } from '../../language/document';
 import type { Block } from '../../language/tree';
 import { isRecord } from '../../protocol/parse';
-import { openList } from './completion/item';
+import { smallCluster } from './completion/small-cluster';
 
 /** Commands of the extension that are offered above a block, by keyword. */
 const commandsOf: Readonly<Record<string, (uri: string, name: string) => readonly Command[]>> = {
@@ -66,7 +66,12 @@ const isGroup = ({ keyword }: Block): boolean => keyword.text === 'group';
 export function lensesOf(document: Document, verdictOf: ScenarioResultText): CodeLens[] {
   if (document.length === 0) {
     const start = document.positionAt(0);
-    return [{ range: { start, end: start }, command: { ...openList, title: 'Start with a small cluster' } }];
+    const command = {
+      title: 'Start with a small cluster',
+      command: 'hacluster.startDesign',
+      arguments: [document.file, smallCluster],
+    };
+    return [{ range: { start, end: start }, command }];
   }
   const groups = document.declarations.filter(({ blocks }) => blocks.some(isGroup)).length;
   return document.declarations.flatMap((declaration) =>

@@ -57,6 +57,19 @@ const csv =
   'storage S { }\ndisk CSV1 { storage = S  lun = 4  shared_volume = true  volume "C:\\ClusterStorage\\Volume1" }\n';
 const vm = (name: string, group: string, memory = 4): string =>
   `group ${name} { ${group}  virtual_machine ${name} { memory = ${memory}GB } }\n`;
+/** The text of an added role. `attributes` are lines of its virtual machine. */
+const newVm = (name: string, owner: string, attributes: readonly string[], size = '60GB'): string => `
+group ${name} {
+  owner = ${owner}
+
+  virtual_machine ${name} {
+    ${attributes.join('\n    ')}
+    vhd "C:\\ClusterStorage\\Volume1\\${name}\\os.vhdx" {
+      size = ${size}
+    }
+  }
+}
+`;
 
 describe('edits of a design', () => {
   it.each<[title: string, before: string, editing: Editing, after: string]>([
@@ -78,12 +91,12 @@ describe('edits of a design', () => {
       addNode,
       'node HostA { memory = 8GB }\r\nnode HostB { memory = 8GB }\r\n',
     ],
-    ['the first node gets a usual size', '', addNode, '\nnode HV-01 { memory = 64GB }\n'],
+    ['the first node gets a usual size', '', addNode, '\nnode HV-01 {\n  memory = 64GB\n}\n'],
     [
       'the first virtual machine starts on the node with the most free memory',
       nodes + csv,
       adding('virtual_machine'),
-      `${nodes}${csv}\ngroup VM-01 {\n  owner = A\n\n  virtual_machine VM-01 {\n    memory     = 4GB\n    processors = 2\n    vhd "C:\\ClusterStorage\\Volume1\\VM-01\\os.vhdx" { size = 60GB }\n  }\n}\n`,
+      nodes + csv + newVm('VM-01', 'A', ['memory     = 4GB', 'processors = 2']),
     ],
     [
       'a new virtual machine continues the names and does not repeat the defaults',
@@ -92,7 +105,7 @@ describe('edits of a design', () => {
         '24GB',
       ),
       adding('virtual_machine'),
-      `defaults { virtual_machine { memory = 20GB } }\n${nodes}${csv}group VM7 { owner = B  virtual_machine VM7 { } }\ngroup VM8 { owner = A  virtual_machine VM8 { processors = 1  vhd "C:\\ClusterStorage\\Volume1\\VM8\\os.vhdx" { size = 60GB } } }\n`.replace(
+      `defaults { virtual_machine { memory = 20GB } }\n${nodes}${csv}group VM7 { owner = B  virtual_machine VM7 { } }\n${newVm('VM8', 'A', ['processors = 1'])}`.replace(
         '16GB',
         '24GB',
       ),
@@ -101,7 +114,7 @@ describe('edits of a design', () => {
       'a new disk gets the next name, LUN and volume',
       nodes + csv,
       adding('disk'),
-      `${nodes}${csv}disk CSV2 { storage = S  lun = 5  size = 1TB  shared_volume = true  volume "C:\\ClusterStorage\\Volume2" }\n`,
+      `${nodes}${csv}\ndisk CSV2 {\n  storage       = S\n  lun           = 5\n  size          = 1TB\n  shared_volume = true\n  volume "C:\\ClusterStorage\\Volume2"\n}\n`,
     ],
     [
       'a role gets another owner',
@@ -120,14 +133,14 @@ describe('edits of a design', () => {
       nodes +
         csv +
         vm('V', 'owner = A', 14) +
-        'group RDS-01 { owner = A  virtual_machine RDS-01 { memory = 6GB  vhd "C:\\ClusterStorage\\Volume1\\RDS-01\\os.vhdx" { size = 80GB } } }\n' +
-        'group RDS-02 { owner = B  virtual_machine RDS-02 { memory = 6GB  vhd "C:\\ClusterStorage\\Volume1\\RDS-02\\os.vhdx" { size = 80GB } } }\n',
+        newVm('RDS-01', 'A', ['memory = 6GB'], '80GB') +
+        newVm('RDS-02', 'B', ['memory = 6GB'], '80GB'),
     ],
     [
       'a new network gets the next subnet, and joins the lists of nodes and adapters',
       'network LAN { subnet = "10.1.0.0/23" }\nswitch S\ndefaults { node { memory = 8GB  networks = [LAN]  adapter N { switch = S  networks = [LAN] } } }\nnode A\nnode B\n',
       adding('network'),
-      'network LAN { subnet = "10.1.0.0/23" }\nnetwork Heartbeat { subnet = "10.1.2.0/24"  role = cluster }\nswitch S\ndefaults { node { memory = 8GB  networks = [LAN, Heartbeat]  adapter N { switch = S  networks = [LAN, Heartbeat] } } }\nnode A\nnode B\n',
+      'network LAN { subnet = "10.1.0.0/23" }\n\nnetwork Heartbeat {\n  subnet = "10.1.2.0/24"\n  role   = cluster\n}\nswitch S\ndefaults { node { memory = 8GB  networks = [LAN, Heartbeat]  adapter N { switch = S  networks = [LAN, Heartbeat] } } }\nnode A\nnode B\n',
     ],
     [
       'a new site takes the nodes that were chosen',

@@ -144,7 +144,9 @@ describe.each([
       if ('refused' in usual) throw new Error(usual.refused);
       const count = Math.min(2, usual.maxCount);
       const [name] = newNames(design, usual.name ?? '', count);
-      design = accepted(design, addElements(design, topPlace(design, kind), { count }));
+      // A switch with cables can only be deleted with its adapters.
+      const values = kind === 'switch' ? { networks: undefined } : {};
+      design = accepted(design, addElements(design, topPlace(design, kind), { count, values }));
       const own = blocksOf(design)
         .filter(({ block }) => block.label?.text === name)
         .slice(0, 1);

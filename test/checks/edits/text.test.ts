@@ -71,6 +71,12 @@ describe('inserting an attribute after another', () => {
   });
 });
 
+it('gives several statements a line each in a block without a body', () => {
+  expect(edited('node A # first', (at) => insertStatements(at, ['x = 1', 'y = 2'], undefined))).toBe(
+    'node A {\n  x = 1\n  y = 2\n} # first',
+  );
+});
+
 describe('inserting statements at the start', () => {
   it.each([
     [

@@ -166,7 +166,7 @@ const rows: readonly Row[] = [
     code: 'vm/configuration-missing',
     what: 'works on one line, from 2016 on, and with a disk in Available Storage',
     before: `${base.replace('2008', '2016')}group VM1 { virtual_machine VM1 { memory = 2GB  depends_on = LUN1  vhd "F:\\VM1\\os.vhd" } }\n`,
-    after: `${base.replace('2008', '2016')}group VM1 { physical_disk LUN1  virtual_machine_configuration "VM1 Configuration" { path       = "F:\\VM1\\VM1.vmcx" depends_on = LUN1 }  virtual_machine VM1 { memory = 2GB  configuration = "VM1 Configuration"  depends_on = LUN1 and "VM1 Configuration"  vhd "F:\\VM1\\os.vhd" } }\n`,
+    after: `${base.replace('2008', '2016')}group VM1 { physical_disk LUN1  virtual_machine_configuration "VM1 Configuration" { path = "F:\\VM1\\VM1.vmcx"  depends_on = LUN1 }  virtual_machine VM1 { memory = 2GB  configuration = "VM1 Configuration"  depends_on = LUN1 and "VM1 Configuration"  vhd "F:\\VM1\\os.vhd" } }\n`,
   },
   {
     code: 'vm/configuration-missing',

@@ -82,7 +82,7 @@ const rows: readonly Row[] = [
     what: 'declares a new disk above the group',
     title: 'Declare a disk with X:',
     before: `${base}# loose\nvirtual_machine X { memory = 1GB  vhd "X:\\x.vhd" }\n`,
-    after: `${base}# loose\ndisk Disk1 { storage = SAN1  volume "X:" }\nvirtual_machine X { memory = 1GB  vhd "X:\\x.vhd" }\n`,
+    after: `${base}# loose\ndisk Disk1 {\n  storage = SAN1\n  volume "X:"\n}\nvirtual_machine X { memory = 1GB  vhd "X:\\x.vhd" }\n`,
   },
   {
     code: 'storage/unknown-volume',

@@ -257,7 +257,7 @@ scenario "Stop" {\n  at 0s stop virtual_machine WEB2\n  expect WEB2 offline\n}\n
     ['Priority', 'High', 'priority = high', 'Priority'],
     ['HA Restart Priority', 'lowest', 'priority = low', 'Priority'],
     ['Priority', 'No auto start', 'priority = no_auto_start', 'Priority'],
-    ['OS,Firmware', '"Debian, ""12""",bios', 'guest_os = "Debian, ', 'Generation and Operating system'],
+    ['OS,Firmware', '"Debian, ""12""",bios', '= "Debian, ', 'Generation and Operating system'],
     ['Cluster rule(s),Cluster rule name(s)', 'Anti Affinity,Web [1] or 2', '["Web [1] or 2"]', 'Anti-affinity classes'],
   ])('takes %s as %s for a new virtual machine, and names it as not compared', (columns, cells, written, named) => {
     const list = listIn(`Name,RAM (GB),${columns}\nWEB1,8,${cells}\nNEW,4,${cells}`);
@@ -308,7 +308,7 @@ scenario "Stop" {\n  at 0s stop virtual_machine WEB2\n  expect WEB2 offline\n}\n
 
   it('declares a new tier with assumed targets, and a new application', () => {
     const [after = ''] = updated(design, listIn(`${titles}\nNEW,4,2,10,Silver,CRM`));
-    expect(after).toMatch(/tier Silver \{ rto = 4h .* assumed = \["rto"/);
+    expect(after).toMatch(/tier Silver \{\s+rto += 4h[^}]* assumed += \["rto"/);
     expect(after).toContain('application CRM { needs = NEW }');
     expect(designOf(after).cluster.groups.get('new')?.values.tier?.name).toBe('Silver');
   });

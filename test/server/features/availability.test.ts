@@ -31,7 +31,7 @@ const nodes = (...keys: readonly string[]): TypedRate => ({ kind: 'node', keys, 
 
 describe('failure rates that are typed on the page', () => {
   it.each<readonly [string, readonly TypedRate[], unknown]>([
-    ['storage SAN', [san('10 years', '1 day')], 'storage SAN { mtbf = 3650d  mttr = 1d }'],
+    ['storage SAN', [san('10 years', '1 day')], 'storage SAN {\n  mtbf = 3650d\n  mttr = 1d\n}'],
     ['storage SAN { mttr = 1h }', [san('1,5 y', '8 hours')], 'storage SAN { mttr = 8h  mtbf = 13140h }'],
     ['storage SAN { mtbf = 0d }', [san('900 d', ' ')], 'storage SAN { mtbf = 900d }'],
     [

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { CompletionItemKind, type CompletionItem } from 'vscode-languageserver';
+import { CompletionItemKind } from 'vscode-languageserver';
 import { checkDesign } from '../../../src/checks/check';
 import { createDocument } from '../../../src/language/document';
 import { blockSchema } from '../../../src/language/schema/schema';
@@ -11,30 +11,8 @@ import { completionAt } from '../../../src/server/lsp/completion/completion';
 import { unique } from '../../../src/util/arrays';
 import { blocksOf } from '../../checks/edits/all-blocks';
 import { designOf } from '../../support/design';
-import { base, subjectOf, type MarkedSubject } from './subject';
-
-function templatesAt(subject: MarkedSubject, snippets = false): readonly CompletionItem[] {
-  const { items } = completionAt(subject, subject.cursor, { snippets, commands: snippets });
-  return items.filter(({ kind }) => kind === CompletionItemKind.Snippet);
-}
-
-function accept({ document, text }: MarkedSubject, { textEdit, additionalTextEdits = [] }: CompletionItem): string {
-  return [...(textEdit && 'range' in textEdit ? [textEdit] : []), ...additionalTextEdits]
-    .map(({ range, newText }) => ({
-      start: document.offsetAt(range.start),
-      end: document.offsetAt(range.end),
-      newText,
-    }))
-    .sort((one, other) => other.start - one.start)
-    .reduce((before, { start, end, newText }) => before.slice(0, start) + newText + before.slice(end), text);
-}
-
-function afterChoosing(source: string, label: string, snippets = false): string {
-  const subject = subjectOf(source);
-  const item = templatesAt(subject, snippets).find((one) => one.label === label);
-  if (!item) throw new Error(`${label} is not offered.`);
-  return accept(subject, item);
-}
+import { base, subjectOf } from './subject';
+import { afterChoosing, templatesAt } from './templates';
 
 function codesIn(text: string, ...severities: readonly string[]): readonly string[] {
   return checkDesign(designOf(text)).flatMap(({ severity, code }) => (severities.includes(severity) ? code : []));
@@ -48,7 +26,7 @@ describe('an empty file', () => {
     expect(codesIn(small, 'error', 'warning')).toEqual([]);
     expect(afterChoosing('clu¦', 'cluster')).toBe(small);
     expect(lensesOf(createDocument('', ''), () => undefined)).toMatchObject([
-      { command: { command: 'editor.action.triggerSuggest' } },
+      { command: { command: 'hacluster.startDesign', arguments: ['', afterChoosing('¦', 'cluster', true)] } },
     ]);
   });
 
@@ -82,12 +60,12 @@ describe('templates', () => {
   });
 
   it.each([
-    ['sql', '¦', 'type = "SQL Server Agent"'],
-    ['dtc', '¦', 'type = "Distributed Transaction Coordinator"'],
+    ['sql', '¦', '= "SQL Server Agent"'],
+    ['dtc', '¦', '= "Distributed Transaction Coordinator"'],
     ['file_server', '¦', 'address = "10.0.0.50"'],
     ['csv', '¦', 'volume "C:\\ClusterStorage\\Volume1"'],
     ['vm', '¦', 'vhd "C:\\ClusterStorage\\Volume1\\VM-01\\os.vhdx"'],
-    ['node', 'node¦', 'node NODE3 { memory = 128GB }'],
+    ['node', 'node¦', 'node NODE3 {\n  memory = 128GB\n}'],
     ['physical_disk (new disk)', 'group G {\n  ¦\n}', 'disk "G Data"'],
   ])('%s gives the small cluster no warning', (label, place, expected) => {
     const text = afterChoosing(`${small}\n${place}\n`, label);

@@ -9,6 +9,7 @@ import type { GuestCluster, Vhd, VirtualMachine } from '../../../model/elements'
 import { membersOf } from '../../../model/guest-clusters';
 import { resolvePath } from '../../../model/paths';
 import { groupBy } from '../../../util/arrays';
+import { plainLines } from '../../edits/new-blocks';
 import { insertStatements } from '../../edits/text';
 import { formatSomeNames } from '../../phrases';
 import { elementsIn } from '../../queries/elements';
@@ -58,8 +59,8 @@ function usePathOf({ path }: Vhd, changed: Vhd): Fix {
 }
 
 function attach({ path, values: { size, kind } }: Vhd, machines: readonly VirtualMachine[]): Fix {
-  const attributes = [`kind = ${kind}`, ...(size === undefined ? [] : [`size = ${writeSize(size)}`])];
-  const statement = `vhd ${writeString(path.text)} { ${attributes.join('  ')} }`;
+  const attributes = { kind, size: size === undefined ? undefined : writeSize(size) };
+  const statement = plainLines({ keyword: 'vhd', label: path.text, attributes }).join('\n');
   const edits = machines.map((machine) => insertStatements(machine, [statement], machine.block.items.at(-1)));
   return { title: `Attach it to ${formatSomeNames(machines)}`, preferred: false, edits };
 }

@@ -14,7 +14,7 @@ import { memoize } from '../../../util/memoize';
 import { foreignParts } from './action-parts';
 import { isMisspeltName, nearest, formatList } from '../../../util/text';
 import { writeTerm } from '../../edits/dependency';
-import { insertAfter, writtenValue } from '../../edits/new-blocks';
+import { insertAfter, plainLines, writtenValue } from '../../edits/new-blocks';
 import { insertion, lineBreakOf } from '../../edits/text';
 import { replaceValue } from '../../edits/value-fixes';
 import { danglingKey } from '../../facts/names';
@@ -266,15 +266,12 @@ const hardware = ['memory', 'memory_reserve', 'processors', 'cores', 'processor_
 
 /** Returns the fix that declares a node after another one, with its memory and processors. */
 function declareNodeLike(other: ClusterNode, name: string): Fix {
-  const attributes = hardware.flatMap((attribute) => {
-    const value = writtenValue(other, attribute);
-    return value === undefined ? [] : `${attribute} = ${value}`;
-  });
-  const line = `node ${writeName(name)}${attributes.length > 0 ? ` { ${attributes.join('  ')} }` : ''}`;
+  const attributes = Object.fromEntries(hardware.map((attribute) => [attribute, writtenValue(other, attribute)]));
+  const lines = plainLines({ keyword: 'node', label: name, attributes });
   return {
     title: `Declare node ${name} like ${other.name}`,
     preferred: false,
-    edits: [insertAfter(other, [line], false)],
+    edits: [insertAfter(other, lines, false)],
   };
 }
 

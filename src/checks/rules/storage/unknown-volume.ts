@@ -9,6 +9,7 @@ import { guidInPath, resolvePath } from '../../../model/paths';
 import type { PathValue } from '../../../model/values';
 import { ofEach, concatenated } from '../../../util/arrays';
 import { correctedSpelling, nearest } from '../../../util/text';
+import { plainLines } from '../../edits/new-blocks';
 import { insertion, insertStatements, lineBreakOf } from '../../edits/text';
 import type { Checked } from '../../facts/types';
 import { mountHostOf } from '../../queries/disks';
@@ -229,19 +230,32 @@ function declareOnDisk(cluster: Cluster, group: Group | undefined, unknown: Unkn
 function declareDisk(bound: BoundDeclaration, cluster: Cluster, unknown: UnknownPath): readonly Fix[] {
   if (!isFullPath(unknown)) return [];
   const { statement, what, isShared } = newVolume(unknown);
-  const inner = `${isShared ? 'shared_volume = true  ' : ''}${statement}`;
-  return [newDisk(bound, cluster, unknown.path, `Declare a disk with ${what}`, inner)];
+  return [newDisk(bound, cluster, unknown.path, `Declare a disk with ${what}`, statement, isShared)];
 }
 
 /** Returns the fix that declares a new disk above the declaration that needs it. */
-function newDisk(bound: BoundDeclaration, cluster: Cluster, path: PathValue, title: string, inner: string): Fix {
+function newDisk(
+  bound: BoundDeclaration,
+  cluster: Cluster,
+  path: PathValue,
+  title: string,
+  volume: string,
+  isShared: boolean,
+): Fix {
   const { declaration } = bound;
   const { start } = path.place.span;
   const user = declaration.blocks.find(({ span }) => span.start <= start && start < span.end);
   const [storage] = cluster.storages.all;
-  const name = freeName(cluster);
-  const where = storage ? writeName(storage.name) : '${1:name}';
-  const text = `disk ${name} { storage = ${where}  ${storage ? inner : plainInSnippet(inner)} }${lineBreakOf(declaration)}`;
+  const lines = plainLines({
+    keyword: 'disk',
+    label: freeName(cluster),
+    attributes: {
+      storage: storage ? writeName(storage.name) : '${1:name}',
+      shared_volume: isShared ? 'true' : undefined,
+    },
+    statements: [storage ? volume : plainInSnippet(volume)],
+  });
+  const text = lines.map((line) => line + lineBreakOf(declaration)).join('');
   const edits: readonly Edit[] = [insertion(declaration, user?.span.start ?? 0, text)];
   return storage ? { title, preferred: false, edits } : { title, preferred: false, edits, snippet: true };
 }

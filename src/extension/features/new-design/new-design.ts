@@ -1,4 +1,4 @@
-/** Opens a first design: New Design…, Open Example…, and the design that a folder shows when it is opened. */
+/** Opens a first design: New Design…, the start of an empty file, Open Example…, and the design that a folder shows when it is opened. */
 import * as vscode from 'vscode';
 import { createDisposables } from '../../shared/async';
 import { commands, registerCommand } from '../../shared/commands';
@@ -12,6 +12,17 @@ import { askForDesign } from './questions';
 async function newDesign(): Promise<void> {
   const answers = await askForDesign();
   if (answers) await createDesign(await pickFolder(), answers.name, newDesignText(answers));
+}
+
+/** Fills an empty file with the snippet of its code lens, and shows the design. */
+async function startDesign(file: unknown, snippet: unknown): Promise<void> {
+  if (typeof file !== 'string' || typeof snippet !== 'string') return;
+  const uri = vscode.Uri.parse(file);
+  const editor = await vscode.window.showTextDocument(uri);
+  // The lens stays for a moment after the file has got its text.
+  if (editor.document.getText() !== '') return;
+  await editor.insertSnippet(new vscode.SnippetString(snippet));
+  await showDesign(uri);
 }
 
 interface Example extends vscode.QuickPickItem {
@@ -51,6 +62,7 @@ async function showStartupDesign(): Promise<void> {
 export const registerNewDesign: Feature = ({ extensionUri, log }) => {
   const disposables = createDisposables();
   disposables.add(registerCommand(log, commands.newDesign, 'create a design', newDesign));
+  disposables.add(registerCommand(log, commands.startDesign, 'start the design', startDesign));
   disposables.add(registerCommand(log, commands.openExample, 'open the example', () => openExample(extensionUri)));
   void guard(log, 'show the design of the setting hacluster.startupDesign', showStartupDesign);
   return disposables;

@@ -1,7 +1,7 @@
 /** The commands in the context menu of the side bar and the diagrams: actions of a simulation, and changes of the text. */
 
 import * as vscode from 'vscode';
-import { additions, allAdditions, type Addition } from '../../../protocol/additions';
+import { additions, additionSections, type Addition } from '../../../protocol/additions';
 import { locateRequest } from '../../../protocol/diagram';
 import type { ElementAction, ElementTarget, MenuItem } from '../../../protocol/element-menu';
 import { outdatedText } from '../../../protocol/files';
@@ -201,7 +201,7 @@ class ElementCommands {
     this.services.properties.showNew(this.#uri, kind, this.target.element || undefined, this.menu.others);
   }
 
-  async addOneOf(kinds: readonly Addition[]): Promise<void> {
+  async addOneOf(kinds: readonly (vscode.QuickPickItem & Addition)[]): Promise<void> {
     const chosen = await pick(kinds, { placeHolder: 'Select what to add', matchOnDescription: true });
     if (chosen?.adds === 'switches') await this.change({ kind: 'addSwitches' });
     else if (chosen) this.add(chosen.adds);
@@ -236,6 +236,11 @@ class ElementCommands {
   }
 }
 
+const additionsBySection = Object.entries(additionSections).flatMap(([label, kinds]) => [
+  { label, kind: vscode.QuickPickItemKind.Separator, description: '', adds: '' },
+  ...kinds,
+]);
+
 /** `task` completes the sentence "Could not …". */
 type Handler = readonly [task: string, run: (element: ElementCommands, node: unknown) => Promise<void> | void];
 
@@ -257,7 +262,7 @@ const handlers: Readonly<Record<MenuItem, Handler>> = {
   showInDependencies: ['show the dependencies', (element) => element.showIn(commands.showDependencies)],
   showInStorage: ['show the storage', (element) => element.showIn(commands.showStorage)],
   goToText: ['go to the text', (element) => element.goToText()],
-  addElement: ['add the element', (element) => element.addOneOf(allAdditions)],
+  addElement: ['add the element', (element) => element.addOneOf(additionsBySection)],
   addNode: ['add the node', (element) => element.change({ kind: 'addNode' })],
   addSwitches: ['add the switches', (element) => element.change({ kind: 'addSwitches' })],
   addVirtualMachine: ['add the virtual machine', (element) => element.add('virtual_machine')],

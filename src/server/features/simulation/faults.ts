@@ -145,8 +145,10 @@ function ofDomains({ cluster, view }: PickerContext, { sites, racks }: FaultScop
   });
 }
 
+/** Links that lead to a site with nodes. */
 function ofSiteLinks({ cluster, stateOf }: PickerContext, { sites }: FaultScope): readonly FaultChoice[] {
   return (sites.length > 1 ? siteLinks(cluster) : []).flatMap((link) => {
+    if (link.sites.every((site) => failsWith(cluster, site).nodes.length === 0)) return [];
     const [one, other] = link.sites.map(({ name }) => writeName(name));
     const name = `The link ${link.name}`;
     const choice =

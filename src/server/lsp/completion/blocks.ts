@@ -3,7 +3,6 @@
 import { CompletionItemKind } from 'vscode-languageserver';
 import { isAddableKind } from '../../../checks/edits/add-elements';
 import type { WrittenValues } from '../../../checks/edits/new-blocks';
-import { expectAllServices } from '../../../language/schema/actions';
 import { blockSchema, topKeywords } from '../../../language/schema/schema';
 import { defaultVersion } from '../../../language/schema/version';
 import type { Position } from '../../../language/span';
@@ -12,6 +11,7 @@ import { distinct, present } from '../../../util/arrays';
 import type { NamedSubject } from '../lookup';
 import type { OpenBlock, TypedWord } from './context';
 import { matchesTypedLetters, rankByRelease, type Proposal } from './item';
+import { smallCluster } from './small-cluster';
 import { templateWriter, type TemplateChoice } from './templates';
 
 /** Further words under which a kind is found. */
@@ -52,6 +52,7 @@ const labels: Readonly<Partial<Record<string, string>>> = {
   virtual_machine: 'vm',
   sql_server: 'sql',
   quorum: 'witness',
+  switch: 'switch (with cables)',
 };
 
 const topEntries: readonly Entry[] = [
@@ -79,38 +80,6 @@ function keywordText(keyword: string, isDefault: boolean): Pick<Proposal, 'text'
   if (isDefault || blockSchema(keyword)?.label === 'none') return { text: `${keyword} {\n  $0\n}` };
   return { text: `${keyword} \${1}`, continues: true };
 }
-
-/** Two nodes on a SAN, with everything that a role needs and nothing that causes a warning. */
-const smallCluster = `cluster "\${1:CLUSTER1}" {
-  version = "\${2:${defaultVersion}}"
-  quorum { witness = Witness }
-}
-
-network LAN {
-  subnet = "\${3:10.0.0.0/24}"
-  role   = cluster_and_client
-}
-network Heartbeat {
-  subnet = "192.168.100.0/24"
-  role   = cluster
-}
-
-node \${4:NODE1} { memory = \${6:128GB} }
-node \${5:NODE2} { memory = \${6:128GB} }
-
-storage SAN { kind = fibre_channel }
-disk Witness { storage = SAN  size = 1GB }
-
-# Type "role" below to add a virtual machine,
-# SQL Server or a file server.
-$0
-
-scenario "\${4:NODE1} fails" {
-  at 0s fail node \${4:NODE1}
-  expect cluster running
-  ${expectAllServices()}
-}
-`;
 
 /** Every role needs the cluster first, so their words lead to it. */
 function clusterProposal({ document }: NamedSubject, typed: TypedWord): Proposal {
@@ -163,7 +132,8 @@ export function blockProposals(
     return [];
   });
   const alone = keywords
-    .filter((one) => refersToName(one) || !templates.some(({ keyword }) => keyword === one))
+    // A switch can also have cables that the user writes.
+    .filter((one) => one === 'switch' || refersToName(one) || !templates.some(({ keyword }) => keyword === one))
     .map((label) => {
       const detail = (settings && !refersToName(label) ? refusals.get(label) : undefined) ?? 'block';
       return proposal(label, { label, detail, ...keywordText(label, isDefault) }, CompletionItemKind.Keyword);

@@ -32,7 +32,7 @@ export interface Proposal {
 }
 
 /** A command of VS Code. With the argument `auto`, it shows nothing if there is no proposal. */
-export const openList = { title: 'Suggest', command: 'editor.action.triggerSuggest' } as const;
+const openList = { title: 'Suggest', command: 'editor.action.triggerSuggest' } as const;
 
 const middleRank = 5;
 

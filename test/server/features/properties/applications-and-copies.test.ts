@@ -14,9 +14,9 @@ const withCopy = shop(allProtected + copy);
 
 // prettier-ignore
 it.each<[kind: string, selected: string[], texts: Record<string, string>, design: string, expected: string[]]>([
-  ['application', ['resource:WEB1', 'resource:DB'], { name: 'DB' }, shop(''), ['application DB { needs = WEB1 and DB }']],
+  ['application', ['resource:WEB1', 'resource:DB'], { name: 'DB' }, shop(''), ['application DB {\n  needs = WEB1 and DB\n}']],
   ['tier', [], { 'new.holders': 'DB' }, shop(''), ['group DB { tier = Tier1']],
-  ['replication', [], { 'new.site': 'Branch', 'new.memory': '96' }, shop(''), ['\nsite Branch', 'server Standby { site = Branch  memory = 96GB }', 'group { protected_by = [Replication1] }']],
+  ['replication', [], { 'new.site': 'Branch', 'new.memory': '96' }, shop(''), ['\nsite Branch', 'server Standby {\n  site   = Branch\n  memory = 96GB\n}', 'group { protected_by = [Replication1] }']],
   ['backup', [], { 'new.destination': 'NAS', 'new.restore_speed': '200 MB/s' }, withCopy, ['restore_speed = 1600Mbps', 'group { protected_by = [Copy, Backup1] }']],
   ['backup', ['application:A'], {}, `${withCopy}application A { needs = DB }`, ['group DB { protected_by = [Copy, Backup1]', allProtected]],
 ])('adds a new %s for %j', async (kind, selected, texts, design, expected) => {

@@ -183,7 +183,7 @@ describe('a change in a form', () => {
     const user = await FormUser.open(small);
     await user.set(field, text);
     expect(user.text).toContain(quorum);
-    expect(user.text.includes('disk Witness { storage = SAN  size = 1GB')).toBe(field.endsWith('disk'));
+    expect(user.text.includes('disk Witness {\n  storage = SAN\n  size    = 1GB')).toBe(field.endsWith('disk'));
   });
 
   it.each([
