@@ -236,7 +236,7 @@ export function designAssumptions(cluster: Cluster, kinds: readonly FaultKind[])
 /** More failures, or elements that lack something, are counted. */
 const maxNamed = 2;
 
-function describeGap({ missing, elements }: UntestedFaults): string {
+export function describeGap({ missing, elements }: UntestedFaults): string {
   const names = formatSome(
     elements.map(({ name }) => name),
     maxNamed,

@@ -17,6 +17,8 @@ export interface ResultNote {
 export interface ResultView {
   readonly run: string;
   readonly notes: readonly ResultNote[];
+  /** False if the design does not say what a failure of the run does. */
+  readonly isTested: boolean;
   /** An administrator has stepped in. */
   readonly isRecovered: boolean;
   readonly expectations: readonly ExpectationRow[];
@@ -102,6 +104,8 @@ export interface RemedyRow {
   readonly price?: string | undefined;
   /** The result with this change, for example `ERP1 still stays down`. */
   readonly outcome: string;
+  /** It is no improvement, but a fact whose absence leaves the run untested. */
+  readonly isFact?: true;
 }
 
 /**

@@ -40,7 +40,7 @@ export interface RefusedChange extends ActionChange {
 /** A state of a row, from a step until the next bar begins. A bar can have no duration. */
 export interface TimelineBar {
   readonly step: number;
-  /** The observed state, as in the diagram and the editor. */
+  /** The observed state, as in the diagram and the editor; `not_tested` if the design does not say. */
   readonly state: string;
   readonly text: string;
 }

@@ -3,8 +3,9 @@ import { notification, pick, runCommand } from './driver/commands.mjs';
 import { drawn, shape } from './driver/diagram.mjs';
 import { applyFix, line, openFile, squiggles } from './driver/editor.mjs';
 import { answerNewDesign } from './driver/new-design.mjs';
+import { panel } from './driver/panel.mjs';
 import { screenshot } from './driver/screenshot.mjs';
-import { treeRow } from './driver/side-bar.mjs';
+import { fromContextMenu, treeRow } from './driver/side-bar.mjs';
 import { until } from './driver/until.mjs';
 import { useWindow } from './driver/workbench.mjs';
 
@@ -17,8 +18,9 @@ describe('typing in an empty file', () => {
       page.locator('.suggest-widget.visible .monaco-list-row', { hasText: label }).first().click();
     await openFile(page, 'empty.hacluster');
     await page.getByText('Start with a small cluster').click();
-    await accept('cluster');
-    await line(page, 'NODE2').waitFor();
+    await shape(await drawn(page, 'overview'), 'node:NODE2').waitFor();
+    await page.keyboard.insertText('Office');
+    await line(page, /cluster\s"Office"/).waitFor();
     await page.keyboard.press('Escape');
     await page.keyboard.press('Control+End');
     await page.keyboard.insertText('sql');
@@ -27,6 +29,26 @@ describe('typing in an empty file', () => {
     await page.keyboard.insertText('ERP');
     await line(page, /physical_disk\s"ERP\sData"/).waitFor();
     await squiggles(page, 'error').first().waitFor({ state: 'detached' });
+  });
+});
+
+describe('a failure that is not tested', () => {
+  const text = 'cluster C\nnetwork LAN\nnode A\nnode B\ngroup VM { owner = A  virtual_machine VM { memory = 1GB } }\n';
+  const window = useWindow({ designs: { 'gap.hacluster': text } });
+
+  it('gets a result from the button that adds the missing fact', async () => {
+    const { page } = window();
+    await openFile(page, 'gap.hacluster');
+    await runCommand(page, 'View: Show HA Cluster');
+    await fromContextMenu(page, treeRow(page, 'LAN'), 'Fail');
+    const frame = panel(page);
+    await frame
+      .getByRole('listitem')
+      .filter({ hasText: 'Connect VM to LAN' })
+      .getByText('Add', { exact: true })
+      .click();
+    await line(page, /network\sLAN.*virtual_switches/).waitFor();
+    await frame.getByText('not tested').first().waitFor({ state: 'detached' });
   });
 });
 

@@ -11,6 +11,53 @@ import { Icon } from '../shared/icons';
 import { Assumptions, CandidateList, Disclosure, Expectations } from './parts';
 import { SaveRunbook } from './Recovery';
 
+interface ChangesProps {
+  readonly remedies: readonly RemedyRow[];
+  /** Whether to list the missing facts, or the other changes. */
+  readonly areFacts: boolean;
+  readonly send: SendFromPanel;
+}
+
+function Changes({ remedies, areFacts, send }: ChangesProps): VNode {
+  const verb = areFacts ? 'Add' : 'Apply';
+  return (
+    <ul class="rows">
+      {remedies.map(
+        ({ title, line, cost, price, outcome, isFact = false }, remedy) =>
+          isFact === areFacts && (
+            <li key={title}>
+              <Icon name="idea" />
+              <div>
+                <b>{title}</b>
+                {price !== undefined && <p>{price}</p>}
+                <p class="quiet">
+                  {`Then: ${outcome} · `}
+                  {!isFact && <>{line === null ? cost : <code>{line}</code>} · </>}
+                  <LinkButton onClick={() => send({ type: 'showRemedy', remedy, title })}>Show Change</LinkButton>
+                </p>
+              </div>
+              <Button title={`${verb} and run again: ${title}`} onClick={() => send({ type: 'applyRemedy', remedy })}>
+                {verb}
+              </Button>
+            </li>
+          ),
+      )}
+    </ul>
+  );
+}
+
+function MissingFacts({ remedies, send }: Omit<ChangesProps, 'areFacts'>): VNode | null {
+  if (!remedies.some(({ isFact }) => isFact)) return null;
+  return (
+    <section class="remedies">
+      <h2>
+        Complete the design <span>add what is true of your cluster</span>
+      </h2>
+      <Changes remedies={remedies} areFacts send={send} />
+    </section>
+  );
+}
+
 interface RemediesProps {
   /** undefined while they are simulated. */
   readonly remedies: readonly RemedyRow[] | undefined;
@@ -21,36 +68,16 @@ interface RemediesProps {
 }
 
 function Remedies({ remedies, isDown, hasAdvice, send }: RemediesProps): VNode | null {
-  if ((!isDown || hasAdvice) && remedies?.length === 0) return null;
+  const isEmpty = remedies?.every(({ isFact }) => isFact) === true;
+  if ((!isDown || hasAdvice) && isEmpty) return null;
   return (
     <section class="remedies" aria-busy={remedies === undefined}>
       <h2>
         {isDown ? 'What would have helped ' : 'What would have shortened it '}
         <span>{remedies ? 'each was simulated again' : 'simulating changes…'}</span>
       </h2>
-      {remedies?.length === 0 && (
-        <p class="quiet">No change of owners, settings, witness or nodes was found that helps.</p>
-      )}
-      <ul class="rows">
-        {remedies?.map(({ title, line, cost, price, outcome }, remedy) => (
-          <li key={title}>
-            <Icon name="idea" />
-            <div>
-              <b>{title}</b>
-              {price !== undefined && <p>{price}</p>}
-              <p class="quiet">
-                {`Then: ${outcome} · `}
-                {line === null ? cost : <code>{line}</code>}
-                {' · '}
-                <LinkButton onClick={() => send({ type: 'showRemedy', remedy, title })}>Show Change</LinkButton>
-              </p>
-            </div>
-            <Button title={`Apply and run again: ${title}`} onClick={() => send({ type: 'applyRemedy', remedy })}>
-              Apply
-            </Button>
-          </li>
-        ))}
-      </ul>
+      {isEmpty && <p class="quiet">No change of owners, settings, witness or nodes was found that helps.</p>}
+      <Changes remedies={remedies ?? []} areFacts={false} send={send} />
     </section>
   );
 }
@@ -69,6 +96,10 @@ export function Result({ run: { currentStep, view, result, remedies, recovery },
     if (!result) send({ type: 'result' });
     if (hasOutages && !remedies) send({ type: 'remedies' });
   }, [currentStep.run, hasOutages, isDown]);
+  const isOnlyUntested = !hasOutages && result?.isTested === false;
+  useEffect(() => {
+    if (isOnlyUntested && !remedies) send({ type: 'remedies' });
+  }, [currentStep.run, isOnlyUntested]);
   const mayHaveSteps = isDown || result?.isRecovered === true;
   useEffect(() => {
     if (mayHaveSteps && recovery === undefined) send({ type: 'recovery' });
@@ -88,6 +119,7 @@ export function Result({ run: { currentStep, view, result, remedies, recovery },
           ))}
         </ul>
       )}
+      {remedies && <MissingFacts remedies={remedies} send={send} />}
       {expectations.length > 0 && (
         <section>
           <h2>

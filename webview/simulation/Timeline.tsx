@@ -146,7 +146,7 @@ export function Timeline({ view, step, time_ms, goTo, isResult, onlyAffected }: 
               </span>
               {isResult && (
                 <span
-                  class={`outage ${current?.state === 'online' ? '' : 'lasting'} ${row.outage === 'none' ? 'quiet' : ''}`}
+                  class={`outage ${['online', 'not_tested'].includes(current?.state ?? '') ? '' : 'lasting'} ${row.outage === 'none' ? 'quiet' : ''}`}
                 >
                   {row.mayLoseData && (
                     <span role="img" aria-label="may lose data" title="May lose data">

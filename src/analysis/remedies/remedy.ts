@@ -12,8 +12,8 @@ import type { Candidate, Run } from '../../run/trace';
 import type { PlacementSnapshot } from '../placement/snapshot';
 import type { Affected, RunResult } from '../result/result';
 
-/** The cost of a change, by category. */
-type RemedyCost = 'none' | 'setting' | 'fix' | 'hardware' | 'smaller_guest';
+/** The cost of a change, by category. A `fact` only adds what the design does not say. */
+type RemedyCost = 'none' | 'fact' | 'setting' | 'fix' | 'hardware' | 'smaller_guest';
 
 /** One change of the design that might have prevented the outages of a run. */
 export interface Remedy {

@@ -18,6 +18,7 @@ import type { RecoveryView, RemedyRow, ReportOptions, ResultView } from '../../p
 import { candidatesOf } from '../../run/placements';
 import { causesOf, type Run, type TraceEvent } from '../../run/trace';
 import { countOf, formatNumber, paragraph } from '../../util/text';
+import { describeGap } from '../assumptions';
 import {
   recoveryParts,
   reportSection,
@@ -114,6 +115,7 @@ export function resultView(
   return {
     run: id,
     notes: describeResult(cluster, run).notes,
+    isTested: runResult(cluster, run).outcome.untested === undefined,
     isRecovered: runResult(cluster, run).recoverySteps.length > 0,
     expectations: expectationsAt(cluster, run, run.events.length, where),
     wait: rejectedNodes(cluster, run, runResult(cluster, run)),
@@ -123,6 +125,7 @@ export function resultView(
 
 const costs: Readonly<Record<TestedRemedy['remedy']['cost'], string>> = {
   none: 'no cost',
+  fact: 'only completes the design',
   setting: 'only a setting',
   fix: 'fixes a finding',
   hardware: 'needs new hardware',
@@ -130,14 +133,16 @@ const costs: Readonly<Record<TestedRemedy['remedy']['cost'], string>> = {
 };
 
 /** Says what the run would have been with a change. */
-function describeWithRemedy({ result, shortened, expectations }: TestedRemedy): string {
+function describeWithRemedy({ remedy, result, shortened, expectations }: TestedRemedy): string {
   const { down, affected, failedExpectations } = result;
   const failed =
     failedExpectations > 0 ? `; ${failedExpectations} of ${countOf(expectations, 'expectation')} failed` : '';
   const loss = result.dataLoss.length > 0 ? '; data may be lost' : '';
   const [longest] = affected;
+  const still = remedy.cost === 'fact' ? '' : 'still ';
   const outcome = (): string => {
-    if (down.length > 0) return `${formatAffected(down)} still ${down.length === 1 ? 'stays' : 'stay'} down`;
+    if (down.length > 0) return `${formatAffected(down)} ${still}${down.length === 1 ? 'stays' : 'stay'} down`;
+    if (result.outcome.untested) return `not tested yet, because ${describeGap(result.outcome.untested)}`;
     if (!longest) return 'no outage';
     const total = longest.outages.length > 1 ? ' of outages in total' : '';
     if (!shortened) return `all roles are back after ${formatRounded(longest.outage_ms)}${total}`;
@@ -152,7 +157,8 @@ function describeWithRemedy({ result, shortened, expectations }: TestedRemedy): 
 /** Converts a suggested change to a row of the result page. */
 export function remedyRow(tested: TestedRemedy): RemedyRow {
   const { title, line, cost, price } = tested.remedy;
-  return { title, line: line ?? null, cost: costs[cost], price, outcome: describeWithRemedy(tested) };
+  const outcome = describeWithRemedy(tested);
+  return { title, line: line ?? null, cost: costs[cost], price, outcome, ...(cost === 'fact' && { isFact: true }) };
 }
 
 /** A section with one table; none if it has no rows. */
@@ -206,7 +212,9 @@ function sectionsOf(cluster: Cluster, run: Run, remedies: readonly RemedyRow[]):
     ...section('What would have helped', {
       head: ['Change', 'Cost', 'Then'],
       numbers: [],
-      rows: remedies.map(({ title, cost, price, outcome }) => [title, price ?? cost, outcome]),
+      rows: remedies
+        .filter(({ isFact }) => !isFact)
+        .map(({ title, cost, price, outcome }) => [title, price ?? cost, outcome]),
     }),
     ...(assumed.length > 0 ? [{ title: 'Assumptions', lead: '', tables: [], list: assumed }] : []),
   ];

@@ -119,6 +119,7 @@ export function factFields(cluster: Cluster, found: TargetsVerdict): readonly Fa
 
 const prices = {
   none: 'That costs nothing.',
+  fact: 'That completes the design.',
   setting: 'That changes a setting.',
   fix: 'That corrects a finding.',
   hardware: 'That needs more hardware.',

@@ -3,6 +3,7 @@
  * one for the rest. Many rows that end alike are merged.
  */
 
+import { rolesOf } from '../../analysis/failures/unknown-files';
 import { runResult, type RunResult } from '../../analysis/result/result';
 import { stateLook, worstState } from '../../diagram/paint/states';
 import type { Cluster } from '../../model/cluster';
@@ -188,8 +189,21 @@ function withOutage({ outage_ms, isPartial, members, ...own }: Row): TimelineRow
   return { ...row, outage: outage_ms === undefined ? '' : formatOutageTotal(outage_ms, isPartial) };
 }
 
-function asNotTested(row: TimelineRow): TimelineRow {
-  return { ...row, outage: 'not tested', ...(row.members && { members: row.members.map(asNotTested) }) };
+/** Ends the rows of untested services with a bar that does not say that they are online. A merged row follows its members. */
+function markNotTested(row: TimelineRow, isUntested: (row: TimelineRow) => boolean = () => true): TimelineRow {
+  const members = row.members?.map((member) => markNotTested(member, isUntested));
+  const applies = members ? members.some((member, index) => member !== row.members?.[index]) : isUntested(row);
+  const last = row.bars.at(-1);
+  if (!applies || last?.state !== 'online') return row;
+  const bars = [...row.bars.slice(0, -1), { step: last.step, state: 'not_tested', text: 'unknown' }];
+  return { ...row, bars, outage: 'not tested', ...(members && { members }) };
+}
+
+/** Returns the names of the rows that stand for untested services. */
+function untestedNames(cluster: Cluster, { outcome }: RunResult): ReadonlySet<string> {
+  return new Set(
+    outcome.notTested.flatMap((service) => [service, ...rolesOf(cluster, service)]).map(({ name }) => name),
+  );
 }
 
 /** Shows the outage that an administrator ends at a step as one bar. */
@@ -244,7 +258,7 @@ function applicationRows(
       rows.filter(({ name }) => outages.has(name)),
       maxRows.application,
     ).map(withOutage),
-    ...others(false).map(asNotTested),
+    ...others(false).map((row) => markNotTested(row)),
     ...others(true),
   ];
 }
@@ -327,11 +341,15 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
       maxRows.workload,
     ),
   ];
-  const rest: readonly Row[] = others.length > 0 ? [{ ...foldedRow(others), kind: 'rest' }] : [];
-  const isTested = runResult(cluster, run).outcome.notTested.length === 0;
+  const untested = untestedNames(cluster, runResult(cluster, run));
+  const rest = (isTested: boolean): readonly TimelineRow[] => {
+    const rows = others.filter(({ name }) => untested.has(name) !== isTested);
+    return rows.length > 0 ? [withOutage({ ...foldedRow(rows), kind: 'rest' })] : [];
+  };
   return [
     ...applicationRows(cluster, run, lossOf),
-    ...affected.map(withOutage),
-    ...rest.map(withOutage).map((row) => (isTested ? row : asNotTested(row))),
+    ...affected.map((row) => markNotTested(withOutage(row), ({ name, outage }) => outage !== '' && untested.has(name))),
+    ...rest(false).map((row) => markNotTested(row)),
+    ...rest(true),
   ];
 }

@@ -1,5 +1,6 @@
 /** Answers the requests about the result of a run: outages, recovery, remedies and report. */
 
+import { findMissingFacts } from '../../analysis/remedies/missing-facts';
 import { findRemedies, type TestedRemedy } from '../../analysis/remedies/remedies';
 import { addScenario, scenarioStatements } from '../../analysis/result/scenario';
 import type { Edit, Place } from '../../language/declaration';
@@ -65,7 +66,12 @@ function createResults(workspace: Workspace, simulations: Simulations): Results 
   }: RunningSimulation): Promise<readonly TestedRemedy[] | undefined> => {
     const { run, design } = presentation;
     const isWanted = (): boolean => simulations.presentationIn(session)?.presentation.run === run;
-    const work = known.get(run) ?? inSlices(() => findRemedies(design, run), isWanted);
+    const { documents, cluster } = design;
+    function* findAll() {
+      const facts = yield* findMissingFacts({ documents, cluster, bound: cluster.bound }, run);
+      return [...facts, ...(yield* findRemedies(design, run))];
+    }
+    const work = known.get(run) ?? inSlices(findAll, isWanted);
     known.set(run, work);
     const found = await work;
     // The work was canceled. The next request starts it again.
