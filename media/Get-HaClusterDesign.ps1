@@ -248,7 +248,8 @@ function Get-NewAddress([string] $Text) {
 
 # Texts in these fields stay: they are words of Windows.
 $words = 'Id', 'State', 'PersistentState', 'Type', 'GroupType', 'ResourceType', 'QuorumType', 'RuleType', 'SwitchType', 'ControllerType', 'BusType', 'VhdFormat',
-    'VhdType', 'Role', 'ResiliencyLevel', 'AutomaticStopAction', 'ProcessorManufacturer', 'OsBuild', 'Features', 'Updates', 'AddressMask', 'SubnetMask', 'Guid'
+    'VhdType', 'Role', 'ResiliencyLevel', 'AutomaticStopAction', 'ProcessorManufacturer', 'OsBuild', 'Features', 'Updates', 'AddressMask', 'SubnetMask', 'Guid',
+    'ProvisioningType', 'ResiliencySettingName', 'FaultDomainAwarenessDefault'
 $number = '^(\d+|\{?[0-9A-Fa-f]{8}(-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12}\}?)$'
 
 # The beginning of new names by field.
@@ -345,6 +346,18 @@ $allowed = 'VmId', 'VmStoreRootPath', 'DependsOnSharedVolumes', 'OfflineAction',
     'PrefixLength', 'EnableDhcp', 'Path', 'ShareName', 'SharePath', 'AccountName', 'ServiceName', 'CommandLine', 'ScriptFilepath'
 # A command line without arguments.
 $program = '^\s*("[^"]*"|\S*|((?!\.(exe|com|bat|cmd)\s)[^"])+\.(exe|com|bat|cmd))\s*$'
+# The volumes of Storage Spaces Direct, by the id of their disk. Nested and mixed volumes consist of tiers, each with its own layout.
+$spaces = @{}
+if ($cluster.S2DEnabled) {
+    foreach ($space in @(Read-Part 'Get-VirtualDisk' { Get-VirtualDisk } | Where-Object { $_.UniqueId })) {
+        $tiers = @(Read-Part 'Get-StorageTier' { Get-StorageTier -VirtualDisk $space })
+        $parts = if ($tiers) { $tiers } else { $space }
+        $spaces[$space.UniqueId] = [ordered] @{
+            ProvisioningType = [string] $space.ProvisioningType
+            Layouts = @($parts | ForEach-Object { Select-Value $_ 'ResiliencySettingName', 'NumberOfDataCopies', 'PhysicalDiskRedundancy' })
+        }
+    }
+}
 $disks = New-Object System.Collections.ArrayList
 function Add-Disk([string] $Resource, [string] $Owner, $Parameters) {
     $ids = @($Parameters | Where-Object { 'DiskIdGuid', 'DiskSignature', 'VirtualDiskId' -contains $_.Name } | ForEach-Object {
@@ -357,6 +370,7 @@ function Add-Disk([string] $Resource, [string] $Owner, $Parameters) {
     if (-not $known) { return }
     $disk = [ordered] @{ Resource = $Resource }
     foreach ($name in 'Size', 'BusType', 'Lun', 'Number', 'UniqueId', 'Volumes') { $disk[$name] = $known.$name }
+    if ($known.UniqueId -and $spaces[$known.UniqueId]) { $disk += $spaces[$known.UniqueId] }
     [void] $disks.Add($disk)
 }
 $resources = foreach ($resource in @(Get-ClusterResource)) {
@@ -405,6 +419,10 @@ $clusterRecord = Select-Value $cluster $settings
 if (Get-Command Get-SRPartnership -ErrorAction SilentlyContinue) {
     $clusterRecord.SRPartnerships = Read-Part 'Get-SRPartnership' { @(Get-SRPartnership -ErrorAction Stop).Count }
 }
+if ($cluster.S2DEnabled) {
+    $pool = Read-Part 'Get-StoragePool' { Get-StoragePool -IsPrimordial $false } | Where-Object { $_.IsClustered } | Select-Object -First 1
+    if ($pool) { $clusterRecord.FaultDomainAwarenessDefault = [string] $pool.FaultDomainAwarenessDefault }
+}
 $tables = [ordered] @{
     Cluster = $clusterRecord
     Quorum = [ordered] @{
@@ -448,7 +466,7 @@ if ($Rename) {
 }
 $computer = if ($Rename) { Get-NewName $env:COMPUTERNAME 'HV' } else { $env:COMPUTERNAME }
 $head = [ordered] @{
-    At = [DateTime]::UtcNow.ToString('yyyy-MM-ddTHH:mm:ssZ', [cultureinfo]::InvariantCulture); Script = 'Get-HaClusterDesign.ps1'; ScriptVersion = '1.4.0'
+    At = [DateTime]::UtcNow.ToString('yyyy-MM-ddTHH:mm:ssZ', [cultureinfo]::InvariantCulture); Script = 'Get-HaClusterDesign.ps1'; ScriptVersion = '1.5.0'
     PowerShell = [string] $PSVersionTable.PSVersion; Computer = $computer; Culture = (Get-Culture).Name; Renamed = [bool] $Rename
 }
 

@@ -4,6 +4,7 @@
  */
 
 import type { Progress } from '../analysis/progress';
+import type { NewStorageKind } from '../interchange/import/new-storage';
 import type { FaultKind } from '../model/kinds';
 import type { ViewName } from '../diagram/diagram';
 import type { Printout } from '../presentation/printout';
@@ -169,6 +170,7 @@ export interface ImportCall {
   readonly format: 'text' | 'json';
   /** The clusters to import if the input has several. */
   readonly cluster: readonly string[];
+  readonly storage?: NewStorageKind | undefined;
   /** New hosts in place of those in the input; undefined: the hosts stay. Memory in bytes. */
   readonly hosts:
     | {

@@ -1,10 +1,11 @@
 /** The options of `hacluster import`. */
 
-import { Option, type Command } from 'commander';
+import { InvalidArgumentError, Option, type Command } from 'commander';
+import { newStorageKinds, type NewStorageKind } from '../interchange/import/new-storage';
 import type { ImportCall } from './call';
 import { formatOption, hostCount, parseList, parseSize, wholeNumber } from './option-values';
 
-interface ImportOptions extends Pick<ImportCall, 'format' | 'into' | 'write' | 'all'> {
+interface ImportOptions extends Pick<ImportCall, 'format' | 'into' | 'write' | 'all' | 'storage'> {
   readonly cluster?: readonly string[];
   readonly hosts?: number;
   readonly hostMemory?: number;
@@ -14,6 +15,15 @@ interface ImportOptions extends Pick<ImportCall, 'format' | 'into' | 'write' | '
   readonly tierColumn?: string;
   readonly applicationColumn?: string;
   readonly output?: string;
+}
+
+function parseStorageKind(text: string): NewStorageKind {
+  const word = text.toLowerCase();
+  const kind = ['pool', 's2d'].includes(word)
+    ? 'storage_spaces_direct'
+    : newStorageKinds.find((known) => known === word);
+  if (!kind) throw new InvalidArgumentError(`Expected pool or one of: ${newStorageKinds.join(', ')}.`);
+  return kind;
 }
 
 export function addImport(program: Command, onCall: (call: ImportCall) => void): void {
@@ -33,6 +43,11 @@ export function addImport(program: Command, onCall: (call: ImportCall) => void):
     .option('--host-memory <size>', 'memory of each new node, for example 768GB', parseSize)
     .option('--host-processors <count>', 'logical processors of each new node', wholeNumber)
     .option('--host-reserve <size>', 'memory that each new node keeps for itself; default: 8 %', parseSize)
+    .option(
+      '--storage <kind>',
+      `storage of the new cluster for an inventory: pool, ${newStorageKinds.join(', ')}; default: san`,
+      parseStorageKind,
+    )
     .option('--exclude <name>', 'leave out virtual machines; * and ? are wildcards; can be repeated', parseList)
     .option('--tier-column <title>', 'the column with the tier of each virtual machine')
     .option('--application-column <title>', 'the column with its applications')
@@ -41,6 +56,7 @@ export function addImport(program: Command, onCall: (call: ImportCall) => void):
       new Option('--into <design>', 'print how the virtual machines differ from those of this design').conflicts([
         'output',
         'hosts',
+        'storage',
       ]),
     )
     .option('--write', 'with --into: apply the changes, except removals, smaller sizes and weaker tiers')

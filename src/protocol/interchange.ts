@@ -37,6 +37,8 @@ export interface ImportChoices {
   /** The titles of the columns with tiers and applications: empty for none, null for the usual ones. */
   readonly tierColumn?: string | null;
   readonly applicationColumn?: string | null;
+  /** Whether the new cluster for an inventory has Storage Spaces Direct instead of a SAN. */
+  readonly hasPool?: boolean;
   /** Name of the new cluster. */
   readonly name: string | null;
   /** Windows Server release. */
@@ -63,6 +65,8 @@ export interface ImportReview extends TargetColumnChoice {
   /** The cluster that is shown, and those to choose from if the files have several. */
   readonly cluster: string;
   readonly clusters: readonly string[];
+  /** False for a Hyper-V cluster, which keeps its storage. */
+  readonly canChooseStorage: boolean;
   /** Hosts in the files, which new ones can replace. */
   readonly hostsInFiles: number;
   /** The new nodes that the design has, chosen or proposed. Null: it has the hosts of the files. */

@@ -86,6 +86,7 @@ const windowsWords = new RegExp(
     'Cluster( Group)?|Available ?Storage|Node|Site|Rack|Majority|AlwaysIsolate|None|ClusterAndClient|Up|Online|Offline|Running|Off|Saved?|SCSI|VHDX|Fixed|Dynamic|Differencing',
     'Virtual ?Machine( Configuration)?|Physical Disk|Network Name|IP Address|File ?(Share|Server)|Generic \\w+|(File Share|Cloud) Witness',
     'SQL Server( Agent| Availability Group)?|VMReplicaBroker|Virtual Machine Replication Broker',
+    'Mirror|StorageRack|StorageScaleUnit',
     'iSCSI|Fibre Channel|SAS|Unknown|External|(Same|Different)\\w+|Hyper-V|Failover-Clustering|GenuineIntel|KB\\d+|hacluster-collected/1',
     'Get-HaClusterDesign\\.ps1|th-TH|[\\d.]*|[\\d-]+T[\\d:]+Z|255[\\d.]+|[A-Z]:\\\\|(\\\\\\\\\\?\\\\Volume)?\\{?[\\da-f]{8}-[\\da-f-]{27}\\}?\\\\?',
   ].join('|')})$`,
@@ -199,6 +200,15 @@ describe.runIf(isInstalled)('in PowerShell', () => {
       'adapter "NIC4" { switch = SWITCH  networks = [Heartbeat] }  # team Team1',
     ]);
   });
+
+  it.each(['collected.json', 'renamed.json'])(
+    'the collector finds the resiliency and the racks of a pool: %s',
+    (file) => {
+      const { drafts } = imported(read('hyper-converged.hacluster', file));
+      const values = drafts.map(({ values: own }) => own?.['rack_aware'] ?? own?.['resiliency']);
+      expect(new Set(values)).toEqual(new Set([undefined, true, 'four_copies']));
+    },
+  );
 
   it('the collector counts the partnerships of Storage Replica, unless it cannot read them', () => {
     const own = mkdtempSync(path.join(folder, 'partnerships-'));

@@ -74,6 +74,37 @@ function Notes({ texts, icon }: NotesProps): VNode | null {
   );
 }
 
+interface StorageProps {
+  readonly chosen: boolean | undefined;
+  readonly choose: (hasPool: boolean) => void;
+}
+
+/** Whether the new cluster has a SAN or a pool. */
+function StorageChoice({ chosen = false, choose }: StorageProps): VNode {
+  const [hasPool, setPool] = useState(chosen);
+  const card = (isPool: boolean, title: string, detail: string): VNode => (
+    <RadioCard
+      name="storage"
+      isChosen={isPool === hasPool}
+      title={title}
+      detail={detail}
+      onChoose={() => {
+        setPool(isPool);
+        choose(isPool);
+      }}
+    />
+  );
+  return (
+    <section>
+      <h3>Storage</h3>
+      <div class="choices">
+        {card(false, 'SAN', 'an array that all nodes share')}
+        {card(true, 'Storage Spaces Direct', 'a pool of drives in the nodes')}
+      </div>
+    </section>
+  );
+}
+
 interface ReviewProps {
   readonly review: ImportReview;
   readonly choices: ImportChoices;
@@ -125,6 +156,7 @@ function Review({ review, choices, send, show }: ReviewProps): VNode {
         <Notes texts={unmatched === null ? [] : [unmatched]} icon="warning" />
         <TargetFields key={review.columns.join()} review={review} choose={choose} />
       </section>
+      {review.canChooseStorage && <StorageChoice chosen={choices.hasPool} choose={(hasPool) => choose({ hasPool })} />}
       <NodeFields
         key={`nodes of ${cluster}`}
         review={review}

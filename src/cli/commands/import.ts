@@ -51,7 +51,13 @@ export function importCommand(call: ImportCall, stdin: Uint8Array): CommandOutco
   );
   const columns = { tier: call.tierColumn, application: call.applicationColumn };
   const importWith = (hosts: ImportCall['hosts']): ImportedDesign =>
-    readAndImport(importFiles, files, { cluster: call.cluster, hosts, exclude: call.exclude ?? [], columns });
+    readAndImport(importFiles, files, {
+      cluster: call.cluster,
+      hosts,
+      exclude: call.exclude ?? [],
+      columns,
+      planned: { storage: call.storage },
+    });
   const imported = importWith(call.hosts);
   const report = imported.report.map(({ kind, subject, text }) => ({ kind, subject, text }));
   const stdout = call.format === 'json' ? formatJson({ version: 1, ...imported, report }) : imported.text;

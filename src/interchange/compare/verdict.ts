@@ -49,7 +49,7 @@ const notImported: ReadonlySet<string> = new Set([
 const optionalAttributes: ReadonlySet<string> = new Set([
   'processors', 'processor_vendor', 'features', 'updates', 'local_volumes', 'virtual_switches', 'site', 'rack', 'subnet',
   'lun', 'size', 'guid', 'guid_on', 'guest_os', 'address', 'network', 'service_name', 'command_line', 'script_file_path',
-  'path', 'type', 'configuration_path', 'memory', 'storage', 'prefix_length', 'computer_name', 'devices',
+  'path', 'type', 'configuration_path', 'memory', 'storage', 'prefix_length', 'computer_name', 'devices', 'resiliency',
 ]); // prettier-ignore
 
 /** Attributes that only differ from an import if the design states them. */

@@ -91,7 +91,7 @@ export function isAccepted(schema: AttributeSchema, value: DraftValue): boolean 
 }
 
 /** Without these attributes, a design counts as not knowing their values. */
-const unknownIfAbsent: ReadonlySet<string> = new Set(['version', 'processors', 'generation']);
+const unknownIfAbsent: ReadonlySet<string> = new Set(['version', 'processors', 'generation', 'rack_aware']);
 
 /** The attributes that are written, each with its value in the language. */
 function attributesOf(
@@ -103,7 +103,8 @@ function attributesOf(
   return Object.entries(all).flatMap(([name, value]): readonly (readonly [string, string])[] => {
     const attribute = schema && attributeSchema(schema, name);
     if (!attribute || value === undefined || value === null || !isAccepted(attribute, value)) return [];
-    if (!unknownIfAbsent.has(name) && isDefault(attribute, value, version)) return [];
+    const isAlwaysWritten = unknownIfAbsent.has(name) || (keyword === 'storage' && name === 'kind');
+    if (!isAlwaysWritten && isDefault(attribute, value, version)) return [];
     return [[name, writeValue(attribute, value)]];
   });
 }

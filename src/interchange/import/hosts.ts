@@ -8,6 +8,7 @@ import type { Draft } from './draft';
 import { withoutDanglingReferences } from './cluster/cluster';
 import { withInfrastructure } from './infrastructure';
 import type { InventoryMachine } from './inventory/elements';
+import type { NewStorageKind } from './new-storage';
 import type { Remark, ImportReport } from './remark';
 
 /** New hosts in place of those in the input. */
@@ -30,10 +31,12 @@ export interface NewHosts {
   readonly first?: string | undefined;
 }
 
-/** The name and release that the user has chosen. They replace those of the input. */
+/** What the user has chosen for the new cluster. It replaces what the input says. */
 export interface NewClusterOptions {
   readonly name?: string | undefined;
   readonly version?: Version | undefined;
+  /** Only for an inventory: a Hyper-V cluster keeps its storage. */
+  readonly storage?: NewStorageKind | undefined;
 }
 
 /** Kinds of blocks that describe the old hosts. */

@@ -59,6 +59,7 @@ export interface ImportedBlocks extends Omit<ImportedDesign, 'text'> {
   readonly drafts: readonly Draft[];
   /** The titles of the columns that can be named for tiers and applications. */
   readonly columns: readonly string[];
+  readonly isInventory: boolean;
   /** Number of hosts in the input. */
   readonly hosts: number;
   /** The cores of those that are up; undefined unless the input has them for each. */
@@ -121,6 +122,7 @@ export function importBlocks(files: readonly InputFile[], options: ImportOptions
   return {
     heading: `Imported from ${names}.`,
     columns: machineColumnTitles(lists),
+    isInventory: inventory !== undefined,
     hosts: oldHosts,
     cores: coresOfHosts(found),
     totals: totalsOfImport(drafts, listed),
@@ -161,7 +163,7 @@ function refuseTooLarge(characters: number): void {
 function convertInventory(
   inventory: Inventory,
   wanted: readonly string[],
-  { hosts, exclude = [], isCompared }: ImportOptions,
+  { hosts, exclude = [], isCompared, planned }: ImportOptions,
   report: ImportReport,
 ): Converted {
   const chosen = chooseClusters(inventory, wanted, hosts !== undefined, report);
@@ -179,17 +181,22 @@ function convertInventory(
       );
   refuseTooMany(listed.length);
   refuseTooLarge(listed.reduce((sum, machine) => sum + leastTextLength(machine), 0));
-  return { drafts: inventoryDrafts({ ...chosen, hosts: oldHosts, machines: listed }, hosts, report), listed };
+  const drafts = inventoryDrafts({ ...chosen, hosts: oldHosts, machines: listed }, hosts, report, planned?.storage);
+  return { drafts, listed };
 }
 
 function convertCluster(
   files: readonly FileTables[],
   wanted: readonly string[],
-  { exclude = [] }: ImportOptions,
+  { exclude = [], planned }: ImportOptions,
   report: ImportReport,
 ): Converted {
   if (wanted.length > 1)
     throw new ImportError('Only inventories such as an RVTools export can be combined. Import one cluster at a time.');
+  if (planned?.storage)
+    throw new ImportError(
+      'The storage can only be chosen for an inventory. A Hyper-V cluster is imported with its own.',
+    );
   const { name, tables } = chooseCluster(files, wanted[0]);
   const chosen = { name, tables: withoutUnusableMachines(tables, report) };
   refuseTooMany(Math.max(chosen.tables.get('VMs')?.length ?? 0, chosen.tables.get('Groups')?.length ?? 0));

@@ -2,11 +2,12 @@
 import { failureRates } from '../../checks/edits/failure-rates';
 import { speedUnits } from '../../language/schema/units';
 import { isAtLeast, type Version } from '../../language/schema/version';
-import { formatList } from '../../util/text';
+import { formatList, paragraph } from '../../util/text';
 import { UniqueNames, type Draft } from './draft';
 import type { ImportReport } from './remark';
 
 const gigabits = 10;
+const storageGigabits = 25;
 const speed = gigabits * speedUnits.Gbps;
 
 const switches = ['Switch1', 'Switch2'] as const;
@@ -38,20 +39,45 @@ function withWitness(cluster: Draft, others: readonly Draft[], report: ImportRep
   ];
 }
 
-/** Returns the networks of the input with a speed, or two new ones. */
-function networksOf(found: readonly Draft[], report: ImportReport): readonly Draft[] {
-  const madeUp: readonly Draft[] = [
-    { keyword: 'network', label: 'LAN', notes: ['assumed: for clients'] },
-    { keyword: 'network', label: 'Migration', notes: ['assumed: for live migration'], values: { role: 'cluster' } },
-  ];
+/** Returns the networks of the input with a speed, or new ones. */
+function networksOf(found: readonly Draft[], hasStorageNetworks: boolean): readonly Draft[] {
+  const clients: Draft = { keyword: 'network', label: 'LAN', notes: ['assumed: for clients'] };
+  const migration: Draft = {
+    keyword: 'network',
+    label: 'Migration',
+    notes: ['assumed: for live migration'],
+    values: { role: 'cluster' },
+  };
+  const madeUp = hasStorageNetworks ? [clients] : [clients, migration];
   const networks = found.length > 0 ? found.map((one) => ({ ...one, notes: ['assumed: speed'] })) : madeUp;
+  return networks.map((one) => ({ ...one, values: { ...one.values, speed } }));
+}
+
+/** The nodes of a pool send each write to each other. They get a network and an adapter for that on each switch. */
+const storageNetworks = switches.map((name, index): { readonly network: Draft; readonly adapter: Draft } => {
+  const label = `Storage${index + 1}`;
+  return {
+    network: {
+      keyword: 'network',
+      label,
+      notes: ['assumed: for the pool and live migration'],
+      values: { role: 'cluster', speed: storageGigabits * speedUnits.Gbps },
+    },
+    adapter: { keyword: 'adapter', label: `SMB${index + 1}`, values: { switch: name, networks: [label] } },
+  };
+});
+
+function reportNetworks(names: readonly string[], hasStorageNetworks: boolean, report: ImportReport): void {
   report.withdraw('missing', 'cluster networks');
   report.add(
     'assumed',
     'networks',
-    `Each new node has a cable to each of two switches, with ${formatList(networks.map(({ label = '' }) => label))} on both at ${gigabits} Gbps. Change this to what you plan.`,
+    paragraph(
+      `Each new node has a cable to each of two switches, with ${formatList(names)} on both at ${gigabits} Gbps.`,
+      hasStorageNetworks && `A further cable to each switch carries a storage network at ${storageGigabits} Gbps.`,
+      'Change this to what you plan.',
+    ),
   );
-  return networks.map((one) => ({ ...one, values: { ...one.values, speed } }));
 }
 
 /** Returns the defaults of the new hardware: the adapters of each node, and published failure rates. */
@@ -82,22 +108,26 @@ export function withInfrastructure(
   // Before 2012 R2, a witness always has a vote, so it only helps an even number of nodes.
   const isUseful = nodes.length > 1 && (nodes.length % 2 === 0 || isAtLeast(version, '2012R2'));
   const [settings, ...servers] = isUseful ? withWitness(cluster, others, report) : [cluster];
-  const networks = networksOf(
-    blocks.filter(({ keyword }) => keyword === 'network'),
-    report,
-  );
+  const found = blocks.filter(({ keyword }) => keyword === 'network');
+  const hasStorageNetworks =
+    found.length === 0 && others.some(({ values }) => values?.['kind'] === 'storage_spaces_direct');
+  const ofStorage = hasStorageNetworks ? storageNetworks : [];
+  const networks = networksOf(found, hasStorageNetworks);
+  const names = networks.map(({ label = '' }) => label);
+  reportNetworks(names, hasStorageNetworks, report);
   const adapters = switches.map((name, index): Draft => ({
     keyword: 'adapter',
     label: `NIC${index + 1}`,
-    values: { switch: name, networks: networks.map(({ label = '' }) => label) },
+    values: { switch: name, networks: names },
   }));
   return [
     settings,
-    defaultsWith(adapters, report),
+    defaultsWith([...adapters, ...ofStorage.map(({ adapter }) => adapter)], report),
     ...nodes,
     ...servers,
     ...switches.map((label): Draft => ({ keyword: 'switch', label, notes: ['assumed: with a cable to each node'] })),
     ...networks,
+    ...ofStorage.map(({ network }) => network),
     ...others.filter(({ keyword }) => keyword !== 'node'),
   ];
 }

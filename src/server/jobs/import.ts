@@ -157,7 +157,11 @@ export function reviewImport({ files, choices }: ImportReviewParams): ImportRevi
       application: choices.applicationColumn ?? undefined,
       preselects: true,
     };
-    const planned = { name: name ?? undefined, version: version !== null && isVersion(version) ? version : undefined };
+    const planned: ImportOptions['planned'] = {
+      name: name ?? undefined,
+      version: version !== null && isVersion(version) ? version : undefined,
+      storage: choices.hasPool ? 'storage_spaces_direct' : undefined,
+    };
     const importWith = (hosts: NewHosts | undefined): ChosenImport<ImportedBlocks> =>
       importChosen(
         (one) => importBlocks(inputs, { decode: decodeImportedText, cluster: one, hosts, exclude, columns, planned }),
@@ -183,6 +187,7 @@ export function reviewImport({ files, choices }: ImportReviewParams): ImportRevi
       columns: imported.columns,
       tierColumn: targetColumn(imported.columns, columns, 'tier'),
       applicationColumn: targetColumn(imported.columns, columns, 'application'),
+      canChooseStorage: imported.isInventory,
       hostsInFiles: imported.hosts,
       hosts: hosts ? choiceOf(hosts, sizing) : null,
       form: hosts ? formOf(cluster, sizing, imported) : null,

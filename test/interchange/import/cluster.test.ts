@@ -396,3 +396,47 @@ describe('an import of what the collector script wrote', () => {
     expect(importCollected(collected(tables)).text.replace(/ +=/g, ' =')).toContain(expected);
   });
 });
+
+describe('a pool of Storage Spaces Direct', () => {
+  const mirror = (copies: number): Json => ({
+    ResiliencySettingName: 'Mirror',
+    NumberOfDataCopies: copies,
+    PhysicalDiskRedundancy: copies - 1,
+  });
+  const parity = (redundancy: number): Json => ({
+    ResiliencySettingName: 'Parity',
+    PhysicalDiskRedundancy: redundancy,
+  });
+  const importPool = (nodes: number, volume: Json, faultDomain?: string) =>
+    importCollected(
+      collected({
+        Cluster: { Name: 'HVCL', S2DEnabled: 1, FaultDomainAwarenessDefault: faultDomain },
+        Nodes: Array.from({ length: nodes }, (_, index) => node(`HV0${index + 1}`, index + 1)),
+        Disks: [{ Resource: 'Cluster Disk 2', Size: 2 ** 40, BusType: 'Spaces', ...volume }],
+      }),
+    );
+
+  it.each<readonly [resiliency: string | undefined, nodes: number, layouts: readonly Json[]]>([
+    ['two_way_mirror', 4, [mirror(2)]],
+    ['three_way_mirror', 4, [mirror(3)]],
+    ['four_copies', 4, [mirror(4)]],
+    ['nested_two_way_mirror', 2, [mirror(4)]],
+    ['dual_parity', 4, [parity(2)]],
+    ['mirror_accelerated_parity', 4, [parity(2), mirror(3)]],
+    ['mirror_accelerated_parity', 2, [mirror(4), parity(1)]],
+    [undefined, 3, [parity(1)]],
+  ])('has a volume with the resiliency %s on %i nodes', (resiliency, nodes, layouts) => {
+    const result = importPool(nodes, { Layouts: layouts }, 'StorageRack');
+    expect(/\bresiliency += (\w+)/.exec(result.text)?.[1]).toBe(resiliency);
+    expect(reportOf(result).includes('cannot state the resiliency of Cluster Disk 2')).toBe(resiliency === undefined);
+  });
+
+  it.each<readonly [faultDomain: string | undefined, volume: Json, stated: readonly string[]]>([
+    ['StorageRack', { ProvisioningType: 'Thin' }, ['rack_aware = true', 'thin = true']],
+    ['StorageScaleUnit', { ProvisioningType: 'Fixed' }, ['rack_aware = false']],
+    [undefined, {}, []],
+  ])('with the fault domain %s and %o states %o', (faultDomain, volume, stated) => {
+    const text = importPool(2, volume, faultDomain).text.replaceAll(/ +/g, ' ');
+    expect(text.match(/\b(?:rack_aware|thin|resiliency) = \w+/g) ?? []).toEqual(stated);
+  });
+});

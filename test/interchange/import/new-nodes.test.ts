@@ -97,3 +97,38 @@ describe('an import onto new nodes', () => {
     expect(reportOf(result)).toContain(said);
   });
 });
+
+describe('the storage of a new cluster', () => {
+  const sizes = [900, 800, 700, 300, 200, 100];
+  const sheet = ['Name,vCPU,RAM (GB),Disk (GB)', ...sizes.map((gb) => `VM${gb},2,4,${gb}`)].join('\n');
+  const files = [{ name: 'vms.csv', bytes: new TextEncoder().encode(sheet) }];
+  const pool = { storage: 'storage_spaces_direct' } as const;
+
+  it('has one volume for each node of a pool, filled evenly, and two storage networks', () => {
+    const result = imported(files, { hosts: { ...hosts, count: 3 }, planned: pool });
+    const { disks, networks, storages } = designOf(result).cluster;
+    expect(problemsOf(result)).toEqual([]);
+    expect(storages.all.map(({ values }) => values.kind)).toEqual(['storage_spaces_direct']);
+    // Each holds 1,000 GB of disks and 8 GB of saved memory, with 20% free.
+    expect(disks.all.map(({ values }) => (values.size ?? 0) / 2 ** 30)).toEqual([1260, 1260, 1260]);
+    expect(networks.all.map(({ name }) => name)).toEqual(['LAN', 'Storage1', 'Storage2']);
+    expect(format(createDocument('new.hacluster', result.text))).toBe(result.text);
+  });
+
+  it.each([2, 8])('replaces the datastores of an inventory by the %i volumes of a pool', (count) => {
+    const result = importSheets(whole, { hosts: { ...hosts, count }, planned: pool });
+    const volumes = designOf(result).cluster.disks.all.filter(({ name }) => /^Volume\d$/.test(name));
+    expect(volumes).toHaveLength(count);
+    expect(
+      checkDesign(designOf(result)).filter(({ severity }) => severity === 'error' || severity === 'warning'),
+    ).toEqual([]);
+  });
+
+  it.each(['fibre_channel', 'iscsi', 'sas'] as const)('states the kind %s', (storage) => {
+    expect(imported(files, { hosts, planned: { storage } }).text).toContain(`storage "Storage" { kind = ${storage} }`);
+  });
+
+  it('cannot be chosen for a real cluster', () => {
+    expect(() => importCollected(collected(), { hosts, planned: pool })).toThrow(/only be chosen for an inventory/);
+  });
+});

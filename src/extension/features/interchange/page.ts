@@ -94,6 +94,7 @@ function parseChoices(value: unknown): ImportChoices {
     exclude: textOrNull(exclude),
     tierColumn: tierColumn === '' ? '' : textOrNull(tierColumn),
     applicationColumn: applicationColumn === '' ? '' : textOrNull(applicationColumn),
+    ...(value['hasPool'] === true && { hasPool: true }),
     name: textOrNull(name),
     version: textOrNull(version),
   };

@@ -14,6 +14,7 @@ import {
 } from '../read/record';
 import type { ImportReport } from '../remark';
 import { wholeMegabytes } from './nodes';
+import { isRackAware, poolVolumeValues } from './pools';
 import { isFullyListed, type ClusterRecords } from './records';
 import { witnessOf } from './settings';
 
@@ -26,6 +27,8 @@ interface ClusterDisk {
   readonly number: number | undefined;
   readonly bus: string | undefined;
   readonly isShared: boolean;
+  /** Its attributes as a volume of a pool. */
+  readonly inPool?: Draft['values'];
   /** Whether only its path is known, so that its name is made up. */
   readonly isUnnamed?: boolean;
   /** Whether it may be the same as a Cluster Shared Volume whose path is not in the input. */
@@ -116,7 +119,7 @@ function sharedSizeOf(volume: Fields): number | undefined {
 /** Storage Spaces Direct creates this volume for its own measurements ("Performance history for Storage Spaces Direct", Microsoft). */
 const ownVolume = /(?:^|\()ClusterPerformanceHistory\)?$/i;
 
-function disksOf(records: ClusterRecords): readonly ClusterDisk[] {
+function disksOf(records: ClusterRecords, report: ImportReport): readonly ClusterDisk[] {
   const details = new Map(
     records.all('Disks').map((disk) => [textProperty(disk, 'Resource')?.toLowerCase() ?? '', disk]),
   );
@@ -147,6 +150,7 @@ function disksOf(records: ClusterRecords): readonly ClusterDisk[] {
       number: disk && numberProperty(disk, 'Number'),
       bus: isDirect ? 's2d' : bus?.includes('spaces') ? 'sas' : bus,
       isShared: volume !== undefined,
+      inPool: disk && poolVolumeValues(disk, records, report),
       paths: volume ? sharedPathsOf(volume) : paths,
       guids: volumes.flatMap((one) => /\{[0-9a-f-]+\}/i.exec(textProperty(one, 'Guid') ?? '')?.[0].toLowerCase() ?? []),
     };
@@ -241,6 +245,7 @@ function diskBlock(
       lun: disk.lun,
       size: wholeMegabytes(disk.size),
       shared_volume: disk.isShared || (areSharedKnown ? false : undefined),
+      ...disk.inPool,
     },
     blocks: withGuid,
   };
@@ -274,7 +279,7 @@ export function shareBlocks(used: readonly string[], report: ImportReport): read
 /** Returns the blocks for storage systems and disks. */
 export function diskBlocks(records: ClusterRecords, report: ImportReport): ClusterDisks {
   const used = pathsInUse(records);
-  const disks = completedPaths(disksOf(records), used, report);
+  const disks = completedPaths(disksOf(records, report), used, report);
   const guidsInUse = new Set(used.flatMap((path) => volumeGuid.exec(path)?.[1]?.toLowerCase() ?? []));
   const areSharedKnown =
     records.has('SharedVolumes') || isFullyListed(records, 'SharedVolumes', 'Get-ClusterSharedVolume');
@@ -282,7 +287,7 @@ export function diskBlocks(records: ClusterRecords, report: ImportReport): Clust
   const blocks = disks.map((disk) => {
     const [kind, label] = entryOf(storageOfBus, disk.bus) ?? [undefined, unknownStorage];
     const notes = kind === undefined ? ['kind: not in the input'] : [];
-    storages.set(label, { keyword: 'storage', label, values: { kind }, notes });
+    storages.set(label, { keyword: 'storage', label, values: { kind, rack_aware: isRackAware(records) }, notes });
     if (disk.size === undefined)
       report.collect(
         'missing',

@@ -2,6 +2,7 @@
 import { UniqueNames, plainText, writeDraftName, type Draft } from '../draft';
 import { excludeAdvice } from '../exclude';
 import { keptOwners, withPlanning, type NewHosts } from '../hosts';
+import type { NewStorageKind } from '../new-storage';
 import { demandFor } from '../cluster/machines';
 import { entryOf } from '../read/record';
 import type { ImportReport } from '../remark';
@@ -243,11 +244,12 @@ export function inventoryDrafts(
   inventory: ChosenInventory,
   newHosts: NewHosts | undefined,
   report: ImportReport,
+  storageKind?: NewStorageKind,
 ): readonly Draft[] {
   const { hosts, name } = inventory;
   const names = nodeNames(hosts);
   const staying: typeof names = newHosts ? new Map() : names;
-  const storage = new InventoryStorage(inventory, newHosts, report);
+  const storage = new InventoryStorage(inventory, newHosts, report, storageKind);
   const owners = newHosts && hosts.length === 0 ? keptOwners(inventory.machines, newHosts) : [];
   const groups = withTargets(inventory.machines, groupBlocks(inventory, staying, owners, storage, report), report);
   for (const [host, label] of staying) {

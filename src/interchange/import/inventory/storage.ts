@@ -7,12 +7,16 @@ import { shareBlocks } from '../cluster/disks';
 import { demandFor } from '../cluster/machines';
 import type { Draft } from '../draft';
 import type { NewHosts } from '../hosts';
+import type { NewStorageKind } from '../new-storage';
 import type { ImportReport } from '../remark';
 import { hostFinder } from './choice';
 import type { Datastore, Inventory, InventoryDisk, InventoryMachine } from './elements';
+import { spreadOverVolumes } from './pool-volumes';
 
 const megabyte = 1024 ** 2;
-const storage = 'Storage';
+
+/** The size of a new volume that holds nothing yet. */
+const emptyVolumeSize = 64 * 1024 * megabyte;
 
 /** The Cluster Shared Volume for disks whose datastore is unknown. */
 export const defaultVolume = 'Volume1';
@@ -77,6 +81,8 @@ export function leastTextLength(machine: InventoryMachine): number {
     );
 }
 
+type Volume = Pick<Datastore, 'name' | 'size'>;
+
 /** Writes the disks of the virtual machines in an inventory, and then the storage that they need. */
 export class InventoryStorage {
   /** The virtual hard disks that several virtual machines open, by what identifies them in the input. */
@@ -85,12 +91,23 @@ export class InventoryStorage {
   /** The bytes of the files on each volume, by its name in lower case; NaN if a file has no size. */
   readonly #stored = new Map<string, number>();
   #hasDisks: boolean | undefined;
+  readonly #storage: string;
+  /** A pool has one volume for each node, in place of the datastores. Both are empty for other storage. */
+  readonly #poolVolumes: readonly string[];
+  readonly #poolVolumeOf: ReadonlyMap<InventoryMachine, string>;
 
   constructor(
     private readonly inventory: Inventory,
     private readonly newHosts: NewHosts | undefined,
     private readonly report: ImportReport,
-  ) {}
+    private readonly kind: NewStorageKind = 'san',
+  ) {
+    const isPool = kind === 'storage_spaces_direct';
+    const nodes = Math.max(1, newHosts?.count ?? inventory.hosts.length);
+    this.#storage = isPool ? 'Pool' : 'Storage';
+    this.#poolVolumes = isPool ? Array.from({ length: nodes }, (_, index) => `Volume${index + 1}`) : [];
+    this.#poolVolumeOf = spreadOverVolumes(isPool ? inventory.machines : [], this.#poolVolumes);
+  }
 
   /** Returns the `vhd` and `passthrough_disk` blocks of a virtual machine. `name` and `folder` are unique in the design. */
   disksOf(machine: InventoryMachine, name: string, folder: string): readonly Draft[] {
@@ -99,6 +116,8 @@ export class InventoryStorage {
     const passthrough: Draft[] = [];
     const usedSizes = usedSizesOf(machine);
     const before = this.#rawDisks.length;
+    const storage = this.#storage;
+    const poolVolume = this.#poolVolumeOf.get(machine);
     for (const disk of machine.disks) {
       const { size, isRaw, isThin, shared, path = '' } = disk;
       const known = this.#shared.get(shared ?? '');
@@ -120,19 +139,19 @@ export class InventoryStorage {
         passthrough.push({ keyword: 'passthrough_disk', label: raw });
         continue;
       }
-      const madeUp = `${volumePath(isRaw ? raw : (datastoreOf(disk) ?? defaultVolume))}\\${folder}\\disk${vhds.length + 1}`;
+      const volume = poolVolume ?? datastoreOf(disk) ?? defaultVolume;
+      const keepsPath = poolVolume === undefined ? hasRealPath(disk) : onShare.test(path);
+      const madeUp = `${volumePath(isRaw ? raw : volume)}\\${folder}\\disk${vhds.length + 1}`;
       const vhd: Draft = known ?? {
         keyword: 'vhd',
-        label: hasRealPath(disk) ? path : `${madeUp}.${shared === undefined ? 'vhdx' : 'vhds'}`,
+        label: keepsPath ? path : `${madeUp}.${shared === undefined ? 'vhdx' : 'vhds'}`,
         values: {
           size,
           used_size: usedSizes.get(disk),
           kind: isThin && shared === undefined ? 'dynamic' : undefined,
         },
       };
-      const volume = (datastoreOf(disk) ?? defaultVolume).toLowerCase();
-      if (!isRaw && !onShare.test(path))
-        this.#stored.set(volume, (this.#stored.get(volume) ?? 0) + saved + (known ? 0 : (size ?? NaN)));
+      if (!isRaw && !onShare.test(path)) this.#store(volume, saved + (known ? 0 : (size ?? NaN)));
       if (shared) this.#shared.set(shared, vhd);
       vhds.push(vhd);
     }
@@ -140,22 +159,56 @@ export class InventoryStorage {
   }
 
   /** Returns the folder of a virtual machine if the input has its storage, but no disks at all. It makes the machine depend on the volume. */
-  folderOf({ unlistedStorage }: InventoryMachine, folder: string): string | undefined {
+  folderOf(machine: InventoryMachine, folder: string): string | undefined {
     this.#hasDisks ??= this.inventory.machines.some(({ disks }) => disks.length > 0);
-    return unlistedStorage === undefined || this.#hasDisks ? undefined : `${volumePath(defaultVolume)}\\${folder}`;
+    if (machine.unlistedStorage === undefined || this.#hasDisks) return undefined;
+    const volume = this.#poolVolumeOf.get(machine) ?? defaultVolume;
+    this.#store(volume, machine.unlistedStorage + memoryFileSize(machine));
+    return `${volumePath(volume)}\\${folder}`;
   }
 
-  /** Returns the storage block and its disks; none if the input has no sizes. Call it after `disksOf`. */
+  /** Returns the storage block and its disks; none if the input has no sizes and no pool is chosen. Call it after `disksOf`. */
   blocks(): readonly Draft[] {
     this.#reportPaths();
-    const disks = [...this.#volumes(), ...this.#rawDisks];
+    const volumes = this.#poolVolumes.length > 0 ? this.#volumesOfPool() : this.#volumesOfDatastores();
+    const disks = [...volumes.map((volume) => this.#volumeBlock(volume)), ...this.#rawDisks];
     const paths = this.inventory.machines.flatMap((machine) => machine.disks.flatMap(({ path }) => path ?? []));
-    const system: Draft = {
-      keyword: 'storage',
-      label: storage,
-      notes: ['assumed: one storage for all disks', 'kind: not in the input'],
+    return [...(disks.length > 0 ? [this.#storageBlock(), ...disks] : []), ...shareBlocks(paths, this.report)];
+  }
+
+  #store(volume: string, bytes: number): void {
+    const key = volume.toLowerCase();
+    this.#stored.set(key, (this.#stored.get(key) ?? 0) + bytes);
+  }
+
+  #storageBlock(): Draft {
+    const { kind } = this;
+    const block = { keyword: 'storage', label: this.#storage } as const;
+    if (kind === 'san') return { ...block, notes: ['assumed: one storage for all disks', 'kind: not in the input'] };
+    return { ...block, values: { kind } };
+  }
+
+  #volumeBlock({ name, size }: Volume): Draft {
+    return {
+      keyword: 'disk',
+      label: name,
+      notes: size === undefined ? ['size: not in the input'] : [],
+      values: { storage: this.#storage, size, shared_volume: true },
+      blocks: [{ keyword: 'volume', label: volumePath(name) }],
     };
-    return [...(disks.length > 0 ? [system, ...disks] : []), ...shareBlocks(paths, this.report)];
+  }
+
+  #volumesOfPool(): readonly Volume[] {
+    this.report.add(
+      'missing',
+      this.#storage,
+      `The drives of ${this.#storage} are not chosen yet. State drives and drive_size, and Capacity says whether you need more.`,
+    );
+    return this.#poolVolumes.map((name) => {
+      const stored = this.#stored.get(name.toLowerCase());
+      if (stored) return { name, size: this.#newVolumeSize(name, stored) };
+      return { name, size: stored === undefined && this.#stored.size > 0 ? emptyVolumeSize : undefined };
+    });
   }
 
   /** Returns the size of a volume that the import makes up for so many bytes of files. */
@@ -172,7 +225,7 @@ export class InventoryStorage {
   }
 
   /** A Cluster Shared Volume for each datastore that the virtual machines use. On new nodes, it is sized for its files. */
-  #volumes(): readonly Draft[] {
+  #volumesOfDatastores(): readonly Volume[] {
     const { machines, isRvtools } = this.inventory;
     const files = machines.flatMap(({ disks }) =>
       disks.filter(({ isRaw, path = '' }) => !isRaw && !onShare.test(path)),
@@ -202,17 +255,11 @@ export class InventoryStorage {
         `Without their disks, the virtual machines are not assigned to datastores: all are on one Cluster Shared Volume, ${defaultVolume}, which holds all provisioned storage and saved memory, and keeps ${usualFreeSpace}% free.`,
       );
     }
-    return all.map(({ name, size }): Draft => ({
-      keyword: 'disk',
-      label: name,
-      notes: size === undefined ? ['size: not in the input'] : [],
-      values: { storage, size, shared_volume: true },
-      blocks: [{ keyword: 'volume', label: volumePath(name) }],
-    }));
+    return all;
   }
 
   /** Datastores of several vCenter servers can have one name. Those of the imported hosts count, and become one volume. */
-  #datastores(used: ReadonlyMap<string, string>): readonly Pick<Datastore, 'name' | 'size'>[] {
+  #datastores(used: ReadonlyMap<string, string>): readonly Volume[] {
     const findHost = hostFinder(this.inventory.hosts);
     const ownHosts = ({ hosts }: Datastore): number => hosts.filter((host) => findHost(host)).length;
     const hasDatastores = this.inventory.machines.some(({ disks }) => disks.some((disk) => datastoreOf(disk)));
@@ -257,6 +304,7 @@ export class InventoryStorage {
       'missing',
       (names) => `The size of a disk of ${names} is not in the input.`,
     );
+    if (this.#poolVolumes.length > 0) return;
     reportIf(
       (disk) => !disk.isRaw && disk.path !== undefined && !hasRealPath(disk) && datastoreOf(disk) === undefined,
       'assumed',
@@ -292,7 +340,13 @@ export class InventoryStorage {
             `The input has no disks for ${names}.${provisioned}${provisioned && ' They do not count for the capacity.'}`,
         );
     const madeUp = disks.filter((disk) => !disk.isRaw && !hasRealPath(disk));
-    if (madeUp.length > 0)
+    if (this.#poolVolumes.length > 0)
+      this.report.add(
+        'assumed',
+        'disks',
+        'The pool has one Cluster Shared Volume for each node. The virtual machines are spread over them by size, with made-up paths.',
+      );
+    else if (madeUp.length > 0)
       this.report.add(
         'assumed',
         'disks',

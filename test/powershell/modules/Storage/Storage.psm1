@@ -4,19 +4,30 @@ function Get-Disk { param([string] $CimSession) $global:Lab.Disks }
 function New-Volume {
     param(
         [string] $StoragePoolFriendlyName, [string] $FriendlyName, [ValidateSet('CSVFS_ReFS', 'ReFS')] [string] $FileSystem, [long] $Size,
-        [ValidateSet('Mirror', 'Parity')] [string] $ResiliencySettingName, [uint16] $PhysicalDiskRedundancy, [uint16] $NumberOfDataCopies
+        [ValidateSet('Mirror', 'Parity')] [string] $ResiliencySettingName, [uint16] $PhysicalDiskRedundancy, [uint16] $NumberOfDataCopies,
+        [ValidateSet('Thin', 'Fixed')] [string] $ProvisioningType = 'Fixed'
     )
     if (-not (Get-Cluster).S2DEnabled -or 'SU1_Pool' -notlike $StoragePoolFriendlyName) { throw 'There is no such storage pool.' }
     if ($PhysicalDiskRedundancy -eq 3 -and ($NumberOfDataCopies -ne 4 -or -not $global:Lab.IsPoolUpdated)) { throw 'The pool does not support four copies.' }
     $disk = $global:Lab.Volumes | Where-Object { $_.Volume -eq $FriendlyName }
     $disk.Size = $Size
     $global:Lab.Disks += $disk
+    $global:Lab.VirtualDisks += @([pscustomobject] @{
+        UniqueId = $disk.UniqueId; ProvisioningType = $ProvisioningType; ResiliencySettingName = $ResiliencySettingName
+        PhysicalDiskRedundancy = $PhysicalDiskRedundancy; NumberOfDataCopies = if ($ResiliencySettingName -eq 'Mirror') { $PhysicalDiskRedundancy + 1 } else { 1 }
+    })
     $resource = $disk | Add-ClusterDisk
     $resource.Name = "$(if ($global:Lab.IsGerman) { 'Virtueller Clusterdatentraeger' } else { 'Cluster Virtual Disk' }) ($FriendlyName)"
     if ($FileSystem -eq 'CSVFS_ReFS') { $resource | Add-ClusterSharedVolume }
 }
 function Update-StoragePool { param([ValidateSet('SU1_Pool')] [string] $FriendlyName) $global:Lab.IsPoolUpdated = $true }
-function Get-StoragePool { param([ValidateSet('SU1_Pool')] [string] $FriendlyName) [pscustomobject] @{ CimInstanceProperties = @{} } }
+function Get-StoragePool {
+    param([ValidateSet('SU1_Pool')] [string] $FriendlyName, [bool] $IsPrimordial)
+    $faultDomain = if ($global:Lab.FaultDomains.Type -contains 'Rack') { 'StorageRack' } else { 'StorageScaleUnit' }
+    [pscustomobject] @{ CimInstanceProperties = @{}; IsClustered = $true; FaultDomainAwarenessDefault = $faultDomain }
+}
+function Get-VirtualDisk { $global:Lab.VirtualDisks }
+function Get-StorageTier { param($VirtualDisk) }
 function Get-Partition { $global:Lab.Disks | ForEach-Object { $_.Partitions } }
 function Get-Volume { $global:Lab.Hosts[$env:COMPUTERNAME].Drives | ForEach-Object { [pscustomobject] @{ DriveLetter = $_.Substring(0, 1); DriveType = 'Fixed'; Size = 500GB } } }
 function Get-WindowsFeature { param([string[]] $Name) $Name | ForEach-Object { [pscustomobject] @{ Name = $_; Installed = $true } } }
