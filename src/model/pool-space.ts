@@ -2,6 +2,7 @@
  * The space of a Storage Spaces Direct pool: from its drives through reserve and resiliency to the size of its volumes. Sizes in bytes.
  * Sources: "Plan volumes", "Fault tolerance and storage efficiency" and "Nested resiliency" (Microsoft).
  */
+import { sizeUnits } from '../language/schema/units';
 import { atVersion, type ByVersion } from '../language/schema/version';
 import { groupBy, sum, sumBy } from '../util/arrays';
 import type { Cluster } from './cluster';
@@ -202,4 +203,14 @@ export function formatSpace(bytes: number, round: (value: number) => number = Ma
   // Sizes are whole bytes, so 2.4 TB is a fraction of a byte more or less. That must not be rounded to the next step.
   const rounded = (value: number): number => round(Number(value.toPrecision(9)));
   return gb < 1024 ? `${rounded(gb)} GB` : `${rounded((gb * 10) / 1024) / 10} TB`;
+}
+
+/** Returns the size of a drive with so many decimal TB on its label, in whole GB. */
+export function sizeOfLabel(tb: number): number {
+  return Math.floor((tb * 1e12) / sizeUnits.GB) * sizeUnits.GB;
+}
+
+/** Returns the TB on the label of a drive, with two decimals. Its size in whole GB can be up to 1 GB less. */
+export function labeledTb(bytes: number): number {
+  return Math.floor((bytes + sizeUnits.GB) / 1e10) / 100;
 }

@@ -6,6 +6,15 @@ import { reaches } from './owners';
 
 export type Resiliency = NonNullable<Disk['values']['resiliency']>;
 
+export const resiliencyNames: Readonly<Record<Resiliency, string>> = {
+  two_way_mirror: 'two-way mirror',
+  three_way_mirror: 'three-way mirror',
+  nested_two_way_mirror: 'nested two-way mirror',
+  mirror_accelerated_parity: 'mirror-accelerated parity',
+  dual_parity: 'dual parity',
+  four_copies: 'four copies',
+};
+
 /** Number of copies of the same data in the first and in the second rack. */
 type Copies = readonly [number, number];
 

@@ -191,7 +191,7 @@ function estimateAssumptions(cluster: Cluster, availability: Availability): read
     'Failures are independent, and at most two exist at the same time.',
     waits && `An administrator has done the manual steps after ${formatDuration(reactionTimeOf(cluster))}${loss}.`,
     withoutMttr.length > 0 &&
-      `Without mttr, a repair of ${formatByKind(withoutMttr)} takes ${formatDuration(mttr_ms)}.`,
+      `Without a stated repair time (mttr), a repair of ${formatByKind(withoutMttr)} takes ${formatDuration(mttr_ms)}.`,
     ...ratedFaults(cluster, rated).map(
       ({ fault, mttr_ms: taken_ms }) =>
         taken_ms > (elementToRate(cluster, fault)?.values.mttr ?? Infinity) &&

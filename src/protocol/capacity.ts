@@ -42,6 +42,8 @@ export interface CapacityValues {
   /** The selected size of new nodes. Without memory, the nodes are like those of the design; without cores, they get enough. */
   readonly newMemory?: number | undefined;
   readonly newCores?: number | undefined;
+  /** Whether the row with today's drives is selected. */
+  readonly keepsDrives?: boolean | undefined;
   /** The size that the user has typed. It stays in the table while another is selected. */
   readonly otherMemory?: number | undefined;
   readonly otherCores?: number | undefined;
@@ -83,6 +85,15 @@ export interface PoolSteps {
   readonly steps: readonly { readonly name: string; readonly size: string; readonly why: string }[];
 }
 
+/** The fields for the drives in each node of a pool, with what the design states. */
+export interface DrivesForm {
+  readonly count: number | undefined;
+  readonly labeledTb: number | undefined;
+  readonly type: string | undefined;
+  /** The action for the type takes an index in this list. */
+  readonly types: readonly string[];
+}
+
 /** The size of a node. `cores` is null if the design declares none. */
 export interface NodeSizeView {
   readonly memory: number;
@@ -101,6 +112,8 @@ export interface CapacityHosts {
   readonly hasOneLimit: boolean;
   /** What the design states. */
   readonly settings: Readonly<Record<'growth' | 'freeSpace' | 'perCore', number | undefined>>;
+  /** Null if the design has no pool. */
+  readonly drives: DrivesForm | null;
   readonly size: NodeSizeView;
   /** False if a load is unknown, so that only the number of nodes is calculated. */
   readonly isSized: boolean;
@@ -118,14 +131,16 @@ export interface CapacityHosts {
 
 /** The nodes that are needed of one size. */
 export interface AlternativeRow {
-  /** A usual size, one that the user has typed, or that of the design. */
-  readonly origin: 'usual' | 'typed' | 'design';
+  /** A usual size, one that the user has typed, that of the design, or that with more nodes in place of more drives. */
+  readonly origin: 'usual' | 'typed' | 'design' | 'drives';
   readonly size: NodeSizeView;
   readonly nodes: string;
   /** `and a witness`, `your size` */
   readonly remark: string;
   readonly memory: string;
   readonly cores: string;
+  /** Empty unless a pool states its drives. */
+  readonly drives: string;
   readonly licensed: string;
   readonly limit: string;
 }
@@ -151,4 +166,7 @@ export type CapacityAction =
   | 'setTolerance'
   | 'setGrowth'
   | 'setFreeSpace'
-  | 'setPerCore';
+  | 'setPerCore'
+  | 'setDrives'
+  | 'setDriveSize'
+  | 'setDriveType';

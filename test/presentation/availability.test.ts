@@ -119,7 +119,7 @@ group D { virtual_machine D { memory = 1GB  vhd "C:\ClusterStorage\W\D.vhdx" } }
     ).toEqual([
       'Failures are independent, and at most two exist at the same time.',
       'An administrator has done the manual steps after 1 h.',
-      'Without mttr, a repair of storage SAN takes 4 h.',
+      'Without a stated repair time (mttr), a repair of storage SAN takes 4 h.',
       'Without mtbf, disk CSV1 and the witness never fail.',
     ]);
   });

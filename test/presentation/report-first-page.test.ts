@@ -158,3 +158,34 @@ describe('a set of virtual machines on paper', () => {
     expect(formatMembers(cluster, cluster.virtualMachines.all.slice(from, to), 3)).toBe(expected);
   });
 });
+
+describe('the order on the first page', () => {
+  const pooled = (
+    drives: string,
+  ): string => `cluster C { version = "2025"  growth = 30  quorum { witness = "account" } }
+${[1, 2, 3, 4].map((number) => `node N${number} { memory = 64GB }`).join('\n')}
+storage Pool {
+  # assumed: one storage for all disks
+  kind = storage_spaces_direct  ${drives}
+}
+disk V { storage = Pool  size = 27TB  shared_volume = true  volume "C:/ClusterStorage/V" }
+group VM { virtual_machine VM { memory = 16GB  vhd "C:/ClusterStorage/V/os.vhdx" { size = 21TB } } }`;
+  const fourNodes = smallDesign(4, ['24', '24', '24', '24']).replace('quorum', 'growth = 0  quorum');
+
+  // prettier-ignore
+  it.each<readonly [string, string, readonly string[]]>([
+    ['has the drives that a pool needs', pooled('drives = 4  drive_size = 7152GB  drive_type = nvme'), [
+      '| Node | 4 | 64 GB of memory, 5 NVMe drives of 7.68 TB |',
+      '| Pool |  | Storage Spaces Direct, 38 TB usable as three-way mirror |',
+      '| License | 4 | Windows Server Datacenter or Azure Local',
+      'The design has 4 drives in each node, but needs those above to hold its volumes after 30% growth',
+    ]],
+    ['has the raw space of a pool without drives', pooled(''), ['113 TB of drives for all copies, and 4 more drives as a reserve']],
+    ['covers two nodes without growth', fourNodes, ['Two failures at once, unless both are nodes.']],
+    ['does not cover two nodes after growth', fourNodes.replace('growth = 0', 'growth = 50'), ['Two failures at once, such as two nodes.']],
+    ['says that a server has less memory in the design', grown(withReplicas, 300), ['The design gives DR only 48 GB: set its memory to what you order.']],
+  ])('%s', (_, text, parts) => {
+    const page = firstPageOf(text);
+    for (const part of parts) expect(page).toContain(part);
+  });
+});

@@ -15,6 +15,7 @@ interface AlternativesProps extends PartProps {
 const numberColumns = [
   ['memory', 'Memory', 'of each'],
   ['cores', 'Cores', 'of each'],
+  ['drives', 'Drives', 'of each'],
   ['licensed', 'Cores to', 'license'],
 ] as const;
 
@@ -22,20 +23,27 @@ const numberColumns = [
 function selectedRow({ part, values, hosts }: AlternativesProps): AlternativeRow | undefined {
   const { newMemory, newCores = hosts.size.cores } = values;
   const rows = part?.rows ?? [];
-  const own = newMemory === undefined && rows.find(({ origin }) => origin === 'design');
+  const rowFrom = (wanted: AlternativeRow['origin']) => rows.find(({ origin }) => origin === wanted);
+  const own = newMemory === undefined && ((values.keepsDrives ? rowFrom('drives') : undefined) ?? rowFrom('design'));
   if (own) return own;
   const same = rows.filter(({ size }) => size.memory === (newMemory ?? hosts.size.memory) && size.cores === newCores);
-  return same.find(({ origin }) => origin !== 'design') ?? same[0];
+  return same.find(({ origin }) => origin === 'usual' || origin === 'typed') ?? same[0];
 }
 
-function sizingKey({ newMemory, newCores }: CapacityValues): string {
-  return JSON.stringify([newMemory, newCores]);
+function sizingKey({ newMemory, newCores, keepsDrives = false }: CapacityValues): string {
+  return JSON.stringify([newMemory, newCores, keepsDrives]);
 }
 
 function OtherSize({ values, change }: PartProps): VNode {
   const { otherMemory, otherCores } = values;
   const choose = (memory: number | undefined, cores: number | undefined): void =>
-    change({ otherMemory: memory, otherCores: cores, newMemory: memory, newCores: memory && cores });
+    change({
+      otherMemory: memory,
+      otherCores: cores,
+      newMemory: memory,
+      newCores: memory && cores,
+      keepsDrives: undefined,
+    });
   return (
     <div class="sizing other-size">
       <OptionalNumber
@@ -64,10 +72,11 @@ export function Alternatives(props: AlternativesProps): VNode {
   const selected = selectedRow(props);
   const select = ({ origin, size }: AlternativeRow): void =>
     change(
-      origin === 'design'
-        ? { newMemory: undefined, newCores: undefined }
-        : { newMemory: size.memory, newCores: size.cores ?? undefined },
+      origin === 'design' || origin === 'drives'
+        ? { newMemory: undefined, newCores: undefined, keepsDrives: origin === 'drives' || undefined }
+        : { newMemory: size.memory, newCores: size.cores ?? undefined, keepsDrives: undefined },
     );
+  const columns = numberColumns.filter(([key]) => part?.rows.some((row) => row[key]));
   // The buttons take the values of the form, so they wait until the verdict is about these.
   const isReady = hosts.isEnough && sizingKey(hosts.values) === sizingKey(values);
   return (
@@ -80,7 +89,7 @@ export function Alternatives(props: AlternativesProps): VNode {
           <thead>
             <tr>
               <th scope="col">Nodes</th>
-              {numberColumns.map(([key, first, second]) => (
+              {columns.map(([key, first, second]) => (
                 <th key={key} scope="col" class="end">
                   {first} <br />
                   {second}
@@ -101,7 +110,7 @@ export function Alternatives(props: AlternativesProps): VNode {
                     {row.nodes} <span class="quiet">{row.remark}</span>
                   </button>
                 </th>
-                {numberColumns.map(([key]) => (
+                {columns.map(([key]) => (
                   <td key={key} class="end">
                     {row[key]}
                   </td>

@@ -8,6 +8,7 @@ import { usePlan, type PlanHost } from '../shared/plan-state';
 import { PlanPage } from '../shared/planning';
 import { OptionalNumber, ToleranceField } from '../shared/SizingFields';
 import { Alternatives } from './Alternatives';
+import { Drives } from './Drives';
 import { More } from './More';
 import { Pool, Remark, Resources } from './Needed';
 import type { PartProps } from './part';
@@ -84,6 +85,7 @@ export function CapacityPage({ host }: { readonly host: PlanHost }): VNode {
       <Questions questions={hosts?.questions} />
       {hosts && (
         <div class="capacity">
+          {hosts.drives && <Drives form={hosts.drives} {...parts} />}
           <Fields hosts={hosts} {...parts} />
           {hosts.isSized && <Alternatives hosts={hosts} part={alternatives} {...parts} />}
           {hosts.remarks.length > 0 && (

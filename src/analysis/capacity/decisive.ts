@@ -222,6 +222,8 @@ export interface Remarks {
   readonly recommendedReserve: HostsNeeded | undefined;
   /** The answer with the usual virtual processors for each core, if that needs more nodes and nobody has chosen a ratio. */
   readonly usualRatio: HostsNeeded | undefined;
+  /** If drives are added: the answer with the drives of the design, unless no number of nodes is enough then. */
+  readonly todaysDrives: HostsNeeded | undefined;
 }
 
 /** Finds what decides a number of nodes, and what usual values would need in place of the defaults that it was counted with. */
@@ -232,7 +234,8 @@ export function* findRemarks(
 ): Generator<Progress, Remarks, undefined> {
   const { node, count, built, totals } = needed;
   const decisive = yield* findDecisive(cluster, needed);
-  if (count === undefined) return { decisive, recommendedReserve: undefined, usualRatio: undefined };
+  if (count === undefined)
+    return { decisive, recommendedReserve: undefined, usualRatio: undefined, todaysDrives: undefined };
   const ifMore = (other: HostsNeeded | undefined): HostsNeeded | undefined =>
     other && (other.count ?? Infinity) > count ? other : undefined;
 
@@ -244,5 +247,13 @@ export function* findRemarks(
   const isRatioChosen = (needed.perCore ?? cluster.settings?.values.processor_ratio) !== undefined;
   const isRatioHigh = !isRatioChosen && resourceShortages(built, totals, usual).length > 0;
   const withRatio = isRatioHigh ? yield* hostsNeeded(cluster, usual) : undefined;
-  return { decisive, recommendedReserve: ifMore(withReserve), usualRatio: ifMore(withRatio) };
+
+  const withDrives =
+    needed.addedDrives.length > 0 ? yield* hostsNeeded(cluster, { ...needed, keepsDrives: true }) : undefined;
+  return {
+    decisive,
+    recommendedReserve: ifMore(withReserve),
+    usualRatio: ifMore(withRatio),
+    todaysDrives: withDrives?.count === undefined ? undefined : withDrives,
+  };
 }

@@ -7,6 +7,7 @@ import { bytesPerMb, mbPerGb, nodeMb } from '../../model/memory';
 import { quorumSetup } from '../../model/quorum';
 import { distinct } from '../../util/arrays';
 import type { Progress } from '../progress';
+import { addedDrivesIn, type AddedDrives } from './drives';
 import type { NodeSize } from './equal-nodes';
 import { findGivenUp, lossesToday, type GivenUp } from './location-losses';
 import type { LostTarget } from './lost-targets';
@@ -35,6 +36,8 @@ export interface HostsNeeded extends Requirements {
    * would have a node left.
    */
   readonly shortage: NodeShortage | undefined;
+  /** The pools that have more drives in `built` than in the design. Empty without a `count`. */
+  readonly addedDrives: readonly AddedDrives[];
   /** Set if the answer adds a witness to the design, because that saves a node: the answer without it. */
   readonly withoutWitness: HostsNeeded | undefined;
   /** What the loss of a site or rack leaves running today, and would not with these nodes. */
@@ -61,7 +64,7 @@ function* countNodes(cluster: Cluster, requirements: Requirements): Generator<Pr
       ? (counts.at(-1) ?? candidates.findLast((one) => !nodes.volumeShortage(one)) ?? candidates.at(-1))
       : candidates.findLast((one) => one < count);
   const shortage = fewer === undefined ? undefined : (nodes.calculatedShortage(fewer) ?? found.failure);
-  const built = nodes.build(count ?? cluster.nodes.all.length);
+  const built = count === undefined ? nodes.withoutAddedDrives(cluster.nodes.all.length) : nodes.build(count);
   const preempts = count !== undefined && nodes.preempts(count);
   return {
     ...requirements,
@@ -71,6 +74,7 @@ function* countNodes(cluster: Cluster, requirements: Requirements): Generator<Pr
     built,
     shortage,
     preempts,
+    addedDrives: addedDrivesIn(built, cluster),
     withoutWitness: undefined,
     givenUp: [],
     lostTargets: count === undefined ? [] : yield* nodes.lostTargets(count),
@@ -108,8 +112,9 @@ function* countWithSettings(cluster: Cluster, requirements: Requirements): Gener
  * If no number keeps what runs after the loss of a site or rack today, the answer does without that and lists it in `givenUp`.
  */
 export function* hostsNeeded(cluster: Cluster, request: SizingRequest): Generator<Progress, HostsNeeded, undefined> {
-  const { node, growth, freeSpace, ratio, perCore, targets } = request;
-  const requirements = { node, growth, freeSpace, ratio, perCore, targets, ...(yield* toleranceOf(cluster, request)) };
+  const { node, growth, freeSpace, ratio, perCore, targets, keepsDrives } = request;
+  const tolerance = yield* toleranceOf(cluster, request);
+  const requirements = { node, growth, freeSpace, ratio, perCore, targets, keepsDrives, ...tolerance };
   let needed = yield* countWithSettings(cluster, requirements);
   while (needed.count === undefined && needed.kept?.length) {
     const limit = needed.shortage?.kind === 'failure' ? needed.shortage.limit : undefined;

@@ -12,6 +12,7 @@ import type { FailureSimulator } from '../failures/simulator';
 import { withOwners } from '../placement/with-owners';
 import type { Progress } from '../progress';
 import { CachingSimulator } from './caching-simulator';
+import { withEnoughDrives } from './drives';
 import { equalNodes, nodeSizeOf, type EqualNodes, type NodeSize } from './equal-nodes';
 import { createLimitFinder, type CapacityLimit, type LimitFinder } from './limit';
 import type { LocationLoss } from './location-losses';
@@ -35,6 +36,8 @@ export interface Requirements extends Tolerance, Margins, ProcessorLimit {
   /** The settings that nodes of the design get first. */
   readonly corrections?: readonly MissingSetting[] | undefined;
   readonly targets?: KeptTargets | undefined;
+  /** Whether a pool that is too small gets more nodes instead of more drives. */
+  readonly keepsDrives?: boolean | undefined;
 }
 
 /** Why a number of nodes is not enough. `left`: the nodes that remain after the worst loss. */
@@ -166,7 +169,14 @@ export class NodeCounts {
     this.needsMb = protectedMb(this.largest);
   }
 
+  /** Drives are added to avoid further nodes, but not to do without nodes of the design. */
   build(count: number): Cluster {
+    const built = this.withoutAddedDrives(count);
+    const keepsDrives = this.requirements.keepsDrives === true || count < this.cluster.nodes.all.length;
+    return keepsDrives ? built : withEnoughDrives(built, this.totals);
+  }
+
+  withoutAddedDrives(count: number): Cluster {
     return this.#grown.build(count, this.requirements.node);
   }
 

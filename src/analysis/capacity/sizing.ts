@@ -36,6 +36,7 @@ export interface SizingChoices {
   readonly freeSpace?: number | undefined;
   /** New nodes keep at least the recommended reserve and, unless a limit is stated, run the usual processors on a core. */
   readonly isNew?: boolean | undefined;
+  readonly keepsDrives?: boolean | undefined;
 }
 
 /** Completes the choices with what the design states, its largest node, and at least one failure. */
@@ -53,7 +54,7 @@ export function sizingRequest(cluster: Cluster, choices: SizingChoices = {}): Si
   const ratio = planned === undefined ? limit.ratio : ratioFor(node, planned);
   const failures = nodeFailuresOf(cluster, choices);
   const targets = keptTargets(cluster, { failures, kinds });
-  return { node, failures, kinds, growth, freeSpace, ratio, perCore, targets };
+  return { node, failures, kinds, growth, freeSpace, ratio, perCore, targets, keepsDrives: choices.keepsDrives };
 }
 
 /** The nodes that are needed, and what the design lacks with its own nodes and without margins. */

@@ -1,4 +1,4 @@
-/** Rewrites a design for other nodes: their size and number, the owners of roles, and the witness. */
+/** Rewrites a design for other nodes: their size, drives and number, the owners of roles, and the witness. */
 
 import type { Edit } from '../../language/declaration';
 import { writeSize } from '../../language/schema/units';
@@ -87,6 +87,17 @@ const resizeNodes: Step = (design, { target }) => {
     }
   }
   return { edits: [...changes].flatMap(([at, values]) => withValues(at, values)) };
+};
+
+const addDrives: Step = ({ cluster }, { target }) => {
+  const changed = cluster.storages.all.flatMap((pool) => {
+    const drives = target.storages.get(pool.key)?.values.drives;
+    return drives === pool.values.drives ? [] : { pool, drives: String(drives) };
+  });
+  return {
+    edits: changed.flatMap(({ pool, drives }) => withValues(pool, { drives })),
+    note: `Set ${formatList(changed.map(({ pool, drives }) => `drives of ${pool.name} to ${drives}`))}.`,
+  };
 };
 
 const startNodes: Step = (design) => {
@@ -220,6 +231,7 @@ const changeSettings: Step = ({ cluster }, { tolerates, mustSurvive, perCore, gr
 export function replaceNodes(original: Design, replacement: NodeReplacement): ReplacedNodes | Refusal {
   const steps = [
     resizeNodes,
+    addDrives,
     startNodes,
     ...(replacement.keepsOwners ? [] : [removeOwners]),
     addNodes,

@@ -9,6 +9,7 @@ import {
   type MoreAnswers,
 } from '../../analysis/capacity/answers';
 import type { Decisive } from '../../analysis/capacity/decisive';
+import { drivesInEachNode } from '../../analysis/capacity/drives';
 import {
   hostsNeeded,
   isLimitedByQuorum,
@@ -35,6 +36,7 @@ import {
   describeNodesNotUsed,
   describeUsedNodes,
   listAlternatives,
+  todaysDrivesRows,
   type Alternative,
 } from '../../presentation/capacity/alternatives';
 import { capacityText, type CapacityTopic } from '../../presentation/capacity/text';
@@ -117,9 +119,10 @@ function lostTargetsReport({ lostTargets }: HostsNeeded): readonly object[] {
 function resourcesReport(hosts: HostsNeeded): object {
   const { totals, built, usableMb, ratio } = hosts;
   const supply = processorSupply(built, hosts);
-  const pools = poolSpaces(built, totals).map(({ pool, raw, reserve, footprint, usable }) => ({
+  const pools = poolSpaces(built, totals).map(({ pool, drives, raw, reserve, footprint, usable }) => ({
     name: pool.storage.name,
     nodes: pool.servers.length,
+    drives,
     raw_mb: toMb(raw),
     reserve_mb: toMb(reserve),
     footprint_mb: toMb(footprint),
@@ -155,6 +158,7 @@ function alternativeReport({ needed, origin }: Alternative): object {
     host_memory: toMb(node.memory),
     host_reserve: toMb(node.reserve),
     host_cores: cores ?? null,
+    drives: drivesInEachNode(needed.built) ?? null,
     per_core: perCoreOf(needed),
     cores_to_license: purchase && cores !== undefined ? purchase.licensedCores : null,
     total_memory: purchase ? toMb(purchase.memory) : null,
@@ -188,6 +192,8 @@ function* report(
     open_questions: questionViews(cluster, questions).map(questionJson),
     stopped: started ? { count: started.count, fit: started.limit === undefined } : null,
     hosts_needed: hosts.count ?? null,
+    drives_needed: hosts.count === undefined ? null : (drivesInEachNode(hosts.built) ?? null),
+    hosts_needed_with_todays_drives: (needed.addedDrives.length > 0 ? remarks.todaysDrives : needed)?.count ?? null,
     hosts_needed_with_witness: needed.count ?? null,
     hosts_needed_with_recommended_reserve: (remarks.recommendedReserve ?? needed).count ?? null,
     hosts_needed_with_usual_ratio: (remarks.usualRatio ?? needed).count ?? null,
@@ -259,7 +265,7 @@ function compareSizes(
   const work = findAlternatives(cluster, { failures, kinds, growth, freeSpace, perCore, reserve });
   const usual = runWithProgress(work, 'sizes of nodes simulated', onProgress);
   const proposed = cluster === design.cluster ? [] : [{ origin: 'usual', needed: sizing.needed } as const];
-  if (!isSizeTyped(call)) return listAlternatives(usual, proposed);
+  if (!isSizeTyped(call)) return listAlternatives(usual, [...proposed, ...todaysDrivesRows(sizing.remarks)]);
   const needed = call.hostCores === undefined ? nodesToOrder(design, call, onProgress) : sizing.needed;
   const decisive = needed.count === sizing.needed.count ? sizing.remarks.decisive : [];
   return listAlternatives(usual, [{ origin: 'typed', needed, decisive }]);

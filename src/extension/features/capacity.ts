@@ -26,6 +26,12 @@ export const capacityPlan: PlanPageOptions = {
     'setGrowth',
     'setFreeSpace',
     'setPerCore',
+    'setDrives',
+    'setDriveSize',
+    'setDriveType',
   ],
-  parseValues: (values): CapacityValues => numbersWithin(values, limits),
+  parseValues: (values): CapacityValues => ({
+    ...numbersWithin(values, limits),
+    ...(values['keepsDrives'] === true && { keepsDrives: true }),
+  }),
 };

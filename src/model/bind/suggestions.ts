@@ -212,7 +212,7 @@ const valueSynonyms: Synonyms = {
   cluster_and_client: ['3'],
   fibre_channel: ['fc', 'fiberchannel'],
   storage_spaces_direct: ['s2d'],
-  ssd: ['nvme', 'flash', 'allflash'],
+  ssd: ['flash', 'allflash'],
   two_way_mirror: ['2waymirror'],
   three_way_mirror: ['3waymirror'],
   nested_two_way_mirror: ['nestedmirror', 'nested2waymirror'],

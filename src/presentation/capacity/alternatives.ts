@@ -7,7 +7,8 @@ import {
   perCoreOf,
   purchaseOf,
 } from '../../analysis/capacity/alternatives';
-import type { Decisive } from '../../analysis/capacity/decisive';
+import type { Decisive, Remarks } from '../../analysis/capacity/decisive';
+import { drivesInEachNode } from '../../analysis/capacity/drives';
 import { limitingFactorOf, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { isTested } from '../../analysis/capacity/tolerance';
 import type { NodesNotUsed, UsedNodes } from '../../analysis/capacity/use-nodes';
@@ -24,7 +25,7 @@ import type { ReportSection, ReportTable } from '../report/document';
 import { describeCorrections, describeGivenUp, describeStopped, limitLabel } from './remarks';
 import { describeLimit, describeLostTargets, describeUnknownLoad, formatNodeSize, formatTested } from './sentences';
 
-/** A row of the table. `origin`: a usual size, one that the user has typed, or that of the design. */
+/** A row of the table. */
 export interface Alternative {
   readonly needed: HostsNeeded;
   readonly origin: AlternativeRow['origin'];
@@ -34,9 +35,14 @@ export interface Alternative {
 
 /** Checks whether two answers would have one buy the same. */
 export function isSameAnswer(one: HostsNeeded, other: HostsNeeded): boolean {
-  const keyOf = ({ count, node, withoutWitness }: HostsNeeded): string =>
-    [count, node.memory, coresOf(node), withoutWitness !== undefined].join();
+  const keyOf = ({ count, node, built, withoutWitness }: HostsNeeded): string =>
+    [count, node.memory, coresOf(node), drivesInEachNode(built), withoutWitness !== undefined].join();
   return keyOf(one) === keyOf(other);
+}
+
+/** Returns the row with more nodes in place of more drives; nothing if an answer adds no drives. */
+export function todaysDrivesRows({ todaysDrives }: Remarks): readonly Alternative[] {
+  return todaysDrives ? [{ origin: 'drives', needed: todaysDrives }] : [];
 }
 
 /**
@@ -71,7 +77,7 @@ function formatRange(bytes: readonly number[]): string {
   return distinct([Math.min(...bytes), Math.max(...bytes)].map(formatSize)).join(' to ');
 }
 
-const originLabels = { usual: '', typed: 'your size', design: 'today’s size' } as const;
+const originLabels = { usual: '', typed: 'your size', design: 'today’s size', drives: 'today’s drives' } as const;
 
 /** Returns the size of the nodes of an answer, in GB. */
 export function nodeSizeView({ node }: HostsNeeded): NodeSizeView {
@@ -95,6 +101,7 @@ function alternativeRow({ needed, origin, decisive }: Alternative): AlternativeR
     ].join(', '),
     memory: formatSize(node.memory),
     cores: cores === undefined ? '–' : formatNumber(cores),
+    drives: String(drivesInEachNode(needed.built) ?? ''),
     licensed: purchase && cores !== undefined ? formatNumber(purchase.licensedCores) : '–',
     limit: limitLabel(needed, decisive),
   };
@@ -139,14 +146,16 @@ export function alternativesView(
 }
 
 function alternativesTable(alternatives: readonly Alternative[]): ReportTable {
-  const rows = alternatives
-    .map(alternativeRow)
-    .map(({ nodes, remark, memory, cores, licensed, limit }) => [
+  const rows = alternatives.map(alternativeRow);
+  const ifPool = <T>(cell: T): readonly T[] => (rows.some(({ drives }) => drives !== '') ? [cell] : []);
+  return {
+    head: ['Nodes', 'Memory of each', 'Cores of each', ...ifPool('Drives of each'), 'Cores to license', 'Limit'],
+    numbers: [1, 2, 3, ...ifPool(4)],
+    rows: rows.map(({ nodes, remark, memory, cores, drives, licensed, limit }) => [
       remark === '' ? nodes : `${nodes} ${remark.startsWith('and') ? remark : `(${remark})`}`,
-      ...[memory, cores, licensed, limit],
-    ]);
-  const head = ['Nodes', 'Memory of each', 'Cores of each', 'Cores to license', 'Limit'];
-  return { head, numbers: [1, 2, 3], rows };
+      ...[memory, cores, ...ifPool(drives), licensed, limit],
+    ]),
+  };
 }
 
 function describeSurvived([first]: readonly Alternative[]): string {

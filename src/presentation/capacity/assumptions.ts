@@ -41,14 +41,15 @@ function describeDevices(cluster: Cluster, { built }: HostsNeeded): readonly str
   return [`This counts on ${formatList(parts) || 'nodes without devices'}; more devices are not tried.`];
 }
 
-/** The verdict itself names an unknown load. */
-const gaps: Readonly<Record<Exclude<Uncounted['missing'], 'load'>, readonly [text: string, advice: string]>> = {
+/** The verdict itself names an unknown load and unknown drives. */
+const gaps: Readonly<
+  Record<Exclude<Uncounted['missing'], 'load' | 'drives'>, readonly [text: string, advice: string]>
+> = {
   vhd_size: ['Storage is not fully counted for', 'Give each virtual hard disk a size.'],
   role_data: ['No storage is counted for the data of', 'Give it a disk of its own.'],
   disk_size: ['No storage is counted for disk', 'Set size.'],
   volume_size: ['In the pool, only the files are counted of', 'Set size.'],
   replica_log: ['The logs of Storage Replica are not counted for', 'Order a log volume for each copy.'],
-  drives: ['The space is not checked in pool', 'Set drives and drive_size.'],
   processors: ['One virtual processor each is assumed for', 'Set processors.'],
   cores: ['No limit for processors is checked on', 'Set cores.'],
 };
@@ -58,8 +59,8 @@ export function describeUncounted(cluster: Cluster, { totals }: HostsNeeded): re
   const isSized = isStorageSized(cluster);
   return uncountedIn(cluster, totals).flatMap(({ missing, elements }): readonly Assumption[] => {
     const [first] = elements;
-    if (!first || missing === 'load' || (!isSized && (storageGaps.has(missing) || missing === 'replica_log')))
-      return [];
+    if (!first || missing === 'load' || missing === 'drives') return [];
+    if (!isSized && (storageGaps.has(missing) || missing === 'replica_log')) return [];
     const [text, advice] = gaps[missing];
     const fix = { action: 'goToText', kind: first.kind, name: first.name } as const;
     return [

@@ -18,6 +18,7 @@ import { questionViews } from '../questions/view';
 import { describeUncountedMemory } from '../verdict';
 import { nodeSizeView } from './alternatives';
 import { describeStorageUnits, nodeAssumptions } from './assumptions';
+import { drivesForm } from './drives';
 import { sizingForm } from './form';
 import { remarksOf } from './remarks';
 import { poolSteps, resourceRows, resourcesTitle } from './resources';
@@ -104,6 +105,7 @@ export function hostsNeededView(cluster: Cluster, sizing: QuestionedSizing, valu
     hasOneLimit:
       sizingRequest(cluster).node.processors === undefined || perCoreOf(sizingRequest(cluster)) === form.perCore,
     settings: { growth: stated('growth'), freeSpace: stated('free_space'), perCore: stated('processors_per_core') },
+    drives: drivesForm(cluster),
     size: nodeSizeView(needed),
     isSized,
     hasMachines: cluster.virtualMachines.all.length > 0,

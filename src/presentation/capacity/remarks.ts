@@ -78,7 +78,7 @@ export function describeSmallDisks({ built, totals, growth, freeSpace }: HostsNe
 }
 
 /** Says what decides the number of nodes, and how many would do without it. */
-function describeDecisive(needed: HostsNeeded, one: Decisive): string {
+export function describeDecisive(needed: HostsNeeded, one: Decisive): string {
   const { withoutWitness, growth, node } = needed;
   const wouldDo = `${formatCount(one.count, 'node')}${formatInAll(needed)}${withoutWitness ? ' and a witness' : ''} would do`;
   switch (one.kind) {
@@ -128,7 +128,7 @@ function describeTooFewProcessors({ built, node }: HostsNeeded): string | undefi
 /** Returns all remarks on an answer: first what it lacks, then what would need more nodes, then what would save the most. */
 export function remarksOf(
   needed: HostsNeeded,
-  { decisive, recommendedReserve, usualRatio }: Remarks,
+  { decisive, recommendedReserve, usualRatio, todaysDrives }: Remarks,
 ): readonly string[] {
   const { givenUp, withoutWitness } = needed;
   // With an administrator or another priority, all that is asked for is still covered.
@@ -144,6 +144,7 @@ export function remarksOf(
     describeDeclared(needed),
     describeSmallDisks(needed),
     withoutWitness && `Without a witness, ${formatOtherNeed(withoutWitness)}.`,
+    todaysDrives && `Without more drives in each node, ${formatOtherNeed(todaysDrives)}.`,
     usualRatio &&
       `With the usual ${usualPerCore} virtual processors for each core, ${formatOtherNeed(usualRatio)}: set processors_per_core.`,
     recommendedReserve &&

@@ -9,8 +9,10 @@ import type { ReportSection } from '../report/document';
 import { describeUncountedMemory } from '../verdict';
 import type { Alternative } from './alternatives';
 import { nodeAssumptions } from './assumptions';
+import { formatAddedDrives } from './drives';
 import {
   describeCorrections,
+  describeDecisive,
   describeGivenUp,
   describePreemption,
   describeSmallDisks,
@@ -26,23 +28,29 @@ export interface ReportedSizing extends ExplainedSizing {
   readonly alternatives: readonly Alternative[];
 }
 
-function describeEnlarged({ nodes }: Cluster, { growth, shortage }: HostsNeeded): string | false {
+function describeEnlarged({ nodes }: Cluster, needed: HostsNeeded): string | false {
+  const { growth, shortage, count = 0 } = needed;
+  const drives = formatAddedDrives(needed, 'today');
+  const grown = growth > 0 ? ` after ${growth}% growth` : '';
+  if (drives && count === nodes.all.length)
+    return `The design has ${drives} in each node, but needs those above to hold its volumes${grown}: see Sizing.`;
   const aim = shortage?.kind === 'targets' ? 'meet its targets' : 'survive its failures';
-  const why = `to ${aim}${growth > 0 ? ` after ${growth}% growth` : ''}`;
   return (
     nodes.all.length > 0 &&
-    `The design has ${formatCount(nodes.all.length, 'node')}, but needs the nodes above ${why}: see Sizing.`
+    `The design has ${formatCount(nodes.all.length, 'node')}, but needs the nodes above to ${aim}${grown}: see Sizing.`
   );
 }
 
-/** Says what the table to order from does not show. `isEnlarged`: it has other nodes than the design. */
+/** Says what the table to order from does not show. `isEnlarged`: it has other nodes or drives than the design. */
 export function orderRemarks(cluster: Cluster, sizing: ExplainedSizing, isEnlarged: boolean): readonly string[] {
-  const { needed } = sizing;
+  const { needed, remarks } = sizing;
   const { state, title, detail } = sizingVerdict(cluster, sizing);
   const isShort = needed.count === undefined || (state === 'failed' && !isEnlarged);
   const isAnswerOrdered = isEnlarged || needed.count === cluster.nodes.all.length;
+  const priority = remarks.decisive.find(({ kind }) => kind === 'priority');
   return [
     isShort ? `${title}. ${detail}` : isEnlarged && describeEnlarged(cluster, needed),
+    isEnlarged && priority && describeDecisive(needed, priority),
     !isLoadKnown(cluster) && !isEnlarged && 'The size of the nodes is that of the design: their load is not known.',
     describeCorrections(needed),
     ...(isAnswerOrdered

@@ -13,11 +13,13 @@ import { isLoadKnown, isStorageSized } from '../../analysis/capacity/uncounted';
 import { machineOverheadMb, nodeMb, formatMemory } from '../../model/memory';
 import {
   formatSpace,
+  labeledTb,
   usualMirrorShare,
   type PoolSpace,
   type SizedPool,
   type VolumeSpace,
 } from '../../model/pool-space';
+import { resiliencyNames } from '../../model/pools';
 import type { PoolSteps, ResourceRow } from '../../protocol/capacity';
 import { distinct, sumBy } from '../../util/arrays';
 import { formatCount, formatList, formatNumber, formatSome, paragraph } from '../../util/text';
@@ -136,7 +138,7 @@ function volumesStep(pool: SizedPool, volume: VolumeSpace): PoolSteps['steps'][n
   return {
     name: 'Volumes',
     size: formatSpace(footprint),
-    why: `${formatSome(disks.map(({ name }) => name))}: ${formatSpace(size)} as ${resiliency}, ${efficiency}${racks === undefined ? '' : ` with ${racks}`}`,
+    why: `${formatSome(disks.map(({ name }) => name))}: ${formatSpace(size)} as ${resiliencyNames[resiliency]}, ${efficiency}${racks === undefined ? '' : ` with ${racks}`}`,
   };
 }
 
@@ -144,12 +146,12 @@ function stepsOf({ pool, drives, driveSize, raw, reserve, volumes, footprint, us
   const servers = formatCount(pool.servers.length, 'node');
   const free = raw - reserve - footprint;
   return {
-    title: `Storage ${pool.storage.name} with ${servers}`,
+    title: `Space in ${pool.storage.name} with ${servers}`,
     steps: [
       {
         name: 'Drives',
         size: formatSpace(raw),
-        why: `${servers} × ${formatCount(drives, 'drive')} × ${formatSpace(driveSize)}`,
+        why: `${servers} × ${formatCount(drives, 'drive')} × ${formatSpace(driveSize)} (${labeledTb(driveSize)} TB on the label)`,
       },
       { name: 'Reserve', size: formatSpace(reserve), why: 'for repairs: one drive in each node, at most four' },
       ...volumes.filter(({ size }) => size > 0).map((one) => volumesStep(pool, one)),

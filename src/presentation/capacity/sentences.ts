@@ -36,6 +36,7 @@ import { coresOf } from '../../model/processors';
 import { hasAvailabilityGroup } from '../../model/replicas';
 import { hasDevices } from '../../model/ties';
 import type { PlanReason } from '../../protocol/pages';
+import { present } from '../../util/arrays';
 import { formatCount, formatList, formatNumber, formatSome, paragraph } from '../../util/text';
 import { describeUnprotected } from '../verdict';
 
@@ -176,11 +177,15 @@ export function formatInAll({ built }: HostsNeeded): string {
 const firmwareShare = 0.01;
 
 /** Returns `768 GB and 64 cores`. A node that reports 766.7 GB is named as it is ordered. */
-export function formatNodeSize(size: Omit<NodeSize, 'reserve'>): string {
+export function formatNodeSize(size: Omit<NodeSize, 'reserve'>, drives?: string): string {
   const mb = size.memory / bytesPerMb;
   const sold = serverMemoryGb.map((gb) => gb * mbPerGb).find((one) => one >= mb && one * (1 - firmwareShare) <= mb);
   const cores = coresOf(size);
-  return `${formatMemory(sold ?? mb)}${cores === undefined ? '' : ` and ${formatCount(cores, 'core')}`}`;
+  return formatList([
+    formatMemory(sold ?? mb),
+    ...present(cores).map((count) => formatCount(count, 'core')),
+    ...present(drives),
+  ]);
 }
 
 /** Returns `8 GB and 2 processors`. */
@@ -204,10 +209,10 @@ function describeProcessorShortage(supply: ProcessorSupply, needed: string, fail
 function describeResourceShortage(shortage: ResourceShortage, failures: number): string {
   if (shortage.kind === 'processors')
     return describeProcessorShortage(shortage.supply, `${formatNumber(shortage.needed)} are`, failures);
-  const { pool, raw, reserve, footprint } = shortage.space;
+  const { pool, drives, raw, reserve, footprint } = shortage.space;
   const racks = formatUnequalRacks(shortage.space);
   return paragraph(
-    `With ${formatCount(pool.servers.length, 'node')}, pool ${pool.storage.name} has ${formatSpace(raw - reserve, Math.floor)} beside its reserve, but its volumes and their copies need ${formatSpace(footprint, Math.ceil)}.`,
+    `With ${formatCount(pool.servers.length, 'node')} of ${formatCount(drives, 'drive')}, pool ${pool.storage.name} has ${formatSpace(raw - reserve, Math.floor)} beside its reserve, but its volumes and their copies need ${formatSpace(footprint, Math.ceil)}.`,
     racks !== undefined && `That includes ${racks}.`,
   );
 }

@@ -1,5 +1,6 @@
 /** The sentence that answers "what do I need?", and the verdict around it. Command line, page, report, side bar and import all use these. */
 import { keepsAll } from '../../analysis/capacity/alternatives';
+import { unsizedPools } from '../../analysis/capacity/drives';
 import { nodesByLocation, nodeSizeOf, type NodeSize } from '../../analysis/capacity/equal-nodes';
 import { limitingDevices, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import {
@@ -24,6 +25,7 @@ import { distinct } from '../../util/arrays';
 import { capitalised, countOf, formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { questionViews } from '../questions/view';
 import { describeApplicationLosses } from '../tolerance/design-verdict';
+import { describeUnsizedPools, formatAddedDrives } from './drives';
 import { describeCorrections, describeSmallDisks, remarksOf } from './remarks';
 import { areSitesAlike, buyingSites, formatToBuy } from './resources';
 import {
@@ -74,7 +76,8 @@ function formatStorage({ built, totals }: HostsNeeded, isForEachSite: boolean): 
 /** Returns `you need 6 nodes of 768 GB and 64 cores, and 142 TB of storage`; only the number of nodes if a load is unknown. */
 export function formatNeed(needed: HostsNeeded): string {
   const { count, node, built, withoutWitness } = needed;
-  const size = isLoadKnown(built) ? formatNodeSize(node) : undefined;
+  const drives = formatAddedDrives(needed, 'needed');
+  const size = isLoadKnown(built) ? formatNodeSize(node, drives) : undefined;
   if (count === undefined) {
     const lacksDevice = needed.shortage?.kind === 'failure' && needed.shortage.limit.why === 'no_device';
     const devices = lacksDevice ? limitingDevices(needed) : [];
@@ -84,7 +87,7 @@ export function formatNeed(needed: HostsNeeded): string {
   const spread = formatSpread(needed);
   if (size === undefined) {
     const space = isStorageSized(built) && formatStorage(needed, false);
-    return `you need ${space ? `${space}, and ` : ''}${nodes}${spread ? `: ${spread}` : ''}`;
+    return `you need ${space ? `${space}, and ` : ''}${nodes}${drives ? ` with ${drives} in each node` : ''}${spread ? `: ${spread}` : ''}`;
   }
   const each = nodesInEachSite(needed);
   const storage = formatStorage(needed, each !== undefined);
@@ -129,10 +132,11 @@ function describeOwnNodes(cluster: Cluster, needed: HostsNeeded, verb: OwnVerb):
   const nodes = cluster.nodes.all;
   const own = nodeSizeOf(cluster);
   const size = hasOnly(cluster, node) ? '' : ` of ${hasOnly(cluster, own) ? formatNodeSize(own) : 'different sizes'}`;
+  const drives = formatAddedDrives(needed, 'today');
   const away = nodes
     .filter(({ values }) => values.state !== 'up')
     .map(({ name, values }) => `${name} is ${values.state}`);
-  return `${growth > 0 ? 'Today you' : 'You'} ${verb} ${formatCount(nodes.length, 'node')}${size}${formatInAll(needed)}${withoutWitness ? ' without a witness' : ''}${away.length > 0 ? `, of which ${formatList(away)}` : ''}`;
+  return `${growth > 0 ? 'Today you' : 'You'} ${verb} ${formatCount(nodes.length, 'node')}${size}${formatInAll(needed)}${drives ? ` with ${drives} in each` : ''}${withoutWitness ? ' without a witness' : ''}${away.length > 0 ? `, of which ${formatList(away)}` : ''}`;
 }
 
 const lacking = { processors: 'too few processors', pool: 'too little space in the pool' } as const;
@@ -169,7 +173,8 @@ function describeOutcome(cluster: Cluster, sizing: Sizing, verb: OwnVerb): strin
   const { needed } = sizing;
   const { count, node, built, withoutWitness } = needed;
   const have = cluster.nodes.all.length;
-  const isAsDesigned = count === have && hasOnly(cluster, node) && !withoutWitness && isEnoughToday(sizing);
+  const addsNothing = !withoutWitness && needed.addedDrives.length === 0;
+  const isAsDesigned = count === have && hasOnly(cluster, node) && addsNothing && isEnoughToday(sizing);
   const unsized = describeUnsized(cluster);
   if (have > 0 && !isAsDesigned) return paragraph(unsized, describeToday(cluster, sizing, verb));
   if (count === undefined) return 'Choose another size.';
@@ -178,13 +183,13 @@ function describeOutcome(cluster: Cluster, sizing: Sizing, verb: OwnVerb): strin
   );
 }
 
-function hasEnoughStorage({ built, totals }: HostsNeeded): boolean {
-  return tooSmallDisks(built, totals).length === 0;
+function hasEnoughStorage({ built, totals, addedDrives }: HostsNeeded): boolean {
+  return tooSmallDisks(built, totals).length + addedDrives.length + unsizedPools(built, totals).length === 0;
 }
 
 /**
  * Returns what is needed as the title, and how the design compares as the detail. It is `pending` if only the margins need
- * more nodes or storage, the answer gives something up, a load is unknown, or a failure is not tested.
+ * more nodes or storage, the answer gives something up, a load or the drives of a pool are unknown, or a failure is not tested.
  */
 export function sizingVerdict(cluster: Cluster, sizing: Sizing, verb: OwnVerb = 'have'): PageVerdictView {
   const { needed } = sizing;
@@ -197,7 +202,11 @@ export function sizingVerdict(cluster: Cluster, sizing: Sizing, verb: OwnVerb = 
   return {
     state: isEnoughToday(sizing) ? (isComplete && isTested(cluster, needed) ? 'online' : 'pending') : 'failed',
     title: describeNeed(needed),
-    detail: paragraph(describeOutcome(cluster, sizing, verb), ofApplications && `But ${ofApplications}.`),
+    detail: paragraph(
+      describeOutcome(cluster, sizing, verb),
+      ofApplications && `But ${ofApplications}.`,
+      describeUnsizedPools(needed),
+    ),
   };
 }
 
@@ -213,8 +222,11 @@ function shortTitle(cluster: Cluster, sizing: Sizing): string {
   if (count === undefined) return `No number of these nodes is enough${grown}`;
   const nodes = `${formatCount(count, 'node')}${needed.withoutWitness ? ' and a witness' : ''}`;
   if (count > have) return `Needs ${nodes}${grown}, has ${have}`;
+  const drives = formatAddedDrives(needed, 'needed');
+  if (drives) return `Needs ${drives} in each node${grown}`;
   if (!isEnoughToday(sizing)) return needed.withoutWitness ? 'Needs a witness' : 'Not enough as it is now';
   if (!isLoadKnown(cluster)) return `Needs ${nodes}, size not calculated`;
+  if (unsizedPools(needed.built, needed.totals).length > 0) return 'Enough nodes, drives not stated';
   if (!hasEnoughStorage(needed)) return `Enough nodes, too little storage${grown}`;
   if (needed.lostTargets.length > 0) return `${nodes} would miss a target${grown}`;
   if (!isTested(cluster, needed)) return `Needs ${nodes}${grown}, not fully tested`;

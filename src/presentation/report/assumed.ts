@@ -1,5 +1,6 @@
 /** Marks in a report what an import or a new design has made up, so that nobody takes it for a fact. */
 import type { Fault } from '../../analysis/failures/faults';
+import { attributeIn } from '../../checks/edits/text';
 import type { Cluster } from '../../model/cluster';
 import { collectionOfKind } from '../../model/kinds';
 import { quorumSetup } from '../../model/quorum';
@@ -13,9 +14,11 @@ export function markAssumed(text: string, isMarked: boolean): string {
   return isMarked ? `${text} (assumed)` : text;
 }
 
-/** Whether an element itself is made up, not only one of its values. */
+/** Whether an element itself is made up, not only one of its values. Stating the kind of a storage confirms it. */
 function isElementAssumed(element: AnyElement | undefined): boolean {
-  return element !== undefined && (isAssumed(element) || assumedCommentsOf(element).length > 0);
+  if (!element) return false;
+  const isConfirmed = element.kind === 'storage' && attributeIn(element.block, 'kind') !== undefined;
+  return isAssumed(element) || (!isConfirmed && assumedCommentsOf(element).length > 0);
 }
 
 export type NamedElement = AnyElement & { readonly name: string };

@@ -151,7 +151,7 @@ export function clusterReport(source: ReportSource): ReportDocument {
   const firstPage = [
     targets ? recoveryTimesSection(cluster, targets, errors) : failureTimesSection(design, failures, recovery),
     orderSection(cluster, sizing, targets, recovery),
-    reportSection('Not covered', { lead: describeNotCovered(cluster, failures, recovery) }),
+    reportSection('Not covered', { lead: describeNotCovered(cluster, failures, recovery, sizing?.needed) }),
     reportSection('To correct', {
       lead: paragraph(...problems, problems.length > 0 && 'See Findings in the appendix.', ...failedScenarios),
     }),

@@ -16,6 +16,7 @@ import {
 } from '../../model/elements';
 import { allGroups } from '../../model/guest-clusters';
 import { isConnected, networkOfAddress } from '../../model/networks';
+import { poolsOf, resiliencyNames } from '../../model/pools';
 import { logicalProcessorsOf } from '../../model/processors';
 import { quorumSetup } from '../../model/quorum';
 import { availabilityGroupOf } from '../../model/replicas';
@@ -23,6 +24,7 @@ import { siteOf } from '../../model/sites';
 import { isAssumed, isStated } from '../../model/stated';
 import { groupBy, present } from '../../util/arrays';
 import { capitalised, formatList, formatState } from '../../util/text';
+import { formatDrives } from '../capacity/drives';
 import { formatToBuy } from '../capacity/resources';
 import { megabitsPerGigabit } from '../maintenance/sentences';
 import { isWitnessAssumed, markAssumed, markedName } from './assumed';
@@ -140,17 +142,26 @@ export const storageKinds: Readonly<Record<Storage['values']['kind'], string>> =
 
 function storageTables(cluster: Cluster): readonly ReportTable[] {
   const { storages, disks } = cluster;
+  const volumes = poolsOf(cluster, cluster.nodes.all).flatMap((pool) => pool.volumes);
+  const resiliencies = new Map(volumes.map(({ disk, resiliency }) => [disk, resiliencyNames[resiliency]]));
   return [
-    elementTable(['Storage', 'Connection', 'Location', 'Networks', 'Switches'], [], storages.all, (storage) => [
-      markAssumed(storageKinds[storage.values.kind], !isStated(cluster, storage, 'kind')),
-      formatLocation(cluster, storage),
-      namesOf(storage.values.networks),
-      namesOf(storage.values.switches),
-    ]),
-    elementTable(['Disk', 'Storage', 'LUN', 'Size', 'Volumes'], [2, 3], disks.all, (disk) => [
+    elementTable(
+      ['Storage', 'Connection', 'In each node', 'Location', 'Networks', 'Switches'],
+      [],
+      storages.all,
+      (storage) => [
+        markAssumed(storageKinds[storage.values.kind], !isStated(cluster, storage, 'kind')),
+        formatDrives(storage),
+        formatLocation(cluster, storage),
+        namesOf(storage.values.networks),
+        namesOf(storage.values.switches),
+      ],
+    ),
+    elementTable(['Disk', 'Storage', 'LUN', 'Size', 'Resiliency', 'Volumes'], [2, 3], disks.all, (disk) => [
       markedName(storages.get(disk.values.storage?.key)),
       disk.values.lun,
       markAssumed(formatDiskSize(disk.values.size), isAssumed(disk, 'size')),
+      [...present(resiliencies.get(disk)), ...(disk.values.thin ? ['thin'] : [])].join(', '),
       disk.volumes.flatMap(({ path }) => path?.text ?? []).join(', '),
     ]),
   ];

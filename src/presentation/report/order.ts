@@ -2,6 +2,7 @@
 import { perCoreOf } from '../../analysis/capacity/alternatives';
 import { nodesByLocation, nodeSizeOf } from '../../analysis/capacity/equal-nodes';
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import { neededPools } from '../../analysis/capacity/resources';
 import { grow } from '../../analysis/capacity/storage';
 import { withGrownMemory } from '../../analysis/capacity/totals';
 import { missingSites } from '../../analysis/failures/assumptions';
@@ -9,7 +10,7 @@ import { replicaMemoryOn } from '../../analysis/recovery/copy-uses';
 import { dataItemsOf } from '../../analysis/recovery/plan/damage';
 import type { CopyCase } from '../../analysis/runbook';
 import type { TargetsVerdict } from '../../analysis/targets/targets';
-import { sizeUnits } from '../../language/schema/units';
+import { formatSize, sizeUnits } from '../../language/schema/units';
 import { adaptersOf } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import { copiesOf, dataHoldersOf, destinationOf, intervalOf, type Copy } from '../../model/copies';
@@ -17,7 +18,9 @@ import { formatDuration } from '../../model/duration';
 import type { Adapter, ClusterNode, VirtualMachine } from '../../model/elements';
 import { savedMemoryOf, usualFreeSpace, withFreeSpace } from '../../model/free-space';
 import { providersOfWitness } from '../../model/needs/storage';
-import { isPool } from '../../model/pools';
+import { reaches } from '../../model/owners';
+import { labeledTb, poolSpace, poolsWithReplicas, volumeSpaces, type SizedPool } from '../../model/pool-space';
+import { isPool, resiliencyNames } from '../../model/pools';
 import { coresOf } from '../../model/processors';
 import { quorumSetup } from '../../model/quorum';
 import { availabilityGroupOf, storagesOf } from '../../model/replicas';
@@ -26,6 +29,7 @@ import { isStated } from '../../model/stated';
 import { reactionTimeOf } from '../../model/tiers';
 import { distinct, groupBy, present, sum, sumBy, unique } from '../../util/arrays';
 import { formatCount, formatList, formatNumber, paragraph } from '../../util/text';
+import { formatDrives, formatRawSpace } from '../capacity/drives';
 import { orderRemarks, type ReportedSizing } from '../capacity/report';
 import { formatNodeSize } from '../capacity/sentences';
 import { markedName } from './assumed';
@@ -41,10 +45,9 @@ interface OrderItem {
   readonly conditions?: readonly string[];
   /** The names of the elements that it stands for. */
   readonly covers?: readonly string[];
+  /** A sentence for below the table. */
+  readonly note?: string | undefined;
 }
-
-/** A size in whole GB can be a little below that on the label, such as 3.84 TB. */
-const driveRounding = 0.1;
 
 /** Formats a size in the decimal units of vendors, rounded up. */
 function formatAsSold(bytes: number): string {
@@ -68,23 +71,25 @@ function formatPorts(cluster: Cluster, adapters: readonly Adapter[], noun: strin
   );
 }
 
-/** The verdicts hold for the nodes of the design, so these are ordered unless they are too few or too small. */
+/** The verdicts hold for the nodes of the design, so these are ordered unless they are too few, too small or lack drives. */
 function clusterToOrder(cluster: Cluster, needed: HostsNeeded | undefined): Cluster {
   if (needed?.count === undefined) return cluster;
   const size = nodeSizeOf(cluster);
   const isFullSize = ({ values }: ClusterNode): boolean =>
     (values.memory ?? 0) >= size.memory && (coresOf(values) ?? 0) >= (coresOf(size) ?? 0);
-  return cluster.nodes.all.filter(isFullSize).length >= needed.count ? cluster : needed.built;
+  const hasEnough = cluster.nodes.all.filter(isFullSize).length >= needed.count && needed.addedDrives.length === 0;
+  return hasEnough ? cluster : needed.built;
 }
 
 function nodeItems(cluster: Cluster, growth: number): readonly OrderItem[] {
   const items = cluster.nodes.all.map((node) => {
     const { memory, devices = [] } = node.values;
-    const drives = cluster.storages.all.flatMap(({ values: { nodes, drives: count, drive_size } }) =>
-      count && drive_size && (nodes?.some(({ key }) => key === node.key) ?? true)
-        ? `${formatCount(count, 'drive')} of ${Math.floor(drive_size / 1e10 + driveRounding) / 100} TB`
-        : [],
-    );
+    const drives = cluster.storages.all
+      .filter((storage) => isPool(storage) && reaches(node, storage))
+      .flatMap((pool) => [
+        ...present(formatDrives(pool)),
+        ...(pool.values.cache_size ? [`${labeledTb(pool.values.cache_size)} TB of cache drives`] : []),
+      ]);
     const databases = cluster.groups.all
       .flatMap((group) => availabilityGroupOf(group) ?? [])
       .filter(({ replicas }) => replicas.some(({ target }) => target.key === node.key));
@@ -125,6 +130,7 @@ function joined(items: readonly OrderItem[]): readonly OrderItem[] {
           ...first,
           size: [...first.size, `and in addition ${other.size.join(', ')}`],
           conditions: [...(first.conditions ?? []), ...(other.conditions ?? [])],
+          note: other.note,
         }
       : first,
   );
@@ -141,8 +147,24 @@ function switchItems(cluster: Cluster): readonly OrderItem[] {
   );
 }
 
+/** The drives of a pool are in the rows of its nodes, unless the design does not state them. */
+function poolSize(pool: SizedPool): readonly string[] {
+  const volumes = volumeSpaces(pool).map(({ resiliency, size }) =>
+    size > 0 ? `${formatAsSold(size)} usable as ${resiliencyNames[resiliency]}` : resiliencyNames[resiliency],
+  );
+  const drives = formatRawSpace(pool, formatAsSold) ?? 'drives not stated';
+  return [storageKinds.storage_spaces_direct, ...volumes, ...(poolSpace(pool) ? [] : [drives])];
+}
+
+/** Windows Server Standard does not include Storage Spaces Direct. */
+function editionItems({ storages, nodes }: Cluster): readonly OrderItem[] {
+  const size = ['Windows Server Datacenter or Azure Local, for Storage Spaces Direct'];
+  return storages.all.some(isPool) ? [{ name: 'License', count: nodes.all.length, size }] : [];
+}
+
 /** A volume counts with its size, or with the size that it needs after growth if that is more. */
-function storageItems(cluster: Cluster, needed: HostsNeeded | undefined): readonly OrderItem[] {
+function storageItems(cluster: Cluster, ordered: Cluster, needed: HostsNeeded | undefined): readonly OrderItem[] {
+  const pools = needed ? neededPools(ordered, needed.totals) : poolsWithReplicas(ordered);
   const spaces = [
     ...cluster.disks.all.flatMap((disk) => {
       const bytes = Math.max(disk.values.size ?? 0, needed?.totals.byDisk.get(disk.key) ?? 0);
@@ -164,16 +186,13 @@ function storageItems(cluster: Cluster, needed: HostsNeeded | undefined): readon
     if (holder.kind !== 'storage' && holder.kind !== 'server') return { name: holder.name, size };
     const item = { name: inSite(cluster, markedName(holder), holder), count: 1, size, covers: [holder.name] };
     if (holder.kind === 'server') return item;
-    if (isPool(holder) && holder.values.drives)
-      return { name: item.name, size: ['the pool of the nodes’ drives'], covers: item.covers };
     const hasLogs = cluster.disks.all.some((disk) => disk.replica && storagesOf(cluster, disk).includes(holder));
+    const logs = hasLogs ? ['plus a log volume for each replicated disk'] : [];
+    const pool = pools.find(({ storage }) => storage.key === holder.key);
+    if (pool) return { name: item.name, size: [...poolSize(pool), ...logs], covers: item.covers };
     return {
       ...item,
-      size: [
-        ...size,
-        ...(isStated(cluster, holder, 'kind') ? [storageKinds[holder.values.kind]] : []),
-        ...(hasLogs ? ['plus a log volume for each replicated disk'] : []),
-      ],
+      size: [...size, ...(isStated(cluster, holder, 'kind') ? [storageKinds[holder.values.kind]] : []), ...logs],
       conditions: mirrored.includes(holder)
         ? ['Keeps running without any one site: mirror it, with this size in each.']
         : [],
@@ -207,10 +226,9 @@ function copyItems(cluster: Cluster, needed: HostsNeeded | undefined): readonly 
   const held = dataHoldersOf(cluster).flatMap((holder) => copiesOf(cluster, holder).map((copy) => ({ holder, copy })));
   return [...groupBy(held, ({ copy }) => destinationOf(cluster, copy))].flatMap(([place, all]) => {
     if (!place) return [];
-    const memory =
-      place.kind === 'server' && all.some(({ copy }) => copy.kind === 'replication')
-        ? Math.max(place.values.memory ?? 0, replicaMemoryOn(withGrownMemory(cluster, growth), place))
-        : 0;
+    const runsReplicas = place.kind === 'server' && all.some(({ copy }) => copy.kind === 'replication');
+    const stated = runsReplicas ? place.values.memory : undefined;
+    const memory = runsReplicas ? Math.max(stated ?? 0, replicaMemoryOn(withGrownMemory(cluster, growth), place)) : 0;
     const replicas = distinct(
       all.flatMap(({ holder, copy }) =>
         copy.kind === 'replication' && holder.kind === 'virtual_machine' ? holder : [],
@@ -242,6 +260,10 @@ function copyItems(cluster: Cluster, needed: HostsNeeded | undefined): readonly 
       ],
       conditions: distinct(all.map(({ copy }) => describeCopy(cluster, copy))),
       covers: [place.name],
+      note:
+        stated !== undefined && gb * sizeUnits.GB >= stated + sizeUnits.GB
+          ? `The design gives ${place.name} only ${formatSize(stated)}: set its memory to what you order.`
+          : undefined,
     };
   });
 }
@@ -333,7 +355,8 @@ export function orderSection(
   const hardware = joined([
     ...nodeItems(ordered, growth),
     ...switchItems(ordered),
-    ...storageItems(cluster, needed),
+    ...storageItems(cluster, ordered, needed),
+    ...editionItems(ordered),
     ...witnessItems(ordered),
     ...copyItems(cluster, needed),
   ]);
@@ -373,7 +396,10 @@ export function orderSection(
     tables: [{ head: ['Item', 'Number', sizeTitle, 'The times above rely on'], numbers: [], rows }],
     note: paragraph(
       ...(sizing ? orderRemarks(cluster, sizing, ordered !== cluster) : []),
+      ...hardware.map(({ note }) => note),
       'Add the storage adapters, switches and cables that the design does not list.',
+      cluster.storages.all.some(isPool) &&
+        'Each node also needs its own boot drive. Microsoft recommends RDMA adapters for the storage networks.',
       isSized && 'The table has disk space in decimal units, as vendors count.',
     ),
   });

@@ -17,7 +17,7 @@ import type { Design } from '../../model/design';
 import { faultKinds } from '../../model/kinds';
 import type { ReportOptions } from '../../protocol/result';
 import type { LayoutEngine } from '../../diagram/layout/engine';
-import { listAlternatives } from '../capacity/alternatives';
+import { listAlternatives, todaysDrivesRows } from '../capacity/alternatives';
 import type { ReportedSizing } from '../capacity/report';
 import { distinct } from '../../util/arrays';
 import { describeAssumption, designAssumptions } from '../assumptions';
@@ -38,7 +38,10 @@ function* sizeForReport(
   const sizing = yield* withCapacityQuestions(design.cluster, yield* answerSizing(design, { growth }));
   return {
     ...sizing,
-    alternatives: listAlternatives(yield* findAlternatives(withNodes(design).cluster, { growth }), []),
+    alternatives: listAlternatives(
+      yield* findAlternatives(withNodes(design).cluster, { growth }),
+      todaysDrivesRows(sizing.remarks),
+    ),
   };
 }
 

@@ -258,9 +258,13 @@ export function* runbookSection(
     ...failbackSections(simulator, failures.results),
     ...chapters.flatMap(({ sections }) => sections),
   ];
-  const redundant = failures.redundant.filter(
-    (fault) => !cases.some((known) => known.fault === fault && membersWithoutCopy(known.uses).length === 0),
-  );
+  const recovered = cases.filter(({ uses }) => membersWithoutCopy(uses).length === 0).map(({ fault }) => fault);
+  // The steps for a whole storage also bring back any one of its disks.
+  const isOnRecovered = ({ kind, key }: Fault): boolean => {
+    const storage = kind === 'disk' ? cluster.disks.get(key)?.values.storage : undefined;
+    return recovered.some((fault) => fault.kind === 'storage' && fault.key === storage?.key);
+  };
+  const redundant = failures.redundant.filter((fault) => !recovered.includes(fault) && !isOnRecovered(fault));
   const copies = redundant.length > 0 ? [`The loss of all copies of ${formatFaults(redundant)}.`] : [];
   return reportSection('Runbook', {
     lead: describeNeeds(withSteps.length > 0, found.needRepair.length > 0, gaps.length > 0),

@@ -1,5 +1,6 @@
 /** The sentences on the first page of the report: what the design is, and what it does not cover. */
 import { nodesByLocation } from '../../analysis/capacity/equal-nodes';
+import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { isUntested } from '../../analysis/failures/outcome';
 import { exemptServices, servicesOf } from '../../analysis/failures/services';
 import { formatFailed, formatServiceCount, outcomeHeadline } from '../../analysis/failures/wording';
@@ -54,7 +55,12 @@ function formatFaults(results: readonly Pick<SingleFault, 'fault'>[]): string {
 }
 
 /** Says what no figure of the first page holds for. */
-export function describeNotCovered(cluster: Cluster, failures: ReportedFailures, recovery: ReportedRecovery): string {
+export function describeNotCovered(
+  cluster: Cluster,
+  failures: ReportedFailures,
+  recovery: ReportedRecovery,
+  needed: HostsNeeded | undefined,
+): string {
   const { results, pairs, skipped, redundant, targets } = failures;
   if (results.length === 0) return '';
   const points = singlePointsAmong(cluster, results).filter((one) => !targets || one.fault.kind === 'network');
@@ -67,7 +73,9 @@ export function describeNotCovered(cluster: Cluster, failures: ReportedFailures,
   const inRows = new Set(cluster.applications.all.flatMap((one) => [...membersBehind(cluster, one)]));
   const unjudged = targets?.withoutTarget.filter((owner) => !inRows.has(owner)) ?? [];
   const { percent = 0, late = [] } = targets?.growth ?? {};
-  const survivesPairs = pairs?.isComplete === true && pairs.counterexamples.length === 0;
+  // The pairs are tested with today's load. After growth, only the failures that the nodes are counted for are covered.
+  const holdsAfterGrowth = !needed || needed.growth === 0 || (needed.failures > 1 && needed.count !== undefined);
+  const survivesPairs = holdsAfterGrowth && pairs?.isComplete === true && pairs.counterexamples.length === 0;
   return paragraph(
     late.length > 0 &&
       `${percent}% of growth, after which the restores are too late for ${formatMembers(cluster, late, maxOnFirstPage)}.`,

@@ -15,6 +15,7 @@ import {
   describeUsedNodes,
   isSameAnswer,
   listAlternatives,
+  todaysDrivesRows,
   type Alternative,
 } from '../../presentation/capacity/alternatives';
 import { hostsNeededView } from '../../presentation/capacity/plan';
@@ -37,10 +38,10 @@ export class NodesPlanner {
   constructor(private readonly design: Design) {}
 
   /** `gb`: the memory of new nodes; undefined for nodes like those of the design. */
-  *#sizing(gb?: number, chosenCores?: number): PlanWork<ExplainedSizing> {
+  *#sizing(gb?: number, chosenCores?: number, keepsDrives = false): PlanWork<ExplainedSizing> {
     const { design } = this;
-    return yield* this.#sizings([gb, gb && chosenCores], function* () {
-      if (gb === undefined) return yield* answerSizing(design, {});
+    return yield* this.#sizings([gb, gb && chosenCores, keepsDrives], function* () {
+      if (gb === undefined) return yield* answerSizing(design, { keepsDrives });
       const memory = Math.round(gb * 1024) * sizeUnits.MB;
       const cores = chosenCores ?? (yield* newNodesNeeded(withNodes(design).cluster, {}, memory)).node.cores;
       return yield* answerSizing(design, { memory, cores: cores && Math.floor(cores), isNew: true });
@@ -49,14 +50,18 @@ export class NodesPlanner {
 
   #selected(values: CapacityValues): PlanWork<ExplainedSizing> {
     // A size can have been selected before the design got a role of unknown load.
-    return this.#sizing(isLoadKnown(this.design.cluster) ? values.newMemory : undefined, values.newCores);
+    return this.#sizing(
+      isLoadKnown(this.design.cluster) ? values.newMemory : undefined,
+      values.newCores,
+      values.keepsDrives,
+    );
   }
 
   /** Reports the answer at once, and returns it with its open questions. */
   *hosts(values: CapacityValues): PlanWork<CapacityHosts> {
     const { cluster } = this.design;
     const sizing = yield* this.#selected(values);
-    const questioned = yield* this.#questioned([values.newMemory, values.newCores], function* () {
+    const questioned = yield* this.#questioned([values.newMemory, values.newCores, values.keepsDrives], function* () {
       yield { done: 0, total: 1, answer: hostsNeededView(cluster, sizing, values) };
       return yield* withCapacityQuestions(cluster, sizing);
     });
@@ -71,9 +76,11 @@ export class NodesPlanner {
       needed,
       decisive: remarks.decisive,
     });
+    const ofDesign = yield* this.#sizing();
     const own = [
       ...(otherMemory === undefined ? [] : [rowOf('typed', yield* this.#sizing(otherMemory, otherCores))]),
-      rowOf(cluster === this.design.cluster ? 'design' : 'usual', yield* this.#sizing()),
+      rowOf(cluster === this.design.cluster ? 'design' : 'usual', ofDesign),
+      ...todaysDrivesRows(ofDesign.remarks),
     ];
     const selected = rowOf('typed', yield* this.#selected(values));
     // A selected row stays, also if other values have made another size better.
@@ -100,7 +107,7 @@ export class NodesPlanner {
   *change(values: CapacityValues): PlanWork<NodesChange | { readonly refused: string }> {
     const { design } = this;
     const { needed } = yield* this.#selected(values);
-    const key = [needed.node, needed.ratio];
+    const key = [needed.node, needed.ratio, needed.keepsDrives];
     const used = yield* this.#used(key, () => useNodes(withNodes(design), needed));
     if (!('design' in used)) return { refused: describeNodesNotUsed(used) };
     const files = design.documents.flatMap((document, index) => {

@@ -10,9 +10,12 @@ import { sizingRequest } from '../../analysis/capacity/sizing';
 import { survivedLocationKinds, toleranceOf } from '../../analysis/capacity/tolerance';
 import { withValues } from '../../checks/edits/new-blocks';
 import { blocks } from '../../language/schema/schema';
+import { writeSize } from '../../language/schema/units';
 import { createDesignReader, type Design } from '../../model/design';
 import { bytesPerMb, mbPerGb } from '../../model/memory';
 import { requiredKinds } from '../../model/must-survive';
+import { sizeOfLabel } from '../../model/pool-space';
+import { isPool } from '../../model/pools';
 import { sizingForm, unlistedKinds } from '../../presentation/capacity/form';
 import { moreMachinesView } from '../../presentation/capacity/plan';
 import { formatAction } from '../../presentation/verdict';
@@ -79,6 +82,19 @@ function setting(name: 'growth' | 'free_space' | 'processors_per_core') {
   };
 }
 
+/** Returns the action of a field for the drives of all pools. `write` returns undefined for a number that is not valid. */
+function poolSetting(name: 'drives' | 'drive_size' | 'drive_type', write: (typed: number) => string | undefined) {
+  return ({ design }: CapacityPlanner, context: PlanActionContext): PlanActionResult => {
+    const { typed } = context;
+    const written = typed === undefined ? undefined : write(typed);
+    if (typed !== undefined && written === undefined) return { refused: `${typed} is not valid for ${name}.` };
+    const edits = design.cluster.storages.all.filter(isPool).flatMap((pool) => withValues(pool, { [name]: written }));
+    return fieldEdit(design, edits, context);
+  };
+}
+
+const { drives, drive_type: driveType } = blocks.storage.attributes;
+
 /** The buttons of the page. */
 export const capacityActions: PlanActions<CapacityAction, CapacityPlanner> = {
   *useNodes({ nodes }, { values, edit }) {
@@ -127,4 +143,9 @@ export const capacityActions: PlanActions<CapacityAction, CapacityPlanner> = {
   setGrowth: setting('growth'),
   setFreeSpace: setting('free_space'),
   setPerCore: setting('processors_per_core'),
+  setDrives: poolSetting('drives', (count) =>
+    Number.isInteger(count) && count >= drives.min && count <= drives.max ? String(count) : undefined,
+  ),
+  setDriveSize: poolSetting('drive_size', (tb) => (sizeOfLabel(tb) > 0 ? writeSize(sizeOfLabel(tb)) : undefined)),
+  setDriveType: poolSetting('drive_type', (index) => driveType.words[index]),
 };

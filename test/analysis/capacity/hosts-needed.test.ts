@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { drivesInEachNode } from '../../../src/analysis/capacity/drives';
 import {
   hostsNeeded,
   isLimitedByQuorum,
@@ -115,14 +116,48 @@ describe('hostsNeeded', () => {
     ['the demand of dynamic memory', busy.replaceAll('processors = 16', 'memory_demand = 14GB'), {}, 3, 'memory'],
     ['the memory for a cache', `${busy}storage P { kind = storage_spaces_direct  cache_size = 6TB }`, {}, 3, 'memory'],
     ['a pool that is exactly full', sizedPool('6TB'), {}, 3, 'design'],
-    ['a larger volume', sizedPool('10TB'), {}, 5, 'storage'],
+    ['a larger volume', sizedPool('10TB'), { keepsDrives: true }, 5, 'storage'],
     ['growth that fits in its volume', sizedPool('6TB', 'size = 4088GB'), { growth: 20 }, 3, 'design'],
-    ['free space beyond its volume', sizedPool('6TB', 'size = 4088GB'), { freeSpace: 50 }, 4, 'storage'],
-    ['growth beyond its volume', sizedPool('6TB', 'size = 4088GB'), { growth: 100, freeSpace: 0 }, 4, 'storage'],
-    ['a volume that no pool holds', sizedPool('100TB'), {}, undefined, 'storage'],
+    [
+      'free space beyond its volume',
+      sizedPool('6TB', 'size = 4088GB'),
+      { freeSpace: 50, keepsDrives: true },
+      4,
+      'storage',
+    ],
+    [
+      'growth beyond its volume',
+      sizedPool('6TB', 'size = 4088GB'),
+      { growth: 100, freeSpace: 0, keepsDrives: true },
+      4,
+      'storage',
+    ],
+    ['a volume that no pool holds', sizedPool('300TB'), {}, undefined, 'storage'],
   ])('counts %s', (_, text, choices, count, limiting) => {
     const needed = neededFor(clusterOf(text), choices);
     expect([needed.count, limitingFactorOf(needed)]).toEqual([count, limiting]);
+  });
+
+  const large = 'group L { virtual_machine L { memory = 60GB } }\n';
+  // A three-way mirror takes three times its size, and one drive in each of up to four nodes is kept free.
+  it.each<readonly [string, string, count: number, drives: number]>([
+    ['no drives if they suffice', sizedPool('6TB'), 3, 4],
+    ['drives before nodes', sizedPool('10TB'), 3, 6],
+    ['24 drives', sizedPool('46TB'), 3, 24],
+    ['a node above 24 drives', sizedPool('47TB'), 4, 19],
+    [
+      'a node above the 400 TB that one supports',
+      sizedPool('400TB').replace('drive_size = 2TB', 'drive_size = 50TB'),
+      4,
+      7,
+    ],
+    ['drives for the nodes that the memory needs', sizedPool('10TB') + large + large.replaceAll('L', 'M'), 4, 5],
+    ['no drives to do without a node', sizedPool('8TB') + '\nnode H4 { memory = 64GB }', 4, 4],
+    ['no drives for the size of a thin volume', sizedPool('10TB  thin = true', 'size = 1TB'), 3, 4],
+    ['drives for the files of a thin volume', sizedPool('20TB  thin = true', 'size = 7TB'), 3, 6],
+  ])('adds %s', (_, text, count, drives) => {
+    const needed = neededFor(clusterOf(text), {});
+    expect([needed.count, drivesInEachNode(needed.built)]).toEqual([count, drives]);
   });
 
   it('finds the smallest memory with the placement of the cluster, not with the best one', () => {

@@ -23,7 +23,7 @@ const inventory = fc.record({
   ratio: fc.constantFrom(1, 2, 8),
   nodeGb: fc.constantFrom(96, 128, 256),
   processors: fc.constantFrom(8, 16, 32),
-  drives: fc.constantFrom(undefined, 4, 8),
+  drives: fc.constantFrom<number | undefined>(undefined, 4, 8),
   cacheTb: fc.constantFrom(0, 2),
   resiliency: fc.constantFrom('', 'resiliency = three_way_mirror', 'resiliency = dual_parity'),
 });
@@ -65,19 +65,25 @@ function problemsOf(text: string, failures: number): readonly string[] {
 }
 
 describe('a cluster that is built to the answer of capacity', () => {
-  it('passes check and verify, before and after its growth, and would not with one node fewer', () => {
+  it('passes check and verify, before and after its growth, and would not with one node or drive fewer', () => {
     const limits = new Set<string | undefined>();
     fc.assert(
       fc.property(inventory, fc.constantFrom(0, 0, 25, 50), (plan, growth) => {
         const cluster = clusterOf(designText(plan, 4, 0));
-        const { count, shortage, totals } = runToEnd(
+        const { count, shortage, totals, addedDrives } = runToEnd(
           sizeCluster(cluster, sizingRequest(cluster, { growth, freeSpace: 0 })),
         ).needed;
         const diskGb = plan.machines.reduce((sum, one) => sum + one.diskGb, 0);
         expect(totals.provisioned).toBe(diskGb * (1 + growth / 100) * sizeUnits.GB);
         if (count === undefined) return;
         limits.add(shortage?.kind);
-        for (const text of new Set([designText(plan, count, 0), designText(plan, count, growth)]))
+        const drives = addedDrives[0]?.needed;
+        const ordered = { ...plan, drives: drives ?? plan.drives };
+        if (drives !== undefined) {
+          limits.add('drives');
+          expect(problemsOf(designText({ ...plan, drives: drives - 1 }, count, growth), plan.failures)).not.toEqual([]);
+        }
+        for (const text of new Set([designText(ordered, count, 0), designText(ordered, count, growth)]))
           expect(problemsOf(text, plan.failures), text).toEqual([]);
         const fewer = designText(plan, count - 1, 0);
         // Fewer nodes would change the default resiliency, which `check` accepts.
@@ -86,6 +92,6 @@ describe('a cluster that is built to the answer of capacity', () => {
       }),
       { numRuns: propertyRuns(40) },
     );
-    expect([...limits]).toEqual(expect.arrayContaining(['memory', 'processors', 'pool']));
+    expect([...limits]).toEqual(expect.arrayContaining(['memory', 'processors', 'pool', 'drives']));
   });
 });

@@ -219,16 +219,16 @@ group E { owner = N1  virtual_machine E { memory = 16GB  vhd "C:\\ClusterStorage
       'the size of the volumes if they decide the number of nodes',
       sized.replace('size = 4TB', 'size = 12TB'),
       [],
-      /^You need 6 nodes .*, and 5 TB of storage\.\n[^]*With volumes no larger than they need to be, 3 nodes/,
+      /^You need 4 nodes .* and 6 drives, and 5 TB of storage\.\nYou have 4 nodes with 4 drives in each[^]*With volumes no larger than they need to be, 3 nodes/,
     ],
     [
       'what two nodes lack if a nested volume allows no more',
       sized
         .replace(/^(?:node|group VM-) ?[CD] .*$/gm, '')
         .replace('ratio = 2', 'ratio = 4')
-        .replace('4TB  resiliency = three', '2TB  resiliency = nested_two'),
+        .replace('4TB  resiliency = three', '25TB  resiliency = nested_two'),
       ['--growth', '100'],
-      /^Why not even 2 with growth\? With 2 nodes, pool POOL has 12 TB beside its reserve, but .* need 20 TB\. V is a nested_two_way_mirror, which allows only two nodes\.$/m,
+      /^Why not even 2 with growth\? With 2 nodes of 24 drives, pool POOL has 92 TB beside its reserve, but .* need 100 TB\. V is a nested_two_way_mirror, which allows only two nodes\.$/m,
     ],
     [
       'grown storage without an error of rounding',

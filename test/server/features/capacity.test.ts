@@ -108,3 +108,53 @@ describe('the answers of Plan Capacity', () => {
     });
   });
 });
+
+describe('the drives of a pool in Plan Capacity', () => {
+  const pooled = (drives: string): string => `cluster C { version = "2025"  quorum { witness = "account" } }
+${[1, 2, 3].map((number) => `node N${number} { memory = 64GB  memory_reserve = 8GB }`).join('\n')}
+storage Pool { kind = storage_spaces_direct  ${drives} }
+disk V { storage = Pool  size = 10TB  shared_volume = true  volume "C:/ClusterStorage/V" }
+group VM { virtual_machine VM { memory = 8GB  vhd "C:/ClusterStorage/V/os.vhdx" { size = 1TB } } }`;
+  const plannerOf = (drives: string) => new CapacityPlanner(designOf(pooled(drives))).nodes;
+
+  it('are asked for, with the raw space that the pool needs', () => {
+    const { verdict, drives } = runToEnd(plannerOf('').hosts({}));
+    expect([verdict.state, drives?.count, drives?.type]).toEqual(['pending', undefined, 'SSD']);
+    expect(verdict.detail).toContain(
+      'The drives of Pool are not stated: it needs 30 TB of drives for all copies, and 3 more drives as a reserve.',
+    );
+    expect(runToEnd(plannerOf('drives = 6  drive_size = 2TB').hosts({})).verdict.state).toBe('online');
+  });
+
+  it.each<readonly [PlanValues, origin: string, nodes: number, drives: number]>([
+    [{}, 'design', 3, 6],
+    [{ keepsDrives: true }, 'drives', 5, 4],
+  ])('are offered and written for %o', (values, origin, count, drives) => {
+    const planner = plannerOf('drives = 4  drive_size = 2TB');
+    expect(runToEnd(planner.alternatives(values)).rows).toContainEqual(
+      expect.objectContaining({ origin, nodes: String(count), drives: String(drives) }),
+    );
+    const change = runToEnd(planner.change(values));
+    const { nodes, storages } = designOf('files' in change ? (change.files[0]?.text ?? '') : '').cluster;
+    expect([nodes.all.length, storages.all[0]?.values.drives]).toEqual([count, drives]);
+  });
+
+  it.each<readonly [CapacityAction, typed: number | undefined, after: string]>([
+    ['setDrives', 6, 'drives = 6 }'],
+    ['setDrives', undefined, 'storage_spaces_direct }'],
+    ['setDrives', 0, '0 is not valid for drives.'],
+    ['setDriveSize', 7.68, 'drive_size = 7152GB'],
+    ['setDriveType', 0, 'drive_type = nvme'],
+    ['setDriveType', -1, '-1 is not valid for drive_type.'],
+  ])('%s takes the number %s', (action, typed, after) => {
+    const document = documentOf(pooled('drives = 4'));
+    let text = '';
+    const edit: PlanActionContext['edit'] = (edits) => {
+      text = edits.reduce((before, { range, newText }) => before.change(range, newText), document).text();
+      return { kind: 'edit', files: [] };
+    };
+    const planner = new CapacityPlanner(readDesign([document]));
+    const result = capacityActions[action](planner, { values: {}, typed, document, edit });
+    expect('refused' in result ? result.refused : text.replaceAll(/ +/g, ' ')).toContain(after);
+  });
+});

@@ -1,6 +1,7 @@
 /** Finds drive sizes that were copied from a label. Labels count in powers of 1000, and designs in powers of 1024. */
 import { sizeUnits } from '../../../language/schema/units';
 import type { Storage } from '../../../model/elements';
+import { sizeOfLabel } from '../../../model/pool-space';
 import { attributeIn } from '../../edits/text';
 import { elementsIn } from '../../queries/elements';
 import type { DeclarationRule, Found } from '../../rule';
@@ -23,7 +24,7 @@ function copiedLabel({ block, declaration }: Storage): readonly Found[] {
   const [, number, unit] = /^([\d.]+)\s*([GT])B$/i.exec(written) ?? [];
   const labelGb = Math.round(Number(number) * (unit?.toUpperCase() === 'T' ? 1000 : 1));
   if (!span || !labelsGb.includes(labelGb)) return [];
-  const actual = `${Math.floor((labelGb * 1e9) / sizeUnits.GB)}GB`;
+  const actual = `${sizeOfLabel(labelGb / 1000) / sizeUnits.GB}GB`;
   const place = { declaration, span };
   return [
     {

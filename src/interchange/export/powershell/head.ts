@@ -1,5 +1,6 @@
 /** The head of a build script: what it does and leaves to the administrator, and its parameters. */
 import type { Cluster } from '../../../model/cluster';
+import { isPool } from '../../../model/pools';
 import { quorumModelOf } from '../../../model/quorum';
 import { requirements } from './preamble';
 import { defaultBrokerName } from './replication';
@@ -63,6 +64,12 @@ function parameterLines(cluster: Cluster, code: string): readonly string[] {
   ];
 }
 
+/** The tests for Storage Spaces Direct only run if they are named ("Deploy Storage Spaces Direct", Microsoft). */
+function validationCommand({ nodes, storages }: Cluster): string {
+  const tests = " -Include 'Storage Spaces Direct', 'Inventory', 'Network', 'System Configuration'";
+  return `Test-Cluster -Node ${nodes.all.map(({ name }) => literal(name)).join(', ')}${storages.all.some(isPool) ? tests : ''}`;
+}
+
 /** `missing`: the work that is left to the administrator. `code`: the rest of the script. */
 export function headLines(cluster: Cluster, missing: readonly string[], code: string): readonly string[] {
   const effects = sideEffects.flatMap(([cause, effect]) => (cause.test(code) ? effect : []));
@@ -77,7 +84,7 @@ export function headLines(cluster: Cluster, missing: readonly string[], code: st
     ...listLines('Side effects:', effects),
     '#',
     '# Validate the nodes first: Microsoft only supports clusters that have passed.',
-    ...commentLines(`Test-Cluster -Node ${cluster.nodes.all.map(({ name }) => literal(name)).join(', ')}`, '    '),
+    ...commentLines(validationCommand(cluster), '    '),
     ...listLines('Not in this script:', missing),
     '',
     ...requirements([cluster], cluster.version),
