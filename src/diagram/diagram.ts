@@ -20,6 +20,7 @@ export type ShapeKind =
   | 'device'
   | 'node'
   | 'storage'
+  | 'drives'
   | 'disk'
   | 'passthrough'
   | 'volume'

@@ -129,6 +129,7 @@ const figures: Readonly<Record<ManualSection, readonly Figure[]>> = {
   ],
   Storage: [
     setting('storage', 'repair_time', 'repair of a Storage Spaces Direct server after it returns'),
+    setting('storage', 'rebuild_time', 'rebuild of the data of a failed drive in a pool'),
     {
       what: 'time that a node holds I/O without a path',
       value: '20 s; 60 s for SMB, and for iSCSI with one path',

@@ -37,6 +37,8 @@ export interface VersionProfile {
   readonly machineLimits: { readonly 1: MachineLimits; readonly 2: MachineLimits | undefined };
   /** Whether Storage Spaces Direct can mirror a volume across two racks. */
   readonly rackAwarePools: boolean;
+  /** Whether a drain puts the drives of the node into maintenance mode, in which a pool does not write to them. */
+  readonly poolMaintenanceMode: boolean;
   /** Whether the cluster uses all adapters of a node in one subnet, and not just one of them. */
   readonly usesAllAdaptersInSubnet: boolean;
   readonly quorumModels: readonly QuorumModel[];
@@ -108,6 +110,7 @@ const profileTable: { readonly [K in keyof ProfileValues]: SourcedValue<ProfileV
   },
   maximumPoolServers: { source: sources.storageSpacesDirect, values: { '2008': undefined, '2016': 16 } },
   rackAwarePools: { source: sources.campusCluster, values: { '2008': false, '2025': true } },
+  poolMaintenanceMode: { source: sources.poolMaintenance, values: { '2008': false, '2022': true } },
   usesAllAdaptersInSubnet: { source: sources.multiAdapterNetworks, values: { '2008': false, '2016': true } },
   machineLimits: {
     // If editions or documents differ, the highest value is used.
@@ -186,6 +189,7 @@ function profileOf(version: Version): VersionProfile {
     maximumMachinesOnNode: atVersion(profileTable.maximumMachinesOnNode.values, version),
     maximumPoolServers: atVersion(profileTable.maximumPoolServers.values, version),
     rackAwarePools: atVersion(profileTable.rackAwarePools.values, version),
+    poolMaintenanceMode: atVersion(profileTable.poolMaintenanceMode.values, version),
     usesAllAdaptersInSubnet: atVersion(profileTable.usesAllAdaptersInSubnet.values, version),
     machineLimits: atVersion(profileTable.machineLimits.values, version),
     quorumModels: atVersion(profileTable.quorumModels.values, version),

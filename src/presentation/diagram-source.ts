@@ -16,6 +16,7 @@ import { historyOf } from '../run/history';
 import { endState, type ClusterState } from '../run/state';
 import { actionsUntil, type Deviations } from '../run/status/moment';
 import { outagesOfSubject } from '../run/status/outage-steps';
+import { volumesOf } from '../run/status/pools';
 import { Statuses, statusesAt } from '../run/status/statuses';
 import type { Run, Subject, TraceEvent } from '../run/trace';
 import { groupBy } from '../util/arrays';
@@ -129,8 +130,11 @@ interface RunFacts extends Pick<DiagramRun, 'initial' | 'final' | 'changing'> {
 
 const factsOf = memoize((run: Run): RunFacts => {
   const changing = new Set<string>();
-  for (const { changes } of run.events)
-    for (const change of changes) if (change.property !== 'votes') changing.add(change.subject.name.toLowerCase());
+  for (const event of run.events) {
+    for (const { property, subject } of event.changes)
+      if (property !== 'votes') changing.add(subject.name.toLowerCase());
+    for (const volume of volumesOf(event)) changing.add(volume.toLowerCase());
+  }
   const action = run.events.find(({ kind }) => kind === 'action');
   const beforeActions = action && action.time_ms > 0 ? historyOf(run).at(action.id - 1) : run.initial;
   const startsAndFailovers = run.events.filter(

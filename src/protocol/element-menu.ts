@@ -16,7 +16,9 @@ export type ElementAction =
   | 'fail'
   | 'failOnEveryNode'
   | 'failOnce'
+  | 'failDrive'
   | 'repair'
+  | 'repairDrive'
   | 'drain'
   | 'resume'
   | 'shutDown'
@@ -171,9 +173,16 @@ function actionsIn(state: string | undefined, actions: readonly ElementAction[])
 /** A longer list ends with `more`, which moves its rare items into the submenu `hacluster.more` of package.json. */
 const maxItems = 8;
 
+/** The drives of a node in a pool are `degraded` if some have failed, and `failed` if all have. */
+function driveActions(state: string | undefined): readonly ElementAction[] {
+  if (state === 'failed') return ['repairDrive'];
+  return state === 'degraded' ? ['failDrive', 'repairDrive'] : ['failDrive'];
+}
+
 /** Returns the items for an element, separated by spaces, as the `when` clauses in package.json expect them. */
 export function elementMenu(subject: MenuSubject, isSimulating: boolean): string {
   const { element, kind, state, findings, canForce, canRepair } = subject;
+  if (kind === 'drives') return driveActions(state).join(' ');
   const prefix = element.slice(0, element.indexOf(':'));
   const menu = prefix === 'resource' ? (resourceMenus[kind] ?? resource) : menus[prefix];
   // The drive or share of a path, and a device, have no declaration.

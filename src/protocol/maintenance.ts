@@ -65,7 +65,7 @@ export interface MaintenanceView {
   readonly verdict: PageVerdictView;
   /** What goes wrong beside what the verdict says; null if nothing does. */
   readonly obstacles: string | null;
-  /** What to do about an outage; null if the plan has none. */
+  /** What to do about an outage, or about volumes that a failed drive would stop; null if there is neither. */
   readonly advice: string | null;
   /** Whether a drain would find its memory with `moveFirst`. */
   readonly movesHelp: boolean;

@@ -15,7 +15,7 @@ import { type RunRecord, totalDuration } from './outages';
 import { replicaSubject } from './subjects';
 import { formOf, type Run, type Subject, subjectKey, type TraceEvent } from './trace';
 
-/** Returns the failovers of a run to a replica that may lack data. */
+/** Returns the failovers of a run to a replica that may lack data, and the rebuilds of volumes from outdated copies. */
 export function dataLossIn({ events }: Pick<Run, 'events'>): readonly TraceEvent[] {
   return events.filter(({ details }) => details?.may_lose_data === true);
 }
@@ -56,7 +56,9 @@ export function losesDataIn(cluster: Cluster, run: Run): (member: Member) => boo
 
 /** Returns the elements that can hold data, and that a run fails and does not repair. */
 export function unrepairedIn({ events }: Pick<Run, 'events'>): readonly (FailingElement & { readonly name: string })[] {
-  const actions = events.filter(({ action }) => action?.phrase.verb === 'fail' || action?.phrase.verb === 'repair');
+  const actions = events.filter((event) =>
+    kindsWithData.some((kind) => formOf(event) === `fail ${kind}` || formOf(event) === `repair ${kind}`),
+  );
   const last = new Map(actions.map((action) => [subjectKey(action.subject), action]));
   return [...last.values()].flatMap((action) => {
     const [kind, { name }] = [kindsWithData.find((own) => formOf(action) === `fail ${own}`), action.subject];
@@ -80,7 +82,7 @@ export function checkNoDataLoss(run: RunRecord, subject: Subject | undefined) {
     ? dataOwnersIn(cluster, allOutagesOf(run))(member)
     : distinct([...dataHoldersOf(cluster), ...allGroups(cluster)]);
   const [failovers, faults] = [dataLossIn({ events: log.all() }), unrepairedIn({ events: log.all() })];
-  const destroyed = new DestroyedData(cluster, faults, run.isOutdated);
+  const destroyed = new DestroyedData(cluster, faults, run.missingCopies);
   const stateOf = replicaStatesAfter(log.all());
   const problems: readonly (readonly [(owner: DataHolder) => boolean, (names: string) => string])[] = [
     [(owner) => destroyed.includes(owner), (names) => `nothing that is left in the cluster holds the data of ${names}`],

@@ -3,6 +3,7 @@
  * simulation.
  */
 import type { Place } from '../language/declaration';
+import { isDriveAction } from '../language/schema/actions';
 import { writeDuration } from '../language/schema/units';
 import type { ActionPhrase, AtStatement, ExpectStatement, ExpectTerm, SubjectPhrase } from '../language/tree';
 import type { Cluster } from '../model/cluster';
@@ -11,6 +12,7 @@ import type { Scenario } from '../model/elements';
 import { findGroup, guestOf, guestOfResource } from '../model/guest-clusters';
 import { labelOfKind } from '../model/kinds';
 import { linkOfSites, type SiteLink } from '../model/links';
+import { describeNodeWithoutPool, poolOfNode } from '../model/pool-copies';
 import { availabilityGroupOf } from '../model/replicas';
 import {
   adapterSubject,
@@ -149,12 +151,14 @@ function sitesIn(phrase: ActionPhrase): readonly (string | undefined)[] {
   return phrase.arguments.filter(({ slot }) => slot === 'SITE').map(({ words }) => words[0]?.text.toLowerCase());
 }
 
-/** Returns a message if an action names an adapter that its node does not have, or a link or replica that does not exist. */
+/** Returns a message if an action names an adapter or drive that its node does not have, or a link or replica that does not exist. */
 function unknownPart(cluster: Cluster, phrase: ActionPhrase): string | undefined {
   const [node, adapter] = [nameInSlot(phrase, 'NODE'), nameInSlot(phrase, 'ADAPTER')];
   const isOnKnownNode = adapter !== '' && declaredSubject(cluster, 'node', node) !== undefined;
   if (isOnKnownNode && !declaredSubject(cluster, 'adapter', adapterSubject(node, adapter).name))
     return `${node} has no adapter '${adapter}'.`;
+  const driveOwner = isDriveAction(phrase.form) ? cluster.nodes.get(node.toLowerCase()) : undefined;
+  if (driveOwner && !poolOfNode(cluster, driveOwner)) return describeNodeWithoutPool(driveOwner);
   const [site, otherSite] = sitesIn(phrase);
   if (site !== undefined && site === otherSite)
     return `A link is between two different sites, but '${nameInSlot(phrase, 'SITE')}' is named twice.`;

@@ -1,6 +1,7 @@
 /** The outages of a run: the periods in which a virtual machine, a role or another service was unavailable. */
 import type { Cluster } from '../model/cluster';
-import { isOtherRole, type VirtualMachine, type ClusterNode, type Disk } from '../model/elements';
+import { isOtherRole, type VirtualMachine } from '../model/elements';
+import type { MissingCopies } from '../model/needs/data';
 import { shouldRun } from '../model/owners';
 import type { EventLog } from './event-log';
 import { propertyIndex, type ClusterState } from './state';
@@ -23,8 +24,8 @@ export interface RunRecord {
   readonly initial: ClusterState;
   readonly stalls: readonly Stall[];
   readonly waits: WaitLog;
-  /** Whether a server of a pool lacks the newest data of a volume at the end. */
-  readonly isOutdated?: (node: ClusterNode, disk: Disk) => boolean;
+  /** At the end of the run. */
+  readonly missingCopies?: MissingCopies;
   readonly end_ms: number;
 }
 

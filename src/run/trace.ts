@@ -147,6 +147,9 @@ export interface TraceDetails {
   readonly owner?: string;
   readonly previous_owner?: string | null;
   readonly hosts?: readonly string[];
+  readonly volumes?: readonly string[];
+  /** The nodes in which the next failed drive can stop these volumes. */
+  readonly critical_nodes?: readonly string[];
   readonly trigger?: string;
   readonly candidates?: readonly Candidate[];
 }

@@ -43,6 +43,7 @@ import { record, recordRefusal, type Engine } from './state/engine';
 import type { DeviceElement } from './state/infrastructure';
 import { schedule } from './state/planning';
 import type { GroupRun, MachineRun, NodeRun, ResourceRun, WorkloadRun } from './state/records';
+import { failDrive, replaceDrive } from './storage/pool-drives';
 import { forceDiskFailover } from './storage/replicated-disks';
 
 /** An action that is being carried out, and its event. */
@@ -86,6 +87,8 @@ const actions: Readonly<Record<ActionId, readonly [Timing, Handler]>> = {
   'repair disk': ['fault', onFault('DISK', setDiskFault, false)],
   'fail storage': ['fault', onFault('STORAGE', setStorageFault, true)],
   'repair storage': ['fault', onFault('STORAGE', setStorageFault, false)],
+  'fail drive': ['fault', onNode(failDrive)],
+  'repair drive': ['fault', onNode(replaceDrive)],
   'disconnect storage': ['fault', onPath(true)],
   'connect storage': ['fault', onPath(false)],
   'fail witness': ['fault', ({ engine, cause }) => setWitnessFault(engine, true, cause)],

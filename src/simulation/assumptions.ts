@@ -266,6 +266,21 @@ export const assumptionRules = {
     text: 'While a node of a pool is down, its copies of the data become outdated. When the node returns, the pool repairs these copies. Until the repair is done, another failure can take volumes offline.',
     source: sources.poolMaintenance,
   },
+  'pool-drain': {
+    section: 'Storage',
+    text: 'From 2022 on, the drives of a drained node take no writes until you resume the node. The pool cannot use their copies during this time, and repairs them afterwards. The node keeps its vote in the pool.',
+    source: sources.poolMaintenance,
+  },
+  'failed-drives': {
+    section: 'Storage',
+    text: 'Failed drives are assumed to hold copies of the same data, which is the worst case. The pool rebuilds the data of a failed drive if its volumes are online and it has the space of a drive free. Otherwise the rebuild begins when you replace the drive.',
+    source: sources.volumeResiliency,
+  },
+  'rebuild-time': {
+    section: 'Storage',
+    text: 'A pool needs 4 hours to rebuild the data of a failed drive unless you set its rebuild_time. This is a guess: Microsoft publishes no figure.',
+    source: sources.volumeResiliency,
+  },
   'held-io': {
     section: 'Storage',
     text: 'A node that loses its last path to a storage holds I/O for the path_timeout. If a path returns in time or the I/O is redirected, there is no outage. Otherwise the outage counts from the loss of the path.',

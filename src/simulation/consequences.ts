@@ -10,6 +10,7 @@
  * - a network: `networkChanged` → `contactChanged` if it carries heartbeats; `leaveLostNetwork` for virtual machines
  * - a switch or adapter: `deviceChanged` → `networkChanged`; the last path to a storage → `storageChanged` after a timeout
  * - the source of a replicated disk: `storageChanged` → `followReplicas` lets the replica take over → `storageChanged`, `sourceChanged`
+ * - a drive of a pool: `followPools` → `storageChanged` if a volume stops
  * - the host of a file share: `reviewShareHosts` → `storageChanged`
  * - a domain controller: `reviewDomain` → `domainChanged`
  * - the witness: `storageChanged` → `reviewWitness` → `votesChanged`; pools follow with `witnessChanged`
@@ -76,7 +77,7 @@ import { checkDiskUsers, followNeededResources } from './resources/storage-loss'
 import { reviewStoragePaths } from './resources/storage-paths';
 import type { Engine, GuestRun } from './state/engine';
 import { noteContactChange, noteMembershipChange, type Consequences } from './state/planning';
-import { moveUngroupedDisks, planUngroupedDiskMoves, recordDisks } from './storage/disks';
+import { moveUngroupedDisks, planUngroupedDiskMoves, recordDisks, setUngroupedDisksOnline } from './storage/disks';
 import { reviewPool } from './storage/pools';
 import { reviewReplicatedDisks, updateSources } from './storage/replicated-disks';
 import { recordWaitOfGuest, recordWaitOfNlb, recordWaits, recordWaitsOfGroup } from './waits';
@@ -331,21 +332,21 @@ function retryWaitingGroups(engine: Engine): void {
 }
 
 /**
- * A node, a path or the witness has changed: pools of Storage Spaces Direct may have lost or regained their quorum, or
+ * A node, a drive, a path or the witness has changed: pools of Storage Spaces Direct may have lost or regained their quorum, or
  * data.
  */
 function followPools(engine: Engine): void {
   const { poolsChanged } = engine;
   if (poolsChanged === undefined) return;
   engine.poolsChanged = undefined;
-  // Pools are reviewed when the cluster forms again.
-  if (!engine.running) return;
   for (const pool of engine.structure.pools) {
     const event = reviewPool(engine, pool, poolsChanged);
     if (event === undefined) continue;
     const { pools, volumes } = engine.faults;
     const isLost = pools.has(pool.storage.key) || pool.volumes.some(({ disk }) => volumes.has(disk.key));
     consequences.storageChanged(engine, event, isLost);
+    // Nodes that join in the instant in which the cluster forms outdate the states that it has given to the volumes.
+    if (engine.formedAt === engine.now) setUngroupedDisksOnline(engine, true, event);
     if (!isLost) noteMembershipChange(engine, event);
   }
 }

@@ -18,6 +18,8 @@ export const timings = {
   shutDown: 30_000,
   /** Time that a node or server without `boot_time` is away when it restarts. */
   restart: 300_000,
+  /** Shortest restart of a node of a pool. Without it, a volume that needs the node would have no outage. */
+  shortestPoolRestart: 1000,
   /** Rate of a live migration for each Gb/s of its network. */
   liveRate: 100,
   /** Share of the memory that changes during a live migration and is copied again. */

@@ -1,6 +1,7 @@
 /** The main loop of a run, and its result. */
 import type { Cluster } from '../model/cluster';
-import type { ClusterNode, Disk } from '../model/elements';
+import type { ClusterNode } from '../model/elements';
+import type { MissingCopies } from '../model/needs/data';
 import { allOutagesOf } from '../run/applications';
 import type { RunInput, TimedAction } from '../run/input';
 import { checkExpectations } from '../run/outcome';
@@ -13,11 +14,11 @@ import { possibleInterventions, type Intervention } from './cluster/intervention
 import { nextMoveForMemory, type MoveForMemory } from './cluster/memory-moves';
 import { balancePeriodically } from './cluster/load-balancing';
 import { reactToTask } from './consequences';
+import { copiesMissingOnDrives, whyPoolRefusesDrain } from './questions/pools';
 import { timings } from './rules';
 import { startInSlices, startRun, type StartedRun } from './start/run';
 import type { Engine } from './state/engine';
 import type { Task } from './state/planning';
-import { copyKey } from './storage/pools';
 import { recordOutdatedWaits } from './waits';
 
 /** Checks whether only repetitions are pending that would have the same result. */
@@ -89,15 +90,18 @@ function endRun({ engine, initial, end }: StartedRun, input: RunInput, bounded: 
     .flatMap(({ repetition, time_ms }) => (repetition?.text === undefined ? [] : [{ time_ms, text: repetition.text }]))
     .toSorted((left, right) => left.time_ms - right.time_ms)
     .map(({ text }) => text);
-  const { outdatedCopies } = engine;
-  const isOutdated = (node: ClusterNode, disk: Disk): boolean => outdatedCopies.has(copyKey(node, { disk }));
+  const missingCopies: MissingCopies = (storage, disk, node) => {
+    const pool = engine.structure.pools.find((candidate) => candidate.storage === storage);
+    const volume = pool?.volumes.find((candidate) => candidate.disk.name === disk.name);
+    return pool && volume ? copiesMissingOnDrives(engine, pool, volume, node) : 0;
+  };
   const recorded = {
     cluster,
     log,
     initial,
     stalls: engine.infrastructure.stalls,
     waits: engine.waits,
-    isOutdated,
+    missingCopies,
     end_ms,
   };
   let final: ClusterState | undefined;
@@ -175,6 +179,13 @@ export class StepwiseRun {
   isBeingEmptied({ key }: ClusterNode): boolean {
     const node = this.#started.engine.nodes.get(key);
     return node !== undefined && (node.drain !== undefined || node.stopping);
+  }
+
+  /** Checks whether the pool of a node would refuse its drain now. */
+  poolRefusesDrain({ key }: ClusterNode): boolean {
+    const { engine } = this.#started;
+    const node = engine.nodes.get(key);
+    return node !== undefined && whyPoolRefusesDrain(engine, node) !== undefined;
   }
 
   isPoweredOff({ key }: ClusterNode): boolean {

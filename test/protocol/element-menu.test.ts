@@ -83,8 +83,8 @@ describe('the context menu of an element', () => {
   it('is the same for rows and shapes in the manifest', () => {
     const itemsOf = (menu: string): readonly string[] =>
       (contributes.menus[menu] ?? [])
-        // Scenarios and sections have no shapes.
-        .filter(({ command = '', group }) => group !== 'inline' && !/stepThrough|addTo/.test(command))
+        // Scenarios and sections have no shapes, and drives have no rows.
+        .filter(({ command = '', group }) => group !== 'inline' && !/stepThrough|addTo|Drive$/.test(command))
         .map(({ command = '', group, when }) => `${command} ${group} ${when.split('=~')[1] ?? ''}`);
     expect(itemsOf('webview/context')).toContain('hacluster.fail 1_simulate@1  /\\bfail\\b/');
     expect(itemsOf('webview/context')).toEqual(itemsOf('view/item/context'));

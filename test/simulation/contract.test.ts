@@ -10,6 +10,7 @@ import { cabledArray, guests, onShareOf } from '../support/needs';
 import { farmDesign, guestDesign } from './guests-support';
 import { converged, sql, stretched, threeRacks, twoPaths, virtualDomain } from './infrastructure-designs';
 import { headOf, inputOf, machineGroup, runOf, serviceGroup } from './support';
+import { twoWay } from './pool-design';
 
 const two = headOf({ nodes: 2 });
 const locate: Locate = ({ span }) => ({
@@ -292,6 +293,9 @@ describe('rules of our own', () => {
     ['replica-takeover', stretched, ['0s fail site North']],
     ['follows-volume', stretched, ['0s fail storage NorthSAN']],
     ['pool-racks', threeRacks, ['0s fail node A1', '0s fail node B1', '0s fail node C2']],
+    ['pool-drain', twoWay, ['0s drain node N2']],
+    ['failed-drives', twoWay, ['0s fail drive on node N2']],
+    ['rebuild-time', twoWay, ['0s fail drive on node N2']],
     ['service-restart', sql, ['0s isolate node DB2', '30s rejoin node DB2']],
     ['needs-domain', virtualDomain, ['0s crash virtual_machine DC']],
     ['witness-needs-domain', virtualDomain.replace('witness = Witness', 'witness = "cloud"'), ['0s fail node H1']],

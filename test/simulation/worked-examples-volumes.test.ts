@@ -192,14 +192,17 @@ describe('volumes of Storage Spaces Direct', () => {
     ]);
     const told = events.filter(({ subject }) => ['Pool', 'CSV'].includes(subject.name));
     expectEvents(told, [
+      '0s, degraded, critical_nodes HV-02',
       '26s, owner_changed, disk CSV, on HV-02',
       '600s, repairing: HV-01, which takes 30 min',
       '1200s, volumes_changed: cannot provide CSV without HV-02 and before HV-01 is repaired',
+      '1200s, repair_suspended, on HV-01',
       '1200s, disk CSV, to failed',
       '1800s, volumes_changed: can provide CSV again',
       '1800s, repairing: continues to repair the data on HV-01, which takes 20 min',
       '1800s, disk CSV, to online',
       '3000s, repaired: HV-01',
+      '3000s, healthy',
     ]);
   });
 });

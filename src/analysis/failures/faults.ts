@@ -9,7 +9,8 @@ import { mustSurvive } from '../../model/must-survive';
 import { failsWith, type FailingElement } from '../../model/needs/failures';
 import { providerKey, providersOfWitness } from '../../model/needs/storage';
 import { reaches } from '../../model/owners';
-import { isPool, neededInPool, volumeSurvives } from '../../model/pools';
+import { allCopies, lackingAtStart, volumeWorks, type LackingCopies } from '../../model/pool-copies';
+import { isPool, neededInPool } from '../../model/pools';
 import { quorumSetup } from '../../model/quorum';
 import { usableReplicaOf } from '../../model/replicas';
 import { siteOf } from '../../model/sites';
@@ -204,10 +205,11 @@ function failedDirectly(cluster: Cluster, faults: readonly Fault[]): FailedEleme
 function lostInPools(cluster: Cluster, { nodes, hasWitness }: FailedElements): readonly string[] {
   const isWitnessLeft = quorumSetup(cluster).witness !== undefined && !hasWitness;
   const isMissing = ({ key, values }: ClusterNode): boolean => values.state === 'down' || nodes.has(key);
+  const lacking: LackingCopies = (server) => (isMissing(server) ? allCopies : lackingAtStart(cluster)(server));
   return structureOf(cluster).pools.flatMap((pool) => {
     const left = pool.servers.filter((server) => !isMissing(server));
     const hasQuorum = left.length >= neededInPool(pool, isWitnessLeft);
-    const lost = pool.volumes.filter(({ resiliency }) => !hasQuorum || !volumeSurvives(resiliency, pool, isMissing));
+    const lost = pool.volumes.filter(({ resiliency }) => !hasQuorum || !volumeWorks(resiliency, pool, lacking));
     const disks = lost.map(({ disk }) => disk).filter((disk) => !usableReplicaOf(cluster, disk));
     return [...disks, ...(hasQuorum ? [] : [pool.storage])].map(providerKey);
   });

@@ -234,7 +234,7 @@ export class FailureSimulator {
     const lossOf = (service: Service): Loss => withParts(cluster, run, lossIn(run, service));
     const { actions } = run.input;
     const down = stopped.filter((service) => !unprotected.has(service));
-    const mayHaveReplicas = this.#mayHaveReplicas;
+    const mayLoseData = this.#mayHaveReplicas || actions.some(({ phrase }) => phrase.form === 'fail drive');
     let lost: readonly Loss[] | undefined;
     const [open, usual] = [leftOpen(untested, down), this.#runAtRest];
     let applications: Outcome['applications'] | undefined;
@@ -251,7 +251,7 @@ export class FailureSimulator {
       },
       unprotected: [...unprotected],
       get dataAtRisk() {
-        return (dataAtRisk ??= mayHaveReplicas ? distinct(dataLossIn(run).map(({ subject }) => subject.name)) : []);
+        return (dataAtRisk ??= mayLoseData ? distinct(dataLossIn(run).map(({ subject }) => subject.name)) : []);
       },
       get losingData() {
         return (losingData ??= this.dataAtRisk.length > 0 ? servicesLosingData(cluster, run) : []);

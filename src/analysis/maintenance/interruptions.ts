@@ -108,6 +108,8 @@ function takeoversIn(cluster: Cluster, { events }: Run, steps: readonly HostUpda
     });
 }
 
+const healthCodes: readonly TraceEvent['code'][] = ['degraded', 'healthy'];
+
 /** Returns the periods in which the cluster is stopped, or Cluster Shared Volumes or disks of a pool have failed and no replica takes over. */
 export function breakdownsIn(cluster: Cluster, run: Run, steps: readonly HostUpdate[]): readonly Breakdown[] {
   const all: (Breakdown & { to_ms: number })[] = [];
@@ -124,7 +126,7 @@ export function breakdownsIn(cluster: Cluster, run: Run, steps: readonly HostUpd
   for (const event of run.events) {
     const { kind, subject, to } = event;
     if (kind === 'quorum' && subject.kind === 'cluster' && to !== undefined) note('quorum', to === 'stopped', event);
-    if (kind === 'storage' && event.node === undefined) ofPool = event;
+    if (kind === 'storage' && event.node === undefined && !healthCodes.includes(event.code)) ofPool = event;
     for (const { subject: changed, property, after } of event.changes) {
       const key = changed.kind === 'disk' && property === 'state' ? changed.name.toLowerCase() : '';
       if (!shared.has(key) || (after !== 'failed' && after !== 'online')) continue;

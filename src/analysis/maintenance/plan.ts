@@ -16,6 +16,7 @@ import type { Loss } from '../failures/losses';
 import { FailureSimulator, stateAtStart } from '../failures/simulator';
 import { placementSnapshot, type PlacementSnapshot } from '../placement/snapshot';
 import type { Progress } from '../progress';
+import { driveRiskOf, type DriveRisk } from './drive-failure';
 import {
   breakdownsIn,
   interruptionsIn,
@@ -28,7 +29,15 @@ import { missingMb, proposeMoves } from './memory-moves';
 import { missedRtosIn, type MissedRto } from './missed-targets';
 import { savePeriodsIn, saveTimeBetween, type SaveTime } from './save-time';
 import { SecondFailures, type StepRisks } from './second-failure';
-import { bringHostBack, machineNames, takeHostDown, type DrainedHost, type HostUpdate } from './update-host';
+import {
+  bringHostBack,
+  machineNames,
+  takeHostDown,
+  tryRefusedDrain,
+  type DrainedHost,
+  type HostUpdate,
+  type RefusedDrain,
+} from './update-host';
 
 export interface MaintenanceRequest {
   /** Names of the hosts in their order; undefined: the suggested order. */
@@ -52,13 +61,14 @@ interface MemoryShortage {
 
 export interface MaintenanceStep extends HostUpdate, StepRisks {
   readonly shortage: MemoryShortage | undefined;
+  readonly driveRisk: DriveRisk | undefined;
   /** What is saved and restored until the host is off, and after it is resumed. */
   readonly savingInDrain: SaveTime | undefined;
   readonly savingInReturn: SaveTime | undefined;
 }
 
 export interface Maintenance {
-  /** Whether the run keeps quorum and pools, and no service has to wait for a host or stays down. */
+  /** Whether the run keeps quorum and pools, no drain is refused, and no service has to wait for a host or stays down. */
   readonly isPossible: boolean;
   /**
    * The source of the order: the request, the replicas of availability groups, the number of high-priority groups, or the
@@ -72,6 +82,8 @@ export interface Maintenance {
   /** These do not make a plan impossible: an announced outage may be longer than the RTO. */
   readonly missedRtos: readonly MissedRto[];
   readonly breakdowns: readonly Breakdown[];
+  /** These hosts stay up with their roles, and have no step. */
+  readonly refusedDrains: readonly RefusedDrain[];
   /** Services that are down even without any maintenance. */
   readonly downAtRest: readonly Loss[];
   /** Groups that are on another host at the end than at the start. */
@@ -236,9 +248,15 @@ export function* planMaintenance(
   const total = 2 * hosts.length;
 
   const updates: (HostUpdate & Pick<MaintenanceStep, 'shortage'>)[] = [];
+  const refusedDrains: RefusedDrain[] = [];
   let running = new StepwiseRun(cluster);
   for (const host of hosts) {
     yield { done: updates.length, total };
+    const refused = tryRefusedDrain(running, host);
+    if (refused) {
+      refusedDrains.push(refused);
+      continue;
+    }
     const { run: continued, drained, shortage } = takeDownGently(cluster, running, host, moveFirst);
     running = continued;
     updates.push({ ...bringHostBack(cluster, running, host, drained, update_ms), shortage });
@@ -258,6 +276,7 @@ export function* planMaintenance(
     steps.push({
       ...update,
       ...risks,
+      driveRisk: driveRiskOf(cluster, run, update),
       savingInDrain: saveTimeBetween(saves, update.from_ms, update.drained_ms),
       savingInReturn: saveTimeBetween(saves, update.resumed_ms, update.returned_ms),
     });
@@ -265,7 +284,8 @@ export function* planMaintenance(
 
   const outageOf = outageLengthsIn(cluster, run, undefined);
   const downAtRest = simulator.atRest.lost;
-  const hasObstacle = breakdowns.length + downAtRest.length > 0 || run.bounded || interrupted.some(preventsPlan);
+  const hasObstacle =
+    breakdowns.length + refusedDrains.length + downAtRest.length > 0 || run.bounded || interrupted.some(preventsPlan);
   return {
     isPossible: !hasObstacle && steps.every(({ stuck, stuckRoles }) => stuck.length + stuckRoles.length === 0),
     orderedBy,
@@ -279,6 +299,7 @@ export function* planMaintenance(
     interrupted,
     missedRtos: missedRtosIn(cluster, run, simulator.atRest.run),
     breakdowns,
+    refusedDrains,
     downAtRest,
     displaced: displacedIn(cluster, start, run).filter(
       ({ group }) => !downAtRest.some(({ service }) => service.group?.name === group),

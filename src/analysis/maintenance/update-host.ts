@@ -243,6 +243,19 @@ function drain(cluster: Cluster, run: StepwiseRun, host: ClusterNode, own: reado
   return movedFirst;
 }
 
+/** A drain that the pool of the host refuses, and the text of the event that says why. */
+export interface RefusedDrain {
+  readonly host: string;
+  readonly text: string;
+}
+
+/** Orders the drain of a host only if its pool refuses that, so that the run shows the refusal. */
+export function tryRefusedDrain(run: StepwiseRun, host: ClusterNode): RefusedDrain | undefined {
+  if (!run.poolRefusesDrain(host)) return undefined;
+  perform(run, [`drain node ${writeName(host.name)}`]);
+  return { host: host.name, text: run.events.findLast(({ code }) => code === 'refused')?.text ?? '' };
+}
+
 /** The state of a host when it is off. */
 export type DrainedHost = Omit<
   HostUpdate,

@@ -1,4 +1,5 @@
 /** What has to be repaired when no step of an administrator helps, and which forced steps then need a way back. */
+import { isDriveAction } from '../../language/schema/actions';
 import type { Cluster } from '../../model/cluster';
 import type { TimedAction } from '../../run/input';
 import type { Run } from '../../run/trace';
@@ -36,13 +37,15 @@ export function keyOfAction({ phrase }: TimedAction): string {
 
 /** Returns the failures of a run that no later action undoes, in the order of their times. */
 export function failuresInEffect({ input }: Run): readonly TimedAction[] {
-  const open = new Map<string, TimedAction>();
+  const open = new Map<string, readonly TimedAction[]>();
   for (const action of input.actions.toSorted((one, other) => one.time_ms - other.time_ms)) {
     const repair = repairOf(action, 0);
-    if (repair) open.set(keyOfAction(repair), action);
-    else open.delete(keyOfAction(action));
+    const key = keyOfAction(repair ?? action);
+    // Several drives of a node can fail, and each needs its own repair.
+    const earlier = isDriveAction(action.phrase.form) ? (open.get(key) ?? []) : [];
+    open.set(key, repair ? [...earlier, action] : earlier.slice(1));
   }
-  return [...open.values()];
+  return [...open.values()].flat().sort((left, right) => left.time_ms - right.time_ms);
 }
 
 /** Maximum number of failures whose repair is simulated one by one. */

@@ -3,6 +3,7 @@
  * command and report shows this result and adds no judgement of its own.
  */
 
+import { isDriveAction } from '../../language/schema/actions';
 import type { Cluster } from '../../model/cluster';
 import { faultKinds } from '../../model/kinds';
 import { applicationsOffByDesign, memberOutagesIn } from '../../run/applications';
@@ -133,6 +134,7 @@ function cablingLostIn(cluster: Cluster, state: ClusterState): readonly Fault[] 
 
 /** Returns the element that an action is about. A node that is disconnected from a storage or network loses that. */
 function elementOf({ action, subject }: TraceEvent): Fault | undefined {
+  if (action && isDriveAction(action.phrase.form)) return undefined;
   const far =
     action?.phrase.verb === 'disconnect' || action?.phrase.verb === 'connect'
       ? action.phrase.arguments.at(-1)

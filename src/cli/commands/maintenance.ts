@@ -26,7 +26,7 @@ function moveReport({ machine, to, mode, ms }: MaintenanceMove): object {
 }
 
 function stepReport(step: MaintenanceStep): object {
-  const { host, from_ms, drained_ms, resumed_ms, returned_ms, to_ms, risk } = step;
+  const { host, from_ms, drained_ms, resumed_ms, returned_ms, to_ms, risk, driveRisk } = step;
   return {
     host,
     from_ms,
@@ -44,6 +44,7 @@ function stepReport(step: MaintenanceStep): object {
     moved_first: step.memoryMoves.map(({ group, from, to }) => ({ group: group.name, from: from.name, to: to.name })),
     reserve: risk === undefined,
     risk: risk ? riskJson(risk) : null,
+    ...(driveRisk && { drive_risk: { volumes: driveRisk.volumes, hosts: driveRisk.nodes } }),
   };
 }
 
@@ -75,6 +76,7 @@ function report(plan: Maintenance): object {
       target_ms: rto_ms,
     })),
     breakdowns: breakdowns.map((one) => ({ ...one, to_ms: one.to_ms === Infinity ? null : one.to_ms })),
+    ...(plan.refusedDrains.length > 0 && { refused_drains: plan.refusedDrains }),
     displaced,
     without_reserve_ms: timeWithoutReserve(plan),
     possible: isPossible,

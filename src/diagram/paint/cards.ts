@@ -70,6 +70,8 @@ function boxOf(card: PlacedCard): BoxLook {
   const state = stateLook(card.state);
   if (isInverted(card)) return { ...box, fill: card.style === 'tag' ? 'failed' : 'muted', line: undefined };
   if (card.effect) return boxWithEffect(box, card.effect, card.style);
+  // The volumes in a degraded pool have the color.
+  if (card.style === 'frame' && card.state === 'degraded') return box;
   const isBox = (box.line ?? box.fill) !== undefined;
   if (state?.tint && isBox && (card.style !== 'outline' || state.glyph === 'failed'))
     return { ...box, fill: box.fill && state.tint, line: state.role };

@@ -36,6 +36,7 @@ const icons: Readonly<Record<ShapeKind, readonly Stroke[]>> = {
     path('M6.5 1.5V4M9.5 1.5V4M6.5 12v2.5M9.5 12v2.5M1.5 6.5H4M1.5 9.5H4M12 6.5h2.5M12 9.5h2.5'),
   ],
   storage: [rect(2, 1.5, 12, 13, 1), path('M2 5.8h12M2 10.1h12M4.5 3.7h.01M4.5 8h.01M4.5 12.3h.01')],
+  drives: [rect(1.5, 3, 3, 10, 1), rect(6.5, 3, 3, 10, 1), rect(11.5, 3, 3, 10, 1)],
   disk: [platterTop, platterSide, path('M2.5 8c0 1.2 2.5 2.2 5.5 2.2s5.5-1 5.5-2.2')],
   passthrough: [platterTop, platterSide, path('M5 9h6M9 7l2 2-2 2')],
   volume: [path('M1.5 9.5l2-6h9l2 6v3a1 1 0 0 1-1 1h-11a1 1 0 0 1-1-1zM1.5 9.5h13M11.5 11.5h.01')],

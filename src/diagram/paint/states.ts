@@ -35,6 +35,7 @@ const states: Readonly<Record<ShownState, readonly [glyph: GlyphName, word: stri
   primary: ['online', 'primary'],
   secondary: ['online', 'secondary'],
   outdated: ['partial', 'outdated'],
+  degraded: ['partial', 'degraded'],
   no_link: ['failed', 'no link'],
   unreachable: ['failed', 'unreachable'],
   no_storage: ['failed', 'no storage'],

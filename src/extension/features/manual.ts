@@ -23,6 +23,7 @@ const manual = [
     detail: 'Failure tolerance, availability, moves, capacity and maintenance',
     page: 'planning.md',
   },
+  { label: 'Storage Spaces Direct', detail: 'Resiliency, failed drives, drains and space', page: 'pools.md' },
   { label: 'Two sites', detail: 'Recovery from a lost site, and the runbook', page: 'sites.md' },
   { label: 'Report', detail: 'The design document for your customer', page: 'report.md' },
   { label: 'Import', detail: 'From an inventory or a real cluster to a design', page: 'import.md' },

@@ -144,7 +144,8 @@ function hostCommands(cluster: Cluster, plan: Maintenance, step: MaintenanceStep
 }
 
 /** Says that a plan is not possible, without a period. Other plans than the simulated one may avoid the outage. */
-export function outageHeadline({ isCutOff }: Maintenance): string {
+export function outageHeadline({ isCutOff, refusedDrains }: Maintenance): string {
+  if (refusedDrains.length > 0) return 'This plan cannot be carried out';
   return `This plan ${isCutOff ? 'may have' : 'has'} an outage`;
 }
 

@@ -50,7 +50,7 @@ const forms = [
   {
     id: 'drain node',
     pattern: 'drain node NODE',
-    doc: 'The node is paused, and its roles are moved away.',
+    doc: 'The node is paused, and its roles are moved away. This is refused while its Storage Spaces Direct pool lacks another node or a drive.',
     since: '2012',
   },
   { id: 'isolate node', pattern: 'isolate node NODE', doc: 'The node loses all cluster networks.' },
@@ -59,6 +59,18 @@ const forms = [
   { id: 'repair disk', pattern: 'repair disk DISK', doc: 'The disk is repaired.' },
   { id: 'fail storage', pattern: 'fail storage STORAGE', doc: 'The storage fails, with all its disks.' },
   { id: 'repair storage', pattern: 'repair storage STORAGE', doc: 'The storage is repaired.' },
+  {
+    id: 'fail drive',
+    pattern: 'fail drive on node NODE',
+    doc: 'One more capacity drive of the node fails. The node must be in a Storage Spaces Direct pool.',
+    since: '2016',
+  },
+  {
+    id: 'repair drive',
+    pattern: 'repair drive on node NODE',
+    doc: 'One failed drive of the node is replaced.',
+    since: '2016',
+  },
   { id: 'fail network', pattern: 'fail network NETWORK', doc: 'The network fails.' },
   { id: 'repair network', pattern: 'repair network NETWORK', doc: 'The network is repaired.' },
   { id: 'fail switch', pattern: 'fail switch SWITCH', doc: 'The switch fails.' },
@@ -196,6 +208,11 @@ export const actionForms: readonly ActionForm[] = forms;
 
 /** The id of an action. A table with this key must have a row for each action. */
 export type ActionId = (typeof forms)[number]['id'];
+
+/** Checks whether an action is about a drive of the node that it names, and not about the node itself. */
+export function isDriveAction(id: string): boolean {
+  return id === 'fail drive' || id === 'repair drive';
+}
 
 /** Returns all wordings of a pattern, with and without its optional parts, as keywords and upper-case names. */
 export function wordingsOf(pattern: string): readonly (readonly string[])[] {

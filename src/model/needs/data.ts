@@ -5,7 +5,8 @@ import type { Cluster } from '../cluster';
 import type { DataHolder } from '../copies';
 import type { ClusterNode, Disk, Replica, Server, Storage } from '../elements';
 import { reaches, startingNode } from '../owners';
-import { defaultResiliency, isPool, serversOf, volumeSurvives } from '../pools';
+import { allCopies, volumeWorks, type LackingCopies } from '../pool-copies';
+import { defaultResiliency, isPool, serversOf } from '../pools';
 import { availabilityGroupOf, storagesOf, usableReplicaOf } from '../replicas';
 import { siteOf } from '../sites';
 import { withShareHosts, holdsData, dataPlacesOf } from './data-places';
@@ -17,6 +18,9 @@ export const kindsWithData = ['node', 'disk', 'storage', 'server', 'rack', 'site
 
 /** Returns the state of a replica of a disk or availability group at the end of a run; undefined if it never changed. */
 export type ChangedReplicaState = (replicated: string, location: string) => string | undefined;
+
+/** Returns how many copies of the newest data of a volume can be missing on the drives of a node of a pool. */
+export type MissingCopies = (pool: Storage, disk: Disk, node: ClusterNode) => number;
 
 interface ReplicaPlace {
   readonly key: string;
@@ -55,11 +59,10 @@ export class DestroyedData {
   /** Those among them that are lost with a site or rack. */
   readonly #inLocation: ReadonlySet<unknown>;
 
-  /** `isOutdated`: whether a server of a pool lacks the newest data of a volume. */
   constructor(
     readonly cluster: Cluster,
     readonly faults: readonly FailingElement[],
-    readonly isOutdated: (node: ClusterNode, disk: Disk) => boolean = () => false,
+    readonly missingCopies: MissingCopies = () => 0,
   ) {
     const locations = faults.filter(({ kind }) => kind === 'site' || kind === 'rack');
     this.#inLocation = new Set(locations.flatMap((fault) => failsWith(cluster, fault).devices));
@@ -147,9 +150,11 @@ export class DestroyedData {
     if (failed.has(place)) return true;
     if (place.kind === 'storage' && isPool(place)) {
       const pool = serversOf(cluster, place);
-      const lacksData = (node: ClusterNode): boolean =>
-        failed.has(node) || (disk !== undefined && this.isOutdated(node, disk));
-      return !volumeSurvives(disk?.values.resiliency ?? defaultResiliency(pool), pool, lacksData);
+      const lacking: LackingCopies = (node) => {
+        if (failed.has(node)) return allCopies;
+        return disk ? this.missingCopies(place, disk, node) : 0;
+      };
+      return !volumeWorks(disk?.values.resiliency ?? defaultResiliency(pool), pool, lacking);
     }
     const site = siteOf(cluster, place);
     const mayBeInside = ({ kind, key }: FailingElement): boolean =>

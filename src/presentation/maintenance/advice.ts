@@ -1,7 +1,10 @@
 /** What to do about a maintenance plan that has an outage. */
+import type { DriveRisk } from '../../analysis/maintenance/drive-failure';
 import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
 import { outageHeadline } from '../../interchange/export/checklist';
 import { formatMemory } from '../../model/memory';
+import { formatCriticalNodes } from '../../model/pool-copies';
+import { distinct } from '../../util/arrays';
 import { formatSome } from '../../util/text';
 import { describeObstacles } from './sentences';
 
@@ -35,7 +38,8 @@ function describeShortage(
 }
 
 /** Returns the ways out of an outage, as sentences without a period; none for a possible plan. */
-export function describeAdvice({ isPossible, steps, breakdowns, downAtRest }: Maintenance): readonly string[] {
+export function describeAdvice(plan: Maintenance): readonly string[] {
+  const { isPossible, steps, breakdowns, refusedDrains, downAtRest } = plan;
   if (isPossible) return [];
   const breaks = (kind: string): boolean => breakdowns.some((one) => one.kind === kind);
   // A breakdown keeps everything from moving.
@@ -45,12 +49,29 @@ export function describeAdvice({ isPossible, steps, breakdowns, downAtRest }: Ma
   );
   const advice = [
     downAtRest.length > 0 && 'First correct what does not run without maintenance',
+    refusedDrains.length > 0 && 'First start or resume all nodes of the pool, and wait until their data is repaired',
     breaks('quorum') && 'To keep quorum, the other nodes need a majority: check the witness and the votes',
     breaks('storage') && 'Shared storage has to work without any one node: check its paths, copies and replicas',
     ...memoryAdvice(steps),
     staying.length > 0 && `Announce the outage of ${formatSome([...new Set(staying)])}`,
   ].filter((one) => typeof one === 'string');
   return advice.length > 0 ? advice : ['Simulate the plan to see where the outage begins, or try another order'];
+}
+
+/** Says which volumes one failed drive would stop during the maintenance of a node, without a period. */
+export function describeDriveRisk({ volumes, nodes }: DriveRisk): string {
+  return `One failed drive in ${formatCriticalNodes(nodes)} can stop ${formatSome(volumes)} meanwhile`;
+}
+
+/** Names the resiliency that survives a failed drive during maintenance; undefined if no volume needs it. */
+export function describeResiliencyAdvice({ steps }: Maintenance): string | undefined {
+  const risks = steps.flatMap(({ driveRisk }) => driveRisk ?? []);
+  if (risks.length === 0) return undefined;
+  const volumes = formatSome(distinct(risks.flatMap((risk) => risk.volumes)));
+  const resiliency = risks.every(({ poolSize }) => poolSize === 2)
+    ? 'nested resiliency (nested_two_way_mirror, from Windows Server 2019 on)'
+    : 'at least three copies';
+  return `To survive a failed drive during maintenance, create ${volumes} with ${resiliency}. That takes more space.`;
 }
 
 /** Returns why a plan has an outage, and what to do, as sentences without a period. */

@@ -7,7 +7,7 @@ import { maintenanceSettingsOf } from '../../model/maintenance';
 import type { PageVerdictView } from '../../protocol/interchange';
 import type { MaintenanceStepView, MaintenanceView, NameList } from '../../protocol/maintenance';
 import { countOf, paragraph } from '../../util/text';
-import { describeAdvice } from './advice';
+import { describeAdvice, describeDriveRisk, describeResiliencyAdvice } from './advice';
 import { afterApplications, formatMissedRtos } from './applications';
 import {
   catchUpLabel,
@@ -64,11 +64,14 @@ function returningRoles({ profile }: Cluster, step: MaintenanceStep): string {
   return others.length === 0 ? 'the same roles' : 'what was drained or is off';
 }
 
-function riskOf({ breakdowns }: Maintenance, { host, to_ms, risk }: MaintenanceStep): MaintenanceStepView['risk'] {
+function riskOf(
+  { breakdowns }: Maintenance,
+  { host, to_ms, risk, driveRisk }: MaintenanceStep,
+): MaintenanceStepView['risk'] {
   const broken = breakdowns.filter((one) => one.host === host).map(({ text }) => `${text}.`);
   if (broken.length > 0) return { until_ms: to_ms, text: paragraph(...broken) };
-  if (!risk) return null;
-  return { until_ms: risk.until_ms, text: `${describeRisk(risk, 'VM')}.` };
+  const text = paragraph(risk && `${describeRisk(risk, 'VM')}.`, driveRisk && `${describeDriveRisk(driveRisk)}.`);
+  return text === '' ? null : { until_ms: risk && !driveRisk ? risk.until_ms : to_ms, text };
 }
 
 function stepView(cluster: Cluster, plan: Maintenance, start: string, step: MaintenanceStep): MaintenanceStepView {
@@ -155,7 +158,7 @@ export function maintenanceView(cluster: Cluster, plan: Maintenance): Maintenanc
     part: 'maintenance',
     verdict: maintenanceVerdict(plan, start),
     obstacles: obstacles.length > 0 ? `${obstacles.join('. ')}.` : null,
-    advice: plan.isPossible ? null : `${describeAdvice(plan).join('. ')}.`,
+    advice: paragraph(...describeAdvice(plan).map((advice) => `${advice}.`), describeResiliencyAdvice(plan)) || null,
     movesHelp: steps.some(({ shortage }) => shortage?.movesHelp),
     displaced: describeDisplaced(plan) ?? null,
     catchUp: catchUpLabel(cluster, 'repair'),

@@ -45,6 +45,7 @@ function about(names: readonly string[], one: string, many: string): readonly st
 export function describeObstacles({
   downAtRest,
   breakdowns,
+  refusedDrains,
   interrupted,
   steps,
   isCutOff,
@@ -68,6 +69,12 @@ export function describeObstacles({
       [...atRest].map(({ name }) => name),
       'does not run even without maintenance',
       'do not run even without maintenance',
+    ),
+    ...refusedDrains.slice(0, 1).map(({ text }) => text),
+    ...about(
+      refusedDrains.slice(1).map(({ host }) => host),
+      'cannot be drained either',
+      'cannot be drained either',
     ),
     ...broken,
     ...about(
@@ -358,8 +365,8 @@ export function describeDisplaced({ displaced, isBalanced, steps }: Maintenance)
 }
 
 /** Says which nodes are not in a plan, and why; undefined if all are. */
-export function describeLeftOut({ nodes }: Cluster, { steps }: Maintenance): string | undefined {
-  const left = nodes.all.filter(({ name }) => !steps.some(({ host }) => host === name));
+export function describeLeftOut({ nodes }: Cluster, { steps, refusedDrains }: Maintenance): string | undefined {
+  const left = nodes.all.filter(({ name }) => ![...steps, ...refusedDrains].some(({ host }) => host === name));
   if (left.length === 0) return undefined;
   const away = left
     .filter(({ values }) => values.state !== 'up')

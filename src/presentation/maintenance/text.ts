@@ -17,7 +17,7 @@ import {
   type Part,
   type Printout,
 } from '../printout';
-import { describeAdvice } from './advice';
+import { describeAdvice, describeResiliencyAdvice } from './advice';
 import { afterApplications, formatMissedRtos } from './applications';
 import { stateOfPossiblePlan } from './plan';
 import {
@@ -96,7 +96,7 @@ export function stepLines({ breakdowns }: Maintenance, step: MaintenanceStep): r
 }
 
 /** Names the steps in which a second failure keeps roles down, and describes the worst. */
-export function riskLines({ steps, breakdowns }: Maintenance): readonly string[] {
+function secondFailureLines({ steps, breakdowns }: Maintenance): readonly string[] {
   const risks = steps
     .filter(({ host }) => !breakdowns.some((one) => one.host === host))
     .flatMap(({ host, risk, repairRisk }) =>
@@ -109,6 +109,15 @@ export function riskLines({ steps, breakdowns }: Maintenance): readonly string[]
     `A second failure can keep roles down during the maintenance of ${formatSome(distinct(risks.map(({ host }) => host)))}.`,
     `  Worst case, for ${worst.host}: ${describeRisk({ ...worst.risk, needsWitness }, 'virtual machine')}.`,
   ];
+}
+
+/** Says what must not fail during a plan: a second node, or a drive. */
+export function riskLines(plan: Maintenance): readonly string[] {
+  const exposed = plan.steps.filter(({ driveRisk }) => driveRisk);
+  const volumes = formatSome(distinct(exposed.flatMap(({ driveRisk }) => driveRisk?.volumes ?? [])));
+  const hosts = formatSome(exposed.map(({ host }) => host));
+  const ofDrives = `One failed drive in another node can stop ${volumes} during the maintenance of ${hosts}.`;
+  return [...secondFailureLines(plan), ...(exposed.length > 0 ? [ofDrives] : [])];
 }
 
 function headingOf({ staysDown, isPartial }: PlannedOutage): string {
@@ -166,6 +175,7 @@ export function maintenanceText(cluster: Cluster, plan: Maintenance): Printout {
     plan.steps.some(({ returned_ms, to_ms }) => to_ms > returned_ms) &&
       `The next node must wait for the ${catchUpLabel(cluster, 'storage repair')}.`,
     ...riskLines(plan),
+    describeResiliencyAdvice(plan),
     ...groupInterruptions(cluster, plan).flatMap(interruptedLines),
     describeDisplaced(plan),
     describeLeftOut(cluster, plan),

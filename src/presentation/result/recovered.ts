@@ -14,7 +14,7 @@ import { endState, type ClusterState } from '../../run/state';
 import { replicaSubject } from '../../run/subjects';
 import { causesOf, formOf, type Run, type TraceEvent } from '../../run/trace';
 import { distinct, groupBy } from '../../util/arrays';
-import { formatList, formatSome } from '../../util/text';
+import { formatList, formatSome, paragraph } from '../../util/text';
 import { formatBehind } from '../recovery/recovery';
 
 /** Checks whether the steps are only forced failovers while nothing was down, such as the way back to a repaired site. */
@@ -50,8 +50,17 @@ export function describeSteps(run: Run, steps: readonly TraceEvent[]): string {
   return `An administrator ${done}${isForcedWithoutOutage(run, steps) ? ' while nothing was down' : ''}.`;
 }
 
-/** Says how much some failovers can lose: `Sales was forced to fail over to a replica that was up to 45 s behind.` */
+/** Says how much some failovers or rebuilds can lose: `Sales was forced to fail over to a replica that was up to 45 s behind.` */
 export function describeLosses(cluster: Cluster, run: Run, losses: readonly TraceEvent[], isForced: boolean): string {
+  const rebuilds = losses.filter(({ code }) => code === 'rebuilt');
+  const failovers = losses.filter(({ code }) => code !== 'rebuilt');
+  return paragraph(
+    failovers.length > 0 && describeFailovers(cluster, run, failovers, isForced),
+    ...rebuilds.map(({ text }) => `${text}.`),
+  );
+}
+
+function describeFailovers(cluster: Cluster, run: Run, losses: readonly TraceEvent[], isForced: boolean): string {
   const names = distinct(losses.map(({ subject }) => subject.name));
   const verb = isForced ? `${names.length === 1 ? 'was' : 'were'} forced to fail` : 'failed';
   const isUnknown = losses.some(({ details }) => details?.outdated && !details.without_contact_ms);

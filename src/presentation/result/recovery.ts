@@ -35,6 +35,7 @@ function formatBroken({ phrase: { form, arguments: slots } }: TimedAction): stri
   const [verb, kind = ''] = form.split(' ');
   if (form === 'fail witness') return 'the witness';
   if (form === 'fail adapter') return `adapter ${one} of ${other}`;
+  if (form === 'fail drive') return `a drive of ${one}`;
   if (form === 'isolate node') return `the networks of ${one}`;
   if (form === 'disconnect site') return `the link between ${one} and ${other}`;
   if (verb === 'disconnect' || verb === 'partition') return `the connection between ${one} and ${other}`;

@@ -28,6 +28,8 @@ export const actionVerbs: Readonly<Record<string, readonly [words: string, state
 };
 
 export function verbOf({ action }: TraceEvent): (typeof actionVerbs)[string] | undefined {
+  if (action?.phrase.form === 'fail drive') return ['loses a drive', 'failed'];
+  if (action?.phrase.form === 'repair drive') return ['gets a new drive', 'pending'];
   if (action?.phrase.form === 'fail resource on node')
     return [`fails on ${nameInSlot(action.phrase, 'NODE')}`, 'failed'];
   if (action?.phrase.form === 'fail resource')

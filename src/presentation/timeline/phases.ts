@@ -13,7 +13,8 @@ import { memoize } from '../../util/memoize';
 
 /** In the order in which they follow an action. */
 const kinds = ['action', 'detected', 'waits', 'moves', 'outcome'] as const;
-export type PhaseKind = (typeof kinds)[number];
+/** `repairs`: a pool rebuilds a drive or repairs the data on a node. That can end in any of the other phases. */
+export type PhaseKind = (typeof kinds)[number] | 'repairs';
 
 /** A range of events, by their ids. */
 export interface Phase {
@@ -79,7 +80,7 @@ const detectionRules: ReadonlySet<unknown> = new Set<RuleId>([
 ]);
 
 /** Returns the earliest phase that an event can belong to. */
-function earliestKind(event: TraceEvent, previous: TraceEvent | undefined, action_ms: number): PhaseKind {
+function earliestKind(event: TraceEvent, previous: TraceEvent | undefined, action_ms: number): (typeof kinds)[number] {
   const { kind, to, time_ms } = event;
   if (kind === 'placement' || to === 'online_pending' || isOwnerChange(event)) return 'moves';
   if (time_ms <= action_ms) return 'action';
@@ -146,6 +147,25 @@ function phasesOfEpisode(run: Run, episode: Range): readonly Phase[] {
   return phases.length > 0 ? phases : [{ kind: 'action', ...episode, stop: episode.last, episode }];
 }
 
+function isEndOfRepair({ kind, code }: TraceEvent): boolean {
+  return kind === 'storage' && (code === 'rebuilt' || code === 'repaired');
+}
+
+/** Gives each rebuild or repair of a pool that ends in a phase a phase of its own, with the events of its last instant. */
+function splitAtRepairs(events: readonly TraceEvent[], phase: Phase): readonly Phase[] {
+  const { first, last, stop } = phase;
+  const own = events.slice(first - 1, last);
+  const end = own.find((event) => isEndOfRepair(event) && event.time_ms > (events[event.id - 2]?.time_ms ?? 0));
+  if (!end || end.id === events.length) return [phase];
+  const next = own.find(({ id, kind, time_ms }) => id > end.id && (kind !== 'storage' || time_ms > end.time_ms));
+  // The last event of the run is left for its result.
+  const repairEnd = Math.min(next ? next.id - 1 : last, events.length - 1);
+  const before = end.id > first ? [{ ...phase, last: end.id - 1, stop: Math.min(stop, end.id - 1) }] : [];
+  const repair: Phase = { ...phase, kind: 'repairs', first: end.id, last: repairEnd, stop: repairEnd };
+  const after = { ...phase, first: repairEnd + 1, stop: stop > repairEnd ? stop : last };
+  return [...before, repair, ...(repairEnd < last ? splitAtRepairs(events, after) : [])];
+}
+
 /** Adds the earliest phases of detection and waiting to the phase before them, until few enough are left. */
 function folded(phases: readonly Phase[]): readonly Phase[] {
   const kept: Phase[] = [];
@@ -153,7 +173,7 @@ function folded(phases: readonly Phase[]): readonly Phase[] {
   for (const phase of phases) {
     const before = kept.at(-1);
     const isMinor = (phase.kind === 'detected' || phase.kind === 'waits') && phase.last < phase.episode.last;
-    if (excess > 0 && isMinor && before?.episode === phase.episode) {
+    if (excess > 0 && isMinor && before?.episode === phase.episode && before.kind !== 'repairs') {
       kept[kept.length - 1] = { ...before, last: phase.last };
       excess -= 1;
     } else kept.push(phase);
@@ -166,7 +186,8 @@ const roundTimes_ms = [3_600_000, 600_000, 60_000, 10_000];
 /** Sets the stop of a wait to a round time near its middle, at which an action can still change how it ends. */
 function withStopInWait({ events }: Run, phase: Phase): Phase {
   const [before, end] = [events[phase.first - 2], events[phase.first - 1]];
-  if (phase.kind !== 'waits' || !before || !end || end.kind === 'action') return phase;
+  const isWait = phase.kind === 'waits' || phase.kind === 'repairs';
+  if (!isWait || !before || !end || end.kind === 'action') return phase;
   const half_ms = (end.time_ms - before.time_ms) / 2;
   const unit_ms = roundTimes_ms.find((one) => one <= half_ms) ?? 1;
   return { ...phase, stop: before.id, waiting_ms: Math.round((before.time_ms + half_ms) / unit_ms) * unit_ms };
@@ -174,7 +195,8 @@ function withStopInWait({ events }: Run, phase: Phase): Phase {
 
 /** Returns the phases of a run: at least one. Each event is in exactly one, and the last stops at the end of the run. */
 export const phasesOf = memoize((run: Run): readonly Phase[] => {
-  const all = folded(episodesOf(run).flatMap((episode) => phasesOfEpisode(run, episode)));
+  const ofEpisodes = episodesOf(run).flatMap((episode) => phasesOfEpisode(run, episode));
+  const all = folded(ofEpisodes.flatMap((phase) => splitAtRepairs(run.events, phase)));
   return all.map((phase) =>
     phase.last === run.events.length ? { ...phase, stop: phase.last } : withStopInWait(run, phase),
   );

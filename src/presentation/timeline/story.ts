@@ -2,13 +2,14 @@
 
 import { isRebalancing } from '../../analysis/result/moved';
 import { runResult, type RunResult } from '../../analysis/result/result';
+import { isDriveAction } from '../../language/schema/actions';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import type { PhaseView } from '../../protocol/timeline';
 import { historyOf } from '../../run/history';
 import { remainingServicesOf } from '../../run/partial-roles';
 import { statusesAt, downSubjectsOf } from '../../run/status/statuses';
-import { subjectKey, subjectOf, type Outage, type Run, type TraceEvent } from '../../run/trace';
+import { formOf, subjectKey, subjectOf, type Outage, type Run, type TraceEvent } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { capitalised, countOf, formatList, formatSome, paragraph } from '../../util/text';
 import { describeApplicationsAt } from '../result/applications';
@@ -17,6 +18,7 @@ import { actionVerbs, describeAction, describeRefused, subjectName, verbOf } fro
 import { describeGuestStops, describePauses, pausesAt } from './interruptions';
 import { describeEnd, describeOutcome, outagesBeginningIn, subjectsIn, type PhaseWords } from './outcome';
 import { isClusterStop, isNewPrimary, isOwnerChange, phasesOf, type Phase, type PhaseKind } from './phases';
+import { describeDriveEffect, describeRepair } from './pools';
 
 /** Returns `HostA and HostB fail`, or lists actions of different kinds. */
 function describeAll(actions: readonly TraceEvent[], { refused }: RunResult): string {
@@ -116,6 +118,7 @@ function describeLosses(context: Context): string | undefined {
 
 /** Returns the first effect of an action, or all nodes that lose power with a site or rack. */
 function describeEffect(action: TraceEvent, events: readonly TraceEvent[]): string | undefined {
+  if (isDriveAction(formOf(action))) return describeDriveEffect(events) || undefined;
   const effects = events.filter(({ cause }) => cause === action.id);
   const off = effects.filter(({ code }) => code === 'lost_power');
   if (off.length > 1) return `${formatSome(off.map(({ subject }) => subject.name))} lose power.`;
@@ -316,12 +319,14 @@ const describers: Readonly<Record<PhaseKind, (context: Context) => PhaseWords>> 
   detected: describeDetection,
   waits: describeWait,
   moves: describeMoves,
+  repairs: ({ run, phase }) => describeRepair(run, phase.first),
   outcome: ({ cluster, run, phase }) => describeOutcome(cluster, run, phase.episode.first, phase.last),
 };
 
 /** Formats the time at which what the label says happens. What follows, such as a replica that catches up, does not delay it. */
 function formatTimeOfPhase({ cluster, run, phase, events, previous }: Context, { label }: PhaseWords): string {
   const [start_ms, stop_ms] = [timeOf(run, phase.first - 1), timeOf(run, phase.stop)];
+  if (phase.kind === 'repairs') return `until ${formatRounded(timeOf(run, phase.first))}`;
   if (label === 'Detected') {
     const detected = formatRounded(timeOf(run, events.find(isHostMembership)?.id ?? phase.first));
     return detected === formatRounded(stop_ms) ? detected : `from ${detected}`;

@@ -5,6 +5,7 @@ import type { Cluster } from '../../model/cluster';
 import type { Adapter, ClusterNode, Disk, Network, Server, Site, Storage, Switch } from '../../model/elements';
 import type { SiteLink } from '../../model/links';
 import { isConnected, pathNetworksOf } from '../../model/networks';
+import { isPool, serversOf } from '../../model/pools';
 import { siteOf } from '../../model/sites';
 import { memoize } from '../../util/memoize';
 import type { RunInput } from '../input';
@@ -13,7 +14,8 @@ import type { ClusterState } from '../state';
 import { adapterSubject, holderOfReplica, replicaSubject } from '../subjects';
 import { subjectOf, type Run, type Subject } from '../trace';
 import { actionsUntil, observedAt, stateFor, timeOfStep, type Moment } from './moment';
-import type { ShownState } from './states';
+import { PoolStatuses } from './pools';
+import { serviceLevels, type ShownState } from './states';
 
 /** Returns the storage that the nodes use for a disk: its own, or that of its replica after a failover. */
 export function sourceStorageIn(cluster: Cluster, state: ClusterState | undefined, disk: Disk): Storage | undefined {
@@ -42,6 +44,7 @@ export class InfrastructureStates {
   readonly connectivity: Connectivity;
   /** The last stop of each node, by its name. */
   readonly stops: ReadonlyMap<string, NodeStop> | undefined;
+  readonly pools: PoolStatuses;
   readonly #moment: Moment;
   readonly #actions: RunInput['actions'];
   readonly #disconnections: ReadonlySet<string>;
@@ -51,6 +54,7 @@ export class InfrastructureStates {
     this.#moment = moment;
     this.#actions = at ? actionsUntil(at) : [];
     this.#disconnections = disconnections(this.#actions);
+    this.pools = new PoolStatuses(moment);
     this.stops = at && lastStops(at.run, at.step);
     this.connectivity = new Connectivity(cluster, (part) => this.isDeviceDown(part));
   }
@@ -140,10 +144,25 @@ export class InfrastructureStates {
   readonly storageState = memoize((storage: Storage): ShownState => {
     const { cluster, at } = this.#moment;
     const observed = observedAt(this.#moment, storage);
-    if (!at || observed === 'failed' || cluster.nodes.all.some((node) => this.#canUse(node, storage))) return observed;
+    if (observed === 'failed') return observed;
+    if (!at || cluster.nodes.all.some((node) => this.#canUse(node, storage)))
+      return this.#lacksCopies(storage) ? 'degraded' : observed;
     const designed = new Connectivity(cluster);
     return cluster.nodes.all.some((node) => designed.reachesStorage(node, storage)) ? 'unreachable' : observed;
   });
+
+  #lacksCopies(storage: Storage): boolean {
+    if (!isPool(storage)) return false;
+    return serversOf(this.#moment.cluster, storage).servers.some((node) => {
+      const { missing, isInMaintenanceMode, isOutdated } = this.pools.drivesOf(storage, node);
+      return missing > 0 || isInMaintenanceMode || isOutdated || !this.isInPool(node, storage);
+    });
+  }
+
+  /** Whether the drives of a node are available to its pool. */
+  isInPool(node: ClusterNode, pool: Storage): boolean {
+    return serviceLevels[this.nodeState(node)] === 'available' && !this.isDisconnected(node, pool);
+  }
 
   #canUse(node: ClusterNode, storage: Storage): boolean {
     const networks = pathNetworksOf(storage).flatMap(({ key }) => this.#moment.cluster.networks.get(key) ?? []);
@@ -162,7 +181,9 @@ export class InfrastructureStates {
     const storage = sourceStorageIn(cluster, state, disk);
     const ofStorage = storage && this.storageState(storage);
     if (ofStorage === 'unreachable' && observed !== 'down') return ofStorage;
-    return ofStorage === 'failed' && observed === 'online' ? ofStorage : observed;
+    if (observed !== 'online') return observed;
+    if (ofStorage === 'failed') return ofStorage;
+    return this.pools.healthOf(storage, disk).isDegraded ? 'degraded' : observed;
   }
 
   /** A witness is lost with its disk, although the cluster notices that later. */

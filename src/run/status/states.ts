@@ -14,6 +14,8 @@ export const serviceLevels = {
   /** A node that takes no roles. */
   paused: 'available',
   unmonitored: 'available',
+  /** A pool or volume that works, but lacks copies of its data. */
+  degraded: 'available',
 
   partial_online: 'partial',
   outdated: 'partial',

@@ -4,16 +4,19 @@ import { cancelIncomingMoves, cancelQueuedMigrations } from '../groups/live-migr
 import { mayMove, moveGroup, type MoveOrder } from '../groups/moves';
 import { inPlacementOrder, isActive, isPending } from '../questions/groups';
 import { isUp, takesGroups } from '../questions/nodes';
+import { whyPoolRefusesDrain } from '../questions/pools';
 import { liveFromPriority, type RuleId } from '../rules';
 import { record, type Engine } from '../state/engine';
 import { noteMembershipChange } from '../state/planning';
 import type { Drain, GroupRun, NodeRun } from '../state/records';
+import { setMaintenanceMode } from '../storage/pool-drives';
 import { endDrain, refuseOnNode, setNodeState } from './node-changes';
 
 const drainRule: RuleId = 'drain-order';
 
 /** Pauses the node and moves its groups to other nodes: running virtual machines live, unless their priority is low. */
 export function drainNode(engine: Engine, node: NodeRun, cause: number): void {
+  const poolObstacle = whyPoolRefusesDrain(engine, node);
   if (!engine.cluster.profile.drains) {
     refuseOnNode(
       engine,
@@ -23,6 +26,7 @@ export function drainNode(engine: Engine, node: NodeRun, cause: number): void {
     );
   } else if (!isUp(node) || node.stopping) refuseOnNode(engine, node, cause, 'cannot be drained: it is not up');
   else if (node.drain) refuseOnNode(engine, node, cause, 'is already being drained');
+  else if (poolObstacle !== undefined) refuseOnNode(engine, node, cause, `cannot be drained: ${poolObstacle}`);
   else {
     if (!node.paused) node.drainedGroups = [];
     node.paused = true;
@@ -103,6 +107,7 @@ function completeDrain(engine: Engine, node: NodeRun, { cause, stuck }: Drain): 
         : `Draining ${node.subject.name} failed: ${formatList(left)} cannot be moved`,
     details: { drain: left.length === 0 ? 'completed' : 'failed' },
   });
+  if (node.paused) setMaintenanceMode(engine, node, true, event);
   const shutdown = engine.shutdowns.get(node);
   if (shutdown) shutdown.cause = event;
 }
@@ -170,6 +175,7 @@ export function resumeNode(engine: Engine, node: NodeRun, failback: boolean, cau
   if (!isUp(node)) {
     const text = `${node.subject.name} accepts roles again when it rejoins the cluster`;
     record(engine, { kind: 'node', code: 'postponed', subject: node.subject, node: node.subject.name, cause, text });
+    setMaintenanceMode(engine, node, false, cause);
     return;
   }
   engine.outsideChanges += 1;
@@ -178,6 +184,7 @@ export function resumeNode(engine: Engine, node: NodeRun, failback: boolean, cau
   const event = setNodeState(engine, node, 'up', cause, `${node.subject.name} resumes and accepts roles again`, {
     details: { rule },
   });
+  setMaintenanceMode(engine, node, false, event);
   engine.retryWaitingAfter = event;
   noteMembershipChange(engine, event);
   engine.consequences.nodeAvailable(engine, node, event);

@@ -17,6 +17,7 @@ import { pathKey, storageState } from '../questions/storage';
 import { applyPathChanges } from '../resources/storage-paths';
 import { recordRefusal, recordState, type Engine } from '../state/engine';
 import type { NodeRun } from '../state/records';
+import { restoreVolume } from '../storage/pool-drives';
 import { failDevice, hasDeviceFailed, repairDevice } from './devices';
 import { refuseOnNode } from './node-changes';
 import { failNode, repairNode } from './start-and-stop';
@@ -195,6 +196,7 @@ export function setSiteLinkFault(engine: Engine, link: SiteLink, first: string, 
 
 /** Lets the disk fail, or repairs it. */
 export function setDiskFault(engine: Engine, key: string, failed: boolean, cause: number): void {
+  if (!failed && restoreVolume(engine, key, cause) && !engine.faults.disks.has(key)) return;
   const subject = subjectOf('disk', engine.cluster.disks.get(key)?.name ?? key);
   const refusal = { kind: 'disk', subject, cause, text: describeUnchanged(subject.name, failed) } as const;
   if (changeFault(engine, engine.faults.disks, key, failed, refusal))
@@ -207,11 +209,9 @@ export function setStorageFault(engine: Engine, key: string, failed: boolean, ca
   const refusal = { kind: 'storage', subject, cause, text: describeUnchanged(subject.name, failed) } as const;
   if (!changeFault(engine, engine.faults.storages, key, failed, refusal)) return;
   const text = `Storage ${subject.name} ${failed ? 'fails with all its disks' : 'is available again'}`;
-  engine.consequences.storageChanged(
-    engine,
-    recordState(engine, 'storage', subject, storageState(engine, key), cause, text),
-    failed,
-  );
+  const event = recordState(engine, 'storage', subject, storageState(engine, key), cause, text);
+  engine.poolsChanged = event;
+  engine.consequences.storageChanged(engine, event, failed);
 }
 
 /** Disconnects the node from the storage, or connects it again. */

@@ -1,6 +1,7 @@
 /** How long a restart keeps a computer or switch away. */
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Server, Switch } from '../../model/elements';
+import { poolOfNode } from '../../model/pool-copies';
 import { isStated } from '../../model/stated';
 import type { TraceDetails } from '../../run/trace';
 import { ruleDetails, timings } from '../rules';
@@ -13,6 +14,8 @@ interface Restart {
 
 export function restartOf(cluster: Cluster, device: ClusterNode | Server | Switch): Restart {
   const { boot_time } = device.values;
-  if (boot_time > 0 || isStated(cluster, device, 'boot_time')) return { duration_ms: boot_time, details: undefined };
-  return { duration_ms: timings.restart, details: ruleDetails['restarts-at-once'] };
+  if (boot_time === 0 && !isStated(cluster, device, 'boot_time'))
+    return { duration_ms: timings.restart, details: ruleDetails['restarts-at-once'] };
+  const isInPool = device.kind === 'node' && poolOfNode(cluster, device) !== undefined;
+  return { duration_ms: Math.max(boot_time, isInPool ? timings.shortestPoolRestart : 0), details: undefined };
 }

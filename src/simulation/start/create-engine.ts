@@ -4,6 +4,7 @@ import type { ClusterNode, VirtualMachine } from '../../model/elements';
 import { machineMb, nodeMb } from '../../model/memory';
 import { lacksProcessors } from '../../model/processors';
 import { hasDevices, missingDevice } from '../../model/ties';
+import { startsInMaintenanceMode } from '../../model/pool-copies';
 import type { CurrentState } from '../../run/current-state';
 import { createRecorder, type OnEvent, type Recorder } from '../../run/recorder';
 import { subjectOf, type ResourceState, type Subject } from '../../run/trace';
@@ -51,6 +52,7 @@ const noMachines: readonly LocalMachine[] = [];
 
 /** Creates a node as declared, with its groups and the memory they have reserved. */
 function nodeRun(
+  cluster: Cluster,
   node: ClusterNode,
   position: number,
   recorder: Recorder,
@@ -91,6 +93,7 @@ function nodeRun(
     isolationEnd: undefined,
     quarantineEnd: undefined,
     drain: undefined,
+    isInMaintenanceMode: startsInMaintenanceMode(cluster, node),
     drainedGroups: noGroups,
     migrations: 0,
     migrationsRevision: 0,
@@ -370,7 +373,7 @@ export function buildEngine(cluster: Cluster, shared: SharedByClusters, contents
   for (const [position, node] of structure.nodes.entries()) {
     const owned = new OwnedGroups(position, contents.owned.get(node.key) ?? none, groups);
     const load = contents.loads.get(node.key);
-    nodes.set(node.key, nodeRun(node, position, recorder, owned, load, order));
+    nodes.set(node.key, nodeRun(cluster, node, position, recorder, owned, load, order));
   }
   const workloads = new OnDemand(structure.workloads, (workload) => workloadRun(cluster, workload));
   const machines = new OnDemand(structure.machines, (one) => machineRun(one, workloads, contents.serves(one)));

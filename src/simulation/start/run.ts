@@ -27,6 +27,7 @@ import type { Engine, GuestRun } from '../state/engine';
 import { schedule, type TaskQueue } from '../state/planning';
 import type { GroupRun } from '../state/records';
 import { structureOf } from '../structure/structure';
+import { startPools } from '../storage/pools';
 import { recordWaitsAtStart } from '../waits';
 import { buildEngine, createShared, type SharedByClusters } from './create-engine';
 import type { InitialContents, Start, StartProblem } from './initial-state';
@@ -54,6 +55,7 @@ function applyStart(engine: Engine, start: Start): void {
   for (const path of start.lostPaths) engine.faults.paths.add(path);
   for (const pool of start.lostPools) engine.faults.pools.add(pool);
   for (const disk of start.lostVolumes) engine.faults.volumes.add(disk);
+  startPools(engine);
 }
 
 function problemEvent(group: GroupRun, { failed, text }: StartProblem): EventDraft {

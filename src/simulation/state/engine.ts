@@ -7,6 +7,7 @@
  */
 import type { Cluster } from '../../model/cluster';
 import type { GuestCluster, NlbCluster } from '../../model/elements';
+import type { VolumeHealth } from '../../model/pool-copies';
 import { PlacementHistory } from '../../run/placements';
 import type { EventDraft, Recorder } from '../../run/recorder';
 import type { Choice, EventKind, Subject } from '../../run/trace';
@@ -15,7 +16,7 @@ import type { GroupPart } from '../structure/groups';
 import type { DiskPart, MachinePart, Structure, WorkloadPart } from '../structure/structure';
 import { AffectedGroups, createNestedClusters, type NestedClusters, type OnDemand } from './collections';
 import type { Faults } from './faults';
-import type { InfrastructureState } from './infrastructure';
+import type { FailedDrive, InfrastructureState } from './infrastructure';
 import type { Consequences, Task, TaskQueue } from './planning';
 import type { GroupRun, LocalMachine, MachineRun, NodeRun, ResourceRun, WorkloadRun } from './records';
 
@@ -64,7 +65,7 @@ export class Engine {
   readonly nodesReadyForStarts = this.#workList<NodeRun[]>([]);
   /** Event after which memory, a node or storage may be available. For `retryWaitingGroups`. */
   retryWaitingAfter: number | undefined = undefined;
-  /** Event after which a Storage Spaces Direct pool may have lost or regained nodes. For `followPools`. */
+  /** Event after which a Storage Spaces Direct pool may have lost or regained nodes or drives. For `followPools`. */
   poolsChanged: number | undefined = undefined;
   /** Event that may have moved disks of virtual machines outside any group; 0 at the start. For `followLocalDisks`. */
   localDisksMoved: number | undefined = undefined;
@@ -154,6 +155,12 @@ export class Engine {
   readonly outdatedCopies = new Map<string, number>();
   /** Repairs in progress in pools, by `pathKey`: the copies, and the planned end. */
   readonly poolRepairs = new Map<string, { readonly copies: readonly string[]; readonly task: Task }>();
+  /** The drives of pools that have failed in the run, in that order. */
+  readonly failedDrives: FailedDrive[] = [];
+  /** Keys of the volumes for which failed drives were too many. */
+  readonly destroyedVolumes = new Set<string>();
+  /** The last known health of each volume of a pool, by its key. */
+  readonly healthOfVolumes = new Map<string, VolumeHealth>();
   /** The last event in which a network, a connection or a partition changed. */
   networksChanged = 0;
   /** Virtual machines whose node has lost a network of their clients. They remain here while they are stopped. */

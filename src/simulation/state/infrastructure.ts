@@ -1,6 +1,7 @@
 /** The state of the optional parts of a design during a run: devices, storage paths, replicas and the domain. */
 import type { Connectivity } from '../../model/cabling';
-import type { Adapter, Replica, Server, Switch } from '../../model/elements';
+import type { Adapter, ClusterNode, Replica, Server, Switch } from '../../model/elements';
+import type { Pool } from '../../model/pools';
 import type { Stall } from '../../run/outages';
 import type { ReplicaState, Subject } from '../../run/trace';
 import type { GroupPart } from '../structure/groups';
@@ -115,4 +116,21 @@ export interface InfrastructureState {
 
   // Roles without virtual machines (cluster/role-access.ts).
   readonly roleAccess: Map<GroupPart, RoleAccess>;
+}
+
+/** A capacity drive of a pool that has failed. */
+export interface FailedDrive {
+  readonly pool: Pool;
+  readonly server: ClusterNode;
+  isReplaced: boolean;
+  /** Its data is on other drives again, so it no longer counts. */
+  isRebuilt: boolean;
+  /** Its data takes free space of the pool, until the drive is replaced. */
+  usesFreeSpace: boolean;
+  /** What the rebuild takes when it starts or continues. */
+  remaining_ms: number;
+  /** The planned end of the rebuild, while that runs. */
+  rebuild: Task | undefined;
+  /** An event has said that the rebuild cannot run. */
+  isWaiting: boolean;
 }

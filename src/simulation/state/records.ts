@@ -63,6 +63,8 @@ export interface NodeRun extends Load {
   /** An administrator has paused it: it takes no further groups. */
   paused: boolean;
   drain: Drain | undefined;
+  /** Its drives in a pool take no writes, from the end of a drain until it is resumed. */
+  isInMaintenanceMode: boolean;
   /** Groups that drains have moved away since it was paused. */
   drainedGroups: readonly GroupRun[];
 

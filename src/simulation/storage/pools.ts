@@ -1,27 +1,33 @@
 /** Pools of Storage Spaces Direct: their quorum, volumes and repairs. */
 import { formatDuration } from '../../model/duration';
 import type { ClusterNode } from '../../model/elements';
-import { neededInPool, racksOfVolume, volumeSurvives, type Pool } from '../../model/pools';
+import { lackingAtStart, volumeHealth } from '../../model/pool-copies';
+import { neededInPool, racksOfVolume, type Pool } from '../../model/pools';
 import type { EventDraft } from '../../run/recorder';
 import { subjectOf } from '../../run/trace';
 import { countWithVerb, formatList } from '../../util/text';
-import { isUp, membersUp } from '../questions/nodes';
+import { membersUp } from '../questions/nodes';
+import {
+  copyKey,
+  countMissingDrives,
+  hasAllData,
+  hasOutdatedCopies,
+  isServerAvailable,
+  isServerInUse,
+  type PoolVolume,
+} from '../questions/pools';
 import { reachesWitness } from '../questions/quorum';
 import { pathKey, storageState } from '../questions/storage';
 import { ruleDetails } from '../rules';
 import { record, type Engine } from '../state/engine';
 import { cancel, schedule } from '../state/planning';
+import { reviewRebuilds } from './pool-drives';
+import { reviewHealth } from './pool-health';
 
 /** How many nodes of a pool are available, and how many it needs. */
 interface PoolTally {
   readonly present: number;
   readonly needed: number;
-}
-
-/** Checks whether the disks of a node are available to its pool: its cluster service runs, and it has its path. */
-function isServerAvailable(engine: Engine, { storage }: Pool, { key }: ClusterNode): boolean {
-  const node = engine.nodes.get(key);
-  return node !== undefined && isUp(node) && !engine.faults.paths.has(pathKey(key, storage.key));
 }
 
 function poolTally(engine: Engine, pool: Pool): PoolTally {
@@ -97,56 +103,57 @@ function reviewQuorum(engine: Engine, pool: Pool, cause: number): number | undef
   });
 }
 
-type Volume = Pool['volumes'][number];
-
-/** Returns the key of the copies of a volume on a server in the table of outdated ones. */
-export function copyKey(server: ClusterNode, { disk }: Pick<Volume, 'disk'>): string {
-  return `${server.key} ${disk.key}`;
-}
-
-/** Checks whether all data of a volume is available: on servers that are there and up to date. */
-function hasAllData(engine: Engine, pool: Pool, volume: Volume): boolean {
-  const isMissing = (server: ClusterNode): boolean =>
-    !isServerAvailable(engine, pool, server) || engine.outdatedCopies.has(copyKey(server, volume));
-  return volumeSurvives(volume.resiliency, pool, isMissing);
-}
-
-/** Returns the available servers whose copies of these volumes are not repaired yet. */
-function outdatedServers(engine: Engine, pool: Pool, volumes: readonly Volume[]): readonly ClusterNode[] {
+/** Returns the servers in use whose copies of these volumes are not repaired yet. */
+function outdatedServers(engine: Engine, pool: Pool, volumes: readonly PoolVolume[]): readonly ClusterNode[] {
   return pool.servers.filter(
-    (server) =>
-      isServerAvailable(engine, pool, server) &&
-      volumes.some((volume) => engine.outdatedCopies.has(copyKey(server, volume))),
+    (server) => isServerInUse(engine, pool, server) && hasOutdatedCopies(engine, server, volumes),
   );
 }
 
-function lossText(engine: Engine, pool: Pool, volumes: readonly Volume[]): string {
+function lossText(engine: Engine, pool: Pool, volumes: readonly PoolVolume[]): string {
   const names = (servers: readonly ClusterNode[]): string => formatList(servers.map(({ name }) => name));
-  const missing = pool.servers.filter((server) => !isServerAvailable(engine, pool, server));
+  const missing = pool.servers.filter((server) => !isServerInUse(engine, pool, server));
   const behind = outdatedServers(engine, pool, volumes);
+  const damaged = pool.servers.filter((server) => countMissingDrives(engine, pool, server) > 0);
   const reasons = [
     ...(missing.length > 0 ? [`without ${names(missing)}`] : []),
     ...(behind.length > 0 ? [`before ${names(behind)} ${behind.length > 1 ? 'are' : 'is'} repaired`] : []),
+    ...(damaged.length > 0 ? [`after a drive failure in ${names(damaged)}`] : []),
   ];
   return `Pool ${pool.storage.name} cannot provide ${formatList(volumes.map(({ disk }) => disk.name))} ${formatList(reasons)}`;
 }
 
-/**
- * Records which volumes have all their data. Returns the event if that has changed. What is written while a server is
- * missing makes its copies outdated (rule `repair-first`).
- */
+/** What is written to a volume makes its copies outdated on the servers that are not in use (rule `repair-first`). */
+function markOutdatedCopies(engine: Engine, pool: Pool, volume: PoolVolume): void {
+  const { repair_time } = pool.storage.values;
+  if (repair_time === 0) return;
+  for (const server of pool.servers)
+    if (!isServerInUse(engine, pool, server)) engine.outdatedCopies.set(copyKey(server, volume), repair_time);
+}
+
+/** Takes over what the nodes lack that the design declares as down or paused. */
+export function startPools(engine: Engine): void {
+  for (const pool of engine.structure.pools) {
+    const isOnline = engine.running && !engine.faults.pools.has(pool.storage.key);
+    for (const volume of pool.volumes) {
+      const { disk, resiliency } = volume;
+      engine.healthOfVolumes.set(disk.key, volumeHealth(resiliency, pool, lackingAtStart(engine.cluster)));
+      if (isOnline && !engine.faults.volumes.has(disk.key)) markOutdatedCopies(engine, pool, volume);
+    }
+  }
+}
+
+/** Records which volumes have all their data. Returns the event if that has changed. */
 function reviewVolumes(engine: Engine, pool: Pool, cause: number): number | undefined {
-  const { faults, outdatedCopies } = engine;
-  const { name, values } = pool.storage;
-  const lost: Volume[] = [];
-  const back: Volume[] = [];
+  const { faults } = engine;
+  const { name } = pool.storage;
+  const lost: PoolVolume[] = [];
+  const back: PoolVolume[] = [];
   for (const volume of pool.volumes) {
     const isWell = hasAllData(engine, pool, volume);
     const wasWell = !faults.volumes.has(volume.disk.key);
     if (isWell !== wasWell) (isWell ? back : lost).push(volume);
-    if (!isWell || values.repair_time === 0) continue;
-    for (const server of pool.servers)
-      if (!isServerAvailable(engine, pool, server)) outdatedCopies.set(copyKey(server, volume), values.repair_time);
+    if (isWell) markOutdatedCopies(engine, pool, volume);
   }
   for (const { disk } of lost) faults.volumes.add(disk.key);
   for (const { disk } of back) faults.volumes.delete(disk.key);
@@ -168,7 +175,7 @@ function reviewVolumes(engine: Engine, pool: Pool, cause: number): number | unde
  */
 function exceptionText(engine: Engine, pool: Pool, server: ClusterNode): string {
   const left = pool.volumes.filter((volume) => engine.outdatedCopies.has(copyKey(server, volume)));
-  const missing = pool.servers.filter((one) => !isServerAvailable(engine, pool, one));
+  const missing = pool.servers.filter((other) => !isServerInUse(engine, pool, other));
   if (left.length === 0 || missing.length === 0) return '';
   return `, except for ${formatList(left.map(({ disk }) => disk.name))}: this needs ${formatList(missing.map(({ name }) => name))}`;
 }
@@ -181,7 +188,15 @@ function repair(engine: Engine, pool: Pool, server: ClusterNode, copies: readonl
   const time = Math.max(...copies.map((copy) => engine.outdatedCopies.get(copy) ?? 0));
   const verb = time < storage.values.repair_time ? 'continues to repair' : 'repairs';
   const text = `Pool ${storage.name} ${verb} the data on ${server.name}, which takes ${formatDuration(time)}`;
-  const startEvent = record(engine, { kind: 'storage', code: 'repairing', subject, node: server.name, cause, text });
+  const startEvent = record(engine, {
+    kind: 'storage',
+    code: 'repairing',
+    subject,
+    node: server.name,
+    cause,
+    text,
+    details: { duration_ms: time },
+  });
   const end = (): void => {
     engine.poolRepairs.delete(key);
     for (const copy of copies) engine.outdatedCopies.delete(copy);
@@ -206,30 +221,39 @@ function reviewRepairs(engine: Engine, pool: Pool, cause: number): void {
   const { outdatedCopies, poolRepairs, faults } = engine;
   for (const server of pool.servers) {
     const key = pathKey(server.key, pool.storage.key);
-    const isBack = isServerAvailable(engine, pool, server);
+    const isBack = isServerInUse(engine, pool, server);
     const volumes = isBack && !faults.pools.has(pool.storage.key) ? pool.volumes : [];
     const copies = volumes
       .filter((volume) => !faults.volumes.has(volume.disk.key) && outdatedCopies.has(copyKey(server, volume)))
       .map((volume) => copyKey(server, volume));
     const current = poolRepairs.get(key);
-    if (current?.copies.join() === copies.join()) continue;
+    if ((current?.copies ?? []).join() === copies.join()) continue;
     if (current) {
       cancel(current.task);
       poolRepairs.delete(key);
-      if (isBack) for (const copy of current.copies) outdatedCopies.set(copy, current.task.time_ms - engine.now);
+      const left = isBack ? current.copies.filter((copy) => outdatedCopies.has(copy)) : [];
+      for (const copy of left) outdatedCopies.set(copy, current.task.time_ms - engine.now);
     }
     if (copies.length > 0) repair(engine, pool, server, copies, cause);
+    else if (isBack) {
+      const { name } = pool.storage;
+      const text = `Pool ${name} cannot repair the data on ${server.name} while its volumes are offline`;
+      const subject = subjectOf('storage', name);
+      record(engine, { kind: 'storage', code: 'repair_suspended', subject, node: server.name, cause, text });
+    }
   }
 }
 
 /**
- * Reviews the quorum of a pool, its volumes and its repairs. Returns the last event after which disks may have failed
- * or returned.
+ * Reviews the quorum of a pool, its volumes, its repairs and its rebuilds. Returns the last event after which disks may
+ * have failed or returned. While the cluster is stopped, the pool only suspends its work.
  */
 export function reviewPool(engine: Engine, pool: Pool, cause: number): number | undefined {
-  const quorum = reviewQuorum(engine, pool, cause);
-  const hasQuorum = !engine.faults.pools.has(pool.storage.key);
-  const volumes = hasQuorum ? reviewVolumes(engine, pool, quorum ?? cause) : undefined;
-  reviewRepairs(engine, pool, volumes ?? quorum ?? cause);
-  return volumes ?? quorum;
+  const quorum = engine.running ? reviewQuorum(engine, pool, cause) : undefined;
+  const hasQuorum = engine.running && !engine.faults.pools.has(pool.storage.key);
+  const change = (hasQuorum ? reviewVolumes(engine, pool, quorum ?? cause) : undefined) ?? quorum;
+  if (hasQuorum) reviewHealth(engine, pool, change ?? cause);
+  reviewRepairs(engine, pool, change ?? cause);
+  reviewRebuilds(engine, pool, change ?? cause);
+  return change;
 }

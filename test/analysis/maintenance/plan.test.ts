@@ -297,10 +297,10 @@ group VM { owner = H1  virtual_machine VM { memory = 8GB  vhd "C:\\ClusterStorag
       ['V1 saved', 'N member'],
     ],
     [
-      'a pool loses quorum',
+      'a pool that lacks a node refuses the drains',
       smallDesign(2, [], `node H3 { memory = 64GB  state = down }\n${pool}`),
       false,
-      ['VM storage'],
+      [],
     ],
     [
       'the cluster loses quorum',

@@ -218,6 +218,12 @@ const rows: readonly (Row & { readonly fixes?: string })[] = [
     fixes: 'Change to NIC1',
   },
   {
+    code: 'language/unresolved-reference',
+    what: 'a drive of a node without a pool',
+    text: cabledDesign('') + scenario('fail drive on node «H1»'),
+    says: ['H1 has no drives in a Storage Spaces Direct pool'],
+  },
+  {
     code: 'replica/role-name',
     what: 'a role of another name, to which others refer',
     text:

@@ -1,10 +1,12 @@
-/** Finds actions that name an adapter, a replica or a member of a guest cluster which belongs to another element. */
+/** Finds actions that name an adapter, a drive, a replica or a member of a guest cluster which belongs to another element. */
 import type { Place } from '../../../language/declaration';
+import { isDriveAction } from '../../../language/schema/actions';
 import { writeName } from '../../../language/tokens';
 import type { Word } from '../../../language/tree';
 import type { Cluster } from '../../../model/cluster';
 import type { Scenario } from '../../../model/elements';
 import { guestOfResource, membersOf } from '../../../model/guest-clusters';
+import { describeNodeWithoutPool, poolOfNode } from '../../../model/pool-copies';
 import { failoverTargetsOf } from '../../../model/replicas';
 import { formatList } from '../../../util/text';
 import type { Found } from '../../rule';
@@ -15,6 +17,12 @@ export function foreignParts(cluster: Cluster, { statements, declaration }: Scen
   return statements.flatMap((statement) => {
     const action = statement.kind === 'at' ? statement.action : undefined;
     const [first, second] = action?.arguments.flatMap(({ words }) => words) ?? [];
+    if (action && first && isDriveAction(action.form)) {
+      const node = cluster.nodes.get(first.text.toLowerCase());
+      return node && !poolOfNode(cluster, node)
+        ? [{ message: describeNodeWithoutPool(node), place: placeOf(first) }]
+        : [];
+    }
     if (!action || !first || !second) return [];
     const [firstKey, secondKey] = [first.text.toLowerCase(), second.text.toLowerCase()];
     if (action.arguments[0]?.slot === 'ADAPTER') {

@@ -1,7 +1,7 @@
 /** The actions and expectations of a scenario with their times, as far as they can be known without a simulation. */
 
 import type { Place } from '../../../language/declaration';
-import { subjectKinds } from '../../../language/schema/actions';
+import { isDriveAction, subjectKinds } from '../../../language/schema/actions';
 import type { ActionPhrase, ExpectStatement, ExpectTerm, NumberValue, SubjectPhrase } from '../../../language/tree';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
 import type { Cluster } from '../../../model/cluster';
@@ -86,6 +86,7 @@ export function namesKeyOf({ arguments: named }: ActionPhrase): string {
 
 /** Checks whether a step is about a node, or its site or rack. */
 function isAboutNode(cluster: Cluster, { action, key }: Step, node: ClusterNode): boolean {
+  if (isDriveAction(action.form)) return false;
   const slot = action.arguments[0]?.slot;
   if (slot === 'SITE') return key === siteOf(cluster, node);
   return slot === 'RACK' ? key === node.values.rack?.key : slot === 'NODE' && key === node.key;

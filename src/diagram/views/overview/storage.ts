@@ -138,17 +138,17 @@ function storageBox(storage: Storage, disks: readonly OwnedDisk[], input: ViewIn
         ? `only ${names(reached)}`
         : `no path from ${names(cut)}`;
   const note = paths ?? (isForGuests ? `for ${someNames(guests, 'guest cluster', input, 1)}` : undefined);
+  const isWorking = base.state === 'online' || base.state === 'degraded';
   const card: Card = {
     ...base,
     style: 'frame',
     detail: joinDetails(base.detail, note),
     ...(lost.length > 0 && { detailColor: 'failed' }),
-    ...stateDetail(base.state),
+    ...(lost.length > 0 && isWorking ? {} : stateDetail(base.state)),
   };
   const blockOf = (width: number): LayoutBlock => {
     if (folding.storage === true) {
-      const change =
-        base.state === 'online' && paths === undefined && disks.length > 0 ? describeChanges(disks, input) : {};
+      const change = isWorking && paths === undefined && disks.length > 0 ? describeChanges(disks, input) : {};
       return cardBlock({ ...card, ...change, style: 'card', bold: true }, width);
     }
     const keyOf = ({ kind, state, from }: OwnedDisk): string => `${kind}/${state}/${String(from !== undefined)}`;

@@ -27,6 +27,7 @@ import {
   type DiskContent,
 } from './contents';
 import { nameOrCount, type DiskGroup, type StorageInput } from './ownership';
+import { describeDegraded, describeResiliency } from './pools';
 import { markRoleCard, markStorageCard } from './selection';
 
 /** Of a mount point, for each disk above it. */
@@ -98,6 +99,10 @@ function notesOf(owned: OwnedDisk, { role }: DiskGroup, hasPaths: boolean, input
   const paths = hasPaths ? describeMissingPaths([owned], input) : undefined;
   const others = input.ownership.usersOf(owned.disk.key).flatMap((user) => (user === role ? [] : [user.info]));
   const notes: Note[] = paths === undefined ? [] : [[paths, 'failed']];
+  const resiliency = describeResiliency(owned, input);
+  const degraded = describeDegraded(owned, input);
+  if (resiliency !== undefined) notes.push([resiliency, 'muted']);
+  if (degraded !== undefined) notes.push([degraded, 'text']);
   if (others.length > 0) notes.push([`used by ${someNames(others, 'role', input)}`, 'muted']);
   if (owned.kind === 'witness') notes.push([describeWitnessVote(input), 'muted']);
   return notes;

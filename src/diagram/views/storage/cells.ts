@@ -165,7 +165,7 @@ function together(
   };
 }
 
-function textBlock(text: string, color: ColorRole, width: number): LayoutBlock {
+export function textBlock(text: string, color: ColorRole, width: number): LayoutBlock {
   const lines = wrapText(text, width - 6, detailStyle);
   return markBlock(width, lines.length * 15, (x, y) =>
     lines.map((line, index) => label(line, x + 6, y + 12 + index * 15, { color })),

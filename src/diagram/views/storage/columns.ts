@@ -1,6 +1,8 @@
 /** The columns of the Storage view: their widths, and the nodes above them. */
 
+import type { Cluster } from '../../../model/cluster';
 import type { ClusterNode } from '../../../model/elements';
+import { isPool } from '../../../model/pools';
 import { siteOf } from '../../../model/sites';
 import { groupBy } from '../../../util/arrays';
 import { formatCount } from '../../../util/text';
@@ -96,14 +98,21 @@ function narrowHead(card: Card, width: number, uprightHeight: number): LayoutBlo
   };
 }
 
-/** Names the sites above the columns of their nodes; undefined if there are not several, or if a name does not fit. */
-function siteLabels(edges: readonly number[], { cluster, width }: ViewInput): LayoutBlock | undefined {
-  const sites = cluster.nodes.all.map((node) => siteOf(cluster, node));
-  const starts = [...sites.keys()].filter((index) => index === 0 || sites[index] !== sites[index - 1]);
+/** Returns the name of the site of each node. Within one site, the racks matter to a pool. */
+function locationNames(cluster: Cluster): readonly string[] {
+  const sites = cluster.nodes.all.map((node) => cluster.sites.get(siteOf(cluster, node))?.name ?? 'no site');
+  if (new Set(sites).size > 1 || !cluster.storages.all.some(isPool)) return sites;
+  return cluster.nodes.all.map(({ values }) => cluster.racks.get(values.rack?.key)?.name ?? 'no rack');
+}
+
+/** Names the sites or racks above the columns of their nodes; undefined if there are not several, or if a name does not fit. */
+function locationLabels(edges: readonly number[], { cluster, width }: ViewInput): LayoutBlock | undefined {
+  const names = locationNames(cluster);
+  const starts = [...names.keys()].filter((index) => index === 0 || names[index] !== names[index - 1]);
   const spans = starts.map((start, index) => ({
-    name: cluster.sites.get(sites[start])?.name ?? 'no site',
+    name: names[start] ?? '',
     left: matrixInset + (edges[start] ?? 0) + 3,
-    right: matrixInset + (edges[starts[index + 1] ?? sites.length] ?? 0) - 3,
+    right: matrixInset + (edges[starts[index + 1] ?? names.length] ?? 0) - 3,
   }));
   const fits = spans.every(({ name, left, right }) => textWidth(name, { ...detailStyle, bold: true }) <= right - left);
   if (spans.length < 2 || !fits) return undefined;
@@ -169,5 +178,5 @@ export function columnHeads(
       }
     },
   };
-  return stack([siteLabels(edges, input), nodes], 0);
+  return stack([locationLabels(edges, input), nodes], 0);
 }

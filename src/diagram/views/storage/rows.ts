@@ -11,7 +11,7 @@ import { countDisks, elementCard, type OwnedDisk } from '../elements';
 import { namesBehindCount } from '../image-names';
 import { changedFirst, stateDetail } from '../roles';
 import { unaffectedCard } from './boxes';
-import { describePaths, listedCells, matrixCells, type StorageColumns, type StorageRow } from './cells';
+import { describePaths, listedCells, matrixCells, textBlock, type StorageColumns, type StorageRow } from './cells';
 import { matrixInset } from './columns';
 import {
   contentList,
@@ -22,11 +22,14 @@ import {
   type DiskContent,
 } from './contents';
 import type { StorageInput } from './ownership';
+import { describeDegraded, describeResiliency } from './pools';
 import { listedRoles, rolesByNode, rolesInGrid } from './role-list';
 import { markStorageCard } from './selection';
 
 /** All sizes are in px. */
 const rowGap = 5;
+/** Aligns a note with the name above it. */
+const noteIndent = 23;
 /** More disks are merged. */
 const maxRows = 16;
 
@@ -48,6 +51,7 @@ function describeDisk(owned: OwnedDisk, contents: readonly DiskContent[], matrix
   return joinDetails(
     namesOwner(owned, matrix) ? [owner && `owner ${owner}`, guest && `in ${guest.name}`].join(' ').trim() : paths,
     namesOwner(owned, matrix) ? from && `from ${from}` : undefined,
+    describeResiliency(owned, input),
     describeSize(disk, contents),
     kind === 'witness' ? describeWitnessVote(input) : undefined,
     disk.values.clustered || guest ? undefined : 'not clustered',
@@ -80,17 +84,18 @@ function rowBlock(
   const linkWidth = link ? naturalWidth(link) : 0;
   // Cells with counts have no space for words about paths.
   const place = columns?.hasNames === false ? 'detail' : 'description';
-  const card = markStorageCard(
-    { ...title, bold: true, [place]: joinDetails(title[place], describePaths(row, input)) },
-    input,
-  );
+  const titled = { ...title, bold: true, [place]: joinDetails(title[place], describePaths(row, input)) };
+  const degraded = row.disks[0] && describeDegraded(row.disks[0], input);
+  const card = markStorageCard({ ...titled, description: joinDetails(titled.description, degraded) }, input);
   const text = layOutText(card, width, linkWidth);
+  const note = textBlock(degraded ?? '', 'text', width - noteIndent);
+  const cellsTop = text.height + (degraded === undefined ? 0 : note.height + 2);
   const isHead = title.toggle?.unfolded === true || (row.storage === undefined && row.users.length === 0);
   const cells = isHead ? undefined : columns ? matrixCells(row, columns, input) : listedCells(row, width, input);
   const inner = width - 2 * matrixInset;
   const roles = isHead ? undefined : roleList(row, isUnfolded, inner, matrix);
   const below = stack([roles, isUnfolded ? contentList(contents, id, inner, input) : undefined], rowGap);
-  const cellsBottom = text.height + (cells?.height ?? 0);
+  const cellsBottom = cellsTop + (cells?.height ?? 0);
   const height = cellsBottom + (below.height > 0 ? below.height + 2 * rowGap : 0);
   return {
     width,
@@ -99,7 +104,8 @@ function rowBlock(
       canvas.cards.push({ ...card, x, y, width, height, text, marks: [] });
       if (link)
         cardBlock(link, linkWidth).place(canvas, x + width - 23 - linkWidth, y + Math.round(text.height / 2) - 11);
-      cells?.place(canvas, x, y + text.height);
+      if (degraded !== undefined) note.place(canvas, x + noteIndent, y + text.height - 4);
+      cells?.place(canvas, x, y + cellsTop);
       if (below.height === 0) return;
       canvas.marks.push(stroke(`M${x + 1} ${y + cellsBottom - 0.5}h${width - 2}`, 'line'));
       below.place(canvas, x + matrixInset, y + cellsBottom + rowGap);
@@ -132,8 +138,8 @@ function diskRow({ id, members, toggle }: MergedEntry<OwnedDisk>, width: number,
       kind,
       name: countDisks(members),
       state,
-      detail: namesBehindCount(members, input),
-      ...(stateDetail(state) ?? moved),
+      detail: joinDetails(describeResiliency(first, input), namesBehindCount(members, input)),
+      ...((state === 'degraded' ? undefined : stateDetail(state)) ?? moved),
     };
     return rowBlock(title, row, [], width, matrix);
   }
@@ -143,7 +149,7 @@ function diskRow({ id, members, toggle }: MergedEntry<OwnedDisk>, width: number,
   const trouble = stateDetail(state);
   const title: Card = {
     ...elementCard(id, isPassthrough ? 'passthrough' : kind, name, state),
-    detail: joinDetails(trouble?.detail, detail),
+    detail: joinDetails(state === 'degraded' ? undefined : trouble?.detail, detail),
     detailColor: first.from !== undefined && namesOwner(first, matrix) ? 'accent-text' : undefined,
     description: first.owner === undefined || namesOwner(first, matrix) ? undefined : `owner ${first.owner}`,
   };
@@ -159,8 +165,11 @@ export function diskRows(disks: readonly OwnedDisk[], scope: string, matrix: Mat
     mergeAlike(some, input, {
       scope: part,
       over: ownership.shared.length > maxRows ? 2 : Infinity,
-      keyOf: ({ kind, state, from, disk }) =>
-        `${kind}/${state}/${String(from !== undefined)}/${stateView.guestClusterOf(disk)?.key ?? ''}`,
+      keyOf: (owned) => {
+        const { kind, state, from, disk } = owned;
+        const key = `${kind}/${state}/${String(from !== undefined)}/${stateView.guestClusterOf(disk)?.key ?? ''}`;
+        return joinDetails(key, describeResiliency(owned, input), describeDegraded(owned, input));
+      },
       finer: [({ owner }) => owner ?? ''],
       maxCards: 8,
       keep: (disk) => ownership.isPinned(disk),

@@ -2,6 +2,7 @@
 
 import type { Storage } from '../../../model/elements';
 import { wholeStoragesOf } from '../../../model/needs/storage';
+import { isPool } from '../../../model/pools';
 import { storagesOf } from '../../../model/replicas';
 import { groupBy } from '../../../util/arrays';
 import { locationKey } from '../../files';
@@ -20,8 +21,10 @@ import { changedFirst, stateDetail } from '../roles';
 import { selectionLegend, type PreviewInput } from '../selection';
 import { minOwnerColumn } from './cells';
 import { columnHeads, headGap, matrixInset, storageColumnsOf } from './columns';
+import { poolDrives } from './drives';
 import { boxesInColumns, boxesInList } from './owners';
 import { Ownership, type StorageInput } from './ownership';
+import { describePoolSpace } from './pools';
 import { replicationArrows } from './replication';
 import { diskRows, rootsFrame, type Matrix } from './rows';
 import { markStorageCard, storageNeededBySelection } from './selection';
@@ -44,6 +47,7 @@ function storageTitle(
   const detail = joinDetails(
     stateDetail(base.state)?.detail,
     base.detail,
+    describePoolSpace(cluster, storage),
     disks.length > 0 ? countDisks(disks) : hasReplicas ? 'only replicas' : 'no disks',
     guests.length > 0 ? `used by ${someNames(guests, 'guest cluster', input)}` : undefined,
   );
@@ -86,8 +90,10 @@ function storageFrame(
   const areBoxesFirst = shared.some((disk) => ownership.affectedShared.has(disk))
     ? groups.some(({ role, isAffected }) => role !== undefined && isAffected)
     : groups.some(({ role, isAffected }) => role !== undefined || isAffected);
+  const inner = width - 2 * matrixInset;
+  const drives = storage && isPool(storage) ? poolDrives(storage, columns, inner, input) : undefined;
   const content = stack(
-    [...(areBoxesFirst ? [boxes, rows] : [rows, boxes]), cardGrid(replicaCards, width - 2 * matrixInset)],
+    [drives, ...(areBoxesFirst ? [boxes, rows] : [rows, boxes]), cardGrid(replicaCards, inner)],
     gap,
   );
   if (hasLines) return frameWithFooter(title, width, content);
@@ -142,7 +148,12 @@ export function storageView(given: PreviewInput): View {
   );
   const areRootsFirst = affected.length === 0 && roots.some((root) => ownership.hasAffectedUser(locationKey(root)));
   const hasLines =
-    columns?.hasBoxes === true && storages.length === 1 && groups.length > 0 && shared.length === 0 && !areRootsFirst;
+    columns?.hasBoxes === true &&
+    storages.length === 1 &&
+    !cluster.storages.all.some(isPool) &&
+    groups.length > 0 &&
+    shared.length === 0 &&
+    !areRootsFirst;
   const arrows = replicationArrows(disks, storages, input);
   const frames = storages.flatMap((storage) => [
     storageFrame(storage, byStorage.get(storage) ?? [], hasLines, matrix),

@@ -48,6 +48,11 @@ function summarizeMissingPaths(ownership: Ownership): string | undefined {
     : `${role.info.name} cannot move to ${nameOwners(nodes)}, which ${lack}`;
 }
 
+function summarizeDegraded({ disks }: Ownership): string | undefined {
+  const degraded = disks.filter(({ state }) => state === 'degraded');
+  return degraded.length > 0 ? `${nameOrCount(degraded)} ${degraded.length === 1 ? 'is' : 'are'} degraded` : undefined;
+}
+
 function describeOwners({ disks, input: { cluster } }: Ownership): string {
   const byOwner = groupBy(disks, ({ owner }) => owner);
   const owners = cluster.nodes.all
@@ -73,6 +78,7 @@ export function summarizeStorage(ownership: Ownership): View['sentence'] {
     describeFailure(ownership) ??
     describeMoves(ownership) ??
     summarizeMissingPaths(ownership) ??
+    summarizeDegraded(ownership) ??
     describeOwners(ownership);
   return { lead, rest: '.' };
 }

@@ -8,6 +8,7 @@ export const exampleNames = [
   'sql-shared-volume',
   'two-switches',
   'hyper-converged',
+  'nested-resiliency',
   'availability-group',
   'stretched-sites',
   'storage-replica',

@@ -18,6 +18,8 @@ const patterns: Readonly<Record<string, Partial<Record<ElementAction, string>>>>
   node: {
     fail: 'fail node {}',
     repair: 'repair node {}',
+    failDrive: 'fail drive on node {}',
+    repairDrive: 'repair drive on node {}',
     drain: 'drain node {}',
     resume: 'resume node {} failback',
     shutDown: 'shutdown node {}',

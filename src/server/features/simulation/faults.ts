@@ -35,6 +35,7 @@ import {
   type ActionChoice,
   type FaultScope,
 } from './actions';
+import { driveChoices } from './drives';
 import { adapterChoices, serverChoices, switchChoices, type FaultContext } from './infrastructure';
 import { interventionChoices } from './interventions';
 import { failureOnOwner, resourceRepair } from './resource-faults';
@@ -241,6 +242,7 @@ const kinds: readonly ((context: PickerContext, scope: FaultScope) => readonly F
   switchChoices,
   ofWitness,
   ofDisks,
+  driveChoices,
   ofStorages,
   ({ performed }, { nodes, storages }) => pathChoices(performed, nodes, storages),
   ofNetworks,

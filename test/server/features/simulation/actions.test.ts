@@ -25,6 +25,7 @@ switch ToR
 server DC
 defaults { node { adapter NIC1 { switch = ToR  networks = [Storage] } } }
 storage SAN { }
+storage Pool { kind = storage_spaces_direct }
 disk Data { storage = SAN  volume "E:" { } }
 node HostA { memory = 32GB  rack = R1 }
 node HostB { memory = 32GB  rack = R2 }
@@ -53,6 +54,8 @@ const examples: Readonly<Record<string, readonly [action: string, ...before: rea
   'repair disk': ['repair disk Data', 'fail disk Data'],
   'fail storage': ['fail storage SAN'],
   'repair storage': ['repair storage SAN', 'fail storage SAN'],
+  'fail drive': ['fail drive on node HostA'],
+  'repair drive': ['repair drive on node HostA', 'fail drive on node HostA'],
   'fail network': ['fail network LAN'],
   'repair network': ['repair network LAN', 'fail network LAN'],
   'fail switch': ['fail switch ToR'],

@@ -1,0 +1,39 @@
+/** Whether one failed drive in another node would stop a volume of a pool while a node is in maintenance. */
+import type { Cluster } from '../../model/cluster';
+import { poolsOf } from '../../model/pools';
+import { statusesAt } from '../../run/status/statuses';
+import type { Run } from '../../run/trace';
+import { distinct } from '../../util/arrays';
+import type { HostUpdate } from './update-host';
+
+export interface DriveRisk {
+  /** The volumes that one failed drive can stop. */
+  readonly volumes: readonly string[];
+  /** The nodes in which no drive may fail. */
+  readonly nodes: readonly string[];
+  /** The number of nodes in their pool. */
+  readonly poolSize: number;
+}
+
+/** Reads the health of the volumes just before the host starts again; undefined if all survive a failed drive then. */
+export function driveRiskOf(cluster: Cluster, run: Run, { started_ms }: HostUpdate): DriveRisk | undefined {
+  const pools = poolsOf(cluster, cluster.nodes.all);
+  if (pools.length === 0) return undefined;
+  const step = run.events.findLastIndex(({ time_ms }) => time_ms < started_ms) + 1;
+  const { infrastructure } = statusesAt(cluster, run, step);
+  const exposed = pools.flatMap(({ storage, servers, volumes }) =>
+    volumes.flatMap(({ disk }) => {
+      const { criticalNodes } = infrastructure.pools.healthOf(storage, disk);
+      const isExposed = criticalNodes.length > 0 && infrastructure.diskState(disk) === 'degraded';
+      return isExposed ? { name: disk.name, criticalNodes, poolSize: servers.length } : [];
+    }),
+  );
+  const [first] = exposed;
+  return (
+    first && {
+      volumes: exposed.map(({ name }) => name),
+      nodes: distinct(exposed.flatMap(({ criticalNodes }) => criticalNodes)),
+      poolSize: first.poolSize,
+    }
+  );
+}
