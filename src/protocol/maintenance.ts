@@ -2,6 +2,7 @@
 
 import type { Assumption } from './assumptions';
 import type { PageVerdictView } from './interchange';
+import type { QuestionView } from './questions';
 
 /** What the user tries on the page. All other choices are in the design, because the report depends on them. */
 export interface MaintenanceValues {
@@ -63,6 +64,7 @@ export interface MaintenanceStepView {
 export interface MaintenanceView {
   readonly part: 'maintenance';
   readonly verdict: PageVerdictView;
+  readonly questions: readonly QuestionView[];
   /** What goes wrong beside what the verdict says; null if nothing does. */
   readonly obstacles: string | null;
   /** What to do about an outage, or about volumes that a failed drive would stop; null if there is neither. */

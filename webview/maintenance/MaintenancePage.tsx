@@ -11,6 +11,7 @@ import { Fold } from '../shared/Fold';
 import { Icon } from '../shared/icons';
 import { NumberField, PlanPage } from '../shared/planning';
 import { usePlan, type PlanHost } from '../shared/plan-state';
+import { Questions } from '../shared/Questions';
 import './maintenance.css';
 
 /** The largest values of the fields: a week, and a speed in Gbit/s. */
@@ -306,6 +307,7 @@ function Plan({ plan, change, act }: PartProps & { readonly change: (values: Pla
   const length = <Length count={order.length} isWhole={isWhole} setWhole={setWhole} />;
   return (
     <>
+      <Questions questions={plan.questions} />
       {plan.obstacles !== null && <p>{plan.obstacles}</p>}
       {plan.advice !== null && <p>{plan.advice}</p>}
       {plan.movesHelp && (

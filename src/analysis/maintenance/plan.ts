@@ -237,12 +237,21 @@ function displacedIn({ groups }: Cluster, start: ClusterState, run: Run): Mainte
   });
 }
 
-/** Plans the maintenance of hosts. The progress counts each host twice: for its step, and for second failures during it. */
-export function* planMaintenance(
+/** The run of a plan, before any second failure is tried. */
+interface MaintenanceRun extends Pick<
+  Maintenance,
+  'isPossible' | 'orderedBy' | 'interrupted' | 'breakdowns' | 'refusedDrains'
+> {
+  readonly run: Run;
+  readonly updates: readonly (HostUpdate & Pick<MaintenanceStep, 'shortage'>)[];
+}
+
+/** Updates one host after another in one run. This is the first half of the progress of a plan. */
+export function* simulateMaintenance(
   cluster: Cluster,
   { order, update_ms, moveFirst = false }: MaintenanceRequest,
   simulator = new FailureSimulator(cluster),
-): Generator<Progress, Maintenance, undefined> {
+): Generator<Progress, MaintenanceRun, undefined> {
   const start = stateAtStart(simulator.atRest.run);
   const { hosts, orderedBy } = hostsInOrder(cluster, order, start);
   const total = 2 * hosts.length;
@@ -264,13 +273,28 @@ export function* planMaintenance(
   const run = running.finish();
   const breakdowns = breakdownsIn(cluster, run, updates);
   const interrupted = interruptionsIn(cluster, run, updates, breakdowns);
+  const hasObstacle =
+    breakdowns.length + refusedDrains.length + simulator.atRest.lost.length > 0 ||
+    run.bounded ||
+    interrupted.some(preventsPlan);
+  const isPossible = !hasObstacle && updates.every(({ stuck, stuckRoles }) => stuck.length + stuckRoles.length === 0);
+  return { isPossible, orderedBy, interrupted, breakdowns, refusedDrains, run, updates };
+}
 
+/** Plans the maintenance of hosts. The progress counts each host twice: for its step, and for second failures during it. */
+export function* planMaintenance(
+  cluster: Cluster,
+  request: MaintenanceRequest,
+  simulator = new FailureSimulator(cluster),
+): Generator<Progress, Maintenance, undefined> {
+  const { run, updates, ...found } = yield* simulateMaintenance(cluster, request, simulator);
+  const hostCount = updates.length + found.refusedDrains.length;
   const secondFailures = new SecondFailures(simulator, run);
   const saves = savePeriodsIn(cluster, run);
   const steps: MaintenanceStep[] = [];
   for (const update of updates) {
-    const work = secondFailures.risksOf(update, waitingFor(update, cluster, run, updates, breakdowns));
-    const progress = { done: hosts.length + steps.length, total };
+    const work = secondFailures.risksOf(update, waitingFor(update, cluster, run, updates, found.breakdowns));
+    const progress = { done: hostCount + steps.length, total: 2 * hostCount };
     yield progress;
     const risks = yield* mapProgress(work, () => progress);
     steps.push({
@@ -284,11 +308,8 @@ export function* planMaintenance(
 
   const outageOf = outageLengthsIn(cluster, run, undefined);
   const downAtRest = simulator.atRest.lost;
-  const hasObstacle =
-    breakdowns.length + refusedDrains.length + downAtRest.length > 0 || run.bounded || interrupted.some(preventsPlan);
   return {
-    isPossible: !hasObstacle && steps.every(({ stuck, stuckRoles }) => stuck.length + stuckRoles.length === 0),
-    orderedBy,
+    ...found,
     steps,
     applications: cluster.applications.all
       .filter(({ name }) => !applicationsOffByDesign(cluster).has(name))
@@ -296,12 +317,9 @@ export function* planMaintenance(
         name: application.name,
         ms: outageOf(application),
       })),
-    interrupted,
     missedRtos: missedRtosIn(cluster, run, simulator.atRest.run),
-    breakdowns,
-    refusedDrains,
     downAtRest,
-    displaced: displacedIn(cluster, start, run).filter(
+    displaced: displacedIn(cluster, stateAtStart(simulator.atRest.run), run).filter(
       ({ group }) => !downAtRest.some(({ service }) => service.group?.name === group),
     ),
     isBalanced: run.events.some(({ code }) => code === 'load_balancing'),

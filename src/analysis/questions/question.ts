@@ -23,6 +23,8 @@ export type Consequence =
   | { readonly kind: 'down'; readonly outcome: Outcome }
   /** The worst miss comes first. */
   | { readonly kind: 'missed'; readonly misses: readonly [CautiousMiss, ...CautiousMiss[]] }
+  /** The maintenance plan has an outage. */
+  | { readonly kind: 'maintenance' }
   /** `count` nodes are too few. */
   | { readonly kind: 'nodes'; readonly count: number };
 

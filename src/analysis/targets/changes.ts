@@ -32,6 +32,7 @@ import { isRestricted } from '../../model/ties';
 import { isOffByDesign } from '../../run/applications';
 import { distinct, present, sumBy } from '../../util/arrays';
 import { capitalised, formatList, formatSome, paragraph } from '../../util/text';
+import { grow } from '../capacity/storage';
 import { elementToRate } from '../availability/rates';
 import { waitsOf } from '../recovery/plan/waits';
 import { strictestTargets } from '../recovery/scope';
@@ -62,8 +63,11 @@ function remedy(title: string, price: string, edits: Remedy['edits']): Remedy {
   return { title, line: undefined, cost: 'setting', price, edits };
 }
 
-function memoryFor(owners: readonly DataHolder[]): number {
-  return replicaMemoryFor(owners.filter((owner) => owner.kind === 'virtual_machine').map(runningMemory));
+/** Returns the memory to buy for replicas, with the growth of the design. */
+function memoryFor(cluster: Cluster, owners: readonly DataHolder[]): number {
+  const machines = owners.filter((owner) => owner.kind === 'virtual_machine');
+  const growth = cluster.settings?.values.growth ?? 0;
+  return replicaMemoryFor(machines.map((machine) => grow(runningMemory(machine), growth)));
 }
 
 /** Returns the longest interval that meets an RPO. */
@@ -162,7 +166,7 @@ function extendedCopy(design: Design, copy: Copy, owners: readonly DataHolder[],
       .filter((owner) => added.has(owner) || copiesOf(cluster, owner).some(isThere))
       .filter((owner) => owner.kind === 'virtual_machine')
       .filter((owner) => !isRestricted(owner) && !isOffByDesign(cluster, owner));
-    const [needed, memory] = [memoryFor(machines), destination.values.memory ?? Infinity];
+    const [needed, memory] = [memoryFor(cluster, machines), destination.values.memory ?? Infinity];
     const lacking = sumBy(machines, runningMemory) > memory ? needed - memory : 0;
     const title = `give ${destination.name} ${formatSize(needed)} of memory for replicas`;
     // Replicas that are added have to fit.
@@ -199,7 +203,7 @@ function newCopy(design: Design, kind: Copy['kind'], needed: readonly DataHolder
   const remote = cluster.sites.all.find(({ key }) => !cluster.nodes.all.some((node) => siteOf(cluster, node) === key));
   const site = cluster.sites.all.length > 0 ? (remote?.name ?? unused.name('Recovery')) : undefined;
   const where = site === undefined ? '' : ` in ${remote?.name ?? 'a further site'}`;
-  const [who, memory] = [formatHolders(owners), memoryFor(owners)];
+  const [who, memory] = [formatHolders(owners), memoryFor(cluster, owners)];
   const { usual, name, server, title, need } = {
     backup: {
       usual: d,

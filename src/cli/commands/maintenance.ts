@@ -7,14 +7,18 @@ import {
   type MaintenanceStep,
 } from '../../analysis/maintenance/plan';
 import { machineNames, type MaintenanceMove } from '../../analysis/maintenance/update-host';
+import { maintenanceQuestions } from '../../analysis/questions/maintenance';
 import { maintenanceChecklist } from '../../interchange/export/checklist';
 import { maintenanceScenario } from '../../interchange/export/maintenance';
 import { maintenanceSettingsOf } from '../../model/maintenance';
 import { describeImpossible, describeWarnings } from '../../presentation/maintenance/advice';
 import { maintenanceText } from '../../presentation/maintenance/text';
+import { questionViews } from '../../presentation/questions/view';
+import type { QuestionView } from '../../protocol/questions';
+import { runToEnd } from '../../util/slices';
 import { printedOutcome, formatJson, type CommandOutcome, type MaintenanceCall, type OnProgress } from '../call';
 import { readSource, readToRun, refuseInputAsOutput } from '../io/read';
-import { hostNamed, notRunOutcome, runWithProgress, withDesignErrors, withOutputFile } from './common';
+import { hostNamed, notRunOutcome, questionJson, runWithProgress, withDesignErrors, withOutputFile } from './common';
 
 function riskJson({ host, down, lost }: NonNullable<MaintenanceStep['risk']>): unknown {
   const vms = down.filter(({ machine }) => machine).length;
@@ -95,15 +99,17 @@ export function maintenanceCommand(call: MaintenanceCall, stdin: Uint8Array, onP
   if (errors.length > 0) return notRunOutcome(format, documents[0]?.file ?? call.file, errors);
   for (const name of call.order ?? []) hostNamed(cluster, name);
   const designed = maintenanceSettingsOf(cluster);
-  const work = planMaintenance(cluster, {
+  const request = {
     order: call.order ?? designed.order,
     update_ms: call.updateTime ?? designed.update_ms,
     moveFirst: call.moveFirst ?? designed.moveFirst,
-  });
-  const plan = runWithProgress(work, 'steps planned and checked', onProgress);
+  };
+  const plan = runWithProgress(planMaintenance(cluster, request), 'steps planned and checked', onProgress);
+  const questions = (): readonly QuestionView[] =>
+    questionViews(cluster, runToEnd(maintenanceQuestions(cluster, request, plan)));
   const texts = {
-    json: () => formatJson(report(plan)),
-    text: () => withDesignErrors(maintenanceText(cluster, plan), design),
+    json: () => formatJson({ ...report(plan), open_questions: questions().map(questionJson) }),
+    text: () => withDesignErrors(maintenanceText(cluster, plan, questions()), design),
     scenario: () => maintenanceScenario(cluster, plan),
     powershell: () => maintenanceChecklist(cluster, plan, describeWarnings(plan)),
   };

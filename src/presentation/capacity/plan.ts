@@ -13,7 +13,7 @@ import type { PageVerdictView } from '../../protocol/interchange';
 import { groupBy } from '../../util/arrays';
 import { capitalised, formatCount, formatNumber, paragraph } from '../../util/text';
 import { assumed } from '../assumptions';
-import { sizingWithQuestions } from '../questions/verdict';
+import { pageVerdictWithQuestions } from '../questions/verdict';
 import { questionViews } from '../questions/view';
 import { describeUncountedMemory } from '../verdict';
 import { nodeSizeView } from './alternatives';
@@ -99,7 +99,7 @@ export function hostsNeededView(cluster: Cluster, sizing: QuestionedSizing, valu
   return {
     part: 'hosts',
     values,
-    verdict: sizingWithQuestions(pageVerdict(cluster, sizing), questions),
+    verdict: pageVerdictWithQuestions(pageVerdict(cluster, sizing), questions),
     questions: questionViews(cluster, questions),
     form,
     hasOneLimit:

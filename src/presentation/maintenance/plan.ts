@@ -6,7 +6,9 @@ import type { Cluster } from '../../model/cluster';
 import { maintenanceSettingsOf } from '../../model/maintenance';
 import type { PageVerdictView } from '../../protocol/interchange';
 import type { MaintenanceStepView, MaintenanceView, NameList } from '../../protocol/maintenance';
+import type { QuestionView } from '../../protocol/questions';
 import { countOf, paragraph } from '../../util/text';
+import { pageVerdictWithQuestions } from '../questions/verdict';
 import { describeAdvice, describeDriveRisk, describeResiliencyAdvice } from './advice';
 import { afterApplications, formatMissedRtos } from './applications';
 import {
@@ -150,13 +152,18 @@ function maintenanceVerdict(plan: Maintenance, start: string): PageVerdictView {
 }
 
 /** The plan as the page shows it. */
-export function maintenanceView(cluster: Cluster, plan: Maintenance): MaintenanceView {
+export function maintenanceView(
+  cluster: Cluster,
+  plan: Maintenance,
+  questions: readonly QuestionView[] = [],
+): MaintenanceView {
   const { start, update_ms } = maintenanceSettingsOf(cluster);
   const { steps } = plan;
   const obstacles = plan.isPossible ? [] : describeObstacles(plan).slice(1);
   return {
     part: 'maintenance',
-    verdict: maintenanceVerdict(plan, start),
+    verdict: pageVerdictWithQuestions(maintenanceVerdict(plan, start), questions),
+    questions,
     obstacles: obstacles.length > 0 ? `${obstacles.join('. ')}.` : null,
     advice: paragraph(...describeAdvice(plan).map((advice) => `${advice}.`), describeResiliencyAdvice(plan)) || null,
     movesHelp: steps.some(({ shortage }) => shortage?.movesHelp),

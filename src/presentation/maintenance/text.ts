@@ -4,6 +4,7 @@ import type { PlannedOutage } from '../../analysis/maintenance/interruptions';
 import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
 import { outageHeadline } from '../../interchange/export/checklist';
 import type { Cluster } from '../../model/cluster';
+import type { QuestionView } from '../../protocol/questions';
 import { distinct, groupBy, present, sumBy } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatSome } from '../../util/text';
 import { assumptionLines } from '../assumptions';
@@ -17,6 +18,7 @@ import {
   type Part,
   type Printout,
 } from '../printout';
+import { questionLines } from '../questions/verdict';
 import { describeAdvice, describeResiliencyAdvice } from './advice';
 import { afterApplications, formatMissedRtos } from './applications';
 import { stateOfPossiblePlan } from './plan';
@@ -136,7 +138,7 @@ function interruptedLines({ explanation, interruptions }: InterruptionGroup): re
   return [...lines, `  ${explanation}`];
 }
 
-function verdictLines(plan: Maintenance): readonly (Line | Part)[] {
+function verdictLines(plan: Maintenance, hasQuestions: boolean): readonly (Line | Part)[] {
   const { steps, isPossible } = plan;
   const [obstacle = '', ...others] = describeObstacles(plan);
   if (!isPossible)
@@ -157,7 +159,7 @@ function verdictLines(plan: Maintenance): readonly (Line | Part)[] {
     steps.length === 1 ? 'The node is' : steps.length === 2 ? 'Both nodes are' : `All ${steps.length} nodes are`;
   return [
     answer(
-      markOfState(stateOfPossiblePlan(plan)),
+      hasQuestions ? 'amber' : markOfState(stateOfPossiblePlan(plan)),
       `${nodes} updated after ${formatSeconds(steps.at(-1)?.to_ms ?? 0)}${formatMissedRtos(plan)}.`,
     ),
     afterApplications(plan, describeOutcome(plan, 'virtual machine')),
@@ -165,9 +167,14 @@ function verdictLines(plan: Maintenance): readonly (Line | Part)[] {
 }
 
 /** Formats a maintenance plan. */
-export function maintenanceText(cluster: Cluster, plan: Maintenance): Printout {
+export function maintenanceText(
+  cluster: Cluster,
+  plan: Maintenance,
+  questions: readonly QuestionView[] = [],
+): Printout {
   const lines: readonly (Line | Part)[] = [
-    ...verdictLines(plan),
+    ...verdictLines(plan, questions.length > 0),
+    ...questionLines(questions),
     '',
     ...stepTable(cluster, plan),
     '',

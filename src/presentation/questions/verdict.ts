@@ -31,8 +31,8 @@ export function withQuestions(verdict: DesignVerdict, questions: readonly unknow
   };
 }
 
-/** The same for a number of nodes, whose headline is too long for more. */
-export function sizingWithQuestions(verdict: PageVerdictView, questions: readonly unknown[]): PageVerdictView {
+/** The same for a number of nodes or a plan, whose headline is too long for more. */
+export function pageVerdictWithQuestions(verdict: PageVerdictView, questions: readonly unknown[]): PageVerdictView {
   return questions.length > 0 && verdict.state === 'online' ? { ...verdict, state: 'pending' } : verdict;
 }
 

@@ -35,6 +35,7 @@ function describeMiss({ result, figure, fault, option }: CautiousMiss): string {
 /** Returns the end of a sentence that begins with a condition. */
 function describeConsequence(consequence: Consequence): string {
   if (consequence.kind === 'missed') return describeMiss(consequence.misses[0]);
+  if (consequence.kind === 'maintenance') return 'this plan would have an outage.';
   if (consequence.kind === 'nodes') return `${formatCount(consequence.count, 'node')} would not be enough.`;
   const { down, faults } = consequence.outcome;
   if (faults.length === 0) return `${formatServices(down)} would not start.`;

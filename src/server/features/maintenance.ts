@@ -1,5 +1,7 @@
 /** Runs the plan behind the page *Plan Maintenance*. */
-import { planMaintenance, type Maintenance } from '../../analysis/maintenance/plan';
+import { planMaintenance, type Maintenance, type MaintenanceRequest } from '../../analysis/maintenance/plan';
+import { maintenanceQuestions } from '../../analysis/questions/maintenance';
+import type { GuessQuestion } from '../../analysis/questions/question';
 import { addBlocks, withValues, type WrittenValues } from '../../checks/edits/new-blocks';
 import { setAttribute } from '../../checks/edits/text';
 import { UnusedValues } from '../../checks/edits/unused-values';
@@ -15,6 +17,7 @@ import { carriesHeartbeats } from '../../model/networks';
 import { describeWarnings } from '../../presentation/maintenance/advice';
 import { maintenanceView } from '../../presentation/maintenance/plan';
 import { megabitsPerGigabit, isSavedForPriority, migrationSpeed } from '../../presentation/maintenance/sentences';
+import { questionViews } from '../../presentation/questions/view';
 import { formatAction } from '../../presentation/verdict';
 import type { MaintenanceView, MaintenanceAction, MaintenanceValues } from '../../protocol/maintenance';
 import type { PlanActionResult } from '../../protocol/planning';
@@ -46,18 +49,28 @@ function speedEdits(design: Design, speed: number): readonly Edit[] {
 /** The plans for one version of a design. Each is made once for the same values. */
 export class MaintenancePlanner {
   readonly #plans = createCache<Maintenance>();
+  readonly #questions = createCache<readonly GuessQuestion[]>();
 
   constructor(readonly design: Design) {}
 
-  plan({ order }: MaintenanceValues): PlanWork<Maintenance> {
-    const { cluster } = this.design;
-    const designed = maintenanceSettingsOf(cluster);
-    const request = { ...designed, order: order ?? designed.order };
-    return this.#plans(request, () => planMaintenance(cluster, request));
+  #request({ order }: MaintenanceValues): MaintenanceRequest {
+    const designed = maintenanceSettingsOf(this.design.cluster);
+    return { ...designed, order: order ?? designed.order };
   }
 
+  plan(values: MaintenanceValues): PlanWork<Maintenance> {
+    const request = this.#request(values);
+    return this.#plans(request, () => planMaintenance(this.design.cluster, request));
+  }
+
+  /** Reports the plan at once, and returns it with its open questions. */
   *view(values: MaintenanceValues): PlanWork<MaintenanceView> {
-    return maintenanceView(this.design.cluster, yield* this.plan(values));
+    const { cluster } = this.design;
+    const request = this.#request(values);
+    const plan = yield* this.plan(values);
+    yield { done: 0, total: 1, answer: maintenanceView(cluster, plan) };
+    const questions = yield* this.#questions(request, () => maintenanceQuestions(cluster, request, plan));
+    return maintenanceView(cluster, plan, questionViews(cluster, questions));
   }
 }
 

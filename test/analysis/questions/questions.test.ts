@@ -140,7 +140,7 @@ describe('the same question', () => {
   const text = tieredDesign({ memory: '35GB' });
   const question = 'How much memory does Windows itself need on H1, H2 and H3?';
 
-  it.each(['verify --strict', 'targets', 'capacity --no-alternatives'])(
+  it.each(['verify --strict', 'targets', 'capacity --no-alternatives', 'maintenance'])(
     'is printed by %s, which succeeds',
     async (command) => {
       const args = [...command.split(' '), '-'];

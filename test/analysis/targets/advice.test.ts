@@ -35,6 +35,7 @@ const growing = edited(design, ['version', 'growth = 25  version']);
 // prettier-ignore
 it.each([
   ['gives a server what its replicas need', edited(design, ['24GB', '20GB']), /Give Spare 24 GB of memory for replicas/],
+  ['with their growth', edited(growing, ['24GB', '20GB']), /Give Spare 30 GB of memory for replicas/],
   ['moves a lost replica', edited(design, ['Spare { site = Annex', 'Spare { site = Main']), /replica on Spare is lost with site Main[^]*Put Spare in site Annex/],
   ['moves a lost backup', edited(onlyBackup, ['Vault { site = Annex', 'Vault { site = Main']), /backup on Vault is lost with site Main[^]*Put Vault in site Annex/],
   ['offers nothing that leaves it down', edited(onlyBackup, ['C:/ClusterStorage/Two/SQL', '//Vault/vms/SQL']), /^(?![^]*Then Records stays down)[^]*cannot be recovered/],
