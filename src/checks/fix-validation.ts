@@ -1,6 +1,6 @@
 /** Decides from the findings before and after some fixes whether these fixes have worked. */
 
-import type { Finding } from '../language/declaration';
+import type { Finding, Fix } from '../language/declaration';
 import { isWordForBlock } from '../model/bind/suggestions';
 import { distinct } from '../util/arrays';
 
@@ -13,13 +13,20 @@ export function isUnreadableText({ code }: Finding): boolean {
   return unreadableTextCodes.includes(code);
 }
 
-/** Checks that the findings in `fixed` are gone, and that their fixes have caused no new error. */
+/** A finding with its preferred fix. */
+export interface Candidate {
+  readonly finding: Finding;
+  readonly fix: Fix;
+}
+
+/** Checks that the findings in `batch` are gone, and that their fixes have caused no new error. */
 export function haveFixesWorked(
-  fixed: readonly Finding[],
+  batch: readonly Candidate[],
   before: readonly Finding[],
   after: readonly Finding[],
 ): boolean {
-  const wasHidden = hiddenBy(fixed);
+  const fixed = batch.map(({ finding }) => finding);
+  const wasHidden = batch.every(({ fix }) => fix.declaresBlocks) ? mayBeInUnknownBlock : hiddenBy(fixed);
   const remaining = after.filter((finding) => !wasHidden(finding));
   const areGone = codesOf(fixed).every(
     (code) => countWithCode(remaining, code) <= countWithCode(before, code) - countWithCode(fixed, code),

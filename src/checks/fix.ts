@@ -1,9 +1,9 @@
 /** Applies edits to a document, and the preferred fixes of a design until none is left. */
 
-import type { Edit, Finding, Fix } from '../language/declaration';
+import type { Edit, Finding } from '../language/declaration';
 import type { Document } from '../language/document';
 import { createDesignReader } from '../model/design';
-import { haveFixesWorked, isUnreadableText } from './fix-validation';
+import { haveFixesWorked, isUnreadableText, type Candidate } from './fix-validation';
 import { createChecker } from './incremental/checker';
 
 /** One fix that was applied. */
@@ -22,12 +22,6 @@ interface CheckedDocuments {
 interface FixResult extends CheckedDocuments {
   /** The fixes, in the order in which they were applied. */
   readonly applied: readonly AppliedFix[];
-}
-
-/** A finding with its preferred fix. */
-interface Candidate {
-  readonly finding: Finding;
-  readonly fix: Fix;
 }
 
 type Check = (documents: readonly Document[]) => CheckedDocuments;
@@ -69,8 +63,7 @@ function applyNextFixes(
   while (batch[0]) {
     const edits = batch.flatMap(({ fix }) => fix.edits);
     const after = check(documents.map((document) => editedDocument(document, edits)));
-    const fixed = batch.map(({ finding }) => finding);
-    if (haveFixesWorked(fixed, findings, after.findings)) return { batch, after };
+    if (haveFixesWorked(batch, findings, after.findings)) return { batch, after };
     if (batch.length > 1) {
       batch = batch.slice(0, Math.ceil(batch.length / 2));
     } else {

@@ -22,7 +22,7 @@ export interface Problem {
   readonly message: string;
   readonly span: Span;
   /** `closing`: a second replacement at the end of the block. */
-  readonly fix: (Replacement & { readonly title: string; readonly closing?: Replacement }) | undefined;
+  readonly fix: (Replacement & Pick<Fix, 'title' | 'declaresBlocks'> & { readonly closing?: Replacement }) | undefined;
 }
 
 /**
@@ -81,6 +81,8 @@ export interface Fix {
   readonly preferred: boolean;
   readonly edits: readonly Edit[];
   readonly snippet?: true;
+  /** It declares blocks that were not read before, so their mistakes only appear afterwards. */
+  readonly declaresBlocks?: true;
 }
 
 export interface Related {

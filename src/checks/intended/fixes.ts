@@ -10,8 +10,8 @@ import { writeName, writeString } from '../../language/tokens';
 import type { Attribute, Block, Item } from '../../language/tree';
 import {
   certainBlock,
-  impliedAttribute,
   kindOfRole,
+  specialBlock,
   suggestAttribute,
   suggestBlock,
   suggestRoleSetting,
@@ -25,7 +25,6 @@ import {
   insertion,
   insertStatements,
   lineBreakOf,
-  removeKeepingComments,
   removeStatement,
   replaceKeepingComments,
   setAttribute,
@@ -34,7 +33,9 @@ import {
 import { removeValues } from '../edits/value-fixes';
 import { attributeMoves, witnessMoves, type Nesting } from './misplaced';
 import { statementFixes } from './statements';
-import { keepingWitnessKind } from './witness';
+import { asComment } from './comment';
+import { labelFixes, namesClasses, rewrittenAttribute, unknownBlockFixes } from './rewrites';
+import { asWitness, keepingWitnessKind } from './witness';
 
 function nestingAt({ declaration, span }: Place): Nesting | undefined {
   let nesting: Nesting | undefined;
@@ -46,15 +47,15 @@ function nestingAt({ declaration, span }: Place): Nesting | undefined {
   }
 }
 
-/** `csv CSV1` is a disk that stays a Cluster Shared Volume, and `antiaffinity` a rule that keeps roles apart. */
-function withImpliedAttribute(at: BlockAt, fix: Fix): Fix {
+/** `csv CSV1` is a disk that stays a Cluster Shared Volume, and `sql_agent Agent` a resource of that type. */
+function withImpliedAttribute([at, parent]: Nesting, fix: Fix): Fix {
   const { keyword, items } = at.block;
-  const implied = impliedAttribute(keyword.text);
-  const schema = blockSchema(suggestBlock(keyword.text, undefined) ?? '');
-  if (!implied || !schema) return fix;
+  const special = specialBlock(keyword.text, parent?.block.keyword.text);
+  const schema = blockSchema(special?.keyword ?? '');
+  if (!special || !schema) return fix;
   const attributes = items.filter((item) => item.kind === 'attribute');
-  if (attributes.some(({ name }) => suggestAttribute(name.text, schema) === implied.name)) return fix;
-  const text = `${implied.name} = ${implied.value}`;
+  if (attributes.some(({ name }) => suggestAttribute(name.text, schema) === special.attribute)) return fix;
+  const text = `${special.attribute} = ${special.value}`;
   const edits = [...fix.edits, insertStatements(at, [text], attributes.at(-1))];
   return { ...fix, title: `${fix.title} with ${text}`, edits };
 }
@@ -72,22 +73,6 @@ function asGroup(at: BlockAt): readonly Fix[] {
     ...(hasResource ? [] : [insertStatements(at, [resource], block.items.at(-1))]),
   ];
   return [{ title: `Change to a group with a ${role.name} resource`, preferred: false, edits }];
-}
-
-/** Returns the edits that make `type = fileshare  path = …` a `witness`, whose kind follows from its value. */
-function asWitness({ block, declaration }: BlockAt): readonly Edit[] {
-  const attributes = block.items.filter((item) => item.kind === 'attribute');
-  const [witness, second] = attributes.filter(({ name }) => /^(?:path|share|disk|account)$/i.test(name.text));
-  if (!witness || second || attributeIn(block, 'witness')) return [];
-  const isKind = ({ name, value }: Attribute): boolean =>
-    /^(?:type|kind)$/i.test(name.text) &&
-    value !== undefined &&
-    'text' in value &&
-    /^(?:file[ _-]?share|share|disk|cloud)$/i.test(value.text);
-  return [
-    { place: { declaration, span: witness.name.span }, newText: 'witness' },
-    ...attributes.filter(isKind).map(({ span }) => removeKeepingComments(declaration, span)),
-  ];
 }
 
 /** Moves a `quorum` block from the top of a file into a cluster that has none. */
@@ -122,10 +107,11 @@ function storageFixes({ storages }: Cluster, disk: BlockAt): readonly Fix[] {
 function headerFixes(cluster: Cluster, nesting: Nesting, { code, place, fixes }: Finding): readonly Fix[] {
   const [own, parent] = nesting;
   const { keyword, label, body } = own.block;
-  if (code === 'language/unknown-block' && !parent && impliedAttribute(keyword.text))
-    return fixes.map((fix) => withImpliedAttribute(own, fix));
   if (code === 'language/unknown-block' && !parent && kindOfRole(keyword.text)) return asGroup(own);
-  if (certainBlock(keyword.text, 'cluster') !== 'quorum' || (code === 'language/syntax' && !label)) return fixes;
+  const isQuorum = certainBlock(keyword.text, 'cluster') === 'quorum';
+  if (code === 'language/unknown-block' && !isQuorum)
+    return fixes.length > 0 ? fixes.map((fix) => withImpliedAttribute(nesting, fix)) : unknownBlockFixes(nesting);
+  if (!isQuorum || (code === 'language/syntax' && !label)) return fixes;
   // The label is the witness, which the usual fix would remove.
   if (label && !attributeIn(own.block, 'witness'))
     return body ? [] : keepingWitnessKind(cluster, keyword.text, { ...label, place }, witnessMoves(cluster, nesting));
@@ -192,16 +178,21 @@ export function withIntendedFixes(cluster: Cluster, findings: readonly Finding[]
     if (item?.kind === 'attribute' && code === 'language/wrong-type' && fixes.length === 0)
       return removeDefaultValue(nesting[0], item);
     if (item?.kind === 'attribute' && code === 'language/unknown-attribute') {
+      const rewritten = fixes.length === 0 && rewrittenAttribute(cluster, nesting, item);
+      if (rewritten) return rewritten;
+      if (namesClasses(cluster, block, item)) return fixes.map((fix) => ({ ...fix, preferred: true }));
       const clustering = unclustered.get(block.header);
       if (clustering && suggestRoleSetting(item.name.text) !== undefined)
         return clustering.map((fix) => ({ ...fix, preferred: false }));
       const moves = attributeMoves(cluster, nesting, item);
       const all = moves.length === 0 ? fixes : [...moves, ...fixes.map((fix) => ({ ...fix, preferred: false }))];
+      if (all.length === 0) return asComment(declaration, item, false);
       const { name, value } = item;
       if (value?.kind !== 'string' && value?.kind !== 'name') return all;
       return keepingWitnessKind(cluster, name.text, { text: value.text, quoted: value.kind === 'string', place }, all);
     }
     if (item?.kind === 'attribute' && containsComment(declaration, item.span)) return fixes.map(keepingComments);
+    if (code === 'language/syntax' && place.span === block.keyword.span && !block.label) return labelFixes(nesting[0]);
     const isHeader = !item && (code === 'language/unknown-block' || place.span === block.label?.span);
     return isHeader ? headerFixes(cluster, nesting, finding) : fixes;
   };

@@ -1,11 +1,13 @@
-/** Keeps the fix of a word such as `disk_witness` from changing the kind of the witness. */
+/** Fixes for other words for the witness, such as `disk_witness`. They must not change its kind. */
 
-import type { Fix, Place } from '../../language/declaration';
+import type { Edit, Fix, Place } from '../../language/declaration';
 import { writeName } from '../../language/tokens';
+import type { Attribute } from '../../language/tree';
 import type { Cluster } from '../../model/cluster';
 import { modelForWitness, witnessKinds } from '../../model/quorum';
 import { insertAfter, plainLines } from '../edits/new-blocks';
 import { newWitnessDisk } from '../edits/properties/witness';
+import { attributeIn, removeKeepingComments, type BlockAt } from '../edits/text';
 
 const nouns = { disk: 'disk witness', share: 'file share witness', account: 'cloud witness' } as const;
 
@@ -34,4 +36,43 @@ export function keepingWitnessKind(
   const disk = plainLines({ keyword: 'disk', label: value.text, attributes });
   const edits = [...fix.edits, insertAfter(storage, disk, true)];
   return [{ title: `${fix.title}, and declare disk ${value.text}`, preferred: false, edits }, ...asOtherKind];
+}
+
+function attributesNamed({ block }: BlockAt, pattern: RegExp): readonly Attribute[] {
+  return block.items.filter((item) => item.kind === 'attribute').filter(({ name }) => pattern.test(name.text));
+}
+
+/** The names under which the place of a witness is written in a quorum block. */
+const locationNames = /^(?:path|(?:file_?)?share|share_?path|disk|(?:storage_?)?account|account_?name)$/i;
+
+/** Returns the attributes such as `type = fileshare`, which only repeat the kind of the witness. */
+function kindAttributes(quorum: BlockAt): readonly Attribute[] {
+  const kinds = /^(?:node_?and_?)?(?:file[ _-]?share|share|disk|cloud)(?:[ _-]?(?:witness|majority))?$/i;
+  return attributesNamed(quorum, /^(?:(?:witness_?)?type|kind)$/i).filter(
+    ({ value }) => value !== undefined && 'text' in value && kinds.test(value.text),
+  );
+}
+
+/** Returns the edits that make `type = fileshare  path = …` a `witness`, whose kind follows from its value. */
+export function asWitness(quorum: BlockAt): readonly Edit[] {
+  const { block, declaration } = quorum;
+  const [witness, second] = attributesNamed(quorum, locationNames);
+  if (!witness || second || attributeIn(block, 'witness')) return [];
+  return [
+    { place: { declaration, span: witness.name.span }, newText: 'witness' },
+    ...kindAttributes(quorum).map(({ span }) => removeKeepingComments(declaration, span)),
+  ];
+}
+
+/** Returns the fixes for a quorum block that describes its witness by a kind and a place. */
+export function witnessFixes(cluster: Cluster, quorum: BlockAt): readonly Fix[] {
+  const edits = asWitness(quorum);
+  const [location] = attributesNamed(quorum, locationNames);
+  const value = location?.value;
+  if (!location || edits.length === 0 || (value?.kind !== 'string' && value?.kind !== 'name')) return [];
+  const { declaration } = quorum;
+  const kinds = kindAttributes(quorum).map(({ span }) => declaration.text.slice(span.start, span.end));
+  const words = ['witness', location.name.text.replace(/.*account.*/i, 'cloud'), ...kinds].join(' ');
+  const written = { text: value.text, quoted: value.kind === 'string', place: { declaration, span: value.span } };
+  return keepingWitnessKind(cluster, words, written, [{ title: 'Change to witness', preferred: true, edits }]);
 }

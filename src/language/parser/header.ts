@@ -1,5 +1,6 @@
 /** Recognizes block headers in the syntax of other languages, and offers the correct form. */
 
+import { areSiblingNames } from '../../util/text';
 import { attributeSchema, blockSchema, mayContain } from '../schema/schema';
 import { coveringSpan, type Span } from '../span';
 import { isNumber, writeName, type Token } from '../tokens';
@@ -13,6 +14,8 @@ import { indentationAt, isSign, isWord, onSameLine, spanOf, type Cursor } from '
 export interface ForeignHeader {
   readonly keyword: Word;
   readonly label: Word | undefined;
+  /** The further names in `node A, B, C`, as they have to be written. */
+  readonly otherNames: readonly string[];
   /** Number of its tokens, including `{`. */
   readonly length: number;
   readonly span: Span;
@@ -28,8 +31,11 @@ export interface ForeignHeader {
 
 const closers: Readonly<Partial<Record<Token['kind'], Token['kind']>>> = { '(': ')', '[': ']' };
 
-/** Maximum number of tokens in a header. */
+/** Maximum number of tokens in a header, without further names after commas. */
 const maxTokens = 12;
+
+/** Maximum number of further names: a cluster has at most 64 nodes. */
+const maxFurtherNames = 63;
 
 /** A PowerShell parameter such as `-Name`. */
 const parameter = /^-[A-Za-z]+$/;
@@ -49,6 +55,15 @@ function endsWithColon(token: Token, keyword: string, source: string): boolean {
   return isName && token.kind === 'string' && source[token.start] !== '"' && token.text.endsWith(':');
 }
 
+/** Returns the names from `HV01` to `HV04` for `HV01..HV04` or `HV01..04`; none for any other text. */
+function namesInRange(written: string): readonly string[] {
+  const [, stem, from = '', to = ''] =
+    /^([A-Za-z](?:[\w-]{0,62}?[A-Za-z_-])?)(\d+)\.{2,3}(?:\1)?(\d+)$/.exec(written) ?? [];
+  const further = Number(to) - Number(from);
+  if (stem === undefined || further < 1 || further > maxFurtherNames) return [];
+  return Array.from({ length: further + 1 }, (_, index) => stem + `${Number(from) + index}`.padStart(from.length, '0'));
+}
+
 /** Checks whether the next tokens are a correct header or no header at all. */
 function isUsual(cursor: Cursor, parent: string | undefined): boolean {
   const first = cursor.peek();
@@ -59,6 +74,7 @@ function isUsual(cursor: Cursor, parent: string | undefined): boolean {
   const third = cursor.peek(2);
   if (!onSameLine(second) || second.kind === '{') return true;
   if (endsWithColon(second, first.text, cursor.text)) return false;
+  if (second.kind === 'string' && namesInRange(cursor.text.slice(second.start, second.end)).length > 0) return false;
   return (isWord(second) || second.kind === 'number') && (third.kind === '{' || !onSameLine(third));
 }
 
@@ -83,7 +99,8 @@ function opensInstead(cursor: Cursor, parent: string | undefined, at: number): b
 function headerTokens(cursor: Cursor, parent: string | undefined): readonly Token[] {
   const tokens: Token[] = [];
   let words = 0;
-  while (tokens.length < maxTokens) {
+  let commas = 0;
+  while (tokens.length < maxTokens + 2 * Math.min(commas, maxFurtherNames)) {
     const token = cursor.peek(tokens.length);
     const isFirst = tokens.length === 0;
     if (token.kind === '{') return isFirst ? [] : [...tokens, token];
@@ -93,6 +110,7 @@ function headerTokens(cursor: Cursor, parent: string | undefined): readonly Toke
     if (token.kind === ';' && cursor.peek(tokens.length + 1).kind !== '{') return tokens;
     if (token.kind === 'name' && words > 1 && belongsIn(parent, token.text)) return tokens;
     if (isWord(token) || token.kind === 'number') words += 1;
+    if (token.kind === ',') commas += 1;
     tokens.push(token);
   }
   return [];
@@ -133,6 +151,35 @@ function partsOf(token: Token, source: string, isBlock: (word: string) => boolea
   ];
 }
 
+/** Divides the words of a header into names. A comma separates two. `HV1 HV2`, `HV1 and HV2` and `HV1..HV4` are several, too. */
+function splitNames(words: readonly Part[], source: string): readonly (readonly Part[])[] {
+  const names: Part[][] = [];
+  let previous: Part | undefined;
+  for (const word of words) {
+    const between = previous ? source.slice(previous.span.end, word.span.start) : '';
+    if (previous && between.includes(',') && word.text === 'and') continue;
+    const current = names.at(-1);
+    if (!previous || !current || between.includes(',')) names.push([word]);
+    else current.push(word);
+    previous = word;
+  }
+  return names.flatMap((name) => {
+    const parts = name
+      .filter(({ text }) => text !== 'and')
+      .flatMap((part) => {
+        const range = part.quoted ? [] : namesInRange(part.text);
+        return range.length > 0 ? range.map((text) => ({ ...part, text })) : part;
+      });
+    const [first, ...others] = parts;
+    const isSeries = first && others.length > 0 && others.every(({ text }) => areSiblingNames(first.text, text));
+    return isSeries ? parts.map((part) => [part]) : [name];
+  });
+}
+
+function joinedText(words: readonly Part[]): string {
+  return words.map(({ text }) => text).join(' ');
+}
+
 /** Parses the next tokens as a header of another language; undefined if they are not. */
 export function foreignHeader(cursor: Cursor, parent: string | undefined): ForeignHeader | undefined {
   if (isUsual(cursor, parent)) return undefined;
@@ -144,17 +191,22 @@ export function foreignHeader(cursor: Cursor, parent: string | undefined): Forei
   const isPath = blockSchema(cursor.peek().text)?.label.includes('path') === true;
   const parts = tokens.flatMap((token) => partsOf(token, cursor.text, isBlock, isPath));
   // In `resource "node" "HV-01"`, the second word is the kind.
-  const [kind, ...names] = parts.length > 2 && isBlock(parts[1]?.text) ? parts.slice(1) : parts;
+  const isSecondKind = parts.length > 2 && isBlock(parts[1]?.text) && tokens[2]?.kind !== ',';
+  const [kind, ...words] = isSecondKind ? parts.slice(1) : parts;
+  const [names = [], ...furtherNames] = splitNames(words, cursor.text);
   const hasBrace = last.kind === '{' || last.kind === '}';
-  if (!kind || !(isBlock(kind.text) || (hasBrace && (parent === undefined || names.length === 0)))) return undefined;
+  if (!kind) return undefined;
+  const isList = furtherNames.length > 0 && (hasBrace || blockSchema(kind.text) !== undefined);
+  if (!(isBlock(kind.text) || isList || (hasBrace && (parent === undefined || names.length === 0)))) return undefined;
   const body = hasBrace ? 'braces' : hasBody(cursor, parent, tokens) ? 'indented' : 'none';
-  if (body === 'none' && (names.length !== 1 || isNumber(names[0]?.text ?? ''))) return undefined;
+  const isOneName = (parts: readonly Part[]): boolean => parts.length === 1 && !isNumber(joinedText(parts));
+  if (body === 'none' && ![names, ...furtherNames].every(isOneName)) return undefined;
 
   const keyword = isBlock(kind.text) ? kind.text.toLowerCase() : kind.text;
   const [name, ...others] = names;
   const label = name && {
     span: coveringSpan(name.span, others.at(-1)?.span ?? name.span),
-    text: names.map(({ text }) => text).join(' '),
+    text: joinedText(names),
     quoted: name.quoted || others.length > 0,
   };
   const isNameRight = others.length === 0 && name?.isRight === true;
@@ -170,6 +222,7 @@ export function foreignHeader(cursor: Cursor, parent: string | undefined): Forei
   return {
     keyword: { span: kind.span, text: keyword, quoted: false },
     label,
+    otherNames: furtherNames.map((parts) => writeName(joinedText(parts))),
     length: tokens.length,
     span: { start: cursor.peek().start, end: last.end },
     wrong: { start: from.start, end: to.end },

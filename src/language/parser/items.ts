@@ -209,6 +209,7 @@ function parseForeign(cursor: Cursor, around: Surroundings, foreign: ForeignHead
   };
   cursor.skip(foreign.length);
   const written = cursor.text.slice(span.start, span.end).replaceAll(/\s+/g, ' ');
+  if (foreign.otherNames.length > 0) return parseSeveralNames(cursor, around, header, foreign);
   const problem = {
     message: `Expected '${meant}', found '${written}'.`,
     span: wrong,
@@ -218,6 +219,29 @@ function parseForeign(cursor: Cursor, around: Surroundings, foreign: ForeignHead
   if (body === 'indented') return parseWithoutBrace(cursor, around, header, problem, foreign.closer);
   cursor.report(problem.message, problem.span, problem.fix);
   return body === 'none' ? blockOf(header, undefined, []) : parseBody(cursor, around, header, span.end - 1);
+}
+
+/** Parses `node A, B { … }` as the block of the first name. Its fix repeats the block for each other name. */
+function parseSeveralNames(cursor: Cursor, around: Surroundings, header: Header, foreign: ForeignHeader): Block {
+  const { span, wrong, meant, otherNames, body } = foreign;
+  const keyword = header.keyword.text;
+  const message = `Each ${keyword} needs a block of its own. Values that they share can go into defaults.`;
+  cursor.replaceReports(span);
+  if (body === 'indented') {
+    const newText = meant.replace(/ \{$/, () => `, ${otherNames.join(', ')} {`);
+    const fix = { title: `Change to ${newText}`, span, newText, declaresBlocks: true } as const;
+    return parseWithoutBrace(cursor, around, header, { message, span: wrong, fix }, foreign.closer);
+  }
+  const block = body === 'none' ? blockOf(header, undefined, []) : parseBody(cursor, around, header, span.end - 1);
+  const end = block.body?.end ?? span.end;
+  const bodyText = block.body ? ` {${cursor.text.slice(span.end, end)}` : '';
+  const newLine = (cursor.text.includes('\r\n') ? '\r\n' : '\n') + ' '.repeat(header.indentation);
+  const copies = otherNames.map((name) => `${newLine}${keyword} ${name}${bodyText}`).join('');
+  const title = `Write ${otherNames.length + 1} ${keyword} blocks`;
+  const closing = { span: { start: end, end }, newText: copies };
+  const isClosed = !block.body || bodyText.endsWith('}');
+  cursor.report(message, wrong, isClosed ? { title, span, newText: meant, closing, declaresBlocks: true } : undefined);
+  return block;
 }
 
 /** Checks for a body without `{`, such as `node A memory = 32GB }`: the attribute can only belong to this block. */

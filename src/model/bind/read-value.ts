@@ -8,7 +8,7 @@ import { formatList } from '../../util/text';
 import type { Dependency, PathValue, Ref, WitnessValue } from '../values';
 import { readNumber } from './read-number';
 import { namespacesOfAttribute, type Reporter, type ReferenceUse } from './report';
-import { certainValue, similarValues } from './suggestions';
+import { certainValue, closestRelease, similarValues } from './suggestions';
 
 interface ReadContext {
   readonly name: string;
@@ -151,7 +151,10 @@ function readKeyword(words: readonly string[], value: Value, context: ReadContex
     return wrongType(context, value, `written ${isBareName(text) ? 'without' : 'in'} quotes`, write(text));
   const expected = `one of ${formatList(words.map(write), 'or')}`;
   const meant = text === undefined ? undefined : certainValue(text, words);
-  if (meant !== undefined) return wrongType(context, value, expected, write(meant));
+  if (meant !== undefined) return wrongType(context, value, `${expected}. Write ${write(meant)}`, write(meant));
+  const release = closestRelease(text ?? '');
+  if (release !== undefined && words.includes(release))
+    return wrongType(context, value, `a release of Windows Server. Write ${write(release)}, the closest`, write(release));
   if (words.includes('cluster_and_client')) return wrongNetworkRole(context, value, text ?? '', expected);
   const { name, reporter } = context;
   const guesses = similarValues(text ?? '', words)

@@ -4,7 +4,8 @@ import type { Span } from '../../language/span';
 import type { Block } from '../../language/tree';
 import { capitalised, formatList, withArticle } from '../../util/text';
 import type { Reporter } from './report';
-import { certainBlock, kindOfRole, suggestBlock, type KindOfRole } from './suggestions';
+import { certainBlock, kindOfRole, misplacedResource, specialBlock, suggestBlock } from './suggestions';
+import { adviceForWord } from './usual-words';
 
 /**
  * Checks that a block and its inner blocks are known, allowed in their place, and have the required label. Attributes
@@ -54,42 +55,52 @@ function reportUnknownBlock(block: Block, parent: Block | undefined, reporter: R
     reporter.report('language/unknown-block', message, block.keyword.span, [fix]);
     return;
   }
-  const where = parent ? `inside ${withArticle(parent.keyword.text)}` : 'at the top of a file';
-  const mayBeRole = !parent || (parent.keyword.text === 'group' && !certainBlock(keyword, 'group'));
-  const role = mayBeRole ? kindOfRole(keyword) : undefined;
-  const meant = role ? undefined : suggestBlock(keyword, parent?.keyword.text);
-  const known = blockSchema(keyword) !== undefined;
-  const what = known
+  const parentKeyword = parent?.keyword.text;
+  const where = parentKeyword === undefined ? 'at the top of a file' : `inside ${withArticle(parentKeyword)}`;
+  const what = blockSchema(keyword)
     ? `${capitalised(withArticle(keyword))} block is not allowed ${where}.`
     : `'${keyword}' is not a valid block ${where}.`;
-  const advice = role ? howToWrite(role, parent) : placeOf(keyword);
-  const hint = meant === undefined ? advice : ` Did you mean ${meant}?`;
-  const fits = !block.label || blockSchema(meant ?? '')?.label !== 'none';
-  const preferred = fits && certainBlock(keyword, parent?.keyword.text) !== undefined;
-  const fixes =
-    meant === undefined ? [] : [reporter.replacement(`Change to ${meant}`, block.keyword.span, meant, preferred)];
-  reporter.report('language/unknown-block', `${what}${hint}`, block.keyword.span, fixes);
+  const advice = howToWrite(keyword, parentKeyword);
+  const meant = advice === undefined ? suggestBlock(keyword, parentKeyword) : undefined;
+  if (meant === undefined) {
+    reporter.report('language/unknown-block', `${what} ${advice ?? placeOf(keyword)}`, block.keyword.span);
+    return;
+  }
+  const special = specialBlock(keyword, parentKeyword);
+  const hint = special
+    ? `Write ${withArticle(meant)} with ${special.attribute} = ${special.value}.`
+    : `Did you mean ${meant}?`;
+  const fits = !block.label || blockSchema(meant)?.label !== 'none';
+  const preferred = fits && certainBlock(keyword, parentKeyword) !== undefined;
+  const fix = reporter.replacement(`Change to ${meant}`, block.keyword.span, meant, preferred);
+  reporter.report('language/unknown-block', `${what} ${hint}`, block.keyword.span, [fix]);
 }
 
-function howToWrite({ name, completion }: KindOfRole, group: Block | undefined): string {
-  return group
-    ? ` Write a resource with type = "${name}".`
-    : ` A role is written as a group. For a complete one, type ${completion} on an empty line and accept the completion.`;
+/** Returns the advice for a known word that needs more than another keyword. */
+function howToWrite(keyword: string, parent: string | undefined): string | undefined {
+  const role = parent === undefined ? kindOfRole(keyword) : undefined;
+  if (role)
+    return `A role is written as a group. For a complete one, type ${role.completion} on an empty line and accept the completion.`;
+  if (certainBlock(keyword, parent) !== undefined) return undefined;
+  const resource = misplacedResource(keyword, parent);
+  if (resource === undefined) return adviceForWord(keyword, parent)?.advice;
+  const place = parent === undefined ? 'inside a group' : `beside the ${parent}, in its group`;
+  return resource === keyword ? `Put it ${place}.` : `Write ${withArticle(resource)} ${place}.`;
 }
 
 /** Describes where a block is allowed. `defaults` is left out, because it only describes blocks that are elsewhere. */
 function placeOf(keyword: string): string {
-  if (keyword === 'witness') return ' Write quorum { witness = … } inside the cluster.';
-  if (keyword === 'replica')
-    return ' Put it inside a disk or availability_group. For Hyper-V Replica, write replication.';
-  const parents = ['cluster', 'node', 'disk', 'group', 'virtual_machine', 'availability_group', 'guest_cluster'].filter(
-    (parent) => mayContain(parent, keyword),
-  );
+  if (keyword === 'witness') return 'Write quorum { witness = … } inside the cluster.';
+  if (keyword === 'replica') return 'Put it inside a disk or availability_group. For Hyper-V Replica, write replication.';
+  const parents = [undefined, 'cluster', 'node', 'disk', 'group', 'virtual_machine', 'availability_group', 'guest_cluster'];
+  const meant = blockSchema(keyword) ? keyword : parents.flatMap((parent) => certainBlock(keyword, parent) ?? [])[0];
+  if (meant === undefined) return 'Use a block from the language reference, or keep it as a comment.';
+  const outer = parents.filter((parent) => parent !== undefined).filter((parent) => mayContain(parent, meant));
   const places = [
-    ...(mayContain(undefined, keyword) ? ['at the top of a file'] : []),
-    ...(parents.length > 0 ? [`inside ${withArticle(formatList(parents, 'or'))}`] : []),
-  ];
-  return places.length === 0 ? '' : ` Put it ${places.join(' or ')}.`;
+    ...(mayContain(undefined, meant) ? ['at the top of a file'] : []),
+    ...(outer.length > 0 ? [`inside ${withArticle(formatList(outer, 'or'))}`] : []),
+  ].join(' or ');
+  return meant === keyword ? `Put it ${places}.` : `Did you mean ${withArticle(meant)} ${places}?`;
 }
 
 const labels: Readonly<Record<string, string>> = {

@@ -2,26 +2,23 @@
  * Finds the word of the language that an unknown word stands for. An administrator's term, a Windows name and a slip of
  * spelling are certain. A word that is only similar is a guess, because it can mean the opposite.
  */
-import { blocks, blockSchema, topKeywords } from '../../language/schema/schema';
+import { blocks, blockSchema, mayContain, topKeywords } from '../../language/schema/schema';
 import type { BlockSchema } from '../../language/schema/types';
 import { correctedSpelling, nearest } from '../../util/text';
+import { adviceForWord, normalizeWord, type WordAdvice } from './usual-words';
 
 /** Other names for the words of the language, without case or separators. A name can stand for different words in different blocks. */
 type Synonyms = Readonly<Record<string, readonly string[]>>;
-
-const sharedVolumeWords = ['csv', 'datastore', 'sharedvolume', 'clustersharedvolume'];
-
-const antiAffinityWords = ['antiaffinity', 'antiaffinityrule'];
 
 const blockSynonyms: Synonyms = {
   node: ['host', 'clusternode', 'hypervhost', 'hypervisor', 'vmhost'],
   group: ['role', 'clusterrole', 'clusteredrole', 'clustergroup', 'resourcegroup'],
   virtual_machine: ['vm', 'machine', 'guest'],
   storage: ['san', 'nas', 'array', 'pool', 'storagepool'],
-  disk: ['lun', 'clusterdisk', ...sharedVolumeWords],
+  disk: ['lun', 'clusterdisk'],
   physical_disk: ['disk', 'lun', 'clusterdisk'],
-  vhd: ['disk', 'vhdx', 'vmdk', 'harddisk', 'harddrive', 'virtualdisk', 'virtualharddisk'],
-  volume: ['drive', 'partition', 'path', 'letter', 'driveletter', 'mountpoint'],
+  vhd: ['disk', 'vhdx', 'vmdk', 'harddisk', 'harddrive', 'virtualdisk', 'virtualharddisk', 'vhdpath', 'newvhdpath'],
+  volume: ['drive', 'partition', 'path', 'letter', 'driveletter', 'mount', 'mountpoint', 'accesspath'],
   network: ['vlan', 'subnet', 'clusternetwork'],
   adapter: ['nic', 'hba', 'netadapter', 'networkadapter'],
   quorum: ['witness', 'filesharewitness', 'diskwitness', 'cloudwitness'],
@@ -31,8 +28,10 @@ const blockSynonyms: Synonyms = {
   generic_service: ['service'],
   generic_application: ['application', 'app'],
   workload: ['application', 'app', 'service'],
-  availability_group: ['ag'],
-  affinity_rule: ['affinity', ...antiAffinityWords],
+  availability_group: ['ag', 'aag', 'alwayson', 'sqlag'],
+  replica: ['secondary', 'secondaryreplica', 'availabilityreplica', 'storagereplica'],
+  switch: ['tor', 'torswitch'],
+  affinity_rule: ['affinity'],
   site: ['datacenter', 'location'],
   application: ['app', 'businessservice'],
   tier: ['sla', 'servicelevel'],
@@ -40,6 +39,42 @@ const blockSynonyms: Synonyms = {
   backup: ['backupjob'],
   scenario: ['test'],
 };
+
+/** Words for a block with a certain attribute: `csv` is a disk that is a Cluster Shared Volume. */
+interface SpecialBlock {
+  readonly words: readonly string[];
+  readonly keyword: string;
+  readonly attribute: string;
+  readonly value: string;
+}
+
+function resourceOfType(type: string, words: readonly string[]): SpecialBlock {
+  return { words: [normalizeWord(type), ...words], keyword: 'resource', attribute: 'type', value: `"${type}"` };
+}
+
+const sqlServerWords = ['sql', 'sqlserver', 'mssql', 'fci', 'sqlfci', 'sqlinstance'];
+
+const dtcWords = ['dtc', 'msdtc'];
+
+const specialBlocks: readonly SpecialBlock[] = [
+  {
+    words: ['csv', 'datastore', 'sharedvolume', 'clustersharedvolume'],
+    keyword: 'disk',
+    attribute: 'shared_volume',
+    value: 'true',
+  },
+  { words: ['antiaffinity', 'antiaffinityrule'], keyword: 'affinity_rule', attribute: 'kind', value: 'different_node' },
+  { words: ['s2d', 'storagespacesdirect'], keyword: 'storage', attribute: 'kind', value: 'storage_spaces_direct' },
+  { words: ['sofs', 'scaleoutfileserver'], keyword: 'file_server', attribute: 'scale_out', value: 'true' },
+  resourceOfType('SQL Server', sqlServerWords),
+  resourceOfType('SQL Server Agent', ['sqlagent']),
+  resourceOfType('Distributed Transaction Coordinator', dtcWords),
+  resourceOfType('Distributed Network Name', ['dnn']),
+  resourceOfType('DHCP Service', ['dhcp', 'dhcpserver']),
+  resourceOfType('Print Spooler', ['printserver']),
+  resourceOfType('iSCSI Target Server', ['iscsitarget']),
+  resourceOfType('Virtual Machine Replication Broker', ['replicabroker', 'hypervreplicabroker']),
+];
 
 const attributeSynonyms: Synonyms = {
   memory: ['ram', 'mem', 'startupmemory', 'startupram', 'totalmemory', 'memorycapacity'],
@@ -57,7 +92,18 @@ const attributeSynonyms: Synonyms = {
     'processorcount',
     'logicalprocessorcount',
   ],
-  owner: ['host', 'node'],
+  cores: ['physicalcores', 'totalcores', 'numberofcores'],
+  processor_vendor: ['cpuvendor'],
+  processor_generation: ['cpumodel', 'cpugeneration', 'processormodel'],
+  virtual_switches: ['vswitch', 'vswitches', 'virtualswitch', 'vmswitch'],
+  speed: ['bandwidth'],
+  drives: ['disks', 'drivespernode', 'diskspernode', 'capacitydrives'],
+  drive_size: ['disksize'],
+  cache_size: ['cache'],
+  mode: ['commit', 'commitmode'],
+  description: ['notes'],
+  priority: ['startuppriority', 'startpriority'],
+  owner: ['host', 'node', 'primary', 'primaryreplica', 'primarynode', 'activenode'],
   host: ['node', 'computername'],
   preferred_owners: ['preferredowner', 'preferredhosts', 'preferrednodes'],
   possible_owners: ['possibleowner', 'possiblehosts', 'possiblenodes'],
@@ -87,21 +133,25 @@ const attributeSynonyms: Synonyms = {
   guest_os: ['os', 'operatingsystem'],
   tolerates: ['tolerance', 'ftt', 'failurestotolerate'],
   shared_volume: ['csv', 'shared', 'clustersharedvolume'],
-  storage: ['san', 'array', 'pool'],
-  witness: ['witnessshare', 'witnessdisk', 'filesharewitness', 'diskwitness', 'cloudwitness', 'quorumdisk'],
+  storage: ['san', 'array', 'pool', 'storagepool', 'storagepoolfriendlyname'],
+  witness: [
+    'witnessshare',
+    'witnessdisk',
+    'filesharewitness',
+    'diskwitness',
+    'cloudwitness',
+    'quorumdisk',
+    'nodeanddiskmajority',
+    'nodeandfilesharemajority',
+  ],
   model: ['quorummodel', 'quorummode'],
   size: ['capacity'],
   state: ['status'],
-  address: ['ip', 'ipaddress'],
+  address: ['ip', 'ipaddress', 'staticaddress'],
   subnet: ['ip', 'cidr'],
-  kind: ['type'],
+  kind: ['type', 'protocol'],
   type: ['kind'],
 };
-
-/** `FailoverThreshold`, `failover-threshold` and `failover_threshold` are the same word. */
-function normalize(word: string): string {
-  return word.toLowerCase().replaceAll(/[^a-z0-9]/g, '');
-}
 
 /** Returns the word of the schema that has this name, Windows name or synonym. */
 function findByName(
@@ -112,7 +162,7 @@ function findByName(
   const found = candidates.find(([word, schema]) => {
     // A property can list several names, or explain one in parentheses.
     const windowsNames = schema?.property?.replace(/ \(.*/, '').split(', ') ?? [];
-    return [word, ...windowsNames, ...(synonyms[word] ?? [])].some((known) => normalize(known) === name);
+    return [word, ...windowsNames, ...(synonyms[word] ?? [])].some((known) => normalizeWord(known) === name);
   });
   return found?.[0];
 }
@@ -121,21 +171,43 @@ function blocksIn(parent: string | undefined): readonly string[] {
   return parent === undefined ? [...topKeywords] : (blockSchema(parent)?.blocks ?? []);
 }
 
+/** Returns the block with an attribute that a word stands for in a block of kind `parent`. */
+export function specialBlock(word: string, parent: string | undefined): SpecialBlock | undefined {
+  const name = normalizeWord(word);
+  return specialBlocks.find(({ words, keyword }) => words.includes(name) && mayContain(parent, keyword));
+}
+
+/** A keyword of the language in the wrong place is not a misspelling, and neither is a word of administrators. */
+function mayBeMisspeltBlock(keyword: string, parent: string | undefined): boolean {
+  return !blockSchema(keyword) && !adviceForWord(keyword, parent);
+}
+
 /** Returns the keyword that was certainly meant in a block of kind `parent` (undefined: at the top of a file). */
 export function certainBlock(keyword: string, parent: string | undefined): string | undefined {
   const allowed = blocksIn(parent);
   const candidates = allowed.map((word) => [word, blockSchema(word)] as const);
-  const named = findByName(normalize(keyword), candidates, blockSynonyms);
-  // A keyword of the language in the wrong place is not a misspelling.
-  return named ?? (blockSchema(keyword) ? undefined : correctedSpelling(keyword, allowed));
+  const named = findByName(normalizeWord(keyword), candidates, blockSynonyms) ?? specialBlock(keyword, parent)?.keyword;
+  return named ?? (mayBeMisspeltBlock(keyword, parent) ? correctedSpelling(keyword, allowed) : undefined);
 }
 
 /** Like {@link certainBlock}, but also guesses. */
 export function suggestBlock(keyword: string, parent: string | undefined): string | undefined {
   const certain = certainBlock(keyword, parent);
-  if (certain !== undefined || blockSchema(keyword)) return certain;
+  if (certain !== undefined || !mayBeMisspeltBlock(keyword, parent)) return certain;
   const [longer, second] = blocksIn(parent).filter((word) => word.endsWith(`_${keyword}`));
   return nearest(keyword, blocksIn(parent)) ?? (second === undefined ? longer : undefined);
+}
+
+/** Returns the resource that a block stands for, if it is written inside another resource or at the top of a file. */
+export function misplacedResource(keyword: string, parent: string | undefined): string | undefined {
+  if (certainBlock(keyword, parent) !== undefined) return undefined;
+  const resource = certainBlock(keyword, 'group');
+  // These two need no further resources to be a role.
+  if (parent === undefined)
+    return resource === 'availability_group' || specialBlock(keyword, 'group')?.keyword === 'file_server'
+      ? resource
+      : undefined;
+  return parent !== 'virtual_machine' && mayContain('group', parent) ? resource : undefined;
 }
 
 /** Checks whether a word is a keyword, or certainly stands for one, in any place. */
@@ -153,31 +225,42 @@ export interface KindOfRole {
 }
 
 const kindsOfRoles: readonly KindOfRole[] = [
-  { words: ['sql', 'sqlserver', 'mssql', 'fci', 'sqlfci'], completion: 'sql', name: 'SQL Server', keyword: 'resource' },
-  { words: ['dtc', 'msdtc'], completion: 'dtc', name: 'Distributed Transaction Coordinator', keyword: 'resource' },
+  { words: sqlServerWords, completion: 'sql', name: 'SQL Server', keyword: 'resource' },
+  { words: dtcWords, completion: 'dtc', name: 'Distributed Transaction Coordinator', keyword: 'resource' },
   { words: ['fileserver'], completion: 'file_server', name: 'File Server', keyword: 'file_server' },
 ];
 
 /** Returns the kind of role that a word stands for. */
 export function kindOfRole(keyword: string): KindOfRole | undefined {
-  return kindsOfRoles.find(({ words }) => words.includes(normalize(keyword)));
+  return kindsOfRoles.find(({ words }) => words.includes(normalizeWord(keyword)));
 }
 
 /** Returns the attribute of a block that has this name, Windows name, synonym or label. Attributes in `taken` are left out. */
 export function attributeNamed(name: string, block: BlockSchema, taken?: ReadonlySet<string>): string | undefined {
   const free = Object.entries(block.attributes).filter(([word]) => taken?.has(word) !== true);
   // PowerShell puts the unit in the name: MemoryStartupBytes, MemoryGB.
-  const word = normalize(name).replace(/(?<=.)(?:bytes|[mgt]b)$/, '');
-  return findByName(word, free, attributeSynonyms) ?? free.find(([, { label }]) => normalize(label) === word)?.[0];
+  const word = normalizeWord(name).replace(/(?<=.)(?:bytes|[mgt]b)$/, '');
+  return findByName(word, free, attributeSynonyms) ?? free.find(([, { label }]) => normalizeWord(label) === word)?.[0];
+}
+
+const keywordsOfSchemas: ReadonlyMap<BlockSchema, string> = new Map(
+  Object.entries(blocks).map(([keyword, schema]) => [schema, keyword]),
+);
+
+/** Returns the advice for an attribute that is not just another name for one of its block. */
+export function adviceForAttribute(name: string, block: BlockSchema): WordAdvice | undefined {
+  return attributeNamed(name, block) === undefined ? adviceForWord(name, keywordsOfSchemas.get(block)) : undefined;
 }
 
 /** Returns the attribute of a block that was certainly meant. */
 export function certainAttribute(name: string, block: BlockSchema): string | undefined {
+  if (adviceForAttribute(name, block)) return undefined;
   return attributeNamed(name, block) ?? correctedSpelling(name, Object.keys(block.attributes));
 }
 
 /** Returns the attribute of a block that was probably meant. Attributes in `taken` are not suggested. */
 export function suggestAttribute(name: string, block: BlockSchema, taken?: ReadonlySet<string>): string | undefined {
+  if (adviceForAttribute(name, block)) return undefined;
   const words = Object.keys(block.attributes).filter((word) => taken?.has(word) !== true);
   return attributeNamed(name, block, taken) ?? nearest(name, words);
 }
@@ -195,12 +278,6 @@ export function isDependsOn(name: string): boolean {
   return attributeNamed(name, blocks.virtual_machine) === 'depends_on';
 }
 
-/** Returns the attribute that a word for a block implies: `csv` is a disk that is a Cluster Shared Volume. */
-export function impliedAttribute(keyword: string): { readonly name: string; readonly value: string } | undefined {
-  if (sharedVolumeWords.includes(normalize(keyword))) return { name: 'shared_volume', value: 'true' };
-  return antiAffinityWords.includes(normalize(keyword)) ? { name: 'kind', value: 'different_node' } : undefined;
-}
-
 /** The numbers are the values of a role's Priority and a network's Role in PowerShell. */
 const valueSynonyms: Synonyms = {
   high: ['3000'],
@@ -209,7 +286,7 @@ const valueSynonyms: Synonyms = {
   no_auto_start: ['0'],
   none: ['0'],
   cluster: ['1', 'clusteronly'],
-  cluster_and_client: ['3'],
+  cluster_and_client: ['3', 'both'],
   fibre_channel: ['fc', 'fiberchannel'],
   storage_spaces_direct: ['s2d'],
   ssd: ['flash', 'allflash'],
@@ -222,27 +299,57 @@ const valueSynonyms: Synonyms = {
   automatic: ['auto'],
   synchronous: ['sync', 'synchronouscommit'],
   asynchronous: ['async', 'asynchronouscommit'],
+  node_and_disk_majority: ['nodeanddisk', 'diskwitness'],
+  node_and_file_share_majority: ['nodeandfileshare', 'filesharewitness'],
+  node_and_cloud_majority: ['nodeandcloud', 'cloudwitness'],
   different_node: ['antiaffinity'],
   same_node: ['affinity'],
 };
 
 /** Returns the word among the valid values that was certainly meant, such as `2022` for `Windows Server 2022`. */
 export function certainValue(text: string, words: readonly string[]): string | undefined {
-  const name = normalize(text).replace(/^(?:windows|win|ws)?(?:server)?(20\d\d(?:r2)?)(?:standard|datacenter)?$/, '$1');
+  const name = normalizeWord(text).replace(
+    /^(?:windows|win|ws)?(?:server)?(20\d\d(?:r2)?)(?:standard|datacenter)?$/,
+    '$1',
+  );
   const candidates = words.map((word) => [word, undefined] as const);
   return findByName(name, candidates, valueSynonyms) ?? correctedSpelling(text, words);
 }
 
+const closestReleases: readonly (readonly [RegExp, string])[] = [
+  [/20h2$/, '2019'],
+  [/2[1-3]h2$|^azurestackhci$/, '2022'],
+  [/24h2$|^azurelocal$/, '2025'],
+];
+
+/** Returns the release of Windows Server that is closest to one of Azure Stack HCI or Azure Local. */
+export function closestRelease(text: string): string | undefined {
+  return closestReleases.find(([pattern]) => pattern.test(normalizeWord(text)))?.[1];
+}
+
 /** Guesses a value: returns the valid ones that have the most parts in common with a text, as `parity` and `dual_parity` do. */
 export function similarValues(text: string, words: readonly string[]): readonly string[] {
-  const parts = new Set(text.split(/[-_ ]|(?<=[a-z])(?=[A-Z])/).map(normalize));
+  const parts = new Set(text.split(/[-_ ]|(?<=[a-z])(?=[A-Z])/).map(normalizeWord));
   const commonParts = (word: string): number => word.split('_').filter((part) => parts.has(part)).length;
   const most = Math.max(1, ...words.map(commonParts));
   return words.filter((word) => commonParts(word) === most);
 }
 
-/** Returns the keyword of the only block inside `block` that has this attribute. */
-export function suggestInnerBlock(name: string, block: BlockSchema): string | undefined {
-  const having = block.blocks?.filter((keyword) => Object.hasOwn(blockSchema(keyword)?.attributes ?? {}, name));
-  return having?.length === 1 ? having[0] : undefined;
+/** An attribute of another kind of block. */
+interface OtherAttribute {
+  readonly keyword: string;
+  readonly attribute: string;
+}
+
+/** Returns the only attribute with this name in the blocks inside `keyword`, or else around it, or else of the cluster. */
+export function nearbyAttribute(name: string, keyword: string): OtherAttribute | undefined {
+  const around = Object.keys(blocks).filter((outer) => outer !== 'defaults' && mayContain(outer, keyword));
+  const further = keyword === 'disk' ? ['storage', 'cluster'] : ['cluster', 'quorum'];
+  const attributesIn = (kind: string): readonly OtherAttribute[] => {
+    const schema = blockSchema(kind);
+    const attribute = schema && attributeNamed(name, schema);
+    return attribute === undefined ? [] : [{ keyword: kind, attribute }];
+  };
+  const [inner, secondInner] = blocksIn(keyword).flatMap(attributesIn);
+  return inner && !secondInner ? inner : [...around, ...further].flatMap(attributesIn)[0];
 }

@@ -3,15 +3,16 @@ import type { Fix } from '../../language/declaration';
 import { blockSchema } from '../../language/schema/schema';
 import type { BlockSchema } from '../../language/schema/types';
 import type { Attribute, Block } from '../../language/tree';
-import { capitalised, withArticle } from '../../util/text';
+import { capitalised, formatList, withArticle } from '../../util/text';
 import { readValue } from './read-value';
 import { createReporter, type Reporter } from './report';
 import {
+  adviceForAttribute,
   certainAttribute,
   certainBlock,
   isDependsOn,
+  nearbyAttribute,
   suggestAttribute,
-  suggestInnerBlock,
   suggestRoleSetting,
 } from './suggestions';
 
@@ -67,34 +68,31 @@ function blockWithPath({ name, value }: Attribute, block: Block, reporter: Repor
   return { hint, fixes: hasComment ? [] : [reporter.replacement(`Change to ${keyword}`, span, newText)] };
 }
 
-function placeHint(name: string, block: Block, schema: BlockSchema): string {
+/** Up to this number, the attributes of a block fit into a message. */
+const maxListed = 10;
+
+/** Says where a fact belongs that no attribute of this block is free for. */
+function placeHint(name: string, keyword: string, schema: BlockSchema): string {
+  const usual = adviceForAttribute(name, schema);
+  if (usual) return usual.advice;
   if ('tier' in schema.attributes && /^(?:disaster_)?r[tp]o$/i.test(name))
-    return ` Write tier NAME { ${name.toLowerCase()} = … } at the top of the file, and tier = NAME here.`;
-  if ('destination' in schema.attributes && /^(?:vms|roles|groups|members|protects|source)$/i.test(name))
-    return ' Write protected_by = […] in the roles that it copies, or in defaults.';
-  if (certainAttribute(name, schema) === 'protected_by') return ' List all its copies in protected_by = […].';
-  if (block.keyword.text === 'application' && name === 'protected_by') return ' Write it in the roles that it needs.';
-  if (block.keyword.text === 'group' && isDependsOn(name))
-    return ' To start it after other roles, write starts_after = […]. Only its resources have dependencies.';
-  if (block.keyword.text === 'node' && /sockets$/i.test(name))
-    return ' Write the cores of all sockets together as cores, or the logical processors as processors.';
-  if (block.keyword.text === 'cluster' && /^domain$/i.test(name))
-    return ' The name of the domain is not needed. To say what the cluster depends on, write domain_controllers = […].';
-  if (block.keyword.text === 'virtual_machine' && /^auto_?start$/i.test(name))
-    return ' The cluster starts a virtual machine in a group block by itself, unless the group has priority = no_auto_start.';
-  if (block.keyword.text === 'virtual_machine' && /^(?:clustered|highly_?available)$/i.test(name))
-    return ' It is clustered if it is inside a group block.';
-  if (block.keyword.text === 'group' && /^possible_?owners?$/i.test(name))
-    return ' Write possible_owners = […] in one of its resources.';
-  if (/^ip(?:_?address)?$/i.test(name))
-    return block.keyword.text === 'group'
-      ? ' Write ip_address NAME { address = "…" }.'
-      : ' Only the addresses of roles are needed, as ip_address blocks in their groups.';
-  const inner = suggestInnerBlock(name, schema);
-  if (inner !== undefined) return ` Put it in a ${inner} block.`;
-  if (block.keyword.text === 'quorum') return ' Name the disk, file share or account with witness = ….';
-  const isOfRole = block.keyword.text === 'virtual_machine' && suggestRoleSetting(name) !== undefined;
-  return isOfRole ? ' It is a setting of a role, and belongs in a group block around the virtual machine.' : '';
+    return `Write tier NAME { ${name.toLowerCase()} = … } at the top of the file, and tier = NAME here.`;
+  const taken = certainAttribute(name, schema);
+  if (taken === 'protected_by') return 'List all its copies in protected_by = […].';
+  if (taken !== undefined) return `It stands for ${taken}, which this block has already.`;
+  if (keyword === 'group' && isDependsOn(name))
+    return 'To start it after other roles, write starts_after = […]. Only its resources have dependencies.';
+  if (keyword === 'virtual_machine' && suggestRoleSetting(name) !== undefined)
+    return 'It is a setting of a role, and belongs in a group block around the virtual machine.';
+  const nearby = nearbyAttribute(name, keyword);
+  if (nearby?.attribute === name) return `Put it in ${withArticle(nearby.keyword)} block.`;
+  if (nearby) return `Did you mean ${nearby.attribute} in ${withArticle(nearby.keyword)} block?`;
+  if (/^(?:friendly_?)?name$/i.test(name) && schema.label === 'name')
+    return `Write the name after the keyword: ${keyword} NAME { … }.`;
+  const attributes = Object.keys(schema.attributes);
+  if (attributes.length === 0) return 'Keep it as a comment.';
+  const choice = attributes.length <= maxListed ? formatList(attributes, 'or') : 'one from the language reference';
+  return `Use ${choice}, or keep it as a comment.`;
 }
 
 /** Reports an attribute that is not in the schema of its block. */
@@ -104,7 +102,7 @@ export function reportUnknownAttribute(item: Attribute, block: Block, schema: Bl
   const meant = suggestAttribute(name, schema, given);
   const advice =
     meant === undefined ? blockWithPath(item, block, reporter) : otherName(item, block, schema, meant, reporter);
-  const hint = advice?.hint ?? placeHint(name, block, schema);
+  const hint = advice?.hint ?? ` ${placeHint(name, block.keyword.text, schema)}`;
   const message = `${capitalised(withArticle(block.keyword.text))} has no attribute '${name}'.${hint}`;
   reporter.report('language/unknown-attribute', message, item.name.span, advice?.fixes);
 }

@@ -1,0 +1,255 @@
+/** Fixes for facts that the language writes in another way than administrators do, such as `disks = […]` in a role. */
+
+import type { Edit, Fix } from '../../language/declaration';
+import { blockSchema } from '../../language/schema/schema';
+import { writeName, writeString } from '../../language/tokens';
+import type { Attribute, Block, Value } from '../../language/tree';
+import { adviceForAttribute, certainBlock, misplacedResource } from '../../model/bind/suggestions';
+import { adviceForWord, normalizeWord, type Rewrite } from '../../model/bind/usual-words';
+import type { Cluster } from '../../model/cluster';
+import { writeTerm } from '../edits/dependency';
+import {
+  attributeIn,
+  containsComment,
+  deeperIndentation,
+  indentationOf,
+  insertion,
+  isBlank,
+  lineBreakOf,
+  lineStartAt,
+  removeKeepingComments,
+  removeStatement,
+  type BlockAt,
+} from '../edits/text';
+import { asComment } from './comment';
+import type { Nesting } from './misplaced';
+import { witnessFixes } from './witness';
+
+/** An attribute that its block does not have. */
+interface Unknown {
+  readonly cluster: Cluster;
+  readonly nesting: Nesting;
+  readonly attribute: Attribute;
+}
+
+/** Returns the texts of a name or a list of names. None for any other value. */
+function textsOf(value: Value | undefined): readonly string[] {
+  const items = value?.kind === 'list' ? value.items : [value];
+  const texts = items.flatMap((item) => (item?.kind === 'name' || item?.kind === 'string' ? item.text : []));
+  return texts.length === items.length ? texts : [];
+}
+
+function isYesOrNo(text: string): boolean {
+  return /^(?:true|yes|on|enabled)$/i.test(text) || isNo(text);
+}
+
+function isNo(text: string): boolean {
+  return /^(?:false|no|off|none|disabled)$/i.test(text);
+}
+
+/** Returns what separates statements at an offset: a new line if the statement there begins one. */
+function separatorAt({ declaration }: BlockAt, offset: number): string {
+  const { text } = declaration;
+  const beginsLine = isBlank(text, { start: lineStartAt(text, offset), end: offset });
+  return beginsLine ? lineBreakOf(declaration) + indentationOf(text, offset) : '  ';
+}
+
+/** Replaces an attribute by statements in the same place. */
+function replaceBy(at: BlockAt, { span }: Attribute, statements: readonly string[]): Edit {
+  return { place: { declaration: at.declaration, span }, newText: statements.join(separatorAt(at, span.start)) };
+}
+
+/** Inserts statements after a block, at its level. */
+function insertAfter(at: BlockAt, statements: readonly string[]): Edit {
+  const separator = separatorAt(at, at.block.span.start);
+  return insertion(at.declaration, at.block.span.end, statements.map((text) => separator + text).join(''));
+}
+
+/** Replaces an attribute of a role, or of one of its resources, by resources of the role. */
+function asResources({ nesting, attribute }: Unknown, title: string, resources: readonly string[]): readonly Fix[] {
+  const [own, parent] = nesting;
+  if (resources.length === 0 || containsComment(own.declaration, attribute.span)) return [];
+  if (own.block.keyword.text === 'group' && parent?.block.keyword.text !== 'defaults')
+    return [{ title, preferred: true, edits: [replaceBy(own, attribute, resources)] }];
+  if (parent?.block.keyword.text !== 'group') return [];
+  const edits = [removeStatement(own.declaration, attribute.span), insertAfter(own, resources)];
+  return [{ title, preferred: true, edits }];
+}
+
+/** A network name needs any one of its addresses, because each is for another subnet. */
+function asAddresses(unknown: Unknown): readonly Fix[] {
+  const { nesting, attribute } = unknown;
+  const [own] = nesting;
+  const addresses = textsOf(attribute.value);
+  if (!addresses.every((address) => /^[\da-f.:]+$/i.test(address))) return [];
+  const nameOf = (address: string): string => `IP Address ${address}`;
+  const resources = addresses.map((text) => `ip_address ${writeName(nameOf(text))} { address = ${writeString(text)} }`);
+  const fixes = asResources(unknown, 'Write an ip_address for each address', resources);
+  if (own.block.keyword.text !== 'network_name' || attributeIn(own.block, 'depends_on')) return fixes;
+  const dependency = `depends_on = ${addresses.map(nameOf).map(writeTerm).join(' or ')}`;
+  return fixes.map((fix) => ({ ...fix, edits: [replaceBy(own, attribute, [dependency]), insertAfter(own, resources)] }));
+}
+
+function asNetworkName(unknown: Unknown): readonly Fix[] {
+  const names = textsOf(unknown.attribute.value).filter((name) => !isYesOrNo(name));
+  const resources = names.map((name) =>
+    unknown.cluster.resources.get(name.toLowerCase())
+      ? `network_name ${writeName(`${name} Name`)} { computer_name = ${writeString(name)} }`
+      : `network_name ${writeName(name)}`,
+  );
+  return asResources(unknown, 'Change to a network_name', resources);
+}
+
+/** A Cluster Shared Volume belongs to no role. */
+function asDisks(unknown: Unknown): readonly Fix[] {
+  const names = textsOf(unknown.attribute.value);
+  const disks = names.map((name) => unknown.cluster.disks.get(name.toLowerCase()));
+  if (!disks.every((disk) => disk && !disk.values.shared_volume)) return [];
+  const resources = names.map((name) => `physical_disk ${writeName(name)}`);
+  return asResources(unknown, 'Write a physical_disk for each disk', resources);
+}
+
+/** Not preferred, because the list does not say which replicas are synchronous. */
+function asReplicas({ nesting: [own], attribute }: Unknown): readonly Fix[] {
+  const replicas = textsOf(attribute.value).map((name) => `replica ${writeName(name)} { mode = synchronous }`);
+  if (replicas.length === 0 || containsComment(own.declaration, attribute.span)) return [];
+  const edits = [replaceBy(own, attribute, replicas)];
+  return [{ title: 'Write a synchronous replica for each node', preferred: false, edits }];
+}
+
+/** Beside `sockets`, `cores` can be those of one socket or of all, so only `cores_per_socket` is certain. */
+function asCores({ nesting: [own] }: Unknown): readonly Fix[] {
+  const { block, declaration } = own;
+  const attributes = block.items.filter((item) => item.kind === 'attribute');
+  const named = (pattern: RegExp): Attribute | undefined =>
+    attributes.find(({ name }) => pattern.test(normalizeWord(name.text)));
+  const sockets = named(/sockets$/);
+  const cores = named(/^cores$/) ?? named(/^coresper/);
+  if (sockets?.value?.kind !== 'number' || cores?.value?.kind !== 'number') return [];
+  if (containsComment(declaration, cores.span)) return [];
+  const total = `cores = ${sockets.value.value * cores.value.value}`;
+  const edits = [replaceBy(own, cores, [total]), ...asComment(declaration, sockets, true).flatMap((fix) => fix.edits)];
+  const title = `Write ${total}, for ${cores.value.text} in each socket`;
+  return [{ title, preferred: cores !== named(/^cores$/), edits }];
+}
+
+function commentIf({ nesting: [own], attribute }: Unknown, addsNothing: boolean): readonly Fix[] {
+  return addsNothing ? asComment(own.declaration, attribute, true) : [];
+}
+
+const rewrites: Readonly<Record<Rewrite, (unknown: Unknown) => readonly Fix[]>> = {
+  comment: (unknown) => commentIf(unknown, true),
+  'comment if true': (unknown) => {
+    const texts = textsOf(unknown.attribute.value);
+    return commentIf(unknown, texts.length > 0 && !texts.some(isNo));
+  },
+  'comment if declared': (unknown) => {
+    const names = textsOf(unknown.attribute.value);
+    return commentIf(unknown, names.length > 0 && names.every((name) => unknown.cluster.nodes.get(name.toLowerCase())));
+  },
+  remove: ({ nesting: [own], attribute }) => [
+    { title: 'Remove it', preferred: true, edits: [removeKeepingComments(own.declaration, attribute.span)] },
+  ],
+  addresses: asAddresses,
+  'network name': asNetworkName,
+  disks: asDisks,
+  replicas: asReplicas,
+  cores: asCores,
+  witness: ({ cluster, nesting: [own] }) => witnessFixes(cluster, own),
+};
+
+/** Returns the fixes for an attribute in the table of usual words; undefined for any other. */
+export function rewrittenAttribute(cluster: Cluster, nesting: Nesting, attribute: Attribute): readonly Fix[] | undefined {
+  const [{ block, declaration }] = nesting;
+  const schema = blockSchema(block.keyword.text);
+  const advice = schema && adviceForAttribute(attribute.name.text, schema);
+  if (!advice) return undefined;
+  const fixes = advice.rewrite ? rewrites[advice.rewrite]({ cluster, nesting, attribute }) : [];
+  return fixes.some(({ preferred }) => preferred) ? fixes : [...fixes, ...asComment(declaration, attribute, false)];
+}
+
+/** Returns the text of a block, with another indentation of its further lines. */
+function reindented({ block, declaration }: BlockAt, indentation: string): string {
+  const old = indentationOf(declaration.text, block.span.start);
+  const written = declaration.text.slice(block.span.start, block.span.end);
+  return written.replaceAll(new RegExp(`\n${old}(?![\r\n])`, 'g'), `\n${indentation}`);
+}
+
+/** Puts a resource at the top of a file into a role of the same name. */
+function inOwnGroup(at: BlockAt): readonly Fix[] {
+  const { block, declaration } = at;
+  if (!block.label) return [];
+  const lineBreak = lineBreakOf(declaration);
+  const outer = indentationOf(declaration.text, block.span.start);
+  const inner = deeperIndentation(outer);
+  const header = `group ${writeName(block.label.text)}`;
+  const newText = [`${header} {`, inner + reindented(at, inner), `${outer}}`].join(lineBreak);
+  return [{ title: `Put it into ${header}`, preferred: true, edits: [{ place: { declaration, span: block.span }, newText }] }];
+}
+
+/** Each finding in a block has the fix for all of them, so their number is limited. */
+const maxMoved = 200;
+
+/** Moves the blocks that belong beside `parent` out of it, in their order. Their keywords have fixes of their own there. */
+function movedOut(parent: BlockAt, title: string, belongsBeside: (keyword: string) => boolean): readonly Fix[] {
+  const { block, declaration } = parent;
+  if (block.items.length > maxMoved) return [];
+  const moved = block.items.filter((item) => item.kind === 'block').filter(({ keyword }) => belongsBeside(keyword.text));
+  const indentation = indentationOf(declaration.text, block.span.start);
+  const texts = moved.map((inner) => reindented({ block: inner, declaration }, indentation));
+  const edits = [...moved.map(({ span }) => removeStatement(declaration, span)), insertAfter(parent, texts)];
+  return [{ title, preferred: true, edits }];
+}
+
+function isDeclarationInCluster(keyword: string): boolean {
+  return certainBlock(keyword, 'cluster') === undefined && certainBlock(keyword, undefined) !== undefined;
+}
+
+/** Returns the fixes for a block that is known in another place; undefined if it is not. */
+function blockMoves([own, parent, outer]: Nesting): readonly Fix[] | undefined {
+  const keyword = own.block.keyword.text;
+  const around = parent?.block.keyword.text;
+  const isResource = (word: string): boolean => misplacedResource(word, around) !== undefined;
+  if (!parent) return isResource(keyword) ? inOwnGroup(own) : undefined;
+  if (outer?.block.keyword.text === 'group' && isResource(keyword))
+    return movedOut(parent, `Move it out of the ${parent.block.keyword.text}`, isResource);
+  if (around === 'cluster' && isDeclarationInCluster(keyword))
+    return movedOut(parent, 'Move the declarations out of the cluster', isDeclarationInCluster);
+  return undefined;
+}
+
+/** Returns the fixes for a block that no other keyword would correct. */
+export function unknownBlockFixes(nesting: Nesting): readonly Fix[] {
+  const [{ block, declaration }, parent] = nesting;
+  // A missing brace can be the reason for its place.
+  if (declaration.problems.length > 0) return [];
+  const moves = blockMoves(nesting);
+  if (moves) return moves;
+  const keyword = block.keyword.text;
+  const rewrite = adviceForWord(keyword, parent?.block.keyword.text)?.rewrite;
+  // The inner blocks, such as the adapters in a team, can be part of the model.
+  const addsNothing = rewrite?.startsWith('comment') === true && block.items.every(({ kind }) => kind !== 'block');
+  return blockSchema(keyword) ? [] : asComment(declaration, block, addsNothing && rewrite !== 'comment if declared');
+}
+
+/** Returns the fix for a name that is written as an attribute: `node { name = A }`, `replica { storage = B }`. */
+export function labelFixes({ block, declaration }: BlockAt): readonly Fix[] {
+  const keyword = block.keyword.text;
+  const names = keyword === 'replica' ? ['storage', 'node', 'server', 'destination', 'target'] : ['name'];
+  const [attribute, second] = names.flatMap((name) => attributeIn(block, name) ?? []);
+  const [name, secondName] = textsOf(attribute?.value);
+  if (!attribute || name === undefined || second || secondName !== undefined) return [];
+  const edits = [
+    insertion(declaration, block.keyword.span.end, ` ${writeName(name)}`),
+    removeKeepingComments(declaration, attribute.span),
+  ];
+  return [{ title: `Change to ${keyword} ${writeName(name)}`, preferred: true, edits, declaresBlocks: true }];
+}
+
+/** Checks for `anti_affinity = DC` with a value that is not the name of a role, and so is that of a class. */
+export function namesClasses(cluster: Cluster, block: Block, { name, value }: Attribute): boolean {
+  if (block.keyword.text !== 'group' || normalizeWord(name.text) !== 'antiaffinity') return false;
+  const keys = textsOf(value).map((text) => text.toLowerCase());
+  const isClass = (key: string): boolean => !isYesOrNo(key) && !cluster.groups.get(key) && !cluster.resources.get(key);
+  return keys.length > 0 && keys.every(isClass);
+}

@@ -1,0 +1,438 @@
+/**
+ * Words that administrators use, and that are not just another name for a word of the language. What they say is either
+ * written in another way, or not modelled. They include the properties and parameters of the cluster cmdlets.
+ *
+ * A word can be that of an attribute or of a block. Words have no case or separators, and `*` stands for any ending.
+ */
+import { resourceKeywords } from '../../language/schema/group';
+import type { BlockName } from '../../language/schema/schema';
+
+/** The block that a word is written in. */
+type Parent = BlockName | 'top of the file';
+
+/** How a fix treats the text. `comment` is only for text that adds nothing to the model. */
+export type Rewrite =
+  | 'comment'
+  | 'comment if true'
+  | 'comment if declared'
+  | 'remove'
+  | 'addresses'
+  | 'network name'
+  | 'disks'
+  | 'replicas'
+  | 'cores'
+  | 'witness';
+
+/** What to do about a word. Without `rewrite`, only the user can do it. */
+export interface WordAdvice {
+  readonly advice: string;
+  readonly rewrite?: Rewrite;
+}
+
+interface Row extends WordAdvice {
+  /** Undefined: everywhere. */
+  readonly parents?: readonly Parent[];
+  readonly words: string;
+}
+
+const top = 'top of the file';
+
+const addressWords = 'ip ips ipaddress ipaddresses address addresses staticaddress staticip ipv4 vip';
+
+export const writtenOtherwise: readonly Row[] = [
+  {
+    words: 'password accesskey secret credential chapsecret',
+    advice: 'A design needs no passwords or keys: remove it.',
+    rewrite: 'remove',
+  },
+  {
+    parents: ['cluster'],
+    words: 'domain domainname',
+    advice: 'The name of the domain is not needed. To say what the cluster depends on, write domain_controllers = […].',
+    rewrite: 'comment',
+  },
+  {
+    parents: ['cluster'],
+    words: 'node nodes hosts members nodecount',
+    advice: 'Each node is a node block at the top of the file.',
+    rewrite: 'comment if declared',
+  },
+  {
+    parents: ['cluster'],
+    words: 's2d s2denabled storagespacesdirect',
+    advice: 'Storage Spaces Direct is a storage with kind = storage_spaces_direct.',
+  },
+  {
+    parents: ['cluster'],
+    words: 'sites stretched stretch multisite',
+    advice: 'Declare each site at the top of the file, and write site = NAME in its nodes.',
+  },
+  {
+    parents: ['quorum'],
+    words: 'path share sharepath fileshare disk account accountname storageaccount type kind witnesstype',
+    advice: 'Name the disk, file share or account with witness = …. The kind of witness follows from that.',
+    rewrite: 'witness',
+  },
+  {
+    parents: ['cluster'],
+    words: 'witnesstype',
+    advice: 'Write quorum { witness = … }. The kind of witness follows from its value.',
+  },
+  { parents: ['quorum'], words: 'nowitness nodemajority', advice: 'Write model = node_majority.' },
+  { parents: ['quorum'], words: 'diskonly', advice: 'Write model = disk_only, and name the disk with witness = ….' },
+  {
+    parents: [top, 'cluster', 'site'],
+    words: 'link wan wanlink sitelink intersitelink interconnect',
+    advice: 'Sites are linked without a declaration, and latency and bandwidth are not modelled.',
+    rewrite: 'comment',
+  },
+  {
+    parents: ['site', 'rack'],
+    words: 'node nodes hosts members',
+    advice: 'Name the site or rack in each of its nodes, as in site = NAME.',
+  },
+  { parents: [top], words: 'faultdomain chassis', advice: 'A fault domain is a site or a rack.' },
+  { parents: ['node'], words: 'faultdomain chassis', advice: 'Write site = NAME or rack = NAME.' },
+  {
+    parents: [top],
+    words: 'dc domaincontroller',
+    advice: 'Declare it as a server or virtual machine, and list it in domain_controllers of the cluster.',
+  },
+  {
+    parents: ['node'],
+    words: 'sockets cpusockets numberofsockets corespersocket corespercpu',
+    advice: 'Write the cores of all sockets together as cores, or the logical processors as processors.',
+    rewrite: 'cores',
+  },
+  {
+    parents: ['node'],
+    words: 'hyperthreading* smt',
+    advice: 'Write the logical processors as processors, and the physical cores as cores.',
+  },
+  {
+    parents: ['node'],
+    words: 'disks drives drivesize ssds nvme',
+    advice: 'Write drives and drive_size in the storage for Storage Spaces Direct, or local_volumes for local disks.',
+  },
+  { parents: ['node'], words: 'gpu gpus', advice: 'List it in devices = […].' },
+  {
+    parents: ['node'],
+    words: 'nics adapters networkadapters hbas',
+    advice: 'Write adapter NAME { networks = […] } for each adapter.',
+  },
+  {
+    parents: [top, 'node', 'adapter', 'network'],
+    words: 'team teamed teaming nicteam nicteaming set switchembeddedteaming lbfo lacp bond bonding',
+    advice: 'The adapters of a node that list the same network are already a team.',
+    rewrite: 'comment if true',
+  },
+  {
+    parents: [top, 'node', 'adapter'],
+    words: 'vswitch virtualswitch vmswitch',
+    advice: 'A virtual switch is only a name: list it in virtual_switches = […] of its network.',
+  },
+  {
+    parents: ['adapter', 'network'],
+    words: 'direct directto directconnect switchless crossover peer',
+    advice: 'An adapter without switch has a direct cable to the other node in its network.',
+    rewrite: 'comment if true',
+  },
+  { parents: ['adapter'], words: 'speed linkspeed bandwidth', advice: 'Write speed in its network.' },
+  {
+    parents: ['network'],
+    words: 'mask netmask subnetmask addressmask prefix prefixlength',
+    advice: 'Write the length of the prefix in the subnet, as in subnet = "10.0.0.0/24".',
+  },
+  {
+    parents: ['network'],
+    words: 'livemigration migration heartbeat heartbeats csv purpose usage traffic type kind',
+    advice:
+      'Write role = cluster for heartbeats and live migration, cluster_and_client for management, or none for iSCSI.',
+  },
+  {
+    parents: ['network', 'switch'],
+    words: 'nodes hosts switch switches adapters nics',
+    advice: 'Write the cabling in the nodes: adapter NAME { switch = …  networks = […] }.',
+  },
+  {
+    parents: ['switch'],
+    words: 'mlag vlt vpc stack stacked stackedwith isl peer peerlink',
+    advice: 'Write uplinks = […] for the cables between switches. Switches that fail together are one switch.',
+  },
+  {
+    parents: ['storage', 'disk', 'node', 'adapter'],
+    words: 'mpio* multipath* paths',
+    advice: 'Each adapter on a network of the storage is already a path.',
+    rewrite: 'comment if true',
+  },
+  {
+    parents: ['storage'],
+    words: 'size capacity usablecapacity rawcapacity',
+    advice: 'Write the size of each disk. Only Storage Spaces Direct has a capacity, from drives and drive_size.',
+  },
+  {
+    parents: ['storage'],
+    words: 'luns volumes csvs',
+    advice: 'Write disk NAME { storage = … } at the top of the file for each of them.',
+  },
+  {
+    parents: ['storage', 'disk'],
+    words: 'replication replicated replicatedto replicateto storagereplica',
+    advice: 'Write replica STORAGE in each disk that is replicated.',
+  },
+  {
+    parents: [top],
+    words: 'storagereplica srpartnership partnership',
+    advice: 'Write replica STORAGE in each disk that is replicated.',
+  },
+  {
+    parents: ['disk'],
+    words: 'physicaldiskredundancy copies numberofdatacopies',
+    advice: 'Write its resiliency, as in resiliency = three_way_mirror.',
+  },
+  {
+    parents: ['replica', 'disk'],
+    words: 'log logs logdisk logvolume logsize* sourcelog* destinationlog*',
+    advice: 'Log volumes are not declared.',
+    rewrite: 'comment',
+  },
+  {
+    parents: ['replica'],
+    words: 'storage node server destination target',
+    advice: 'Write the storage or node after the keyword: replica NAME { … }.',
+  },
+  {
+    parents: ['availability_group'],
+    words: 'replicas secondaries secondaryreplicas nodes',
+    advice: 'Write replica NODE { mode = … } for each node, also for the primary.',
+    rewrite: 'replicas',
+  },
+  {
+    parents: ['group', 'availability_group', 'file_server', 'resource'],
+    words: 'listener listenername networkname virtualname clientaccesspoint dnsname vnn',
+    advice: 'Write a network_name in the role, which depends on an ip_address.',
+    rewrite: 'network name',
+  },
+  {
+    parents: ['group', 'network_name', 'availability_group', 'file_server', 'resource'],
+    words: `${addressWords} listenerip listenerips listeneraddress`,
+    advice: 'Write ip_address NAME { address = "…" } in the role for each address.',
+    rewrite: 'addresses',
+  },
+  {
+    parents: ['cluster', 'node', 'adapter', 'server', 'storage', 'switch', 'virtual_machine', 'guest_cluster'],
+    words: `${addressWords} clusterip managementip`,
+    advice: 'Only the addresses of roles are needed, as ip_address blocks in their groups.',
+    rewrite: 'comment',
+  },
+  { parents: ['ip_address'], words: 'dhcp enabledhcp', advice: 'For DHCP, leave out address and write network.' },
+  {
+    parents: ['group', 'file_server', 'resource'],
+    words: 'disk disks storage lun luns volumes physicaldisk physicaldisks',
+    advice: 'Write physical_disk NAME in the role for each disk.',
+    rewrite: 'disks',
+  },
+  {
+    parents: ['group', 'file_server'],
+    words: 'shares fileshares',
+    advice: 'Write file_share NAME { path = "…" } in the role for each share.',
+  },
+  {
+    parents: ['group'],
+    words: 'type kind grouptype',
+    advice: 'The kind of a role follows from its resources, such as virtual_machine or file_server.',
+  },
+  {
+    parents: ['group'],
+    words: 'owners nodes hosts',
+    advice: 'Write preferred_owners = […] here, or possible_owners = […] in one of its resources.',
+  },
+  {
+    parents: ['group'],
+    words: 'possibleowner possibleowners',
+    advice: 'Write possible_owners = […] in one of its resources.',
+  },
+  {
+    parents: ['group'],
+    words: 'vm vms virtualmachines vmname',
+    advice: 'Write virtual_machine NAME { memory = … } in the role.',
+  },
+  {
+    parents: ['virtual_machine'],
+    words: 'autostart automaticstartaction',
+    advice:
+      'The cluster starts a virtual machine in a group block by itself, unless the group has priority = no_auto_start.',
+  },
+  {
+    parents: ['virtual_machine'],
+    words: 'clustered highlyavailable ha',
+    advice: 'It is clustered if it is inside a group block.',
+  },
+  {
+    parents: ['virtual_machine'],
+    words: 'dynamicmemory dynamicmemoryenabled staticmemory',
+    advice: 'Its memory is dynamic if it has minimum_memory or maximum_memory.',
+  },
+  {
+    parents: ['virtual_machine'],
+    words: 'network networks nic nics adapter networkadapter vnic switch',
+    advice: 'List its virtual switches in virtual_switches = […], here and in their networks.',
+  },
+  {
+    parents: ['virtual_machine'],
+    words: 'disks vhds storage csv datastore disksize newvhdsizebytes',
+    advice: 'Write vhd "PATH" { size = … } for each disk. The path says which volume it is on.',
+  },
+  { parents: ['virtual_machine'], words: 'gpu gpus dda', advice: 'List it in assigned_devices = […].' },
+  {
+    parents: ['vhd'],
+    words: 'fixed dynamic differencing thin',
+    advice: 'Write kind = fixed, dynamic or differencing.',
+  },
+  {
+    parents: ['vhd'],
+    words: 'shared supportpersistentreservations',
+    advice: 'A disk is shared if several virtual machines have a vhd with its path.',
+  },
+  {
+    parents: ['replication', 'backup'],
+    words: 'vm vms vmname roles groups members protects source',
+    advice: 'Write protected_by = […] in the roles that it copies, or in defaults.',
+  },
+  { parents: ['application'], words: 'protectedby', advice: 'Write it in the roles that it needs.' },
+];
+
+/** What no check and no simulation depends on. */
+export const notModelled: readonly Pick<Row, 'parents' | 'words'>[] = [
+  {
+    words: `id notes note comment comments description tags contact cost price license* licensing warranty assettag
+      serial serialnumber manufacturer firmware encrypt* enableencryption bitlocker monitoring antivirus`,
+  },
+  { parents: [top], words: 'ups pdu firewall router dns' },
+  {
+    parents: ['cluster', 'guest_cluster'],
+    words: `edition cau clusterawareupdating dns dnsservers ou timezone ntp functionallevel clusterfunctionallevel
+      clusterupgradeversion administrativeaccesspoint managementpointnetworktype ignorenetwork nostorage addevictdelay
+      autoassignnodesite blockcachesize csvcache csvbalancer csvtimetowait clussvc* clusterlog* clustergroupwaitdelay
+      databasereadwritemode defaultnetworkrole detect* dpcwatchdog* drainonshutdown dumppolicy enabledeventlogs
+      enablesharedvolumes groupdependencytimeout hangrecoveryaction ignorepersistentstateonstartup logresourcecontrols
+      messagebufferlength minimumneverpreemptpriority minimumpreemptorpriority netftipsecenabled placementoptions
+      plumballcrosssubnetroutes quorumarbitrationtimemax requestreplytimeout routehistorylength s2dbustypes s2dcache*
+      s2diolatencythreshold s2doptimizations securitylevel* setsmbbandwidthlimit smbbandwidthlimitfactor sharedvolume*
+      shutdowntimeoutinminutes useclientaccessnetworksforsharedvolumes userdmaforstorage rdma* acceleratednetworking*
+      witnessdatabasewritetimeout witnessdynamicweight witnessrestartinterval wprsession*`,
+  },
+  { parents: ['tier'], words: 'availability uptime' },
+  { parents: ['quorum'], words: 'endpoint region' },
+  {
+    parents: ['site', 'rack'],
+    words: 'location address city country room row units distance latency bandwidth power ups pdu',
+  },
+  {
+    parents: ['node', 'server', 'switch', 'storage', 'adapter'],
+    words: 'model vendor make hardware bios driver bmc ilo idrac psu psus powersupplies',
+  },
+  {
+    parents: ['node'],
+    words: `edition build buildnumber fqdn domain tpm sqlversion sqledition sqlinstance dynamicweight numa*
+      virtualharddiskpath virtualmachinepath virtualmachinemigration* maximumstoragemigrations macaddress*
+      useanynetworkformigration enableenhancedsessionmode fibrechannelww* iqn`,
+  },
+  { parents: ['server'], words: 'os operatingsystem version edition role roles cores cpus processors fqdn domain' },
+  {
+    parents: ['network', 'adapter', 'switch', 'virtual_machine'],
+    words: `vlan* nativevlan trunk mtu jumbo* rdma roce iwarp dcb pfc qos* sriov enableiov vmq rss gateway
+      defaultgateway dns dnsservers dhcp`,
+  },
+  { parents: ['network'], words: 'metric autometric latency' },
+  { parents: ['adapter'], words: 'mac macaddress port ports switchport slot wwn wwpn iqn' },
+  { parents: ['switch'], words: 'ports speed bandwidth' },
+  {
+    parents: ['storage', 'disk'],
+    words: 'raid raidlevel iops latency dedup* compress* snapshots tiering iqn wwn wwpn',
+  },
+  {
+    parents: ['storage'],
+    words: `controllers chap portal portals target targets hotspares cachestate cachedevicemodel cachepagesizekbytes
+      cachemetadatareservebytes autoconfig poolfriendlyname`,
+  },
+  {
+    parents: ['disk', 'volume'],
+    words: `filesystem* fs format label newfilesystemlabel allocationunit* blocksize clustersize partitionstyle
+      numberofcolumns numberofgroups readcachesize writecachesize storagetier* setintegritystreams uselargefrs`,
+  },
+  { parents: ['disk'], words: 'owner ownernode coordinator' },
+  {
+    parents: ['replica'],
+    words: `readable* secondaryrole allowconnections seeding* seeded endpoint* backuppriority sessiontimeout
+      enablecompression enableconsistencygroups`,
+  },
+  {
+    parents: ['availability_group', 'resource'],
+    words: `database databases instance instancename edition collation port serviceaccount backuppreference
+      automatedbackuppreference failureconditionlevel healthchecktimeout leasetimeout dbfailover dtcsupport
+      requiredsynchronizedsecondaries* clustertype seeding* endpoint*`,
+  },
+  {
+    parents: ['network_name', 'ip_address'],
+    words: 'port probeport ttl hostrecordttl registerallprovidersip publishptrrecords enablenetbios gateway',
+  },
+  {
+    parents: ['file_share', 'file_server'],
+    words: `continuouslyavailable continuousavailability ca catimeout accessbasedenumeration abe folderenumerationmode
+      cachingmode leasingmode compressdata concurrentuserlimit fullaccess changeaccess readaccess noaccess permissions
+      securitydescriptor scopename quota protocol shadowcopies dfs*`,
+  },
+  {
+    parents: ['group'],
+    words: 'coldstartsetting lockedfrommoving placementoptions updatedomain ignorenetwork iscoregroup',
+  },
+  {
+    parents: resourceKeywords,
+    words: 'separatemonitor embeddedfailureaction maintenancemode checkpointkey parameters',
+  },
+  {
+    parents: ['virtual_machine'],
+    words: `secureboot* shielded checkpoint* snapshot* automaticcheckpointsenabled smartpagingfilepath iso dvd dvddrive
+      bootdevice bootorder integrationservices automaticstopaction automaticstartdelay configurationversion vmid mac
+      macaddress macspoofing numa* memorybuffer memoryweight relativeweight hwthreadcountpercore nestedvirtualization
+      exposevirtualizationextensions lockondisconnect fqdn domain`,
+  },
+  {
+    parents: ['vhd'],
+    words: `controller* iops maxiops miniops maximumiops minimumiops qos* blocksize* logicalsectorsize*
+      physicalsectorsize* filesystem format letter driveletter label`,
+  },
+  {
+    parents: ['backup', 'replication'],
+    words: `retention* keep restorepoints recoverypoints recoveryhistory gfs immutab* window backupwindow starttime
+      software product compress* dedup* authentication* certificatethumbprint port replicaserverport vss*
+      autoresynchronize* bypassproxyserver`,
+  },
+];
+
+const rows: readonly Row[] = [
+  ...writtenOtherwise,
+  ...notModelled.map((row): Row => ({
+    ...row,
+    advice: 'It is not modelled: keep it as a comment.',
+    rewrite: 'comment',
+  })),
+];
+
+const patterns = rows.map((row) => ({
+  row,
+  pattern: new RegExp(`^(?:${row.words.replaceAll(/\s+/g, '|').replaceAll('*', '.*')})$`),
+}));
+
+/** `FailoverThreshold`, `failover-threshold` and `failover_threshold` are the same word. */
+export function normalizeWord(word: string): string {
+  return word.toLowerCase().replaceAll(/[^a-z0-9]/g, '');
+}
+
+/** Returns the advice for a word in a block of kind `parent` (undefined: at the top of a file). */
+export function adviceForWord(word: string, parent: string | undefined): WordAdvice | undefined {
+  const name = normalizeWord(word);
+  const isInPlace = ({ parents }: Row): boolean => parents?.some((kind) => kind === (parent ?? top)) ?? true;
+  return patterns.find(({ row, pattern }) => isInPlace(row) && pattern.test(name))?.row;
+}
