@@ -3,8 +3,7 @@
 import type { Finding, Fix } from '../language/declaration';
 import { isWordForBlock } from '../model/bind/suggestions';
 import { distinct } from '../util/arrays';
-
-const unknownWordCodes: readonly string[] = ['language/unknown-block', 'language/unknown-attribute'];
+import { unknownWordCodes } from './queries/unparsed';
 
 const unreadableTextCodes: readonly string[] = [...unknownWordCodes, 'language/syntax', 'language/wrong-type'];
 

@@ -65,9 +65,15 @@ describe("an administrator's word gets one error, whose fix writes the word of t
   it.each([
     ['owner = A', 'memory = 4GB', "A group has no attribute 'memory'. Put it in a virtual_machine block."],
     ['version = "2022"', 'witness = D', "A cluster has no attribute 'witness'. Put it in a quorum block."],
-    ['processors = 2', 'colour = 2', "A virtual_machine has no attribute 'colour'."],
-  ])('%s, replaced by %s, has no fix', (right, written, message) => {
-    expect(errorsIn(design.replace(right, written))).toMatchObject([{ message, fixes: [] }]);
+    [
+      'processors = 2',
+      'colour = 2',
+      "A virtual_machine has no attribute 'colour'. Use one from the language reference, or keep it as a comment.",
+    ],
+  ])('%s, replaced by %s, can only become a comment', (right, written, message) => {
+    expect(errorsIn(design.replace(right, written))).toMatchObject([
+      { message, fixes: [{ title: 'Keep it as a comment', preferred: false }] },
+    ]);
   });
 });
 
@@ -94,7 +100,7 @@ describe('the first error says what to write', () => {
     ['network N { role = management }', 'for management', 'Write cluster_and_client', false],
     ['storage S { kind = FC }', 'one of', 'Write fibre_channel', true],
     ['node N { memory = 64GB  node_weight = false }', '0 or 1', 'Write 0', true],
-    ['node N { memory = 64GB  sockets = 2 }', 'cores of all sockets', undefined, undefined],
+    ['node N { memory = 64GB  sockets = 2 }', 'cores of all sockets', 'Keep it as a comment', false],
     ['disk E { storage = SAN  letter = Q }', 'Write volume', 'Change to volume', true],
     ['disk E { storage = SAN  path = "Q:" }', 'Write volume', 'Change to volume', true],
     ['virtual_machine W { memory = 1GB  gen = 2 }', 'generation', 'Change to generation', true],
@@ -102,7 +108,7 @@ describe('the first error says what to write', () => {
     [role('auto_failback = prevent'), 'true or false', 'Write false', true],
     [role('depends_on = G'), 'starts_after', 'Change to starts_after = [G]', false],
     [role('requires = [V]'), 'starts_after', 'Change to starts_after = [G]', false],
-    [role('depends_on = V or W'), 'starts_after', undefined, undefined],
+    [role('depends_on = V or W'), 'starts_after', 'Keep it as a comment', false],
     ['scenario S { expect outage of V < 5m }', "'below'", 'Change to expect outage of V below 5m', true],
   ])('%s', (text, words, title, preferred) => {
     const [first] = errorsIn(design + text).filter(({ code }) => code.startsWith('language/'));

@@ -2,6 +2,7 @@
 import { startWarnings } from '../../checks/start-warnings';
 import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
+import { durationOf } from '../../model/duration';
 import type { TimedExpectation } from '../../run/input';
 import { isAvailable } from '../../run/outages';
 import { declaredSubjects, findSubject } from '../../run/subjects';
@@ -24,6 +25,11 @@ function isAboutServing({ statement: { term } }: TimedExpectation): boolean {
 function isSettledAfter({ statement: { time }, since_ms }: TimedExpectation, settled_ms: number, action: TraceEvent) {
   if (!time || time.kind === 'always') return true;
   return settled_ms > action.time_ms || (time.kind !== 'at' && since_ms >= action.time_ms);
+}
+
+/** An expectation whose limit is after the action is meant for it, and not as a check of the start. */
+function waitsPast({ statement: { time }, since_ms }: TimedExpectation, action: TraceEvent): boolean {
+  return time?.kind === 'within' && since_ms + (durationOf(time.duration) ?? 0) > action.time_ms;
 }
 
 /** Returns a warning that can keep from starting what an expectation wants to run. What spans several roles depends on any of them. */
@@ -53,10 +59,13 @@ export function untestedScenario(cluster: Cluster, run: Run): UntestedScenario |
     const earlier = refused.find(({ action }) => isSettledAfter(expectation, verdict.settled_ms, action));
     if (earlier) return { kind: 'refused', verdict, action: earlier.action };
   }
-  const [action, [verdict]] = [run.events.find(({ kind }) => kind === 'action'), run.verdicts];
-  if (!action || !verdict) return undefined;
-  const isTested = run.input.expectations.some((expectation, index) =>
-    isSettledAfter(expectation, run.verdicts[index]?.settled_ms ?? 0, action),
-  );
-  return isTested ? undefined : { kind: 'too_early', verdict, action };
+  const action = run.events.find(({ kind }) => kind === 'action');
+  if (!action) return undefined;
+  const early = run.verdicts.flatMap((verdict, index) => {
+    const expectation = run.input.expectations[index];
+    return expectation && !isSettledAfter(expectation, verdict.settled_ms, action) ? { verdict, expectation } : [];
+  });
+  const tooEarly =
+    early.length === run.verdicts.length ? early[0] : early.find(({ expectation }) => waitsPast(expectation, action));
+  return tooEarly && { kind: 'too_early', verdict: tooEarly.verdict, action };
 }

@@ -9,7 +9,13 @@ import { concatenated, ofEach, present } from '../../util/arrays';
 import { elementsIn, standaloneMachinesIn, resourcesIn } from '../queries/elements';
 import { danglingIn, referencesIn, type Reference } from '../queries/names';
 import { uniqueKeyOf, uniqueValues } from '../queries/unique-values';
-import { brokenTextIn, unknownKeywordsIn, unknownLabelsIn, unreadWitnessesIn } from '../queries/unparsed';
+import {
+  brokenTextIn,
+  unknownKeywordsIn,
+  unknownLabelsIn,
+  unreadNamesIn,
+  unreadWitnessesIn,
+} from '../queries/unparsed';
 import { underAnyKey, noFacts, type FactTable } from './fact';
 import type { Checked, NameFacts } from './types';
 
@@ -54,6 +60,7 @@ export const nameFacts: FactTable<NameFacts> = {
   },
   brokenTexts: { collect: brokenTextIn },
   unknownLabels: { collect: (bound) => unknownLabelsIn(bound).map((label) => [label, true]) },
+  unreadNames: { collect: (bound) => unreadNamesIn(bound).map((name) => [name, true]) },
   unreadWitnesses: { collect: (bound) => underAnyKey(unreadWitnessesIn(bound)) },
   unknownKeywords: { collect: (bound) => underAnyKey(unknownKeywordsIn(bound)) },
   undecodable: {

@@ -73,6 +73,8 @@ export interface NameFacts {
   readonly brokenTexts: BrokenText;
   /** Labels of unknown blocks, in lower case. */
   readonly unknownLabels: true;
+  /** By name in lower case: one entry for each value of an unknown attribute, or in an unknown block. */
+  readonly unreadNames: true;
   /** By `anyKey`: unknown keywords of top-level blocks. */
   readonly unknownKeywords: string;
   /** Lines with an error that may name a witness, under `anyKey`. */

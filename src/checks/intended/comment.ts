@@ -13,7 +13,9 @@ function commentText(declaration: Declaration, { span }: Attribute | Block): str
   if (!endsLine && isOneLine(text, span) && !written.includes('*/')) return `/* ${written} */`;
   const indentation = indentationOf(text, span.start);
   const newLine = lineBreakOf(declaration) + indentation;
-  const lines = written.split(/\r\n?|\n/).map((line) => `# ${line.replace(new RegExp(`^${indentation}`), '')}`.trimEnd());
+  const lines = written
+    .split(/\r\n?|\n/)
+    .map((line) => `# ${line.replace(new RegExp(`^${indentation}`), '')}`.trimEnd());
   return lines.join(newLine) + (endsLine ? '' : newLine);
 }
 

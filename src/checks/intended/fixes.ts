@@ -34,7 +34,7 @@ import { removeValues } from '../edits/value-fixes';
 import { attributeMoves, witnessMoves, type Nesting } from './misplaced';
 import { statementFixes } from './statements';
 import { asComment } from './comment';
-import { labelFixes, namesClasses, rewrittenAttribute, unknownBlockFixes } from './rewrites';
+import { labelFixes, rewrittenAttribute, unknownBlockFixes } from './rewrites';
 import { asWitness, keepingWitnessKind } from './witness';
 
 function nestingAt({ declaration, span }: Place): Nesting | undefined {
@@ -180,7 +180,6 @@ export function withIntendedFixes(cluster: Cluster, findings: readonly Finding[]
     if (item?.kind === 'attribute' && code === 'language/unknown-attribute') {
       const rewritten = fixes.length === 0 && rewrittenAttribute(cluster, nesting, item);
       if (rewritten) return rewritten;
-      if (namesClasses(cluster, block, item)) return fixes.map((fix) => ({ ...fix, preferred: true }));
       const clustering = unclustered.get(block.header);
       if (clustering && suggestRoleSetting(item.name.text) !== undefined)
         return clustering.map((fix) => ({ ...fix, preferred: false }));

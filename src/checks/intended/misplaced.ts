@@ -19,6 +19,7 @@ import {
   type BlockAt,
 } from '../edits/text';
 import { firstNamed } from '../queries/names';
+import { namesInValue } from '../queries/syntax';
 
 /** A block with those around it, the innermost first. */
 export type Nesting = readonly [BlockAt, ...BlockAt[]];
@@ -140,13 +141,6 @@ function asQuorumAttribute({ text }: Declaration, span: Span, value: Value): Mis
   return { span, name, rest: `= ${written}`, value };
 }
 
-/** Returns the names in a value such as `A and B` or `[A, B]`. */
-function namesIn(value: Value): readonly string[] {
-  if (value.kind === 'list') return value.items.flatMap(namesIn);
-  if (value.kind === 'and' || value.kind === 'or') return value.operands.flatMap(namesIn);
-  return value.kind === 'name' || value.kind === 'string' ? [value.text] : [];
-}
-
 /**
  * Returns the fixes for a `depends_on` of a role that names another role or one of its resources, which no resource can
  * depend on. Undefined for any other attribute. A start order is weaker than a dependency, so the user decides.
@@ -155,7 +149,7 @@ function startOrderFixes(cluster: Cluster, at: BlockAt, { name, value, span }: A
   const { block, declaration } = at;
   if (block.keyword.text !== 'group' || !value || !isDependsOn(name.text)) return undefined;
   const own = block.label?.text.toLowerCase();
-  const names = namesIn(value).map((one) => one.toLowerCase());
+  const names = namesInValue(value).map((one) => one.toLowerCase());
   const others = names.flatMap((key) => {
     const role = cluster.groups.get(cluster.resources.get(key)?.group ?? key);
     return role && role.key !== own ? writeName(role.name) : [];

@@ -3,7 +3,7 @@
 import type { Edit, Fix } from '../../language/declaration';
 import { blockSchema } from '../../language/schema/schema';
 import { writeName, writeString } from '../../language/tokens';
-import type { Attribute, Block, Value } from '../../language/tree';
+import type { Attribute, Value } from '../../language/tree';
 import { adviceForAttribute, certainBlock, misplacedResource } from '../../model/bind/suggestions';
 import { adviceForWord, normalizeWord, type Rewrite } from '../../model/bind/usual-words';
 import type { Cluster } from '../../model/cluster';
@@ -67,13 +67,18 @@ function insertAfter(at: BlockAt, statements: readonly string[]): Edit {
 
 /** Replaces an attribute of a role, or of one of its resources, by resources of the role. */
 function asResources({ nesting, attribute }: Unknown, title: string, resources: readonly string[]): readonly Fix[] {
-  const [own, parent] = nesting;
-  if (resources.length === 0 || containsComment(own.declaration, attribute.span)) return [];
-  if (own.block.keyword.text === 'group' && parent?.block.keyword.text !== 'defaults')
-    return [{ title, preferred: true, edits: [replaceBy(own, attribute, resources)] }];
-  if (parent?.block.keyword.text !== 'group') return [];
-  const edits = [removeStatement(own.declaration, attribute.span), insertAfter(own, resources)];
-  return [{ title, preferred: true, edits }];
+  const [own] = nesting;
+  const role = nesting.find(({ block }) => block.keyword.text === 'group');
+  if (!role?.block.label || resources.length === 0 || containsComment(own.declaration, attribute.span)) return [];
+  // In the role of a virtual machine, an address or name is probably that of the guest.
+  const hasMachine = role.block.items.some(
+    (item) => item.kind === 'block' && certainBlock(item.keyword.text, 'group') === 'virtual_machine',
+  );
+  const edits =
+    role === own
+      ? [replaceBy(own, attribute, resources)]
+      : [removeStatement(own.declaration, attribute.span), insertAfter(own, resources)];
+  return [{ title, preferred: !hasMachine && own.block.keyword.text !== 'resource', edits }];
 }
 
 /** A network name needs any one of its addresses, because each is for another subnet. */
@@ -87,7 +92,10 @@ function asAddresses(unknown: Unknown): readonly Fix[] {
   const fixes = asResources(unknown, 'Write an ip_address for each address', resources);
   if (own.block.keyword.text !== 'network_name' || attributeIn(own.block, 'depends_on')) return fixes;
   const dependency = `depends_on = ${addresses.map(nameOf).map(writeTerm).join(' or ')}`;
-  return fixes.map((fix) => ({ ...fix, edits: [replaceBy(own, attribute, [dependency]), insertAfter(own, resources)] }));
+  return fixes.map((fix) => ({
+    ...fix,
+    edits: [replaceBy(own, attribute, [dependency]), insertAfter(own, resources)],
+  }));
 }
 
 function asNetworkName(unknown: Unknown): readonly Fix[] {
@@ -118,7 +126,7 @@ function asReplicas({ nesting: [own], attribute }: Unknown): readonly Fix[] {
 }
 
 /** Beside `sockets`, `cores` can be those of one socket or of all, so only `cores_per_socket` is certain. */
-function asCores({ nesting: [own] }: Unknown): readonly Fix[] {
+function asCores({ nesting: [own], attribute }: Unknown): readonly Fix[] {
   const { block, declaration } = own;
   const attributes = block.items.filter((item) => item.kind === 'attribute');
   const named = (pattern: RegExp): Attribute | undefined =>
@@ -130,7 +138,8 @@ function asCores({ nesting: [own] }: Unknown): readonly Fix[] {
   const total = `cores = ${sockets.value.value * cores.value.value}`;
   const edits = [replaceBy(own, cores, [total]), ...asComment(declaration, sockets, true).flatMap((fix) => fix.edits)];
   const title = `Write ${total}, for ${cores.value.text} in each socket`;
-  return [{ title, preferred: cores !== named(/^cores$/), edits }];
+  if (cores !== named(/^cores$/)) return [{ title, preferred: true, edits }];
+  return [...asComment(declaration, attribute, false), { title, preferred: false, edits }];
 }
 
 function commentIf({ nesting: [own], attribute }: Unknown, addsNothing: boolean): readonly Fix[] {
@@ -159,13 +168,17 @@ const rewrites: Readonly<Record<Rewrite, (unknown: Unknown) => readonly Fix[]>> 
 };
 
 /** Returns the fixes for an attribute in the table of usual words; undefined for any other. */
-export function rewrittenAttribute(cluster: Cluster, nesting: Nesting, attribute: Attribute): readonly Fix[] | undefined {
+export function rewrittenAttribute(
+  cluster: Cluster,
+  nesting: Nesting,
+  attribute: Attribute,
+): readonly Fix[] | undefined {
   const [{ block, declaration }] = nesting;
   const schema = blockSchema(block.keyword.text);
   const advice = schema && adviceForAttribute(attribute.name.text, schema);
   if (!advice) return undefined;
   const fixes = advice.rewrite ? rewrites[advice.rewrite]({ cluster, nesting, attribute }) : [];
-  return fixes.some(({ preferred }) => preferred) ? fixes : [...fixes, ...asComment(declaration, attribute, false)];
+  return fixes.length > 0 ? fixes : asComment(declaration, attribute, false);
 }
 
 /** Returns the text of a block, with another indentation of its further lines. */
@@ -184,7 +197,9 @@ function inOwnGroup(at: BlockAt): readonly Fix[] {
   const inner = deeperIndentation(outer);
   const header = `group ${writeName(block.label.text)}`;
   const newText = [`${header} {`, inner + reindented(at, inner), `${outer}}`].join(lineBreak);
-  return [{ title: `Put it into ${header}`, preferred: true, edits: [{ place: { declaration, span: block.span }, newText }] }];
+  return [
+    { title: `Put it into ${header}`, preferred: true, edits: [{ place: { declaration, span: block.span }, newText }] },
+  ];
 }
 
 /** Each finding in a block has the fix for all of them, so their number is limited. */
@@ -194,7 +209,9 @@ const maxMoved = 200;
 function movedOut(parent: BlockAt, title: string, belongsBeside: (keyword: string) => boolean): readonly Fix[] {
   const { block, declaration } = parent;
   if (block.items.length > maxMoved) return [];
-  const moved = block.items.filter((item) => item.kind === 'block').filter(({ keyword }) => belongsBeside(keyword.text));
+  const moved = block.items
+    .filter((item) => item.kind === 'block')
+    .filter(({ keyword }) => belongsBeside(keyword.text));
   const indentation = indentationOf(declaration.text, block.span.start);
   const texts = moved.map((inner) => reindented({ block: inner, declaration }, indentation));
   const edits = [...moved.map(({ span }) => removeStatement(declaration, span)), insertAfter(parent, texts)];
@@ -232,10 +249,15 @@ export function unknownBlockFixes(nesting: Nesting): readonly Fix[] {
   return blockSchema(keyword) ? [] : asComment(declaration, block, addsNothing && rewrite !== 'comment if declared');
 }
 
+const labelAttributes: Readonly<Partial<Record<string, readonly string[]>>> = {
+  replica: ['storage', 'node', 'server', 'destination', 'target'],
+  vhd: ['path'],
+};
+
 /** Returns the fix for a name that is written as an attribute: `node { name = A }`, `replica { storage = B }`. */
 export function labelFixes({ block, declaration }: BlockAt): readonly Fix[] {
   const keyword = block.keyword.text;
-  const names = keyword === 'replica' ? ['storage', 'node', 'server', 'destination', 'target'] : ['name'];
+  const names = labelAttributes[keyword] ?? ['name'];
   const [attribute, second] = names.flatMap((name) => attributeIn(block, name) ?? []);
   const [name, secondName] = textsOf(attribute?.value);
   if (!attribute || name === undefined || second || secondName !== undefined) return [];
@@ -244,12 +266,4 @@ export function labelFixes({ block, declaration }: BlockAt): readonly Fix[] {
     removeKeepingComments(declaration, attribute.span),
   ];
   return [{ title: `Change to ${keyword} ${writeName(name)}`, preferred: true, edits, declaresBlocks: true }];
-}
-
-/** Checks for `anti_affinity = DC` with a value that is not the name of a role, and so is that of a class. */
-export function namesClasses(cluster: Cluster, block: Block, { name, value }: Attribute): boolean {
-  if (block.keyword.text !== 'group' || normalizeWord(name.text) !== 'antiaffinity') return false;
-  const keys = textsOf(value).map((text) => text.toLowerCase());
-  const isClass = (key: string): boolean => !isYesOrNo(key) && !cluster.groups.get(key) && !cluster.resources.get(key);
-  return keys.length > 0 && keys.every(isClass);
 }

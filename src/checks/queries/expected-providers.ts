@@ -61,6 +61,11 @@ function diskWithFolder(cluster: Cluster, group: Group, resource: Resource): rea
   return group.resources.filter((other) => isDiskResource(other) && other.disk.key === found.disk.key);
 }
 
+/** A disk named `Log` or `SQLData` has database files, but one named `LogBackup` does not. */
+function isNamedAsDatabaseDisk({ key }: Resource): boolean {
+  return /data|log|tempdb/.test(key) && !/backup|bak|dump|archive/.test(key);
+}
+
 /**
  * Returns the disk with its folder, and those that have no other use. A disk can be used by another service, or be the
  * root of a mount point. One whose failure must not move the role is left out on purpose.
@@ -79,6 +84,6 @@ function disksOfInstance(cluster: Cluster, group: Group, instance: Resource): re
   return [...new Set([...withFolder, ...unused])].map((disk) => ({
     noun: 'disk',
     choices: [disk],
-    isUncertain: !withFolder.includes(disk),
+    isUncertain: !withFolder.includes(disk) && !isNamedAsDatabaseDisk(disk),
   }));
 }

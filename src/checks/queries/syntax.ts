@@ -3,7 +3,7 @@
 import { blockHeaderOf, type Declaration, type Place } from '../../language/declaration';
 import { blockSchema, topKeywords } from '../../language/schema/schema';
 import type { Span } from '../../language/span';
-import type { Attribute, Block } from '../../language/tree';
+import type { Attribute, Block, Value } from '../../language/tree';
 import { nearest } from '../../util/text';
 import { attributeIn } from '../edits/text';
 
@@ -84,4 +84,11 @@ export function attributeAt(
     block.items.filter((item) => item.kind === 'block'),
     offset,
   );
+}
+
+/** Returns the names in a value such as `A and B` or `[A, B]`. */
+export function namesInValue(value: Value): readonly string[] {
+  if (value.kind === 'list') return value.items.flatMap(namesInValue);
+  if (value.kind === 'and' || value.kind === 'or') return value.operands.flatMap(namesInValue);
+  return value.kind === 'name' || value.kind === 'string' ? [value.text] : [];
 }

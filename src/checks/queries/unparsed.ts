@@ -6,12 +6,14 @@
 import type { Declaration } from '../../language/declaration';
 import { mayContain } from '../../language/schema/schema';
 import { endOfLine, startOfLine } from '../../language/span';
-import type { Block } from '../../language/tree';
+import type { Block, Item } from '../../language/tree';
 import type { BoundDeclaration } from '../../model/bind/declaration';
 import { suggestBlock } from '../../model/bind/suggestions';
 import { anyKey, noFacts } from '../facts/fact';
 import type { BrokenText, Checked } from '../facts/types';
-import { scenarioAt } from './syntax';
+import { namesInValue, scenarioAt } from './syntax';
+
+export const unknownWordCodes: readonly string[] = ['language/unknown-block', 'language/unknown-attribute'];
 
 const words = /[a-z0-9_-]+/g;
 
@@ -62,6 +64,21 @@ function mentions(text: string, key: string): boolean {
     if (!isPart(text[at - 1]) && !isPart(text[at + key.length])) return true;
   }
   return false;
+}
+
+/** Returns the names, in lower case, in the values of unknown attributes and of the attributes of unknown blocks. */
+export function unreadNamesIn({ declaration, findings }: BoundDeclaration): readonly string[] {
+  if (findings.length === 0) return noFacts;
+  const unknown = new Set(
+    findings.filter(({ code }) => unknownWordCodes.includes(code)).map(({ place }) => place.span),
+  );
+  const namesIn = (item: Item, isUnread: boolean): readonly string[] => {
+    if (item.kind === 'block')
+      return item.items.flatMap((inner) => namesIn(inner, isUnread || unknown.has(item.keyword.span)));
+    if (item.kind !== 'attribute' || !item.value || !(isUnread || unknown.has(item.name.span))) return [];
+    return namesInValue(item.value).map((name) => name.toLowerCase());
+  };
+  return declaration.blocks.flatMap((block) => namesIn(block, false));
 }
 
 /** Returns the unknown keywords of top-level blocks in a declaration, in lower case. */

@@ -190,8 +190,10 @@ export function foreignHeader(cursor: Cursor, parent: string | undefined): Forei
   // The colon of a drive letter belongs to the label.
   const isPath = blockSchema(cursor.peek().text)?.label.includes('path') === true;
   const parts = tokens.flatMap((token) => partsOf(token, cursor.text, isBlock, isPath));
-  // In `resource "node" "HV-01"`, the second word is the kind.
-  const isSecondKind = parts.length > 2 && isBlock(parts[1]?.text) && tokens[2]?.kind !== ',';
+  // In `resource "node" "HV-01"`, the second word is the kind, but not in `server Backup 1` or `server backup, archive`.
+  const [first, second] = parts;
+  const isSecondName = tokens[2]?.kind === ',' || (isBlock(first?.text) && /^[A-Z]/.test(second?.text ?? ''));
+  const isSecondKind = parts.length > 2 && isBlock(second?.text) && !isSecondName;
   const [kind, ...words] = isSecondKind ? parts.slice(1) : parts;
   const [names = [], ...furtherNames] = splitNames(words, cursor.text);
   const hasBrace = last.kind === '{' || last.kind === '}';

@@ -174,7 +174,7 @@ export const setupsSection = `## Common setups
 | cluster set, several clusters | one design for each cluster | failovers between clusters are not simulated |
 | GPU or another device that a virtual machine has to itself (Discrete Device Assignment) | \`devices\` on each node, and \`assigned_devices\` on the virtual machine | it [never migrates live](simulation.md#a-tpm-or-a-device); GPU partitions are not described |
 | virtual TPM, as Windows 11 needs one | \`virtual_tpm = local\`, or \`shared\` if every node has [its certificates](rules/vm/tpm-local.md) | a Host Guardian Service is not described: use \`shared\` |
-| anything without a block or attribute on this page, such as encryption or shielding | leave it out; restrict \`possible_owners\` to the nodes that have it | it is neither checked nor simulated |
+| anything without a block or attribute on this page, such as encryption or shielding | keep it as a comment; restrict \`possible_owners\` to the nodes that have it | it is neither checked nor simulated |
 `;
 
 export const syntaxSection = `## Syntax

@@ -154,7 +154,12 @@ function readKeyword(words: readonly string[], value: Value, context: ReadContex
   if (meant !== undefined) return wrongType(context, value, `${expected}. Write ${write(meant)}`, write(meant));
   const release = closestRelease(text ?? '');
   if (release !== undefined && words.includes(release))
-    return wrongType(context, value, `a release of Windows Server. Write ${write(release)}, the closest`, write(release));
+    return wrongType(
+      context,
+      value,
+      `a release of Windows Server. Write ${write(release)}, the closest`,
+      write(release),
+    );
   if (words.includes('cluster_and_client')) return wrongNetworkRole(context, value, text ?? '', expected);
   const { name, reporter } = context;
   const guesses = similarValues(text ?? '', words)

@@ -91,8 +91,18 @@ function howToWrite(keyword: string, parent: string | undefined): string | undef
 /** Describes where a block is allowed. `defaults` is left out, because it only describes blocks that are elsewhere. */
 function placeOf(keyword: string): string {
   if (keyword === 'witness') return 'Write quorum { witness = … } inside the cluster.';
-  if (keyword === 'replica') return 'Put it inside a disk or availability_group. For Hyper-V Replica, write replication.';
-  const parents = [undefined, 'cluster', 'node', 'disk', 'group', 'virtual_machine', 'availability_group', 'guest_cluster'];
+  if (keyword === 'replica')
+    return 'Put it inside a disk or availability_group. For Hyper-V Replica, write replication.';
+  const parents = [
+    undefined,
+    'cluster',
+    'node',
+    'disk',
+    'group',
+    'virtual_machine',
+    'availability_group',
+    'guest_cluster',
+  ];
   const meant = blockSchema(keyword) ? keyword : parents.flatMap((parent) => certainBlock(keyword, parent) ?? [])[0];
   if (meant === undefined) return 'Use a block from the language reference, or keep it as a comment.';
   const outer = parents.filter((parent) => parent !== undefined).filter((parent) => mayContain(parent, meant));

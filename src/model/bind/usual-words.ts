@@ -37,6 +37,17 @@ interface Row extends WordAdvice {
 
 const top = 'top of the file';
 
+/** The blocks in which the name, the addresses and the disks of a role are written. */
+const roleAndServices: readonly Parent[] = [
+  'group',
+  'availability_group',
+  'file_server',
+  'generic_service',
+  'generic_application',
+  'generic_script',
+  'resource',
+];
+
 const addressWords = 'ip ips ipaddress ipaddresses address addresses staticaddress staticip ipv4 vip';
 
 export const writtenOtherwise: readonly Row[] = [
@@ -72,11 +83,6 @@ export const writtenOtherwise: readonly Row[] = [
     words: 'path share sharepath fileshare disk account accountname storageaccount type kind witnesstype',
     advice: 'Name the disk, file share or account with witness = …. The kind of witness follows from that.',
     rewrite: 'witness',
-  },
-  {
-    parents: ['cluster'],
-    words: 'witnesstype',
-    advice: 'Write quorum { witness = … }. The kind of witness follows from its value.',
   },
   { parents: ['quorum'], words: 'nowitness nodemajority', advice: 'Write model = node_majority.' },
   { parents: ['quorum'], words: 'diskonly', advice: 'Write model = disk_only, and name the disk with witness = ….' },
@@ -140,7 +146,7 @@ export const writtenOtherwise: readonly Row[] = [
   { parents: ['adapter'], words: 'speed linkspeed bandwidth', advice: 'Write speed in its network.' },
   {
     parents: ['network'],
-    words: 'mask netmask subnetmask addressmask prefix prefixlength',
+    words: 'mask netmask subnetmask addressmask prefix prefixlength ipv4prefixlengths',
     advice: 'Write the length of the prefix in the subnet, as in subnet = "10.0.0.0/24".',
   },
   {
@@ -208,13 +214,13 @@ export const writtenOtherwise: readonly Row[] = [
     rewrite: 'replicas',
   },
   {
-    parents: ['group', 'availability_group', 'file_server', 'resource'],
+    parents: roleAndServices,
     words: 'listener listenername networkname virtualname clientaccesspoint dnsname vnn',
     advice: 'Write a network_name in the role, which depends on an ip_address.',
     rewrite: 'network name',
   },
   {
-    parents: ['group', 'network_name', 'availability_group', 'file_server', 'resource'],
+    parents: [...roleAndServices, 'network_name'],
     words: `${addressWords} listenerip listenerips listeneraddress`,
     advice: 'Write ip_address NAME { address = "…" } in the role for each address.',
     rewrite: 'addresses',
@@ -225,9 +231,20 @@ export const writtenOtherwise: readonly Row[] = [
     advice: 'Only the addresses of roles are needed, as ip_address blocks in their groups.',
     rewrite: 'comment',
   },
+  {
+    parents: ['node'],
+    words: 'maximumvirtualmachinemigrations',
+    advice: 'Write maximum_parallel_migrations in the cluster.',
+  },
+  {
+    parents: ['virtual_machine'],
+    words: 'path',
+    advice: 'Write configuration_path for its folder, or vhd "PATH" for a disk.',
+  },
+  { parents: ['vhd'], words: 'path', advice: 'Write the path after the keyword: vhd "PATH" { … }.' },
   { parents: ['ip_address'], words: 'dhcp enabledhcp', advice: 'For DHCP, leave out address and write network.' },
   {
-    parents: ['group', 'file_server', 'resource'],
+    parents: roleAndServices.filter((parent) => parent !== 'availability_group'),
     words: 'disk disks storage lun luns volumes physicaldisk physicaldisks',
     advice: 'Write physical_disk NAME in the role for each disk.',
     rewrite: 'disks',
@@ -241,11 +258,6 @@ export const writtenOtherwise: readonly Row[] = [
     parents: ['group'],
     words: 'type kind grouptype',
     advice: 'The kind of a role follows from its resources, such as virtual_machine or file_server.',
-  },
-  {
-    parents: ['group'],
-    words: 'owners nodes hosts',
-    advice: 'Write preferred_owners = […] here, or possible_owners = […] in one of its resources.',
   },
   {
     parents: ['group'],
@@ -306,7 +318,8 @@ export const writtenOtherwise: readonly Row[] = [
 export const notModelled: readonly Pick<Row, 'parents' | 'words'>[] = [
   {
     words: `id notes note comment comments description tags contact cost price license* licensing warranty assettag
-      serial serialnumber manufacturer firmware encrypt* enableencryption bitlocker monitoring antivirus`,
+      serial serialnumber manufacturer firmware encrypt* enableencryption bitlocker monitoring antivirus
+      statusinformation resourcepoolname allowunverifiedpaths`,
   },
   { parents: [top], words: 'ups pdu firewall router dns' },
   {
@@ -322,11 +335,10 @@ export const notModelled: readonly Pick<Row, 'parents' | 'words'>[] = [
       shutdowntimeoutinminutes useclientaccessnetworksforsharedvolumes userdmaforstorage rdma* acceleratednetworking*
       witnessdatabasewritetimeout witnessdynamicweight witnessrestartinterval wprsession*`,
   },
-  { parents: ['tier'], words: 'availability uptime' },
   { parents: ['quorum'], words: 'endpoint region' },
   {
     parents: ['site', 'rack'],
-    words: 'location address city country room row units distance latency bandwidth power ups pdu',
+    words: 'location address city country room row distance latency bandwidth power ups pdu',
   },
   {
     parents: ['node', 'server', 'switch', 'storage', 'adapter'],
@@ -336,7 +348,8 @@ export const notModelled: readonly Pick<Row, 'parents' | 'words'>[] = [
     parents: ['node'],
     words: `edition build buildnumber fqdn domain tpm sqlversion sqledition sqlinstance dynamicweight numa*
       virtualharddiskpath virtualmachinepath virtualmachinemigration* maximumstoragemigrations macaddress*
-      useanynetworkformigration enableenhancedsessionmode fibrechannelww* iqn`,
+      useanynetworkformigration enableenhancedsessionmode fibrechannelww* iqn
+      majorversion minorversion csdversion uniqueid drainstatus draintarget resourcemeteringsaveinterval`,
   },
   { parents: ['server'], words: 'os operatingsystem version edition role roles cores cpus processors fqdn domain' },
   {
@@ -389,14 +402,17 @@ export const notModelled: readonly Pick<Row, 'parents' | 'words'>[] = [
   },
   {
     parents: resourceKeywords,
-    words: 'separatemonitor embeddedfailureaction maintenancemode checkpointkey parameters',
+    words:
+      'separatemonitor embeddedfailureaction maintenancemode checkpointkey parameters ignorenetwork iscoreresource',
   },
   {
     parents: ['virtual_machine'],
     words: `secureboot* shielded checkpoint* snapshot* automaticcheckpointsenabled smartpagingfilepath iso dvd dvddrive
       bootdevice bootorder integrationservices automaticstopaction automaticstartdelay configurationversion vmid mac
       macaddress macspoofing numa* memorybuffer memoryweight relativeweight hwthreadcountpercore nestedvirtualization
-      exposevirtualizationextensions lockondisconnect fqdn domain`,
+      exposevirtualizationextensions lockondisconnect fqdn domain version buffer maximumcountpernuma*
+      maximumamountpernuma* highmemorymappediospace lowmemorymappediospace guestcontrolledcachetypes
+      enablehostresourceprotection compatibilityforolderoperatingsystemsenabled`,
   },
   {
     parents: ['vhd'],
@@ -407,7 +423,7 @@ export const notModelled: readonly Pick<Row, 'parents' | 'words'>[] = [
     parents: ['backup', 'replication'],
     words: `retention* keep restorepoints recoverypoints recoveryhistory gfs immutab* window backupwindow starttime
       software product compress* dedup* authentication* certificatethumbprint port replicaserverport vss*
-      autoresynchronize* bypassproxyserver`,
+      autoresynchronize* bypassproxyserver replicatehostkvpitems enablewriteorderpreservationacrossdisks`,
   },
 ];
 

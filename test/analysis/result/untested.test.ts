@@ -12,6 +12,7 @@ group MES { owner = A  virtual_machine MES { memory = 4GB  state = off } }`;
 
 it.each([
   ['at 0s fail node B; expect no outage of ERP', undefined],
+  ['expect ERP online within 1m; at 5m fail node B; expect no outage of ERP', undefined],
   ['at 0s fail node A; expect no outage of MES', 'never_serves'],
   ['at 0s fail node A; expect outage of Manual below 5m', 'never_serves'],
   ['at 0s fail node A; expect no outage of App', 'never_serves'],
@@ -23,7 +24,7 @@ it.each([
   ['at 0s drain node A; expect ERP online on A; expect cluster running', undefined],
   ['at 1h drain node A; expect ERP serving at 10m', 'too_early'],
   ['expect ERP online within 10m; at 5m fail node A', 'too_early'],
-  ['expect ERP online within 10m; at 5m fail node B; expect no outage of ERP', undefined],
+  ['expect ERP online within 10m; at 5m fail node B; expect no outage of ERP', 'too_early'],
   ['expect ERP online always; at 5m pause node B', undefined],
 ])('%s | %s', (statements, expected) => {
   const [cluster, run] = runOf(design, statements);

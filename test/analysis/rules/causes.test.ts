@@ -159,3 +159,26 @@ backup Daily { ${values} }`;
     expect(related.map(({ place }) => offsetsOf(document, place))).toEqual(spans);
   });
 });
+
+it('blames the list of domain controllers, and not one of them, if they are in one site', () => {
+  const { text, spans } =
+    unmark(`cluster C { domain_controllers = «[DC1, DC2]»  must_survive = [site]  quorum { witness = "account" } }
+site East
+site West
+server DC1 { site = East }
+server DC2 { site = East }
+node A { memory = 64GB  site = East }
+node B { memory = 64GB  site = West }
+${role('ip_address I  network_name N { depends_on = I }  resource S { type = "SQL Server"  depends_on = N }')}`);
+  const { document, findings } = simulated(text);
+  expect(findings[0]?.related.map(({ place }) => offsetsOf(document, place))).toEqual(spans);
+  expect(findings[0]?.fixes[0]?.title).toBe('Set site of DC2 to West');
+});
+
+it('reports a role that never starts once for the targets of both scopes', () => {
+  const tier = 'tier T { rto = 15m  disaster_rto = 2d }\nstorage SAN\ndisk D { storage = SAN  volume "D:" }\n';
+  const tooLarge = role('tier = T  physical_disk D  virtual_machine V { memory = 400GB  vhd "D:\\v.vhdx" }');
+  const { findings } = simulated(nodes() + tier + tooLarge);
+  const messages = findings.filter(({ code }) => code === 'design/target-not-met').map(({ message }) => message);
+  expect(messages.filter((message) => message.includes('even without a failure'))).toHaveLength(1);
+});

@@ -48,7 +48,12 @@ describe('fixing all', () => {
 });
 
 it.each([
-  ['group G { sql_server S }', 'language/unknown-block', 'a resource with type = "SQL Server"', []],
+  [
+    'group G { sql_server S }',
+    'language/unknown-block',
+    'a resource with type = "SQL Server"',
+    ['Change to resource with type = "SQL Server"'],
+  ],
   [
     'scenario S { expect M1 down }',
     'scenario/impossible-state',

@@ -1,4 +1,6 @@
+import { expect, it } from 'vitest';
 import { machineGroup as group, sharedVolume } from '../../support/shared-volume';
+import { findingsOf } from '../support';
 import { testPlaces, type Row } from './places';
 
 const code = 'affinity/rule-without-effect';
@@ -133,3 +135,18 @@ const rows: readonly Row[] = [
 ];
 
 testPlaces(rows);
+
+it.each([
+  ['DC1', 'DC2', 'A', ['warning']],
+  ['Alpha', 'Beta', 'A', ['warning']],
+  ['Alpha', 'Beta', 'B', []],
+])('the domain controllers %s on A and %s on %s: %j', (first, second, owner, severities) => {
+  const { findings } = findingsOf(`cluster C { domain_controllers = [${first}, ${second}] }
+node A { memory = 64GB }
+node B { memory = 64GB }
+group ${first} { owner = A  virtual_machine ${first} { memory = 4GB } }
+group ${second} { owner = ${owner}  virtual_machine ${second} { memory = 4GB } }
+`);
+  const together = findings.filter((finding) => finding.code === 'affinity/family-together');
+  expect(together.map(({ severity }) => severity)).toEqual(severities);
+});

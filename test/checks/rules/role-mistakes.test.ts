@@ -193,10 +193,13 @@ describe.each(tables)('mistakes in %s', (_, sound, table) => {
 });
 
 it.each([
-  ['and Data', 'warning'],
-  ['and Log', 'info'],
-])('SQL Server without "%s": %s', (term, severity) => {
-  expect(findingOf(instance.replace(term, ''), 'dependency/incomplete').finding.severity).toBe(severity);
+  ['Data', 'Log', 'warning'],
+  ['Log', 'Log', 'warning'],
+  ['Log', 'LogBackup', 'info'],
+  ['Log', 'Second', 'info'],
+])('SQL Server without %s, where the second disk is named %s: %s', (disk, name, severity) => {
+  const text = instance.replace(`and ${disk}`, '').replaceAll(/\bLog\b/g, name);
+  expect(findingOf(text, 'dependency/incomplete').finding.severity).toBe(severity);
 });
 
 describe('SQL Server that depends on a disk through another', () => {

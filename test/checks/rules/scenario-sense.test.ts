@@ -80,6 +80,7 @@ S | at 0s «partition [A] from [B]» | leaves out D`,
 S | «expect DB serving within 10m» | Nothing happens
 S | expect cluster running
 S | «expect DB serving within 5m»; at 10m fail node A | before 'fail node A'
+S | «expect DB serving within 9m»; at 10m fail node A; expect DB serving within 9m | Write it below
 S | at 5m fail node A; «expect DB serving at 1m» | before 'fail node A'
 S | at 0s fail node A; at 1h repair node A; «expect DB serving within 9m» | after A is repaired
 S | at 0s fail node A; expect DB serving within 9m; at 1h repair node A

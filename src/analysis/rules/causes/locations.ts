@@ -79,18 +79,20 @@ export const witnessLocation: CauseSource = ({ cluster, faults }) => {
   return [third ? wrongValue(element, attribute, writeName(third.name), message) : { element, attribute, message }];
 };
 
-/** Of several domain controllers that fail with one site, any can move to a site that remains. The fix takes the last. */
+/** If several domain controllers fail with one site, none of them is more at fault than the others. The fix moves the last. */
 export const domainControllers: CauseSource = ({ cluster, failedDevices, remainingNodes }) => {
+  if (!cluster.settings) return [];
+  const list = { element: cluster.settings, attribute: 'domain_controllers' };
+  const noneRemains = { ...list, message: 'None of these domain controllers remains available.' };
   const servers = domainControllersOf(cluster).filter((one): one is Server => one.kind === 'server');
   const failed = servers.filter((one) => failedDevices.includes(one) && one.values.site);
   const last = failed.slice(1).at(-1);
   const site = cluster.sites.get(remainingNodes[0] && siteOf(cluster, remainingNodes[0]));
-  const together = `The domain controllers ${formatSome(failed.map(({ name }) => name))} fail together.`;
-  const message = 'None of these domain controllers remains available.';
-  return [
-    ...(last && site ? [wrongValue(last, 'site', writeName(site.name), together)] : []),
-    ...present(cluster.settings).map((element) => ({ element, attribute: 'domain_controllers', message })),
-  ];
+  if (!last || !site) return [noneRemains];
+  const message = `The domain controllers ${formatSome(failed.map(({ name }) => name))} fail together.`;
+  const title = `Set site of ${last.name} to ${writeName(site.name)}`;
+  const edits = (): readonly Edit[] => [setAttribute(last, 'site', writeName(site.name))];
+  return [{ ...list, message, change: { title, edits } }, noneRemains];
 };
 
 export const uplinks: CauseSource = ({ cluster, faults }) =>

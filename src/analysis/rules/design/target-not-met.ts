@@ -85,5 +85,6 @@ export function* targetsNotMet(
       if (first) findings.push(yield* findingOf(design, [first, ...others], figure));
     }
   }
-  return findings;
+  // What stays down without a failure misses the targets of both scopes in the same way.
+  return [...groupBy(findings, ({ message }) => message).values()].map(([first]) => first);
 }

@@ -3,7 +3,7 @@
 import type { Fix } from '../../../language/declaration';
 import type { ClusterNode, Group, VirtualMachine } from '../../../model/elements';
 import { possibleOwners, startingNode } from '../../../model/owners';
-import { groupBy } from '../../../util/arrays';
+import { distinct, groupBy } from '../../../util/arrays';
 import { putInOneClass } from '../../edits/anti-affinity';
 import type { Checked } from '../../facts/types';
 import { formatSomeNames } from '../../phrases';
@@ -23,11 +23,48 @@ export const familyTogether: DeclarationRule = {
       const node = declaredNodeOf(design.cluster, declared);
       if (!node) return [];
       const families = design.facts.familiesOn(node.key);
-      return [...countsOf(families)].flatMap(([family, count]) =>
-        count > 1 && isAvoidable(design, family, count) ? together(design, node, family) : [],
-      );
+      return [
+        ...domainControllersTogether(design, node),
+        ...[...countsOf(families)].flatMap(([family, count]) =>
+          count > 1 && isAvoidable(design, family, count) ? together(design, node, family) : [],
+        ),
+      ];
     }),
 };
+
+/** Returns the listed domain controllers, if all of them are virtual machines that start on a node. */
+function domainControllersOn({ cluster }: Checked, node: ClusterNode): readonly VirtualMachine[] {
+  const listed = distinct((cluster.settings?.values.domain_controllers ?? []).map(({ key }) => key));
+  const machines = listed.flatMap((key) => (cluster.servers.get(key) ? [] : (cluster.virtualMachines.get(key) ?? [])));
+  const startsOnNode = (machine: VirtualMachine): boolean => {
+    const group = cluster.groups.get(machine.group);
+    return group !== undefined && startingNode(cluster, group)?.key === node.key;
+  };
+  return machines.length === listed.length && machines.every(startsOnNode) ? machines : [];
+}
+
+/** Domain controllers certainly back each other up, whatever their names and sizes are. */
+function domainControllersTogether(design: Checked, node: ClusterNode): readonly Found[] {
+  const machines = domainControllersOn(design, node);
+  const groups = groupsOf(design, machines);
+  const [own, ...others] = machines;
+  if (!own || groups.length < 2 || !mayBeApart(design, groups, 2)) return [];
+  return [
+    {
+      severity: 'warning',
+      message: `All domain controllers, ${formatSomeNames(machines)}, start on ${node.name}.`,
+      detail:
+        'If it fails, there is no domain until they have failed over. Put their roles into one anti-affinity class.',
+      place: blockLabelOf(own),
+      related: others.map((machine) => ({ place: blockLabelOf(machine), message: `${machine.name} is here.` })),
+      fixes: keepApart(groups, 'DC'),
+    },
+  ];
+}
+
+function groupsOf({ cluster }: Checked, machines: readonly VirtualMachine[]): readonly Group[] {
+  return distinct(machines.flatMap(({ group }) => cluster.groups.get(group) ?? []));
+}
 
 function countsOf(families: readonly string[]): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
@@ -47,9 +84,9 @@ function together(design: Checked, node: ClusterNode, family: string): readonly 
     .families(family)
     .map((key) => cluster.virtualMachines.get(key))
     .filter((machine) => machine !== undefined);
-  const groups = [...new Set(machines.map(({ group }) => cluster.groups.get(group)))].filter(
-    (one) => one !== undefined,
-  );
+  const groups = groupsOf(design, machines);
+  const controllers = domainControllersOn(design, node);
+  if (machines.every((machine) => controllers.includes(machine))) return [];
   const [first] = machines;
   if (!first || !machines.every((machine) => isLike(first, machine))) return [];
   if (machines.some(({ key }) => facts.guestClusterOf(key).length + facts.nlbClusterOf(key).length > 0)) return [];

@@ -2,6 +2,7 @@
 
 import { blockHeaderOf, type Place } from '../../../language/declaration';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
+import type { Cluster } from '../../../model/cluster';
 import type { Disk } from '../../../model/elements';
 import { adaptersOf } from '../../../model/cabling';
 import { concatenated } from '../../../util/arrays';
@@ -26,8 +27,14 @@ export const unused: DeclarationRule = {
       unusedClasses(bound, design),
       unusedTiers(bound, design),
       unusedCopies(bound, design),
-    ),
+    ).filter(({ place }) => !isNamedInUnreadText(design, place)),
 };
+
+/** `disks = [Data]` in a role is an error, but shows that the disk is meant to be used. */
+function isNamedInUnreadText({ facts }: Checked, { declaration, span }: Place): boolean {
+  const label = declaration.blocks.find(({ header }) => header === span)?.label;
+  return label !== undefined && facts.unreadNames(label.text.toLowerCase()).length > 0;
+}
 
 function faded(message: string, place: Place): Found {
   return { message, place, faded: true };
@@ -36,12 +43,19 @@ function faded(message: string, place: Place): Found {
 /** The volumes that Storage Spaces Direct and Azure Local create for their own data. */
 const systemVolumes = /\b(?:clusterperformancehistory|infrastructure_\d)\b/;
 
+/** Storage Replica needs a log volume at both ends, and a design has no way to name it. */
+function isReplicationLog({ disks }: Cluster, { key, values }: Disk): boolean {
+  const isOnSameStorage = ({ replica, values: { storage } }: Disk): boolean =>
+    replica !== undefined && [storage?.key, replica.target.key].includes(values.storage?.key);
+  return key.includes('log') && disks.all.some(isOnSameStorage);
+}
+
 function unusedDisks(bound: BoundDeclaration, { cluster, facts }: Checked): readonly Found[] {
   // The list of all uses takes long to collect, so the usual ones come first.
   const isUsed = (disk: Disk): boolean =>
     facts.storedOnDisk(disk.key).length > 0 || isWitness(cluster, disk) || facts.diskUses(disk.key).length > 0;
   return disksIn(bound)
-    .filter((disk) => !isUsed(disk) && !systemVolumes.test(disk.key))
+    .filter((disk) => !isUsed(disk) && !systemVolumes.test(disk.key) && !isReplicationLog(cluster, disk))
     .map((disk) => faded(`Nothing uses disk ${disk.name}: no resource, no file and no witness.`, blockHeaderOf(disk)));
 }
 

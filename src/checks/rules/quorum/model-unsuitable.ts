@@ -2,6 +2,7 @@
 
 import type { Fix } from '../../../language/declaration';
 import { setQuorum } from '../../edits/quorum';
+import { anyKey } from '../../facts/fact';
 import type { Checked } from '../../facts/types';
 import { modelPlace, quorumsIn, guestSplitOf, type QuorumScope } from '../../queries/quorum';
 import { mayMissSome, mayMissWitness } from '../../queries/unparsed';
@@ -19,12 +20,19 @@ export const modelUnsuitable: DeclarationRule = {
     if (quorums.length === 0 || mayMissSome(design, 'node')) return [];
     return quorums.flatMap((scope) => {
       const advice = quorumAdviceOf(scope);
-      if (!advice || isGuestWithoutWitness(design, scope)) return [];
+      if (!advice || isGuestWithoutWitness(design, scope) || isWitnessUnread(design, scope)) return [];
       const fixes = mayMissWitness(design, bound) ? [] : fixesFor(design, scope, advice);
       return { message: advice.message, detail: advice.detail, place: modelPlace(scope), fixes };
     });
   },
 };
+
+/** The advice depends on the kind of the witness, which is not known while the witness has an error. */
+function isWitnessUnread({ cluster, facts }: Checked, { quorum }: QuorumScope): boolean {
+  const witness = quorum?.values.witness;
+  if (!witness) return facts.unreadWitnesses(anyKey).length > 0;
+  return !witness.quoted && !cluster.disks.get(witness.key);
+}
 
 /** Reported by guest/witness-missing. */
 function isGuestWithoutWitness({ cluster }: Checked, { element }: QuorumScope): boolean {

@@ -31,6 +31,7 @@ export const weakExpectation: DeclarationRule = {
       const related = timed.steps.slice(0, 1).map(({ place }) => ({ place, message: 'The first action is here.' }));
       return [
         ...(first && message ? [{ message, place: first.place, related }] : []),
+        ...(message ? [] : aboveFirstAction(timed).map((found) => ({ ...found, related }))),
         ...timed.expectations.flatMap((expectation) => unusualLimit(cluster, timed, expectation)),
       ];
     }),
@@ -62,6 +63,15 @@ function whyNothingIsTested(cluster: Cluster, { steps, expectations }: TimedScen
   return expectations.every(isUnaffected)
     ? `No expectation is about a role that starts on ${node.name}, so no failover is tested.`
     : undefined;
+}
+
+/** `within` counts from the start of the run if no action is above it, and what it expects usually holds then. */
+function aboveFirstAction({ steps: [first], expectations }: TimedScenario): readonly Found[] {
+  if (!first) return [];
+  const message = `This expectation can be met before '${first.text}' happens. Write it below that action.`;
+  return expectations
+    .filter(({ term, time, fromMs }) => time?.kind === 'within' && expectsService(term) && fromMs < first.timeMs)
+    .map(({ place }) => ({ message, place }));
 }
 
 function whyTitleIsNotTested(cluster: Cluster, { scenario, expectations }: TimedScenario): string | undefined {

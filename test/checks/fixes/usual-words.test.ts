@@ -1,0 +1,127 @@
+import { describe, expect, it } from 'vitest';
+import { blockSchema } from '../../../src/language/schema/schema';
+import { notModelled, normalizeWord, writtenOtherwise } from '../../../src/model/bind/usual-words';
+import { errorsOf, findingsOf, fixText } from '../support';
+import { design, expectMeant, parts, share } from './typed-design';
+
+const lines = (...texts: readonly string[]): string => texts.join('\n');
+
+const disks = 'disk Data { storage = SAN  volume "E:" }\ndisk Log { storage = SAN  volume "L:" }\n';
+
+const secondStorage = 'storage SAN2\n';
+
+describe('the fixes give what was meant', () => {
+  // prettier-ignore
+  it.each([
+    ['network N { vlan = 10  role = none }', 'network N { /* vlan = 10 */  role = none }'],
+    ['network N {\n  role = none\n  mtu = 9000 # jumbo\n}', 'network N {\n  role = none\n  # mtu = 9000 # jumbo\n}'],
+    ['network N { role = none  gateway = "*/" }', 'network N { role = none  # gateway = "*/"\n }'],
+    ['link WAN {\n  latency = 2ms\n}', '# link WAN {\n#   latency = 2ms\n# }'],
+    ['storage S { mpio = true }', 'storage S { /* mpio = true */ }'],
+    ['storage S { kind = iscsi  chap_secret = "x" }', 'storage S { kind = iscsi }'],
+    ['server A, B { memory = 4GB }', 'server A { memory = 4GB }\nserver B { memory = 4GB }'],
+    ['server A, "B 2", and C {\n  ram = 4GB\n}', 'server A {\n  memory = 4GB\n}\nserver "B 2" {\n  memory = 4GB\n}\nserver C {\n  memory = 4GB\n}'],
+    ['server S1 S2 { }', 'server S1 { }\nserver S2 { }'],
+    ['server Backup 1 { }', 'server "Backup 1" { }'],
+    ['server A, B, C, D, E, F, G, H', lines(...'ABCDEFGH'.split('').map((name) => `server ${name}`))],
+    ['server { name = S }', 'server S { }'],
+    ['node N { memory = 8GB  sockets = 2  cores_per_socket = 8 }', 'node N { memory = 8GB  /* sockets = 2 */  cores = 16 }'],
+    [`${disks}group G { disks = [Data, Log] }`, `${disks}group G { physical_disk Data  physical_disk Log }`],
+    ['group G { sofs F }', 'group G { file_server F { scale_out = true } }'],
+    [`${secondStorage}disk D { storage = SAN  replica { log = L  storage = SAN2 } }`, `${secondStorage}disk D { storage = SAN  replica SAN2 { /* log = L */ } }`],
+    [
+      String.raw`group G { file_server F { scale_out = true  share A { path = "C:\ClusterStorage\Volume1\A" }  share B { path = "C:\ClusterStorage\Volume1\B" } } }`,
+      String.raw`group G { file_server F { scale_out = true }  file_share A { path = "C:\ClusterStorage\Volume1\A" }  file_share B { path = "C:\ClusterStorage\Volume1\B" } }`,
+    ],
+  ])('%j', (typed, meant) => {
+    expectMeant(design({ more: typed }), design({ more: meant }));
+  });
+
+  it.each([
+    ['"23H2"', '"2022"'],
+    ['"Azure Local 23H2"', '"2022"'],
+    ['"Azure Local"', '"2025"'],
+  ])('version = %s', (typed, meant) => {
+    const withVersion = (version: string): string => design({ cluster: parts.cluster.replace('"2022"', version) });
+    expectMeant(withVersion(typed), withVersion(meant));
+  });
+
+  it('a witness with a kind and a place', () => {
+    expectMeant(
+      design({ cluster: parts.cluster.replace(`witness = ${share}`, `share = ${share}  type = file_share`) }),
+      design({}),
+    );
+  });
+
+  it('declarations inside the cluster', () => {
+    const typed = design({ cluster: lines('cluster C {', '  server A', '  server B', '}') });
+    expect(fixText(typed, 'language/unknown-block').text).toBe(
+      design({ cluster: lines('cluster C {', '}', 'server A', 'server B') }),
+    );
+  });
+
+  it('an availability group as SQL Server describes it', () => {
+    const networks = 'network LAN { subnet = "10.0.0.0/24" }\nnetwork DR { subnet = "10.1.0.0/24" }';
+    const typed = lines(
+      'ag Sales {',
+      '  primary = HV2',
+      '  replica HV1',
+      '  secondary HV2',
+      '  listener L { ips = ["10.0.0.9", "10.1.0.9"]  port = 1433 }',
+      '}',
+    );
+    const meant = lines(
+      'group Sales {',
+      '  owner = HV2',
+      '  availability_group Sales {',
+      '    depends_on = L',
+      '    replica HV1',
+      '    replica HV2',
+      '  }',
+      '  network_name L { depends_on = "IP Address 10.0.0.9" or "IP Address 10.1.0.9"  /* port = 1433 */ }',
+      '  ip_address "IP Address 10.0.0.9" { address = "10.0.0.9" }',
+      '  ip_address "IP Address 10.1.0.9" { address = "10.1.0.9" }',
+      '}',
+    );
+    expect(fixText(design({ networks, more: typed })).text).toBe(design({ networks, more: meant }));
+    expect(errorsOf(design({ networks, more: meant }))).toEqual([]);
+  });
+});
+
+it.each([
+  ['storage S { mpio = false }', 'is already a path'],
+  ['node N { memory = 8GB  sockets = 2  cores = 8 }', 'cores of all sockets'],
+  ['group G { disks = [CSV1] }', 'Write physical_disk NAME'],
+  ['group G { availability_group A { replicas = [HV1, HV2] } }', 'Write replica NODE'],
+  ['group G { ip = "10.0.0.5"  virtual_machine V { memory = 1GB } }', 'Write ip_address NAME'],
+  ['vswitch SET', 'virtual_switches'],
+  ['site S { colour = red }', 'Use mtbf, mttr or assumed, or keep it as a comment.'],
+  ['nic N', 'Did you mean an adapter inside a node?'],
+])('%j gets advice, and is left to the user', (typed, advice) => {
+  const text = design({ more: typed });
+  expect(errorsOf(text)[0]).toContain(advice);
+  expect(fixText(text).text).toBe(text);
+});
+
+it.each([
+  [{ more: `${disks}group G { disks = [Data, Log] }` }, 'language/unused'],
+  [{ more: 'storage P\ncsv V { storage = P }' }, 'language/unused'],
+  [
+    {
+      more: `${secondStorage}disk Log2 { storage = SAN2 }\ndisk D { storage = SAN  replica SAN2 }\ngroup G { physical_disk D }`,
+    },
+    'language/unused',
+  ],
+  [{ cluster: 'cluster C { quorum { cloud_witness = "account" } }' }, 'quorum/model-unsuitable'],
+])('%j causes no false %s', (changed, code) => {
+  expect(findingsOf(design(changed)).findings.map((finding) => finding.code)).not.toContain(code);
+});
+
+it('has no word with an open ending that would also cover a misspelt attribute', () => {
+  const covered = [...writtenOtherwise, ...notModelled].flatMap(({ parents = [], words }) => {
+    const beginnings = words.match(/\w+(?=\*)/g) ?? [];
+    const attributes = parents.flatMap((parent) => Object.keys(blockSchema(parent)?.attributes ?? {}));
+    return attributes.filter((name) => beginnings.some((beginning) => normalizeWord(name).startsWith(beginning)));
+  });
+  expect(covered).toEqual([]);
+});
