@@ -8,6 +8,7 @@ import { adviceForAttribute, certainBlock, misplacedResource } from '../../model
 import { adviceForWord, normalizeWord, type Rewrite } from '../../model/bind/usual-words';
 import type { Cluster } from '../../model/cluster';
 import { writeTerm } from '../edits/dependency';
+import { endWithComments } from '../edits/groups';
 import {
   attributeIn,
   containsComment,
@@ -60,9 +61,10 @@ function replaceBy(at: BlockAt, { span }: Attribute, statements: readonly string
 }
 
 /** Inserts statements after a block, at its level. */
-function insertAfter(at: BlockAt, statements: readonly string[]): Edit {
+function insertBeside(at: BlockAt, statements: readonly string[]): Edit {
   const separator = separatorAt(at, at.block.span.start);
-  return insertion(at.declaration, at.block.span.end, statements.map((text) => separator + text).join(''));
+  const offset = separator.includes('\n') ? endWithComments(at) : at.block.span.end;
+  return insertion(at.declaration, offset, statements.map((text) => separator + text).join(''));
 }
 
 /** Replaces an attribute of a role, or of one of its resources, by resources of the role. */
@@ -77,7 +79,7 @@ function asResources({ nesting, attribute }: Unknown, title: string, resources: 
   const edits =
     role === own
       ? [replaceBy(own, attribute, resources)]
-      : [removeStatement(own.declaration, attribute.span), insertAfter(own, resources)];
+      : [removeStatement(own.declaration, attribute.span), insertBeside(own, resources)];
   return [{ title, preferred: !hasMachine && own.block.keyword.text !== 'resource', edits }];
 }
 
@@ -94,7 +96,7 @@ function asAddresses(unknown: Unknown): readonly Fix[] {
   const dependency = `depends_on = ${addresses.map(nameOf).map(writeTerm).join(' or ')}`;
   return fixes.map((fix) => ({
     ...fix,
-    edits: [replaceBy(own, attribute, [dependency]), insertAfter(own, resources)],
+    edits: [replaceBy(own, attribute, [dependency]), insertBeside(own, resources)],
   }));
 }
 
@@ -214,7 +216,7 @@ function movedOut(parent: BlockAt, title: string, belongsBeside: (keyword: strin
     .filter(({ keyword }) => belongsBeside(keyword.text));
   const indentation = indentationOf(declaration.text, block.span.start);
   const texts = moved.map((inner) => reindented({ block: inner, declaration }, indentation));
-  const edits = [...moved.map(({ span }) => removeStatement(declaration, span)), insertAfter(parent, texts)];
+  const edits = [...moved.map(({ span }) => removeStatement(declaration, span)), insertBeside(parent, texts)];
   return [{ title, preferred: true, edits }];
 }
 

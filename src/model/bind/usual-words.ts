@@ -84,6 +84,11 @@ export const writtenOtherwise: readonly Row[] = [
     advice: 'Name the disk, file share or account with witness = …. The kind of witness follows from that.',
     rewrite: 'witness',
   },
+  {
+    parents: ['cluster'],
+    words: 'witnesstype',
+    advice: 'Write quorum { witness = … }. The kind of witness follows from its value.',
+  },
   { parents: ['quorum'], words: 'nowitness nodemajority', advice: 'Write model = node_majority.' },
   { parents: ['quorum'], words: 'diskonly', advice: 'Write model = disk_only, and name the disk with witness = ….' },
   {
@@ -261,6 +266,11 @@ export const writtenOtherwise: readonly Row[] = [
   },
   {
     parents: ['group'],
+    words: 'owners nodes hosts',
+    advice: 'Write preferred_owners = […] here, or possible_owners = […] in one of its resources.',
+  },
+  {
+    parents: ['group'],
     words: 'possibleowner possibleowners',
     advice: 'Write possible_owners = […] in one of its resources.',
   },
@@ -335,10 +345,11 @@ export const notModelled: readonly Pick<Row, 'parents' | 'words'>[] = [
       shutdowntimeoutinminutes useclientaccessnetworksforsharedvolumes userdmaforstorage rdma* acceleratednetworking*
       witnessdatabasewritetimeout witnessdynamicweight witnessrestartinterval wprsession*`,
   },
+  { parents: ['tier'], words: 'availability uptime' },
   { parents: ['quorum'], words: 'endpoint region' },
   {
     parents: ['site', 'rack'],
-    words: 'location address city country room row distance latency bandwidth power ups pdu',
+    words: 'location address city country room row units distance latency bandwidth power ups pdu',
   },
   {
     parents: ['node', 'server', 'switch', 'storage', 'adapter'],
@@ -410,7 +421,7 @@ export const notModelled: readonly Pick<Row, 'parents' | 'words'>[] = [
     words: `secureboot* shielded checkpoint* snapshot* automaticcheckpointsenabled smartpagingfilepath iso dvd dvddrive
       bootdevice bootorder integrationservices automaticstopaction automaticstartdelay configurationversion vmid mac
       macaddress macspoofing numa* memorybuffer memoryweight relativeweight hwthreadcountpercore nestedvirtualization
-      exposevirtualizationextensions lockondisconnect fqdn domain version buffer maximumcountpernuma*
+      exposevirtualizationextensions lockondisconnect fqdn domain buffer maximumcountpernuma*
       maximumamountpernuma* highmemorymappediospace lowmemorymappediospace guestcontrolledcachetypes
       enablehostresourceprotection compatibilityforolderoperatingsystemsenabled`,
   },

@@ -21,6 +21,10 @@ describe('the fixes give what was meant', () => {
     ['storage S { kind = iscsi  chap_secret = "x" }', 'storage S { kind = iscsi }'],
     ['server A, B { memory = 4GB }', 'server A { memory = 4GB }\nserver B { memory = 4GB }'],
     ['server A, "B 2", and C {\n  ram = 4GB\n}', 'server A {\n  memory = 4GB\n}\nserver "B 2" {\n  memory = 4GB\n}\nserver C {\n  memory = 4GB\n}'],
+    ['server S08..S10', 'server S08\nserver S09\nserver S10'],
+    ['server "S1..S2"', 'server "S1..S2"'],
+    ['server A, B:\n  memory = 4GB', 'server A {\n  memory = 4GB\n}\nserver B {\n  memory = 4GB\n}'],
+    ['node N { memory = 8GB  nic A, B { networks = [LAN, Heartbeat] } }', 'node N { memory = 8GB  adapter A { networks = [LAN, Heartbeat] }\nadapter B { networks = [LAN, Heartbeat] } }'],
     ['server S1 S2 { }', 'server S1 { }\nserver S2 { }'],
     ['server Backup 1 { }', 'server "Backup 1" { }'],
     ['server A, B, C, D, E, F, G, H', lines(...'ABCDEFGH'.split('').map((name) => `server ${name}`))],
@@ -54,8 +58,8 @@ describe('the fixes give what was meant', () => {
   });
 
   it('declarations inside the cluster', () => {
-    const typed = design({ cluster: lines('cluster C {', '  server A', '  server B', '}') });
-    expect(fixText(typed, 'language/unknown-block').text).toBe(
+    const typed = design({ cluster: lines('cluster C {', '  server A, B', '}') });
+    expect(fixText(fixText(typed, 'language/syntax').text, 'language/unknown-block').text).toBe(
       design({ cluster: lines('cluster C {', '}', 'server A', 'server B') }),
     );
   });
