@@ -109,6 +109,8 @@ const initial = () => ({
   documents: [] as { readonly uri: Uri }[],
   folders: [] as readonly string[],
   missing: [] as readonly string[],
+  /** The content of every file. */
+  bytes: new Uint8Array(),
   /** The folder that the user selects. */
   selected: undefined as string | undefined,
   /** Settings by folder. */
@@ -134,6 +136,9 @@ export class WorkspaceEdit {
   }
 }
 
+const decode = (bytes: Uint8Array, encoding: string): string =>
+  Buffer.from(bytes).toString(encoding === 'utf8' ? 'utf8' : 'latin1');
+
 export const workspace = {
   onDidCloseTextDocument: workbench.documentClosed.on,
   get textDocuments() {
@@ -143,11 +148,13 @@ export const workspace = {
     return desktop.folders.map(folderOf);
   },
   /** Like VS Code, it returns a known document with its own URI, whatever the case of the given one. */
-  openTextDocument: (given: Uri | { readonly content: string }) => {
+  openTextDocument: (given: Uri | { readonly content: string }, { encoding = 'utf8' } = {}) => {
     const uri = given instanceof Uri ? given : Uri.parse('untitled://new');
     const known = desktop.documents.find((one) => one.uri.toString().toLowerCase() === uri.toString().toLowerCase());
-    return Promise.resolve(known ?? { uri });
+    return Promise.resolve(known ?? { uri, encoding, getText: () => decode(desktop.bytes, encoding) });
   },
+  decode: (bytes: Uint8Array, { encoding = 'utf8' }) => Promise.resolve(decode(bytes, encoding)),
+  encode: (text: string) => Promise.resolve(Buffer.from(text, 'latin1')),
   applyEdit: ({ files }: WorkspaceEdit) => called(`edit ${files.join()}`, true),
   getConfiguration: (_section: string, resource?: Uri) => ({
     get: (key: string) =>
@@ -157,6 +164,7 @@ export const workspace = {
     isWritableFileSystem: () => true,
     stat: (uri: Uri) =>
       desktop.missing.includes(uri.toString()) ? Promise.reject(new Error('not found')) : Promise.resolve({ type: 1 }),
+    readFile: () => Promise.resolve(desktop.bytes),
     readDirectory: () => Promise.resolve([]),
     writeFile: (uri: Uri) => called(`write ${uri.toString()}`, undefined),
     rename: () => Promise.resolve(),
