@@ -1,6 +1,6 @@
 /** Words the progress of a command, which can consist of several tasks. */
 
-import { formatNumber } from '../util/text';
+import { formatCount } from '../util/text';
 import type { OnProgress, OnProgressMessage, TaskProgress } from './call';
 
 /**
@@ -18,6 +18,6 @@ export function countProgress(report: OnProgressMessage): OnProgress {
     steps += isSameTask ? done - before.done : done;
     isTotalKnown &&= isSameTask && total === before.total;
     previous = progress;
-    report(isTotalKnown ? `${done} of ${total} ${what}` : `${formatNumber(steps)} steps done`);
+    report(isTotalKnown ? `${done} of ${total} ${what}` : `${formatCount(steps, 'step')} done`);
   };
 }

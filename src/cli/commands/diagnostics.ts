@@ -1,7 +1,7 @@
 /** Formats findings for the terminal, in the form that compilers use. */
 
 import type { Diagnostic, FileDiagnostics, Location, SeverityCounts } from '../../interchange/diagnostics';
-import { type Part, type Printout } from '../../presentation/printout';
+import type { Part, Printout } from '../../presentation/printout';
 import { countOf } from '../../util/text';
 import { escapeControlsInLine } from '../output';
 

@@ -120,7 +120,9 @@ function scenarioLines({ name, passed, expectations, result, not_tested, notes =
   const verdict = passed ? markedResult('green', `passed: ${name}`) : markedResult('red', `FAILED: ${name}`);
   return [
     ...(not_tested === undefined ? [verdict] : [markedResult('amber', `NOT TESTED: ${name}`), `  ${not_tested}`]),
-    ...expectations.filter((one) => !one.passed).map((one) => locatedLine(one, `expected ${one.text}: ${one.detail}`)),
+    ...expectations
+      .filter((expectation) => !expectation.passed)
+      .map((failed) => locatedLine(failed, `expected ${failed.text}: ${failed.detail}`)),
     ...(result.mark === 'red' || (passed && result.mark === 'amber') ? [`  result: ${result.headline}.`] : []),
     ...notes.map((note) => `  ${note}`),
   ];
@@ -153,7 +155,7 @@ function testText({ files, passed, failed }: TestReport): Printout {
   const refused = files.reduce((sum, file) => sum + (file.refused?.length ?? 0), 0);
   const proven = files
     .flatMap(({ scenarios }) => scenarios)
-    .filter((one) => one.passed && one.not_tested === undefined);
+    .filter((scenario) => scenario.passed && scenario.not_tested === undefined);
   const untested = passed - proven.length;
   const others = `${untested > 0 ? `, ${untested} not tested` : ''}${refused > 0 ? `, ${refused} not run` : ''}`;
   const sum = `${countOf(proven.length, 'scenario')} passed, ${failed} failed${others}.`;
