@@ -65,10 +65,10 @@ export function unwrapped(text: string): Part {
   return { kind: 'unwrapped', text };
 }
 
-/** Quotes an argument so that PowerShell and POSIX shells take it literally. A name with an apostrophe needs their own escape. */
+/** Quotes an argument so that PowerShell, cmd.exe and POSIX shells take it literally. A name with an apostrophe needs their own escape. */
 export function quoteArgument(argument: string): string {
   if (/^[\w./-]+$/.test(argument)) return argument;
-  return /^[\w./\\: -]+$/.test(argument) ? `"${argument}"` : `'${argument.replaceAll("'", "''")}'`;
+  return /^[\p{L}\p{N}_./\\:~() -]+$/u.test(argument) ? `"${argument}"` : `'${argument.replaceAll("'", "''")}'`;
 }
 
 export function table(

@@ -3,7 +3,7 @@ import type { TaskProgress } from '../../../src/cli/call';
 import { countProgress } from '../../../src/cli/progress';
 import { describeStream } from '../../../src/cli/terminal/display';
 import { layOut } from '../../../src/cli/terminal/layout';
-import { answer, details, table, unwrapped, type Part } from '../../../src/presentation/printout';
+import { answer, details, quoteArgument, table, unwrapped, type Part } from '../../../src/presentation/printout';
 
 function source(text: string, mistake: string): Part {
   const start = text.indexOf(mistake);
@@ -100,4 +100,12 @@ it('progress continues when another task begins, or the same one again', () => {
   const onProgress = countProgress((message) => messages.push(message));
   for (const [progress] of steps) onProgress(progress);
   expect(messages).toEqual(steps.map(([, message]) => message));
+});
+
+it.each([
+  ['designs/a.hacluster', 'designs/a.hacluster'],
+  [String.raw`C:\JÜRGEN~1\Files (x86)\a.hacluster`, String.raw`"C:\JÜRGEN~1\Files (x86)\a.hacluster"`],
+  ['$a.hacluster', "'$a.hacluster'"],
+])('a suggested command writes %s as %s', (argument, quoted) => {
+  expect(quoteArgument(argument)).toBe(quoted);
 });
