@@ -33,14 +33,33 @@ describe('typing in an empty file', () => {
 });
 
 describe('a failure that is not tested', () => {
-  const text = 'cluster C\nnetwork LAN\nnode A\nnode B\ngroup VM { owner = A  virtual_machine VM { memory = 1GB } }\n';
+  const text = `cluster C { }
+network LAN
+node A { memory = 8GB }
+node B { memory = 8GB }
+group VM { owner = A  virtual_machine VM { memory = 1GB } }
+`;
   const window = useWindow({ designs: { 'gap.hacluster': text } });
+
+  it('is refused while the design has an error', async () => {
+    const { page } = window();
+    await openFile(page, 'gap.hacluster');
+    await page.keyboard.press('Control+End');
+    await page.keyboard.insertText('?');
+    await squiggles(page, 'error').first().waitFor();
+    await runCommand(page, 'View: Show HA Cluster');
+    await fromContextMenu(page, treeRow(page, 'A', 'up'), 'Fail');
+    await page.locator('.monaco-dialog-box').getByRole('button', { name: 'Cancel' }).click();
+    await line(page, '?').click();
+    await page.keyboard.press('Control+End');
+    await page.keyboard.press('Backspace');
+    await squiggles(page, 'error').first().waitFor({ state: 'detached' });
+  });
 
   it('gets a result from the button that adds the missing fact', async () => {
     const { page } = window();
-    await openFile(page, 'gap.hacluster');
-    await runCommand(page, 'View: Show HA Cluster');
-    await fromContextMenu(page, treeRow(page, 'LAN'), 'Fail');
+    await runCommand(page, 'HA Cluster: Show Overview Diagram');
+    await fromContextMenu(page, shape(await drawn(page, 'overview'), 'network:LAN'), 'Fail');
     const frame = panel(page);
     await frame
       .getByRole('listitem')

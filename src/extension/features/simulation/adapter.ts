@@ -233,7 +233,11 @@ export function createSessions(server: DesignServer): Sessions {
     },
     of,
     start: async (uri, configuration, options) => {
+      const earlierIds = new Set(sessions.keys());
       const hasStarted = await startSimulation(uri, { ...configuration, [fromCommand]: true }, options);
+      // VS Code does not report the end of a session whose launch was refused.
+      for (const { id, name } of hasStarted ? [] : sessions.values())
+        if (!earlierIds.has(id) && name === configuration.name) sessions.delete(id);
       if (!hasStarted || configuration['branchOf'] !== undefined) return;
       if (options?.noDebug === true || configuration['noDebug'] === true) return;
       const own: vscode.DebugSession[] = [];
