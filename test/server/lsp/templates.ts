@@ -14,13 +14,13 @@ function accept({ document, text }: MarkedSubject, { textEdit, additionalTextEdi
       end: document.offsetAt(range.end),
       newText,
     }))
-    .sort((one, other) => other.start - one.start)
+    .sort((first, second) => second.start - first.start)
     .reduce((before, { start, end, newText }) => before.slice(0, start) + newText + before.slice(end), text);
 }
 
 export function afterChoosing(source: string, label: string, snippets = false): string {
   const subject = subjectOf(source);
-  const item = templatesAt(subject, snippets).find((one) => one.label === label);
+  const item = templatesAt(subject, snippets).find((template) => template.label === label);
   if (!item) throw new Error(`${label} is not offered.`);
   return accept(subject, item);
 }

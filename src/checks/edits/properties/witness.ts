@@ -90,7 +90,12 @@ export function changeWitness(
   const value = readWitness(design.cluster, kind, text);
   if ('refused' in value) return value;
   const disk = newWitnessDisk(design.cluster);
-  const values = disk && { size: '1GB', shared_volume: 'false', storage: writeName(disk.storage.name) };
+  const values = disk && {
+    size: '1GB',
+    shared_volume: 'false',
+    clustered: undefined,
+    storage: writeName(disk.storage.name),
+  };
   return joinedEdits([
     ...quorums.flatMap((one) => [followModel(one, kind), setOnBlock(design, one, attribute, value)]),
     ...(value.written === disk?.name ? [addElements(design, { kind: 'disk' }, { name: disk.name, values })] : []),
