@@ -5,7 +5,7 @@ import { applyFix, line, openFile, squiggles } from './driver/editor.mjs';
 import { answerNewDesign } from './driver/new-design.mjs';
 import { panel } from './driver/panel.mjs';
 import { screenshot } from './driver/screenshot.mjs';
-import { fromContextMenu, treeRow } from './driver/side-bar.mjs';
+import { clickMenuItem, fromContextMenu, treeRow } from './driver/side-bar.mjs';
 import { until } from './driver/until.mjs';
 import { useWindow } from './driver/workbench.mjs';
 
@@ -59,7 +59,8 @@ group VM { owner = A  virtual_machine VM { memory = 1GB } }
   it('gets a result from the button that adds the missing fact', async () => {
     const { page } = window();
     await runCommand(page, 'HA Cluster: Show Overview Diagram');
-    await fromContextMenu(page, shape(await drawn(page, 'overview'), 'network:LAN'), 'Fail');
+    await shape(await drawn(page, 'overview'), 'network:LAN').click({ button: 'right' });
+    await clickMenuItem(page, 'Fail');
     const frame = panel(page);
     await frame
       .getByRole('listitem')
