@@ -25,7 +25,7 @@ import { registerTraces } from './features/trace';
 import { ChangePreview } from './shared/change-preview';
 import { createDesignServer, type CreateClient } from './shared/client';
 import { createDesigns, isDesign } from './shared/designs';
-import { warnOfReadOnlyEdits } from './shared/editable';
+import { editMiddleware, warnOfReadOnlyEdits } from './shared/editable';
 import { guard } from './shared/errors';
 import { rulePagesOf } from './shared/manual';
 import { planPage } from './shared/plan-page';
@@ -74,7 +74,7 @@ export function registerFeatures(
   platformFeatures: readonly Feature[] = [],
 ): void {
   const log = vscode.window.createOutputChannel('HA Cluster', { log: true });
-  const server = createDesignServer(createClient, log, rulePagesOf(context.extensionUri));
+  const server = createDesignServer(createClient, log, rulePagesOf(context.extensionUri), editMiddleware);
   const { extension, extensionUri } = context;
   const version = versionOf(extension);
   const designs = createDesigns();

@@ -12,7 +12,6 @@ import {
 import { languageId, type ServerOptions } from '../../protocol/server';
 import { createDisposables, type Disposable } from './async';
 import { commands } from './commands';
-import { editMiddleware } from './editable';
 import { UserError } from './errors';
 import { answerFileRequests } from './files';
 
@@ -47,6 +46,7 @@ export function createDesignServer(
   create: CreateClient,
   log: vscode.LogOutputChannel,
   rulePages: vscode.Uri,
+  middleware: NonNullable<LanguageClientOptions['middleware']>,
 ): DesignServer {
   const disposables = createDisposables();
   let started: Promise<BaseLanguageClient> | undefined;
@@ -56,7 +56,7 @@ export function createDesignServer(
     outputChannel: log,
     diagnosticPullOptions: { onChange: true, onTabs: true },
     initializationOptions,
-    middleware: editMiddleware,
+    middleware,
     uriConverters: { code2Protocol: (uri) => uri.toString(), protocol2Code: (uri) => uriFromServer(uri, rulePages) },
   });
   for (const one of answerFileRequests(client)) disposables.add(one);

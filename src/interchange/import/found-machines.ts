@@ -115,11 +115,11 @@ export function machinesOfCluster({ name, tables }: ReturnType<typeof chooseClus
     const isStatic = values['maximum_memory'] === null;
     const hasUse = record !== undefined && numberProperty(record, 'MemoryAssigned', 'MemoryDemand') !== undefined;
     const roleState = parent.values?.['state'] ?? (values['priority'] === 'no_auto_start' ? 'offline' : 'online');
-    const isRunning = record !== undefined && textProperty(record, 'State') !== undefined;
+    const unlessStopped = record && textProperty(record, 'State') !== undefined ? 'running' : undefined;
     const stopped = draft.values?.['state'];
     return {
       name: labels.has(unnumbered.toLowerCase()) ? unnumbered : label,
-      state: typeof stopped === 'string' ? stopped : (isRunning && 'running') || undefined,
+      state: typeof stopped === 'string' ? stopped : unlessStopped,
       isRoleOnline: roleState === 'online',
       memory: numberIn(draft, 'memory'),
       processors: numberIn(draft, 'processors'),

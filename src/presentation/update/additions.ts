@@ -38,7 +38,7 @@ export function newMachines(
     const { application, volume, owner, state = 'running', ...others } = cells;
     const isStopped = stateIn(state) !== 'running';
     const stated: ListedMachine['texts'] = { ...others, ...(isStopped && { state }) };
-    const root = volume && [volume, `C:\\ClusterStorage\\${volume}`].map(findVolume).find((one) => 'path' in one);
+    const root = volume && [volume, `C:\\ClusterStorage\\${volume}`].map(findVolume).find((found) => 'path' in found);
     const node = owner && (cluster.nodes.get(keyOf(owner)) ?? cluster.nodes.get(nodeKey(owner)));
     const bytes = bytesOfCell(design, 'storage', stated['storage'] ?? usual['storage']);
     // The volumes that are named fill up first.
@@ -67,7 +67,7 @@ export function newMachines(
       isPreselected: doubt === undefined,
       texts: { name, ...usual, ...stated, ...(volume && { volume }), ...(owner && { owner }) },
       madeUp,
-      memberships: applications.map((one) => ({ machine: keyOf(name), application: one, joins: true })),
+      memberships: applications.map((application) => ({ machine: keyOf(name), application, joins: true })),
       problem:
         newNameProblem(design, { kind: 'virtual_machine' }, { name }, name) &&
         'Another element of the design has this name. Rename one of them.',

@@ -132,7 +132,8 @@ function columnDifferences(
   const { machine } = row;
   if (key === 'state') return stateDifferences(row, listed, text);
   const ofDisks = key === 'storage' ? diskDifferences(design, machine, listed) : undefined;
-  if (ofDisks ?? !differs) return ofDisks ?? [];
+  if (ofDisks) return ofDisks;
+  if (!differs) return [];
   if (key !== 'application') return cellDifferences(design, column, row, listed, text);
   const isRunning = stateIn(statedIn(listed.texts)['state'] ?? machine.values.state) === 'running';
   const texts = { inDesign: column.cellOf(row).text, inList: listed.texts['application'] ?? '' };

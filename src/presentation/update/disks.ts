@@ -12,7 +12,7 @@ import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import type { VirtualMachine } from '../../model/elements';
 import type { ListedMachine } from '../../protocol/update';
-import { groupBy, present, sumBy } from '../../util/arrays';
+import { groupBy, sumBy } from '../../util/arrays';
 import { templateContext } from '../machine-table/changes';
 import { roundedMb } from '../machine-table/columns';
 import { bytesOfCell, formatSize, keyOf, resized, type Details, type Difference } from './difference';
@@ -138,7 +138,9 @@ export function diskDifferences(
       if (!partner) return removedDisk(disk, machine);
       return partner.bytes === undefined || mbOf(partner) === mbOf(disk) ? [] : resizedDisk(disk, partner.bytes);
     }),
-    ...listed.flatMap((disk) => (paired.has(disk) ? [] : present(disk.bytes).map((one) => addedDisk(one, 'new disk')))),
+    ...listed.flatMap((disk) =>
+      paired.has(disk) || disk.bytes === undefined ? [] : addedDisk(disk.bytes, 'new disk'),
+    ),
   ];
 }
 

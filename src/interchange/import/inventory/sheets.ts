@@ -125,7 +125,7 @@ function columnsOf(headers: readonly Column[], kind: TableKind): InventorySheet[
     );
   }
   if (kind === 'machines' && !found.has('memory') && !found.has('assignedMemory') && found.has('name'))
-    take('memory', memoryColumn([...free].filter((one) => !isCustom(one))));
+    take('memory', memoryColumn([...free].filter((column) => !isCustom(column))));
   if (kind === 'machines' && !hasTotal() && ![...found.keys()].some(isDiskField))
     take('storage', storageColumn([...free].filter((one) => !isCustom(one))));
   return new Map(fields.flatMap(([name]) => (found.has(name) ? [[name, found.get(name) ?? []] as const] : [])));
