@@ -100,7 +100,8 @@ function removedDisk({ path, index, bytes }: DesignedDisk, { vhds }: VirtualMach
 /** A total does not say which disk has changed. Growth goes to a disk without a size, and all else to the largest disk. */
 function totalDifference(designed: readonly DesignedDisk[], total: number): Details {
   const growth = total - totalOf(designed);
-  const disk = (growth > 0 && designed.find(({ bytes }) => bytes === undefined)) || largestFirst(designed)[0];
+  const unsized = growth > 0 ? designed.find(({ bytes }) => bytes === undefined) : undefined;
+  const disk = unsized ?? largestFirst(designed)[0];
   if (!disk) return addedDisk(total, 'storage');
   const bytes = (disk.bytes ?? 0) + growth;
   const details = { setting: 'storage', disk: { index: disk.index, bytes }, ...resized(totalOf(designed), total) };
