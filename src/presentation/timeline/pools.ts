@@ -1,9 +1,17 @@
 /** Puts into words what a pool of Storage Spaces Direct does in a phase. */
 
 import { formatRounded } from '../../model/duration';
+import { volumesOf } from '../../run/status/pools';
 import { eventOf, type Run, type TraceEvent } from '../../run/trace';
 import { paragraph } from '../../util/text';
 import type { PhaseWords } from './outcome';
+
+/** Returns the event about the volumes that are nearest to stopping after some events; undefined if none is degraded. */
+function worstHealth(events: readonly TraceEvent[]): TraceEvent | undefined {
+  const latest = new Map(events.flatMap((event) => volumesOf(event).map((volume) => [volume, event] as const)));
+  const degraded = [...latest.values()].filter(({ code }) => code === 'degraded');
+  return degraded.find(({ details }) => (details?.critical_nodes?.length ?? 0) > 0) ?? degraded[0];
+}
 
 /** Says what a failed or replaced drive does to its pool: the worst for the volumes, and whether a rebuild runs. */
 export function describeDriveEffect(events: readonly TraceEvent[]): string {
@@ -11,7 +19,7 @@ export function describeDriveEffect(events: readonly TraceEvent[]): string {
   const firstOf = (...codes: readonly TraceEvent['code'][]): TraceEvent | undefined =>
     codes.map((code) => ofPool.find((event) => event.code === code)).find((event) => event !== undefined);
   const loss = firstOf('volumes_destroyed', 'volumes_changed');
-  const said = loss ? [loss] : [firstOf('degraded'), firstOf('rebuilding', 'postponed')];
+  const said = loss ? [loss] : [worstHealth(events), firstOf('rebuilding', 'postponed')];
   return paragraph(...said.map((event) => event && `${event.text}.`));
 }
 
@@ -20,7 +28,7 @@ export function describeRepair({ events }: Run, id: number): PhaseWords {
   const end = eventOf(events, id);
   const length = formatRounded(eventOf(events, end?.cause ?? 0)?.details?.duration_ms ?? 0);
   const node = end?.node ?? '';
-  const health = events.slice(0, id).findLast((event) => event.code === 'degraded' || event.code === 'healthy');
+  const health = worstHealth(events.slice(0, id));
   const isRebuild = end?.code === 'rebuilt';
   return {
     label: isRebuild ? 'Rebuilds' : 'Repairs',
@@ -28,6 +36,6 @@ export function describeRepair({ events }: Run, id: number): PhaseWords {
     headline: isRebuild
       ? `The pool rebuilds the data of a failed drive in ${node}`
       : `The pool repairs the data on ${node}`,
-    sentence: paragraph(`This takes ${length}.`, health?.code === 'degraded' && `Meanwhile, ${health.text}.`),
+    sentence: paragraph(`This takes ${length}.`, health && `Meanwhile, ${health.text}.`),
   };
 }

@@ -8,6 +8,7 @@ import type { DrivesStatus } from '../../../run/status/pools';
 import type { ShownState } from '../../../run/status/states';
 import { groupBy } from '../../../util/arrays';
 import { formatCount } from '../../../util/text';
+import { mergeAlike } from '../../filter/merge';
 import { ids } from '../../ids';
 import { joinDetails } from '../../labels';
 import { cardGrid, row, space, stack, type LayoutBlock } from '../../layout/blocks';
@@ -22,6 +23,8 @@ import { textBlock, type StorageColumns } from './cells';
 
 /** More drives of a node are a count. */
 const maxDrawn = 12;
+/** Without columns, more nodes are merged. */
+const maxCards = 4;
 const driveHeight = 18;
 /** From one drive to the next. */
 const pitch = { usual: 11, least: 8 } as const;
@@ -119,6 +122,18 @@ function drivesCard(storage: Storage, drives: NodeDrives, input: ViewInput): Car
   };
 }
 
+/** Returns a card for each node. Many nodes whose drives are alike share one. */
+function drivesCards(storage: Storage, all: readonly NodeDrives[], input: ViewInput): readonly Card[] {
+  const cards = all.map((drives) => drivesCard(storage, drives, input));
+  const merging = { scope: `drives:${storage.name}`, over: maxCards, keyOf: ({ detail = '' }: Card) => detail };
+  return mergeAlike(cards, input, merging).map(({ id, members, toggle }) => {
+    const [first] = members;
+    if (!toggle) return first;
+    const { kind, state, detail } = first;
+    return { id, toggle, kind, state, detail, name: `Each of ${formatCount(members.length, 'node')}` };
+  });
+}
+
 /** Draws each drive if all fit, and otherwise one that stands for all, with their number. */
 function drivesCell(card: Card, drives: NodeDrives, width: number, hasWords: boolean): LayoutBlock {
   const { count = 0, failed } = drives;
@@ -165,13 +180,14 @@ export function poolDrives(
   input: ViewInput,
 ): LayoutBlock {
   const all = serversOf(input.cluster, storage).servers.map((node) => drivesOf(storage, node, input));
-  const cardOf = (drives: NodeDrives): Card => drivesCard(storage, drives, input);
-  if (!columns) return cardGrid(all.map(cardOf), width);
+  if (!columns) return cardGrid(drivesCards(storage, all, input), width);
   const { edges, hasWords } = columns;
   const cells = input.cluster.nodes.all.map((node, index) => {
     const columnWidth = (edges[index + 1] ?? 0) - (edges[index] ?? 0);
     const drives = all.find((candidate) => candidate.node === node);
-    return drives ? drivesCell(cardOf(drives), drives, columnWidth, hasWords) : space(columnWidth, 0);
+    return drives
+      ? drivesCell(drivesCard(storage, drives, input), drives, columnWidth, hasWords)
+      : space(columnWidth, 0);
   });
   return stack([row(cells, 0), hasWords ? undefined : driveNotes(storage, all, width, input)], 0);
 }
