@@ -58,7 +58,7 @@ function* downtimeParts(simulator: FailureSimulator, known: readonly string[]): 
 function* updateParts(simulator: FailureSimulator, known: readonly string[]): SectionWork {
   const { cluster } = simulator;
   const plan = yield* planMaintenance(cluster, maintenanceSettingsOf(cluster), simulator);
-  if (plan.steps.length === 0) return {};
+  if (plan.steps.length + plan.refusedDrains.length === 0) return {};
   const view = maintenanceView(cluster, plan);
   const { start, updateMinutes } = view;
   const head = ['Node', 'When', 'Moves', 'Drain', 'Update', 'Return', capitalised(view.catchUp)];
@@ -87,7 +87,7 @@ function* updateParts(simulator: FailureSimulator, known: readonly string[]): Se
   ];
   return {
     lead: paragraph(`${view.verdict.title}.`, view.verdict.detail),
-    tables: [{ head, numbers: [3, 4, 5, 6], rows }],
+    tables: rows.length > 0 ? [{ head, numbers: [3, 4, 5, 6], rows }] : [],
     list: list.filter((line) => typeof line === 'string').filter(Boolean),
   };
 }

@@ -73,10 +73,16 @@ function describeTrouble(drives: NodeDrives): string {
   return joinDetails(describeUse(drives), describeFailed(drives));
 }
 
+const driveNouns: Readonly<Record<Storage['values']['drive_type'], string>> = {
+  nvme: 'NVMe drive',
+  ssd: 'SSD',
+  hdd: 'HDD',
+};
+
 function countDrives(storage: Storage, { cluster }: ViewInput): string {
   const { drives, drive_type } = storage.values;
   if (drives === undefined) return 'drives not stated';
-  return formatCount(drives, isStated(cluster, storage, 'drive_type') ? drive_type.toUpperCase() : 'drive');
+  return formatCount(drives, isStated(cluster, storage, 'drive_type') ? driveNouns[drive_type] : 'drive');
 }
 
 /** The context menu offers to fail or replace a drive by this state. */

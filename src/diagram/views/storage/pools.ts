@@ -4,19 +4,10 @@ import type { Cluster } from '../../../model/cluster';
 import type { Storage } from '../../../model/elements';
 import { formatCriticalNodes } from '../../../model/pool-copies';
 import { poolSpace, poolsWithReplicas } from '../../../model/pool-space';
-import { defaultResiliency, isPool, serversOf, type Resiliency } from '../../../model/pools';
+import { defaultResiliency, isPool, resiliencyNames, serversOf } from '../../../model/pools';
 import { formatUsage } from '../../labels';
 import type { OwnedDisk } from '../elements';
 import type { ViewInput } from '../input';
-
-const resiliencyNames: Readonly<Record<Resiliency, string>> = {
-  two_way_mirror: 'two-way mirror',
-  three_way_mirror: 'three-way mirror',
-  nested_two_way_mirror: 'nested two-way mirror',
-  mirror_accelerated_parity: 'mirror-accelerated parity',
-  dual_parity: 'dual parity',
-  four_copies: 'four copies',
-};
 
 /** Returns how much of its drives the volumes of a pool take; undefined for other storage, or without sizes. */
 export function describePoolSpace(cluster: Cluster, storage: Storage | undefined): string | undefined {
