@@ -15,35 +15,10 @@ function designsIn(page: string): readonly string[] {
 }
 
 describe('the design of the README', () => {
-  const [design = '', fix = ''] = designsIn('README.md');
-  const broken = put(folder, 'broken.hacluster', design);
-  const fixed = put(folder, 'fixed.hacluster', design.replace(/^cluster .*\n/, fix));
-
-  it.each<readonly [string, readonly string[], number, RegExp]>([
-    [
-      'has the findings that are explained',
-      ['check', broken],
-      0,
-      /^[^\n]*\[quorum\/model-unsuitable\]\n {2}.*\n[^\n]*\[design\/single-point-of-failure\]\n {2}.*\n1 warning, 1 info in/,
-    ],
-    ['does not survive the failure', ['test', broken], 1, /expected SQL online within 6m: offline/],
-    [
-      'has no warning with the fix',
-      ['check', fixed],
-      0,
-      /^[^\n]*\[design\/single-point-of-failure\]\n {2}.*\n1 info in/,
-    ],
-    ['survives with the fix', ['test', fixed], 0, /1 scenario passed, 0 failed/],
-    [
-      'is online when the page says',
-      ['simulate', fixed, '--scenario', 'HV-01 fails'],
-      0,
-      /online on HV-02 \(still booting\) at 4 min 41 s/,
-    ],
-  ])('%s', async (_, call, status, output) => {
-    const result = await run(call);
-    expect(result.stdout).toMatch(output);
-    expect(result.status).toBe(status);
+  it('has only the finding that the page names', async () => {
+    const [design = ''] = designsIn('README.md');
+    const { stdout } = await run(['check', put(folder, 'hv.hacluster', design)]);
+    expect(stdout).toMatch(/^[^\n]*\[design\/single-point-of-failure\]\n {2}.*\n1 info in/);
   });
 });
 

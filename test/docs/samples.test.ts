@@ -16,6 +16,7 @@ const lab = read('examples', 'three-node-lab.hacluster');
 
 /** The files that samples name beside the examples, as the manual describes them. */
 const files = {
+  'hv.hacluster': /^```hacluster\n([^]*?)^```/m.exec(read('README.md'))?.[1] ?? '',
   'lab.hacluster': lab,
   'unrated.hacluster': lab.replace(/^ {2}storage \{ mtbf.*\n/m, ''),
   'smaller.hacluster': lab.replaceAll('= 64GB', '= 32GB'),
