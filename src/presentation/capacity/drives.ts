@@ -41,7 +41,10 @@ export function formatRawSpace(pool: SizedPool, formatBytes: (bytes: number) => 
 export function describeUnsizedPools({ built, totals }: HostsNeeded): string {
   return paragraph(
     ...unsizedPools(built, totals).map((pool) => {
-      const space = formatRawSpace(pool, formatToBuy);
+      const space = formatRawSpace(
+        pool,
+        (bytes) => `${formatToBuy(bytes)} (${Math.ceil(bytes / 1e12)} TB on the labels)`,
+      );
       return `The drives of ${pool.storage.name} are not stated${space ? `: it needs ${space}` : ''}.`;
     }),
   );

@@ -121,7 +121,7 @@ group VM { virtual_machine VM { memory = 8GB  vhd "C:/ClusterStorage/V/os.vhdx" 
     const { verdict, drives } = runToEnd(plannerOf('').hosts({}));
     expect([verdict.state, drives?.count, drives?.type]).toEqual(['pending', undefined, 'SSD']);
     expect(verdict.detail).toContain(
-      'The drives of Pool are not stated: it needs 30 TB of drives for all copies, and 3 more drives as a reserve.',
+      'The drives of Pool are not stated: it needs 30 TB (33 TB on the labels) of drives for all copies, and 3 more drives as a reserve.',
     );
     expect(runToEnd(plannerOf('drives = 6  drive_size = 2TB').hosts({})).verdict.state).toBe('online');
   });
