@@ -198,6 +198,11 @@ export function designAssumptions(cluster: Cluster, kinds: readonly FaultKind[])
       'Set switches in the storage.',
     ),
     ...about(
+      found.needsUnlistedDomain ? [settings] : [],
+      () => 'A failover needs a domain controller, and one counts as running outside the cluster.',
+      'Set domain_controllers in the cluster.',
+    ),
+    ...about(
       found.takingDomain,
       (names, choose) =>
         `Without ${choose('', 'any one of ')}${names}, no domain controller is left: open connections count as working, new ones can fail.`,

@@ -11,6 +11,8 @@ export interface MissedRto extends Pick<TierHolder, 'kind' | 'name'> {
   /** Its longest outage, with the time that clients need to reconnect; Infinity if it stays down. */
   readonly ms: number;
   readonly rto_ms: number;
+  /** Whether it is only too long with the time to reconnect. */
+  readonly isByReconnect: boolean;
 }
 
 /** Returns what one outage of a plan keeps down for longer than its RTO, applications first. */
@@ -28,6 +30,7 @@ export function missedRtosIn(cluster: Cluster, run: Run, atRest: Run): readonly 
   return [...tierHoldersOf(cluster)].flatMap(([holder, tier]) => {
     const ms = longestOutageOf(holder) + reconnectOf(holder);
     const { rto_ms } = targetsOfHolder(cluster, holder, tier, 'component');
-    return ms > rto_ms ? { kind: holder.kind, name: holder.name, ms, rto_ms } : [];
+    const isByReconnect = longestOutageOf(holder) <= rto_ms;
+    return ms > rto_ms ? { kind: holder.kind, name: holder.name, ms, rto_ms, isByReconnect } : [];
   });
 }

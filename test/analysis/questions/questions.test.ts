@@ -244,6 +244,19 @@ describe('reconnect_time', () => {
   });
 });
 
+it.each([
+  ['', 'quorum { witness = "//NAS/Witness" }', true],
+  ['domain_controllers = []', 'quorum { witness = "//NAS/Witness" }', false],
+  ['', 'quorum { witness = "//NAS/Witness"  local_account = true }', false],
+])('two nodes with “%s %s” name the domain as an assumption: %s', async (domain, quorum, isNamed) => {
+  const text = `cluster C { version = "2022"  ${domain}  ${quorum} }
+    node A { memory = 64GB }
+    node B { memory = 64GB }
+    group DC { virtual_machine DC { memory = 4GB } }`;
+  const { stdout } = await run(['verify', '-'], text);
+  expect([stdout.startsWith('C survives'), stdout.includes('needs a domain controller')]).toEqual([true, isNamed]);
+});
+
 describe('an application that stays down while every role runs', () => {
   it('is named by capacity', async () => {
     const text = `${tieredDesign().replace('WEB and DB', 'WEB and S1')}server S1\n`;
