@@ -5,14 +5,16 @@ function New-Volume {
     param(
         [string] $StoragePoolFriendlyName, [string] $FriendlyName, [ValidateSet('CSVFS_ReFS', 'ReFS')] [string] $FileSystem, [long] $Size,
         [ValidateSet('Mirror', 'Parity')] [string] $ResiliencySettingName, [uint16] $PhysicalDiskRedundancy, [uint16] $NumberOfDataCopies,
-        [ValidateSet('Thin', 'Fixed')] [string] $ProvisioningType = 'Fixed'
+        [ValidateSet('Thin', 'Fixed')] [string] $ProvisioningType = 'Fixed', [string[]] $StorageTierFriendlyNames, [long[]] $StorageTierSizes
     )
     if (-not (Get-Cluster).S2DEnabled -or 'SU1_Pool' -notlike $StoragePoolFriendlyName) { throw 'There is no such storage pool.' }
     if ($PhysicalDiskRedundancy -eq 3 -and ($NumberOfDataCopies -ne 4 -or -not $global:Lab.IsPoolUpdated)) { throw 'The pool does not support four copies.' }
     $disk = $global:Lab.Volumes | Where-Object { $_.Volume -eq $FriendlyName }
-    $disk.Size = $Size
+    $disk.Size = $Size + [long] ($StorageTierSizes | Measure-Object -Sum).Sum
     $global:Lab.Disks += $disk
     $global:Lab.VirtualDisks += @([pscustomobject] @{
+        # The only tier of the lab is a nested mirror.
+        Tiers = @(if ($StorageTierFriendlyNames) { [pscustomobject] @{ ResiliencySettingName = 'Mirror'; NumberOfDataCopies = 4; PhysicalDiskRedundancy = 3 } })
         UniqueId = $disk.UniqueId; ProvisioningType = $ProvisioningType; ResiliencySettingName = $ResiliencySettingName
         PhysicalDiskRedundancy = $PhysicalDiskRedundancy; NumberOfDataCopies = if ($ResiliencySettingName -eq 'Mirror') { $PhysicalDiskRedundancy + 1 } else { 1 }
     })
@@ -27,7 +29,7 @@ function Get-StoragePool {
     [pscustomobject] @{ CimInstanceProperties = @{}; IsClustered = $true; FaultDomainAwarenessDefault = $faultDomain }
 }
 function Get-VirtualDisk { $global:Lab.VirtualDisks }
-function Get-StorageTier { param($VirtualDisk) }
+function Get-StorageTier { param($VirtualDisk) $VirtualDisk.Tiers }
 function Get-Partition { $global:Lab.Disks | ForEach-Object { $_.Partitions } }
 function Get-Volume { $global:Lab.Hosts[$env:COMPUTERNAME].Drives | ForEach-Object { [pscustomobject] @{ DriveLetter = $_.Substring(0, 1); DriveType = 'Fixed'; Size = 500GB } } }
 function Get-WindowsFeature { param([string[]] $Name) $Name | ForEach-Object { [pscustomobject] @{ Name = $_; Installed = $true } } }
