@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { sizeUnits } from '../../src/language/schema/units';
 import { footprintFactor, missingSpace, poolSpace, poolsWithReplicas } from '../../src/model/pool-space';
-import { type Resiliency } from '../../src/model/pools';
+import type { Resiliency } from '../../src/model/pools';
 import { clusterOf } from '../support/design';
 
 /** Returns raw space, reserve, footprint, usable and missing space in TB. `volumes`: the resiliency of each volume of 12 TB. */
