@@ -1,4 +1,4 @@
-// Runs the command line, the packaging and the server of `npm start` in Node.js for Windows, under Wine.
+// Runs the command line, the packaging, the server of `npm start` and the unit tests in Node.js for Windows, under Wine.
 import { PlainError } from './lib/plain-error.mjs';
 import { runMain, runScript } from './lib/run.mjs';
 import { findOnPath } from './lib/which.mjs';

@@ -126,3 +126,19 @@ describe('npm start', () => {
     expect(readdirSync(wine.pathOf(temp))).toEqual([]);
   });
 });
+
+describe('npm test', () => {
+  it('asks for Node.js 24 before it runs a test', async () => {
+    // Without a browser, the suite that needs Node.js 24 would be skipped.
+    const bin = `${home}\\Browser`;
+    mkdirSync(wine.pathOf(bin));
+    writeFileSync(wine.pathOf(bin, 'chromium.exe'), '');
+    const { code, output } = await wine.run(['scripts/test.mjs'], bin);
+    expect([code, output]).toEqual([1, expect.stringMatching(/^The VS Code server needs Node 24/)]);
+  });
+
+  it('passes the suite unit', { timeout: 7_200_000 }, async () => {
+    const { code, output } = await wine.run(['scripts/test.mjs', '--only', 'unit']);
+    expect(code, output).toBe(0);
+  });
+});
