@@ -63,17 +63,16 @@ describe("an administrator's word gets one error, whose fix writes the word of t
   });
 
   it.each([
-    ['owner = A', 'memory = 4GB', "A group has no attribute 'memory'. Put it in a virtual_machine block."],
-    ['version = "2022"', 'witness = D', "A cluster has no attribute 'witness'. Put it in a quorum block."],
+    ['owner = A', 'memory = 4GB', "A group has no attribute 'memory'. Put it in a virtual_machine block.", []],
+    ['version = "2022"', 'witness = D', "A cluster has no attribute 'witness'. Put it in a quorum block.", []],
     [
       'processors = 2',
       'colour = 2',
       "A virtual_machine has no attribute 'colour'. Use one from the language reference, or keep it as a comment.",
+      [{ title: 'Keep it as a comment', preferred: false }],
     ],
-  ])('%s, replaced by %s, can only become a comment', (right, written, message) => {
-    expect(errorsIn(design.replace(right, written))).toMatchObject([
-      { message, fixes: [{ title: 'Keep it as a comment', preferred: false }] },
-    ]);
+  ])('%s, replaced by %s, can only become a comment if it is not modelled', (right, written, message, fixes) => {
+    expect(errorsIn(design.replace(right, written))).toMatchObject([{ message, fixes }]);
   });
 });
 
@@ -108,7 +107,7 @@ describe('the first error says what to write', () => {
     [role('auto_failback = prevent'), 'true or false', 'Write false', true],
     [role('depends_on = G'), 'starts_after', 'Change to starts_after = [G]', false],
     [role('requires = [V]'), 'starts_after', 'Change to starts_after = [G]', false],
-    [role('depends_on = V or W'), 'starts_after', 'Keep it as a comment', false],
+    [role('depends_on = V or W'), 'starts_after', undefined, undefined],
     ['scenario S { expect outage of V < 5m }', "'below'", 'Change to expect outage of V below 5m', true],
   ])('%s', (text, words, title, preferred) => {
     const [first] = errorsIn(design + text).filter(({ code }) => code.startsWith('language/'));

@@ -30,6 +30,6 @@ export function sharedVolumeFix(cluster: Cluster, disk: Disk): readonly Fix[] {
 export function missingSharedVolume(cluster: Cluster, disk: Disk, affected: string): CommonCause | undefined {
   const [fixes, [volume]] = [sharedVolumeFix(cluster, disk), disk.volumes];
   if (fixes.length === 0 || !volume) return undefined;
-  const message = `${volume.name} is the path of a Cluster Shared Volume, but disk ${disk.name} is not one.`;
+  const message = `${volume.name} is the path of a Cluster Shared Volume, but disk ${disk.name} is not one: write shared_volume = true in it.`;
   return { message, place: blockLabelOf(volume), affected, fixes };
 }

@@ -10,6 +10,7 @@ import { writeName, writeString } from '../../language/tokens';
 import type { Attribute, Block, Item } from '../../language/tree';
 import {
   certainBlock,
+  isModelled,
   kindOfRole,
   specialBlock,
   suggestAttribute,
@@ -34,6 +35,7 @@ import { removeValues } from '../edits/value-fixes';
 import { attributeMoves, witnessMoves, type Nesting } from './misplaced';
 import { statementFixes } from './statements';
 import { asComment } from './comment';
+import { splitDrives } from './drives';
 import { labelFixes, rewrittenAttribute, unknownBlockFixes } from './rewrites';
 import { asWitness, keepingWitnessKind } from './witness';
 
@@ -176,7 +178,10 @@ export function withIntendedFixes(cluster: Cluster, findings: readonly Finding[]
       return isGuess && (fixes.length > 0 || code === 'language/unresolved-reference') ? fixes : intended;
     }
     if (item?.kind === 'attribute' && code === 'language/wrong-type' && fixes.length === 0)
-      return removeDefaultValue(nesting[0], item);
+      return [
+        ...(item.name.text === 'drives' ? splitDrives(nesting[0], item) : []),
+        ...removeDefaultValue(nesting[0], item),
+      ];
     if (item?.kind === 'attribute' && code === 'language/unknown-attribute') {
       const rewritten = fixes.length === 0 && rewrittenAttribute(cluster, nesting, item);
       if (rewritten) return rewritten;
@@ -185,7 +190,8 @@ export function withIntendedFixes(cluster: Cluster, findings: readonly Finding[]
         return clustering.map((fix) => ({ ...fix, preferred: false }));
       const moves = attributeMoves(cluster, nesting, item);
       const all = moves.length === 0 ? fixes : [...moves, ...fixes.map((fix) => ({ ...fix, preferred: false }))];
-      if (all.length === 0) return asComment(declaration, item, false);
+      if (all.length === 0)
+        return isModelled(item.name.text, block.keyword.text) ? [] : asComment(declaration, item, false);
       const { name, value } = item;
       if (value?.kind !== 'string' && value?.kind !== 'name') return all;
       return keepingWitnessKind(cluster, name.text, { text: value.text, quoted: value.kind === 'string', place }, all);

@@ -19,6 +19,7 @@ import {
   type BlockAt,
 } from '../edits/text';
 import { firstNamed } from '../queries/names';
+import { witnessKindOfWord } from '../queries/quorum';
 import { namesInValue } from '../queries/syntax';
 
 /** A block with those around it, the innermost first. */
@@ -124,12 +125,16 @@ function moveFixes(cluster: Cluster, nesting: Nesting, misplaced: Misplaced): re
   const nearest = [[own], ...neighbors(cluster, nesting)]
     .map((blocks) => blocks.flatMap((at) => targetIn(at, misplaced.name)))
     .find((targets) => targets.length > 0);
+  const { value } = misplaced;
+  // After the move, `witness = cloud` still needs the name of the witness.
+  const lacksName = ({ name }: Target): boolean =>
+    name === 'witness' && value.kind === 'name' && witnessKindOfWord(value.text) !== undefined;
   const free = (nearest ?? [])
     .filter(({ at, name, isNewQuorum }) => isNewQuorum || !attributeIn(at.block, name))
-    .filter((target) => accepts(cluster, own.declaration, target, misplaced.value));
+    .filter((target) => lacksName(target) || accepts(cluster, own.declaration, target, value));
   return free.slice(0, maxTargets).map((target) => ({
     title: `Move ${target.name} to ${describeTarget(target)}`,
-    preferred: free.length === 1,
+    preferred: free.length === 1 && !lacksName(target),
     edits: moveEdits(own, misplaced, target),
   }));
 }

@@ -4,7 +4,8 @@ import type { Edit, Fix } from '../../language/declaration';
 import { blockSchema } from '../../language/schema/schema';
 import { writeName, writeString } from '../../language/tokens';
 import type { Attribute, Value } from '../../language/tree';
-import { adviceForAttribute, certainBlock, misplacedResource } from '../../model/bind/suggestions';
+import { readAddress, readSubnet } from '../../model/addresses';
+import { adviceForAttribute, certainBlock, isWordForBlock, misplacedResource } from '../../model/bind/suggestions';
 import { adviceForWord, normalizeWord, type Rewrite } from '../../model/bind/usual-words';
 import type { Cluster } from '../../model/cluster';
 import { writeTerm } from '../edits/dependency';
@@ -23,6 +24,7 @@ import {
   type BlockAt,
 } from '../edits/text';
 import { asComment } from './comment';
+import { drivesToPool } from './drives';
 import type { Nesting } from './misplaced';
 import { witnessFixes } from './witness';
 
@@ -135,6 +137,7 @@ function asCores({ nesting: [own], attribute }: Unknown): readonly Fix[] {
     attributes.find(({ name }) => pattern.test(normalizeWord(name.text)));
   const sockets = named(/sockets$/);
   const cores = named(/^cores$/) ?? named(/^coresper/);
+  if (sockets && !cores) return asComment(declaration, sockets, false);
   if (sockets?.value?.kind !== 'number' || cores?.value?.kind !== 'number') return [];
   if (containsComment(declaration, cores.span)) return [];
   const total = `cores = ${sockets.value.value * cores.value.value}`;
@@ -142,6 +145,44 @@ function asCores({ nesting: [own], attribute }: Unknown): readonly Fix[] {
   const title = `Write ${total}, for ${cores.value.text} in each socket`;
   if (cores !== named(/^cores$/)) return [{ title, preferred: true, edits }];
   return [...asComment(declaration, attribute, false), { title, preferred: false, edits }];
+}
+
+/** Returns the length of the prefix for `24` or `255.255.255.0`. */
+function prefixLengthOf(value: Value | undefined): string | undefined {
+  if (value?.kind === 'number') return value.text;
+  const mask = readAddress(textsOf(value).join());
+  const bits = mask?.bits === 8 ? mask.parts.map((part) => part.toString(2).padStart(8, '0')).join('') : '';
+  return /^(1+)0*$/.exec(bits)?.[1]?.length.toString();
+}
+
+/** A subnet that has another length already is left to the user. */
+function asPrefixLength({ nesting: [{ block, declaration }], attribute }: Unknown): readonly Fix[] {
+  const written = attributeIn(block, 'subnet')?.value;
+  const length = prefixLengthOf(attribute.value);
+  if (written?.kind !== 'string' || length === undefined) return [];
+  const subnet = written.text.endsWith(`/${length}`) ? written.text : `${written.text}/${length}`;
+  if (subnet.split('/').length > 2 || !readSubnet(subnet)) return [];
+  const newText = writeString(subnet);
+  const edits = [
+    { place: { declaration, span: written.span }, newText },
+    removeKeepingComments(declaration, attribute.span),
+  ];
+  return [{ title: `Write subnet = ${newText}`, preferred: true, edits }];
+}
+
+function removed({ nesting: [own], attribute }: Unknown): readonly Fix[] {
+  return [{ title: 'Remove it', preferred: true, edits: [removeKeepingComments(own.declaration, attribute.span)] }];
+}
+
+/** Removes `dynamic_memory` or `static_memory` if the virtual machine already says the same. */
+function withoutKindOfMemory(unknown: Unknown): readonly Fix[] {
+  const { cluster, nesting, attribute } = unknown;
+  const values = cluster.virtualMachines.get(nesting[0].block.label?.text.toLowerCase())?.values;
+  const text = textsOf(attribute.value).join();
+  if (!values || !isYesOrNo(text)) return [];
+  const meansDynamic = isNo(text) === /static/i.test(attribute.name.text);
+  const isDynamic = values.minimum_memory !== undefined || values.maximum_memory !== undefined;
+  return meansDynamic === isDynamic ? removed(unknown) : [];
 }
 
 function commentIf({ nesting: [own], attribute }: Unknown, addsNothing: boolean): readonly Fix[] {
@@ -158,14 +199,15 @@ const rewrites: Readonly<Record<Rewrite, (unknown: Unknown) => readonly Fix[]>> 
     const names = textsOf(unknown.attribute.value);
     return commentIf(unknown, names.length > 0 && names.every((name) => unknown.cluster.nodes.get(name.toLowerCase())));
   },
-  remove: ({ nesting: [own], attribute }) => [
-    { title: 'Remove it', preferred: true, edits: [removeKeepingComments(own.declaration, attribute.span)] },
-  ],
+  remove: removed,
   addresses: asAddresses,
   'network name': asNetworkName,
   disks: asDisks,
   replicas: asReplicas,
   cores: asCores,
+  drives: ({ cluster, attribute }) => drivesToPool(cluster, attribute),
+  'prefix length': asPrefixLength,
+  'dynamic memory': withoutKindOfMemory,
   witness: ({ cluster, nesting: [own] }) => witnessFixes(cluster, own),
 };
 
@@ -175,12 +217,11 @@ export function rewrittenAttribute(
   nesting: Nesting,
   attribute: Attribute,
 ): readonly Fix[] | undefined {
-  const [{ block, declaration }] = nesting;
+  const [{ block }] = nesting;
   const schema = blockSchema(block.keyword.text);
   const advice = schema && adviceForAttribute(attribute.name.text, schema);
   if (!advice) return undefined;
-  const fixes = advice.rewrite ? rewrites[advice.rewrite]({ cluster, nesting, attribute }) : [];
-  return fixes.length > 0 ? fixes : asComment(declaration, attribute, false);
+  return advice.rewrite ? rewrites[advice.rewrite]({ cluster, nesting, attribute }) : [];
 }
 
 /** Returns the text of a block, with another indentation of its further lines. */
@@ -245,10 +286,13 @@ export function unknownBlockFixes(nesting: Nesting): readonly Fix[] {
   const moves = blockMoves(nesting);
   if (moves) return moves;
   const keyword = block.keyword.text;
-  const rewrite = adviceForWord(keyword, parent?.block.keyword.text)?.rewrite;
+  const advice = adviceForWord(keyword, parent?.block.keyword.text);
+  if (blockSchema(keyword)) return [];
+  if (!advice) return isWordForBlock(keyword) ? [] : asComment(declaration, block, false);
+  if (advice.rewrite !== 'comment' && advice.rewrite !== 'comment if true') return [];
   // The inner blocks, such as the adapters in a team, can be part of the model.
-  const addsNothing = rewrite?.startsWith('comment') === true && block.items.every(({ kind }) => kind !== 'block');
-  return blockSchema(keyword) ? [] : asComment(declaration, block, addsNothing && rewrite !== 'comment if declared');
+  const addsNothing = block.items.every(({ kind }) => kind !== 'block');
+  return asComment(declaration, block, addsNothing);
 }
 
 const labelAttributes: Readonly<Partial<Record<string, readonly string[]>>> = {

@@ -123,3 +123,9 @@ export function guestSplitOf(cluster: Cluster, guest: GuestCluster): GuestSplit 
   const host = hosts.find((one) => one && hosts.filter((other) => other === one).length === half);
   return host && { scope, host };
 }
+
+/** Returns the kind of witness that a word such as `cloud` or `fsw` stands for. */
+export function witnessKindOfWord(word: string): 'cloud' | 'share' | undefined {
+  if (/^(?:cloud|azure)(?:[_-]?witness)?$/i.test(word)) return 'cloud';
+  return /^(?:(?:file[_-]?)?share|fsw)(?:[_-]?witness)?$/i.test(word) ? 'share' : undefined;
+}

@@ -3,7 +3,7 @@
 import { attributeSchema, blockSchema } from '../schema/schema';
 import { speedOfByteRate } from '../schema/units';
 import { coveringSpan } from '../span';
-import { writeName, writeString, type Token } from '../tokens';
+import { matchAt, writeName, writeString, type Token } from '../tokens';
 import type { Attribute, Value, Word } from '../tree';
 import { isSign, isWord, onSameLine, spanOf, wordOfToken, type Cursor } from './cursor';
 import { parseForeignList, startsNext, type Takes } from './foreign-list';
@@ -30,7 +30,9 @@ export function parseAttribute(cursor: Cursor, parent: string | undefined, key: 
   const value =
     isEmpty || (type === 'dependency' && skipListWithOr(cursor))
       ? undefined
-      : (parseForeignList(cursor, takes) ?? withFurtherWords(cursor, parseValue(cursor, `${name.text} =`)));
+      : (parseProduct(cursor, type) ??
+        parseForeignList(cursor, takes) ??
+        withFurtherWords(cursor, parseValue(cursor, `${name.text} =`)));
   if (isEmpty) cursor.report(`Expected a value after '${name.text} ='.`, span);
   else if (value !== undefined && (isNameWrong || isSignWrong)) {
     const meant = `${name.text}${keyWord ? ` ${writeName(keyWord.text)}` : ''} =`;
@@ -58,6 +60,20 @@ const several: Readonly<Partial<Record<string, Takes>>> = {
 function typeOf(parent: string | undefined, name: string): string | undefined {
   const schema = parent === undefined ? undefined : blockSchema(parent);
   return schema && attributeSchema(schema, name)?.type;
+}
+
+const product = /\d+ *[x×*] *\d(?:[.,]?\d)*[a-z]*(?: +(?:[mgt]i?b|nvme|ssd|hdd|sas|sata)s?\b(?! *[=:]))*/iy;
+
+/** Reads `6 x 3.84TB NVMe` as one text, where a text is reported later: for a number, or in an unknown attribute. */
+function parseProduct(cursor: Cursor, type: string | undefined): Value | undefined {
+  const first = cursor.peek();
+  if (!onSameLine(first) || (type !== undefined && !numeric.has(type))) return undefined;
+  const { length } = matchAt(product, cursor.text, first.start);
+  if (length === 0) return undefined;
+  while (cursor.peek().kind !== 'end' && cursor.peek().start < first.start + length) cursor.next();
+  const span = { start: first.start, end: cursor.lastEnd() };
+  cursor.replaceReports(span);
+  return { kind: 'string', span, text: cursor.text.slice(span.start, span.end) };
 }
 
 /** Skips and reports `A, B or C`. It has no fix: with `and` for the comma, C alone would be enough. */

@@ -43,6 +43,8 @@ export function readNumber(name: string, schema: NumberSchema, value: Value, rep
     reporter.report('language/wrong-type', message, value.span, fixes);
     return undefined;
   };
+  if (name === 'drives' && value.kind === 'string' && /[x×*]/i.test(value.text))
+    return wrong('drives is only their number in each node. Write drive_size and drive_type beside it.');
   const meant = intendedValue(name, schema, value);
   if (meant)
     return wrong(

@@ -61,7 +61,9 @@ function reportUnknownBlock(block: Block, parent: Block | undefined, reporter: R
     ? `${capitalised(withArticle(keyword))} block is not allowed ${where}.`
     : `'${keyword}' is not a valid block ${where}.`;
   const advice = howToWrite(keyword, parentKeyword);
-  const meant = advice === undefined ? suggestBlock(keyword, parentKeyword) : undefined;
+  // With a path, a volume is a part of a disk. With a name, it stands for the disk.
+  const hasPath = keyword === 'volume' && !/^[^:\\/]+$/.test(block.label?.text ?? '');
+  const meant = advice === undefined && !hasPath ? suggestBlock(keyword, parentKeyword) : undefined;
   if (meant === undefined) {
     reporter.report('language/unknown-block', `${what} ${advice ?? placeOf(keyword)}`, block.keyword.span);
     return;

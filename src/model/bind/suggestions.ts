@@ -58,7 +58,7 @@ const dtcWords = ['dtc', 'msdtc'];
 
 const specialBlocks: readonly SpecialBlock[] = [
   {
-    words: ['csv', 'datastore', 'sharedvolume', 'clustersharedvolume'],
+    words: ['csv', 'volume', 'datastore', 'sharedvolume', 'clustersharedvolume'],
     keyword: 'disk',
     attribute: 'shared_volume',
     value: 'true',
@@ -99,6 +99,8 @@ const attributeSynonyms: Synonyms = {
   speed: ['bandwidth'],
   drives: ['disks', 'drivespernode', 'diskspernode', 'capacitydrives'],
   drive_size: ['disksize'],
+  drive_type: ['media', 'disktype'],
+  role: ['use', 'clusteruse'],
   cache_size: ['cache'],
   mode: ['commit', 'commitmode'],
   description: ['notes'],
@@ -123,7 +125,7 @@ const attributeSynonyms: Synonyms = {
   destination: ['target', 'to', 'server', 'repository', 'replicaserver'],
   interval: ['frequency', 'every', 'schedule'],
   restore_speed: ['speed', 'restorerate', 'throughput'],
-  lag: ['rpo', 'asyncrpo', 'delay'],
+  lag: ['asyncrpo', 'delay'],
   auto_failback: ['failback', 'allowfailback'],
   anti_affinity_class_names: ['antiaffinity'],
   node_weight: ['vote', 'votes', 'weight'],
@@ -335,21 +337,38 @@ export function similarValues(text: string, words: readonly string[]): readonly 
   return words.filter((word) => commonParts(word) === most);
 }
 
-/** An attribute of another kind of block. */
+/** An attribute, and the kinds of block that have it. */
 interface OtherAttribute {
-  readonly keyword: string;
   readonly attribute: string;
+  readonly keywords: readonly string[];
 }
 
-/** Returns the only attribute with this name in the blocks inside `keyword`, or else around it, or else of the cluster. */
-export function nearbyAttribute(name: string, keyword: string): OtherAttribute | undefined {
-  const around = Object.keys(blocks).filter((outer) => outer !== 'defaults' && mayContain(outer, keyword));
+/**
+ * Returns the attribute that a name stands for in other blocks: in the only one inside `keyword`, or else in one around
+ * it, or else in the cluster, or else anywhere.
+ */
+export function attributeElsewhere(name: string, keyword: string): OtherAttribute | undefined {
+  const others = Object.keys(blocks).filter((other) => other !== 'defaults' && other !== keyword);
+  const around = others.filter((outer) => mayContain(outer, keyword));
   const further = keyword === 'disk' ? ['storage', 'cluster'] : ['cluster', 'quorum'];
   const attributesIn = (kind: string): readonly OtherAttribute[] => {
     const schema = blockSchema(kind);
     const attribute = schema && attributeNamed(name, schema);
-    return attribute === undefined ? [] : [{ keyword: kind, attribute }];
+    return attribute === undefined ? [] : [{ attribute, keywords: [kind] }];
   };
   const [inner, secondInner] = blocksIn(keyword).flatMap(attributesIn);
-  return inner && !secondInner ? inner : [...around, ...further].flatMap(attributesIn)[0];
+  const nearby = inner && !secondInner ? inner : [...around, ...further].flatMap(attributesIn)[0];
+  if (nearby) return nearby;
+  const all = others.flatMap(attributesIn);
+  const first = inner ?? all.find(({ attribute }) => attribute === name) ?? all[0];
+  const same = all.filter(({ attribute }) => attribute === first?.attribute);
+  return first && { attribute: first.attribute, keywords: same.flatMap(({ keywords }) => keywords) };
+}
+
+/** Checks whether the name of an unknown attribute stands for an attribute of any block, or for an inner block. */
+export function isModelled(name: string, keyword: string): boolean {
+  return (
+    certainBlock(name, keyword) !== undefined ||
+    Object.values(blocks).some((schema) => attributeNamed(name, schema) !== undefined)
+  );
 }

@@ -1,6 +1,6 @@
 /** Reports an attribute that its block does not have, and says what to write instead. */
 import type { Fix } from '../../language/declaration';
-import { blockSchema } from '../../language/schema/schema';
+import { blocks, blockSchema } from '../../language/schema/schema';
 import type { BlockSchema } from '../../language/schema/types';
 import type { Attribute, Block } from '../../language/tree';
 import { capitalised, formatList, withArticle } from '../../util/text';
@@ -8,10 +8,11 @@ import { readValue } from './read-value';
 import { createReporter, type Reporter } from './report';
 import {
   adviceForAttribute,
+  attributeElsewhere,
+  attributeNamed,
   certainAttribute,
   certainBlock,
   isDependsOn,
-  nearbyAttribute,
   suggestAttribute,
   suggestRoleSetting,
 } from './suggestions';
@@ -71,12 +72,18 @@ function blockWithPath({ name, value }: Attribute, block: Block, reporter: Repor
 /** Up to this number, the attributes of a block fit into a message. */
 const maxListed = 10;
 
+/** Maximum number of blocks to name as the place of an attribute. */
+const maxPlaces = 4;
+
 /** Says where a fact belongs that no attribute of this block is free for. */
 function placeHint(name: string, keyword: string, schema: BlockSchema): string {
   const usual = adviceForAttribute(name, schema);
   if (usual) return usual.advice;
-  if ('tier' in schema.attributes && /^(?:disaster_)?r[tp]o$/i.test(name))
-    return `Write tier NAME { ${name.toLowerCase()} = … } at the top of the file, and tier = NAME here.`;
+  const target = attributeNamed(name, blocks.tier);
+  if (target !== undefined && /r[tp]o$/.test(target) && keyword !== 'tier') {
+    const user = 'tier' in schema.attributes ? 'here' : 'in each group that has this target';
+    return `Write tier NAME { ${target} = … } at the top of the file, and tier = NAME ${user}.`;
+  }
   const taken = certainAttribute(name, schema);
   if (taken === 'protected_by') return 'List all its copies in protected_by = […].';
   if (taken !== undefined) return `It stands for ${taken}, which this block has already.`;
@@ -84,11 +91,15 @@ function placeHint(name: string, keyword: string, schema: BlockSchema): string {
     return 'To start it after other roles, write starts_after = […]. Only its resources have dependencies.';
   if (keyword === 'virtual_machine' && suggestRoleSetting(name) !== undefined)
     return 'It is a setting of a role, and belongs in a group block around the virtual machine.';
-  const nearby = nearbyAttribute(name, keyword);
-  if (nearby?.attribute === name) return `Put it in ${withArticle(nearby.keyword)} block.`;
-  if (nearby) return `Did you mean ${nearby.attribute} in ${withArticle(nearby.keyword)} block?`;
   if (/^(?:friendly_?)?name$/i.test(name) && schema.label === 'name')
     return `Write the name after the keyword: ${keyword} NAME { … }.`;
+  const elsewhere = attributeElsewhere(name, keyword);
+  if (elsewhere) {
+    const place = `${withArticle(formatList(elsewhere.keywords.slice(0, maxPlaces), 'or'))} block`;
+    return elsewhere.attribute === name ? `Put it in ${place}.` : `Did you mean ${elsewhere.attribute} in ${place}?`;
+  }
+  const inner = certainBlock(name, keyword);
+  if (inner !== undefined) return `Write it as ${withArticle(inner)} block, without '='.`;
   const attributes = Object.keys(schema.attributes);
   if (attributes.length === 0) return 'Keep it as a comment.';
   const choice = attributes.length <= maxListed ? formatList(attributes, 'or') : 'one from the language reference';

@@ -21,6 +21,9 @@ export type Rewrite =
   | 'disks'
   | 'replicas'
   | 'cores'
+  | 'drives'
+  | 'prefix length'
+  | 'dynamic memory'
   | 'witness';
 
 /** What to do about a word. Without `rewrite`, only the user can do it. */
@@ -123,7 +126,9 @@ export const writtenOtherwise: readonly Row[] = [
   {
     parents: ['node'],
     words: 'disks drives drivesize ssds nvme',
-    advice: 'Write drives and drive_size in the storage for Storage Spaces Direct, or local_volumes for local disks.',
+    advice:
+      'Write drives, drive_size and drive_type in the storage for Storage Spaces Direct, or local_volumes for local disks.',
+    rewrite: 'drives',
   },
   { parents: ['node'], words: 'gpu gpus', advice: 'List it in devices = […].' },
   {
@@ -153,6 +158,7 @@ export const writtenOtherwise: readonly Row[] = [
     parents: ['network'],
     words: 'mask netmask subnetmask addressmask prefix prefixlength ipv4prefixlengths',
     advice: 'Write the length of the prefix in the subnet, as in subnet = "10.0.0.0/24".',
+    rewrite: 'prefix length',
   },
   {
     parents: ['network'],
@@ -293,7 +299,8 @@ export const writtenOtherwise: readonly Row[] = [
   {
     parents: ['virtual_machine'],
     words: 'dynamicmemory dynamicmemoryenabled staticmemory',
-    advice: 'Its memory is dynamic if it has minimum_memory or maximum_memory.',
+    advice: 'Delete it: memory is static, unless the virtual machine has minimum_memory or maximum_memory.',
+    rewrite: 'dynamic memory',
   },
   {
     parents: ['virtual_machine'],

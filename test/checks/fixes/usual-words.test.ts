@@ -10,6 +10,10 @@ const disks = 'disk Data { storage = SAN  volume "E:" }\ndisk Log { storage = SA
 
 const secondStorage = 'storage SAN2\n';
 
+const pool = (text: string): string => `storage P { kind = storage_spaces_direct  ${text} }`;
+
+const machine = (text: string): string => `group G { virtual_machine V { memory = 1GB${text} } }`;
+
 describe('the fixes give what was meant', () => {
   // prettier-ignore
   it.each([
@@ -28,6 +32,18 @@ describe('the fixes give what was meant', () => {
     ['server S1 S2 { }', 'server S1 { }\nserver S2 { }'],
     ['server Backup 1 { }', 'server "Backup 1" { }'],
     ['server A, B, C, D, E, F, G, H', lines(...'ABCDEFGH'.split('').map((name) => `server ${name}`))],
+    ['network N { use = none }', 'network N { role = none }'],
+    ['network N { cluster_use = none }', 'network N { role = none }'],
+    ['network N { subnet = "10.1.0.0"  mask = "255.255.254.0" }', 'network N { subnet = "10.1.0.0/23" }'],
+    ['network N { subnet = "10.1.0.0/24"  prefix = 24 }', 'network N { subnet = "10.1.0.0/24" }'],
+    [pool('media = nvme'), pool('drive_type = nvme')],
+    [pool('media_type = nvme'), pool('drive_type = nvme')],
+    [pool('drives = 6 x 4TB NVMe'), pool('drives = 6  drive_size = 4TB  drive_type = nvme')],
+    [pool('drives = 6x1.5TB'), pool('drives = 6  drive_size = 1.5TB')],
+    [pool('drives = 6 × 4 TB SAS HDDs'), pool('drives = 6  drive_size = 4TB  drive_type = hdd')],
+    ['volume V { storage = SAN  size = 1TB }', 'disk V { storage = SAN  size = 1TB  shared_volume = true }'],
+    [machine('  dynamic_memory = false'), machine('')],
+    [machine('  maximum_memory = 2GB  dynamic_memory = true'), machine('  maximum_memory = 2GB')],
     ['server { name = S }', 'server S { }'],
     ['node N { memory = 8GB  sockets = 2  cores_per_socket = 8 }', 'node N { memory = 8GB  /* sockets = 2 */  cores = 16 }'],
     [`${disks}group G { disks = [Data, Log] }`, `${disks}group G { physical_disk Data  physical_disk Log }`],
@@ -48,6 +64,14 @@ describe('the fixes give what was meant', () => {
   ])('version = %s', (typed, meant) => {
     const withVersion = (version: string): string => design({ cluster: parts.cluster.replace('"2022"', version) });
     expectMeant(withVersion(typed), withVersion(meant));
+  });
+
+  it('the same drives in every node', () => {
+    const nodes = parts.nodes.replaceAll(' }', '  drives = 6 x 4TB NVMe }');
+    expectMeant(
+      design({ nodes, more: pool('cache_size = 1TB') }),
+      design({ more: pool('cache_size = 1TB  drives = 6  drive_size = 4TB  drive_type = nvme') }),
+    );
   });
 
   it('a witness with a kind and a place', () => {
@@ -105,6 +129,31 @@ it.each([
   const text = design({ more: typed });
   expect(errorsOf(text)[0]).toContain(advice);
   expect(fixText(text).text).toBe(text);
+});
+
+// prettier-ignore
+it.each([
+  [{ more: 'group G { availability_group A { rto = 2m } }' }, 'tier NAME { rto = … }', []],
+  [{ more: 'group G { availability_group A { rpo = 0 } }' }, 'tier NAME { rpo = … }', []],
+  [{ more: 'group G { availability_group A { replica HV1 { RPO = 0 } } }' }, 'tier NAME { rpo = … }', []],
+  [{ more: 'site S { max_downtime = 1h }' }, 'tier NAME { rto = … }', []],
+  [{ more: 'site S { drive_size = 1TB }' }, 'Put it in a storage block.', []],
+  [{ more: 'site S { media = ssd }' }, 'Did you mean drive_type in a storage block?', []],
+  [{ more: `node N { memory = 8GB  drives = 6 x 4TB }\n${pool('')}` }, 'drives, drive_size and drive_type', []],
+  [{ more: pool('drives = 6 x 4TB  drive_size = 2TB') }, 'Write drive_size and drive_type', []],
+  [{ more: 'network N { subnet = "10.1.0.0/16"  mask = "255.255.255.0" }' }, 'length of the prefix', []],
+  [{ more: 'network N { subnet = "10.1.0.0"  mask = "255.0.255.0" }' }, 'length of the prefix', []],
+  [{ more: machine('  dynamic_memory = true') }, 'Delete it', []],
+  [{ more: 'volume "E:"' }, 'Put it inside a disk.', []],
+  [{ more: 'nic N' }, 'an adapter inside a node', []],
+  [{ more: 'backup B { interval = 1d  destination = NAS01 }' }, 'write server NAS01', ['Declare server NAS01']],
+  [{ cluster: 'cluster C { witness = cloud }' }, 'Put it in a quorum block.', ['Move witness to a quorum block']],
+  [{ role: parts.role.replace('memory', 'host = HV1  memory') }, 'Write owner = HV1 in group SQL.', ['Write owner = HV1 in group SQL instead', 'Remove host']],
+  [{ role: parts.role.replace('memory', 'host = HV2  memory') }, 'its role. Remove it.', ['Remove host']],
+  [{ disk: parts.disk.replace('shared_volume = true', '') }, 'write shared_volume = true', ['Set shared_volume to true for CSV1']],
+])('%j is modelled, so it is told %j and offered no comment', (changed, advice, titles) => {
+  const finding = findingsOf(design(changed)).findings.find(({ message }) => message.includes(advice));
+  expect(finding?.fixes.map(({ title }) => title)).toEqual(titles);
 });
 
 it.each([

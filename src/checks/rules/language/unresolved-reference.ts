@@ -60,7 +60,7 @@ function unresolved(bound: BoundDeclaration, design: Checked, reference: Referen
     return { message, place: ref.place };
   }
   const { meant, isSure } = suggestion(design, reference);
-  const hint = meant === undefined ? '' : ` Did you mean ${meant}?`;
+  const hint = meant === undefined ? howToDeclare(reference) : ` Did you mean ${meant}?`;
   const locations = namespaces.every(isLocation) ? namespaces.flatMap((kind) => spellingsOf(design.cluster, kind)) : [];
   const others = [
     ...freeDisks(design, reference, meant),
@@ -78,6 +78,12 @@ function unresolved(bound: BoundDeclaration, design: Checked, reference: Referen
       ),
     ],
   };
+}
+
+/** Nothing else in a design shows that a machine outside the cluster needs a declaration. */
+function howToDeclare(reference: Reference): string {
+  if (!kindsToDeclare(reference).includes('server')) return '';
+  return ` If it is outside the cluster, write server ${writeName(reference.ref.name)} at the top of the file.`;
 }
 
 /** Reports the name of a share that lacks its role, or has it although no other resource has the name. */

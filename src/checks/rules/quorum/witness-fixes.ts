@@ -8,7 +8,7 @@ import { modelForWitness } from '../../../model/quorum';
 import type { Ref } from '../../../model/values';
 import { setQuorum } from '../../edits/quorum';
 import type { Checked } from '../../facts/types';
-import { quorumsIn, type QuorumScope } from '../../queries/quorum';
+import { quorumsIn, witnessKindOfWord, type QuorumScope } from '../../queries/quorum';
 import { freeWitnessDisks, witnessObstaclesOf } from '../../queries/witness-disk';
 import type { Found } from '../../rule';
 import { modelFor } from './advice';
@@ -63,10 +63,10 @@ export function useShare(scope: QuorumScope): Fix {
 
 /** Reports `witness = cloud` and other kinds of witness in place of its name; undefined for any other name. */
 export function witnessNamedByKind(bound: BoundDeclaration, design: Checked, { name, place }: Ref): Found | undefined {
-  const [, cloud, share] = /^(?:(cloud|azure)|((?:file[_-]?)?share|fsw))(?:[_-]?witness)?$/i.exec(name) ?? [];
+  const kind = witnessKindOfWord(name);
   const scope = quorumsIn(bound, design.cluster).find(({ quorum }) => quorum?.values.witness?.place === place);
-  if (!scope || (cloud ?? share) === undefined) return undefined;
-  if (share !== undefined)
+  if (!scope || kind === undefined) return undefined;
+  if (kind === 'share')
     return {
       message: String.raw`Write the path of the file share as the witness, such as "\\SERVER\Share".`,
       place,

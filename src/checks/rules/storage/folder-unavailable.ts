@@ -44,7 +44,7 @@ function misplaced(cluster: Cluster, group: Group, resource: Resource): readonly
     group.resources.some((server) => server.kind === 'file_server' && server.values.scale_out);
   const obstacle: Obstacle | undefined =
     isScaleOut && disk?.values.shared_volume === false
-      ? { where: `disk ${disk.name}, which is not a Cluster Shared Volume` }
+      ? { where: `disk ${disk.name}, which is not a Cluster Shared Volume (shared_volume = true)` }
       : obstacleOf(cluster, group, resource, target);
   if (!obstacle) return [];
   const roots = clusteredRoots(cluster, group).filter((root) => !isScaleOut || sharedVolumePath.test(root));

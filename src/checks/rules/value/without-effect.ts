@@ -9,10 +9,10 @@ import { machinesOf } from '../../../model/owners';
 import { isPool, serversOf } from '../../../model/pools';
 import { isSharePath } from '../../../model/quorum';
 import { ofEach, present } from '../../../util/arrays';
-import { attributeIn } from '../../edits/text';
+import { attributeIn, setAttribute } from '../../edits/text';
 import { removeValues, setValueOf } from '../../edits/value-fixes';
 import { formatSomeNames } from '../../phrases';
-import { elementsIn, groupsIn, machinesIn, resourcesIn } from '../../queries/elements';
+import { elementsIn, groupsIn, resourcesIn } from '../../queries/elements';
 import { hasSyntaxErrors, writtenValueOf, type Written } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -73,14 +73,6 @@ const ofRole: readonly Condition<Group>[] = [
   },
 ];
 
-const ofMachine: readonly Condition<{ readonly group: string }>[] = [
-  {
-    attributes: ['host'],
-    applies: ({ group }) => group !== '',
-    reason: 'the virtual machine starts on the owner of its role',
-  },
-];
-
 const ofResource: readonly Condition<{ readonly values: { readonly restart_action: string } }>[] = [
   {
     attributes: ['restart_threshold', 'restart_delay'],
@@ -109,7 +101,7 @@ const ofDisk: Conditions<'disk'> = [
   },
 ];
 
-const conditional = [ofCluster, ofQuorum, ofStorage, ofDisk, ofRole, ofMachine, ofResource]
+const conditional = [ofCluster, ofQuorum, ofStorage, ofDisk, ofRole, ofResource]
   .flat()
   .flatMap(({ attributes }) => attributes);
 
@@ -118,7 +110,7 @@ export const valueWithoutEffect: DeclarationRule = {
   code: 'value/without-effect',
   severity: 'hint',
   // The cast is safe, because the words are those of the schema.
-  about: [...conditional, 'protected_by', 'tier'].map((attribute) => `${attribute}=` as SchemaWord),
+  about: [...conditional, 'host', 'protected_by', 'tier'].map((attribute) => `${attribute}=` as SchemaWord),
   check: (bound, { cluster }) => {
     // A value that cannot be read may be the one that gives the setting its effect.
     if (hasSyntaxErrors(bound.declaration) || bound.findings.length > 0) return [];
@@ -134,7 +126,7 @@ export const valueWithoutEffect: DeclarationRule = {
       ...find(elementsIn(bound, 'storage'), ofStorage),
       ...find(elementsIn(bound, 'disk'), ofDisk),
       ...find(groupsIn(bound), ofRole),
-      ...find(machinesIn(bound), ofMachine),
+      ...ofEach(groupsIn(bound), hostsInRole),
       ...find(resourcesIn(bound), ofResource),
       ...ofEach(groupsIn(bound), replacedByMachines),
     ];
@@ -162,6 +154,31 @@ function canceled<T extends Written>(
       ],
     },
   ];
+}
+
+/** Only a virtual machine outside a role has a host. */
+function hostsInRole(role: Group): readonly Found[] {
+  return ofEach(machinesOf(role), (machine) => {
+    const written = attributeIn(machine.block, 'host');
+    const { host } = machine.values;
+    if (!written || !host) return [];
+    const node = writeName(host.name);
+    const isOwner = role.values.owner?.key === host.key;
+    const removals = removeValues(machine, ['host']);
+    const moves = removals.map(({ edits }) => ({
+      title: `Write owner = ${node} in group ${role.name} instead`,
+      preferred: false,
+      edits: [setAttribute(role, 'owner', node), ...edits],
+    }));
+    const advice = isOwner ? 'Remove it.' : `Write owner = ${node} in group ${role.name}.`;
+    return [
+      {
+        message: `host has no effect: the virtual machine starts on the owner of its role. ${advice}`,
+        place: { declaration: machine.declaration, span: written.span },
+        fixes: isOwner ? removals : [...moves, ...removals],
+      },
+    ];
+  });
 }
 
 /** The tier and the copies of a role only count for its virtual machines without their own. */
