@@ -129,6 +129,13 @@ function asReplicas({ nesting: [own], attribute }: Unknown): readonly Fix[] {
   return [{ title: 'Write a synchronous replica for each node', preferred: false, edits }];
 }
 
+/** A single node, without brackets, is the owner. */
+function asOwner({ nesting: [{ block, declaration }], attribute: { name, value } }: Unknown): readonly Fix[] {
+  if (value?.kind !== 'name' || attributeIn(block, 'owner')) return [];
+  const edits = [{ place: { declaration, span: name.span }, newText: 'owner' }];
+  return [{ title: 'Change to owner', preferred: true, edits }];
+}
+
 /** Beside `sockets`, `cores` can be those of one socket or of all, so only `cores_per_socket` is certain. */
 function asCores({ nesting: [own], attribute }: Unknown): readonly Fix[] {
   const { block, declaration } = own;
@@ -204,6 +211,7 @@ const rewrites: Readonly<Record<Rewrite, (unknown: Unknown) => readonly Fix[]>> 
   'network name': asNetworkName,
   disks: asDisks,
   replicas: asReplicas,
+  owner: asOwner,
   cores: asCores,
   drives: ({ cluster, attribute }) => drivesToPool(cluster, attribute),
   'prefix length': asPrefixLength,

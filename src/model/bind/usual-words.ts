@@ -20,6 +20,7 @@ export type Rewrite =
   | 'network name'
   | 'disks'
   | 'replicas'
+  | 'owner'
   | 'cores'
   | 'drives'
   | 'prefix length'
@@ -274,6 +275,7 @@ export const writtenOtherwise: readonly Row[] = [
     parents: ['group'],
     words: 'owners nodes hosts',
     advice: 'Write preferred_owners = […] here, or possible_owners = […] in one of its resources.',
+    rewrite: 'owner',
   },
   {
     parents: ['group'],
