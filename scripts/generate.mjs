@@ -10,7 +10,7 @@ import { runMain } from './lib/run.mjs';
 
 const sources = `
 export { generatedFiles } from './src/language/reference/markdown';
-export { simulationPage } from './src/interchange/simulation-page';
+export { assumptionsPage } from './src/interchange/assumptions-page';
 `;
 
 await runMain(async () => {
@@ -24,12 +24,12 @@ await runMain(async () => {
     platform: 'neutral',
     logLevel: 'warning',
   });
-  const { generatedFiles, simulationPage } = await import(pathToFileURL(outfile).href);
-  const simulation = 'docs/simulation.md';
+  const { generatedFiles, assumptionsPage } = await import(pathToFileURL(outfile).href);
+  const assumptions = 'docs/assumptions.md';
   const files = [
     ...generatedFiles(),
     ...filesFromRulePages(),
-    { path: simulation, text: simulationPage(readFileSync(inProject(simulation), 'utf8')) },
+    { path: assumptions, text: assumptionsPage(readFileSync(inProject(assumptions), 'utf8')) },
   ];
   for (const { path, text } of files) {
     mkdirSync(dirname(inProject(path)), { recursive: true });

@@ -134,7 +134,7 @@ function addSimulate(program: Command, onCall: OnCall): void {
     .option('--scenario <name>', 'name of a scenario in the design')
     .option('--at <action>', 'action with its time, for example "0s fail node HostA"; can be repeated', parseList)
     .option('--until <time>', 'simulated time at which the run ends, for example 2h', parseDuration)
-    .option('--seed <number>', 'number that is repeated in the output; it does not change the result', wholeNumber)
+    .option('--seed <number>', 'only accepted for older scripts; it does not change the result', wholeNumber)
     .action((file: string, { format, scenario, at = [], until, seed }: SimulateOptions) => {
       onCall({ command: 'simulate', file, format, scenario, at, until, seed });
     });
@@ -223,7 +223,7 @@ function addCutSets(program: Command, onCall: OnCall): void {
 function addAvailability(program: Command, onCall: OnCall): void {
   program
     .command('availability')
-    .description('estimate the downtime of virtual machines and workloads in a year')
+    .description('estimate the downtime of applications and roles in a year')
     .argument(...fileArgument)
     .addOption(formatOption(['text', 'json']))
     .addOption(kindsOption().default(faultKinds, 'all'))

@@ -246,7 +246,7 @@ export type RunFromPanel =
   | { readonly type: 'addScenario' }
   /** Open the result as a document. */
   | { readonly type: 'report' }
-  /** Open a section of the manual, such as `simulation.md#placement`. */
+  /** Open a section of the manual, such as `assumptions.md#placement`. */
   | { readonly type: 'manual'; readonly page: string };
 
 /** Returns the phases and the time line of a run. */

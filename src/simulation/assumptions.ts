@@ -1,7 +1,7 @@
-/** What the simulation assumes where Microsoft's documentation is silent. docs/simulation.md lists it (`npm run generate`). */
+/** What the simulation assumes where Microsoft's documentation is silent. docs/assumptions.md lists it (`npm run generate`). */
 import { sources, type Source } from '../language/sources';
 
-/** Sections of docs/simulation.md, by their headings; times, defaults and assumptions are listed there. */
+/** Sections of docs/assumptions.md, by their headings; times, defaults and assumptions are listed there. */
 export const manualSections = [
   'Node failure',
   'Quorum',
@@ -68,7 +68,7 @@ export const assumptionRules = {
   },
   'witness-owner': {
     section: 'Quorum',
-    text: 'Any node can own the witness. The simulation starts with the first node as the owner. If the witness needs a domain controller, it prefers a node that can fail together with a domain controller. To choose the owner, use the action “move witness”.',
+    text: 'Any node can own the witness. The simulation starts with the first node as the owner. Some witnesses need a domain controller. For these, the simulation takes the worst case: it starts with an owner that can fail together with a domain controller. To choose the owner, use the action “move witness”.',
     source: sources.clusterProperties,
   },
   'witness-arbitration': {
@@ -148,7 +148,7 @@ export const assumptionRules = {
   },
   'no-partner': {
     section: 'Networks',
-    text: 'Two sites can have separate subnets for clients, and only one running node each. If one of these nodes loses its client network, the IP addresses fail on both nodes, because the cluster cannot tell which node clients still reach. The roles stay failed until their next retry, or until you bring them online. Two nodes in each site prevent this. The same is assumed for the only node of a site when all other nodes have lost their client network.',
+    text: 'Two sites can have separate subnets for clients, and only one running node each. If one of these nodes loses its client network, the IP addresses fail on both nodes, because the cluster cannot tell which node clients still reach. The roles stay failed until their next retry, or until you bring them online. Two nodes in each site prevent this. If all nodes but one lose their client network, and that node is alone in its site, its IP addresses are assumed to fail too.',
     source: sources.clientNetworkLoss,
   },
   'partition-cuts-off': {
@@ -188,7 +188,7 @@ export const assumptionRules = {
   },
   'unnamed-storage': {
     section: 'Resources',
-    text: 'If a guest cluster lists a storage, all its roles need that storage, unless they name their own disks on it. If no share of a scale-out file server has a path, the file server needs every Cluster Shared Volume. A virtual machine, SQL Server instance or share may name neither files nor a disk. If only one storage has Cluster Shared Volumes or shares, its files are assumed to be on that storage.',
+    text: 'If a guest cluster lists a storage, all its roles need that storage, unless they name their own disks on it. If no share of a scale-out file server has a path, the file server needs every Cluster Shared Volume. If only one storage has Cluster Shared Volumes or shares, that storage is assumed to hold every virtual machine, SQL Server instance and share that names neither files nor a disk.',
     source: sources.guestClustering,
   },
   'storage-switches': {

@@ -4,7 +4,7 @@ import { assumptionRules } from './assumptions';
 
 /**
  * Times and figures of a run that no attribute of the language sets. Durations are in ms, rates in MB per second.
- * docs/simulation.md lists them with their sources (`npm run generate`); no other file of the simulation contains such
+ * docs/assumptions.md lists them with their sources (`npm run generate`); no other file of the simulation contains such
  * a figure.
  */
 export const timings = {
@@ -115,7 +115,7 @@ export const ruleDetails: Readonly<Record<RuleId, { readonly rule: RuleId }>> = 
   (Object.keys(assumptionRules) as RuleId[]).map((rule) => [rule, { rule }]),
 ) as Record<RuleId, { readonly rule: RuleId }>;
 
-/** An assumption that events relied on. `page` is its section in the manual: `simulation.md#placement`. */
+/** An assumption that events relied on. `page` is its section in the manual: `assumptions.md#placement`. */
 export interface Assumption {
   readonly text: string;
   readonly page: string;
@@ -131,6 +131,6 @@ export function assumptionsIn(
     .filter(([id]) => named.has(id))
     .map(([, { text, section }]) => ({
       text,
-      page: `simulation.md#${section.toLowerCase().replaceAll(' ', '-')}`,
+      page: `assumptions.md#${section.toLowerCase().replaceAll(' ', '-')}`,
     }));
 }

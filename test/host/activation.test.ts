@@ -35,9 +35,9 @@ describe('activation', () => {
   });
 
   it('opens a section of the manual, as the link of an assumption does', async () => {
-    await vscode.commands.executeCommand('hacluster.openManual', 'simulation.md#placement');
+    await vscode.commands.executeCommand('hacluster.openManual', 'assumptions.md#placement');
     const titles = () => vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs.map(({ label }) => label));
-    await until('the page', () => titles().some((title) => title.includes('simulation.md')));
+    await until('the page', () => titles().some((title) => title.includes('assumptions.md')));
   });
 
   it('shows the user what to do if no design is open', async () => {

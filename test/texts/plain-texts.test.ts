@@ -7,7 +7,7 @@ const root = new URL('../../', import.meta.url);
 
 /** Source files with texts that are displayed as Markdown. */
 const markdownWriters =
-  /simulation-page|markdown|report\.ts$|asking\/why\.ts$|features\/hover|hatrace\/|reference[/.]|language\/schema\//;
+  /assumptions-page|markdown|report\.ts$|asking\/why\.ts$|features\/hover|hatrace\/|reference[/.]|language\/schema\//;
 
 /** Matches Markdown syntax that would be visible in plain text, and references to unpublished documents. */
 const marks = /`|\*\*(?!\/)|\\[-_.#()[\]]|\bsemantics \d/;

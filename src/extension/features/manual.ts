@@ -30,6 +30,7 @@ const manual = [
   { label: 'Language', detail: 'Every block and attribute, with its default', page: 'language.md' },
   { label: 'Command line', detail: 'Every command, exit status, and a CI job', page: 'command-line.md' },
   { label: 'Simulation', detail: 'Behavior after a failure, and the limits of the simulation', page: 'simulation.md' },
+  { label: 'Times and assumptions', detail: 'Defaults of the simulation, with their sources', page: 'assumptions.md' },
   { label: 'Rules', detail: 'Rules that every design is checked against', page: 'rules/README.md' },
   { label: 'Troubleshooting', detail: 'What to do if a simulation or an import fails', page: 'troubleshooting.md' },
 ];

@@ -105,7 +105,7 @@ scenario "A switch is updated" {
 - Each adapter on one of the \`networks\` of a storage gives its node one path to that storage. A Fibre Channel fabric is a network with \`role = none\`, and a host bus adapter is an \`adapter\`.
 - \`domain_controllers\` names servers or virtual machines. If the witness share is on a declared \`server\`, the witness fails when that server fails.
 
-[The simulation](simulation.md#networks) describes what happens when these parts fail.
+[The simulation](assumptions.md#networks) describes what happens when these parts fail.
 `,
   },
   Replicas: {
@@ -145,7 +145,7 @@ scenario "North fails" {
 - Do not write possible or preferred owners for an availability group: they follow from its replicas. For a listener, add an \`ip_address\` and a \`network_name\` to the role, and let the availability group depend on the name.
 - For Storage Spaces Direct in two sites, declare two storages, each with its \`site\` and \`nodes\`.
 
-[The simulation](simulation.md#replicas) describes when a replica is up to date.
+[The simulation](assumptions.md#replicas) describes when a replica is up to date.
 `,
   },
 };

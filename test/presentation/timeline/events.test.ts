@@ -99,7 +99,7 @@ describe('the details of an event', () => {
     expect(detailsAt(twoNodes, 12).assumed).toEqual([
       {
         text: 'Missed heartbeats are counted from the instant of the failure, so detection always takes the same time.',
-        page: 'simulation.md#node-failure',
+        page: 'assumptions.md#node-failure',
       },
     ]);
   });

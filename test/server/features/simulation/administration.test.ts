@@ -6,7 +6,7 @@ import { completionAt } from '../../../../src/server/lsp/completion/completion';
 import { hoverAt } from '../../../../src/server/lsp/hover';
 import { subjectOf } from '../../lsp/subject';
 
-const page = readFileSync(path.resolve(import.meta.dirname, '../../../../docs/simulation.md'), 'utf8');
+const page = readFileSync(path.resolve(import.meta.dirname, '../../../../docs/assumptions.md'), 'utf8');
 
 /** A design with a block of this kind, and text in it. */
 function within(block: string, text: string): string {

@@ -1,4 +1,4 @@
-/** Generates the tables of times, assumptions and sources in docs/simulation.md from the code. */
+/** Generates the tables of times, assumptions and sources in docs/assumptions.md from the code. */
 
 import { describeDefault } from '../language/reference/describe';
 import { blockSchema } from '../language/schema/schema';
@@ -194,12 +194,12 @@ function sectionTables(section: ManualSection): string {
 const mark = /(<!-- figures: (.+?) -->\n)[^]*?(<!-- end -->)/g;
 
 /**
- * Returns docs/simulation.md with the figures, assumptions and sources of today's code. They are between `<!-- figures: SECTION -->`
+ * Returns docs/assumptions.md with the figures, assumptions and sources of today's code. They are between `<!-- figures: SECTION -->`
  * and `<!-- end -->`; the rest of the page is written by hand.
  */
-export function simulationPage(page: string): string {
+export function assumptionsPage(page: string): string {
   return page.replace(mark, (_, begin: string, name: string, end: string) => {
-    const section = manualSections.find((one) => one === name);
+    const section = manualSections.find((candidate) => candidate === name);
     return `${begin}\n${section ? sectionTables(section) : `${addresses()}\n`}\n${end}`;
   });
 }

@@ -1,16 +1,16 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { simulationPage } from '../../src/interchange/simulation-page';
+import { assumptionsPage } from '../../src/interchange/assumptions-page';
 import { assumptionRules } from '../../src/simulation/assumptions';
 import { assumptionsIn } from '../../src/simulation/rules';
 
-const page = readFileSync(path.resolve(import.meta.dirname, '../../docs/simulation.md'), 'utf8');
+const page = readFileSync(path.resolve(import.meta.dirname, '../../docs/assumptions.md'), 'utf8');
 const headings = [...page.matchAll(/^#+ (.+)$/gm)].map(([, heading = '']) => heading);
 
-describe('docs/simulation.md', () => {
+describe('docs/assumptions.md', () => {
   it('has the figures and assumptions of the code (npm run generate)', () => {
-    expect(simulationPage(page)).toBe(page);
+    expect(assumptionsPage(page)).toBe(page);
   });
 
   it('has a default for every time and figure', () => {
@@ -23,10 +23,10 @@ describe('docs/simulation.md', () => {
     'explains %s in the section that a result links to',
     (rule, { text, section }) => {
       const anchor = section.toLowerCase().replaceAll(' ', '-');
-      expect(assumptionsIn([{ details: { rule } }])).toEqual([{ text, page: `simulation.md#${anchor}` }]);
-      const begin = page.indexOf(`### ${section}\n`);
+      expect(assumptionsIn([{ details: { rule } }])).toEqual([{ text, page: `assumptions.md#${anchor}` }]);
+      const begin = page.indexOf(`## ${section}\n`);
       const next = headings[headings.indexOf(section) + 1];
-      expect(page.slice(begin, next === undefined ? page.length : page.indexOf(`### ${next}\n`))).toContain(text);
+      expect(page.slice(begin, next === undefined ? page.length : page.indexOf(`## ${next}\n`))).toContain(text);
     },
   );
 });
