@@ -264,6 +264,7 @@ function addMaintenance(program: Command, onCall: OnCall): void {
       parseDuration,
     )
     .option('--move-first', 'if a drain lacks memory, free it with live moves first')
+    .option('--no-move-first', 'make no such moves, whatever the design says')
     .option('-o, --output <file>', 'write to a file instead of standard output')
     .action((file: string, options: Omit<MaintenanceCall, 'command' | 'file'>) => {
       onCall({ command: 'maintenance', file, ...options });

@@ -3,7 +3,7 @@ import type { Comparison, SettingDifference } from '../../interchange/compare';
 import type { InputFile } from '../../interchange/import';
 import { readMachineList } from '../../interchange/import/machine-list';
 import type { Design } from '../../model/design';
-import { details, heading, listItems, unwrapped, type Printout } from '../../presentation/printout';
+import { details, heading, listItems, quoteArgument, unwrapped, type Printout } from '../../presentation/printout';
 import { applyDifferences, verdictAfterUpdate } from '../../presentation/update/apply';
 import type { Difference } from '../../presentation/update/difference';
 import { findDifferences } from '../../presentation/update/differences';
@@ -98,7 +98,9 @@ export function compareWithList(
     };
   };
   const offer =
-    differences.length > 0 ? ['', unwrapped(`To update the design: hacluster import "${list}" --into "${file}"`)] : [];
+    differences.length > 0
+      ? ['', unwrapped(`To update the design: hacluster import ${quoteArgument(list)} --into ${quoteArgument(file)}`)]
+      : [];
   return {
     comparison: { same: preview.same, differences: [...ofHosts, ...differences.map(settingOf)], state: [] },
     ofHosts,

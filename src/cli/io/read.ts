@@ -21,6 +21,7 @@ import { isBinary, legacyEncoding } from '../../language/file-problems';
 import { createDesignReader, type Design, type DesignReader } from '../../model/design';
 import { collectDesignFiles, type DesignFiles } from '../../model/includes';
 import { fileLimits, importLimits } from '../../util/limits';
+import { quoteArgument } from '../../presentation/printout';
 import { UsageError, type NewContent } from '../call';
 import { allowedPath } from './folders';
 import { addNote } from './notes';
@@ -102,7 +103,7 @@ const importable = /\.(?:json|xml|clixml|csv|tsv|xlsx|xlsm|zip)$/i;
 /** Returns a hint on how to import a file that another program has exported; undefined for other files. */
 export function importHint(name: string): string | undefined {
   if (!importable.test(name)) return undefined;
-  return `${name} is not a design. To create one from it: hacluster import "${name}" -o cluster.hacluster`;
+  return `${name} is not a design. To create one from it: hacluster import ${quoteArgument(name)} -o cluster.hacluster`;
 }
 
 function readFile(file: string, mayBePipe: boolean): SourceFile {
@@ -178,12 +179,18 @@ export function encodeSources(changed: readonly ChangedSource[]): readonly NewCo
   return changed.map(({ source, text }) => ({ file: source.name, bytes: encoded(source, text) }));
 }
 
-function encoded({ name, isDamaged, encoding }: SourceFile, text: string): Uint8Array {
+/** Refuses to write a text of which some bytes could not be read. */
+export function refuseDamaged({ name, isDamaged, encoding }: SourceFile): void {
   if (isDamaged) {
     throw new UsageError(
       `cannot write ${name}: it contains bytes that are not valid ${encoding.name} and would be lost. Save it as UTF-8 first.`,
     );
   }
+}
+
+function encoded(source: SourceFile, text: string): Uint8Array {
+  const { name, encoding } = source;
+  refuseDamaged(source);
   const bytes = encodeText(text, encoding);
   if (bytes) return bytes;
   throw new UsageError(
@@ -194,7 +201,7 @@ function encoded({ name, isDamaged, encoding }: SourceFile, text: string): Uint8
 /** Refuses to write the output over one of the input files, even under another name. */
 export function refuseInputAsOutput(output: string | undefined, inputs: readonly string[]): void {
   const idOf = (file: string): string | undefined => {
-    const status = statSync(file, { bigint: true, throwIfNoEntry: false });
+    const status = existsSync(file) ? statSync(file, { bigint: true }) : undefined;
     return status?.isFile() ? `${status.dev} ${status.ino}` : undefined;
   };
   const target = output === undefined ? undefined : idOf(output);

@@ -1,15 +1,22 @@
 /** Puts into words what a pool of Storage Spaces Direct does in a phase. */
 
+import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { volumesOf } from '../../run/status/pools';
-import { eventOf, type Run, type TraceEvent } from '../../run/trace';
+import { statusesAt } from '../../run/status/statuses';
+import { eventOf, subjectOf, type Run, type TraceEvent } from '../../run/trace';
 import { paragraph } from '../../util/text';
 import type { PhaseWords } from './outcome';
 
 /** Returns the event about the volumes that are nearest to stopping after some events; undefined if none is degraded. */
-function worstHealth(events: readonly TraceEvent[]): TraceEvent | undefined {
+function worstHealth(
+  events: readonly TraceEvent[],
+  isWorking: (volume: string) => boolean = () => true,
+): TraceEvent | undefined {
   const latest = new Map(events.flatMap((event) => volumesOf(event).map((volume) => [volume, event] as const)));
-  const degraded = [...latest.values()].filter(({ code }) => code === 'degraded');
+  const degraded = [...latest].flatMap(([volume, event]) =>
+    event.code === 'degraded' && isWorking(volume) ? event : [],
+  );
   return degraded.find(({ details }) => (details?.critical_nodes?.length ?? 0) > 0) ?? degraded[0];
 }
 
@@ -24,11 +31,14 @@ export function describeDriveEffect(events: readonly TraceEvent[]): string {
 }
 
 /** Describes the rebuild or repair that ends with the event `id`. */
-export function describeRepair({ events }: Run, id: number): PhaseWords {
+export function describeRepair(cluster: Cluster, run: Run, id: number): PhaseWords {
+  const { events } = run;
   const end = eventOf(events, id);
   const length = formatRounded(eventOf(events, end?.cause ?? 0)?.details?.duration_ms ?? 0);
   const node = end?.node ?? '';
-  const health = worstHealth(events.slice(0, id));
+  const statuses = statusesAt(cluster, run, id - 1);
+  const isWorking = (volume: string): boolean => statuses.of(subjectOf('disk', volume))?.service !== 'unavailable';
+  const health = worstHealth(events.slice(0, id), isWorking);
   const isRebuild = end?.code === 'rebuilt';
   return {
     label: isRebuild ? 'Rebuilds' : 'Repairs',

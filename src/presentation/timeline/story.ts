@@ -319,7 +319,7 @@ const describers: Readonly<Record<PhaseKind, (context: Context) => PhaseWords>> 
   detected: describeDetection,
   waits: describeWait,
   moves: describeMoves,
-  repairs: ({ run, phase }) => describeRepair(run, phase.first),
+  repairs: ({ cluster, run, phase }) => describeRepair(cluster, run, phase.first),
   outcome: ({ cluster, run, phase }) => describeOutcome(cluster, run, phase.episode.first, phase.last),
 };
 

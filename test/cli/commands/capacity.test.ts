@@ -198,10 +198,10 @@ group E { owner = N1  virtual_machine E { memory = 16GB  vhd "C:\\ClusterStorage
       /^On today’s nodes, 6 more virtual machines of 8 GB fit/m,
     ],
     [
-      'that new nodes with the recommended reserve need one more',
+      'from which reserve the new nodes are too few',
       smallDesign(3, ['60', '60', '60', '60']),
       ['--host-memory', '128GB'],
-      /^You need 3 nodes of 128 GB\.\n.*\n\nOpen questions:\n.*\n +We counted 2 GB\. With 11 GB, you would need 5 nodes\./m,
+      /^You need 3 nodes of 128 GB\.\n.*\n\nOpen questions:\n.*\n +We counted 2 GB\. With 8 GB, 3 nodes would not be enough\./m,
     ],
     [
       'how many are needed with another reserve',

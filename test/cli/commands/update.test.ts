@@ -136,7 +136,7 @@ describe('hacluster compare with an inventory', () => {
 
   it('offers the update, and removes nothing', async () => {
     expect((await run(['compare', list, design])).stdout).toMatch(
-      /To update the design: hacluster import .*vms.csv" --into/,
+      /To update the design: hacluster import .*vms.csv"? --into/,
     );
     expect((await run(['compare', design, list, '--format', 'powershell'])).stdout).not.toMatch(
       /Remove-.* -RemoveResources/,

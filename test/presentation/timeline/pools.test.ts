@@ -18,4 +18,15 @@ describe('the phases of a run with a pool', () => {
       false,
     ]);
   });
+
+  it('do not call a destroyed volume degraded', () => {
+    const actions = [
+      failDrive('0s', 1),
+      failDrive('1m', 2),
+      '2m repair drive on node N1',
+      '2m repair drive on node N2',
+    ];
+    const rebuilds = describePhases(cluster, runOf(cluster, actions)).filter(({ label }) => label === 'Rebuilds');
+    expect(new Set(rebuilds.map(({ sentence }) => sentence))).toEqual(new Set(['This takes 4 h.']));
+  });
 });

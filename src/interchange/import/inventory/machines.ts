@@ -9,7 +9,6 @@ import type { InventoryDisk, InventoryMachine, InventoryNote } from './elements'
 import { idKey, nameKey, rowFinder, vcenterOf, type MachineRow } from './join';
 import { withoutSums } from './sums';
 import type { InventoryRow } from './table';
-import { nameIn } from './targets';
 
 /** The rows of the other sheets. `copies` are those of further lists of the same virtual machines. */
 interface DetailRows {
@@ -123,9 +122,9 @@ function isDisk(row: InventoryRow<'disks'>): boolean {
   return !isOptical && !(size > 0 && size < 2 ** 20);
 }
 
-/** Checks whether a cell has a text that is neither a number nor a sign that there is none. */
+/** Checks whether a cell has a text that is neither a number nor a dash. */
 function isUnreadable(row: InventoryRow<'machines'>, field: FieldName<'machines'>): boolean {
-  return row.number(field) === undefined && nameIn(row.text(field)).some((text) => !/^0[\s.,0]*[a-z]*$/i.test(text));
+  return row.number(field) === undefined && !/^(?:[-–]*|0[\s.,0]*[a-z]*)$/i.test(row.text(field)?.trim() ?? '');
 }
 
 /** A virtual machine whose state is not known counts as running, so that no memory is missing in the plan. */
