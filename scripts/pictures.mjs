@@ -74,7 +74,7 @@ const windows = {
     await pick(page, 'three-node-lab');
     await (await fail(page, 'LAB-02', 'Fails over')).locator('.candidates').waitFor();
   },
-  'media/readme/finding': async (page) => {
+  'docs/images/finding': async (page) => {
     await page.setViewportSize({ width: 1100, height: 600 });
     await openFile(page, 'draft.hacluster');
     await repeatUntil(

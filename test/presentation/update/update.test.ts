@@ -111,6 +111,7 @@ describe('the differences between an inventory and a design', () => {
   it.each([
     ['WEB1,8,four,60', 'processors of WEB1'],
     ['WEB1,8,1,###', 'size of a disk of WEB1'],
+    ['WEB1,8,1,?', 'size of a disk of WEB1'],
     ['WEB1,much,1,60', 'memory of WEB1'],
     ['WEB1,8,9999,60', 'leaves out WEB1'],
   ])('counts and names %j, and does not call it the same', (row, gap) => {
