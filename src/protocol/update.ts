@@ -37,6 +37,10 @@ export interface MachineList {
   readonly unusable?: readonly string[];
   /** The number of rows that have a size, but no name. */
   readonly unnamedRows?: number;
+  /** The titles of the filled columns that are not read. */
+  readonly unreadColumns?: readonly string[];
+  /** The virtual machines to which a column that is not read would give another tier. */
+  readonly otherTiers?: readonly { readonly name: string; readonly column: string }[];
   readonly columns?: TargetColumnChoice;
   /** How the input was read. */
   readonly remarks: readonly { readonly kind: string; readonly text: string }[];

@@ -66,7 +66,7 @@ export function machinesOfInventory(inventory: ChosenInventory, isCompared: bool
     const isMemoryInUse = notes.includes(machineNotes.assigned);
     return {
       ...machine,
-      state: notes.includes(machineNotes.noState) ? undefined : machine.state,
+      state: notes.includes(machineNotes.noState) && !machine.unreadable.includes('state') ? undefined : machine.state,
       isRoleOnline: values?.['priority'] !== 'no_auto_start',
       values: withStatedDemand(values, assignedMemory !== undefined && !isMemoryInUse),
       volume: machine.volume ?? volumeOf(disks),
@@ -83,8 +83,9 @@ function unreadableIn(machine: Draft, record: Fields | undefined, disks: FoundMa
     memory: machine.values?.['state'] === undefined && numberIn(machine, 'memory') === undefined,
     processors: record?.has('processorcount') === true && numberIn(machine, 'processors') === undefined,
     storage: disks.some(({ size }) => size === undefined),
+    state: record?.has('state') === true && (textProperty(record, 'State') ?? machine.values?.['state']) === undefined,
   };
-  return (['memory', 'processors', 'storage'] as const).filter((figure) => isUnreadable[figure]);
+  return (['memory', 'processors', 'storage', 'state'] as const).filter((figure) => isUnreadable[figure]);
 }
 
 export function machinesOfCluster({ name, tables }: ReturnType<typeof chooseCluster>): readonly FoundMachine[] {
@@ -115,7 +116,7 @@ export function machinesOfCluster({ name, tables }: ReturnType<typeof chooseClus
     const isStatic = values['maximum_memory'] === null;
     const hasUse = record !== undefined && numberProperty(record, 'MemoryAssigned', 'MemoryDemand') !== undefined;
     const roleState = parent.values?.['state'] ?? (values['priority'] === 'no_auto_start' ? 'offline' : 'online');
-    const unlessStopped = record && textProperty(record, 'State') !== undefined ? 'running' : undefined;
+    const unlessStopped = record?.has('state') ? 'running' : undefined;
     const stopped = draft.values?.['state'];
     return {
       name: labels.has(unnumbered.toLowerCase()) ? unnumbered : label,

@@ -1,6 +1,6 @@
 /** Reads only the virtual machines of an import, with what the files state about them, to update a design. */
 import { sizeUnits, writeSize } from '../../language/schema/units';
-import { present, sumBy, unique } from '../../util/arrays';
+import { distinct, present, sumBy, unique } from '../../util/arrays';
 import { chooseCluster, newestSnapshots } from './cluster/choice';
 import { plainText, type Draft } from './draft';
 import { withoutExcluded } from './exclude';
@@ -83,8 +83,8 @@ export function readMachineList(
   const named = columnsWithNames(textColumnsOf(lists), designed);
   const chosen = { tier: columns.tier ?? named.tier, application: columns.application ?? named.application };
   const targetColumns = { ...chosen, preselects: true };
-  const inventory =
-    tables.length > 0 ? undefined : readInventory(withTargetColumns(lists, targetColumns), unread, report);
+  const assigned = withTargetColumns(lists, tables.length > 0 ? {} : targetColumns);
+  const inventory = tables.length > 0 ? undefined : readInventory(assigned, unread, report);
   // An import numbers such rows.
   if (report.subjectsOf('assumed').includes('names'))
     throw new ImportError('The virtual machines have no names, so they cannot be matched. Add a column "Name".');
@@ -113,6 +113,10 @@ export function readMachineList(
     leftOut: report.subjectsOf('left_out').map(plainText),
     unusable: kept.filter(flawOf).map(({ name }) => plainText(name)),
     unnamedRows: report.unnamedRows(),
+    unreadColumns: distinct(
+      textColumnsOf(assigned, []).flatMap(({ title, cells }) => (cells.some(({ text }) => text !== '') ? title : [])),
+    ),
+    otherTiers: columns.tier === undefined ? named.otherTiers : [],
     columns: {
       columns: titles,
       tierColumn: targetColumn(titles, targetColumns, 'tier'),

@@ -20,7 +20,7 @@ import type { VirtualMachine } from '../../model/elements';
 import type { RefusedInput } from '../../protocol/interchange';
 import type { RowChange } from '../../protocol/machine-table';
 import type { PageVerdictView } from '../../protocol/pages';
-import { groupBy, present, unique } from '../../util/arrays';
+import { distinct, groupBy, present, unique } from '../../util/arrays';
 import { formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { changeCells } from '../machine-table/changes';
 import { DesignDraft } from '../machine-table/draft';
@@ -28,7 +28,7 @@ import { verdictOnTargets, describeDesignErrors, leadingVerdict, statusWith } fr
 import { verdictOnFailures } from '../tolerance/single-faults';
 import { joinApplications, leaveApplications } from './applications';
 import type { Difference } from './difference';
-import { diskEdits, usedStorageEdits } from './disks';
+import { diskEdits, usedSizeLimitEdits, usedStorageEdits } from './disks';
 import { removeComments, removedBlocks, removeMachines } from './removals';
 
 /** `removed` names what else goes with the removed virtual machines. */
@@ -102,6 +102,11 @@ export function applyDifferences(design: Design, differences: readonly Differenc
     const name = texts?.['name'] ?? design.cluster.virtualMachines.all[machine?.position ?? -1]?.name;
     return { refused: cell && name ? `${name}, ${cell.column} “${texts?.[cell.column] ?? ''}”: ${refused}` : refused };
   }
+  const resized = differences.flatMap(({ machine, disk, texts }) =>
+    machine && (disk ?? texts?.['storage']) ? machine : [],
+  );
+  const limits = resized.length > 0 ? usedSizeLimitEdits(draft.design, distinct(resized)) : [];
+  if (limits.length > 0) apply(limits);
   if (differences.some(({ usedStorage }) => usedStorage)) apply(usedStorageEdits(draft.design, differences));
   const memberships = differences.flatMap((one) => one.memberships ?? []);
   const leave = (now: Design) => joinedEdits([...leaveApplications(now, memberships).values()]);

@@ -175,6 +175,16 @@ export function usedStorageEdits({ cluster }: Design, differences: readonly Diff
   });
 }
 
+/** Limits the use of the disks of these virtual machines to their sizes. */
+export function usedSizeLimitEdits({ cluster }: Design, machines: readonly VirtualMachine[]): readonly Edit[] {
+  return machines
+    .flatMap(({ key }) => cluster.virtualMachines.get(key)?.vhds ?? [])
+    .flatMap((vhd) => {
+      const { size = Infinity, used_size: used = 0 } = vhd.values;
+      return used > size ? withValues(vhd, { used_size: writeSize(size) }) : [];
+    });
+}
+
 /** A new disk goes beside the first one. The first one goes on the volume with the most free space, or on a new volume. */
 function additionEdits(design: Design, added: readonly Difference[]): FormEdit {
   if (added.length === 0) return { edits: [] };

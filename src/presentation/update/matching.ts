@@ -13,12 +13,15 @@ import { applicationsNaming } from './applications';
 import { bytesOfCell, keyOf } from './difference';
 import { storageOf } from './disks';
 
-type Figure = NonNullable<ListedMachine['unreadable']>[number];
+export type Figure = NonNullable<ListedMachine['unreadable']>[number] | 'tier';
 
 /** Why a virtual machine, or one of its figures, is not compared. */
 export interface Gap {
   readonly name: string;
-  readonly reason: `unreadable ${Figure}` | `estimated ${'memory' | 'storage'}` | 'left out' | 'numbered';
+  readonly reason:
+    `unreadable ${Figure}` | `estimated ${'memory' | 'storage'}` | 'left out' | 'numbered' | 'other tier';
+  /** The column that has the other tier. */
+  readonly column?: string;
 }
 
 export interface Matches {
@@ -58,11 +61,15 @@ function isComparable(design: Design, machine: VirtualMachine, row: ListedMachin
   return row.estimates?.[key] === undefined || listed >= designed;
 }
 
-export function matchRows(design: Design, { machines, leftOut, unusable = [] }: MachineList): Matches {
+/** A question mark, or an error of a spreadsheet such as `#N/A` or `#REF!`. */
+const unknownValue = /^(?:\?+|#(?:n\/a|nv|.*[!?#]))$/i;
+
+export function matchRows(design: Design, { machines, leftOut, unusable = [], otherTiers = [] }: MachineList): Matches {
   const { virtualMachines } = design.cluster;
   const allRows = [...machines, ...unusable.map((name) => ({ name }))];
   const repeatedNames = new Set([...repeatedKeys(allRows), ...repeatedKeys(virtualMachines.all)]);
   const importedNames = new UniqueNames([]);
+  const otherTiersOf = groupBy(otherTiers, ({ name }) => keyOf(name));
   const gaps: Gap[] = [];
   const rows: ListedMachine[] = [];
   const repeated: ListedMachine[] = [];
@@ -77,9 +84,14 @@ export function matchRows(design: Design, { machines, leftOut, unusable = [] }: 
     const skipped = (['memory', 'storage'] as const).filter(
       (key) => machine && !isComparable(design, machine, row, key),
     );
-    for (const figure of unreadable) gaps.push({ name, reason: `unreadable ${figure}` });
+    const unknown = (['tier'] as const).filter((key) => unknownValue.test(row.texts[key]?.trim() ?? ''));
+    for (const figure of [...unreadable, ...unknown]) gaps.push({ name, reason: `unreadable ${figure}` });
+    for (const { column } of otherTiersOf.get(keyOf(name)) ?? []) gaps.push({ name, reason: 'other tier', column });
     for (const key of skipped) if (row.estimates?.[key]) gaps.push({ name, reason: `estimated ${key}` });
-    rows.push({ ...row, texts: { ...row.texts, ...Object.fromEntries(skipped.map((key) => [key, ''])) } });
+    rows.push({
+      ...row,
+      texts: { ...row.texts, ...Object.fromEntries([...skipped, ...unknown].map((key) => [key, ''])) },
+    });
   }
   const listed = new Set(machines.map(({ name }) => keyOf(name)));
   const leftOutKeys = new Set(leftOut.map(keyOf));

@@ -22,6 +22,8 @@ export function withOtherColumns(design: Design, list: MachineList): MachineList
   const unread = titles.filter((title) => !read.some((column) => column.title === title));
   return {
     ...list,
+    unreadColumns: unread,
+    otherTiers: read.some(({ key }) => key === 'tier') ? named.otherTiers : [],
     machines: machines.map(({ otherCells, ...machine }) => ({
       ...machine,
       texts: {

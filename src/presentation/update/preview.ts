@@ -8,6 +8,7 @@ import { formatCount, formatList, formatNumber, formatSome } from '../../util/te
 import { machineColumnsOf } from '../machine-table/columns';
 import { answer, section, table, type Printout } from '../printout';
 import { applyDifferences, newTiersOf } from './apply';
+import { coverageOf, type Coverage } from './coverage';
 import { keyOf, type Difference } from './difference';
 import { matchRows, type Gap } from './matching';
 
@@ -51,11 +52,14 @@ function describeMadeUp(design: Design, differences: readonly Difference[]): rea
   ];
 }
 
-const gapSentences: Readonly<Record<Gap['reason'], (names: string) => string>> = {
+const gapSentences: Readonly<Record<Gap['reason'], (names: string, columns: string) => string>> = {
   'unreadable memory': (names) => `The memory of ${names} is missing or cannot be read.`,
   'unreadable processors': (names) => `The processors of ${names} cannot be read.`,
   'unreadable storage': (names) => `The size of a disk of ${names} is missing or cannot be read.`,
-  'unreadable state': (names) => `The state of ${names} is not a known word, and counts as running.`,
+  'unreadable state': (names) => `The state of ${names} is missing or not a known word, and counts as running.`,
+  'unreadable tier': (names) => `The tier of ${names} cannot be read.`,
+  'other tier': (names, columns) =>
+    `The tier of ${names} is different in ${columns}, which is not read. Choose the column for the tiers.`,
   'estimated memory': (names) => `The inventory only has the memory in use of ${names}.`,
   'estimated storage': (names) =>
     `The inventory does not have the disk sizes of ${names}. In RVTools, they are in the sheet vDisk.`,
@@ -65,11 +69,30 @@ const gapSentences: Readonly<Record<Gap['reason'], (names: string) => string>> =
 
 const maxNamedGaps = 20;
 
+const columnsIn = (gaps: readonly Gap[]): readonly string[] => distinct(gaps.flatMap(({ column }) => column ?? []));
+
+const formatColumns = (titles: readonly string[]): string =>
+  `${titles.length === 1 ? 'the column' : 'the columns'} ${formatSome(
+    titles.map((title) => `“${title}”`),
+    5,
+  )}`;
+
+function describeUnread({ unread }: Coverage, { unreadColumns = [] }: MachineList): readonly string[] {
+  if (unread.length === 0) return [];
+  const titles = { state: 'State', memory: 'Memory (GB)', processors: 'vCPU', storage: 'Disk (GB)', tier: 'Tier' };
+  const usual = formatList(
+    unread.map((figure) => `“${titles[figure]}”`),
+    'or',
+  );
+  return [
+    `No column gives the ${formatList(unread, 'or')}. The update does not read ${formatColumns(unreadColumns)}. If a column should count, call it ${usual}.`,
+  ];
+}
+
 function describeGaps(gaps: readonly Gap[], unnamedRows: number): readonly string[] {
-  const namesOf = (own: readonly Gap[]): readonly string[] => own.map(({ name }) => name);
   return [
     ...[...groupBy(gaps, ({ reason }) => reason)].map(([reason, own]) =>
-      gapSentences[reason](formatSome(namesOf(own), maxNamedGaps)),
+      gapSentences[reason](formatSome(namesIn(own), maxNamedGaps), formatColumns(columnsIn(own))),
     ),
     ...(unnamedRows > 0 ? [`The name is missing in ${formatCount(unnamedRows, 'row')}.`] : []),
   ];
@@ -87,7 +110,16 @@ const namesIn = (all: readonly { readonly name: string }[]): readonly string[] =
     keyOf,
   );
 
-function headlineOf(differences: readonly Difference[], gaps: readonly Gap[], unnamedRows: number): string {
+const inFigures = ({ compared }: Coverage): string => (compared.length > 0 ? ` in ${formatList(compared)}` : '');
+
+function headlineOf(
+  differences: readonly Difference[],
+  gaps: readonly Gap[],
+  unnamedRows: number,
+  coverage: Coverage,
+): string {
+  const { lacking, unread } = coverage;
+  const tierColumns = columnsIn(gaps);
   const countOf = (section: Difference['kind'] | 'problem'): number => {
     const own = differences.filter(({ kind, problem }) => (problem === undefined ? kind : 'problem') === section);
     return (
@@ -104,8 +136,12 @@ function headlineOf(differences: readonly Difference[], gaps: readonly Gap[], un
   const clauses = [
     ...counts.filter(([count]) => count > 0).map(([count, verbs], index) => countClause(count, verbs, index === 0)),
     ...(unnamedRows > 0 ? [`${formatCount(unnamedRows, 'row')} cannot be read`] : []),
+    ...(tierColumns.length > 0 ? [`there are other tiers in ${formatColumns(tierColumns)}`] : []),
   ];
-  return clauses.join(', ') || 'The design is up to date';
+  const found = clauses.join(', ');
+  if (unread.length === 0) return found || `The design is up to date${lacking.length > 0 ? inFigures(coverage) : ''}`;
+  const verb = unread.length > 1 || unread.includes('processors') ? 'are' : 'is';
+  return `${found ? `${found}, and` : 'No difference was found, but'} the ${formatList(unread)} ${verb} not compared`;
 }
 
 /** The simulation spreads the roles without an owner by their memory, so a change of the load can move any of them. */
@@ -130,6 +166,7 @@ export function presentUpdate(
 ): UpdatePreview {
   const { rows, repeated, gaps } = matchRows(design, list);
   const { unnamedRows = 0 } = list;
+  const coverage = coverageOf(design, list);
   const notSame = new Set([...differences, ...gaps].map(({ name }) => keyOf(name)));
   const same = rows.filter(({ name }) => !notSame.has(keyOf(name))).length;
   const remarks = (isLeftOut: boolean): readonly string[] =>
@@ -138,8 +175,8 @@ export function presentUpdate(
     list.machines.some(({ ifNew }) => ifNew?.[key]) ? label : [],
   );
   return {
-    headline: headlineOf(differences, gaps, unnamedRows),
-    sentence: `${title}, compared with ${design.cluster.name}. ${countClause(same, ['is the same', 'are the same'], true)}.`,
+    headline: headlineOf(differences, gaps, unnamedRows, coverage),
+    sentence: `${title}, compared with ${design.cluster.name}. ${countClause(same, ['is the same', 'are the same'], true)}${same > 0 ? inFigures(coverage) : ''}.`,
     changes: differences.map(({ id, kind, name, setting, inDesign, inList, action, note, isPreselected, problem }) => ({
       id,
       kind,
@@ -154,8 +191,10 @@ export function presentUpdate(
     })),
     same,
     notCompared: namesIn([...gaps, ...repeated]),
-    isComplete: gaps.length + repeated.length + unnamedRows === 0,
-    gaps: describeGaps(gaps, unnamedRows),
+    // A tier is a plan, which the inventory of a real cluster does not have.
+    isComplete:
+      gaps.length + repeated.length + unnamedRows === 0 && coverage.unread.every((figure) => figure === 'tier'),
+    gaps: [...describeGaps(gaps, unnamedRows), ...describeUnread(coverage, list)],
     notes: [
       ...describeMadeUp(design, differences),
       ...describeNewStorage(design, differences),
@@ -181,7 +220,7 @@ export function presentUpdate(
 
 /** Returns the preview for a terminal. With `isSelected`, each change has a box. */
 export function updateLines(
-  { headline, sentence, changes, gaps, notes, isComplete }: UpdatePreview,
+  { headline, sentence, changes, gaps, notes }: UpdatePreview,
   isSelected?: (change: UpdateChange) => boolean,
 ): Printout {
   const cellsOf = (change: UpdateChange): readonly string[] => {
@@ -199,7 +238,7 @@ export function updateLines(
   };
   const sections = { new: 'New', changed: 'Changed', missing: 'Not in the inventory', problem: 'Cannot be applied' };
   return [
-    answer(isComplete && changes.length === 0 ? 'green' : 'amber', `${headline}.`),
+    answer(changes.length + gaps.length === 0 ? 'green' : 'amber', `${headline}.`),
     sentence,
     ...Object.entries(sections).flatMap(([key, title]) => {
       const own = changes.filter(({ kind, problem }) => (problem === undefined ? kind : 'problem') === key);

@@ -172,7 +172,7 @@ describe('an update with all changes equals a first import', () => {
         const hasTiers = list.columns?.tierColumn !== '';
         const read = { ...format, states: format.states.filter((figure) => figure !== 'tier' || hasTiers) };
         const known = now.filter(({ tier }) => design.cluster.tiers.get(tier.toLowerCase()));
-        expect(hasTiers).toBe(format.states.includes('tier') && 2 * known.length >= now.length);
+        expect(hasTiers).toBe(format.states.includes('tier') && known.length > 0);
         const refused = changes.filter(({ problem }) => problem !== undefined).map(({ name }) => name);
         const others = (figures: object): object =>
           Object.fromEntries(Object.entries(figures).filter(([name]) => !refused.includes(name)));

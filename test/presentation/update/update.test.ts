@@ -114,6 +114,8 @@ describe('the differences between an inventory and a design', () => {
     ['WEB1,8,1,?', 'size of a disk of WEB1'],
     ['WEB1,much,1,60', 'memory of WEB1'],
     ['WEB1,8,9999,60', 'leaves out WEB1'],
+    ['WEB1,8,1,60,#N/A', 'tier of WEB1'],
+    ['WEB1,8,1,60,#REF!', 'tier of WEB1'],
   ])('counts and names %j, and does not call it the same', (row, gap) => {
     const list = listIn(`${titles}\nDB,64\nMAIL,8,1,60\nWEB2,8,1,60\n${row}`);
     expect(presentUpdate(design, list, differencesOf(design, list), '')).toMatchObject({
@@ -121,6 +123,61 @@ describe('the differences between an inventory and a design', () => {
       same: 3,
       notCompared: ['WEB1'],
       gaps: [expect.stringContaining(gap)],
+    });
+  });
+
+  it.each([
+    ['State,vCPU,Disk (GB),Tier', 'On,1,60,Gold', ',1,60,Top', '1 VM has changed, 1 is not fully compared', 1],
+    ['State,vCPU,Disk (GB),Tier', 'On,1,60,Gold', '-,1,60,Top', '1 VM has changed, 1 is not fully compared', 1],
+    ['State,vCPU,Disk (GB),Tier,Notes', 'On,1,60,Gold,a', 'Off,1,60,Top,b', 'The design is up to date', 2],
+    ['vCPU,Disk (GB),Notes', '1,60,', '1,60,', 'The design is up to date in memory, processors and storage', 2],
+    [
+      'State,vCPU,Platz,Tier',
+      'On,1,900,Gold',
+      'Off,1,60,Top',
+      'No difference was found, but the storage is not compared',
+      2,
+    ],
+    [
+      'Lage,Disk (GB),Tier',
+      'On,90,Gold',
+      'On,60,Top',
+      '1 VM has changed, and the state and processors are not compared',
+      1,
+    ],
+    [
+      'State,vCPU,Disk (GB),Class',
+      'On,1,60,X',
+      'Off,1,60,Y',
+      'No difference was found, but the tier is not compared',
+      2,
+    ],
+    ['State,vCPU,Disk (GB),Class,Array', 'On,1,60,Gold,Gold', 'Off,1,60,Top,', 'The design is up to date', 2],
+    [
+      'State,vCPU,Disk (GB),Class,Array',
+      'On,1,60,Top,Gold',
+      'Off,1,60,Top,Top',
+      '1 VM is not fully compared, there are other tiers in the column “Class”',
+      1,
+    ],
+  ])('says in the first line what is compared of %s with %j and %j', (columns, first, second, headline, same) => {
+    const vm = (name: string, tier: string, state: string): string =>
+      `tier ${tier} { rto = 1h }\ngroup ${name} { tier = ${tier}  virtual_machine ${name} { memory = 8GB  state = ${state}  vhd "C:\\ClusterStorage\\V1\\${name}.vhdx" { size = 60GB } } }\n`;
+    const small = designOf(hardware + vm('A', 'Gold', 'running') + vm('B', 'Top', 'off'));
+    const list = listIn(`Name,RAM (GB),${columns}\nA,8,${first}\nB,8,${second}`, undefined, small);
+    const preview = presentUpdate(small, list, differencesOf(small, list), '');
+    expect(preview).toMatchObject({ headline, same });
+    expect(preview.sentence).toMatch(/the same in .*memory/);
+  });
+
+  it.each([
+    [['Gold', 'Platin', 'Platin', 'Iron'], 'Class'],
+    [['Gold', 'a', 'b', 'c', 'd', 'e', 'f'], ''],
+    [['Gold', '1', '2'], ''],
+  ])('with the cells %j, reads the tiers from %j', (cells, tierColumn) => {
+    const rows = cells.map((cell, index) => `VM${index},8,${cell}`);
+    expect(listIn(['Name,RAM (GB),Class', ...rows].join('\n'), undefined, design).columns).toMatchObject({
+      tierColumn,
     });
   });
 
@@ -305,6 +362,15 @@ scenario "Stop" {\n  at 0s stop virtual_machine WEB2\n  expect WEB2 offline\n}\n
     const thin = text.replace('1.vhdx" { size = 60GB', '$&  used_size = 10GB');
     const list = listIn('Name,RAM (GB),Disk (GB),Used Space (GB)\nWEB1,8,90,70\nWEB2,8,60,20');
     expect(updated(designOf(thin), list)).toEqual([thin.replace('60GB  used_size = 10GB', '90GB  used_size = 70GB')]);
+  });
+
+  it.each([
+    ['WEB1,8,30', '60GB', '50GB', '30GB  used_size = 30GB'],
+    ['WEB1,8,55', '60GB', '50GB', '55GB  used_size = 50GB'],
+    ['DB,64,600', '2000GB', '1500GB', '500GB  used_size = 500GB'],
+  ])('of %j keeps the use of a disk within its size', (row, size, used, expected) => {
+    const thin = designOf(text.replace(`size = ${size}`, `$&  used_size = ${used}`));
+    expect(updated(thin, listIn(`Name,RAM (GB),Disk (GB)\n${row}`), true)[0]).toContain(`{ size = ${expected} }`);
   });
 
   it('declares a new tier with assumed targets, and a new application', () => {

@@ -373,7 +373,8 @@ export class MachineReader {
         hasImpossibleDisk ||
         disks.some(({ size }) => size === undefined) ||
         (diskRows.length === 0 && sizeFields.some((field) => isUnreadable(row, field))),
-      state: stateNote !== undefined && stateNote !== notes.noState,
+      state:
+        stateNote === notes.noState ? row.hasColumn('state') || row.hasColumn('isRunning') : stateNote !== undefined,
     };
     return {
       name,

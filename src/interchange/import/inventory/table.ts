@@ -29,6 +29,7 @@ const typedYes = /^(?:y|on|enabled|active|ja|oui|s[iíì])$/i;
 /** A row of an inventory. Each value is from the first column of the field that has one. */
 export interface InventoryRow<Kind extends TableKind> {
   readonly cells: readonly Cell[];
+  readonly hasColumn: (field: FieldName<Kind>) => boolean;
   /** `prefer`: which text to take if the field has several columns. */
   readonly text: (field: FieldName<Kind>, prefer?: RegExp) => string | undefined;
   /** Sizes are in bytes, rounded down to whole MB. Undefined also for 0. */
@@ -129,6 +130,7 @@ export class TableReader<Kind extends TableKind> {
     };
     return {
       cells,
+      hasColumn: (name) => columns.has(name),
       text,
       number: (name) =>
         columns
