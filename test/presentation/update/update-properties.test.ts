@@ -89,7 +89,11 @@ describe('an update', () => {
         ).toEqual([]);
         expect(updated(design, list, all)).toEqual(once);
         expect(blockingFindings(design).map(({ message }) => message)).toEqual([]);
-        expect(once.join().match(/# kept/g)).toEqual(texts.join().match(/# kept/g));
+        // A removed virtual machine takes its comment with it.
+        const missing = differencesOf(read(texts), list).filter(({ kind }) => all && kind === 'missing');
+        const lost = texts.join().split('# kept').length - once.join().split('# kept').length;
+        expect(lost).toBeGreaterThanOrEqual(0);
+        expect(lost).toBeLessThanOrEqual(missing.length);
         expect(once.join()).not.toMatch(texts[0]?.includes('\r') ? /[^\r]\n/ : /\r/);
       }),
       { numRuns: propertyRuns(80) },
