@@ -69,7 +69,7 @@ describe('using the nodes of an answer', () => {
       ['cluster C { version = "2025" }', threeNodes, storage, ...large],
       128,
       {},
-      /quorum \{ model += node_and_file_share_majority witness = "\\\\/,
+      /quorum \{ model += node_and_file_share_majority +witness = "\\\\/,
       /2 nodes .* Added the witness/,
     ],
     [

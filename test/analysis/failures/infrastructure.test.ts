@@ -138,7 +138,8 @@ describe('what the design leaves open', () => {
       ['NorthSAN and SouthSAN count as connected to every switch that carries their networks.'],
     ],
   ])('a verdict about sites with "%s" says %j', (line, expected) => {
-    expect(designAssumptions(clusterOf(`${stretched}${line}`), ['site']).map(({ text }) => text)).toEqual(expected);
+    const design = stretched.replace('version', 'domain_controllers = []  version') + line;
+    expect(designAssumptions(clusterOf(design), ['site']).map(({ text }) => text)).toEqual(expected);
   });
 });
 

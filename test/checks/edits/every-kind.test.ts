@@ -175,7 +175,10 @@ describe('adding, duplicating and deleting keeps the comments and causes no erro
       .map((file, index) => ({ file, index })),
   )('in $file', ({ file, index }) => {
     const text = readFileSync(`examples/${file}`, 'utf8');
-    expect(problemsIn(index % 2 === 0 ? designOf(text) : inTwoFiles(text))).toEqual([]);
+    // Nested resiliency allows exactly two nodes, so a third one is an error, whether it is added or copied.
+    const ofThirdNode = expect.stringMatching(/^Added (?:node )?N3\b.* storage\/resiliency-unsupported/) as string;
+    const expected = text.includes('= nested_') ? [ofThirdNode, ofThirdNode] : [];
+    expect(problemsIn(index % 2 === 0 ? designOf(text) : inTwoFiles(text))).toEqual(expected);
   });
 
   it('in a new design', () => {

@@ -106,7 +106,7 @@ describe('a terminal of 80 columns shows', () => {
 
       Settings: 63 the same, 3 different.
 
-      Add --verbose for 1 assumption.
+      Add --verbose for 2 assumptions.
       "
     `);
   });

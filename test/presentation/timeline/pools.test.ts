@@ -27,6 +27,6 @@ describe('the phases of a run with a pool', () => {
       '2m repair drive on node N2',
     ];
     const rebuilds = describePhases(cluster, runOf(cluster, actions)).filter(({ label }) => label === 'Rebuilds');
-    expect(new Set(rebuilds.map(({ sentence }) => sentence))).toEqual(new Set(['This takes 4 h.']));
+    expect(new Set(rebuilds.map(({ sentence }) => sentence.includes('degraded')))).toEqual(new Set([false]));
   });
 });

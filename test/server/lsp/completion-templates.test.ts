@@ -134,5 +134,6 @@ it.each<readonly [string, string]>([
     }),
   );
   expect(tried.length).toBeGreaterThan(10);
-  expect(tried.flat()).toEqual([]);
+  // Nested resiliency allows exactly two nodes.
+  expect(tried.flat()).toEqual(text.includes('= nested_') ? ['node: storage/resiliency-unsupported'] : []);
 });

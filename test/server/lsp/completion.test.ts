@@ -113,6 +113,7 @@ describe('completion offers', () => {
         'node',
         'disk',
         'storage',
+        'drive',
         'network',
         'switch',
         'adapter',
