@@ -190,3 +190,8 @@ export function neededInPool({ servers: { length }, racks, faultDomains }: PoolS
   if (faultDomains && length > 5) return Math.ceil(length / 2);
   return length - (witness ? row.withWitness : row.alone);
 }
+
+/** Checks whether a pool has hard disks without the cache drives that Storage Spaces Direct requires for them. */
+export function lacksCache({ values }: Storage): boolean {
+  return values.drive_type === 'hdd' && !values.cache_size;
+}

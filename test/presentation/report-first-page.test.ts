@@ -180,6 +180,12 @@ group VM { virtual_machine VM { memory = 16GB  vhd "C:/ClusterStorage/V/os.vhdx"
       '| License | 4 | Windows Server Datacenter or Azure Local',
       'The design has 4 drives in each node, but needs those above to hold its volumes after 30% growth',
     ]],
+    ['says that fewer drives would do', pooled('drives = 14  drive_size = 7152GB'), ['14 SSD drives', 'With 4 nodes, 5 drives in each instead of 14 would hold']],
+    ['adds the cache that hard disks need', pooled('drives = 5  drive_size = 7152GB  drive_type = hdd'), [
+      '5 HDD drives of 7.68 TB, 2 cache drives (SSD or NVMe) |',
+      'The hard disks of Pool need cache drives',
+    ]],
+    ['has the stated cache', pooled('drives = 5  drive_size = 7152GB  drive_type = hdd  cache_size = 1490GB'), ['7.68 TB, 1.6 TB of cache drives |']],
     ['has the raw space of a pool without drives', pooled(''), ['113 TB of drives for all copies, and 4 more drives as a reserve']],
     ['covers two nodes without growth', fourNodes, ['Two failures at once, unless both are nodes.']],
     ['does not cover two nodes after growth', fourNodes.replace('growth = 0', 'growth = 50'), ['Two failures at once, such as two nodes.']],

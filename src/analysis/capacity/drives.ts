@@ -3,10 +3,11 @@ import { sizeUnits } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
 import { collectionOf } from '../../model/collection';
 import type { Storage } from '../../model/elements';
-import { maximumRawTb, missingSpace, poolSpace, type SizedPool } from '../../model/pool-space';
+import { maximumRawTb, minimumDrives, missingSpace, poolSpace, type SizedPool } from '../../model/pool-space';
 import { isPool } from '../../model/pools';
 import { neededPools } from './resources';
 import type { DemandTotals } from './totals';
+import { storageGaps, uncountedIn } from './uncounted';
 
 /** Our own choice: the drive bays of a usual server. */
 const maxDrivesInNode = 24;
@@ -57,6 +58,28 @@ export function addedDrivesIn(variant: Cluster, design: Cluster): readonly Added
     const today = design.storages.get(key)?.values.drives ?? 0;
     return needed > today ? { pool: name, today, needed } : [];
   });
+}
+
+/** A pool that has more drives in each node than its volumes and its reserve need. */
+export interface OversizedPool {
+  readonly pool: SizedPool;
+  readonly stated: number;
+  readonly enough: number;
+}
+
+/** Returns the pools for which fewer drives would be enough; none unless the size of all data is known. */
+export function oversizedPools(cluster: Cluster, totals: DemandTotals): readonly OversizedPool[] {
+  const oversized = neededPools(cluster, totals).flatMap((pool) => {
+    const { storage, volumes, sizeOf } = pool;
+    const stated = storage.values.drives ?? 0;
+    if (volumes.length === 0 || volumes.some(({ disk }) => sizeOf(disk) === 0)) return [];
+    for (let enough = minimumDrives; enough < stated; enough += 1) {
+      const space = poolSpace({ ...pool, storage: withDrives(storage, enough) });
+      if (space && missingSpace(space) <= 0) return [{ pool, stated, enough }];
+    }
+    return [];
+  });
+  return uncountedIn(cluster, totals).some(({ missing }) => storageGaps.has(missing)) ? [] : oversized;
 }
 
 /** Returns the pools that do not state their drives. */

@@ -4,7 +4,7 @@ import { locationKinds, type LocationKind } from '../../model/kinds';
 import { machineMb, nodeMb } from '../../model/memory';
 import { poolsWithReplicas } from '../../model/pool-space';
 import { defaultResiliency, isPool, whyResiliencyUnsupported, type Resiliency } from '../../model/pools';
-import type { ProcessorLimit } from '../../model/processors';
+import { coresOf, type ProcessorLimit } from '../../model/processors';
 import { storagesOf } from '../../model/replicas';
 import { memoize } from '../../util/memoize';
 import { servicesOf } from '../failures/services';
@@ -103,6 +103,12 @@ export function isAsToday(cluster: Cluster, count: number, { node, growth }: Req
   return isOwnSize && growth === 0 && count === cluster.nodes.all.length;
 }
 
+/** Checks whether a node has the memory and cores of those in the design. Its reserve is only a setting. */
+function hasTodaysHardware(cluster: Cluster, node: NodeSize): boolean {
+  const own = nodeSizeOf(cluster);
+  return own.memory === node.memory && coresOf(own) === coresOf(node);
+}
+
 /** Checks whether the losses to keep need no runs, because the nodes are those with which they were found. */
 function keepsToday(cluster: Cluster, count: number, requirements: Requirements): boolean {
   return requirements.kept?.some(({ isWanted }) => !isWanted) === true && isAsToday(cluster, count, requirements);
@@ -169,10 +175,12 @@ export class NodeCounts {
     this.needsMb = protectedMb(this.largest);
   }
 
-  /** Drives are added to avoid further nodes, but not to do without nodes of the design. */
+  /** Drives are added to avoid nodes, but not to do without nodes that the design has in this size. */
   build(count: number): Cluster {
+    const { cluster, requirements } = this;
     const built = this.withoutAddedDrives(count);
-    const keepsDrives = this.requirements.keepsDrives === true || count < this.cluster.nodes.all.length;
+    const removesOwnNodes = count < cluster.nodes.all.length && hasTodaysHardware(cluster, requirements.node);
+    const keepsDrives = requirements.keepsDrives === true || removesOwnNodes;
     return keepsDrives ? built : withEnoughDrives(built, this.totals);
   }
 

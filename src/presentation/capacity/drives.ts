@@ -1,6 +1,7 @@
 /** The drives of pools in words, and the fields for them on the page. */
-import { unsizedPools } from '../../analysis/capacity/drives';
+import { oversizedPools, unsizedPools } from '../../analysis/capacity/drives';
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import type { DemandTotals } from '../../analysis/capacity/totals';
 import { blocks } from '../../language/schema/schema';
 import type { Cluster } from '../../model/cluster';
 import type { Storage } from '../../model/elements';
@@ -47,6 +48,14 @@ export function describeUnsizedPools({ built, totals }: HostsNeeded): string {
       );
       return `The drives of ${pool.storage.name} are not stated${space ? `: it needs ${space}` : ''}.`;
     }),
+  );
+}
+
+/** Says how many drives would be enough, in a sentence for each pool that has more. */
+export function describeOversizedPools(cluster: Cluster, totals: DemandTotals): readonly string[] {
+  return oversizedPools(cluster, totals).map(
+    ({ pool, stated, enough }) =>
+      `With ${formatCount(pool.servers.length, 'node')}, ${enough} drives in each instead of ${stated} would hold the volumes and the reserve of ${pool.storage.name}.`,
   );
 }
 

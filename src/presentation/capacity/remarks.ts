@@ -17,6 +17,7 @@ import { lacksProcessors, usualPerCore } from '../../model/processors';
 import { distinct } from '../../util/arrays';
 import { formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { formatFault } from '../verdict';
+import { describeOversizedPools } from './drives';
 import { describeDeclared } from './resources';
 import { describeLostTargets, formatInAll } from './sentences';
 
@@ -130,7 +131,7 @@ export function remarksOf(
   needed: HostsNeeded,
   { decisive, recommendedReserve, usualRatio, todaysDrives }: Remarks,
 ): readonly string[] {
-  const { givenUp, withoutWitness } = needed;
+  const { count, built, totals, givenUp, withoutWitness } = needed;
   // With an administrator or another priority, all that is asked for is still covered.
   const strongest =
     decisive.find(({ kind }) => kind === 'administrator' || kind === 'priority') ??
@@ -151,6 +152,7 @@ export function remarksOf(
       `With the recommended memory_reserve of ${formatMemory(recommendedReserve.node.reserve / bytesPerMb)}, ${formatOtherNeed(recommendedReserve)}.`,
     describeTooFewProcessors(needed),
     strongest && describeDecisive(needed, strongest),
+    ...(count === undefined ? [] : describeOversizedPools(built, totals)),
   ].flatMap((text) => (text ? [text] : []));
 }
 

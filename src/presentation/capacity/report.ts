@@ -9,7 +9,7 @@ import type { ReportSection } from '../report/document';
 import { describeUncountedMemory } from '../verdict';
 import type { Alternative } from './alternatives';
 import { nodeAssumptions } from './assumptions';
-import { formatAddedDrives } from './drives';
+import { describeOversizedPools, formatAddedDrives } from './drives';
 import {
   describeCorrections,
   describeDecisive,
@@ -57,6 +57,7 @@ export function orderRemarks(cluster: Cluster, sizing: ExplainedSizing, isEnlarg
       ? [describeGivenUp(needed.givenUp), describeTargetsGivenUp(needed), describePreemption(needed)]
       : []),
     describeSmallDisks(needed),
+    ...describeOversizedPools(isEnlarged ? needed.built : cluster, needed.totals),
     ...describeUncountedMemory(cluster),
     uncountedIn(cluster, needed.totals).some(({ missing }) => storageGaps.has(missing)) &&
       'The design does not state the size of all data, so more disk space may be needed.',

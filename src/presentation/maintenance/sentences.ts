@@ -19,6 +19,7 @@ import { carriesHeartbeats } from '../../model/networks';
 import { startingMachines } from '../../model/owners';
 import { isPool } from '../../model/pools';
 import { availabilityGroupOf } from '../../model/replicas';
+import { isStated } from '../../model/stated';
 import { changingSubnet } from '../../model/subnet-changes';
 import { hasDevices, tieOf } from '../../model/ties';
 import type { Assumption } from '../../protocol/assumptions';
@@ -292,9 +293,26 @@ export function maintenanceAssumptions(cluster: Cluster, { steps }: Maintenance)
     ...inOtherSubnet(changingSubnet(cluster, [...moved])),
     ...(modes.has('live') ? [live] : []),
     ...(isSaved ? [assumed(savedRate)] : []),
+    ...(steps.some(({ returned_ms, to_ms }) => to_ms > returned_ms) ? assumedRepairTimes(cluster) : []),
     ...untestedFailures(untestedAmong(cluster, possibleFaults(cluster, ['node']))),
     ...(steps.length > 0 ? placesLeftOut(cluster) : []),
   ];
+}
+
+/** Lists the pools and replicas that do not state how long they take to catch up after a node has returned. */
+function assumedRepairTimes(cluster: Cluster): readonly Assumption[] {
+  const pools = cluster.storages.all.filter(isPool);
+  const replicas = [
+    ...cluster.disks.all.flatMap(({ replica }) => replica ?? []),
+    ...cluster.groups.all.flatMap((group) => availabilityGroupOf(group)?.replicas ?? []),
+  ];
+  const unstated = [...pools, ...replicas].filter((element) => !isStated(cluster, element, 'repair_time'));
+  return [...groupBy(unstated, ({ kind }) => kind)].map(([kind, [{ values }]]) => ({
+    ...assumed(
+      `After a node returns, ${kind === 'storage' ? 'the storage repair' : 'the synchronization of a replica'} takes ${formatRounded(values.repair_time)}.`,
+    ),
+    advice: `Set repair_time in the ${kind} to change this.`,
+  }));
 }
 
 /** A plan only tries nodes as a second failure. */

@@ -15,12 +15,12 @@ import { adaptersOf } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import { copiesOf, dataHoldersOf, destinationOf, intervalOf, type Copy } from '../../model/copies';
 import { formatDuration } from '../../model/duration';
-import type { Adapter, ClusterNode, VirtualMachine } from '../../model/elements';
+import type { Adapter, ClusterNode, Storage, VirtualMachine } from '../../model/elements';
 import { savedMemoryOf, usualFreeSpace, withFreeSpace } from '../../model/free-space';
 import { providersOfWitness } from '../../model/needs/storage';
 import { reaches } from '../../model/owners';
 import { labeledTb, poolSpace, poolsWithReplicas, volumeSpaces, type SizedPool } from '../../model/pool-space';
-import { isPool, resiliencyNames } from '../../model/pools';
+import { isPool, lacksCache, resiliencyNames } from '../../model/pools';
 import { coresOf } from '../../model/processors';
 import { quorumSetup } from '../../model/quorum';
 import { availabilityGroupOf, storagesOf } from '../../model/replicas';
@@ -89,6 +89,7 @@ function nodeItems(cluster: Cluster, growth: number): readonly OrderItem[] {
       .flatMap((pool) => [
         ...present(formatDrives(pool)),
         ...(pool.values.cache_size ? [`${labeledTb(pool.values.cache_size)} TB of cache drives`] : []),
+        ...(lacksCache(pool) ? ['2 cache drives (SSD or NVMe)'] : []),
       ]);
     const databases = cluster.groups.all
       .flatMap((group) => availabilityGroupOf(group) ?? [])
@@ -130,7 +131,7 @@ function joined(items: readonly OrderItem[]): readonly OrderItem[] {
           ...first,
           size: [...first.size, `and in addition ${other.size.join(', ')}`],
           conditions: [...(first.conditions ?? []), ...(other.conditions ?? [])],
-          note: other.note,
+          note: paragraph(first.note, other.note),
         }
       : first,
   );
@@ -154,6 +155,12 @@ function poolSize(pool: SizedPool): readonly string[] {
   );
   const drives = formatRawSpace(pool, formatAsSold) ?? 'drives not stated';
   return [storageKinds.storage_spaces_direct, ...volumes, ...(poolSpace(pool) ? [] : [drives])];
+}
+
+function cacheNote(pool: Storage): string | undefined {
+  return lacksCache(pool)
+    ? `The hard disks of ${pool.name} need cache drives, which the design lacks: set cache_size to what you order.`
+    : undefined;
 }
 
 /** Windows Server Standard does not include Storage Spaces Direct. */
@@ -189,7 +196,8 @@ function storageItems(cluster: Cluster, ordered: Cluster, needed: HostsNeeded | 
     const hasLogs = cluster.disks.all.some((disk) => disk.replica && storagesOf(cluster, disk).includes(holder));
     const logs = hasLogs ? ['plus a log volume for each replicated disk'] : [];
     const pool = pools.find(({ storage }) => storage.key === holder.key);
-    if (pool) return { name: item.name, size: [...poolSize(pool), ...logs], covers: item.covers };
+    if (pool)
+      return { name: item.name, size: [...poolSize(pool), ...logs], covers: item.covers, note: cacheNote(holder) };
     return {
       ...item,
       size: [...size, ...(isStated(cluster, holder, 'kind') ? [storageKinds[holder.values.kind]] : []), ...logs],

@@ -134,6 +134,7 @@ describe('the remarks on an answer', () => {
     ['a resiliency that allows no more nodes', pooled(['', ''], 'size = 40TB  resiliency = nested_two_way_mirror'), {}, [/^As the volumes/, /^With volumes no larger than they need to be, 2 nodes/]],
     ['empty space in volumes', pooled(['', '', ''], 'size = 50TB'), {}, [/^As the volumes/, /^With volumes no larger than they need to be, 3 nodes/]],
     ['the nodes that more drives avoid', pooled(['', '', ''], 'size = 10TB'), {}, [/^As the volumes/, /^Without more drives in each node, you need 5 nodes\.$/]],
+    ['the drives that would be enough', pooled(['', '', ''], 'size = 10TB').replace('drives = 4', 'drives = 14'), {}, [/^As the volumes/, /two_way_mirror/, /^With 3 nodes, 6 drives in each instead of 14 would hold the volumes and the reserve of P\.$/]],
     ['a large reserve', design(['', ''], [28, 28]), { reserve: 10 * sizeUnits.GB }, [/^With a memory_reserve of only 2 GB instead of 10 GB, 2 nodes/]],
     ['a small reserve', design(['', ''], [30, 30]), {}, [/^With the recommended memory_reserve of 6 GB, you need 3 nodes/]],
     ['no reserve that is chosen', design(['', ''], [30, 30]), { reserve: 2 * sizeUnits.GB }, []],

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { drivesInEachNode } from '../../../src/analysis/capacity/drives';
+import { drivesInEachNode, oversizedPools } from '../../../src/analysis/capacity/drives';
 import {
   hostsNeeded,
   isLimitedByQuorum,
@@ -9,6 +9,7 @@ import {
   type LimitingFactor,
 } from '../../../src/analysis/capacity/hosts-needed';
 import { sizingRequest, type SizingChoices } from '../../../src/analysis/capacity/sizing';
+import { sizeUnits } from '../../../src/language/schema/units';
 import type { Cluster } from '../../../src/model/cluster';
 import { mbPerGb } from '../../../src/model/memory';
 import { runToEnd } from '../../../src/util/slices';
@@ -158,6 +159,29 @@ describe('hostsNeeded', () => {
   ])('adds %s', (_, text, count, drives) => {
     const needed = neededFor(clusterOf(text), {});
     expect([needed.count, drivesInEachNode(needed.built)]).toEqual([count, drives]);
+  });
+
+  it.each<readonly [string, SizingChoices, count: number, drives: number]>([
+    ['other memory', { memory: 128 * sizeUnits.GB }, 3, 5],
+    ['other cores', { cores: 32 }, 3, 5],
+    ['other memory and today’s drives', { memory: 128 * sizeUnits.GB, keepsDrives: true }, 4, 4],
+    ['today’s size, if it is typed', { memory: 64 * sizeUnits.GB }, 4, 4],
+    ['another reserve', { reserve: 8 * sizeUnits.GB }, 4, 4],
+  ])('weighs drives against a node of the design with %s', (_, choices, count, drives) => {
+    const needed = neededFor(clusterOf(sizedPool('8TB') + '\nnode H4 { memory = 64GB }'), choices);
+    expect([needed.count, drivesInEachNode(needed.built)]).toEqual([count, drives]);
+  });
+
+  it.each<readonly [string, string, SizingChoices, enough: readonly number[]]>([
+    ['the volume', sizedPool('10TB', 'size = 1TB'), {}, [6]],
+    ['the growth', sizedPool('10TB', 'size = 6656GB'), { growth: 100, freeSpace: 0 }, [8]],
+    ['the minimum of a node', sizedPool('2TB', 'size = 1TB'), {}, [4]],
+    ['a volume that needs all', sizedPool('26TB', 'size = 1TB'), {}, []],
+    ['data of unknown size', sizedPool('10TB'), {}, []],
+  ])('finds how many of 14 drives are enough for %s', (_, text, choices, enough) => {
+    const { built, totals } = neededFor(clusterOf(text.replace('drives = 4', 'drives = 14')), choices);
+    expect(oversizedPools(built, totals).map((found) => found.enough)).toEqual(enough);
+    expect(drivesInEachNode(built)).toBe(14);
   });
 
   it('finds the smallest memory with the placement of the cluster, not with the best one', () => {

@@ -26,6 +26,14 @@ describe('the maintenance of a pool', () => {
   });
 
   it.each([
+    ['', true],
+    ['repair_time = 30m', false],
+  ])('lists the time of the repair as assumed with "%s": %s', (pool, isListed) => {
+    const { text } = planned(poolDesign({ nodes: 3, pool }));
+    expect(text.includes('the storage repair takes 30 min. Set repair_time in the storage')).toBe(isListed);
+  });
+
+  it.each([
     ['down', '2019', ['N1', 'N3', 'N4']],
     ['paused', '2022', ['N1', 'N3', 'N4']],
     ['paused', '2019', []],

@@ -5,7 +5,7 @@ import { isAtLeast } from '../../../language/schema/version';
 import type { Cluster } from '../../../model/cluster';
 import type { Storage } from '../../../model/elements';
 import { maximumRawTb, minimumDrives } from '../../../model/pool-space';
-import { isPool, serversOf } from '../../../model/pools';
+import { isPool, lacksCache, serversOf } from '../../../model/pools';
 import { siteOf } from '../../../model/sites';
 import { distinct } from '../../../util/arrays';
 import { countOf, formatList } from '../../../util/text';
@@ -68,8 +68,7 @@ function tooFewDrives(pool: Storage): readonly Found[] {
 }
 
 function withoutCache(pool: Storage): readonly Found[] {
-  const { drive_type, cache_size = 0 } = pool.values;
-  if (drive_type !== 'hdd' || cache_size > 0 || isUnreadable(pool, 'cache_size')) return [];
+  if (!lacksCache(pool) || isUnreadable(pool, 'cache_size')) return [];
   const message = `Pool ${pool.name} has hard disks but no cache, which Storage Spaces Direct requires for them.`;
   const detail = 'Add two cache drives to each node, and set cache_size.';
   return [
