@@ -90,7 +90,7 @@ describe('the table of virtual machines', () => {
     await page.keyboard.press('Control+v');
     await panel(page).getByRole('heading', { name: '1 VM is new, 2 have changed, 1 is missing' }).waitFor();
     await panel(page).getByRole('checkbox', { name: 'DB', exact: true }).check();
-    await panel(page).getByText('This removes DB.').waitFor();
+    await panel(page).getByText('All 3 VMs need its data.').waitFor();
     await screenshot(page, 'update from a sheet');
     await panel(page).getByRole('button', { name: 'Apply 3 Changes' }).click();
     await until(

@@ -24,7 +24,7 @@ function withFittingDrives(cluster: Cluster, pool: SizedPool): Storage {
   for (;;) {
     const space = poolSpace({ ...pool, storage });
     if (!space || missingSpace(space) <= 0) return storage;
-    const drives = space.drives + 1;
+    const drives = Math.max(space.drives + 1, minimumDrives);
     if (drives > maxDrivesInNode || drives * space.driveSize > nodeTb * sizeUnits.TB) return storage;
     storage = withDrives(storage, drives);
   }

@@ -144,6 +144,12 @@ describe('hostsNeeded', () => {
   it.each<readonly [string, string, count: number, drives: number]>([
     ['no drives if they suffice', sizedPool('6TB'), 3, 4],
     ['drives before nodes', sizedPool('10TB'), 3, 6],
+    [
+      'the fewest drives that Windows Server supports',
+      sizedPool('6TB').replace('4  drive_size = 2TB', '2  drive_size = 4TB'),
+      3,
+      4,
+    ],
     ['24 drives', sizedPool('46TB'), 3, 24],
     ['a node above 24 drives', sizedPool('47TB'), 4, 19],
     [
