@@ -1,6 +1,6 @@
 // A design from typed answers, a scenario in the user's own words, and its script.
 import { notification, pick, runCommand } from './driver/commands.mjs';
-import { drawn, shape } from './driver/diagram.mjs';
+import { drawn, goToPhase, shape } from './driver/diagram.mjs';
 import { applyFix, line, openFile, squiggles } from './driver/editor.mjs';
 import { answerNewDesign } from './driver/new-design.mjs';
 import { panel } from './driver/panel.mjs';
@@ -62,13 +62,14 @@ group VM { owner = A  virtual_machine VM { memory = 1GB } }
     await shape(await drawn(page, 'overview'), 'network:LAN').click({ button: 'right' });
     await clickMenuItem(page, 'Fail');
     const frame = panel(page);
+    await goToPhase(frame, 'Not tested');
     await frame
       .getByRole('listitem')
       .filter({ hasText: 'Connect VM to LAN' })
       .getByText('Add', { exact: true })
       .click();
     await line(page, /network\sLAN.*virtual_switches/).waitFor();
-    await frame.getByText('not tested').first().waitFor({ state: 'detached' });
+    await frame.locator('.phases', { hasText: 'Stays down' }).waitFor();
   });
 });
 

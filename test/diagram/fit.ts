@@ -115,7 +115,8 @@ export function fitProblems({ view, drawing, shapes, width, height }: Diagram): 
       .map(({ text }) => `"${text}" is outside its shape`),
     ...texts.filter(({ size }) => !(size >= 11)).map(({ text }) => `"${text}" is too small`),
     ...shapes
-      .filter(({ id, name }) => written.get(id)?.includes(name) === false)
+      // Drives are named by the node at the top of their column.
+      .filter(({ id, kind, name }) => kind !== 'drives' && written.get(id)?.includes(name) === false)
       .map(({ id }) => `the name of ${id} is shortened`),
     ...pairs
       .filter(([one, other]) => !contains(one, other) && !contains(other, one))

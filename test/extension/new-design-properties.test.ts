@@ -102,7 +102,12 @@ function problemsOf(answers: NewDesignAnswers): readonly string[] {
   const untested = untestedAmong(cluster, possibleFaults(cluster, faultKinds));
   // The language cannot state that the replicas of an availability group are on local drives.
   const { onLocalDrives, ...others } = assumptionsOf(cluster, faultKinds);
-  const assumed = { ...others, onLocalDrives: onLocalDrives.filter(({ kind }) => kind !== 'availability_group') };
+  // New Design does not ask for the domain controllers.
+  const assumed = {
+    ...others,
+    needsUnlistedDomain: undefined,
+    onLocalDrives: onLocalDrives.filter(({ kind }) => kind !== 'availability_group'),
+  };
   return [
     ...untested.map(({ missing }) => `Not tested: ${missing}`),
     ...(contentsOf(assumed).length === 0 ? [] : ['Something is assumed.']),

@@ -29,9 +29,9 @@ export const displays = [...views, 'side bar', 'hint', 'bar', 'Mermaid', 'DOT'];
 
 const serviceKinds = ['virtual_machine', 'workload', 'group', 'guest_cluster', 'nlb_cluster', 'application'] as const;
 
-/** An unmonitored virtual machine runs on a node that the cluster does not reach. */
+/** An unmonitored virtual machine runs on a node that the cluster does not reach. What is not tested claims no outage. */
 function reading(display: string, subject: Subject | undefined, shown: string): Reading {
-  return { display, subject, shown, looksAvailable: /^(online(?![_ ]pending)|unmonitored)/.test(shown) };
+  return { display, subject, shown, looksAvailable: /^(online(?![_ ]pending)|unmonitored|not_tested)/.test(shown) };
 }
 
 async function readViews(source: DiagramSource): Promise<readonly Reading[]> {

@@ -196,7 +196,8 @@ function markNotTested(row: TimelineRow, isUntested: (row: TimelineRow) => boole
   const last = row.bars.at(-1);
   if (!applies || last?.state !== 'online') return row;
   const bars = [...row.bars.slice(0, -1), { step: last.step, state: 'not_tested', text: 'unknown' }];
-  return { ...row, bars, outage: 'not tested', ...(members && { members }) };
+  const outage = row.outage === formatOutageTotal(0) ? 'not tested' : row.outage;
+  return { ...row, bars, outage, ...(members && { members }) };
 }
 
 /** Returns the names of the rows that stand for untested services. */
