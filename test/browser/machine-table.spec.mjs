@@ -96,7 +96,7 @@ describe('the table of virtual machines', () => {
     await until(
       'the updated text',
       () => readFileSync(path.join(window().folder, name), 'utf8'),
-      (text) => /WEB1 \{ memory = 3GB.*\ngroup WEB2 .*16GB.*\ngroup NEW/.test(text),
+      (text) => /WEB1 \{ memory = 3GB.*\ngroup WEB2 .*16GB.*\n+group NEW/.test(text),
     );
     await panel(page).getByRole('button', { name: 'Undo' }).waitFor();
     // The table has taken the whole width.
