@@ -153,7 +153,7 @@ describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', (
     expect(JSON.parse((await shape(page, 'node:LAB-02').getAttribute('data-vscode-context')) ?? '')).toEqual({
       uri: 'file:///design.hacluster',
       element: 'node:LAB-02',
-      haclusterMenu: expect.stringMatching(/^fail drain .* goToText$/) as string,
+      haclusterMenu: expect.stringMatching(/^fail drain .* goToText more$/) as string,
       preventDefaultContextMenuItems: true,
     });
   });

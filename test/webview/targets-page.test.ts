@@ -8,7 +8,7 @@ import { guessingDesign } from '../support/questions';
 import { tiered, tieredDesign } from '../support/tiered-design';
 import { accessibilityProblems } from './accessibility';
 import { hasBrowser, type Page } from './harness/browser.mjs';
-import { usePlanningPage } from './planning-tab';
+import { sentByTab, usePlanningPage } from './planning-tab';
 import { screenshot } from './screenshot';
 
 describe.skipIf(!hasBrowser)('the page Targets (needs scripts/workbench)', () => {
@@ -42,7 +42,9 @@ describe.skipIf(!hasBrowser)('the page Targets (needs scripts/workbench)', () =>
   ])('sends the answer to a question with the button %s', async (label, text, answer) => {
     const page = await open(text);
     await page.locator(`.open-questions :text-is("${label}")`).click();
-    await expect.poll(() => lastSent(page)).toMatchObject({ answer: { action: 'setValue', ...answer } });
+    await expect
+      .poll(async () => (await sentByTab(page)).at(-1))
+      .toMatchObject({ type: 'answer', answer: { action: 'setValue', ...answer } });
   });
 
   it('sends the tiers as they were typed and assigned', async () => {
