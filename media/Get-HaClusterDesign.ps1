@@ -348,7 +348,7 @@ $allowed = 'VmId', 'VmStoreRootPath', 'DependsOnSharedVolumes', 'OfflineAction',
 $program = '^\s*("[^"]*"|\S*|((?!\.(exe|com|bat|cmd)\s)[^"])+\.(exe|com|bat|cmd))\s*$'
 # The volumes of Storage Spaces Direct, by the id of their disk. Nested and mixed volumes consist of tiers, each with its own layout.
 $spaces = @{}
-if ($cluster.S2DEnabled) {
+if ($cluster.S2DEnabled -and (Get-Command Get-StorageTier -ErrorAction SilentlyContinue)) {
     foreach ($space in @(Read-Part 'Get-VirtualDisk' { Get-VirtualDisk } | Where-Object { $_.UniqueId })) {
         $tiers = @(Read-Part 'Get-StorageTier' { Get-StorageTier -VirtualDisk $space })
         $parts = if ($tiers) { $tiers } else { $space }

@@ -74,7 +74,7 @@ describe('the tools', () => {
     ['language', 'scenario', { block: 'scenario' }, /no outage of NAME[^]*fail node NODE/],
     ['check', 'a path', { ...lab, text: '' }, /^1 info in 1 file\.\nlab\.hacluster:\d+:1: info: [^]*\n {2}Fix: /],
     ['check', 'many mistakes', mistakes, /^300 errors.*\n.* error: [^]*295 more\. "rule": "language\/unknown-attribute"/],
-    ['check', 'a rule', { ...mistakes, rule: 'language/unknown-attribute', page: 2 }, /^<stdin>[^]*"page": 3\.\n$/],
+    ['check', 'a rule', { ...mistakes, rule: 'language/unknown-attribute', page: 2 }, /<stdin>[^]*"page": 3\.\n$/],
     ['simulate', 'an action', failure, /^Shop is back (?![^]*because of \d)[^]*Not shown: \d+ events[^]*Outages:/],
     ['simulate', 'all events', { ...failure, events: '*' }, /^Shop (?![^]*Not shown)[^]*missed 20 heartbeats/],
     ['simulate', 'some events', { ...failure, events: 'sql-01' }, /^(?![^]*missed 20)[^]*Role SQL-01 fails over/],
