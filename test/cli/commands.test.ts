@@ -73,7 +73,7 @@ const calls: readonly (readonly [readonly string[], number, RegExp, RegExp?])[] 
   [
     ['simulate', sound, '--at', '0s fail node HostA'],
     0,
-    /\nAssumptions:\n {2}Missed heartbeats [^\n]+ See docs\/simulation\.md#node-failure\n/,
+    /\nAssumptions:\n {2}Missed heartbeats [^\n]+ See docs\/assumptions\.md#node-failure\n/,
   ],
   [['simulate', impatient, '--scenario', 'HostA fails'], 1, /FAILED: VM1 online on HostB within 3s/],
   [['simulate', sound, '--at', '0s fail node HostA', '--until', '1s'], 0, /1 s: the run ends/],

@@ -91,7 +91,7 @@ describe('starting', () => {
     expect(ended()).toBe(true);
     const text = consoleText();
     expect(text).toContain('2 of 2 expectations passed.');
-    expect(text).toMatch(/Assumption: Missed heartbeats .+ \(manual: simulation\.md#node-failure\)/);
+    expect(text).toMatch(/Assumption: Missed heartbeats .+ \(manual: assumptions\.md#node-failure\)/);
   });
 
   it('ignores breakpoints if started without debugging', () => {

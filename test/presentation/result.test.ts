@@ -305,7 +305,7 @@ describe('the report of a run', () => {
     [sales, forced, /Data may be lost[^]+force quorum on node DR/],
     [crowded, 'at 0s fail node HV-01', /VM down at the end.+ERP\./],
     [crowded, 'at 0s pause node HV-01', /Every VM that should run is running/],
-    [one, 'at 0s fail node HV-01', /## Assumptions\n\n- Missed .+ \(manual: simulation\.md#node-failure\)\n/],
+    [one, 'at 0s fail node HV-01', /## Assumptions\n\n- Missed .+ \(manual: assumptions\.md#node-failure\)\n/],
   ])('%#: has the figures and sections of its result', (design, statements, expected) => {
     expect(reportOf(runOf(design, statements))).toMatch(expected);
   });

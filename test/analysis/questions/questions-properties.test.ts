@@ -62,8 +62,8 @@ function withCautiousText(design: Design): Design {
       const tpm = machine.values.guest_os === 'Windows 11' && { virtual_tpm: 'local' };
       return write(machine, { boot_time: '3m', ...demand, ...tpm });
     }),
-    ...(cluster.quorum?.values.witness?.text === '//Files/Witness' ? present(cluster.settings) : []).flatMap(
-      (settings) => write(settings, { witness_site: 'East' }),
+    ...(cluster.quorum?.values.witness?.text.includes('Files') ? present(cluster.settings) : []).flatMap((settings) =>
+      write(settings, { witness_site: 'East' }),
     ),
     ...storages.all
       .filter(isPool)
