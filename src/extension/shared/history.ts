@@ -34,7 +34,7 @@ function reversalOf(document: vscode.TextDocument, { edits }: PlannedFile): Reve
   };
 }
 
-/** Returns the edits of a reversal for the present version of its document. */
+/** Returns the edits of a reversal for the current version of its document. */
 function plannedReversal({ document, edits }: Reversal): PlannedFile {
   return {
     uri: document.uri.toString(),

@@ -11,7 +11,7 @@ import { datastoreOf, InventoryStorage } from './inventory/storage';
 import { numberProperty, textProperty, type Fields } from './read/record';
 import { ImportReport } from './remark';
 
-/** The figures that stand in for the real ones: what is in use can be less, and what is provisioned more. */
+/** The figures that replace the real ones: what is in use can be less, and what is provisioned more. */
 export type Estimates = Readonly<Partial<Record<'memory' | 'storage', 'in use' | 'provisioned' | undefined>>>;
 
 /** Sizes are in bytes. */

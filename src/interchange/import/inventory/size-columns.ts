@@ -40,7 +40,7 @@ export function diskSizeColumn<T extends ColumnHeader>(columns: readonly T[]): r
   return onlyOne(withUnit.length > 0 ? withUnit : sizes.filter(({ key }) => sizeWords.test(key)));
 }
 
-/** Other figures of memory than what a virtual machine has, and the memory of other things. */
+/** Other figures of memory than what a virtual machine has, and the memory of other objects. */
 const otherMemory =
   /%|pct|cent|us[aeo]|util|consum|commit|free|avail|belegt|nutz|frei|libre|activ|avg|average|mean|peak|p9|demand|min|limit|reserv|share|weight|prio|buffer|balloon|swap|overhead|dynamic|hot|host|node|esx|cluster|phys|install|video|gpu|graphic|disk|cache|type|speed|slot|per|cost|price/i;
 
