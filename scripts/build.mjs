@@ -1,5 +1,6 @@
-// node scripts/build.mjs [--watch] [--dev]: bundles the extension and the command line into dist/.
+// node scripts/build.mjs [--watch] [--dev] [--quiet]: bundles the extension and the command line into dist/.
 // --dev keeps names readable and adds source maps; --watch does the same and builds again after every change.
+// --quiet leaves out the table of sizes.
 import { chmodSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { bundles } from './lib/bundles.mjs';
@@ -9,7 +10,9 @@ import { inProject, root } from './lib/project.mjs';
 import { runMain } from './lib/run.mjs';
 import { sizeTable } from './lib/sizes.mjs';
 
-const { values: flags } = parseArgs({ options: { watch: { type: 'boolean' }, dev: { type: 'boolean' } } });
+const { values: flags } = parseArgs({
+  options: { watch: { type: 'boolean' }, dev: { type: 'boolean' }, quiet: { type: 'boolean' } },
+});
 const dist = inProject('dist');
 const dev = flags.dev === true || flags.watch === true;
 
@@ -69,7 +72,7 @@ async function buildOnce() {
     return;
   }
   chmodSync(inProject('dist/cli.js'), 0o755);
-  console.log(sizeTable(dist));
+  if (!flags.quiet) console.log(sizeTable(dist));
 }
 
 await runMain(async () => {

@@ -1,6 +1,7 @@
-// npm test: installs missing packages, builds, and runs the quick suites. The last line contains the total.
-//   --all       runs the other suites too
-//   --only unit,browser,newcomer,smoke,host,tools,pages,properties,types  runs only these suites
+// npm test: installs missing packages, builds, and runs the quick suites, with a sample of their slowest tables. It
+// shows progress and failures, and the total in the last line. The whole output of each suite is in out/logs/tests.
+//   --all       runs all cases, and the other suites too
+//   --only unit,browser,newcomer,smoke,host,tools,pages,properties,types  runs all cases of only these suites
 //   --only windows  runs the suite that needs Wine, which runs only on request
 //   --lanes 1   runs one suite after another; by default, those after `unit` run two at a time
 //   --desktop   runs the host suite in a desktop VS Code: a downloaded one, or that in VSCODE_EXECUTABLE
@@ -9,11 +10,13 @@
 //   --require-browser  fails if there is no browser, as --only does; otherwise the suites that need one are skipped
 // If CI is set, failed files run a second time, because a workbench on a busy computer can exceed a test's timeout. The
 // summary names each test that passes only then.
-import { parseArgs } from 'node:util';
-import { afterSecondTry, broken, countsLine, judge, slowestFiles, summarize } from './lib/counts.mjs';
+import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import { parseArgs, stripVTControlCharacters } from 'node:util';
+import { afterSecondTry, broken, countsLine, explainsFailure, judge, readProgress, summarize } from './lib/counts.mjs';
 import { removeTree } from './lib/file-tree.mjs';
 import { PlainError } from './lib/plain-error.mjs';
 import { buildProject, installProject, installWorkbench } from './lib/prepare.mjs';
+import { Progress } from './lib/progress.mjs';
 import { inProject } from './lib/project.mjs';
 import { runAndRead, runMain } from './lib/run.mjs';
 import { howToGetChromium, installChromium } from './workbench/chromium.mjs';
@@ -89,39 +92,59 @@ function options() {
   if (values.desktop) suites.host.args.push('--desktop');
   if (values.desktop || process.env['VSCODE_EXECUTABLE']) inBrowser.delete('host');
   if (values.screenshots) process.env['HACLUSTER_SCREENSHOTS'] = '1';
+  const isQuick = chosen === quick;
+  process.env['HACLUSTER_QUICK'] = isQuick ? '1' : '0';
   const runs = chosen.map((title) => ({ title, ...suites[title] }));
   const isBrowserRequired = values['require-browser'] === true || values.only !== undefined;
-  return { runs, lanes: Math.max(1, Number(values.lanes) || 1), isStrict: values.strict === true, isBrowserRequired };
+  const lanes = Math.max(1, Number(values.lanes) || 1);
+  return { runs, lanes, isQuick, isStrict: values.strict === true, isBrowserRequired };
 }
 
-/** What each suite has printed at its first try. */
-const outputs = [];
+const logs = 'out/logs/tests';
+const progress = new Progress(process.stdout, process.env);
 
-/** @param {string} title */
-const heading = (title) => console.log(`\n── ${title} ──`);
+/**
+ * Runs a suite once. Writes all of its output to a log, and shows it only after a failure.
+ * @param {string} title
+ * @param {readonly string[]} args
+ * @param {string} log path inside the project
+ */
+async function attempt(title, args, log) {
+  const lines = [];
+  writeFileSync(inProject(log), '');
+  progress.update(title);
+  const ended = await runAndRead(args, (colored) => {
+    const line = stripVTControlCharacters(colored);
+    const percent = readProgress(line);
+    if (percent === undefined) {
+      lines.push(line);
+      appendFileSync(inProject(log), `${line}\n`);
+    } else progress.update(title, percent);
+  });
+  progress.remove(title);
+  const result = judge(ended);
+  if (result.failed > 0) console.log([`\n── ${title}: ${log} ──`, ...lines.filter(explainsFailure), ''].join('\n'));
+  return result;
+}
 
 /** @param {{ title: string, args: readonly string[], files: readonly string[] }} run */
-async function suite({ title, args: [script, ...rest], files }, prefix = '') {
-  heading(title);
+async function suite({ title, args: [script, ...rest], files }) {
   const args = [inProject(script), ...rest];
-  const ended = await runAndRead([...args, ...files], prefix);
-  outputs.push(ended.output);
-  const first = judge(ended);
+  const secondLog = `${logs}/${title}-second-try.log`;
+  removeTree(inProject(secondLog));
+  const first = await attempt(title, [...args, ...files], `${logs}/${title}.log`);
   if (first.failed === 0 || !process.env['CI']) return { title, ...first };
-  heading(`${title}: what failed, once more`);
-  const again = judge(await runAndRead([...args, ...(first.failedIn.length > 0 ? first.failedIn : files)], prefix));
+  const failedFiles = first.failedIn.length > 0 ? first.failedIn : files;
+  const again = await attempt(`${title} (second try)`, [...args, ...failedFiles], secondLog);
   return { title, ...afterSecondTry(first, again) };
 }
 
-/**
- * Runs suites in parallel. Each line of output begins with the name of its suite. @param {ReturnType<typeof options>}
- * options
- */
+/** Runs suites in parallel. @param {ReturnType<typeof options>} options */
 async function suitesInLanes({ runs, lanes }) {
   const left = [...runs];
   const results = [];
   const lane = async () => {
-    for (let run = left.shift(); run; run = left.shift()) results.push(await suite(run, `${run.title} │ `));
+    for (let run = left.shift(); run; run = left.shift()) results.push(await suite(run));
   };
   await Promise.all(Array.from({ length: lanes }, lane));
   return results;
@@ -145,6 +168,8 @@ async function runAll({ runs, lanes }) {
   if (titles.some((title) => inBrowser.has(title) && title !== 'pages')) serverNode();
   installProject();
   removeTree(compiled);
+  mkdirSync(inProject(logs), { recursive: true });
+  console.log(`Running ${titles.join(', ')}. The output of each suite goes to ${logs}.`);
   const results = [];
   for (const run of runs) if (!run.inLane) results.push(await suite(run));
   try {
@@ -164,12 +189,11 @@ await runMain(async () => {
   const results = await runAll({ ...chosen, runs: chosen.runs.filter(({ title }) => !skipped.includes(title)) });
   const notRun = chosen.isBrowserRequired ? broken('no browser') : { ...broken('no browser'), failed: 0, skipped: 1 };
   const summary = summarize([...results, ...skipped.map((title) => ({ title, ...notRun }))], chosen.isStrict);
-  heading('slowest files');
-  for (const line of slowestFiles(outputs)) console.log(line);
-  heading('all');
+  console.log();
   for (const line of summary.lines) console.log(line);
   if (skipped.length > 0)
     console.log(`Not run, because there is no browser: ${skipped.join(', ')}. ${howToGetChromium}`);
+  if (chosen.isQuick) console.log('These are the quick tests. "npm test -- --all" runs all suites and all cases.');
   total = summary.total;
 });
 process.exitCode = total.failed === 0 ? 0 : 1;

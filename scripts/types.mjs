@@ -6,7 +6,7 @@ import { packageProgram, runAndRead, runMain } from './lib/run.mjs';
 await runMain(async () => {
   const tsc = packageProgram('typescript', 'bin/tsc');
   const projects = ['tsconfig.json', 'tsconfig.core.json'];
-  const runs = await Promise.all(projects.map((project) => runAndRead([tsc, '-p', project])));
+  const runs = await Promise.all(projects.map((project) => runAndRead([tsc, '-p', project], console.log)));
   const failed = runs.filter(({ code }) => code !== 0).length;
   console.log(countsLine({ passed: runs.length - failed, failed, skipped: 0 }));
   process.exitCode = failed === 0 ? 0 : 1;

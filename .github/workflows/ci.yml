@@ -17,8 +17,10 @@ jobs:
       - uses: actions/upload-artifact@v6
         if: always()
         with:
-          name: screenshots
-          path: out/screenshots
+          name: screenshots-and-logs
+          path: |
+            out/screenshots
+            out/logs/tests
           if-no-files-found: ignore
   windows:
     # npm start and npm test on Windows, in folders with a space and non-ASCII letters.

@@ -19,9 +19,12 @@ export interface Judged extends Counts {
 export function countsLine(counts: Counts): string;
 export function failedInLine(names: Iterable<string>, others: OtherFiles): string;
 export function trackFailedFiles(runner: Runner, nameOf: (file: string) => string): () => string[];
-export function durationLine(file: string, ms: number): string;
+export function progressLine(done: number, total: number): string;
+export function readProgress(line: string): number | undefined;
+export function trackProgress(runner: Runner, print: (line: string) => void): void;
 export function trackDurations(runner: Runner, nameOf: (file: string) => string): () => string[];
-export function slowestFiles(outputs: readonly string[]): string[];
+export function slowestFiles(durations: readonly { readonly file: string; readonly ms: number }[]): string[];
+export function explainsFailure(line: string): boolean;
 export function failedTestLine(name: string): string;
 export function broken(problem: string): Judged;
 export function judge(run: { readonly code: number; readonly output: string }): Judged;

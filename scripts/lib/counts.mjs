@@ -1,5 +1,5 @@
-// How a suite reports its result to `npm test`, and how the results are added up. A suite prints its failed tests, the
-// files that contain them, and a line with the totals. If that line occurs several times, the last one counts.
+// How a suite reports to `npm test`, and how the results are added up. A suite prints its progress, its failed tests,
+// the files that contain them, and a line with the totals. If that line occurs several times, the last one counts.
 import { stripVTControlCharacters } from 'node:util';
 
 /** @typedef {import('./counts.d.mts').Counts} Counts */
@@ -35,8 +35,27 @@ export function trackFailedFiles(runner, nameOf) {
   };
 }
 
-/** @param {string} file @param {number} ms */
-export const durationLine = (file, ms) => `took ${(ms / 1000).toFixed(1)} s: ${file}`;
+/** @param {number} done @param {number} total tests or files */
+export const progressLine = (done, total) => `progress: ${done} of ${total}`;
+
+/** @param {string} line @returns {number | undefined} the percentage, if it is a line of `progressLine` */
+export function readProgress(line) {
+  const [, done, total] = /^(?:\[host\] )?progress: (\d+) of (\d+)$/.exec(line) ?? [];
+  return done === undefined ? undefined : Math.floor((100 * Number(done)) / Number(total));
+}
+
+/**
+ * Follows a run of Mocha.
+ * @param {import('mocha').Runner} runner
+ * @param {(line: string) => void} print called after each test
+ */
+export function trackProgress(runner, print) {
+  let done = 0;
+  runner.on('test end', () => {
+    done += 1;
+    print(progressLine(done, runner.total));
+  });
+}
 
 /**
  * Follows a run of Mocha. The time of a file includes its hooks.
@@ -51,15 +70,21 @@ export function trackDurations(runner, nameOf) {
     durations.set(file, (durations.get(file) ?? 0) + Date.now() - last);
     last = Date.now();
   });
-  return () => slowestFiles([...durations].map(([file, ms]) => durationLine(nameOf(file), ms)));
+  return () => slowestFiles([...durations].map(([file, ms]) => ({ file: nameOf(file), ms })));
 }
 
-/** @param {readonly string[]} outputs @returns {string[]} the ten lines of `durationLine` with the longest times */
-export const slowestFiles = (outputs) =>
-  [...stripVTControlCharacters(outputs.join('\n')).matchAll(/took ([\d.]+) s: .+$/gm)]
-    .sort((one, other) => Number(other[1]) - Number(one[1]))
+/** @param {readonly { file: string, ms: number }[]} durations @returns {string[]} lines for the ten longest */
+export const slowestFiles = (durations) =>
+  durations
+    .toSorted((first, second) => second.ms - first.ms)
     .slice(0, 10)
-    .map(([line]) => line);
+    .map(({ file, ms }) => `took ${(ms / 1000).toFixed(1)} s: ${file}`);
+
+/**
+ * Returns false for the times of files and of passed tests. Other lines with a check mark can be part of a failure.
+ * @param {string} line
+ */
+export const explainsFailure = (line) => !/^(?:\[host\] )?(?:took [\d.]+ s: | *[✓✔√] .*\d ?ms\)?$)/.test(line);
 
 /** @param {string} name */
 const inOneLine = (name) => name.replaceAll(/\s+/g, ' ');

@@ -15,7 +15,8 @@ export const installWorkbench = () =>
 /** @throws {PlainError} */
 export function buildProject() {
   console.log('Building the extension…');
-  if (runScript('scripts/build.mjs') !== 0) throw new PlainError('The build failed; its messages are above.');
+  const code = runScript('scripts/build.mjs', ['--quiet']);
+  if (code !== 0) throw new PlainError('The build failed; its messages are above.');
 }
 
 /**

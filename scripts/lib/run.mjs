@@ -81,19 +81,20 @@ export function runNpm(args, cwd) {
 }
 
 /**
- * Runs a Node.js script, shows its output line by line and returns it as text.
+ * Runs a Node.js script, and returns its standard output.
  * @param {readonly string[]} args
- * @param {string} [prefix] added to each line that is shown, to distinguish parallel scripts
+ * @param {(line: string) => void} onLine called for each line of its standard output and standard error
  * @returns {Promise<{ code: number, output: string }>}
  */
-export function runAndRead(args, prefix = '') {
+export function runAndRead(args, onLine) {
   return new Promise((resolve, reject) => {
-    const child = spawn(process.execPath, args, { cwd: root, stdio: ['ignore', 'pipe', 'inherit'] });
+    const child = spawn(process.execPath, args, { cwd: root, stdio: ['ignore', 'pipe', 'pipe'] });
     let output = '';
     createInterface({ input: child.stdout }).on('line', (line) => {
       output += `${line}\n`;
-      console.log(`${prefix}${line}`);
+      onLine(line);
     });
+    createInterface({ input: child.stderr }).on('line', onLine);
     child.once('error', reject);
     child.once('close', (code) => resolve({ code: code ?? 1, output }));
   });

@@ -1,6 +1,6 @@
-// Prints the result of a Vitest run in the form that counts.mjs reads.
+// Prints the progress and the result of a Vitest run in the form that counts.mjs reads.
 import path from 'node:path';
-import { countsLine, durationLine, failedInLine, failedTestLine, slowestFiles } from './counts.mjs';
+import { countsLine, failedInLine, failedTestLine, progressLine, slowestFiles } from './counts.mjs';
 
 /** @typedef {import('vitest/node').TestModule} TestModule */
 
@@ -26,10 +26,23 @@ function failuresIn(module) {
 /** @param {TestModule} module */
 function durationOf(module) {
   const { collectDuration, duration } = module.diagnostic();
-  return durationLine(fileOf(module), collectDuration + duration);
+  return { file: fileOf(module), ms: collectDuration + duration };
 }
 
 export default class CountsReporter {
+  #doneFiles = 0;
+  #allFiles = 0;
+
+  /** @param {readonly unknown[]} files */
+  onTestRunStart(files) {
+    this.#allFiles = files.length;
+  }
+
+  onTestModuleEnd() {
+    this.#doneFiles += 1;
+    console.log(progressLine(this.#doneFiles, this.#allFiles));
+  }
+
   /**
    * @param {readonly TestModule[]} modules
    * @param {readonly { message: string }[]} unhandledErrors also those of workers that have died

@@ -4,7 +4,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import Mocha from 'mocha';
-import { countsLine, trackDurations, trackFailedFiles } from '../../scripts/lib/counts.mjs';
+import { countsLine, trackDurations, trackFailedFiles, trackProgress } from '../../scripts/lib/counts.mjs';
 import { removeTree } from '../../scripts/lib/file-tree.mjs';
 import { installWorkbench } from '../../scripts/lib/prepare.mjs';
 import { inProject } from '../../scripts/lib/project.mjs';
@@ -42,6 +42,7 @@ await runMain(async () => {
     let failedFiles, durations;
     const stats = await new Promise((resolve) => {
       const runner = mocha.run(() => resolve(runner.stats));
+      trackProgress(runner, console.log);
       failedFiles = trackFailedFiles(runner, (file) => path.basename(file));
       durations = trackDurations(runner, (file) => `test/browser/${path.basename(file)}`);
     });

@@ -2,7 +2,7 @@
 
 import path from 'node:path';
 import Mocha from 'mocha';
-import { trackDurations, trackFailedFiles } from '../../scripts/lib/counts.mjs';
+import { trackDurations, trackFailedFiles, trackProgress } from '../../scripts/lib/counts.mjs';
 
 /** Distinguishes the lines of the test suite from other output of the extension host. */
 const mark = '[host] ';
@@ -22,6 +22,7 @@ export class MarkedLines extends Mocha.reporters.Base {
     let failed = 0;
     const failedFiles = trackFailedFiles(runner, (file) => path.basename(file, '.test.js'));
     const durations = trackDurations(runner, (file) => `test/host/${path.basename(file, '.js')}.ts`);
+    trackProgress(runner, write);
     runner.on(EVENT_TEST_PASS, (test: Mocha.Test) => {
       passed += 1;
       write(`✓ ${test.fullTitle()} (${String(test.duration)} ms)`);

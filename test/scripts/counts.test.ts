@@ -8,13 +8,15 @@ import {
   afterSecondTry,
   broken,
   countsLine,
-  durationLine,
+  explainsFailure,
   failedInLine,
   failedTestLine,
   judge,
+  readProgress,
   slowestFiles,
   summarize,
   trackFailedFiles,
+  trackProgress,
   type Judged,
 } from '../../scripts/lib/counts.mjs';
 import { removeTree } from '../../scripts/lib/file-tree.mjs';
@@ -83,10 +85,32 @@ describe('the files of a run of Mocha', () => {
   });
 });
 
-it('lists the ten slowest files of all suites', () => {
-  const lines = (...seconds: number[]): string[] => seconds.map((one) => durationLine(`${one}.ts`, one * 1000));
-  const outputs = [lines(1, 2, 30, 4, 5, 6).join('\n'), lines(7, 8, 9, 100, 11).join('\n[host] '), counts(1, 0)];
-  expect(slowestFiles(outputs)).toEqual(lines(100, 30, 11, 9, 8, 7, 6, 5, 4, 2));
+it('reports the progress of a run of Mocha', () => {
+  const suite = new Mocha.Suite('');
+  const tests = ['a', 'b', 'c'].map((title) => new Mocha.Test(title));
+  for (const test of tests) suite.addTest(test);
+  const runner = new Mocha.Runner(suite);
+  const lines: string[] = [];
+  trackProgress(runner, (line) => lines.push(line));
+  for (const test of tests) runner.emit('test end', test);
+  expect(lines.map(readProgress)).toEqual([33, 66, 100]);
+});
+
+it('lists the ten slowest files', () => {
+  const durations = [1, 2, 30, 4, 5, 6, 7, 8, 9, 100, 11].map((seconds) => ({ file: 'a.ts', ms: seconds * 1000 }));
+  const slowest = [100, 30, 11, 9, 8, 7, 6, 5, 4, 2];
+  expect(slowestFiles(durations)).toEqual(slowest.map((seconds) => `took ${seconds}.0 s: a.ts`));
+});
+
+it.each([
+  [' ✓ test/a.test.ts (58 tests) 884ms', false],
+  ['    ✔ passes in Mocha (876ms)', false],
+  ['[host] ✓ passes in the extension host (0 ms)', false],
+  ['took 2.0 s: test/a.test.ts', false],
+  ['     × fails 21ms', true],
+  ['  ✓ a line of a compared text', true],
+])('shows %j after a failure: %s', (line, isShown) => {
+  expect(explainsFailure(line)).toBe(isShown);
 });
 
 describe('after a second try', () => {
@@ -113,7 +137,7 @@ describe('a run of Vitest', () => {
   const failing = "it('fails', () => { throw new Error('no'); });";
   const hook = "beforeAll(() => { throw new Error('no'); }); it('a', () => {}); it('b', () => {});";
 
-  function runVitest(...files: string[]): Judged {
+  function runVitest(...files: string[]): Judged & { percentages: readonly number[] } {
     const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-counts-'));
     onTestFinished(() => {
       removeTree(folder);
@@ -122,7 +146,8 @@ describe('a run of Vitest', () => {
     for (const [index, text] of files.entries()) writeFileSync(path.join(folder, `${index}.test.mjs`), text);
     const args = [path.join(__dirname, '../../scripts/test-unit.mjs'), `--root=${folder}`, '--maxWorkers=1'];
     const { status, stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
-    return judge({ code: status ?? 1, output: stdout });
+    const percentages = stdout.split('\n').flatMap((line) => readProgress(line) ?? []);
+    return { ...judge({ code: status ?? 1, output: stdout }), percentages };
   }
 
   it.each([
@@ -137,7 +162,7 @@ describe('a run of Vitest', () => {
 
   it('counts the tests of a failed hook as passed if they pass at the second try', () => {
     const first = runVitest(hook, "it('c', () => {}); it.skip('d');");
-    expect(first).toMatchObject({ passed: 1, failed: 1, skipped: 3, failedIn: ['0.test.mjs'] });
+    expect(first).toMatchObject({ passed: 1, failed: 1, skipped: 3, failedIn: ['0.test.mjs'], percentages: [50, 100] });
     expect(afterSecondTry(first, judged(0, counts(2, 0)))).toMatchObject({ passed: 3, failed: 0, skipped: 1 });
   });
 });
