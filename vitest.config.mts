@@ -27,7 +27,8 @@ export default defineConfig({
     // With thousands of runs of each property, it may take hours.
     testTimeout: process.env['HACLUSTER_PROPERTY_RUNS'] === undefined ? 600_000 : 86_400_000,
     hookTimeout: 120_000,
-    expect: { poll: { timeout: 60_000 } },
+    // Most answers of the language server take a few milliseconds, and the default is to ask every 50.
+    expect: { poll: { timeout: 60_000, interval: 10 } },
     // Files share the modules of a worker: loading them again for each took a third of the time.
     isolate: false,
     // One worker for each processor: by default one stays free.

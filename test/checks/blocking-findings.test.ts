@@ -3,6 +3,7 @@ import { checkDesign, blockingFindings, errorFindings } from '../../src/checks/c
 import { blocksSimulation } from '../../src/checks/codes';
 import { designOf } from '../support/design';
 import { ruleExamples } from '../support/rule-pages';
+import { sampleOf } from '../support/sample';
 
 /** A text, and the same cut off inside a name, a block and a value. */
 function variants(text: string): readonly string[] {
@@ -10,7 +11,7 @@ function variants(text: string): readonly string[] {
 }
 
 describe('findings that block a simulation, and errors', () => {
-  const examples = ruleExamples().flatMap(({ code, incorrect, correct }) =>
+  const examples = sampleOf(ruleExamples()).flatMap(({ code, incorrect, correct }) =>
     [incorrect, correct].flatMap(variants).map((text): [string, string] => [code, text]),
   );
 

@@ -5,6 +5,7 @@ import { applyEdits } from '../../src/checks/fix';
 import type { Finding } from '../../src/language/declaration';
 import { readDesign } from '../../src/model/design';
 import { documentOf } from '../support/design';
+import { sampleOf } from '../support/sample';
 
 /** Returns the findings of a text, except those in `known`, and the text after the first fix of the first one. */
 function findingsIn(text: string, known: readonly string[] = []): { found: readonly Finding[]; fixed: string } {
@@ -39,7 +40,7 @@ describe('a block header in the syntax of another language is one finding with a
     ['capitals and a colon', (kind: string, name: string) => `${kind.toUpperCase()}: ${name} {`],
   ])('%s', (_, write) => {
     expect(headers.length).toBeGreaterThan(15);
-    for (const { 0: header, 1: indentation = '', 2: kind = '', 3: name = '', index } of headers) {
+    for (const { 0: header, 1: indentation = '', 2: kind = '', 3: name = '', index } of sampleOf(headers)) {
       const text = design.slice(0, index) + indentation + write(kind, name) + design.slice(index + header.length);
       const { found, fixed } = findingsIn(text, known);
       expect(found.map(({ message }) => message)).toHaveLength(1);

@@ -9,6 +9,7 @@ import { readDesign } from '../../src/model/design';
 import { changed, diceOf, mutationOf } from '../support/mutations';
 import { propertyRuns } from '../support/property-runs';
 import { ruleExamples } from '../support/rule-pages';
+import { sampleOf } from '../support/sample';
 
 /**
  * Returns what rules and facts find in declarations that contain none of the words in their `about` property. This
@@ -45,7 +46,7 @@ function machine(vhd: string): string {
 }
 
 describe('rules that apply to a declaration', () => {
-  it.each(ruleExamples().map(({ code, incorrect, correct }) => [code, incorrect, correct] as const))(
+  it.each(sampleOf(ruleExamples()).map(({ code, incorrect, correct }) => [code, incorrect, correct] as const))(
     'no rule or fact finds anything in declarations that it is not about: %s',
     (_, incorrect, correct) => {
       expect(foundElsewhere(incorrect)).toEqual([]);

@@ -167,9 +167,12 @@ const calls: readonly (readonly [readonly string[], number, RegExp, RegExp?])[] 
 ];
 
 describe('status, standard output and standard error', () => {
-  it.each(calls.map(([args, exit, stdout, stderr = /^$/]) => [args, exit, stdout, stderr] as const))(
-    '%j',
-    async (args, exit, stdout, stderr) => {
+  // The folder has another name in each run, and a second try recognizes a test by its name.
+  const nameOf = (args: readonly string[]): string => args.join(' ').replaceAll(folder + path.sep, '');
+
+  it.each(calls.map(([args, exit, stdout, stderr = /^$/]) => [nameOf(args), args, exit, stdout, stderr] as const))(
+    '%s',
+    async (_, args, exit, stdout, stderr) => {
       const outcome = await run(args);
       expect(outcome.stdout).toMatch(stdout);
       expect(outcome.stderr).toMatch(stderr);

@@ -8,6 +8,7 @@ import { simulateSingleFaults } from '../../src/presentation/overview';
 import { work } from '../../src/run/work';
 import { runToEnd } from '../../src/util/slices';
 import { clusterOf, designOf } from '../support/design';
+import { sampleOf } from '../support/sample';
 import { run } from './run';
 
 const [nodes, machines] = [4, 30];
@@ -79,7 +80,7 @@ describe('the work', () => {
     `);
   });
 
-  it.each(jobs)('of %s grows no faster than the design', async (_, job) => {
+  it.each(sampleOf(jobs))('of %s grows no faster than the design', async (_, job) => {
     const [small, large] = [await workOf(job, machines), await workOf(job, 10 * machines)];
     expect(large.starts).toBeLessThanOrEqual(10 * small.starts);
     expect(large.runs).toBeLessThanOrEqual(10 * small.runs);

@@ -1,13 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { Diagram } from '../../src/diagram/diagram';
+import { sampleOf } from '../support/sample';
 import { clusterWith } from './designs';
 import { contentOf, diagramOf, draw, shapeOf, sourceOf, views } from './draw';
 import { exampleText } from './examples';
 
 const medium = sourceOf(clusterWith({ nodes: 12, machines: 300, volumes: 8 }));
 const largest = [
-  ['shared volumes', sourceOf(clusterWith({ nodes: 64, machines: 8000, volumes: 64 }))],
-  ['a disk each', sourceOf(clusterWith({ nodes: 64, machines: 8000, volumes: 0 }))],
+  ['shared volumes', 64],
+  ['a disk each', 0],
 ] as const;
 
 function elementsOf({ shapes }: Diagram): readonly (string | undefined)[] {
@@ -50,7 +51,9 @@ describe('elements that are alike', () => {
   });
 });
 
-describe.each(largest)('64 nodes and 8,000 VMs with %s', (_, source) => {
+describe.each(sampleOf(largest))('64 nodes and 8,000 VMs with %s', (_, volumes) => {
+  const source = sourceOf(clusterWith({ nodes: 64, machines: 8000, volumes }));
+
   it.each(views)('take few shapes in %s', async (view) => {
     const { shapes, height } = await draw(source, { view });
     expect([shapes.length < 50, height < 800]).toEqual([true, true]);

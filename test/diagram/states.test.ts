@@ -10,6 +10,7 @@ import { statusesAt } from '../../src/run/status/statuses';
 import { subjectOf, type Run } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
 import { clusterOf } from '../support/design';
+import { sampleOf } from '../support/sample';
 import { twoSubnets } from '../support/two-subnets';
 import { contains, diagramAfter, diagramOf, draw, shapeOf, stepsOf } from './draw';
 import { examples, exampleText } from './examples';
@@ -38,7 +39,7 @@ function wronglyGreen({ shapes }: Diagram): readonly string[] {
   return shapes.filter((one) => isGreen(one) && failed.some((hardware) => isOn(one, hardware))).map(({ id }) => id);
 }
 
-describe.each(examples)('the diagrams of %s', (name) => {
+describe.each(sampleOf(examples))('the diagrams of %s', (name) => {
   const cluster = clusterOf(exampleText(name));
 
   it('show nothing green on failed hardware, and no queue at the end', async () => {

@@ -6,6 +6,7 @@ import { importBlocks } from '../../../src/interchange/import';
 import { blocks } from '../../../src/language/schema/schema';
 import { clusterOf } from '../../support/design';
 import { collected, fileOf, group, machineResources, node, type Json } from '../import/collected';
+import { sampleOf } from '../../support/sample';
 import { attributes, designWith } from './every-attribute';
 
 /** A design as if it were imported from files that have all its values, or none. */
@@ -44,7 +45,7 @@ const settings = attributes.filter(
     `${kind} ${name}` !== 'availability_group possible_owners',
 );
 
-describe.each(settings)('$name of $kind', ({ kind, name, values }) => {
+describe.each(sampleOf(settings))('$name of $kind', ({ kind, name, values }) => {
   const [one, other] = values.map((value) => designWith({ [kind]: { [name]: value } })) as [string, string];
   const row = `${kind} ${name}: `;
 

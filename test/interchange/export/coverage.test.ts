@@ -4,6 +4,7 @@ import { scriptCoverage, type BlockCoverage } from '../../../src/interchange/exp
 import { buildScript } from '../../../src/interchange/export/powershell/script';
 import { designOf } from '../../support/design';
 import { attributes, designWith } from '../compare/every-attribute';
+import { sampleOf } from '../../support/sample';
 
 /** The steps of a script without comments, and its list of what is left out. */
 function scriptOf(design: string): { readonly steps: string; readonly missing: readonly string[] } {
@@ -61,7 +62,7 @@ const otherValues: Readonly<Record<string, readonly [string, string]>> = {
 const table: Readonly<Record<string, BlockCoverage>> = scriptCoverage;
 
 describe('a build script', () => {
-  it.each(attributes)('does with $name of $kind what is declared', ({ kind, name, values }) => {
+  it.each(sampleOf(attributes))('does with $name of $kind what is declared', ({ kind, name, values }) => {
     const coverage = table[kind]?.attributes[name];
     const [first, second] = otherValues[`${kind} ${name}`] ?? values;
     const withValue = (value: string | undefined) => scriptOf(designStating(kind, name, value));

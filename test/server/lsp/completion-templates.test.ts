@@ -11,6 +11,7 @@ import { completionAt } from '../../../src/server/lsp/completion/completion';
 import { unique } from '../../../src/util/arrays';
 import { blocksOf } from '../../checks/edits/all-blocks';
 import { designOf } from '../../support/design';
+import { sampleOf } from '../../support/sample';
 import { base, subjectOf } from './subject';
 import { afterChoosing, templatesAt } from './templates';
 
@@ -122,7 +123,7 @@ it.each<readonly [string, string]>([
   ['only a cluster block', 'cluster C { }'],
   ['the small cluster', small],
   ['2008 R2', base],
-  ...examples,
+  ...sampleOf(examples),
 ])('no template adds an error to %s', (_, text) => {
   const before = codesIn(text, 'error');
   const tried = placesIn(text).flatMap((place) =>

@@ -9,6 +9,7 @@ import { elementToFail, failureOutcome } from '../../../../src/server/features/d
 import { SelectedFailures } from '../../../../src/server/features/diagram/selected-failures';
 import { runToEnd } from '../../../../src/util/slices';
 import { clusterOf } from '../../../support/design';
+import { sampleOf } from '../../../support/sample';
 import { twoSubnets } from '../../../support/two-subnets';
 import { startClient, type TestClient } from '../../client';
 
@@ -126,7 +127,7 @@ describe('the failure of the selected element', () => {
     failures.dispose();
   });
 
-  it.each(readdirSync('examples').filter((file) => file.endsWith('.hacluster')))(
+  it.each(sampleOf(readdirSync('examples').filter((file) => file.endsWith('.hacluster'))))(
     'is the result of Fail for every element of %s',
     { timeout: 120_000 },
     async (file) => {

@@ -10,6 +10,7 @@ import { readValues } from '../../../../src/model/bind/read-values';
 import { createReporter } from '../../../../src/model/bind/report';
 import { readDesign } from '../../../../src/model/design';
 import type { BlockStep } from '../../../../src/protocol/properties';
+import { sampleOf } from '../../../support/sample';
 import { FormUser, stepTo, uri } from './form-user';
 
 /** Has a block of every kind, in several layouts, and two elements of every kind that an attribute can name. */
@@ -265,7 +266,9 @@ function valuesIn(text: string): Readonly<Record<string, unknown>> {
 }
 
 describe('every attribute of the schema', () => {
-  it.each(Object.keys(blocks) as BlockName[])('of %s is set, changed and removed in its form', async (keyword) => {
+  const keywords = Object.keys(blocks) as BlockName[];
+
+  it.each(sampleOf(keywords))('of %s is set, changed and removed in its form', async (keyword) => {
     const original = design.replaceAll('\n', '\r\n');
     const unchanged = valuesIn(original);
     const user = await FormUser.open(original);

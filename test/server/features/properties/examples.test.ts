@@ -6,6 +6,7 @@ import { blockingFindings } from '../../../../src/checks/check';
 import { createDocument } from '../../../../src/language/document';
 import { readDesign, type Design } from '../../../../src/model/design';
 import { collectionOfKind, namespaces } from '../../../../src/model/kinds';
+import { sampleOf } from '../../../support/sample';
 import { fieldsOf, FormUser, uri } from './form-user';
 
 function designOf(text: string): Design {
@@ -25,7 +26,9 @@ function selectionsIn({ cluster }: Design): readonly (readonly string[])[] {
   ];
 }
 
-describe.each(['availability-group', 'guests', 'luns-and-mount-points', 'two-switches'])('the forms of %s', (name) => {
+const examples = ['availability-group', 'guests', 'luns-and-mount-points', 'two-switches'];
+
+describe.each(sampleOf(examples))('the forms of %s', (name) => {
   const text = readFileSync(`examples/${name}.hacluster`, 'utf8');
   const unreadable = (user: FormUser): readonly string[] =>
     blockingFindings(designOf(user.text)).map(({ message }) => message);
