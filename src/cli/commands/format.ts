@@ -5,7 +5,7 @@ import { format as formatDocument } from '../../language/format/format';
 import { answer, withSummary, type Printout } from '../../presentation/printout';
 import { countOf } from '../../util/text';
 import { printedOutcome, formatJson, UsageError, type CommandOutcome, type FormatCall } from '../call';
-import { expandFolder } from '../io/design-folders';
+import { expandFolders } from '../io/design-folders';
 import {
   binaryErrors,
   encodeSources,
@@ -60,7 +60,7 @@ function print(all: readonly Formatted[], { format: formatCommand, mode }: Forma
 /** `hacluster format`: prints designs in the standard layout, lists those that differ from it, or writes them. */
 export function formatCommand(call: FormatCall, stdin: Uint8Array): CommandOutcome {
   const { mode, output } = call;
-  const files = mode === 'print' ? call.files : call.files.flatMap(expandFolder);
+  const files = mode === 'print' ? call.files : expandFolders(call.files);
   if (output !== undefined && files.length > 1)
     throw new UsageError('-o writes one design. To format several files, use --write.');
   if (mode === 'write') refuseStandardInput(files, 'format --write');

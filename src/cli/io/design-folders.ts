@@ -4,6 +4,7 @@ import { readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { describeSystemError } from '../../io/text-files';
 import { hasCluster } from '../../model/includes';
+import { unique } from '../../util/arrays';
 import { UsageError } from '../call';
 import { gatherSources, readSource, standardInput, type SourceFile } from './read';
 
@@ -29,7 +30,7 @@ function filesIn(folder: string): readonly string[] {
 }
 
 /** Returns the name itself or, for a folder, the `.hacluster` files in it. Throws `UsageError` if it has none. */
-export function expandFolder(name: string): readonly string[] {
+function expandFolder(name: string): readonly string[] {
   if (!isFolder(name)) return [name];
   let files: readonly string[];
   try {
@@ -39,6 +40,11 @@ export function expandFolder(name: string): readonly string[] {
   }
   if (files.length > 0) return files;
   throw new UsageError(`there is no .hacluster file in ${path.resolve(name)}. Name a design or its folder.`);
+}
+
+/** Returns the named files and those in the named folders, each once. Throws `UsageError`. */
+export function expandFolders(names: readonly string[]): readonly string[] {
+  return unique(names.flatMap(expandFolder), (file) => path.resolve(file));
 }
 
 /** The same for all names of a file, also if an `include` writes it in another case on Windows. */
@@ -52,7 +58,7 @@ function identityOf(name: string): string {
  * with that design. Of files that include each other, the one with the `cluster` stays. Throws `UsageError`.
  */
 export function readDesigns(names: readonly string[], stdin: Uint8Array): readonly SourceFile[] {
-  const sources = names.flatMap(expandFolder).map((file) => readSource(file, stdin));
+  const sources = expandFolders(names).map((file) => readSource(file, stdin));
   if (!names.some(isFolder)) return sources;
   const designs = sources.map((source) => {
     const { sources: own, documents } = gatherSources(source);
@@ -64,10 +70,11 @@ export function readDesigns(names: readonly string[], stdin: Uint8Array): readon
     };
   });
   const byRank = designs.toSorted((a, b) => b.files.size - a.files.size || Number(b.hasCluster) - Number(a.hasCluster));
+  const named = new Set(names.map((name) => path.resolve(name)));
   const covered = new Set<string>();
   const mainFiles = new Set<SourceFile>();
   for (const { source, identity, files } of byRank) {
-    if (covered.has(identity) && !names.includes(source.name)) continue;
+    if (covered.has(identity) && !named.has(path.resolve(source.name))) continue;
     mainFiles.add(source);
     for (const file of files) covered.add(file);
   }

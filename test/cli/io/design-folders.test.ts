@@ -45,6 +45,13 @@ describe('a folder', () => {
     expect(await filesOf(folder, command)).toEqual(files);
   });
 
+  it.each([[['check']], [['test']], [['format', '--check']]])('has each file once for %j', async (command) => {
+    const again = [folder, '.', 'main.hacluster'].join(path.sep);
+    expect((await filesOf(folder, [...command, again])).toSorted()).toEqual(
+      (await filesOf(folder, command)).toSorted(),
+    );
+  });
+
   it('keeps the design among files that include each other', async () => {
     const cycle = folderWith('cycle', {
       'a.hacluster': 'include "b.hacluster"',
