@@ -10,6 +10,8 @@ import { adviceForWord, normalizeWord, type Rewrite } from '../../model/bind/usu
 import type { Cluster } from '../../model/cluster';
 import { writeTerm } from '../edits/dependency';
 import { endWithComments } from '../edits/groups';
+import { volumeFinder } from '../edits/move-to-volume';
+import { fileFormat } from '../edits/new-machines';
 import {
   attributeIn,
   containsComment,
@@ -23,6 +25,7 @@ import {
   removeStatement,
   type BlockAt,
 } from '../edits/text';
+import { folderNameOf } from '../edits/unused-values';
 import { asComment } from './comment';
 import { drivesToPool } from './drives';
 import type { Nesting } from './misplaced';
@@ -121,6 +124,17 @@ function asDisks(unknown: Unknown): readonly Fix[] {
   return asResources(unknown, 'Write a physical_disk for each disk', resources);
 }
 
+/** Gives a virtual machine without files a disk on the volume that it names. Not preferred, because the path is made up. */
+function asVhd({ cluster, nesting: [own], attribute }: Unknown): readonly Fix[] {
+  const machine = cluster.virtualMachines.get(own.block.label?.text.toLowerCase());
+  const root = volumeFinder(cluster)(textsOf(attribute.value).join());
+  if (!machine || machine.vhds.length > 0 || 'refused' in root) return [];
+  if (containsComment(own.declaration, attribute.span)) return [];
+  const path = `${root.path}\\${folderNameOf(machine.name)}\\disk1.${fileFormat(cluster)}`;
+  const edits = [replaceBy(own, attribute, [`vhd ${writeString(path)}`])];
+  return [{ title: `Write a vhd on ${root.name}`, preferred: false, edits }];
+}
+
 /** Not preferred, because the list does not say which replicas are synchronous. */
 function asReplicas({ nesting: [own], attribute }: Unknown): readonly Fix[] {
   const replicas = textsOf(attribute.value).map((name) => `replica ${writeName(name)} { mode = synchronous }`);
@@ -210,6 +224,7 @@ const rewrites: Readonly<Record<Rewrite, (unknown: Unknown) => readonly Fix[]>> 
   addresses: asAddresses,
   'network name': asNetworkName,
   disks: asDisks,
+  vhd: asVhd,
   replicas: asReplicas,
   owner: asOwner,
   cores: asCores,

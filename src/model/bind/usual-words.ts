@@ -19,6 +19,7 @@ export type Rewrite =
   | 'addresses'
   | 'network name'
   | 'disks'
+  | 'vhd'
   | 'replicas'
   | 'owner'
   | 'cores'
@@ -311,8 +312,9 @@ export const writtenOtherwise: readonly Row[] = [
   },
   {
     parents: ['virtual_machine'],
-    words: 'disks vhds storage csv datastore disksize newvhdsizebytes',
+    words: 'disks vhds storage csv datastore volume volumes lun disksize newvhdsizebytes',
     advice: 'Write vhd "PATH" { size = … } for each disk. The path says which volume it is on.',
+    rewrite: 'vhd',
   },
   { parents: ['virtual_machine'], words: 'gpu gpus dda', advice: 'List it in assigned_devices = […].' },
   {

@@ -299,6 +299,7 @@ describe('a mistake', () => {
     ['Write quorum { witness', { more: `witness { path = ${share} }` }],
     ['expect no outage of NAME', { more: 'scenario T { at 0s fail node HV1; expect SQL is not down }' }],
     ['Write vhd "PATH"', { more: alone('disk = CSV1') }],
+    ['The path says which volume', { more: alone('volume = CSV1') }],
     ['DC is not clustered', { more: `${alone('')}\naffinity_rule R { kind = same_node  groups = [SQL, DC] }` }],
     ['with witness =', { cluster: 'cluster Office { quorum { type = fileshare } }' }],
     ['only a placeholder', { cluster: parts.cluster.replace(share, String.raw`"\\server\share"`) }],
@@ -324,6 +325,11 @@ describe('a mistake', () => {
       'Declare node HV3 like HV2',
       { role: parts.role.replace('HV2', 'HV3') },
       `${parts.nodes}\nnode HV3 { memory = 128GB }\n`,
+    ],
+    [
+      'Write a vhd on CSV1',
+      { more: 'group DC { virtual_machine DC { memory = 4GB  volume = CSV1 } }' },
+      String.raw`memory = 4GB  vhd "C:\ClusterStorage\Volume1\DC\disk1.vhdx" }`,
     ],
     ['Put it on storage SAN', { more: 'disk D {\n  size = 1GB\n}' }, 'disk D {\n  storage = SAN\n  size = 1GB\n}'],
     [
