@@ -11,6 +11,9 @@ export const sumName = new RegExp(`^${sumWords}\\b(?!-\\d)[^a-z]*$`, 'i');
 /** The name has such a word, as `Production Total` does. */
 export const subtotalName = new RegExp(`(?:^|[\\s(:])${sumWords}(?:$|[\\s):])`, 'i');
 
+/** What Excel shows in place of a value, in several languages: `#N/A`, `#NV`, `#REF!`, `#NAME?`, `#¡VALOR!` or `####`. */
+export const errorValue = /^#(?:n\/[ad]|nv|[¡¿]?[\p{L}\d/]+[!?]|#+)$/iu;
+
 /** Texts that Excel would turn into a formula, a number, a date or a truth value, after any apostrophes. */
 const convertedByExcel =
   /^'*\s*(?:[=+\-@]|(?:\d[\d\s.,:/%e+-]*|true|false|(?:\d+[ -]?)?(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[ -]?\d*)$)/i;

@@ -5,11 +5,12 @@ import { volumeChoices, volumeFinder } from '../../checks/edits/move-to-volume';
 import { spreadOverPlaces } from '../../checks/edits/new-machines';
 import { bytesIn, textsIn } from '../../checks/edits/templates';
 import { nodeKey } from '../../interchange/import/cluster/records';
+import { keyOf } from '../../interchange/import/inventory/targets';
 import type { Design } from '../../model/design';
 import type { ListedMachine } from '../../protocol/update';
 import { stateIn, usualSizes } from '../machine-table/changes';
 import { applicationsIn } from './applications';
-import { bytesOfCell, difference, formatSize, formatSizes, keyOf, statedIn, type Difference } from './difference';
+import { bytesOfCell, difference, formatSize, formatSizes, statedIn, type Difference } from './difference';
 
 /** Returns the bytes by which the changes that are selected at first enlarge each file. */
 function fileGrowthOf(design: Design, changed: readonly Difference[]): ReadonlyMap<string, number> {

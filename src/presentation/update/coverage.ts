@@ -1,9 +1,10 @@
 /** Finds out which figures a list has at all, and so what "the same" covers. */
 
 import type { Design } from '../../model/design';
-import type { MachineList } from '../../protocol/update';
+import type { ListedMachine, MachineList } from '../../protocol/update';
 import { statedIn } from './difference';
-import type { Figure } from './matching';
+
+export type Figure = NonNullable<ListedMachine['unreadable']>[number] | 'tier';
 
 export interface Coverage {
   readonly compared: readonly Figure[];
@@ -13,16 +14,19 @@ export interface Coverage {
   readonly unread: readonly Figure[];
 }
 
-const figures: readonly Figure[] = ['state', 'memory', 'processors', 'storage', 'tier'];
+export const figures: readonly Figure[] = ['state', 'memory', 'processors', 'storage', 'tier'];
+
+/** Returns the figures for which a row has a value or an estimate, or something that cannot be read. */
+export function figuresIn({ texts, unreadable = [], estimates = {} }: ListedMachine): readonly string[] {
+  return [
+    ...Object.keys(statedIn(texts)),
+    ...Object.entries(estimates).flatMap(([figure, estimate]) => (estimate ? figure : [])),
+    ...unreadable,
+  ];
+}
 
 export function coverageOf({ cluster }: Design, { machines, unreadColumns = [] }: MachineList): Coverage {
-  const stated = new Set(
-    machines.flatMap(({ texts, unreadable = [], estimates = {} }) => [
-      ...Object.keys(statedIn(texts)),
-      ...Object.entries(estimates).flatMap(([figure, estimate]) => (estimate ? figure : [])),
-      ...unreadable,
-    ]),
-  );
+  const stated = new Set(machines.flatMap(figuresIn));
   const lacking = figures.filter(
     (figure) => !stated.has(figure) && (figure !== 'tier' || cluster.tiers.all.length > 0),
   );

@@ -1,7 +1,7 @@
 /** One difference between a list and a design, with what applies it. */
 
 import { bytesIn } from '../../checks/edits/templates';
-import { nameIn } from '../../interchange/import/inventory/targets';
+import { keyOf, nameIn } from '../../interchange/import/inventory/targets';
 import { sizeUnits } from '../../language/schema/units';
 import type { Design } from '../../model/design';
 import type { VirtualMachine } from '../../model/elements';
@@ -34,8 +34,6 @@ export interface Difference extends UpdateChange {
 }
 
 export type Details = Partial<Difference>;
-
-export const keyOf = (name: string): string => name.trim().toLowerCase();
 
 /**
  * Only changes that are known to be safe are selected at first: new and started virtual machines, larger sizes, stricter tiers and joining

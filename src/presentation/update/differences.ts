@@ -1,6 +1,7 @@
 /** Compares a list of virtual machines with a design. Only what the list states is compared. */
 
 import { machineId } from '../../diagram/ids';
+import { keyOf } from '../../interchange/import/inventory/targets';
 import type { Design } from '../../model/design';
 import type { VirtualMachine } from '../../model/elements';
 import { shouldRun } from '../../model/owners';
@@ -18,7 +19,6 @@ import {
   difference,
   formatSize,
   formatSizes,
-  keyOf,
   resized,
   statedIn,
   type Details,

@@ -6,6 +6,7 @@ import { fileFormat, PlaceChoice, spreadOverPlaces } from '../../checks/edits/ne
 import { removeAssumption, type FormEdit } from '../../checks/edits/properties/attributes';
 import { removeKeepingComments, type BlockAt } from '../../checks/edits/text';
 import { folderNameOf, noDriveLetter, UnusedValues } from '../../checks/edits/unused-values';
+import { keyOf } from '../../interchange/import/inventory/targets';
 import type { Edit } from '../../language/declaration';
 import { sizeUnits, writeSize } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
@@ -15,7 +16,7 @@ import type { ListedMachine } from '../../protocol/update';
 import { groupBy, sumBy } from '../../util/arrays';
 import { templateContext } from '../machine-table/changes';
 import { roundedMb } from '../machine-table/columns';
-import { bytesOfCell, formatSize, keyOf, resized, type Details, type Difference } from './difference';
+import { bytesOfCell, formatSize, resized, type Details, type Difference } from './difference';
 
 /** `bytes` is undefined if the size is not known. `number` is the one in the name that an import makes up. */
 interface Disk {

@@ -2,24 +2,25 @@
 
 import { UniqueNames } from '../../interchange/import/draft';
 import type { DesignedNames } from '../../interchange/import/inventory/named-columns';
+import { keyOf } from '../../interchange/import/inventory/targets';
 import type { Design } from '../../model/design';
 import type { VirtualMachine } from '../../model/elements';
 import { runningMemory } from '../../model/memory';
 import { tierOf } from '../../model/tiers';
 import type { ListedMachine, MachineList } from '../../protocol/update';
 import { groupBy, present } from '../../util/arrays';
+import { errorValue } from '../../util/spreadsheet';
 import { roundedMb } from '../machine-table/columns';
 import { applicationsNaming } from './applications';
-import { bytesOfCell, keyOf } from './difference';
+import { coverageOf, figures, figuresIn, type Figure } from './coverage';
+import { bytesOfCell } from './difference';
 import { storageOf } from './disks';
-
-export type Figure = NonNullable<ListedMachine['unreadable']>[number] | 'tier';
 
 /** Why a virtual machine, or one of its figures, is not compared. */
 export interface Gap {
   readonly name: string;
   readonly reason:
-    `unreadable ${Figure}` | `estimated ${'memory' | 'storage'}` | 'left out' | 'numbered' | 'other tier';
+    `${'unreadable' | 'no'} ${Figure}` | `estimated ${'memory' | 'storage'}` | 'left out' | 'numbered' | 'other tier';
   /** The column that has the other tier. */
   readonly column?: string;
 }
@@ -61,10 +62,24 @@ function isComparable(design: Design, machine: VirtualMachine, row: ListedMachin
   return row.estimates?.[key] === undefined || listed >= designed;
 }
 
-/** A question mark, or an error of a spreadsheet such as `#N/A` or `#REF!`. */
-const unknownValue = /^(?:\?+|#(?:n\/a|nv|.*[!?#]))$/i;
+const isUnknownValue = (text = ''): boolean => /^\?+$/.test(text.trim()) || errorValue.test(text.trim());
 
-export function matchRows(design: Design, { machines, leftOut, unusable = [], otherTiers = [] }: MachineList): Matches {
+/** Returns the figures that a virtual machine has in the design, and of which its row says nothing. */
+function emptyFigures({ cluster }: Design, machine: VirtualMachine, row: ListedMachine): readonly Figure[] {
+  const isDesigned: Readonly<Record<Figure, boolean>> = {
+    state: true,
+    memory: true,
+    processors: true,
+    storage: machine.vhds.length + machine.passthroughDisks.length > 0,
+    tier: tierOf(cluster, machine) !== undefined,
+  };
+  const given = figuresIn(row);
+  return figures.filter((figure) => isDesigned[figure] && !given.includes(figure));
+}
+
+export function matchRows(design: Design, list: MachineList): Matches {
+  const { machines, leftOut, unusable = [], otherTiers = [] } = list;
+  const { compared } = coverageOf(design, list);
   const { virtualMachines } = design.cluster;
   const allRows = [...machines, ...unusable.map((name) => ({ name }))];
   const repeatedNames = new Set([...repeatedKeys(allRows), ...repeatedKeys(virtualMachines.all)]);
@@ -84,8 +99,11 @@ export function matchRows(design: Design, { machines, leftOut, unusable = [], ot
     const skipped = (['memory', 'storage'] as const).filter(
       (key) => machine && !isComparable(design, machine, row, key),
     );
-    const unknown = (['tier'] as const).filter((key) => unknownValue.test(row.texts[key]?.trim() ?? ''));
+    const unknown = (['tier'] as const).filter((key) => isUnknownValue(row.texts[key]));
     for (const figure of [...unreadable, ...unknown]) gaps.push({ name, reason: `unreadable ${figure}` });
+    for (const figure of machine ? emptyFigures(design, machine, row) : [])
+      if (compared.includes(figure) && !unknown.some((key) => key === figure))
+        gaps.push({ name, reason: `no ${figure}` });
     for (const { column } of otherTiersOf.get(keyOf(name)) ?? []) gaps.push({ name, reason: 'other tier', column });
     for (const key of skipped) if (row.estimates?.[key]) gaps.push({ name, reason: `estimated ${key}` });
     rows.push({

@@ -1,6 +1,7 @@
 /** Words the differences between a list of virtual machines and a design, for the page and for a terminal. */
 
 import { spreadOverPlaces } from '../../checks/edits/new-machines';
+import { keyOf } from '../../interchange/import/inventory/targets';
 import type { Design } from '../../model/design';
 import type { MachineList, UpdateChange, UpdatePreview } from '../../protocol/update';
 import { distinct, groupBy, unique } from '../../util/arrays';
@@ -9,7 +10,7 @@ import { machineColumnsOf } from '../machine-table/columns';
 import { answer, section, table, type Printout } from '../printout';
 import { applyDifferences, newTiersOf } from './apply';
 import { coverageOf, type Coverage } from './coverage';
-import { keyOf, type Difference } from './difference';
+import type { Difference } from './difference';
 import { matchRows, type Gap } from './matching';
 
 /** Names the storage that the update adds if the design has no volume for new disks. */
@@ -58,6 +59,11 @@ const gapSentences: Readonly<Record<Gap['reason'], (names: string, columns: stri
   'unreadable storage': (names) => `The size of a disk of ${names} is missing or cannot be read.`,
   'unreadable state': (names) => `The state of ${names} is missing or not a known word, and counts as running.`,
   'unreadable tier': (names) => `The tier of ${names} cannot be read.`,
+  'no state': (names) => `The inventory has no state for ${names}.`,
+  'no memory': (names) => `The inventory has no memory for ${names}.`,
+  'no processors': (names) => `The inventory has no processors for ${names}.`,
+  'no storage': (names) => `The inventory has no storage for ${names}.`,
+  'no tier': (names) => `The inventory has no tier for ${names}.`,
   'other tier': (names, columns) =>
     `The tier of ${names} is different in ${columns}, which is not read. Choose the column for the tiers.`,
   'estimated memory': (names) => `The inventory only has the memory in use of ${names}.`,
@@ -157,6 +163,20 @@ function describeOwnerless({ cluster }: Design, differences: readonly Difference
   ];
 }
 
+/** A design does not say when its growth begins, so only the user knows whether an update uses up a part of it. */
+function describeGrowth({ cluster }: Design, differences: readonly Difference[]): readonly string[] {
+  const growth = cluster.settings?.values.growth ?? 0;
+  const addsLoad = differences.some(
+    ({ isPreselected, disk, texts = {} }) =>
+      isPreselected &&
+      (disk !== undefined || ['memory', 'memory_demand', 'processors', 'storage'].some((key) => key in texts)),
+  );
+  if (growth === 0 || !addsLoad) return [];
+  return [
+    `The design plans ${formatNumber(growth)}% growth on top of the new sizes. If these changes are part of that growth, lower it.`,
+  ];
+}
+
 /** `title` names the list. */
 export function presentUpdate(
   design: Design,
@@ -199,6 +219,7 @@ export function presentUpdate(
       ...describeMadeUp(design, differences),
       ...describeNewStorage(design, differences),
       ...describeOwnerless(design, differences),
+      ...describeGrowth(design, differences),
       ...remarks(true),
     ],
     assumptions: [

@@ -67,6 +67,11 @@ describe('tiers and applications in an import', () => {
     expect([cluster.tiers.all.length, cluster.applications.all.length]).toEqual([tiers, applications]);
   });
 
+  it.each(['#N/A', '#REF!', '#NV', '#¡VALOR!', '#DIV/0!'])('are not named after the error %s', (error) => {
+    const text = `Name;RAM (GB);Tier;App;Host\nV;4;Gold;Shop;H1\nW;4;${error};${error};${error}`;
+    expect(imported({ preselects: true }, text)).not.toContain(error);
+  });
+
   it('need a column that exists', () => {
     expect(() => imported({ tier: 'SLA' })).toThrow('"SLA". The columns are Name, State, RAM (GB), Tier and Used for.');
   });

@@ -2,7 +2,7 @@ import { strToU8, zipSync } from 'fflate';
 import type { ImportOptions } from '../../../src/interchange/import';
 import { fileOf, imported } from './collected';
 
-export type Cell = string | number | null;
+export type Cell = string | number | null | { readonly error: string };
 export type Rows = readonly (readonly Cell[])[];
 
 const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
@@ -12,6 +12,7 @@ export function workbook(sheets: Readonly<Record<string, Rows>>, openRow = '<row
   const names = Object.keys(sheets);
   const cell = (value: Cell): string => {
     if (value === null) return '<c/>';
+    if (typeof value === 'object') return `<c t="e"><v>${value.error}</v></c>`;
     return typeof value === 'number'
       ? `<c><v>${value}</v></c>`
       : `<c t="inlineStr"><is><t>${escaped(value)}</t></is></c>`;

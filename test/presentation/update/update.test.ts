@@ -2,10 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { applyDifferences, verdictAfterUpdate } from '../../../src/presentation/update/apply';
 import { presentUpdate } from '../../../src/presentation/update/preview';
 import { runToEnd } from '../../../src/util/slices';
-import { collected, group } from '../../interchange/import/collected';
+import { collected, fileOf, group } from '../../interchange/import/collected';
+import { workbook, type Rows } from '../../interchange/import/workbooks';
 import { hardware, TableUser } from '../../server/features/machine-table/table-user';
 import { designOf } from '../../support/design';
-import { differencesOf, listIn, updated } from '../../support/update';
+import { differencesOf, listIn, listInFiles, updated } from '../../support/update';
 
 const text = String.raw`${hardware.replace('lun = 1', 'size = 1TB').replace('lun = 2', 'size = 4TB')}tier Gold { rto = 1h }
 tier Top { rto = 5m }
@@ -116,8 +117,13 @@ describe('the differences between an inventory and a design', () => {
     ['WEB1,8,9999,60', 'leaves out WEB1'],
     ['WEB1,8,1,60,#N/A', 'tier of WEB1'],
     ['WEB1,8,1,60,#REF!', 'tier of WEB1'],
+    ['WEB1,8,,60', 'no processors for WEB1'],
+    ['WEB1,8,0,60', 'no processors for WEB1'],
+    ['WEB1,8,1,', 'no storage for WEB1'],
+    ['WEB1,8,1,0', 'no storage for WEB1'],
+    ['WEB1,8,1,-', 'no storage for WEB1'],
   ])('counts and names %j, and does not call it the same', (row, gap) => {
-    const list = listIn(`${titles}\nDB,64\nMAIL,8,1,60\nWEB2,8,1,60\n${row}`);
+    const list = listIn(`${titles}\nDB,64,1,2100,Gold\nMAIL,8,1,60\nWEB2,8,1,60\n${row}`);
     expect(presentUpdate(design, list, differencesOf(design, list), '')).toMatchObject({
       headline: '1 VM is not fully compared',
       same: 3,
@@ -126,7 +132,33 @@ describe('the differences between an inventory and a design', () => {
     });
   });
 
+  it.each<[Rows[number], string]>([
+    [[{ error: '#REF!' }, 60, null, null], 'processors of WEB1'],
+    [[1, 60, { error: '#N/A' }, null], 'size of a disk of WEB1'],
+    [[1, 60, null, { error: '#NAME?' }], 'tier of WEB1'],
+  ])('does not call a row of a workbook with %j the same', (cells, gap) => {
+    const VMs = [
+      ['Name', 'RAM (GB)', 'vCPU', 'Disk 1 (GB)', 'Disk 2 (GB)', 'Tier'],
+      ['WEB1', 8, ...cells],
+    ];
+    const list = listInFiles([fileOf('vms.xlsx', workbook({ VMs }))]);
+    expect(presentUpdate(design, list, [], '')).toMatchObject({ same: 0, gaps: [expect.stringContaining(gap)] });
+  });
+
   it.each([
+    [20, 'WEB1,16', true],
+    [20, 'WEB1,8\nNEW,8', true],
+    [20, 'WEB1,4', false],
+    [0, 'WEB1,16', false],
+  ])('with a growth of %i and %j, says that the growth applies again: %s', (growth, rows, expected) => {
+    const growing = designOf(text.replace(/cluster \S+ \{/, `$& growth = ${growth} `));
+    const list = listIn(`${titles}\n${rows}`);
+    const { notes } = presentUpdate(growing, list, differencesOf(growing, list), '');
+    expect(notes.join().includes('20% growth on top of the new sizes')).toBe(expected);
+  });
+
+  it.each([
+    ['State,vCPU,Disk (GB),Tier', 'On,1,60,Gold', 'Off,1,60,', '1 VM is not fully compared', 1],
     ['State,vCPU,Disk (GB),Tier', 'On,1,60,Gold', ',1,60,Top', '1 VM has changed, 1 is not fully compared', 1],
     ['State,vCPU,Disk (GB),Tier', 'On,1,60,Gold', '-,1,60,Top', '1 VM has changed, 1 is not fully compared', 1],
     ['State,vCPU,Disk (GB),Tier,Notes', 'On,1,60,Gold,a', 'Off,1,60,Top,b', 'The design is up to date', 2],

@@ -124,7 +124,8 @@ function isDisk(row: InventoryRow<'disks'>): boolean {
 
 /** Checks whether a cell has a text that is neither a number nor a dash. */
 function isUnreadable(row: InventoryRow<'machines'>, field: FieldName<'machines'>): boolean {
-  return row.number(field) === undefined && !/^(?:[-–]*|0[\s.,0]*[a-z]*)$/i.test(row.text(field)?.trim() ?? '');
+  const text = row.text(field) ?? row.error(field) ?? '';
+  return row.number(field) === undefined && !/^(?:[-–]*|0[\s.,0]*[a-z]*)$/i.test(text.trim());
 }
 
 /** A virtual machine whose state is not known counts as running, so that no memory is missing in the plan. */
@@ -250,7 +251,7 @@ export class MachineReader {
         machine.memory !== undefined ||
         machine.disks.length > 0 ||
         ([...descriptive, 'memory', 'processors', 'cluster', 'tier', 'application'] as const).some(
-          (field) => row.text(field) !== undefined,
+          (field) => (row.text(field) ?? row.error(field)) !== undefined,
         );
       if (!hasValues)
         report.collect(
@@ -387,7 +388,7 @@ export class MachineReader {
       datacenter: row.text('datacenter'),
       host: row.text('host'),
       priority: row.text('priority')?.toLowerCase(),
-      tier: row.text('tier') ?? copy?.text('tier'),
+      tier: row.text('tier') ?? copy?.text('tier') ?? row.error('tier'),
       application: row.text('application') ?? copy?.text('application'),
       antiAffinity: rulesOf(row, /^anti/i),
       affinity: rulesOf(row, /^affinity/i),

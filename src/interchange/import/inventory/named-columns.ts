@@ -1,7 +1,7 @@
 /** Finds the columns whose cells are the tiers or the applications of a design, whatever their titles are. */
 import { plainText } from '../draft';
 import { cellText, type InventorySheet } from './sheets';
-import { nameIn, targetColumn } from './targets';
+import { keyOf, nameIn, targetColumn } from './targets';
 
 type TargetField = 'tier' | 'application';
 
@@ -34,8 +34,6 @@ export function textColumnsOf(sheets: readonly InventorySheet[], shared = shared
         }));
     });
 }
-
-const keyOf = (name: string): string => name.trim().toLowerCase();
 
 type TextCell = TextColumn['cells'][number];
 

@@ -1,5 +1,5 @@
 /** Reads the rows of a recognized sheet by the fields of `columns.ts`, and reports which columns and units it takes. */
-import { withoutApostrophe } from '../../../util/spreadsheet';
+import { errorValue, withoutApostrophe } from '../../../util/spreadsheet';
 import { countOf, formatList, formatSome } from '../../../util/text';
 import type { Cell } from '../read/csv';
 import { isTrueWord } from '../read/record';
@@ -32,6 +32,8 @@ export interface InventoryRow<Kind extends TableKind> {
   readonly hasColumn: (field: FieldName<Kind>) => boolean;
   /** `prefer`: which text to take if the field has several columns. */
   readonly text: (field: FieldName<Kind>, prefer?: RegExp) => string | undefined;
+  /** An error of the spreadsheet, such as `#REF!`. It does not count as a text. */
+  readonly error: (field: FieldName<Kind>) => string | undefined;
   /** Sizes are in bytes, rounded down to whole MB. Undefined also for 0. */
   readonly number: (field: FieldName<Kind>) => number | undefined;
   /** The number as it is written, also if it is negative or too large to be read. Undefined also for 0. */
@@ -124,14 +126,18 @@ export class TableReader<Kind extends TableKind> {
 
   #rowOf(cells: readonly Cell[]): InventoryRow<Kind> {
     const { columns } = this.table;
+    const textsOf = (name: string): readonly string[] =>
+      columns.get(name)?.map(({ index }) => withoutApostrophe(cellText(cells[index]))) ?? [];
     const text = (name: string, prefer?: RegExp): string | undefined => {
-      const texts = columns.get(name)?.map(({ index }) => withoutApostrophe(cellText(cells[index])));
-      return (prefer && texts?.find((value) => prefer.test(value))) ?? texts?.find((value) => value !== '');
+      const texts = textsOf(name);
+      const preferred = prefer && texts.find((value) => prefer.test(value));
+      return preferred ?? texts.find((value) => value !== '' && !errorValue.test(value));
     };
     return {
       cells,
       hasColumn: (name) => columns.has(name),
       text,
+      error: (name) => textsOf(name).find((value) => errorValue.test(value)),
       number: (name) =>
         columns
           .get(name)
@@ -225,7 +231,7 @@ export class TableReader<Kind extends TableKind> {
       (cell) => numberOf(cell, field, format) === undefined && cellText(cell) !== '',
     );
     if (example === undefined) return;
-    const advice = cellText(example).startsWith('#')
+    const advice = cellText(example).startsWith('##')
       ? 'If a column is too narrow in Excel, widen it and save the file again.'
       : 'These cells are not read.';
     this.report.add(

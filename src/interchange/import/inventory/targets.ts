@@ -1,6 +1,7 @@
 /** Keeps the tiers and applications of an inventory, from the columns that the user has chosen. */
 import { durationUnits } from '../../../language/schema/units';
 import { distinct, groupBy } from '../../../util/arrays';
+import { errorValue } from '../../../util/spreadsheet';
 import { formatSome } from '../../../util/text';
 import { plainText, writeDraftName, type Draft } from '../draft';
 import { ImportError, type ImportReport } from '../remark';
@@ -12,7 +13,7 @@ import type { InventorySheet } from './sheets';
 export interface TargetColumns {
   readonly tier?: string | undefined;
   readonly application?: string | undefined;
-  /** Takes a column with a usual title where none is named. Only set it if the user sees the choice: a "Tier" can also be one of storage. */
+  /** Takes a column with a usual title where none is named. */
   readonly preselects?: boolean;
 }
 
@@ -60,8 +61,12 @@ export function withTargetColumns(sheets: readonly InventorySheet[], wanted: Tar
 
 /** Returns the name in a cell; none for a sign that there is none. */
 export function nameIn(text = ''): readonly string[] {
-  return /^(?:[-–?]*|#?n\/a|none)$/i.test(plainText(text)) ? [] : [plainText(text)];
+  const name = plainText(text);
+  return /^(?:[-–?]*|n\/a|none)$/i.test(name) || errorValue.test(name) ? [] : [name];
 }
+
+/** Returns what the names in a list and in a design are matched by. */
+export const keyOf = (name: string): string => name.trim().toLowerCase();
 
 export const assumedTargets = {
   rto: 4 * durationUnits.h,

@@ -64,7 +64,6 @@ function columnOf(address: string): number {
 function valueOf(type: string | undefined, text: string, shared: readonly string[]): Cell {
   if (type === 's') return shared[Number(text)];
   if (type === 'b') return text === '1';
-  if (type === 'e') return undefined;
   return type === undefined || type === 'n' ? Number(text) : text;
 }
 
