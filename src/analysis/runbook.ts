@@ -5,6 +5,7 @@ import type { FaultKind } from '../model/kinds';
 import { DestroyedData } from '../model/needs/data';
 import { failsWith } from '../model/needs/failures';
 import { endState } from '../run/state';
+import type { Run } from '../run/trace';
 import { type Fault, waysOf } from './failures/faults';
 import type { Loss } from './failures/losses';
 import { allDown, narrowOutcome, worstOutcome } from './failures/outcome';
@@ -36,9 +37,11 @@ export interface FailureCase extends SingleFault {
   readonly hasOtherOutcome?: boolean;
 }
 
-/** A failure that steps recover. It holds a run, and should not be kept. */
+/** A failure that steps recover. It holds runs, and should not be kept. */
 export interface RecoverableFailure {
   readonly failure: FailureCase;
+  /** The run without the steps. */
+  readonly run: Run;
   readonly recovery: Recovery;
 }
 
@@ -112,7 +115,7 @@ export function* sortByRecovery<T>(
     const outcome = simulator.evaluate(simulator.run(single.actions), single.faults);
     const failure = { ...single, despiteFailover: lossesDespiteFailover(cluster, outcome.run) };
     const recovery = findRecovery(cluster, outcome.run);
-    if (recovery?.restores.some(runsAtRest)) recoverable.push(read({ failure, recovery }));
+    if (recovery?.restores.some(runsAtRest)) recoverable.push(read({ failure, run: outcome.run, recovery }));
     else if (outcome.run.bounded) cutShort.push(failure);
     else withoutSteps.push({ ...failure, despiteQuorum: lossesDespiteQuorum(simulator, outcome) });
   }

@@ -67,6 +67,8 @@ interface RecoveryPlan {
   /** They take the place of those of the last phase. */
   readonly headline: string;
   readonly sentence: string;
+  /** The repairs that make the forced steps needless. It is shown before the steps, and can be empty. */
+  readonly instead: string;
   readonly steps: readonly StepView[];
   /** The steps as actions with their times, such as `5m force quorum on node DR`. */
   readonly actions: readonly string[];

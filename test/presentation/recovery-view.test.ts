@@ -1,9 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { recoveryLines, recoveryOutline } from '../../src/presentation/recovery/text';
 import { recoveryView } from '../../src/presentation/result/recovery';
 import { runViewOf } from '../../src/presentation/timeline/view';
 import { runToEnd } from '../../src/util/slices';
 import { edited, replicatedDesign } from '../support/infrastructure';
 import { runOf, salesDesign as sales } from '../support/result';
+import { memoryDesign, rackDesign, recoveryAfter, replicaDesign } from './recovery/designs';
 
 const london = 'at 0s fail site London';
 const recovered = `${london}; at 5m force quorum on node DR; at 10m force failover of AG to DR`;
@@ -66,6 +68,30 @@ describe('what to do about a run', () => {
     const view = runToEnd(recoveryView(...runOf(design, statements)));
     const plan = view?.plan ? [view.plan.headline] : [];
     expect(view ? [...plan, view.repairs] : []).toEqual(words);
+  });
+});
+
+describe('the repair that makes forced steps needless', () => {
+  const wording = (what: string): string =>
+    `If you can, repair ${what}: that forces nothing and loses no data. If you cannot wait, follow these steps.`;
+  const synchronous = replicaDesign({ replica: 'mode = synchronous' });
+
+  it.each<readonly [design: string, actions: string, expected: string]>([
+    [synchronous, '0s fail site South; 0s fail witness', wording('site South or the witness')],
+    // With the witness, the asynchronous replica would still have to be forced.
+    [replicaDesign(), '0s fail site North; 0s fail witness', wording('site North')],
+    [replicaDesign(), '0s disconnect site South from site North', wording('the link between South and North')],
+    [rackDesign(), '0s fail node A; 0s fail node B; 0s fail node C', wording('node A, node B or node C')],
+    // Nothing is forced.
+    [memoryDesign('A:80 | B:60 | C:60'), '0s fail node H1', ''],
+  ])('case %#', (design, actions, expected) => {
+    expect(recoveryAfter(design, actions).plan?.instead).toBe(expected);
+  });
+
+  it('comes before the steps in the terminal', () => {
+    const view = recoveryAfter(synchronous, '0s fail site South; 0s fail witness');
+    for (const lines of [recoveryLines(view), recoveryOutline(view, '')])
+      expect(JSON.stringify(lines)).toMatch(/If you can, repair site South or the witness.*1\. Force quorum/);
   });
 });
 

@@ -57,6 +57,16 @@ describe('the runbook', () => {
       databaseDesign(),
       /## Prepare beforehand\n[^#]*logins[^#]*## Site London fails\n[^#]*1177[^]*### While London stays away\n[^#]*#### 7\. [^]*### The way back\n[^#]*#### 8\. /,
     ],
+    [
+      'names the repair before the forced steps',
+      databaseDesign(),
+      /## Site London fails\n[^#]*If you can, repair what has failed: that forces nothing[^#]*### 1\./,
+    ],
+    [
+      'does not ask whether nodes that are Up are only cut off',
+      replicaDesign().replace('node S1 { site = South', 'node S1 { memory = 4GB  site = South'),
+      /## Storage NorthSAN fails\n[^#]*N1 and S1 are Up[^#]*### 1\. (?!Check)/,
+    ],
     ['says that nothing was run', databaseDesign(), /come from Microsoft’s documentation and were not run/],
     ['lists its sections if it has several', bothWays, /\n- Site North.*\n- Site South/],
     ['warns against needless forced quorum', replicaDesign(), /S1 is Up in the cluster: then do not force quorum/],

@@ -64,6 +64,7 @@ export function Recovery({ recovery: { plan, repairs, copies, isInRunbook, follo
           {plan && <span>select a step for its checks and commands</span>}
         </h2>
       )}
+      {plan && plan.instead !== '' && <p class="repairs">{plan.instead}</p>}
       {steps.slice(0, maxSteps)}
       {steps.length > maxSteps && (
         <Disclosure title="Further steps" isOpen={false}>

@@ -78,6 +78,10 @@ const sequence: readonly Intervention['kind'][] = [
 /** Maximum number of running roles that are moved to free memory. */
 const maxMoves = 3;
 
+export function isForced({ kind }: Intervention): boolean {
+  return kind === 'force quorum' || kind === 'force failover';
+}
+
 export function preferPlanned(order: Intervention): Intervention {
   return order.kind === 'force failover' && order.canBePlanned ? { ...order, kind: 'planned failover' } : order;
 }

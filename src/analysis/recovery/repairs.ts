@@ -1,13 +1,15 @@
-/** What has to be repaired when no step of an administrator helps, and which forced steps then need a way back. */
+/** The repairs that are needed when no step helps, those that make forced steps needless, and the steps that need a way back. */
 import { isDriveAction } from '../../language/schema/actions';
 import type { Cluster } from '../../model/cluster';
+import { dataLossIn } from '../../run/data-loss';
 import type { TimedAction } from '../../run/input';
 import type { Run } from '../../run/trace';
 import type { Intervention } from '../../simulation/cluster/interventions';
 import { StepwiseRun } from '../../simulation/simulate';
+import type { Service } from '../failures/services';
 import { timeAfter } from '../failures/simulator';
 import { runResult } from '../result/result';
-import { findRecoveryInSlices, isCutShort, preferPlanned, servicesDownIn } from './recovery';
+import { findRecoveryInSlices, isCutShort, isForced, preferPlanned, type Recovery, servicesDownIn } from './recovery';
 import { interventionAction, interventionsAt } from './steps';
 
 /** The verb that undoes each verb of a failure. */
@@ -57,6 +59,7 @@ export interface Repairs {
   readonly any: boolean;
   /** Those of `failures` whose repair only helps with steps after it. */
   readonly needSteps: readonly TimedAction[];
+  readonly mayLoseData: boolean;
   /** How many roles only start at the end of their retry period after a repair, unless they are brought online. */
   readonly awaitRetry: number;
 }
@@ -80,34 +83,83 @@ interface Repaired {
   readonly retrying: readonly string[];
 }
 
-function* afterRepairs(cluster: Cluster, run: Run, failures: readonly TimedAction[]): Generator<undefined, Repaired> {
+function* runWithRepairs(cluster: Cluster, run: Run, failures: readonly TimedAction[]): Generator<undefined, Run> {
   const repairs = failures.flatMap((failure) => repairOf(failure, timeAfter(run)) ?? []);
   const stepwise = new StepwiseRun(cluster, { ...run.input, actions: [...run.input.actions, ...repairs] });
   yield* stepwise.runInSlices();
-  const repaired = stepwise.finish();
-  const alone = servicesDownIn(cluster, repaired).length;
-  const recovery = alone > 0 ? yield* findRecoveryInSlices(cluster, repaired) : undefined;
-  const down = Math.min(alone, recovery?.staysDown.length ?? alone);
-  const retrying = down < alone ? [] : rolesAwaitingRetry(cluster, repaired, timeAfter(run));
-  return { failures, down, needsSteps: down < alone, mayLoseData: recovery?.mayLoseData === true, retrying };
+  return stepwise.finish();
+}
+
+/** What repairs are meant to achieve. */
+interface Goal {
+  /** Checks whether a service has to come back. */
+  readonly includes: (service: Service) => boolean;
+  readonly allowsSteps: (recovery: Recovery) => boolean;
+}
+
+function* afterRepairs(
+  cluster: Cluster,
+  run: Run,
+  failures: readonly TimedAction[],
+  { includes, allowsSteps }: Goal,
+): Generator<undefined, Repaired> {
+  const repaired = yield* runWithRepairs(cluster, run, failures);
+  const alone = servicesDownIn(cluster, repaired).filter(includes).length;
+  const found = alone > 0 ? yield* findRecoveryInSlices(cluster, repaired) : undefined;
+  const recovery = found && allowsSteps(found) ? found : undefined;
+  const down = Math.min(alone, recovery?.staysDown.filter(includes).length ?? alone);
+  const needsSteps = down < alone;
+  const retrying = needsSteps ? [] : rolesAwaitingRetry(cluster, repaired, timeAfter(run));
+  const mayLoseData = dataLossIn(recovery?.run ?? repaired).length > dataLossIn(run).length;
+  return { failures, down, needsSteps, mayLoseData, retrying };
 }
 
 /** Returns the fewest repairs that bring back as much as all do, if possible without loss of data; undefined if none helps. */
 export function* findRepairs(cluster: Cluster, run: Run): Generator<undefined, Repairs | undefined> {
   const down = isCutShort(cluster, run) ? 0 : servicesDownIn(cluster, run).length;
-  const failures = down > 0 ? failuresInEffect(run) : [];
+  if (down === 0) return undefined;
+  return yield* fewestRepairs(cluster, run, { includes: () => true, allowsSteps: () => true }, down - 1);
+}
+
+/**
+ * Returns the fewest repairs that bring back all that a recovery does, without a forced step or loss of data. Undefined if
+ * there are none, or if the recovery forces nothing.
+ */
+export function* findRepairsInstead(
+  cluster: Cluster,
+  run: Run,
+  recovery: Recovery,
+): Generator<undefined, Repairs | undefined> {
+  if (!recovery.steps.some(isForced)) return undefined;
+  const restores = new Set(recovery.restores);
+  const goal: Goal = {
+    includes: (service) => restores.has(service),
+    allowsSteps: ({ steps }) => !steps.some(isForced),
+  };
+  const repairs = yield* fewestRepairs(cluster, run, goal, 0);
+  return repairs?.mayLoseData ? undefined : repairs;
+}
+
+/** Returns undefined if all repairs together leave more than `maxDown` services down. */
+function* fewestRepairs(
+  cluster: Cluster,
+  run: Run,
+  goal: Goal,
+  maxDown: number,
+): Generator<undefined, Repairs | undefined> {
+  const failures = failuresInEffect(run);
   if (failures.length === 0) return undefined;
-  let best = yield* afterRepairs(cluster, run, failures);
-  if (best.down >= down) return undefined;
+  let best = yield* afterRepairs(cluster, run, failures, goal);
+  if (best.down > maxDown) return undefined;
   const tried = failures.length > 1 && failures.length <= maxTried ? failures : [];
   const enough: Repaired[] = [];
   for (const failure of tried) {
-    const alone = yield* afterRepairs(cluster, run, [failure]);
+    const alone = yield* afterRepairs(cluster, run, [failure], goal);
     if (alone.down <= best.down) enough.push(alone);
   }
   for (const failure of enough.length === 0 ? tried : []) {
     const others = best.failures.filter((one) => one !== failure);
-    const without = others.length > 1 ? yield* afterRepairs(cluster, run, others) : undefined;
+    const without = others.length > 1 ? yield* afterRepairs(cluster, run, others, goal) : undefined;
     if (without && without.down <= best.down) best = without;
   }
   const lossless = enough.filter(({ mayLoseData }) => !mayLoseData);
@@ -116,6 +168,7 @@ export function* findRepairs(cluster: Cluster, run: Run): Generator<undefined, R
     failures: found.flatMap((one) => one.failures),
     any: enough.length > 0,
     needSteps: found.flatMap((one) => (one.needsSteps ? one.failures : [])),
+    mayLoseData: found.some(({ mayLoseData }) => mayLoseData),
     awaitRetry: new Set(found.flatMap(({ retrying }) => retrying)).size,
   };
 }

@@ -48,11 +48,15 @@ export function namesWithVerb(names: readonly string[], singular: string, plural
   return `${formatSome(names, maxNames)} ${names.length === 1 ? singular : plural}`;
 }
 
+/** Returns `A, B or one of 3 more`. */
+export function formatAlternatives(names: readonly string[]): string {
+  const others = names.length - maxNames;
+  return formatList(others > 0 ? [...names.slice(0, maxNames), `one of ${others} more`] : names, 'or');
+}
+
 /** Returns `site London or storage SAN`. */
 export function formatFaults(faults: readonly Fault[]): string {
-  const names = faults.slice(0, maxNames).map(formatFault);
-  const others = faults.length - names.length;
-  return formatList(others > 0 ? [...names, `one of ${others} more`] : names, 'or');
+  return formatAlternatives(faults.map(formatFault));
 }
 
 /** Returns a command such as `Start-ClusterGroup -Name 'A'`. A name that could be taken for a pattern is looked up first. */

@@ -1,5 +1,6 @@
 /** The steps of a recovery in words and commands, with their checks. The panel, `simulate`, the runbook and the report show these. */
 import type { Figure } from '../../analysis/recovery/option';
+import { isForced } from '../../analysis/recovery/recovery';
 import { lossByStep, lossOfReplica } from '../../analysis/recovery/replica-loss';
 import { findByName } from '../../interchange/compare/command';
 import { commentText, literal } from '../../interchange/export/powershell/text';
@@ -167,12 +168,16 @@ function withChecks(
 }
 
 /** Returns the check that the other side is down, and not only out of reach; none if there is no other side. */
-function stopInstructions({ cluster, restored }: Situation, steps: readonly Intervention[]): readonly Instruction[] {
+function stopInstructions(
+  { cluster, restored, running }: Situation,
+  steps: readonly Intervention[],
+): readonly Instruction[] {
   const nodes = distinct(
     steps.flatMap((step) => {
       if (step.kind === 'force quorum') return missingNodes(cluster, step);
       if (step.kind !== 'force failover' || step.from === step.to) return [];
-      return step.of === 'disk' ? nodesOfStorage(cluster, step.from) : [step.from];
+      const sources = step.of === 'disk' ? nodesOfStorage(cluster, step.from) : [step.from];
+      return sources.filter((node) => !running.includes(node));
     }),
   );
   if (nodes.length === 0) return [];
@@ -285,7 +290,7 @@ export function describeRecovery(situation: Situation, steps: readonly Intervent
   const { cluster } = situation;
   const grouped = groupAlike(cluster, steps);
   const all = grouped.flat();
-  const firstForced = all.find(({ kind }) => kind === 'force quorum' || kind === 'force failover');
+  const firstForced = all.find(isForced);
   const warning = commentText(describeLoss(situation, all));
   return grouped.map((alike, index) => {
     const [step] = alike;

@@ -40,7 +40,7 @@ export function recoveryLines(view: RecoveryView | null): Printout {
       : instructions.flatMap((instruction) => detailLines(2, instruction))),
   ]);
   return [
-    ...section(recoveryTitle, [...steps, ...repairLines(view)]),
+    ...section(recoveryTitle, [...indented(1, [view.plan?.instead ?? '']), ...steps, ...repairLines(view)]),
     ...view.followUps.flatMap(({ title, lead, steps: own }) =>
       section(`${title}:`, [...indented(1, [lead]), ...instructionLines(1, own)]),
     ),
@@ -55,6 +55,7 @@ export function recoveryOutline(view: RecoveryView, runbookCommand: string): Pri
   ]);
   const hasRunbook = view.isInRunbook && steps.length + view.copies.length > 0;
   return section(recoveryTitle, [
+    ...indented(1, [view.plan?.instead ?? '']),
     ...steps,
     ...repairLines(view),
     ...(hasRunbook ? ['  The runbook has all checks and commands:', unwrapped(`    ${runbookCommand}`)] : []),

@@ -7,6 +7,7 @@ import { describeByReason, describeDown, describeServices, formatServiceNames } 
 import { describeFutileQuorum, domainAdvice } from '../../analysis/obstacles';
 import type { Progress } from '../../analysis/progress';
 import type { Recovery } from '../../analysis/recovery/recovery';
+import { findRepairsInstead, type Repairs } from '../../analysis/recovery/repairs';
 import {
   type CopyCase,
   destroyedWithoutCopy,
@@ -22,6 +23,7 @@ import type { Cluster } from '../../model/cluster';
 import { isPool } from '../../model/pools';
 import { isFailover } from '../../simulation/cluster/interventions';
 import { distinct, groupBy, unique } from '../../util/arrays';
+import { runToEnd } from '../../util/slices';
 import { capitalised, formatList, formatSome, paragraph } from '../../util/text';
 import { describeAssumption, skippedKinds, untestedFailures } from '../assumptions';
 import { addressInstructions } from '../recovery/addresses';
@@ -33,6 +35,7 @@ import { formatFaults, maxNames, namesWithVerb } from '../recovery/instruction';
 import { describeGuestQuorum, describeLeftDown, describeMissingAddresses } from '../recovery/left-down';
 import { missingNodes } from '../recovery/quorum';
 import { describeRecovery } from '../recovery/recovery';
+import { describeRepairsInstead, mergeRepairs } from '../recovery/repairs';
 import { mergeSituations, situationAfter, type Situation } from '../recovery/situation';
 import { formatFault } from '../verdict';
 import { copyChapters } from './copies';
@@ -44,6 +47,8 @@ interface Procedure {
   readonly failure: FailureCase;
   readonly steps: Recovery['steps'];
   readonly situation: Situation;
+  /** Set if the repair of the failure makes the forced steps needless. */
+  readonly instead: Repairs | undefined;
   /** What stays down after the steps; empty if nothing. */
   readonly leftDown: string;
 }
@@ -72,7 +77,7 @@ function faultsOf(cases: readonly FailureCase[]): readonly Fault[] {
 function procedureOf(
   cluster: Cluster,
   cases: readonly CopyCase[],
-  { failure, recovery }: RecoverableFailure,
+  { failure, run: failed, recovery }: RecoverableFailure,
 ): Procedure {
   const { steps, restores, staysDown, run } = recovery;
   const leftDown =
@@ -83,7 +88,8 @@ function procedureOf(
           describeRepair(cluster, cases, failure.fault, `Repair ${formatFault(failure.fault)}.`),
         )
       : '';
-  return { failure, steps, situation: situationAfter(cluster, run, restores), leftDown };
+  const instead = runToEnd(findRepairsInstead(cluster, failed, recovery));
+  return { failure, steps, situation: situationAfter(cluster, run, restores), instead, leftDown };
 }
 
 /** Puts a repair between the sections of the replicas and of the backups that a failure needs, and names what has no copy. */
@@ -132,8 +138,10 @@ function keyOfSteps({ steps, situation: { primaries, absent } }: Procedure): str
 function procedureSection(alike: readonly [Procedure, ...Procedure[]]): ReportSection {
   const [{ steps }] = alike;
   const situation = alike.map((one) => one.situation).reduce(mergeSituations);
+  const repairs = mergeRepairs(alike.flatMap(({ instead }) => instead ?? []));
+  const what = alike.every(({ instead }) => instead) ? 'what has failed' : undefined;
   return reportSection(`${capitalised(formatFaults(faultsOf(alike.map(({ failure }) => failure))))} fails`, {
-    lead: describeSigns(situation, steps),
+    lead: paragraph(describeSigns(situation, steps), describeRepairsInstead(repairs, what)),
     list: alike.flatMap(({ failure, leftDown }) =>
       leftDown ? `Without ${formatFault(failure.fault)}, ${leftDown}` : [],
     ),

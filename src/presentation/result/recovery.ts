@@ -11,48 +11,29 @@ import {
   targetsWithoutPartner,
   type Recovery,
 } from '../../analysis/recovery/recovery';
-import { failuresInEffect, findRepairs, type Repairs, takenSteps } from '../../analysis/recovery/repairs';
+import {
+  failuresInEffect,
+  findRepairs,
+  findRepairsInstead,
+  type Repairs,
+  takenSteps,
+} from '../../analysis/recovery/repairs';
 import { recoveryAfterReaction } from '../../analysis/recovery/timed-runs';
 import { runResult, simulatorOf } from '../../analysis/result/result';
 import { writeDuration } from '../../language/schema/units';
 import type { Cluster } from '../../model/cluster';
 import type { RecoveryView } from '../../protocol/result';
-import type { TimedAction } from '../../run/input';
 import { endState } from '../../run/state';
 import type { Run } from '../../run/trace';
 import { distinct } from '../../util/arrays';
-import { formatList, formatSome, paragraph } from '../../util/text';
+import { formatSome, paragraph } from '../../util/text';
 import { copyEstimates, describeNoCopy, membersWithoutCopy } from '../recovery/copies';
 import { describeGuestQuorumIn, describeLeftDown, describeMissingAddressesIn } from '../recovery/left-down';
 import { describeFollowUps } from '../recovery/follow-ups';
 import { describeRecovery } from '../recovery/recovery';
+import { describeRepairs, describeRepairsInstead } from '../recovery/repairs';
 import { situationAfter } from '../recovery/situation';
 import { describeResult } from './headline';
-
-/** Returns what a failure has broken: `node DB1`, `the link between London and Leeds`. */
-function formatBroken({ phrase: { form, arguments: slots } }: TimedAction): string {
-  const [one = '', other = ''] = slots.map(({ words }) => formatSome(words.map(({ text }) => text)));
-  const [verb, kind = ''] = form.split(' ');
-  if (form === 'fail witness') return 'the witness';
-  if (form === 'fail adapter') return `adapter ${one} of ${other}`;
-  if (form === 'fail drive') return `a drive of ${one}`;
-  if (form === 'isolate node') return `the networks of ${one}`;
-  if (form === 'disconnect site') return `the link between ${one} and ${other}`;
-  if (verb === 'disconnect' || verb === 'partition') return `the connection between ${one} and ${other}`;
-  return `${kind} ${one}`;
-}
-
-/** Returns `Repair site London or node DR. After the repair of node DR, an administrator still has to act.` */
-function describeRepairs({ failures, any, needSteps, awaitRetry }: Repairs): string {
-  const list = (some: readonly TimedAction[]): string => formatList(some.map(formatBroken), any ? 'or' : 'and');
-  const after = needSteps.length === failures.length ? 'After that' : `After the repair of ${list(needSteps)}`;
-  const online = awaitRetry === 1 ? 'the role online, or it waits for its' : 'the roles online, or they wait for their';
-  return paragraph(
-    `Repair ${list(failures)}.`,
-    awaitRetry > 0 && `Then bring ${online} retry period.`,
-    needSteps.length > 0 && `${after}, an administrator still has to act: simulate the repair to see the steps.`,
-  );
-}
 
 /** Names the assumption by which a forced failover does not help; empty if it plays no part. */
 function describeNoPartner(cluster: Cluster, run: Run): string {
@@ -122,6 +103,7 @@ export function* recoveryView(cluster: Cluster, run: Run): Generator<undefined, 
   const plan = {
     headline,
     sentence,
+    instead: describeRepairsInstead(yield* findRepairsInstead(cluster, run, recovery)),
     steps: describeRecovery(situation, recovery.steps),
     actions: recovery.steps.map(({ action }) => `${writeDuration(action.time_ms)} ${action.text}`),
   };

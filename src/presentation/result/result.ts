@@ -170,7 +170,11 @@ function recoverySection({ plan, repairs, copies, followUps }: RecoveryView): Re
   const list = copies.map(({ title, lines, assumed }) => [`${title}:`, ...lines, assumed].join(' '));
   const steps = plan?.steps ?? [];
   const losses = new Set(steps.flatMap(({ mayLoseData, caution }) => (mayLoseData ? caution : [])));
-  return reportSection('To recover', { lead: paragraph(...losses, repairs), list, ...recoveryParts(steps, followUps) });
+  return reportSection('To recover', {
+    lead: paragraph(...losses, repairs, plan?.instead),
+    list,
+    ...recoveryParts(steps, followUps),
+  });
 }
 
 function sectionsOf(cluster: Cluster, run: Run, remedies: readonly RemedyRow[]): readonly ReportSection[] {
