@@ -221,6 +221,7 @@ export interface ScenarioResult {
   readonly not_tested?: string;
   /** What its verdict does not show: refused actions, and outages that an expectation does not count. */
   readonly notes?: readonly string[];
+  readonly open_questions?: readonly unknown[];
 }
 
 function judged({ text, place, passed, detail, lapsed, note }: ExpectationVerdict, locate: Locate): ExpectationResult {

@@ -7,10 +7,12 @@ import { startWarnings } from '../checks/start-warnings';
 import type { Finding } from '../language/declaration';
 import type { Cluster } from '../model/cluster';
 import { dataHoldersOf } from '../model/copies';
+import type { VirtualMachine } from '../model/elements';
 import { elementKinds, locationKinds, type FaultKind } from '../model/kinds';
 import { mustSurvive } from '../model/must-survive';
 import { sharedPlacesOf } from '../model/needs/unnamed-files';
 import { siteOf } from '../model/sites';
+import { isStated } from '../model/stated';
 import type { Assumption } from '../protocol/assumptions';
 import type { AssumptionFix } from '../protocol/pages';
 import { distinct, groupBy } from '../util/arrays';
@@ -92,13 +94,13 @@ function about(
   return [{ text, advice, untested: 0, fix: fixOf(first) }];
 }
 
-/** Says that virtual machines count as reachable after they have changed their subnet. */
-export function inOtherSubnet(machines: readonly Named[]): readonly Assumption[] {
+/** Says that virtual machines without a `reconnect_time` count as reachable after they have changed their subnet. */
+export function inOtherSubnet(cluster: Cluster, machines: readonly VirtualMachine[]): readonly Assumption[] {
   return about(
-    machines,
+    machines.filter((machine) => !isStated(cluster, machine, 'reconnect_time')),
     (names, choose) =>
       `${names} ${choose('counts', 'count')} as reachable in another subnet, where a fixed IP address does not work.`,
-    'Use DHCP in the guests, or one subnet for all nodes.',
+    'Set reconnect_time in the virtual machine, or use one subnet for all nodes.',
   );
 }
 
@@ -127,7 +129,7 @@ export function designAssumptions(cluster: Cluster, kinds: readonly FaultKind[])
   const more = otherWarnings.length > 0 ? ` and ${otherWarnings.length} more` : '';
   return [
     ...(warning ? [assumed(`Roles count as able to start despite this warning${more}: ${warning.message}`)] : []),
-    ...inOtherSubnet(found.changingSubnet),
+    ...inOtherSubnet(cluster, found.changingSubnet),
     ...about(
       sites.storages,
       (names, choose) =>
@@ -196,11 +198,6 @@ export function designAssumptions(cluster: Cluster, kinds: readonly FaultKind[])
       (names, choose) =>
         `${names} ${choose('counts', 'count')} as connected to every switch that carries ${choose('its', 'their')} networks.`,
       'Set switches in the storage.',
-    ),
-    ...about(
-      found.needsUnlistedDomain ? [settings] : [],
-      () => 'A failover needs a domain controller, and one counts as running outside the cluster.',
-      'Set domain_controllers in the cluster.',
     ),
     ...about(
       found.takingDomain,

@@ -19,6 +19,8 @@ const temporaryReasons = [
   'takeover',
   /** Its storage or network does not answer, and the cluster has yet to notice that. */
   'held_io',
+  /** It runs with a new address, and its clients still use the old one. */
+  'reconnect',
 ] as const;
 
 export type TemporaryReason = (typeof temporaryReasons)[number];

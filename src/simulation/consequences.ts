@@ -28,6 +28,7 @@ import { recordNetworks } from './cluster/faults';
 import { balanceAfterJoin } from './cluster/load-balancing';
 import { followQuorumDisk, joinCluster, reviewContact } from './cluster/membership';
 import { countVotesNow } from './cluster/quorum';
+import { reviewMachineAddresses } from './cluster/reconnect';
 import { continueEvacuations, evacuate, monitorGroupsAgain } from './cluster/resiliency';
 import { reviewRoleAccess } from './cluster/role-access';
 import { reviewServerAccess } from './cluster/server-access';
@@ -307,6 +308,7 @@ function advanceGroups(engine: Engine): void {
     if (group.part.hasReplicas && group.cause !== null) reviewReplicas(engine, group.cause);
     // Resources go offline or come online.
     advanceResources(engine, group);
+    reviewMachineAddresses(engine, group);
     leaveLostNetwork(engine, group);
   }
 }

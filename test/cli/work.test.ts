@@ -72,9 +72,9 @@ describe('the work', () => {
         "capacity | 14 starts | 52 runs | 4054 events",
         "report | 10 starts | 116 runs | 17450 events",
         "capacity in two sites | 13 starts | 131 runs | 14484 events",
-        "report in two sites | 19 starts | 220 runs | 27243 events",
+        "report in two sites | 19 starts | 220 runs | 27248 events",
         "diagram | 1 starts | 1 runs | 0 events",
-        "If it fails | 2 starts | 26 runs | 2701 events",
+        "If it fails | 2 starts | 26 runs | 2706 events",
         "tolerance page | 1 starts | 20 runs | 2313 events",
       ]
     `);

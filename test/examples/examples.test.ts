@@ -11,6 +11,7 @@ import { faultKinds } from '../../src/model/kinds';
 import { capacitySummary } from '../../src/presentation/capacity/verdict';
 import { inputOfScenario, problemsOfInput } from '../../src/run/input';
 import { endState } from '../../src/run/state';
+import { scenarioQuestionViews } from '../../src/presentation/questions/scenarios';
 import type { Run } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
 import { runToEnd } from '../../src/util/slices';
@@ -37,6 +38,8 @@ describe.each(files)('%s', (file) => {
   it('leaves no question open', () => {
     expect(answersOf(cluster)).toMatchObject({ ofSurvival: [], ofTargets: [] });
     expect(runToEnd(capacitySummary(cluster)).questions).toEqual([]);
+    const runs = cluster.scenarios.all.map((scenario) => simulate(cluster, inputOfScenario(scenario)));
+    expect(runs.flatMap((run) => runToEnd(scenarioQuestionViews(cluster, run)))).toEqual([]);
   });
 
   it('has scenarios', () => {

@@ -3,6 +3,7 @@ import { assumptionsOf } from '../../src/analysis/failures/assumptions';
 import { possibleFaults } from '../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { untestedAmong } from '../../src/analysis/failures/untested';
+import { scenarioQuestions } from '../../src/analysis/questions/scenarios';
 import { verificationQuestions } from '../../src/analysis/questions/survival';
 import { simulationFindings } from '../../src/analysis/rules/rules';
 import { verifyTolerance } from '../../src/analysis/tolerance/verify';
@@ -90,9 +91,8 @@ function problemsOf(answers: NewDesignAnswers): readonly string[] {
   const design = readDesign([document]);
   const checked = checkDesign(design);
   const findings = [...checked, ...runToEnd(simulationFindings(design, checked))];
-  const verdicts = design.cluster.scenarios.all.flatMap(
-    (one) => simulate(design.cluster, inputOfScenario(one)).verdicts,
-  );
+  const runs = design.cluster.scenarios.all.map((scenario) => simulate(design.cluster, inputOfScenario(scenario)));
+  const verdicts = runs.flatMap((run) => run.verdicts);
   // Either site of Storage Replica can run everything.
   const kinds = ['node', answers.kind === 'storage-replica' ? 'site' : 'switch'] as const;
   const verification = runToEnd(
@@ -102,10 +102,10 @@ function problemsOf(answers: NewDesignAnswers): readonly string[] {
   const untested = untestedAmong(cluster, possibleFaults(cluster, faultKinds));
   // The language cannot state that the replicas of an availability group are on local drives.
   const { onLocalDrives, ...others } = assumptionsOf(cluster, faultKinds);
-  // New Design does not ask for the domain controllers.
+  // Nor can it state which node owns the witness.
   const assumed = {
     ...others,
-    needsUnlistedDomain: undefined,
+    dependingOnWitnessOwner: undefined,
     onLocalDrives: onLocalDrives.filter(({ kind }) => kind !== 'availability_group'),
   };
   return [
@@ -114,7 +114,9 @@ function problemsOf(answers: NewDesignAnswers): readonly string[] {
     ...findings.filter(({ severity }) => severity === 'error' || severity === 'warning').map(({ message }) => message),
     ...(format(document) === document.text() ? [] : ['It is not formatted.']),
     ...(verdicts.length > 0 && verdicts.every(({ passed }) => passed) ? [] : ['Its scenario does not pass.']),
-    ...(runToEnd(verificationQuestions(cluster, verification)).length === 0 ? [] : ['A question is open.']),
+    ...[verificationQuestions(cluster, verification), ...runs.map((run) => scenarioQuestions(cluster, run))].flatMap(
+      (work) => runToEnd(work).map(() => 'A question is open.'),
+    ),
     ...(verification.counterexamples.length === 0 ? [] : ['It does not survive every failure.']),
   ];
 }

@@ -278,6 +278,7 @@ describe('coverage', () => {
       headline: 'No outage',
       simulated: '0 s',
       expectations: [],
+      questions: [],
       exercised,
     };
   };

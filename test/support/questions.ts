@@ -10,6 +10,7 @@ import { runToEnd } from '../../src/util/slices';
 
 const usual = {
   witness: 'account',
+  domain: 'domain_controllers = []',
   nodeGb: 128,
   /** The startup memory of WEB. It can grow to `maximumGb`. */
   webGb: 8,
@@ -22,6 +23,7 @@ const usual = {
   /** These are further attributes of the elements. */
   node: '',
   machine: '',
+  reconnect: 'reconnect_time = 0s',
   web: '',
   workload: '',
   sql: '',
@@ -34,7 +36,7 @@ export type GuessingOptions = Partial<typeof usual>;
 export function guessingDesign(options: GuessingOptions = {}): string {
   const values = { ...usual, ...options };
   const tiers = { Web: values.webRto, App: values.appRto, Sql: values.sqlRto, Name: values.nameRto };
-  return `cluster C { version = "2022"  auto_balancer_mode = off  quorum { witness = "${values.witness}" } }
+  return `cluster C { version = "2022"  auto_balancer_mode = off  ${values.domain}  quorum { witness = "${values.witness}" } }
 site East
 site West
 network EastLAN { subnet = "10.1.0.0/24"  site = East }
@@ -49,8 +51,8 @@ disk Data { storage = EastSAN  volume "F:"  replica WestSAN }
 ${Object.entries(tiers)
   .map(([name, rto]) => `tier ${name} { rto = ${rto}  disaster_rto = ${values.disasterRto} }`)
   .join('\n')}
-group WEB { owner = E  tier = Web  virtual_machine WEB { memory = ${values.webGb}GB  maximum_memory = ${values.maximumGb}GB  ${values.machine}  ${values.web}  vhd "C:/ClusterStorage/V/WEB.vhdx" } }
-group APP { owner = W  tier = App  virtual_machine APP { memory = 32GB  ${values.machine}  vhd "C:/ClusterStorage/V/APP.vhdx"  workload Ledger { ${values.workload} } } }
+group WEB { owner = E  tier = Web  virtual_machine WEB { memory = ${values.webGb}GB  maximum_memory = ${values.maximumGb}GB  ${values.machine}  ${values.reconnect}  ${values.web}  vhd "C:/ClusterStorage/V/WEB.vhdx" } }
+group APP { owner = W  tier = App  virtual_machine APP { memory = 32GB  ${values.machine}  ${values.reconnect}  vhd "C:/ClusterStorage/V/APP.vhdx"  workload Ledger { ${values.workload} } } }
 group SQL { owner = E  tier = Sql  physical_disk Data  resource Instance { type = "SQL Server"  depends_on = Data  ${values.sql} } }
 group AG {
   owner = E

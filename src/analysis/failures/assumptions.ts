@@ -20,7 +20,6 @@ import { countVotes, isSharePath, quorumSetup, witnessNeedsDomain } from '../../
 import { providersOfShare } from '../../model/shares';
 import { siteLinks, type SiteLink } from '../../model/links';
 import { siteOf } from '../../model/sites';
-import { isStated } from '../../model/stated';
 import { changingSubnet } from '../../model/subnet-changes';
 import { tieOf } from '../../model/ties';
 import { structureOf } from '../../simulation/structure/structure';
@@ -84,8 +83,6 @@ export interface Assumptions {
   readonly withoutSwitches: readonly Storage[];
   /** The cluster and the guest clusters in which it matters who owns the witness, because the faults can take the domain. */
   readonly dependingOnWitnessOwner: readonly { readonly kind: 'cluster' | 'guest_cluster'; readonly name: string }[];
-  /** Whether a failover needs the domain, whose unlisted controllers can be virtual machines of this cluster. */
-  readonly needsUnlistedDomain: boolean;
   /** Elements without which no domain controller is left. What is connected already then counts as available. */
   readonly takingDomain: readonly NeededElement[];
   /** The node that dynamic quorum takes the vote from only because it is declared last, if the faults can split the cluster. */
@@ -149,16 +146,6 @@ function takingDomain(cluster: Cluster, kinds: readonly FaultKind[]): readonly N
   return [...needsBehind(cluster, needs).keys()].filter(
     (element) => kinds.some((kind) => kind === element.kind) && !areNeedsMet(cluster, needs, (one) => one === element),
   );
-}
-
-/** Shares need the domain, and so does a witness whose vote decides the loss of one of two nodes, or of a site. */
-function needsUnlistedDomain(cluster: Cluster, kinds: readonly FaultKind[]): boolean {
-  const { settings, quorum, nodes, storages } = cluster;
-  if (!settings || isStated(cluster, settings, 'domain_controllers')) return false;
-  if (initiallyRunningMachines(cluster).length === 0) return false;
-  const isVoteNeeded = kinds.includes('site') || (kinds.includes('node') && nodes.all.length === 2);
-  const hasShares = kinds.includes('node') && storages.all.some(({ values }) => values.kind === 'smb');
-  return hasShares || (isVoteNeeded && quorum !== undefined && witnessNeedsDomain(cluster, quorum));
 }
 
 function canFailSwitch(cluster: Cluster, kinds: readonly FaultKind[]): boolean {
@@ -242,7 +229,6 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[]): As
     nodeWithoutVote: nodeWithoutVote(cluster, kinds),
     losingData: cluster.disks.all.filter(({ replica }) => replica?.isAutomatic === true && !replica.isSynchronous),
     siteOfUncabledWitness: siteOfUncabledWitness(cluster, kinds),
-    needsUnlistedDomain: needsUnlistedDomain(cluster, kinds),
     takingDomain: takingDomain(cluster, kinds),
     dependingOnWitnessOwner: needingDomain.length > 0 && canLoseDomain() ? needingDomain : [],
   };

@@ -150,7 +150,13 @@ const reasonsOfWaits: Readonly<Partial<Record<WaitReason, InterruptionReason>>> 
 };
 
 /** What a service waits for in a move in which nothing goes wrong. */
-const stepsOfMove: ReadonlySet<WaitReason> = new Set<WaitReason>(['moving', 'preempting', 'start_order', 'starting']);
+const stepsOfMove: ReadonlySet<WaitReason> = new Set<WaitReason>([
+  'moving',
+  'preempting',
+  'start_order',
+  'starting',
+  'reconnect',
+]);
 
 /** Returns the gravest of the reasons that the engine has recorded for an outage, in the words of a plan. */
 function reasonInPlan(

@@ -4,15 +4,12 @@ import type { Cluster } from '../../model/cluster';
 import { tierHoldersOf, type TierHolder } from '../../model/tiers';
 import { memberOutagesIn } from '../../run/applications';
 import type { Run } from '../../run/trace';
-import { reconnectTimesIn } from '../recovery/reconnect';
 import { targetsOfHolder } from '../recovery/scope';
 
 export interface MissedRto extends Pick<TierHolder, 'kind' | 'name'> {
-  /** Its longest outage, with the time that clients need to reconnect; Infinity if it stays down. */
+  /** Its longest outage; Infinity if it stays down. */
   readonly ms: number;
   readonly rto_ms: number;
-  /** Whether it is only too long with the time to reconnect. */
-  readonly isByReconnect: boolean;
 }
 
 /** Returns what one outage of a plan keeps down for longer than its RTO, applications first. */
@@ -26,11 +23,9 @@ export function missedRtosIn(cluster: Cluster, run: Run, atRest: Run): readonly 
     );
     return Math.max(0, ...planned.map(({ from_ms, to_ms }) => (to_ms ?? Infinity) - from_ms));
   };
-  const reconnectOf = reconnectTimesIn(cluster, run, atRest, longestOutageOf);
   return [...tierHoldersOf(cluster)].flatMap(([holder, tier]) => {
-    const ms = longestOutageOf(holder) + reconnectOf(holder);
+    const ms = longestOutageOf(holder);
     const { rto_ms } = targetsOfHolder(cluster, holder, tier, 'component');
-    const isByReconnect = longestOutageOf(holder) <= rto_ms;
-    return ms > rto_ms ? { kind: holder.kind, name: holder.name, ms, rto_ms, isByReconnect } : [];
+    return ms > rto_ms ? { kind: holder.kind, name: holder.name, ms, rto_ms } : [];
   });
 }

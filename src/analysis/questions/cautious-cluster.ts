@@ -1,7 +1,7 @@
 /** Puts cautious values into the model of a design, without editing and reading its text. */
 import type { Cluster, Collection } from '../../model/cluster';
 import { collectionOf } from '../../model/collection';
-import type { Group, Resource, VirtualMachine } from '../../model/elements';
+import type { Disk, Group, Resource, VirtualMachine } from '../../model/elements';
 import { withNodes } from '../../model/paths';
 import { groupBy, present } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
@@ -14,7 +14,7 @@ function mapCollection<E extends GuessedElement & { readonly key: string }>(
   return collectionOf(all.map((element) => change(element)));
 }
 
-/** Returns the cluster with cautious values in its settings, nodes, storages, servers, roles, resources and workloads. */
+/** Returns the cluster with cautious values in its settings, nodes, storages, replicas, servers, roles, resources and workloads. */
 export function cautiousCluster(cluster: Cluster, open: readonly OpenGuess[]): Cluster {
   const changes = open.flatMap((tried) =>
     tried.elements.flatMap((element) =>
@@ -44,6 +44,11 @@ export function cautiousCluster(cluster: Cluster, open: readonly OpenGuess[]): C
     ...changed(role),
     resources: role.resources.map((resource) => changedResource(resource)),
   });
+  const changedDisk = (disk: Disk): Disk => {
+    const replica = disk.replica && changed(disk.replica);
+    if (!replica || replica === disk.replica) return disk;
+    return { ...disk, replica: { ...replica, isAutomatic: replica.values.failover_mode === 'automatic' } };
+  };
   const nodes = mapCollection(cluster.nodes, changed);
   return {
     ...cluster,
@@ -51,6 +56,7 @@ export function cautiousCluster(cluster: Cluster, open: readonly OpenGuess[]): C
     nodes,
     paths: withNodes(cluster.paths, nodes.all),
     storages: mapCollection(cluster.storages, changed),
+    disks: mapCollection(cluster.disks, changedDisk),
     servers: mapCollection(cluster.servers, changed),
     groups: mapCollection(cluster.groups, changedRole),
     resources: mapCollection(cluster.resources, changedResource),

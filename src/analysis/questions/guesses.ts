@@ -5,23 +5,28 @@ import { isAtLeast } from '../../language/schema/version';
 import type { Cluster } from '../../model/cluster';
 import { isSqlServer, type Storage, type VirtualMachine } from '../../model/elements';
 import { bytesPerMb, recommendedReserve } from '../../model/memory';
+import { isOnShare } from '../../model/needs/storage';
+import { namesWithSeveralAddresses } from '../../model/reconnect';
 import { poolsOf } from '../../model/pools';
+import { witnessNeedsDomain } from '../../model/quorum';
+import { siteOf } from '../../model/sites';
 import { type AnyElement, isStated } from '../../model/stated';
+import { changingSubnet } from '../../model/subnet-changes';
+import { reactionTimeOf } from '../../model/tiers';
 import type { Ref } from '../../model/values';
 import { groupBy, present } from '../../util/arrays';
 import { capitalised } from '../../util/text';
 import { missingSites } from '../failures/assumptions';
 import { initiallyRunningMachines } from '../failures/services';
 import { hasCopies } from '../recovery/copy-uses';
-import { namesWithSeveralAddresses } from '../recovery/reconnect';
 
 export interface GuessedElement extends AnyElement {
   readonly kind: BlockName;
   readonly name: string;
 }
 
-/** A size in bytes, a time in ms, a switch, a keyword, or the name of an element. */
-export type GuessedValue = number | boolean | string | Ref;
+/** A size in bytes, a time in ms, a switch, a keyword, or the names of elements. */
+export type GuessedValue = number | boolean | string | Ref | readonly Ref[];
 
 /** For a question that is answered by selecting one of a few values. */
 export interface Choice {
@@ -39,6 +44,8 @@ export interface Guess<E extends GuessedElement = GuessedElement> {
   /** The elements that can state the attribute. They are all of one kind. */
   elements(cluster: Cluster): readonly E[];
   cautious?(element: E, cluster: Cluster): GuessedValue | undefined;
+  /** The stated value is a wish that Windows does not always meet. */
+  readonly isGuessedIfStated?: true;
   readonly choice?: Choice;
   /** In place of a cautious value: services from a copy wait for the virtual machine that is back last. */
   readonly waitsForLastMachine?: true;
@@ -78,7 +85,28 @@ function needsTpm({ values }: VirtualMachine): boolean {
   return values.generation === 2 && /\bwin(?:dows)?\s*11\b/i.test(values.guest_os ?? '');
 }
 
+/**
+ * Returns a virtual machine that would be a bad domain controller: one on a share, which needs the domain to start, or
+ * any if the loss of one node or site leaves the quorum to a witness that needs the domain.
+ */
+function worstController(cluster: Cluster): VirtualMachine | undefined {
+  const { all: nodes } = cluster.nodes;
+  const machines = initiallyRunningMachines(cluster).filter(({ group }) => group !== '');
+  const hasSites = new Set(nodes.flatMap((node) => siteOf(cluster, node) ?? [])).size > 1;
+  const needsWitness = (nodes.length === 2 || hasSites) && witnessNeedsDomain(cluster);
+  return machines.find((machine) => isOnShare(cluster, machine)) ?? (needsWitness ? machines[0] : undefined);
+}
+
+function referenceTo({ name, key, declaration, block }: VirtualMachine): Ref {
+  return { name, key, place: { declaration, span: block.header } };
+}
+
+const domainQuestion = 'Which computers are your domain controllers?';
+
 const minute = durationUnits.m;
+
+/** The default HostRecordTTL of a network name. */
+const recordLife = 20 * minute;
 
 /** To add a guess, add a row here, and one to the table in docs/open-questions.md. */
 export const guesses: readonly Guess[] = [
@@ -149,6 +177,28 @@ export const guesses: readonly Guess[] = [
     question: (names) => `Which nodes have the certificates for the virtual TPM of ${names}?`,
   }),
   guess({
+    attribute: 'failover_mode',
+    about: 'survival',
+    // Source: "Stretched clusters overview" of Azure Local.
+    elements: ({ disks }) =>
+      disks.all.flatMap(({ replica }) => (replica?.isAutomatic && !replica.isSynchronous ? replica : [])),
+    isGuessedIfStated: true,
+    cautious: () => 'manual',
+    choice: {
+      counted: 'We counted on that, but an asynchronous replica only does so if it has caught up',
+      otherwise: () => 'If it has not',
+      options: () => [{ label: 'Count on an Administrator', text: 'manual' }],
+    },
+    question: (names) => `Will the replica on ${names} really take over by itself?`,
+  }),
+  guess({
+    attribute: 'domain_controllers',
+    about: 'survival',
+    elements: (cluster) => (worstController(cluster) ? present(cluster.settings) : []),
+    cautious: (_, cluster) => present(worstController(cluster)).map(referenceTo),
+    question: () => domainQuestion,
+  }),
+  guess({
     attribute: 'boot_time',
     about: 'time',
     elements: initiallyRunningMachines,
@@ -173,16 +223,24 @@ export const guesses: readonly Guess[] = [
     attribute: 'reconnect_time',
     about: 'time',
     elements: namesWithSeveralAddresses,
-    // The default HostRecordTTL of a network name.
-    cautious: () => 20 * minute,
+    cautious: () => recordLife,
     question: (names) => `How long do clients need to find ${names} in another subnet?`,
+  }),
+  guess({
+    attribute: 'reconnect_time',
+    about: 'time',
+    elements: (cluster) => changingSubnet(cluster, initiallyRunningMachines(cluster)),
+    // An administrator changes a fixed address, and then the DNS record has to expire.
+    cautious: (_, cluster) => reactionTimeOf(cluster) + recordLife,
+    question: (names) =>
+      `How long do clients need to reach ${names} in another subnet, where a fixed IP address does not work?`,
   }),
   guess({
     attribute: 'domain_controllers',
     about: 'time',
     elements: (cluster) => (hasCopies(cluster) ? present(cluster.settings) : []),
     waitsForLastMachine: true,
-    question: () => 'Which computers are your domain controllers?',
+    question: () => domainQuestion,
   }),
 ];
 
@@ -223,7 +281,8 @@ export function openGuesses(cluster: Cluster): readonly OpenGuess[] {
   return guesses.flatMap((row) => {
     const elements = row
       .elements(cluster)
-      .filter((element) => isOptimistic(cluster, row, element) && !isStated(cluster, element, row.attribute));
+      .filter((element) => isOptimistic(cluster, row, element))
+      .filter((element) => row.isGuessedIfStated ?? !isStated(cluster, element, row.attribute));
     return elements.length > 0 ? { guess: row, elements } : [];
   });
 }

@@ -1,5 +1,6 @@
 /** An open question: something that a design leaves out, and that decides a green answer. */
 import type { Network, VirtualMachine } from '../../model/elements';
+import type { ExpectationVerdict } from '../../run/trace';
 import type { Fault } from '../failures/faults';
 import type { Outcome } from '../failures/outcome';
 import type { RecoveryOption } from '../recovery/option';
@@ -23,6 +24,8 @@ export type Consequence =
   | { readonly kind: 'down'; readonly outcome: Outcome }
   /** The worst miss comes first. */
   | { readonly kind: 'missed'; readonly misses: readonly [CautiousMiss, ...CautiousMiss[]] }
+  /** An expectation of a scenario fails. */
+  | { readonly kind: 'expectation'; readonly verdict: ExpectationVerdict }
   /** The maintenance plan has an outage. */
   | { readonly kind: 'maintenance' }
   /** `count` nodes are too few. */

@@ -43,11 +43,10 @@ export function isDataOwner(member: Member): member is DataOwner {
 
 function readRun({ cluster, atRest }: FailureSimulator, run: Run): ReadRun {
   const failovers = dataLossIn(run);
-  const outageOf = outageLengthsIn(cluster, run, atRest.run);
   return {
     run,
-    outageOf,
-    reconnectOf: reconnectTimesIn(cluster, run, atRest.run, outageOf),
+    outageOf: outageLengthsIn(cluster, run, atRest.run),
+    reconnectOf: reconnectTimesIn(cluster, run),
     lossOf: (member) =>
       failovers.length > 0 && isDataOwner(member)
         ? largestFigure(failoversOf(cluster, member, failovers).flatMap((one) => lossByEvent(cluster, run, one)))
@@ -60,6 +59,7 @@ const partsByReason: Readonly<Partial<Record<WaitReason, DowntimePart['kind']>>>
   held_io: 'detection',
   unmonitored: 'resiliency',
   starting: 'start',
+  reconnect: 'reconnect',
 };
 
 /** Returns how long some outages wait before their start begins, by what they wait for. */
@@ -71,7 +71,9 @@ function partsBeforeStart(outages: readonly Outage[]): readonly DowntimePart[] {
     })),
   );
   const byKind = groupBy(parts, ({ kind }) => kind);
-  return [...byKind].flatMap(([kind, same]) => (kind === 'start' ? [] : { kind, ms: sumBy(same, ({ ms }) => ms) }));
+  return [...byKind].flatMap(([kind, same]) =>
+    kind === 'start' || kind === 'reconnect' ? [] : { kind, ms: sumBy(same, ({ ms }) => ms) },
+  );
 }
 
 /** Divides a simulated downtime into its first parts and the rest. */
@@ -88,16 +90,16 @@ function divided(
   });
 }
 
-/** Adds the time that clients need to find a name in another subnet. */
-function withReconnect(option: RecoveryOption, ms: number): RecoveryOption {
-  if (ms === 0) return option;
-  const part: DowntimePart = { kind: 'reconnect', ms };
-  return {
-    ...option,
-    method: option.method === 'none' ? 'automatic' : option.method,
-    downtime: sumOfFigures([option.downtime, part]),
-    parts: [...option.parts, part],
-  };
+/** Divides the downtime of a member in the same way. It can end with the time that clients need to find a new address. */
+function partsOf(
+  read: ReadRun,
+  member: Member,
+  first: readonly DowntimePart[],
+  rest: DowntimePart['kind'],
+): readonly DowntimePart[] {
+  const total_ms = read.outageOf(member);
+  const untilOnline = divided(total_ms - read.reconnectOf(member), first, rest);
+  return divided(total_ms, untilOnline, 'reconnect');
 }
 
 /** The runs after one outcome. Those with the repair are made when they are first needed. */
@@ -172,12 +174,12 @@ export class SimulatedRecovery {
       downtime: { ms },
       dataLoss,
       parts: isAutomatic
-        ? divided(ms, partsBeforeStart(this.#outages.get(subjectKey(waiting)) ?? []), 'start')
-        : divided(ms, [{ kind: 'reaction', ms: reactionTimeOf(cluster) }], 'steps'),
+        ? partsOf(read, member, partsBeforeStart(this.#outages.get(subjectKey(waiting)) ?? []), 'start')
+        : partsOf(read, member, [{ kind: 'reaction', ms: reactionTimeOf(cluster) }], 'steps'),
       actions: read.run.input.actions,
       waitsFor: waiting === member ? undefined : waiting,
     };
-    return withLossOf(withReconnect(own, read.reconnectOf(member)), needed);
+    return withLossOf(own, needed);
   }
 
   afterRepair(member: Member): RecoveryOption {
@@ -202,13 +204,12 @@ export class SimulatedRecovery {
     }
     const [ms, dataLoss] = [read.outageOf(member), this.#lossWithout(member, read)];
     if (ms === Infinity) return { ...neverBack, dataLoss };
-    const repaired: RecoveryOption = {
+    return {
       method: 'repair',
       downtime: { ms },
       dataLoss,
-      parts: divided(ms, first, 'start'),
+      parts: partsOf(read, member, first, 'start'),
       actions: read.run.input.actions,
     };
-    return withReconnect(repaired, read.reconnectOf(member));
   }
 }

@@ -1,5 +1,4 @@
 /** Gives the effects in the table of failure tolerance the times that Targets counts. */
-import type { Member } from '../../model/applications';
 import { tierOf, targetsOf } from '../../model/tiers';
 import { memberOfSubject } from '../../run/applications';
 import { outageLengthsIn } from '../failures/applications';
@@ -9,7 +8,6 @@ import type { FailureSimulator, FailureOutcome } from '../failures/simulator';
 import { hasCopies } from '../recovery/copy-uses';
 import { later, keepsRunning } from '../recovery/option';
 import { RecoveryPlan } from '../recovery/plan/plan';
-import { reconnectTimesIn } from '../recovery/reconnect';
 import { scopeOf } from '../recovery/scope';
 import { SimulatedRecovery, isDataOwner } from '../recovery/simulated';
 import { timedRecovery } from '../recovery/timed-runs';
@@ -29,11 +27,7 @@ export function* plannedEffects<Progress>(
     plans.push(
       new RecoveryPlan(new SimulatedRecovery(simulator, outcome, yield* timedRecovery(simulator, outcome, progress))),
     );
-  const lengths = outcomes.map(({ run }) => {
-    const outageOf = outageLengthsIn(cluster, run, atRest.run);
-    const reconnectOf = reconnectTimesIn(cluster, run, atRest.run, outageOf);
-    return (member: Member) => outageOf(member) + reconnectOf(member);
-  });
+  const lengths = outcomes.map(({ run }) => outageLengthsIn(cluster, run, atRest.run));
   return (effect) => {
     const service = services[effect.service];
     const member = service

@@ -5,16 +5,20 @@ import { runResult } from '../../analysis/result/result';
 import { locatorOf, type Diagnostic } from '../../interchange/diagnostics';
 import { resultToJson, runToJson, type Locate } from '../../interchange/run-json';
 import type { Cluster } from '../../model/cluster';
+import { scenarioQuestionViews } from '../../presentation/questions/scenarios';
+import { questionLines } from '../../presentation/questions/verdict';
 import { stepInstruction } from '../../presentation/recovery/recovery';
 import { situationAfter } from '../../presentation/recovery/situation';
 import { describeResult } from '../../presentation/result/headline';
 import { runText } from '../../presentation/result/text';
+import type { QuestionView } from '../../protocol/questions';
 import type { RunInput } from '../../run/input';
 import type { Run } from '../../run/trace';
 import { simulate as run } from '../../simulation/simulate';
+import { runToEnd } from '../../util/slices';
 import { printedOutcome, formatJson, UsageError, type CommandOutcome, type SimulateCall } from '../call';
 import { readSource, readToRun } from '../io/read';
-import { inputOfActions, inputOfName, notRunOutcome, refuseProblems, withDesignErrors } from './common';
+import { inputOfActions, inputOfName, notRunOutcome, questionJson, refuseProblems, withDesignErrors } from './common';
 
 const usage = 'Use --scenario NAME or --at "0s fail node NAME"';
 
@@ -45,10 +49,11 @@ export function simulateCommand(call: SimulateCall, stdin: Uint8Array): CommandO
   refuseProblems(cluster, input, file);
   const result = run(cluster, { ...input, seed: seed ?? input.seed, until_ms: until });
   const isSuccess = result.verdicts.every(({ passed }) => passed);
+  const questions = runToEnd(scenarioQuestionViews(cluster, result));
   const text =
     format === 'json'
-      ? runJson(cluster, result, locatorOf(documents))
-      : withDesignErrors(runText(cluster, result, file), design);
+      ? runJson(cluster, result, questions, locatorOf(documents))
+      : withDesignErrors([...runText(cluster, result, file), ...questionLines(questions)], design);
   return printedOutcome(text, isSuccess);
 }
 
@@ -66,7 +71,7 @@ function recoveryJson(cluster: Cluster, recovery: Recovery): object {
   };
 }
 
-function runJson(cluster: Cluster, run: Run, locate: Locate): string {
+function runJson(cluster: Cluster, run: Run, questions: readonly QuestionView[], locate: Locate): string {
   const result = runResult(cluster, run);
   const recovery = findRecovery(cluster, run);
   return formatJson({
@@ -74,5 +79,6 @@ function runJson(cluster: Cluster, run: Run, locate: Locate): string {
     result: resultToJson(result, describeResult(cluster, run, recovery).headline),
     data_loss: [...new Set(result.dataLoss.map(({ subject }) => subject.name))],
     recovery: recovery ? recoveryJson(cluster, recovery) : null,
+    open_questions: questions.map(questionJson),
   });
 }

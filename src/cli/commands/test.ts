@@ -24,15 +24,18 @@ import {
   type Part,
   type Printout,
 } from '../../presentation/printout';
+import { describeScenarioQuestion, scenarioQuestionViews } from '../../presentation/questions/scenarios';
+import { formatQuestionCount } from '../../presentation/questions/verdict';
 import { assumedOfDesign, assumedOfRestarts } from '../../presentation/result/assumptions';
 import { describeRefusal, describeResult } from '../../presentation/result/headline';
 import { describeUntestedScenario } from '../../presentation/result/untested';
 import type { Run } from '../../run/trace';
+import { runToEnd } from '../../util/slices';
 import { countOf, paragraph } from '../../util/text';
 import { printedOutcome, formatJson, usageErrorOutcome, type CommandOutcome, type TestCall } from '../call';
 import { readDesigns } from '../io/design-folders';
 import { readToRun, type SourceFile } from '../io/read';
-import { designErrors } from './common';
+import { designErrors, questionJson } from './common';
 import { diagnosticLines } from './diagnostics';
 
 /** Adds to the result of a scenario what its verdict does not show. With `strict`, one that is not tested or expects nothing fails. */
@@ -41,7 +44,9 @@ function withNotes(cluster: Cluster, run: Run, result: ScenarioResult, strict: b
   const untested = expectsNothing
     ? "It has no 'expect' line, so it cannot fail."
     : describeUntestedScenario(cluster, run);
+  const questions = runToEnd(scenarioQuestionViews(cluster, run));
   const notes = [
+    ...questions.map(describeScenarioQuestion),
     ...runResult(cluster, run).refused.map(describeRefusal),
     ...(result.passed ? assumedOfDesign(cluster, run) : []),
     ...assumedOfRestarts(run),
@@ -51,6 +56,7 @@ function withNotes(cluster: Cluster, run: Run, result: ScenarioResult, strict: b
     ...result,
     ...(untested !== undefined && { passed: !strict, not_tested: untested }),
     ...(notes.length > 0 && { notes }),
+    open_questions: questions.map(questionJson),
   };
 }
 
@@ -116,8 +122,10 @@ function locatedLine({ file, range }: Location, text: string): Part {
 }
 
 /** A scenario can pass although something stays down, so a result that says more follows it. */
-function scenarioLines({ name, passed, expectations, result, not_tested, notes = [] }: ScenarioResult): Printout {
-  const verdict = passed ? markedResult('green', `passed: ${name}`) : markedResult('red', `FAILED: ${name}`);
+function scenarioLines(scenario: ScenarioResult): Printout {
+  const { name, passed, expectations, result, not_tested, notes = [], open_questions = [] } = scenario;
+  const markIfPassed = open_questions.length > 0 ? 'amber' : 'green';
+  const verdict = passed ? markedResult(markIfPassed, `passed: ${name}`) : markedResult('red', `FAILED: ${name}`);
   return [
     ...(not_tested === undefined ? [verdict] : [markedResult('amber', `NOT TESTED: ${name}`), `  ${not_tested}`]),
     ...expectations
@@ -160,9 +168,13 @@ function testText({ files, passed, failed }: TestReport): Printout {
   const others = `${untested > 0 ? `, ${untested} not tested` : ''}${refused > 0 ? `, ${refused} not run` : ''}`;
   const sum = `${countOf(proven.length, 'scenario')} passed, ${failed} failed${others}.`;
   const down = proven.filter(({ result }) => result.mark === 'red');
-  const remark = down.length > 0 ? [`Something stays down in ${countOf(down.length, 'passed scenario')}.`] : [];
+  const questions = proven.flatMap(({ open_questions = [] }) => open_questions);
+  const remark = [
+    ...(down.length > 0 ? [`Something stays down in ${countOf(down.length, 'passed scenario')}.`] : []),
+    ...(questions.length > 0 ? [`The passed scenarios leave ${formatQuestionCount(questions)}.`] : []),
+  ];
   const broken = files.filter(({ errors }) => errors !== undefined).length;
-  const isComplete = untested === 0 && proven.some(({ expectations }) => expectations.length > 0);
+  const isComplete = untested + questions.length === 0 && proven.some(({ expectations }) => expectations.length > 0);
   const markOfSuccess = isComplete ? 'green' : 'amber';
   const mark = failed + refused + broken > 0 ? 'red' : markOfSuccess;
   const notSimulated = broken > 0 && `${countOf(broken, 'file')} not simulated.`;

@@ -234,6 +234,14 @@ export const machineBlocks = {
         default: 60_000,
         doc: 'Time that the operating system needs to start.',
       },
+      reconnect_time: {
+        label: 'Time for clients to reconnect',
+        type: 'duration',
+        min: 0,
+        plausible: plausible.period,
+        default: 0,
+        doc: 'How long clients need to reach the guest after it has moved to another subnet. With DHCP, use the life of its DNS record. With a fixed IP address, add the time until an administrator has changed the address. This time is part of the outage.',
+      },
       state: {
         label: 'State at the start',
         type: 'keyword',

@@ -267,7 +267,7 @@ export const resourceBlocks = {
         min: 0,
         plausible: plausible.period,
         default: 0,
-        doc: 'How long clients need to find the name after it has moved to another subnet. Use 0s if they connect with MultiSubnetFailover. Otherwise use the life of the DNS record (HostRecordTTL), which is 20 minutes unless you change it. Recovery targets add this time to the downtime.',
+        doc: 'How long clients need to find the name after it has moved to another subnet. Use 0s if they connect with MultiSubnetFailover. Otherwise use the life of the DNS record (HostRecordTTL), which is 20 minutes unless you change it. This time is part of the outage of the role.',
       },
     },
   },

@@ -8,15 +8,12 @@ import { formatSome } from '../../util/text';
 import { formatSeconds } from './sentences';
 
 /** Puts the applications before a sentence about services: `Shop is interrupted for 40 s. ERP keeps running. …` */
-export function afterApplications({ applications, missedRtos }: Maintenance, sentence: string): string {
+export function afterApplications({ applications }: Maintenance, sentence: string): string {
   const down = applications.filter(({ ms }) => ms === Infinity);
   const back = applications.filter(({ ms }) => ms > 0 && ms < Infinity);
   const running = applications.filter(({ ms }) => ms === 0);
   const longest = formatSeconds(back.reduce((most, { ms }) => Math.max(most, ms), 0));
-  const reconnecting = missedRtos.filter(({ isByReconnect }) => isByReconnect).map(({ name }) => name);
   const sentences = [
-    reconnecting.length > 0 &&
-      `Clients need the reconnect_time to find ${formatSome(reconnecting)} in the other subnet`,
     down.length > 0 && describeState('down', formatApplications(down), down.length),
     back.length > 0 &&
       `${formatApplications(back)} ${back.length === 1 ? 'is interrupted for' : 'are interrupted for up to'} ${longest}`,

@@ -290,7 +290,7 @@ export function maintenanceAssumptions(cluster: Cluster, { steps }: Maintenance)
   };
   const isSaved = steps.some(({ savingInDrain, savingInReturn }) => savingInDrain ?? savingInReturn);
   return [
-    ...inOtherSubnet(changingSubnet(cluster, [...moved])),
+    ...inOtherSubnet(cluster, changingSubnet(cluster, [...moved])),
     ...(modes.has('live') ? [live] : []),
     ...(isSaved ? [assumed(savedRate)] : []),
     ...(steps.some(({ returned_ms, to_ms }) => to_ms > returned_ms) ? assumedRepairTimes(cluster) : []),

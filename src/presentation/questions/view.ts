@@ -35,6 +35,8 @@ function describeMiss({ result, figure, fault, option }: CautiousMiss): string {
 /** Returns the end of a sentence that begins with a condition. */
 function describeConsequence(consequence: Consequence): string {
   if (consequence.kind === 'missed') return describeMiss(consequence.misses[0]);
+  if (consequence.kind === 'expectation')
+    return `“expect ${consequence.verdict.text}” would fail: ${consequence.verdict.detail}.`;
   if (consequence.kind === 'maintenance') return 'this plan would have an outage.';
   if (consequence.kind === 'nodes') return `${formatCount(consequence.count, 'node')} would not be enough.`;
   const { down, faults } = consequence.outcome;
@@ -112,24 +114,27 @@ function choiceDetails(cluster: Cluster, question: GuessQuestion, choice: Choice
 }
 
 function domainDetails(question: GuessQuestion): Details {
-  const { consequence } = question;
+  const { guess, consequence } = question;
   const controller = consequence.kind === 'missed' ? consequence.misses[0].controller : undefined;
+  const condition = guess.waitsForLastMachine
+    ? `If the domain had to wait for ${controller?.name ?? 'the last virtual machine'}`
+    : 'If the only one were a virtual machine of this cluster';
   return {
-    reason: `If the domain had to wait for ${controller?.name ?? 'the last virtual machine'}${describeTogether(question)}, ${describeConsequence(consequence)}`,
+    reason: `${condition}${describeTogether(question)}, ${describeConsequence(consequence)}`,
     advice: 'Set domain_controllers in the cluster, or domain_controllers = [] if there is no domain.',
     form: { kind: 'computers' },
   };
 }
 
 function detailsOf(cluster: Cluster, question: GuessQuestion, kind: string): Details {
-  const { waitsForLastMachine, choice } = question.guess;
-  if (waitsForLastMachine) return domainDetails(question);
+  const { attribute, choice } = question.guess;
+  if (attribute === 'domain_controllers') return domainDetails(question);
   return choice ? choiceDetails(cluster, question, choice, kind) : valueDetails(cluster, question, kind);
 }
 
 function guessView(cluster: Cluster, question: GuessQuestion): QuestionView {
   const { guess, elements } = question;
-  const names = elements.map(({ name }) => name);
+  const names = distinct(elements.map(({ name }) => name));
   const kind = elements[0]?.kind ?? '';
   return {
     attribute: guess.attribute,

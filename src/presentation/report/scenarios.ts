@@ -5,6 +5,7 @@ import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import type { Scenario } from '../../model/elements';
 import { formatList } from '../../util/text';
+import { describeScenarioQuestion, scenarioQuestionViews } from '../questions/scenarios';
 import { describeResult } from '../result/headline';
 import { describeUntestedScenario } from '../result/untested';
 import type { ReportSection } from './document';
@@ -15,11 +16,11 @@ export interface ReportedScenario {
   readonly headline: string;
   readonly actions: readonly string[];
   readonly expectations: readonly string[];
-  /** The expectations that did not hold, or why it cannot be run or is not tested. */
+  /** The expectations that did not hold, its open questions, or why it cannot be run or is not tested. */
   readonly problems: readonly string[];
 }
 
-function reportedScenario(cluster: Cluster, scenario: Scenario): ReportedScenario {
+function* reportedScenario(cluster: Cluster, scenario: Scenario): Generator<Progress, ReportedScenario, undefined> {
   const { name } = scenario;
   const attempt = runScenario(cluster, scenario);
   if ('refused' in attempt)
@@ -35,6 +36,7 @@ function reportedScenario(cluster: Cluster, scenario: Scenario): ReportedScenari
   const problems = verdicts.flatMap(({ passed, text, detail }) =>
     passed ? [] : `Expected ${text}, but found: ${detail}.`,
   );
+  const questions = yield* scenarioQuestionViews(cluster, attempt.run);
   const untested = describeUntestedScenario(cluster, attempt.run);
   const result = problems.length > 0 ? 'failed' : verdicts.length > 0 ? 'passed' : 'no expectations';
   return {
@@ -45,7 +47,7 @@ function reportedScenario(cluster: Cluster, scenario: Scenario): ReportedScenari
       time_ms > 0 ? `after ${formatDuration(time_ms)}, ${text}` : text,
     ),
     expectations: verdicts.map(({ text }) => text),
-    problems: untested === undefined ? problems : [untested],
+    problems: untested === undefined ? [...problems, ...questions.map(describeScenarioQuestion)] : [untested],
   };
 }
 
@@ -55,7 +57,7 @@ export function* reportedScenarios(cluster: Cluster): Generator<Progress, readon
   const reported: ReportedScenario[] = [];
   for (const scenario of all) {
     yield { done: reported.length, total: all.length };
-    reported.push(reportedScenario(cluster, scenario));
+    reported.push(yield* reportedScenario(cluster, scenario));
   }
   return reported;
 }

@@ -27,7 +27,7 @@ export function assumedOfDesign(cluster: Cluster, run: Run): readonly string[] {
     run.input.actions.some(({ phrase }) => phrase.form === `fail ${kind}`),
   );
   const assumptions =
-    kinds.length > 0 ? designAssumptions(cluster, kinds) : inOtherSubnet(movedToOtherSubnet(cluster, run));
+    kinds.length > 0 ? designAssumptions(cluster, kinds) : inOtherSubnet(cluster, movedToOtherSubnet(cluster, run));
   return assumptions.map(({ text }) => text);
 }
 

@@ -100,7 +100,8 @@ export function describeOutageReason(run: Run, { service, outages }: Affected, r
       if (reason.waitFor('machine')) return 'started after its virtual machine';
       if (reason.retry) return describeRetry(reason.retry) + count;
       if (service?.kind === 'nlb_cluster' && !reason.awaitedAction) return 'had too few members for a time';
-      if (service?.kind !== 'guest_cluster' || reason.awaitedAction) return howItEnded(reason) + count;
+      const reconnect = reason.waitFor('reconnect') ? ', and clients had to find its new address' : '';
+      if (service?.kind !== 'guest_cluster' || reason.awaitedAction) return howItEnded(reason) + reconnect + count;
       if (!reason.waitFor('guest_quorum')) return 'had a role that clients could not use';
       return `had lost quorum${reason.laterFailure ? ` after “${reason.laterFailure.text}”` : ''}`;
     }

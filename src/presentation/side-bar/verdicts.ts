@@ -14,8 +14,10 @@ import { ids } from '../../diagram/ids';
 import type { Cluster } from '../../model/cluster';
 import type { QuestionView } from '../../protocol/questions';
 import type { SideBarRow, VerdictRow } from '../../protocol/side-bar';
+import { present } from '../../util/arrays';
 import { formatCount, formatList, formatSome } from '../../util/text';
 import type { CapacitySummary } from '../capacity/verdict';
+import { describeScenarioQuestion } from '../questions/scenarios';
 import { formatQuestionCount, withQuestions } from '../questions/verdict';
 import type { DesignVerdict } from '../tolerance/design-verdict';
 import { describeParts, pluralOfKind } from '../tolerance/verdict';
@@ -167,14 +169,19 @@ export interface ScenarioOutcome {
   readonly remark?: string;
   /** Why its expectations prove nothing. */
   readonly notTested?: string | undefined;
+  readonly questions?: readonly QuestionView[];
 }
 
 /** Returns the mark and the words for a scenario; `undefined`: it has not run. */
 export function scenarioVerdict(outcome: ScenarioOutcome | undefined): Omit<SideBarRow, 'key' | 'label'> {
   if (!outcome) return { ...marks.open, description: 'not run' };
-  const { expectations, failed, remark, notTested } = outcome;
+  const { expectations, failed, remark, notTested, questions = [] } = outcome;
   if (failed.length > 0) return { ...marks.bad, description: 'failed', detail: failed.join('\n') };
   if (notTested !== undefined) return { ...marks.warning, description: 'not tested', detail: notTested };
+  if (questions.length > 0) {
+    const description = [`passed, with ${formatQuestionCount(questions)}`, ...present(remark)].join(' · ');
+    return { ...marks.warning, description, detail: questions.map(describeScenarioQuestion).join('\n') };
+  }
   if (remark !== undefined) {
     const description = `${expectations === 0 ? 'no expectations' : 'passed'} · ${remark}`;
     return { ...marks.warning, description, detail: `${remark}.` };

@@ -14,6 +14,7 @@ import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import { formatRounded, formatTime } from '../../model/duration';
 import { labelOfKind } from '../../model/kinds';
+import { describeScenarioQuestion, scenarioQuestionViews } from '../../presentation/questions/scenarios';
 import { describeResult } from '../../presentation/result/headline';
 import { describeUntestedScenario } from '../../presentation/result/untested';
 import type {
@@ -55,7 +56,10 @@ function placesOf(cluster: Cluster, run: Run): (event: TraceEvent) => Place | un
   };
 }
 
-function describeRun({ design, coverage }: ScenarioTestRequest, run: Run): TestedScenario {
+function* describeRun(
+  { design, coverage }: ScenarioTestRequest,
+  run: Run,
+): Generator<unknown, TestedScenario, undefined> {
   const { cluster, documents } = design;
   const placeOf = placesOf(cluster, run);
   const causeOf = (event: TraceEvent): VerdictCause => {
@@ -74,6 +78,7 @@ function describeRun({ design, coverage }: ScenarioTestRequest, run: Run): Teste
     kind: 'judged',
     passed: run.verdicts.every(({ passed }) => passed),
     ...(notTested !== undefined && { notTested }),
+    questions: (yield* scenarioQuestionViews(cluster, run)).map(describeScenarioQuestion),
     duration_ms: run.end_ms,
     simulated: formatRounded(run.end_ms),
     headline: describeResult(cluster, run).headline,
@@ -89,7 +94,7 @@ export function* testScenario(request: ScenarioTestRequest): Generator<unknown, 
   const scenario = cluster.scenarios.get(request.name.toLowerCase());
   if (!scenario) return undefined;
   const tried = yield* runScenarioInSlices(cluster, scenario);
-  if ('run' in tried) return describeRun(request, tried.run);
+  if ('run' in tried) return yield* describeRun(request, tried.run);
   const at = rangeIn(documents, tried.place);
   const uri = at?.uri ?? scenario.declaration.file;
   return { kind: 'refused', message: tried.refused, uri, range: at?.range ?? null };

@@ -107,7 +107,10 @@ function isCutOff(engine: Engine, { machine }: ResourceRun): boolean {
 /** Lets clients reach virtual machines again whose node has all their networks. */
 function reconnect(engine: Engine, group: GroupRun, owner: NodeRun): void {
   if (engine.cutOffMachines.size === 0) return;
-  const back = group.machines.filter((one) => isCutOff(engine, one) && !lostClientNetwork(engine, one, owner));
+  const { reconnects } = engine.infrastructure;
+  const back = group.machines.filter(
+    (machine) => isCutOff(engine, machine) && !reconnects.has(machine) && !lostClientNetwork(engine, machine, owner),
+  );
   const sets = cutOffSettings(engine, back, false);
   if (sets.length === 0) return;
   const text = `Clients can reach ${namesOf(back)} again: ${owner.subject.name} has the network`;

@@ -1,6 +1,7 @@
 /**
  * Whether clients can use a role without virtual machines, where its state does not say so. A role that is online can
- * lack its client networks or a domain controller, and a scale-out file server serves while its group moves.
+ * lack its client networks or a domain controller, or have an address that its clients do not know yet. A scale-out file
+ * server serves while its group moves.
  */
 import { formatDuration } from '../../model/duration';
 import { lacksDomain } from '../questions/domain';
@@ -22,6 +23,7 @@ import { cancel, schedule } from '../state/planning';
 import type { GroupRun } from '../state/records';
 import type { GroupPart } from '../structure/groups';
 import type { ScaleOutRole } from '../structure/infrastructure';
+import { describeReconnect, reviewNameAddresses } from './reconnect';
 
 /** The contents of an event about the clients of a role. */
 interface Note {
@@ -72,10 +74,12 @@ function recordAccess(engine: Engine, group: GroupRun, reachable: boolean | null
 
 /** Records that clients cannot use a role that is online, or that they can again. */
 function reportProblem(engine: Engine, group: GroupRun, problem: Problem | undefined): void {
-  const { reachable } = accessOf(engine, group);
+  const { reachable, problem: reported } = accessOf(engine, group);
   const { name } = group.subject;
   const isOnline = group.state === 'online';
-  if (problem && isOnline && reachable !== false)
+  // Only the wait for clients ends by itself, so a change to it or from it is a new problem.
+  const isNew = reachable !== false || (problem?.reason === 'reconnect') !== (reported === 'reconnect');
+  if (problem && isOnline && isNew)
     recordAccess(engine, group, false, { ...problem, text: `Clients cannot use ${name}: ${problem.text}` });
   else if (!problem && isOnline && reachable === false) {
     const { log } = engine.recorder;
@@ -101,14 +105,20 @@ function nameProblem(engine: Engine, group: GroupRun): Problem | undefined {
   return { reason: 'no_domain', text, cause: latestCause(engine, group), rule: 'needs-domain' };
 }
 
+function reconnectProblem(engine: Engine, group: GroupRun): Problem | undefined {
+  const name = reviewNameAddresses(engine, group);
+  return name && { reason: 'reconnect', text: describeReconnect(name), cause: latestCause(engine, group) };
+}
+
 function reviewRole(engine: Engine, part: GroupPart): void {
   const group = engine.groups.of(part);
   const { owner } = group;
   const unregistered = nameProblem(engine, group);
+  const reconnecting = reconnectProblem(engine, group);
   const network = owner && missingClientNetwork(engine, [], owner);
   const text = network && describeMissingNetwork(engine, owner, network);
   const cause = latestEventOf(group, engine.networksChanged);
-  reportProblem(engine, group, text ? { reason: 'cut_off', text, cause } : unregistered);
+  reportProblem(engine, group, text ? { reason: 'cut_off', text, cause } : (unregistered ?? reconnecting));
 }
 
 /** Returns why no node serves the shares of a scale-out file server; undefined if one does. */
@@ -175,8 +185,9 @@ function reviewScaleOut(engine: Engine, role: ScaleOutRole): void {
 
 /** Reviews how clients reach the roles without virtual machines. Called after each task. */
 export function reviewRoleAccess(engine: Engine): void {
-  const { scaleOutRoles, otherRoles } = engine.structure.infrastructure;
+  const { scaleOutRoles, otherRoles, rolesWithReconnectTime } = engine.structure.infrastructure;
   for (const role of scaleOutRoles) reviewScaleOut(engine, role);
+  for (const part of rolesWithReconnectTime) reviewRole(engine, part);
   if (otherRoles.length === 0) return;
   const { roleAccess, withoutDomain } = engine.infrastructure;
   const mayHaveProblems = mayLackClients(engine) || withoutDomain.size > 0;

@@ -183,6 +183,9 @@ function finishBoot(engine: Engine, run: MachineRun, restored: boolean, cause: n
   run.condition = 'serving';
   run.lastEvent = cause;
   for (const workload of run.workloads) startWorkload(engine, workload, restored, cause);
+  // Its outage continues for another reason if clients have yet to find it.
+  const resource = engine.infrastructure.reconnects.size > 0 ? engine.resources.get(run.machine.key) : undefined;
+  if (resource) engine.affectedGroups.add(resource.group);
 }
 
 /**

@@ -228,6 +228,10 @@ function whyNotServing(engine: Engine, machine: MachineRun | undefined): Reason 
   return machine?.condition === 'starting' ? starting : undefined;
 }
 
+function whyNotFound(machine: MachineRun | undefined): Reason {
+  return machine?.condition === 'starting' ? starting : { why: 'reconnect' };
+}
+
 /** Returns a resource and all that it depends on, which is nearly always its whole group. */
 function withProviders(resource: ResourceRun): readonly ResourceRun[] {
   const { resources } = resource.group;
@@ -238,7 +242,7 @@ export function whyMachineIsDown(engine: Engine, resource: ResourceRun): Reason 
   const { state, machine, group } = resource;
   if (state !== 'online' || machine?.paused || group.queued)
     return whyDown(engine, engine, group, withProviders(resource));
-  const reason = whyNotServing(engine, machine);
+  const reason = engine.infrastructure.reconnects.has(resource) ? whyNotFound(machine) : whyNotServing(engine, machine);
   return reason && group.unmonitored ? { why: 'unmonitored' } : reason;
 }
 

@@ -87,5 +87,8 @@ export function createInfrastructure(
     domainChanged: 0,
     witnessHolder: undefined,
     roleAccess: new Map(),
+    knownHosts: new Map(),
+    knownAddresses: new Map(),
+    reconnects: new Map(),
   };
 }

@@ -15,6 +15,7 @@ import { reviewMachineNetworks } from '../cluster/client-networks';
 import { reviewServerAccess } from '../cluster/server-access';
 import { consequences } from '../consequences';
 import { retryLater } from '../groups/restart-policy';
+import { noteAddressesAtStart } from '../cluster/reconnect';
 import { placeStrandedGroups } from '../groups/stranded';
 import { placeWaitingGroups, waitingSettings } from '../groups/waiting';
 import { nlbRun, nlbSettings } from '../guests/nlb-cluster';
@@ -129,6 +130,7 @@ function startCluster(
   reportMissingCapacity(engine);
   for (const problem of start.problems) reportProblem(engine, problem);
   if (start.problems.length > 0) placeAtOnce(engine);
+  noteAddressesAtStart(engine);
   startInfrastructure(engine);
   return engine;
 }

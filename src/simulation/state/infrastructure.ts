@@ -7,7 +7,7 @@ import type { ReplicaState, Subject } from '../../run/trace';
 import type { GroupPart } from '../structure/groups';
 import type { DiskPart } from '../structure/structure';
 import type { Task } from './planning';
-import type { GroupRun, NodeRun } from './records';
+import type { GroupRun, NodeRun, ResourceRun } from './records';
 
 /** Hardware beside the nodes that can fail. */
 export type DeviceElement = Switch | Server | Adapter;
@@ -70,7 +70,7 @@ export interface RoleAccess {
   /** The recorded value of its property `reachable`. */
   reachable: boolean | null;
   /** Why they cannot, as it was reported. */
-  problem: 'cut_off' | 'no_domain' | 'disk' | undefined;
+  problem: 'cut_off' | 'no_domain' | 'disk' | 'reconnect' | undefined;
   /** Its network name came online without a domain controller, and none has been available since. */
   isNameUnregistered: boolean;
   /** A scale-out file server has clients that are served, or that still wait for an answer. */
@@ -116,6 +116,14 @@ export interface InfrastructureState {
 
   // Roles without virtual machines (cluster/role-access.ts).
   readonly roleAccess: Map<GroupPart, RoleAccess>;
+
+  // Network names and virtual machines with a reconnect_time (cluster/reconnect.ts).
+  /** The node on which each virtual machine has last run. */
+  readonly knownHosts: Map<ResourceRun, NodeRun>;
+  /** The addresses with which each name was last online. */
+  readonly knownAddresses: Map<ResourceRun, readonly ResourceRun[]>;
+  /** When clients have found those with a new address. */
+  readonly reconnects: Map<ResourceRun, Task>;
 }
 
 /** A capacity drive of a pool that has failed. */

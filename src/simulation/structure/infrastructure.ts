@@ -15,6 +15,7 @@ import {
   type VirtualMachine,
 } from '../../model/elements';
 import { domainControllersOf } from '../../model/needs/needs';
+import { reconnectTimeOf } from '../../model/reconnect';
 import { isShareHost, providersBehind, providersOfWitness, type StorageProvider } from '../../model/needs/storage';
 import { carriesClients, isConnected, pathNetworksOf } from '../../model/networks';
 import { quorumSetup } from '../../model/quorum';
@@ -58,6 +59,9 @@ export interface Infrastructure {
   /** Only in the host cluster. A host that holds no files has a witness share. */
   readonly shareHosts: readonly { readonly host: ShareHost; readonly holdsFiles: boolean }[];
   readonly scaleOutRoles: readonly ScaleOutRole[];
+  /** Roles with and without virtual machines whose clients need time to follow a new address. */
+  readonly machineRolesWithReconnectTime: ReadonlySet<GroupPart>;
+  readonly rolesWithReconnectTime: readonly GroupPart[];
   /** Other roles without virtual machines, if adapters or domain controllers can keep clients from them. */
   readonly otherRoles: readonly GroupPart[];
 }
@@ -120,6 +124,7 @@ export function infrastructureOf(
   const roles = groups.filter(({ group, machines }) => machines.length === 0 && isOtherRole(group));
   // In a guest cluster, a scale-out file server is simulated like any other role.
   const scaleOut = cluster.host ? [] : roles.filter(isScaleOut);
+  const otherRoles = roles.filter((part) => !scaleOut.includes(part));
   return {
     hasAdapters: isCabled,
     connectivity,
@@ -140,6 +145,10 @@ export function infrastructureOf(
       part,
       volumes: distinct(part.parts.flatMap((one) => one.sharedDisks(cluster))),
     })),
-    otherRoles: isCabled || hasDomain ? roles.filter((part) => !scaleOut.includes(part)) : [],
+    machineRolesWithReconnectTime: new Set(
+      groups.filter(({ machines, group }) => machines.length > 0 && group.resources.some(reconnectTimeOf)),
+    ),
+    rolesWithReconnectTime: otherRoles.filter(({ group }) => group.resources.some(reconnectTimeOf)),
+    otherRoles: isCabled || hasDomain ? otherRoles : [],
   };
 }

@@ -25,6 +25,8 @@ const anyShortage = fc.oneof<fc.Arbitrary<GuessingOptions>[]>(
   fc.record({ nameRto: seconds(30, 1500) }),
   fc.constantFrom(
     { witness: '//Files/Witness', disasterRto: '30m' },
+    { domain: '' },
+    { reconnect: '' },
     { web: 'generation = 2  guest_os = "Windows 11"' },
   ),
 );
@@ -60,10 +62,13 @@ function withCautiousText(design: Design): Design {
       const { memory = 0, maximum_memory = 0 } = machine.values;
       const demand = maximum_memory > memory && { memory_demand: size(Math.min(2 * memory, maximum_memory)) };
       const tpm = machine.values.guest_os === 'Windows 11' && { virtual_tpm: 'local' };
-      return write(machine, { boot_time: '3m', ...demand, ...tpm });
+      return write(machine, { boot_time: '3m', reconnect_time: '80m', ...demand, ...tpm });
     }),
     ...(cluster.quorum?.values.witness?.text.includes('Files') ? present(cluster.settings) : []).flatMap((settings) =>
       write(settings, { witness_site: 'East' }),
+    ),
+    ...(cluster.groups.get('web') && cluster.sites.get('west') ? present(cluster.settings) : []).flatMap((settings) =>
+      write(settings, { domain_controllers: '[WEB]' }),
     ),
     ...storages.all
       .filter(isPool)

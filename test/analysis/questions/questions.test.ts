@@ -32,6 +32,7 @@ describe('the open questions of targets', () => {
     ['a workload', guessingDesign({ appRto: '7m', machine: 'boot_time = 1m' }), ['online_time Ledger']],
     ['two guesses that only matter together', slowTogether, ['boot_time APP', 'online_time Ledger']],
     ['SQL Server', guessingDesign({ sqlRto: '90s' }), ['online_time Instance']],
+    ['virtual machines that change their subnet', guessingDesign({ reconnect: '' }), ['reconnect_time WEB,APP']],
     ['a name that changes its subnet', guessingDesign({ nameRto: '5m' }), ['reconnect_time Listener']],
     ['a file share witness without a site', shareWitness, ['witness_site C']],
     ['a guest that needs a TPM', desktop, ['virtual_tpm WEB']],
@@ -183,8 +184,8 @@ function guestListener(stated: string): string {
   const site = (name: string, subnet: number): string => `site ${name}
     network ${name}LAN { subnet = "10.${subnet}.0.0/24"  site = ${name}  virtual_switches = ["${name}"] }
     node ${name}Host { site = ${name}  memory = 128GB }
-    group ${name}SQL { owner = ${name}Host  virtual_machine ${name}SQL { memory = 8GB } }`;
-  return `cluster C { version = "2022"  auto_balancer_mode = off  quorum { witness = "hosts" } }
+    group ${name}SQL { owner = ${name}Host  virtual_machine ${name}SQL { memory = 8GB  reconnect_time = 0s } }`;
+  return `cluster C { version = "2022"  auto_balancer_mode = off  domain_controllers = []  quorum { witness = "hosts" } }
     network Heartbeat { role = cluster }
     ${site('East', 1)}
     ${site('West', 2)}
@@ -244,17 +245,36 @@ describe('reconnect_time', () => {
   });
 });
 
-it.each([
-  ['', 'quorum { witness = "//NAS/Witness" }', true],
-  ['domain_controllers = []', 'quorum { witness = "//NAS/Witness" }', false],
-  ['', 'quorum { witness = "//NAS/Witness"  local_account = true }', false],
-])('two nodes with “%s %s” name the domain as an assumption: %s', async (domain, quorum, isNamed) => {
-  const text = `cluster C { version = "2022"  ${domain}  ${quorum} }
-    node A { memory = 64GB }
-    node B { memory = 64GB }
-    group DC { virtual_machine DC { memory = 4GB } }`;
-  const { stdout } = await run(['verify', '-'], text);
-  expect([stdout.startsWith('C survives'), stdout.includes('needs a domain controller')]).toEqual([true, isNamed]);
+it('asks whether an asynchronous replica takes over by itself, until it is manual', () => {
+  const design = designOf(
+    guessingDesign().replace('V"  replica WestSAN', '$& { mode = asynchronous  failover_mode = automatic }'),
+  );
+  const { survives, ofSurvival } = answersOf(design.cluster);
+  expect([survives, ofSurvival]).toMatchObject([true, [{ attribute: 'failover_mode', names: ['WestSAN'] }]]);
+  const edits = ofSurvival.flatMap((question) => {
+    const change = answerEdits(design, { ...question, action: 'setValue', texts: ['manual'] });
+    return 'edits' in change ? change.edits : [];
+  });
+  expect(answersOf(editedDesign(design, edits).cluster)).toMatchObject({ survives: false, ofSurvival: [] });
+});
+
+describe('a failover that needs the domain', () => {
+  const onShare = 'vhd "//Files/VMs/DC.vhdx"';
+  // prettier-ignore
+  it.each([
+    ['a file share witness', 'quorum { witness = "//NAS/Witness" }', 'AB', '', true],
+    ['a cloud witness', 'quorum { witness = "account" }', 'AB', '', true],
+    ['no domain', 'domain_controllers = []  quorum { witness = "//NAS/Witness" }', 'AB', '', false],
+    ['a local account', 'quorum { witness = "//NAS/Witness"  local_account = true }', 'AB', '', false],
+    ['a witness that three nodes do not need', 'quorum { witness = "//NAS/Witness" }', 'ABC', '', false],
+    ['files on a share', '', 'ABC', onShare, true],
+  ])('with %s', (_, settings, nodes, files, isAsked) => {
+    const text = `cluster C { version = "2022"  ${settings} }
+      ${Array.from(nodes, (name) => `node ${name} { memory = 64GB }`).join('\n')}
+      group Any { virtual_machine Any { memory = 4GB  ${files} } }`;
+    const { survives, ofSurvival } = answersOf(clusterOf(text));
+    expect([survives, ofSurvival.map(({ attribute }) => attribute)]).toEqual([true, isAsked ? ['domain_controllers'] : []]);
+  });
 });
 
 describe('an application that stays down while every role runs', () => {

@@ -70,6 +70,8 @@ describe('a terminal of 80 columns shows', () => {
         20 s  The cluster stopped: 1 of 3 votes, 2 needed.
 
       To recover:
+        If you can, repair site Main: that forces nothing and loses no data. If you
+        cannot wait, follow these steps.
         1. Force quorum on SQL3
            First keep SQL1 and SQL2 off: otherwise two clusters can run.
         2. Force Sales to SQL3
@@ -106,7 +108,7 @@ describe('a terminal of 80 columns shows', () => {
 
       Settings: 63 the same, 3 different.
 
-      Add --verbose for 2 assumptions.
+      Add --verbose for 1 assumption.
       "
     `);
   });

@@ -1,6 +1,7 @@
 /** The rule `network/subnet-changes`, explained in docs/rules/network/subnet-changes.md. */
 
 import { blockHeaderOf } from '../../../language/declaration';
+import { isStated } from '../../../model/stated';
 import { subnetChangeFinder } from '../../../model/subnet-changes';
 import { writtenValueOf } from '../../queries/syntax';
 import type { DesignRule } from '../../rule';
@@ -11,7 +12,11 @@ export const subnetChanges: DesignRule = {
   severity: 'warning',
   checkAll: ({ cluster }) => {
     const changeOf = subnetChangeFinder(cluster);
-    const machine = changeOf && cluster.virtualMachines.all.find(changeOf);
+    const machine =
+      changeOf &&
+      cluster.virtualMachines.all.find(
+        (candidate) => changeOf(candidate) && !isStated(cluster, candidate, 'reconnect_time'),
+      );
     const change = machine && changeOf(machine);
     if (!change) return [];
     const [first, second] = change;
@@ -19,7 +24,7 @@ export const subnetChanges: DesignRule = {
       {
         message: `Virtual machines such as ${machine.name} can fail over between ${first.name} and ${second.name}, which are different subnets.`,
         detail:
-          'Clients then cannot reach a guest with a fixed IP address. Use DHCP in the guests, or one subnet for all nodes.',
+          'Clients then cannot reach a guest with a fixed IP address. Use one subnet for all nodes, or set reconnect_time in the virtual machines.',
         place: writtenValueOf(second, 'subnet'),
         related: [
           { place: writtenValueOf(first, 'subnet'), message: `This is the subnet of ${first.name}.` },

@@ -50,19 +50,49 @@ export function nameOf(text: string): string {
   return /^[a-z][\w-]*$/i.test(text) ? text : `"${text}"`;
 }
 
+/** Returns numbered names that no computer of the answers has. */
+function freeNames({ name, witnessShare, storageShare }: NewDesignAnswers, prefix: string, count: number): string[] {
+  const taken = [name, computerOfShare(witnessShare), computerOfShare(storageShare)].map((own) => own.toUpperCase());
+  return numberedNames(prefix, taken.length + count)
+    .filter((free) => !taken.includes(free))
+    .slice(0, count);
+}
+
+function hasMachines({ kind }: NewDesignAnswers): boolean {
+  return kind === 'hyper-v' || kind === 'storage-replica';
+}
+
 export function witnessOf(answers: NewDesignAnswers): WitnessKind | undefined {
   const choices = witnessChoices(answers);
   return choices.includes(answers.witness) ? answers.witness : choices[0];
 }
 
+/** Returns the domain controllers, if virtual machines could not fail over without one: on a share, or with one of two equal halves. */
+function domainControllersOf(answers: NewDesignAnswers): readonly string[] {
+  const { kind, nodes, machines, storage } = answers;
+  const hasHalves = kind === 'storage-replica' || nodes.count === 2;
+  const witness = witnessOf(answers);
+  const needsDomain = storage === 'smb' || (hasHalves && (witness === 'share' || witness === 'cloud'));
+  return hasMachines(answers) && machines > 0 && needsDomain ? freeNames(answers, 'DC', 2) : [];
+}
+
+/** Returns a domain controller at each of two places. */
+export function domainParagraphs(
+  answers: NewDesignAnswers,
+  places: readonly Readonly<Record<string, string>>[],
+): readonly Paragraph[] {
+  return domainControllersOf(answers).map((name, index) => assumed(block(`server ${name}`, places[index] ?? {})));
+}
+
 export function clusterBlock(answers: NewDesignAnswers, more: Readonly<Record<string, string>> = {}): Paragraph {
   const witness = witnessOf(answers);
   const values = { disk: 'Quorum', share: `"${answers.witnessShare}"`, cloud: `"${answers.cloudAccount}"` };
-  const hasMachines = answers.kind === 'hyper-v' || answers.kind === 'storage-replica';
-  const limit = hasMachines && { processors_per_core: processorsPerCore(answers) };
+  const limit = hasMachines(answers) && { processors_per_core: processorsPerCore(answers) };
+  const controllers = domainControllersOf(answers);
+  const domain = controllers.length > 0 && { domain_controllers: `[${controllers.join(', ')}]` };
   return block(
     `cluster "${answers.name}"`,
-    { version: `"${answers.release.version}"`, tolerates: '1  # nodes that may fail', ...limit, ...more },
+    { version: `"${answers.release.version}"`, tolerates: '1  # nodes that may fail', ...limit, ...more, ...domain },
     witness === undefined ? 'quorum { model = node_majority }' : `quorum { witness = ${values[witness]} }`,
   );
 }
@@ -171,14 +201,11 @@ export function copyParagraphs(
   answers: NewDesignAnswers,
   place: Readonly<Record<string, string>>,
 ): readonly Paragraph[] {
-  const { nodes, machines, name: cluster, witnessShare, storageShare } = answers;
-  const taken = [cluster, computerOfShare(witnessShare), computerOfShare(storageShare)].map((name) =>
-    name.toUpperCase(),
-  );
+  const { nodes, machines } = answers;
   const neededGb = (machines * machineMemoryMb(answers) * memoryMargin) / 1024;
   const memory = `${Math.max(1, Math.ceil(neededGb / nodes.memoryGb)) * nodes.memoryGb}GB`;
   return chosenCopies(answers).flatMap(({ kind, name, server, attributes }) => {
-    const destination = numberedNames(server, taken.length + 1).find((free) => !taken.includes(free)) ?? server;
+    const [destination = server] = freeNames(answers, server, 1);
     return [
       assumed(block(`${kind} ${name}`, { destination, ...attributes })),
       assumed(block(`server ${destination}`, { ...place, ...(kind === 'replication' && { memory }) })),

@@ -11,6 +11,7 @@ import {
   type VerdictCause,
 } from '../../../protocol/scenarios';
 import { languageId } from '../../../protocol/server';
+import { formatCount } from '../../../util/text';
 import type { DesignServer } from '../../shared/client';
 import { startSimulation } from '../../shared/debugging';
 import { toEditorRange } from '../../shared/designs';
@@ -222,10 +223,12 @@ function reportResult(
     run.skipped(item);
     return;
   }
-  const { passed, expectations, simulated, mark, headline } = result;
+  const { passed, expectations, simulated, mark, headline, questions } = result;
   const time = `${headline}. Simulated time: ${simulated}`;
-  item.description = mark === 'green' ? '' : headline;
+  const asked = questions.length > 0 && formatCount(questions.length, 'open question');
+  item.description = [asked, mark !== 'green' && headline].filter(Boolean).join(' · ');
   run.appendOutput(`${passed ? 'passed' : 'FAILED'}: ${name}. ${time}${newLine}`, undefined, item);
+  for (const question of questions) run.appendOutput(`  ${question}${newLine}`, undefined, item);
   expectations.forEach((verdict, index) => {
     reportVerdict(run, item.children.get(`expect ${index}`), verdict);
   });

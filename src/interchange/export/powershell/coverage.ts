@@ -187,7 +187,7 @@ export const scriptCoverage: { readonly [B in BlockName]: BlockCoverage<Attribut
     assigned_devices: 'own note',
     guest_os: systems,
     description: 'planning',
-    ...each('planning', 'memory_demand', 'boot_time', 'state', 'tier'),
+    ...each('planning', 'memory_demand', 'boot_time', 'reconnect_time', 'state', 'tier'),
     protected_by: 'scripted',
   }),
   virtual_machine_configuration: resource('scripted', each('scripted', 'path')),

@@ -4,6 +4,7 @@ import { CodeLensRefreshRequest, type CancellationToken } from 'vscode-languages
 import { blocksScenario } from '../../../checks/codes';
 import type { Document } from '../../../language/document';
 import type { Design } from '../../../model/design';
+import { formatQuestionCount } from '../../../presentation/questions/verdict';
 import {
   declaredRequest,
   scenariosRequest,
@@ -155,7 +156,8 @@ interface Kept {
 
 function titleFor(result: TestedScenario | ScenarioRefusal): string {
   if (result.kind === 'refused') return '$(error) Could not be run';
-  const { passed, expectations, mark, headline } = result;
+  const { passed, expectations, mark, headline, questions } = result;
+  if (questions.length > 0) return `$(warning) Passed, with ${formatQuestionCount(questions)}`;
   if (passed) return mark === 'green' ? '$(pass) Passed' : `$(warning) Passed · ${headline}`;
   const failed = expectations.filter((one) => !one.passed).length;
   return `$(error) Failed: ${failed} of ${expectations.length}`;

@@ -5,6 +5,7 @@ import { hasTargets } from '../../../analysis/targets/misses';
 import type { Cluster } from '../../../model/cluster';
 import type { Scenario } from '../../../model/elements';
 import { capacitySummary } from '../../../presentation/capacity/verdict';
+import { scenarioQuestionViews } from '../../../presentation/questions/scenarios';
 import { describeResult } from '../../../presentation/result/headline';
 import { describeUntestedScenario } from '../../../presentation/result/untested';
 import {
@@ -27,6 +28,7 @@ function* outcomeOf(cluster: Cluster, scenario: Scenario): Generator<unknown, Sc
   return {
     ...(mark !== 'green' && { remark: headline }),
     notTested: describeUntestedScenario(cluster, result.run),
+    questions: yield* scenarioQuestionViews(cluster, result.run),
     expectations: verdicts.length,
     failed: verdicts.filter(({ passed }) => !passed).map(({ text, detail }) => `Expected ${text}: ${detail}`),
   };

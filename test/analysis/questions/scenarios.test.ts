@@ -1,0 +1,66 @@
+import { describe, expect, it } from 'vitest';
+import { runScenario } from '../../../src/analysis/scenarios';
+import { scenarioQuestionViews } from '../../../src/presentation/questions/scenarios';
+import { scenarioVerdict } from '../../../src/presentation/side-bar/verdicts';
+import { runToEnd } from '../../../src/util/slices';
+import { run } from '../../cli/run';
+import { clusterOf } from '../../support/design';
+import { guessingDesign } from '../../support/questions';
+
+const withScenario = (design: string, expectation: string, action = 'fail node E'): string =>
+  `${design}scenario Loss {\n  at 0s ${action}\n  expect ${expectation}\n}\n`;
+
+function questionsOf(text: string) {
+  const cluster = clusterOf(text);
+  return cluster.scenarios.all.flatMap((scenario) => {
+    const attempt = runScenario(cluster, scenario);
+    if ('refused' in attempt) throw new Error(attempt.refused);
+    return runToEnd(scenarioQuestionViews(cluster, attempt.run));
+  });
+}
+
+const usual = guessingDesign();
+const unplaced = usual.replaceAll(/(\/24") {2}site = \w+/g, '$1');
+
+describe('the open questions of a scenario', () => {
+  // prettier-ignore
+  it.each([
+    ['enough to spare', withScenario(usual, 'all services serving within 1h'), []],
+    ['full nodes', withScenario(guessingDesign({ nodeGb: 43 }), 'all services serving within 1h'), ['memory_reserve']],
+    ['a short limit for a virtual machine', withScenario(usual, 'outage of WEB below 7m'), ['boot_time']],
+    ['a stated boot time', withScenario(guessingDesign({ machine: 'boot_time = 1m' }), 'outage of WEB below 7m'), []],
+    ['a name that changes its subnet', withScenario(usual, 'outage of AG below 5m'), ['reconnect_time']],
+    ['a virtual machine that changes its subnet', withScenario(guessingDesign({ reconnect: '' }), 'outage of WEB below 1h'), ['reconnect_time']],
+    ['no listed domain controller', withScenario(guessingDesign({ domain: '' }), 'cluster running'), ['domain_controllers']],
+    ['subnets without a site', withScenario(unplaced, 'outage of AG below 1h'), ['site']],
+    ['subnets without a site, if nothing moves', withScenario(unplaced, 'no outage of AG', 'fail witness'), []],
+    ['an expectation that fails', withScenario(guessingDesign({ nodeGb: 43 }), 'no outage of WEB'), []],
+  ])('with %s', (_, text, asked) => {
+    expect(questionsOf(text).map(({ attribute }) => attribute)).toEqual(asked);
+  });
+
+  const asking = withScenario(usual, 'outage of WEB below 7m');
+
+  it.each([
+    [
+      ['test', '-', '--strict'],
+      /^passed: Loss\n {2}Open question: How long .* “expect outage of WEB below 7m” would fail/,
+    ],
+    [['test', '-', '--format', 'json'], /"open_questions":\[\{"attribute":"boot_time"/],
+    [['test', '-', '--reporter', 'junit'], /Open question: How long/],
+    [['simulate', '-', '--scenario', 'Loss'], /Open questions:\n {2}- How long/],
+    [['simulate', '-', '--scenario', 'Loss', '--format', 'json'], /"attribute":"boot_time"/],
+    [['export', '-', '--to', 'markdown'], /“Loss”: Open question: How long/],
+  ])('are printed by %j, which succeeds', async (call, expected) => {
+    const { stdout, status } = await run(call, asking);
+    expect(stdout).toMatch(expected);
+    expect(status).toBe(0);
+  });
+
+  it('make its row in the side bar amber', () => {
+    expect(scenarioVerdict({ expectations: 1, failed: [], questions: questionsOf(asking) })).toMatchObject({
+      tone: 'warning',
+      description: 'passed, with 1 open question',
+    });
+  });
+});

@@ -1,0 +1,75 @@
+import { describe, expect, it } from 'vitest';
+import { inputOfScenario } from '../../src/run/input';
+import type { Outage } from '../../src/run/trace';
+import { simulate } from '../../src/simulation/simulate';
+import { clusterOf } from '../support/design';
+
+const minute = 60_000;
+
+/** A1 and A2 share a subnet, and B1 has another. */
+function runOf(reconnectTime: string, statements: readonly string[]) {
+  const cluster = clusterOf(`cluster C { version = "2022"  quorum { witness = "account" } }
+site A
+site B
+network NetA { subnet = "10.1.0.0/24"  site = A }
+network NetB { subnet = "10.2.0.0/24"  site = B }
+network Heartbeat { role = cluster }
+node A1 { site = A  memory = 16GB }
+node A2 { site = A  memory = 16GB }
+node B1 { site = B  memory = 16GB }
+group Print {
+  owner = A1
+  ip_address InA { address = "10.1.0.9" }
+  ip_address InB { address = "10.2.0.9" }
+  network_name PRINT1 { depends_on = InA or InB  reconnect_time = ${reconnectTime} }
+}
+group Web { owner = A1  virtual_machine Web { memory = 1GB  reconnect_time = ${reconnectTime} } }
+scenario S {
+${statements.join('\n')}
+}`);
+  const [scenario] = cluster.scenarios.all;
+  if (!scenario) throw new Error('The scenario was not read.');
+  return simulate(cluster, inputOfScenario(scenario));
+}
+
+function minutesOf(outages: readonly Outage[]): readonly number[] {
+  return outages.map(({ from_ms, to_ms }) => Math.round(((to_ms ?? Infinity) - from_ms) / minute));
+}
+
+const toB = 'at 0s move group Print to B1';
+
+describe('reconnect_time', () => {
+  it.each([
+    ['a move within the subnet', ['at 0s move group Print to A2'], [0]],
+    ['a move to the other subnet', [toB], [10]],
+    ['a restart at the new address', [toB, 'at 1h offline group Print', 'at 3610s online group Print'], [10, 0]],
+    ['a move back', [toB, 'at 1h move group Print to A1'], [10, 10]],
+    ['a move back while clients still wait', [toB, 'at 5m move group Print to A1'], [15]],
+  ])('lengthens the outages after %s', (_, actions, minutes) => {
+    const { outages } = runOf('10m', actions);
+    expect(minutesOf(outages)).toEqual(minutes);
+  });
+
+  it.each([
+    ['a live migration within the subnet', ['at 0s move group Web to A2'], []],
+    ['a live migration to the other subnet', ['at 0s move group Web to B1'], [10]],
+    ['a failover and a boot', ['at 0s fail node A2', 'at 10m fail node A1'], [16]],
+  ])('keeps clients from a virtual machine after %s', (_, actions, minutes) => {
+    const outages = runOf('10m', actions).outages.filter(({ subject }) => subject.name === 'Web');
+    expect(minutesOf(outages)).toEqual(minutes);
+    for (const { to_ms, waits } of outages)
+      expect(waits.at(-1)).toMatchObject({ why: 'reconnect', from_ms: (to_ms ?? 0) - 10 * minute });
+  });
+
+  it('is the last reason of the outage', () => {
+    expect(runOf('10m', [toB]).outages[0]?.waits.at(-1)?.why).toBe('reconnect');
+  });
+
+  it.each(['outage of Print below 5m', 'all services serving within 5m', 'PRINT1 serving within 5m'])(
+    'decides “expect %s”',
+    (expectation) => {
+      const passes = (time: string) => runOf(time, [toB, `expect ${expectation}`]).verdicts[0]?.passed;
+      expect([passes('0s'), passes('10m')]).toEqual([true, false]);
+    },
+  );
+});
