@@ -49,8 +49,8 @@ export function addImport(program: Command, onCall: (call: ImportCall) => void):
       parseStorageKind,
     )
     .option('--exclude <name>', 'leave out virtual machines; * and ? are wildcards; can be repeated', parseList)
-    .option('--tier-column <title>', 'the column with the tier of each virtual machine; default: Tier')
-    .option('--application-column <title>', 'the column with its applications; default: Application')
+    .option('--tier-column <title>', 'the column with the tier of each virtual machine')
+    .option('--application-column <title>', 'the column with its applications')
     .option('-o, --output <file>', 'write the design to a file instead of standard output')
     .addOption(
       new Option('--into <design>', 'print how the virtual machines differ from those of this design').conflicts([

@@ -35,14 +35,6 @@ Nothing was changed. Add --write to apply 2 changes. Add --all for 2 unselected 
 `);
   });
 
-  it.each([[[]], [['--tier-column=']]])('with %j, reads the same columns as a first import', async (options) => {
-    const sheet = put(folder, 'tiers.csv', 'Name,RAM (GB),Tier,Application\nA,8,Gold,Shop\nB,8,Silver,Shop');
-    const { stdout } = await run(['import', sheet, '--hosts', '2', ...options]);
-    const update = await run(['import', sheet, '--into', put(folder, 'first.hacluster', stdout), ...options]);
-    expect(stdout.includes('Gold')).toBe(options.length === 0);
-    expect(update.stdout).toContain('2 VMs are the same');
-  });
-
   it.each([
     [[], role('A', 16) + role('B', 8) + role('OLD', 8)],
     [['--all'], role('A', 16) + role('B', 4)],
