@@ -109,6 +109,7 @@ function singlePointsVerdict(
   { atRest, results, skipped }: SingleFaults,
   verdict: DesignVerdict,
   isAccepted: (fault: Fault) => boolean,
+  questions: readonly QuestionView[],
 ): VerdictRow {
   const points = singlePointsAmong(cluster, results).toSorted(worstFirst);
   const untested = untestedFaultsIn(results);
@@ -136,8 +137,12 @@ function singlePointsVerdict(
     };
   }
   if (servicesOf(cluster).length === 0) return verdictRow('singlePoints', 'open', titles.singlePoints, 'no roles yet');
-  if (detail === undefined) return verdictRow('singlePoints', 'good', 'No single point of failure');
-  return { ...verdictRow('singlePoints', 'open', titles.singlePoints, 'not all tested'), detail };
+  if (detail !== undefined)
+    return { ...verdictRow('singlePoints', 'open', titles.singlePoints, 'not all tested'), detail };
+  const none = 'No single point of failure';
+  return questions.length > 0
+    ? verdictRow('singlePoints', 'warning', none, `with ${formatQuestionCount(questions)}`)
+    : verdictRow('singlePoints', 'good', none);
 }
 
 /** Returns the verdicts on the design and on its single points of failure. */
@@ -148,7 +153,10 @@ export function failureVerdicts(
   isAccepted: (fault: Fault) => boolean,
   questions: readonly QuestionView[] = [],
 ): readonly VerdictRow[] {
-  return [designVerdictRow('tolerance', verdict, questions), singlePointsVerdict(cluster, found, verdict, isAccepted)];
+  return [
+    designVerdictRow('tolerance', verdict, questions),
+    singlePointsVerdict(cluster, found, verdict, isAccepted, questions),
+  ];
 }
 
 /** Shows the short answer of the capacity page. */
