@@ -2,6 +2,7 @@
 
 import { simulateStart, stateAfterStart } from '../analysis/placement/after-start';
 import { isRebalancing } from '../analysis/result/moved';
+import { shownStatusesAt, untestedSince, untestedSubjects } from '../analysis/result/statuses';
 import { blocksSimulation } from '../checks/codes';
 import type { ViewName } from '../diagram/diagram';
 import { buildScene } from '../diagram/formats/scene/build-scene';
@@ -17,7 +18,7 @@ import { endState, type ClusterState } from '../run/state';
 import { actionsUntil, type Deviations } from '../run/status/moment';
 import { outagesOfSubject } from '../run/status/outage-steps';
 import { volumesOf } from '../run/status/pools';
-import { Statuses, statusesAt } from '../run/status/statuses';
+import { Statuses } from '../run/status/statuses';
 import type { Run, Subject, TraceEvent } from '../run/trace';
 import { groupBy } from '../util/arrays';
 import { memoize, memoizeSlices } from '../util/memoize';
@@ -128,13 +129,15 @@ interface RunFacts extends Pick<DiagramRun, 'initial' | 'final' | 'changing'> {
   readonly rebalancings: ReadonlyMap<string, readonly TraceEvent[]>;
 }
 
-const factsOf = memoize((run: Run): RunFacts => {
+const factsOf = memoize((run: Run, cluster: Cluster): RunFacts => {
   const changing = new Set<string>();
   for (const event of run.events) {
     for (const { property, subject } of event.changes)
       if (property !== 'votes') changing.add(subject.name.toLowerCase());
     for (const volume of volumesOf(event)) changing.add(volume.toLowerCase());
   }
+  if (untestedSince(run, cluster).size > 0)
+    for (const { name } of untestedSubjects(cluster, run)) changing.add(name.toLowerCase());
   const action = run.events.find(({ kind }) => kind === 'action');
   const beforeActions = action && action.time_ms > 0 ? historyOf(run).at(action.id - 1) : run.initial;
   const startsAndFailovers = run.events.filter(
@@ -159,8 +162,7 @@ const factsOf = memoize((run: Run): RunFacts => {
 });
 
 /** Returns the state from which moves are drawn. Those of the load balancer are no consequences of an action. */
-function originOfMoves(run: Run, step: number): ClusterState {
-  const { beforeActions, rebalancings } = factsOf(run);
+function originOfMoves(run: Run, { beforeActions, rebalancings }: RunFacts, step: number): ClusterState {
   if (rebalancings.size === 0) return beforeActions;
   const history = historyOf(run);
   return {
@@ -183,7 +185,7 @@ export function sourceInRun(
   run: Run,
   at?: { readonly state: ClusterState; readonly step: number },
 ): DiagramSource {
-  const facts = factsOf(run);
+  const facts = factsOf(run, cluster);
   const step = at?.step ?? run.events.length;
   const actions = actionsUntil({ run, step });
   const awaitsForcedFailover = (role: string): boolean => {
@@ -194,16 +196,16 @@ export function sourceInRun(
     return last?.subject.kind === 'cluster' && Number(last.details?.present) < Number(last.details?.needed);
   };
   const hasOutage = (subject: Subject): boolean => outagesOfSubject(run, subject).length > 0;
-  const initial = actions.length > 0 ? originOfMoves(run, step) : facts.initial;
+  const initial = actions.length > 0 ? originOfMoves(run, facts, step) : facts.initial;
   return {
     cluster,
     findings,
     state: at?.state ?? facts.final,
-    at: { run, step },
+    at: { run, step, untestedSince: untestedSince(run, cluster) },
     run: {
       ...facts,
       initial,
-      finalStatuses: statusesAt(cluster, run),
+      finalStatuses: shownStatusesAt(cluster, run),
       actions,
       hasOutage,
       awaitsForcedFailover,

@@ -16,6 +16,7 @@ const tones: Readonly<Record<GlyphName, StateTone>> = {
   paused: 'changing',
   isolated: 'changing',
   queued: 'changing',
+  untested: 'changing',
 };
 
 function describeVotes(state: ClusterState, { kind, name }: Subject): string | undefined {

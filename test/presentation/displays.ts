@@ -15,12 +15,15 @@ import { subjectOf, type Run, type Subject } from '../../src/run/trace';
 import { stateWords } from '../../src/server/features/inline-state';
 import { draw } from '../diagram/draw';
 
+/** What a reader concludes from a display. */
+export type Impression = 'available' | 'not tested' | 'down';
+
 export interface Reading {
   readonly display: string;
   readonly subject: Subject | undefined;
   /** The state or text that the display shows. */
   readonly shown: string;
-  readonly looksAvailable: boolean;
+  readonly impression: Impression;
 }
 
 const views = ['overview', 'dependencies', 'storage', 'network'] as const;
@@ -29,9 +32,11 @@ export const displays = [...views, 'side bar', 'hint', 'bar', 'Mermaid', 'DOT'];
 
 const serviceKinds = ['virtual_machine', 'workload', 'group', 'guest_cluster', 'nlb_cluster', 'application'] as const;
 
-/** An unmonitored virtual machine runs on a node that the cluster does not reach. What is not tested claims no outage. */
+/** An unmonitored virtual machine runs on a node that the cluster does not reach. */
 function reading(display: string, subject: Subject | undefined, shown: string): Reading {
-  return { display, subject, shown, looksAvailable: /^(online(?![_ ]pending)|unmonitored|not_tested)/.test(shown) };
+  if (/^not[_ ]tested/.test(shown)) return { display, subject, shown, impression: 'not tested' };
+  const isAvailable = /^(online(?![_ ]pending)|unmonitored)/.test(shown);
+  return { display, subject, shown, impression: isAvailable ? 'available' : 'down' };
 }
 
 async function readViews(source: DiagramSource): Promise<readonly Reading[]> {
@@ -43,7 +48,7 @@ async function readViews(source: DiagramSource): Promise<readonly Reading[]> {
       const own = reading(view, subjectOfElement(source.cluster, element), state);
       // A role can work although its instance on one node, or its address in one network, does not.
       const isOnePart = element.startsWith('group:') && (view === 'network' || (view === 'overview' && id !== element));
-      if (own.looksAvailable || !isOnePart) readings.push(own);
+      if (own.impression !== 'down' || !isOnePart) readings.push(own);
     }
   }
   return readings;
@@ -53,7 +58,7 @@ function readSideBar(cluster: Cluster, entries: readonly TreeEntry[]): readonly 
   return entries.flatMap(({ row, children }) => {
     const below = readSideBar(cluster, children?.() ?? []);
     const own = reading('side bar', subjectOfElement(cluster, row.element ?? ':'), row.description);
-    return [{ ...own, looksAvailable: row.tone === 'normal' || own.looksAvailable }, ...below];
+    return [row.tone === 'normal' ? { ...own, impression: 'available' } : own, ...below];
   });
 }
 
@@ -66,6 +71,11 @@ function readBars(cluster: Cluster, rows: readonly TimelineRow[], step: number):
   });
 }
 
+function impressionOfColor(color: string | undefined): Impression {
+  if (color === undefined) return 'available';
+  return color === 'gray' ? 'not tested' : 'down';
+}
+
 function readExports(source: DiagramSource): readonly Reading[] {
   return views.flatMap((view) => {
     const scene = sceneOf(source, view);
@@ -73,13 +83,14 @@ function readExports(source: DiagramSource): readonly Reading[] {
     const dot = toDot(scene);
     return scene.nodes.flatMap(({ id }, index) => {
       const subject = subjectOfElement(source.cluster, id);
-      const colored = new RegExp(
-        `^ *n${index} \\[.*color=|^( *)subgraph cluster_n${index} \\{(\\n\\1 .*)*\\n\\1  color=`,
+      const inMermaid = new RegExp(`style n${index} stroke:(\\w+)`).exec(mermaid);
+      const inDot = new RegExp(
+        `^(?: *n${index} \\[.*|( *)subgraph cluster_n${index} \\{(?:\\n\\1 .*)*\\n\\1  )color="?(?<color>\\w+)`,
         'm',
-      );
+      ).exec(dot);
       return [
-        { display: 'Mermaid', subject, shown: view, looksAvailable: !mermaid.includes(`style n${index} `) },
-        { display: 'DOT', subject, shown: view, looksAvailable: !colored.test(dot) },
+        { display: 'Mermaid', subject, shown: view, impression: impressionOfColor(inMermaid?.[1]) },
+        { display: 'DOT', subject, shown: view, impression: impressionOfColor(inDot?.groups?.color) },
       ];
     });
   });

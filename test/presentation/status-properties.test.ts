@@ -1,6 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { faultAction, possibleFaults } from '../../src/analysis/failures/faults';
+import { rolesOf } from '../../src/analysis/failures/unknown-files';
+import { runResult } from '../../src/analysis/result/result';
 import { inputOfActions } from '../../src/cli/commands/common';
 import { soleMachineOf } from '../../src/diagram/ids';
 import type { Cluster } from '../../src/model/cluster';
@@ -11,7 +13,7 @@ import { phasesOf } from '../../src/presentation/timeline/phases';
 import { timelineRows } from '../../src/presentation/timeline/rows';
 import { isOffByDesign, memberOfSubject } from '../../src/run/applications';
 import { machineSubject } from '../../src/run/subjects';
-import { eventOf, subjectKey, type Run, type Subject } from '../../src/run/trace';
+import { eventOf, subjectKey, subjectOf, type Run, type Subject } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
 import { runToEnd } from '../../src/util/slices';
 import { anyDesign } from '../analysis/any-design';
@@ -49,34 +51,45 @@ function servicesInOutage(run: Run, step: number): ReadonlySet<string> {
   return new Set(current.map(({ subject }) => subjectKey(subject)));
 }
 
-/** Returns the readings that contradict the outages, and the displays that have shown an outage. */
-async function compareWithOutages(text: string) {
+/** Returns the keys of what the result of a run calls not tested, with the roles and workloads in those services. */
+function untestedServices(cluster: Cluster, run: Run): ReadonlySet<string> {
+  const { notTested, applications } = runResult(cluster, run).outcome;
+  const subjects = [
+    ...notTested.flatMap((service) => [service, ...rolesOf(cluster, service), ...(service.machine?.workloads ?? [])]),
+    ...applications.filter(({ isTested }) => !isTested).map(({ name }) => subjectOf('application', name)),
+  ];
+  return new Set(subjects.map(subjectKey));
+}
+
+/** Returns the readings that contradict the run, and each display with what it has shown. */
+async function compareWithRuns(text: string) {
   const cluster = clusterOf(text);
   const contradictions: string[] = [];
-  const showingOutages = new Set<string>();
+  const seen = new Set<string>();
   for (const failure of singleFailures(cluster)) {
     const run = simulate(cluster, inputOfActions([`0s ${failure}`], '--at'));
     const rows = runToEnd(timelineRows(cluster, run));
+    const untested = untestedServices(cluster, run);
     for (const step of new Set(phasesOf(run).map(({ stop }) => stop))) {
       const inOutage = servicesInOutage(run, step);
-      for (const { display, subject, shown, looksAvailable } of await readDisplays(cluster, run, rows, step)) {
+      for (const { display, subject, shown, impression } of await readDisplays(cluster, run, rows, step)) {
         const service = subject && serviceOf(cluster, subject);
         if (!service) continue;
-        const hasOutage = inOutage.has(subjectKey(service));
-        if (hasOutage) showingOutages.add(display);
-        if (looksAvailable === hasOutage)
-          contradictions.push(
-            `${failure}, step ${step}: ${subjectKey(service)} has ${hasOutage ? 'an' : 'no'} outage; ${display}: ${shown}`,
-          );
+        const key = subjectKey(service);
+        const withoutOutage = untested.has(key) ? 'not tested' : 'available';
+        const expected = inOutage.has(key) ? 'down' : withoutOutage;
+        seen.add(`${display}: ${expected}`);
+        if (impression !== expected)
+          contradictions.push(`${failure}, step ${step}: ${key} is ${expected}; ${display}: ${shown}`);
       }
     }
   }
-  return { contradictions, showingOutages };
+  return { contradictions, seen };
 }
 
-describe('at every phase of every single failure, all displays agree with the outages', () => {
+describe('at every phase of every single failure, all displays agree with the outages and with what is not tested', () => {
   it.each(examples)('in the example %s', async (name) => {
-    const { contradictions } = await compareWithOutages(exampleText(name));
+    const { contradictions } = await compareWithRuns(exampleText(name));
     expect(contradictions).toEqual([]);
   });
 
@@ -84,12 +97,13 @@ describe('at every phase of every single failure, all displays agree with the ou
     const checked = new Set<string>();
     await fc.assert(
       fc.asyncProperty(anyDesign, async (text) => {
-        const { contradictions, showingOutages } = await compareWithOutages(text);
-        for (const display of showingOutages) checked.add(display);
+        const { contradictions, seen } = await compareWithRuns(text);
+        for (const reading of seen) checked.add(reading);
         expect(contradictions).toEqual([]);
       }),
       { numRuns: propertyRuns(25), endOnFailure: true },
     );
-    expect(checked).toEqual(new Set(displays));
+    const all = displays.flatMap((display) => ['available', 'not tested', 'down'].map((shown) => `${display}: ${shown}`));
+    expect(checked).toEqual(new Set(all));
   });
 });

@@ -145,20 +145,28 @@ function elementOf({ action, subject }: TraceEvent): Fault | undefined {
   return action && kind && { kind, name, key: name.toLowerCase() };
 }
 
-/** Returns the failures of a run whose effect the design does not describe, even if they are repaired before its end. */
-function untestedDuring(cluster: Cluster, run: Run, atEnd: readonly Fault[]): readonly UntestedFaults[] {
+/**
+ * Returns the failures of a run whose effect the design does not describe, even if they are repaired before its end.
+ * Each has the step at which it first happens.
+ */
+export const untestedSteps = memoize((run: Run, cluster: Cluster): ReadonlyMap<UntestedFaults, number> => {
+  const steps = new Map<UntestedFaults, number>();
+  const add = (faults: readonly Fault[], step: number): void => {
+    for (const untested of untestedAmong(cluster, faults)) if (!steps.has(untested)) steps.set(untested, step);
+  };
   const failed = new Map<string, Fault>();
-  const found = run.events.flatMap((event) => {
-    const [verb = '', fault] = [event.action?.phrase.verb, elementOf(event)];
-    if (!fault) return [];
+  for (const event of run.events) {
+    const fault = elementOf(event);
+    if (!fault) continue;
+    const verb = event.action?.phrase.verb ?? '';
     if (verb === 'fail' || verb === 'disconnect' || formOf(event) === 'restart switch')
       failed.set(faultsKey([fault]), fault);
-    const untested = untestedAmong(cluster, [...failed.values()]);
+    add([...failed.values()], event.id);
     if (['repair', 'connect', 'restart'].includes(verb)) failed.delete(faultsKey([fault]));
-    return untested;
-  });
-  return distinct([...found, ...untestedAmong(cluster, atEnd)]);
-}
+  }
+  add(cablingLostIn(cluster, endState(run)), run.events.findLast(({ kind }) => kind === 'action')?.id ?? 0);
+  return steps;
+});
 
 /** Returns the storages, servers and disks that are unavailable at the end of a run. A disk that waits for its replica has not failed itself. */
 function storageLostIn(cluster: Cluster, run: Run): readonly Fault[] {
@@ -205,7 +213,7 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
     ...storageLostIn(cluster, run),
     ...cablingLostIn(cluster, endState(run)),
   ];
-  const outcome = simulator.evaluate(run, faults, untestedDuring(cluster, run, cablingLostIn(cluster, endState(run))));
+  const outcome = simulator.evaluate(run, faults, [...untestedSteps(run, cluster).keys()]);
   const outages = groupBy(run.outages, ({ subject }) => subjectKey(subject));
   const losing = new Set(outcome.losingData);
   const ofService = (service: Service, outage_ms: number, isUnprotected = false): Affected => {

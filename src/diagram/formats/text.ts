@@ -1,7 +1,7 @@
 /** Writes the graph of a view as Graphviz DOT, Mermaid or JSON. */
 
 import type { Range } from '../../language/span';
-import { isImpaired, type ServiceLevel } from '../../run/status/states';
+import type { ServiceLevel } from '../../run/status/states';
 import { joinDetails } from '../labels';
 import { stateLook } from '../paint/states';
 import type { Scene, SceneEdge, SceneNode } from './scene/scene';
@@ -18,15 +18,15 @@ function dotString(text: string): string {
     .replace(/&(?=#?\w+;)/g, '&amp;')}"`;
 }
 
-const colors: Readonly<Partial<Record<ServiceLevel, string>>> = { unavailable: 'red', partial: 'orange' };
+const colors: Readonly<Partial<Record<ServiceLevel, string>>> = { unavailable: 'red', partial: 'orange', not_tested: 'gray' };
 
 function colorOf({ status }: SceneNode): string | undefined {
   return status && colors[status.service];
 }
 
-/** The detail of an element. That of an impaired element begins with its state, unless it says so already. */
+/** The detail of an element. That of a colored element begins with its state, unless it says so already. */
 function detailOf({ status, state, detail }: SceneNode): string {
-  if (!status || !isImpaired(status)) return detail;
+  if (!status || !colors[status.service]) return detail;
   const { word } = stateLook(status.state);
   if (detail === state) return word;
   return detail.includes(word) ? detail : joinDetails(word, detail);

@@ -4,7 +4,7 @@ import { isShownState, type ShownState } from '../../run/status/states';
 import type { Ink, ColorRole } from './theme';
 import { element, type Tree } from './tree';
 
-export type GlyphName = 'online' | 'offline' | 'failed' | 'pending' | 'partial' | 'paused' | 'isolated' | 'queued';
+export type GlyphName = 'online' | 'offline' | 'failed' | 'pending' | 'partial' | 'paused' | 'isolated' | 'queued' | 'untested';
 
 /** Appearance of a state. States never differ only by color. `tint` is the background of cards with a problem. */
 export interface StateLook {
@@ -23,6 +23,7 @@ const looks: Readonly<Record<GlyphName, Pick<StateLook, 'role' | 'tint'>>> = {
   paused: { role: 'paused', tint: 'paused-tint' },
   isolated: { role: 'isolated', tint: 'isolated-tint' },
   queued: { role: 'queued', tint: 'queued-tint' },
+  untested: { role: 'offline', tint: undefined },
 };
 
 /** Glyph and text of each state. */
@@ -31,6 +32,7 @@ const states: Readonly<Record<ShownState, readonly [glyph: GlyphName, word: stri
   up: ['online', 'up'],
   running: ['online', 'running'],
   serving: ['online', 'serving'],
+  not_tested: ['untested', 'not tested'],
   cut_off: ['isolated', 'cut off from clients'],
   primary: ['online', 'primary'],
   secondary: ['online', 'secondary'],
@@ -79,7 +81,7 @@ export function stateLook(state: string | undefined): StateLook | undefined {
 
 /** Glyphs in order of severity, most severe first. */
 const bySeverity: readonly GlyphName[] = [
-  ...(['failed', 'isolated', 'pending', 'partial', 'queued', 'paused', 'offline', 'online'] as const),
+  ...(['failed', 'isolated', 'pending', 'partial', 'queued', 'paused', 'untested', 'offline', 'online'] as const),
 ];
 
 /** Returns the most severe state; undefined if there is none. */
@@ -134,6 +136,10 @@ const glyphs: Readonly<Record<GlyphName, Drawing>> = {
   ],
   isolated: (color) => [ring(color, 5.5, 1.5, '2.6 2'), element('circle', { cx: 7, cy: 7, r: 2, fill: color })],
   queued: (color) => [line('M3 1.2h8M3 12.8h8M4 1.2c0 3.4 6 4 6 11.6M10 1.2c0 3.4-6 4-6 11.6', color, 1.4)],
+  untested: (color) => [
+    ring(color, 5.8, 1.2),
+    line('M5.3 5.5a1.7 1.7 0 1 1 2.6 1.4C7.3 7.3 7 7.5 7 8.1M7 10.1v.1', color, 1.3),
+  ],
 };
 
 /** Draws the glyph of a state with its top left corner at `x`, `y`. */

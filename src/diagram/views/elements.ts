@@ -7,7 +7,7 @@ import { storagesOf } from '../../model/replicas';
 import { siteOf } from '../../model/sites';
 import { isStated } from '../../model/stated';
 import { stateFor } from '../../run/status/moment';
-import type { ShownState } from '../../run/status/states';
+import { isWorking, type ShownState } from '../../run/status/states';
 import { formatCount } from '../../util/text';
 import { ids, machineClusterId, type MachineCluster } from '../ids';
 import type { Card } from '../layout/card';
@@ -193,7 +193,7 @@ export function votesOf(input: ViewInput): ShownVotes {
 export function serviceCard(service: MachineCluster, input: ViewInput): Card {
   const members = membersOf(input.cluster, service);
   const { services } = input.statuses;
-  const running = members.filter((machine) => services.ofMachine(machine).service === 'available').length;
+  const running = members.filter((machine) => isWorking(services.ofMachine(machine))).length;
   const { state, reason } = services.ofMachineCluster(service);
   const kind = service.kind === 'guest_cluster' ? 'guest cluster' : 'NLB cluster';
   const all = formatCount(members.length, 'member');

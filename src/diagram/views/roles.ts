@@ -11,7 +11,7 @@ import {
 import { machineMb, runningMemory } from '../../model/memory';
 import { isConnected, networkOfAddress } from '../../model/networks';
 import { machinesOf, possibleOwners, shouldRun } from '../../model/owners';
-import { isImpaired, isQueued, type ShownState, type Status } from '../../run/status/states';
+import { isImpaired, isQueued, isWorking, type ShownState, type Status } from '../../run/status/states';
 import { memoize } from '../../util/memoize';
 import { formatCount, formatList, formatNumber } from '../../util/text';
 import type { ShapeKind } from '../diagram';
@@ -123,7 +123,7 @@ export function addressAmong(
     return owner && network && isConnected(owner, network);
   });
   const online = (input.source.state ? addresses : usable).filter(
-    (address) => input.statuses.services.ofResource(address).state === 'online',
+    (address) => isWorking(input.statuses.services.ofResource(address)),
   );
   return [online, usable, addresses].find(({ length }) => length > 0)?.find(({ values }) => values.address)?.values
     .address;
@@ -302,12 +302,13 @@ export function isGhost({ id, info }: Role): boolean {
 
 /** Returns the dashed card of one or several roles that have left a node. */
 export function ghostCard({ id, members, toggle }: MergedEntry<Role>): Card {
-  const [{ info, node, state }] = members;
+  const [first] = members;
+  const { info, node } = first;
   if (toggle) {
     const noun = roleNoun(members);
     const kind = noun === 'VM' ? 'virtual_machine' : 'group';
     return { id, toggle, kind, name: formatCount(members.length, noun), detail: 'were here', style: 'ghost' };
   }
-  const detail = state === 'online' ? `now on ${node ?? ''}` : 'was here';
+  const detail = isWorking(first) ? `now on ${node ?? ''}` : 'was here';
   return { id, element: info.id, kind: info.kind, name: info.name, detail, style: 'ghost' };
 }

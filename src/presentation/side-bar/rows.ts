@@ -51,6 +51,7 @@ const tones: Readonly<Record<GlyphName, RowTone>> = {
   paused: 'warning',
   isolated: 'warning',
   queued: 'warning',
+  untested: 'warning',
 };
 
 export interface TreeInput extends ViewInput {

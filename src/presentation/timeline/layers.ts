@@ -1,11 +1,11 @@
 /** The stops within the phases of a run at which a layer of resources has come online, from the disks upwards. */
 
+import { shownStatusesAt } from '../../analysis/result/statuses';
 import type { Cluster } from '../../model/cluster';
 import { isConfiguration, isVirtualMachine, type Group } from '../../model/elements';
 import { allGroups, findGroup } from '../../model/guest-clusters';
 import type { LayerView, RunPosition } from '../../protocol/timeline';
 import { countWhile } from '../../run/columns';
-import { statusesAt } from '../../run/status/statuses';
 import { eventOf, subjectOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import { distinct, groupBy } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
@@ -54,7 +54,7 @@ function describeState(subjects: readonly Pick<Subject, 'name'>[], state: string
 
 /** `starts`: those since the stop before. There is nothing to show if none of their resources is online any more. */
 function describeLayer(cluster: Cluster, run: Run, stop: number, starts: readonly Start[]): LayerView | undefined {
-  const statuses = statusesAt(cluster, run, stop);
+  const statuses = shownStatusesAt(cluster, run, stop);
   const isOnline = (subject: Subject): boolean => statuses.of(subject)?.state === 'online';
   const online = starts.map(({ event }) => event.subject).filter(isOnline);
   if (online.length === 0) return undefined;

@@ -3,8 +3,8 @@
  * one for the rest. Many rows that end alike are merged.
  */
 
-import { rolesOf } from '../../analysis/failures/unknown-files';
-import { runResult, type RunResult } from '../../analysis/result/result';
+import { runResult, untestedSteps, type RunResult } from '../../analysis/result/result';
+import { shownStatusesAt } from '../../analysis/result/statuses';
 import { stateLook, worstState } from '../../diagram/paint/states';
 import type { Cluster } from '../../model/cluster';
 import { isVirtualMachine, type Group } from '../../model/elements';
@@ -16,7 +16,6 @@ import { historyOf } from '../../run/history';
 import { nodeStops } from '../../run/node-stops';
 import { totalDuration } from '../../run/outages';
 import { firstStepOfOutage, outagesOfSubject } from '../../run/status/outage-steps';
-import { statusesAt } from '../../run/status/statuses';
 import { declaredSubjects, holderOfReplica } from '../../run/subjects';
 import { subjectKey, subjectOf, type Run, type Subject } from '../../run/trace';
 import { present, distinct, groupBy } from '../../util/arrays';
@@ -39,6 +38,15 @@ interface Row extends Omit<TimelineRow, 'outage' | 'members'> {
   readonly members?: readonly Row[];
   readonly outage_ms: number | undefined;
   readonly isPartial?: boolean;
+}
+
+/** Whether a bar shows no outage. */
+function isUp(bar: TimelineBar | undefined): boolean {
+  return bar?.state === 'online' || bar?.state === 'not_tested';
+}
+
+function endsUntested({ bars }: Pick<Row, 'bars'>): boolean {
+  return bars.at(-1)?.state === 'not_tested';
 }
 
 /** Reads the state at the start and after each of the steps, and keeps the readings that differ. */
@@ -95,18 +103,18 @@ function stepsOf(cluster: Cluster, run: Run, { kind, name }: Subject): readonly 
 /** Returns how long bars are not online, in ms. The result counts a guest cluster as a whole, not each of its roles. */
 function timeNotOnline({ events }: Run, bars: readonly TimelineBar[]): number {
   const timeOf = (bar: TimelineBar | undefined): number => (bar ? (events[bar.step - 1]?.time_ms ?? 0) : Infinity);
-  const since = bars.findIndex(({ state }) => state === 'online');
+  const since = bars.findIndex(isUp);
   return bars.reduce(
     (sum, bar, at) =>
-      since < 0 || at < since || bar.state === 'online' ? sum : sum + timeOf(bars[at + 1]) - timeOf(bar),
+      since < 0 || at < since || isUp(bar) ? sum : sum + timeOf(bars[at + 1]) - timeOf(bar),
     0,
   );
 }
 
 /** Bars show the reason, also at the end: the total beside them says what stays down. */
 function statusBars(cluster: Cluster, run: Run, subject: Subject): readonly TimelineBar[] {
-  return barsOf(stepsOf(cluster, run, subject), (step) => {
-    const state = statusesAt(cluster, run, step).of(subject)?.reason ?? 'offline';
+  return barsOf([...stepsOf(cluster, run, subject), ...untestedSteps(run, cluster).values()], (step) => {
+    const state = shownStatusesAt(cluster, run, step).of(subject)?.reason ?? 'offline';
     return { state, text: stateLook(state).word };
   });
 }
@@ -114,7 +122,7 @@ function statusBars(cluster: Cluster, run: Run, subject: Subject): readonly Time
 function quorumRow(cluster: Cluster, run: Run): Row {
   const history = historyOf(run);
   const bars = barsOf(history.changesOf(subjectOf('cluster', cluster.name)), (step) => {
-    const state = statusesAt(cluster, run, step).infrastructure.clusterState();
+    const state = shownStatusesAt(cluster, run, step).infrastructure.clusterState();
     if (state === 'forced') return { state, text: 'forced' };
     const count = (property: 'present' | 'votes'): number =>
       Number(history.at(step).get('cluster', cluster.name, property));
@@ -144,7 +152,7 @@ function mergedBars(members: readonly Row[], slowest: Row): readonly TimelineBar
     }
     const worst = worstState([...byState].flatMap(([state, rows]) => (rows.size > 0 ? state : [])));
     const rows = byState.get(worst ?? '') ?? new Set<Row>();
-    const [row = slowest] = hasOutages && current.get(slowest)?.state !== 'online' ? [] : rows;
+    const [row = slowest] = hasOutages && !isUp(current.get(slowest)) ? [] : rows;
     const { state = '', text: word = '' } = current.get(row) ?? {};
     const text = hasOutages || rows.size === members.length ? word : `${rows.size === 1 ? row.name : 'some'} ${word}`;
     if (state !== bars.at(-1)?.state || text !== bars.at(-1)?.text) bars.push({ step, state, text });
@@ -186,30 +194,13 @@ function merged(rows: readonly Row[], max: number, kept: readonly string[] = [])
 
 function withOutage({ outage_ms, isPartial, members, ...own }: Row): TimelineRow {
   const row = { ...own, ...(members && { members: members.map(withOutage) }) };
+  if (outage_ms === 0 && endsUntested(row)) return { ...row, outage: stateLook('not_tested').word };
   return { ...row, outage: outage_ms === undefined ? '' : formatOutageTotal(outage_ms, isPartial) };
-}
-
-/** Ends the rows of untested services with a bar that does not say that they are online. A merged row follows its members. */
-function markNotTested(row: TimelineRow, isUntested: (row: TimelineRow) => boolean = () => true): TimelineRow {
-  const members = row.members?.map((member) => markNotTested(member, isUntested));
-  const applies = members ? members.some((member, index) => member !== row.members?.[index]) : isUntested(row);
-  const last = row.bars.at(-1);
-  if (!applies || last?.state !== 'online') return row;
-  const bars = [...row.bars.slice(0, -1), { step: last.step, state: 'not_tested', text: 'unknown' }];
-  const outage = row.outage === formatOutageTotal(0) ? 'not tested' : row.outage;
-  return { ...row, bars, outage, ...(members && { members }) };
-}
-
-/** Returns the names of the rows that stand for untested services. */
-function untestedNames(cluster: Cluster, { outcome }: RunResult): ReadonlySet<string> {
-  return new Set(
-    outcome.notTested.flatMap((service) => [service, ...rolesOf(cluster, service)]).map(({ name }) => name),
-  );
 }
 
 /** Shows the outage that an administrator ends at a step as one bar. */
 function untilAdministrator(bars: readonly TimelineBar[], step: number): readonly TimelineBar[] {
-  const begin = bars.findLastIndex((bar) => bar.step < step && bar.state === 'online') + 1;
+  const begin = bars.findLastIndex((bar) => bar.step < step && isUp(bar)) + 1;
   const first = bars[begin];
   if (!first || first.step >= step) return bars;
   const later = bars.filter((bar) => bar.step >= step);
@@ -247,26 +238,18 @@ function applicationRows(
       bars: statusBars(cluster, run, subjectOf('application', name)),
     };
   });
-  const { applications } = runResult(cluster, run).outcome;
-  const untested = new Set(applications.filter(({ isTested }) => !isTested).map(({ name }) => name));
-  const others = (isTested: boolean): readonly TimelineRow[] =>
-    merged(
-      rows.filter(({ name }) => !outages.has(name) && untested.has(name) !== isTested),
-      1,
-    ).map(withOutage);
+  const isDown = ({ name }: Row): boolean => outages.has(name);
+  const others = rows.filter((row) => !isDown(row));
   return [
-    ...merged(
-      rows.filter(({ name }) => outages.has(name)),
-      maxRows.application,
-    ).map(withOutage),
-    ...others(false).map((row) => markNotTested(row)),
-    ...others(true),
-  ];
+    ...merged(rows.filter(isDown), maxRows.application),
+    ...merged(others.filter(endsUntested), 1),
+    ...merged(others.filter((row) => !endsUntested(row)), 1),
+  ].map(withOutage);
 }
 
 /** Computes the rows in slices. Takes time proportional to the size of the design and the number of changes. */
 export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, readonly TimelineRow[], undefined> {
-  const atEnd = statusesAt(cluster, run);
+  const atEnd = shownStatusesAt(cluster, run);
   const totals = new Map(runResult(cluster, run).affected.map((one) => [subjectKey(one.subject), one.outage_ms]));
   const totalOf = (subject: Subject): number => totals.get(subjectKey(subject)) ?? 0;
   const endingSteps = stepsEndingOutages(runResult(cluster, run));
@@ -301,7 +284,8 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
   for (const { name, group } of cluster.virtualMachines.all) {
     if (group === '') roles.push(serviceRow('virtual_machine', name));
   }
-  const isAffected = ({ bars, outage_ms = 0 }: Row): boolean => bars.length > 1 || outage_ms > 0;
+  const isAffected = ({ bars, outage_ms = 0 }: Row): boolean =>
+    outage_ms > 0 || (bars.length > 1 && !bars.every(isUp));
   const isInGuests = ({ kind, name }: Row): boolean =>
     kind === 'group' && findGroup(cluster, name.toLowerCase())?.guestCluster !== undefined;
   const nodes = cluster.nodes.all.map((node) => rowOf('node', node, undefined));
@@ -310,7 +294,7 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
     serviceRow(kind, name),
   );
   const workloads = cluster.workloads.all.filter(({ name }) => totalOf(subjectOf('workload', name)) > 0);
-  const others = [...roles, ...clusters].filter((row) => !isAffected(row) && row.bars[0]?.state === 'online');
+  const others = [...roles, ...clusters].filter((row) => !isAffected(row) && isUp(row.bars[0]));
   const affectedRows = (kind: 'switch' | 'adapter' | 'server' | 'replica'): readonly Row[] =>
     declaredSubjects[kind](cluster)
       .all.map(({ name }) => rowOf(kind, { kind, name }, undefined))
@@ -342,15 +326,8 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
       maxRows.workload,
     ),
   ];
-  const untested = untestedNames(cluster, runResult(cluster, run));
-  const rest = (isTested: boolean): readonly TimelineRow[] => {
-    const rows = others.filter(({ name }) => untested.has(name) !== isTested);
-    return rows.length > 0 ? [withOutage({ ...foldedRow(rows), kind: 'rest' })] : [];
-  };
-  return [
-    ...applicationRows(cluster, run, lossOf),
-    ...affected.map((row) => markNotTested(withOutage(row), ({ name, outage }) => outage !== '' && untested.has(name))),
-    ...rest(false).map((row) => markNotTested(row)),
-    ...rest(true),
-  ];
+  const rest = [others.filter(endsUntested), others.filter((row) => !endsUntested(row))]
+    .filter((rows) => rows.length > 0)
+    .map((rows): Row => ({ ...foldedRow(rows), kind: 'rest' }));
+  return [...applicationRows(cluster, run, lossOf), ...[...affected, ...rest].map(withOutage)];
 }

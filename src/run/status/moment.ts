@@ -20,6 +20,8 @@ export interface Deviations {
 export interface RunStep {
   readonly run: Run;
   readonly step: number;
+  /** The step from which the design does not say whether a service or application works, by the key of its subject. */
+  readonly untestedSince?: ReadonlyMap<string, number> | undefined;
 }
 
 export interface Moment {

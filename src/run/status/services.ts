@@ -23,26 +23,27 @@ import {
   type VirtualMachine,
   type Workload,
 } from '../../model/elements';
-import { findGroup, membersOf } from '../../model/guest-clusters';
+import { findGroup, guestOf, membersOf } from '../../model/guest-clusters';
 import { elementsLacking, isNeedMet } from '../../model/needs/needs';
 import { disksUsedBy } from '../../model/needs/storage';
 import { isConnected, networkOfAddress } from '../../model/networks';
 import { machinesOf, shouldRun } from '../../model/owners';
-import { distinct } from '../../util/arrays';
+import { distinct, present } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
 import { isOffByDesign, servingIn } from '../applications';
 import { countUpTo, historyOf } from '../history';
 import { observedState } from '../observed';
 import { isAccessPoint, resourcesLostBy, isService } from '../partial-roles';
-import { eventOf, subjectOf, type Outage, type Subject } from '../trace';
+import { eventOf, subjectKey, subjectOf, type Outage, type Subject } from '../trace';
 import { isTemporary } from '../waits';
 import type { InfrastructureStates } from './infrastructure';
 import { observedAt, stateFor, type Moment } from './moment';
 import { outageAt, unnoticedReason } from './outage-steps';
-import { isImpaired, isQueued, serviceLevels, statusFor, type ShownState, type Status } from './states';
+import { isImpaired, isQueued, isWorking, serviceLevels, statusFor, type ShownState, type Status } from './states';
 
 const online = statusFor('online');
 const offline = statusFor('offline');
+const notTested = statusFor('not_tested');
 const partial = statusFor('partial_online');
 
 export class ServiceStatuses {
@@ -78,7 +79,7 @@ export class ServiceStatuses {
     const role = findGroup(this.#moment.cluster, resource.group);
     if (!role) return offline;
     const state = this.#resourceState(resource, role);
-    if (state === 'online') return online;
+    if (state === 'online') return this.#isUntested(role) ? notTested : online;
     const whole = this.ofRole(role);
     if (state === 'offline') {
       if (resource.kind === 'ip_address' && (whole.service !== 'unavailable' || this.#isInOtherSubnet(resource, role)))
@@ -104,7 +105,8 @@ export class ServiceStatuses {
   ofApplication(application: Application): Status {
     if (!this.#moment.at) return servingAt(this.#moment)(application) ? online : statusFor('down');
     const outage = this.#outageOf(application);
-    return outage ? this.#unavailable('down', outage) : online;
+    if (outage) return this.#unavailable('down', outage);
+    return this.#isUntested(application) ? notTested : online;
   }
 
   /** Returns the members for lack of which an application is down. */
@@ -119,6 +121,17 @@ export class ServiceStatuses {
     return this.#moment.at && outageAt(this.#moment.at, subject);
   }
 
+  /** What runs in a virtual machine or in a guest cluster is not tested if that is not. */
+  #isUntested(member: Member): boolean {
+    const { cluster, at } = this.#moment;
+    if (!at?.untestedSince?.size) return false;
+    if ((at.untestedSince.get(subjectKey(member)) ?? Infinity) <= at.step) return true;
+    if (member.kind === 'workload')
+      return present(machineOfWorkload(cluster, member)).some((machine) => this.#isUntested(machine));
+    if (member.kind !== 'group') return false;
+    return [...machinesOf(member), ...present(guestOf(cluster, member))].some((other) => this.#isUntested(other));
+  }
+
   #hasEnded(): boolean {
     const { at } = this.#moment;
     return at !== undefined && at.step === at.run.events.length;
@@ -131,7 +144,8 @@ export class ServiceStatuses {
     const outage = this.#outageOf(service);
     const observed = outage ? this.#observedInOutage(service, outage) : observedAt(this.#moment, service);
     if (at && outage && observed === 'online') return this.#unavailable(unnoticedReason(at.run, outage), outage);
-    if (!outage && serviceLevels[observed] === 'available') return statusFor(observed);
+    if (!outage && serviceLevels[observed] === 'available')
+      return this.#isUntested(service) ? notTested : statusFor(observed);
     if (!outage && isOffByDesign(cluster, service)) return statusFor(observed === 'down' ? 'offline' : observed, 'off');
     return this.#unavailable(observed === 'partial_online' ? 'down' : observed, outage);
   }
@@ -174,9 +188,9 @@ export class ServiceStatuses {
       all.push(state === 'online' ? online : this.#unavailable(state, undefined));
     }
     const impaired = all.find(isImpaired);
-    const available = all.find(({ service }) => service === 'available');
-    if (impaired) return available ? partial : impaired;
-    return available ?? all[0] ?? offline;
+    const working = all.includes(notTested) ? notTested : all.find(isWorking);
+    if (impaired) return working ? partial : impaired;
+    return working ?? all[0] ?? offline;
   }
 
   readonly #ofOtherRole = memoize((role: Group): Status => {
@@ -232,12 +246,12 @@ export class ServiceStatuses {
 const servingAt = memoize(({ cluster, state, deviations }: Moment): ((member: Member) => boolean) => {
   if (state) return servingIn(cluster, state);
   const started = deviations && servingIn(cluster, deviations.state);
-  const isWorking = (part: Member): boolean =>
+  const isStarted = (part: Member): boolean =>
     started && deviations.names.has(part.name) ? started(part) : !isOffByDesign(cluster, part);
   const serves: (member: Member) => boolean = cachedByMember(
     cluster,
     (member) =>
-      partsOfMember(member).every(isWorking) &&
+      partsOfMember(member).every(isStarted) &&
       (member.kind !== 'application' || isNeedMet(needOfApplication(cluster, member), serves)),
   );
   return serves;

@@ -1,7 +1,7 @@
 /** The states that displays show, and what each means for the users of an element. */
 
 /** What users get from an element. `off` means that nobody expects anything from it. */
-export type ServiceLevel = 'available' | 'partial' | 'unavailable' | 'off';
+export type ServiceLevel = 'available' | 'not_tested' | 'partial' | 'unavailable' | 'off';
 
 /** For a service in a run, its outages decide instead. `src/diagram/paint/states.ts` has the word and the look of each state. */
 export const serviceLevels = {
@@ -16,6 +16,9 @@ export const serviceLevels = {
   unmonitored: 'available',
   /** A pool or volume that works, but lacks copies of its data. */
   degraded: 'available',
+
+  /** It runs in the simulation, but after a failure whose effect the design does not describe. */
+  not_tested: 'not_tested',
 
   partial_online: 'partial',
   outdated: 'partial',
@@ -81,4 +84,9 @@ export function statusFor(reason: ShownState, service: ServiceLevel = serviceLev
 /** Whether users miss something that they should get. */
 export function isImpaired({ service }: Status): boolean {
   return service === 'unavailable' || service === 'partial';
+}
+
+/** Whether an element runs in the simulation, tested or not. */
+export function isWorking({ service }: Status): boolean {
+  return service === 'available' || service === 'not_tested';
 }

@@ -10,7 +10,7 @@ import { historyOf } from '../history';
 import { adapterSubject, stateOf } from '../subjects';
 import { subjectOf, type Run, type StateValue, type Subject } from '../trace';
 import { InfrastructureStates } from './infrastructure';
-import { observedAt, type Moment } from './moment';
+import { observedAt, type Moment, type RunStep } from './moment';
 import { ServiceStatuses } from './services';
 import { isImpaired, statusFor, type ShownState, type Status } from './states';
 
@@ -130,10 +130,15 @@ function ifFound<Element, Result>(element: Element | undefined, read: (found: El
   return element === undefined ? undefined : read(element);
 }
 
-/** Returns the statuses after `step` events of a run; by default at its end. */
-export function statusesAt(cluster: Cluster, run: Run, step = run.events.length): Statuses {
+/** Returns the statuses after `step` events of a run; by default at its end. Displays call `shownStatusesAt`. */
+export function statusesAt(
+  cluster: Cluster,
+  run: Run,
+  step = run.events.length,
+  untestedSince?: RunStep['untestedSince'],
+): Statuses {
   const state = (step === run.events.length ? run.final : undefined) ?? historyOf(run).at(step);
-  return new Statuses({ cluster, state, at: { run, step } });
+  return new Statuses({ cluster, state, at: { run, step, untestedSince } });
 }
 
 /** Returns the roles that are down in a guest cluster that still runs. Any other subject is down as a whole. */

@@ -1,5 +1,6 @@
 /** Compares two runs of a design, for the page that shows them side by side. */
 
+import { shownStatusesAt } from '../../analysis/result/statuses';
 import { runResult } from '../../analysis/result/result';
 import type { PausedStep } from '../../debug/playback';
 import type { Cluster } from '../../model/cluster';
@@ -23,7 +24,6 @@ import {
 import { countWhile } from '../../run/columns';
 import { sharedSteps } from '../../run/history';
 import { totalDuration } from '../../run/outages';
-import { statusesAt } from '../../run/status/statuses';
 import { subjectKey, type Outage, type Run } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
@@ -60,7 +60,7 @@ type Kind = DifferenceRow['kind'];
 /** Maximum number of rows to list. The rest is only counted. */
 const limits = { rows: 500, outages: 200 } as const;
 
-const statusesOf = memoize(({ design, run, step }: PausedStep) => statusesAt(design.cluster, run, step));
+const statusesOf = memoize(({ design, run, step }: PausedStep) => shownStatusesAt(design.cluster, run, step));
 
 function comparedIn(paused: PausedStep, kind: Kind, name: string): ComparedState {
   const status = statusesOf(paused).of({ kind, name });

@@ -1,5 +1,6 @@
 /** The state of each element at the end of its line, during a simulation. */
 
+import { shownStatusesAt } from '../../analysis/result/statuses';
 import { declaredKeys, coverableElements, type CoverableElement } from '../../analysis/scenarios';
 import type { PausedStep } from '../../debug/playback';
 import { joinDetails } from '../../diagram/labels';
@@ -15,7 +16,6 @@ import {
   type LineStatesResult,
 } from '../../protocol/simulation';
 import { countUpTo, type History } from '../../run/history';
-import { statusesAt } from '../../run/status/statuses';
 import { freeMemory, declaredSubject } from '../../run/subjects';
 import { causesOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import { memoize } from '../../util/memoize';
@@ -148,7 +148,7 @@ export function stateWords(
   cluster: Cluster,
   { run, state, step }: Pick<PausedStep, 'run' | 'state' | 'step'>,
 ): (subject: Subject) => Pick<LineState, 'text' | 'tone'> | undefined {
-  const statuses = statusesAt(cluster, run, step);
+  const statuses = shownStatusesAt(cluster, run, step);
   let free: ReadonlyMap<string, number> | undefined;
   return (subject) => {
     const status = declaredSubject(cluster, subject.kind, subject.name) && statuses.of(subject);

@@ -176,7 +176,7 @@ describe('the rows of the time line', () => {
   const table: readonly (readonly [Design, actions: string, rows: readonly string[]])[] = [
     ['lab', '0s fail node LAB-02', ['LAB-02: down', 'WEB-02: online …', 'BUILD-01: online …', 'WEB-01, SQL-01: online none']],
     ['lab', '0s fail witness', ['WEB-01 and 3 more: online none']],
-    ['unswitched', '0s fail network LAN', ['VM1, VM2: unknown not tested']],
+    ['unswitched', '0s fail network LAN', ['VM1, VM2: not tested not tested']],
     ['twoNodes', '0s fail workload "Order entry"', ['Order entry: failed stays down', 'VM1, VM2: online none']],
     ['twoNodes', '0s fail node HostA, 2m fail witness', ['HostA: down', 'HostB: up, but no quorum', 'Quorum: 1 of 3 votes', 'VM1: down stays down', 'VM2: down stays down']],
   ];

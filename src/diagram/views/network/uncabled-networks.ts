@@ -13,7 +13,7 @@ import { isPool } from '../../../model/pools';
 import { areInDifferentSites } from '../../../model/sites';
 import { isStated } from '../../../model/stated';
 import { networksBySwitch, networksOfMachine, ofClients } from '../../../model/virtual-switches';
-import type { ShownState } from '../../../run/status/states';
+import { isWorking, type ShownState } from '../../../run/status/states';
 import { formatCount, formatList, formatNumber } from '../../../util/text';
 import { mergeAlike } from '../../filter/merge';
 import { ids } from '../../ids';
@@ -61,12 +61,12 @@ function roleOnNetwork(whole: Role, network: Network, input: ViewInput): Role {
   const { group, machines } = whole.info;
   const addresses = group?.resources.filter((resource) => networkOfAddress(cluster, resource) === network) ?? [];
   const role = { ...whole, address: addressAmong(addresses, whole.node, input) };
-  if (!group || machines.length > 0 || !['online', 'partial_online'].includes(role.state)) return role;
+  if (!group || machines.length > 0 || !(isWorking(role) || role.state === 'partial_online')) return role;
   const owner = cluster.nodes.get(role.node?.toLowerCase());
   const usable = input.source.state || !owner || isConnected(owner, network) ? addresses : [];
-  const states = usable.map((address) => input.statuses.services.ofResource(address).state);
-  if (states.includes('online')) return role;
-  return { ...role, state: states.includes('failed') ? 'failed' : 'standby', from: undefined };
+  const statuses = usable.map((address) => input.statuses.services.ofResource(address));
+  if (statuses.some(isWorking)) return role;
+  return { ...role, state: statuses.some(({ state }) => state === 'failed') ? 'failed' : 'standby', from: undefined };
 }
 
 function nodeCards(network: Network, isDown: boolean, input: ViewInput): readonly Card[] {

@@ -4,6 +4,7 @@
  */
 
 import type { ClusterNode, Storage } from '../../../model/elements';
+import { isWorking } from '../../../run/status/states';
 import { groupBy } from '../../../util/arrays';
 import { formatCount } from '../../../util/text';
 import { mergeAlike } from '../../filter/merge';
@@ -69,7 +70,7 @@ function cellsOf({ disks, users, storage }: StorageRow, input: StorageInput): re
   };
   const isRedirected = (node: ClusterNode): boolean => {
     const wanted = roles.get(node.name)?.filter((role) => !isOff(role)) ?? [];
-    const areRunning = wanted.length > 0 && wanted.every(({ state }) => state === 'online');
+    const areRunning = wanted.length > 0 && wanted.every(isWorking);
     return input.source.run !== undefined && areRunning && disks.length > 0 && disks.every(isServed);
   };
   return cluster.nodes.all.map((node) => ({

@@ -1,6 +1,7 @@
 /** Lists the services and applications that a failure affects, briefly enough to be read without scrolling. */
 
 import { runResult } from '../../../analysis/result/result';
+import { untestedSubjects } from '../../../analysis/result/statuses';
 import type { ConsequenceGroup } from '../../../diagram/diagram';
 import { describeAffectedCount, effectLevels, mergeEffects, type Effect } from '../../../diagram/preview';
 import type { Cluster } from '../../../model/cluster';
@@ -9,7 +10,7 @@ import { downSubjectsOf } from '../../../run/status/statuses';
 import type { Run, Subject, SubjectKind } from '../../../run/trace';
 import { groupBy, unique } from '../../../util/arrays';
 import { formatCount, formatSome } from '../../../util/text';
-import { idOfSubject, untestedSubjects } from './failure-effects';
+import { idOfSubject } from './failure-effects';
 
 const maxListed = 50;
 

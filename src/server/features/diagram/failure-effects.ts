@@ -1,6 +1,7 @@
 /** Reads from the run of one failure what it does to each element of a diagram. */
 
 import { runResult } from '../../../analysis/result/result';
+import { untestedSubjects } from '../../../analysis/result/statuses';
 import { ids, machineId, resourceId } from '../../../diagram/ids';
 import { affectsOnlySome, mergeEffects, type Effect } from '../../../diagram/preview';
 import { findElement } from '../../../diagram/views/dependencies/focus';
@@ -15,7 +16,7 @@ import { sourceInRun } from '../../../presentation/diagram-source';
 import { kindsWithOutages, shouldServe, totalDuration } from '../../../run/outages';
 import { isImpaired } from '../../../run/status/states';
 import { statusesAt, type Statuses } from '../../../run/status/statuses';
-import { subjectOf, type Run, type Subject } from '../../../run/trace';
+import type { Run, Subject } from '../../../run/trace';
 import { append, groupBy } from '../../../util/arrays';
 
 type Effects = Map<string, Effect>;
@@ -26,14 +27,6 @@ const groupsInSlice = 500;
 export function idOfSubject(cluster: Cluster, { kind, name }: Subject): string {
   const machine = kind === 'virtual_machine' ? cluster.virtualMachines.get(name.toLowerCase()) : undefined;
   return machine ? machineId(machine) : `${kind}:${name}`;
-}
-
-export function untestedSubjects(cluster: Cluster, run: Run): readonly Subject[] {
-  const { applications, notTested } = runResult(cluster, run).outcome;
-  return [
-    ...applications.filter(({ isTested }) => !isTested).map(({ name }) => subjectOf('application', name)),
-    ...notTested,
-  ];
 }
 
 function effectOfOutage(cluster: Cluster, run: Run, subject: Subject, outage_ms: number): Effect {
