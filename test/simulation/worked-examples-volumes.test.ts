@@ -1,4 +1,5 @@
-import { describe, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { endState } from '../../src/run/state';
 import { clusterOf } from '../support/design';
 import { expectEvents } from '../support/events';
 import { checkExample, share, type Example } from './membership-support';
@@ -205,4 +206,19 @@ describe('volumes of Storage Spaces Direct', () => {
       '3000s, healthy',
     ]);
   });
+});
+
+it.each([
+  ['a drain moves it', ['0s drain node HV-01'], 'HV-02'],
+  ['a pause leaves it', ['0s pause node HV-01'], 'HV-01'],
+  ['a drain passes over a paused node', ['0s pause node HV-02', '1m drain node HV-01'], 'HV-03'],
+  [
+    'a drain leaves it if all other nodes are paused',
+    ['0s pause node HV-02', '0s pause node HV-03', '1m drain node HV-01'],
+    'HV-01',
+  ],
+])('the owner of a Cluster Shared Volume: %s', (_, actions, owner) => {
+  const run = runOf(clusterOf(designOf({ nodes: 3 })), actions);
+  expect(endState(run).get('disk', 'CSV', 'owner')).toBe(owner);
+  expect(run.outages).toEqual([]);
 });

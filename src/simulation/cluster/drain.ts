@@ -9,6 +9,7 @@ import { liveFromPriority, type RuleId } from '../rules';
 import { record, type Engine } from '../state/engine';
 import { noteMembershipChange } from '../state/planning';
 import type { Drain, GroupRun, NodeRun } from '../state/records';
+import { drainVolumes } from '../storage/disks';
 import { setMaintenanceMode } from '../storage/pool-drives';
 import { endDrain, refuseOnNode, setNodeState } from './node-changes';
 
@@ -34,7 +35,7 @@ export function drainNode(engine: Engine, node: NodeRun, cause: number): void {
   }
 }
 
-/** Marks a node as being drained: `continueDrains` moves its groups. */
+/** Marks a node as being drained: `continueDrains` moves its groups. A node that only shuts down keeps its volumes until it stops. */
 export function beginDrain(engine: Engine, node: NodeRun, cause: number, text: string): void {
   engine.outsideChanges += 1;
   const state = node.paused ? 'paused' : 'up';
@@ -43,6 +44,7 @@ export function beginDrain(engine: Engine, node: NodeRun, cause: number, text: s
   node.drain = { cause: event, stuck: new Map() };
   engine.drainingNodes.add(node);
   cancelIncomingMoves(engine, node, event);
+  if (node.paused) drainVolumes(engine, node, event);
 }
 
 /** Virtual machines of low priority do not move live when a node is drained or resumed. */

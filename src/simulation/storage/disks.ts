@@ -117,6 +117,15 @@ export function moveUngroupedDisks(engine: Engine, cause: number): void {
   balanceVolumes(engine, counts, cause);
 }
 
+/** Moves the Cluster Shared Volumes of a drained node to nodes that are not paused (rule `volumes-spread`). */
+export function drainVolumes(engine: Engine, node: NodeRun, cause: number): void {
+  const counts = countVolumes(engine);
+  for (const disk of engine.ungroupedDisks) {
+    const next = disk.part.isCsv && disk.owner === node ? nextOwner(engine, disk, counts) : undefined;
+    if (next && !next.paused) moveUngroupedDisk(engine, disk, next, counts, cause);
+  }
+}
+
 /**
  * Plans to move disks in no group after all faults of this instant, so that no disk moves to a node that loses it next.
  */
