@@ -20,6 +20,7 @@ import {
   type RunInput,
   type TimedAction,
 } from '../run/input';
+import { eventOf, type Run } from '../run/trace';
 import { formatList } from '../util/text';
 import { DesignError, DebugUserError } from './launch';
 import type { SimulatedDesign } from './playback';
@@ -221,4 +222,25 @@ export function changeAction(
       : { ...inputOfActions(actions, input.until_ms), seed: input.seed },
     from_ms: Math.min(action.time_ms, time_ms ?? Infinity),
   };
+}
+
+/** Returns the drains of a run that the cluster refuses. */
+function refusedDrains({ events }: Run): readonly TimedAction[] {
+  return events.flatMap(({ code, cause }) => {
+    const event = code === 'refused' ? eventOf(events, cause ?? 0) : undefined;
+    return event?.action?.phrase.form === 'drain node' ? event.action : [];
+  });
+}
+
+/**
+ * Ends a prepared sequence, such as a maintenance plan, at a drain that is only refused since a change: no administrator
+ * would restart that node. Injected actions stay, and so does a scenario. Returns undefined if nothing is left out.
+ */
+export function endAtRefusedDrain(cluster: Cluster, before: Run, after: Run): RunInput | undefined {
+  const { input } = after;
+  if (isScenario(cluster, input)) return undefined;
+  const known = new Set(refusedDrains(before).map(writeAction));
+  const drain = refusedDrains(after).find((action) => !action.apart && !known.has(writeAction(action)));
+  const kept = input.actions.filter(({ apart, time_ms }) => apart ?? time_ms <= (drain?.time_ms ?? Infinity));
+  return kept.length < input.actions.length ? inputOfActions(kept, input.until_ms) : undefined;
 }

@@ -2,6 +2,7 @@
 
 import { InitializedEvent, type Event } from '@vscode/debugadapter';
 import type { DebugProtocol } from '@vscode/debugprotocol';
+import type { Cluster } from '../model/cluster';
 import { formatDuration } from '../model/duration';
 import { phaseStop } from '../presentation/timeline/phases';
 import { changedActionStop, type LaunchSettings } from '../protocol/simulation';
@@ -10,7 +11,15 @@ import { sharedSteps } from '../run/history';
 import type { RunInput } from '../run/input';
 import type { Run } from '../run/trace';
 import { simulateInSlices } from '../simulation/simulate';
-import { appendActions, changeAction, injectActions, launchActionsOf, refuseInvalid, refuseProblems } from './actions';
+import {
+  appendActions,
+  changeAction,
+  endAtRefusedDrain,
+  injectActions,
+  launchActionsOf,
+  refuseInvalid,
+  refuseProblems,
+} from './actions';
 import {
   createBreakpoints,
   type Breakpoints,
@@ -76,6 +85,13 @@ const savedRunDiffers =
   'This is a saved run. With the current design the events before this point are different. Select Run Again first.';
 
 const savedRunEnds = 'The saved run ends here. From here on the simulation uses the current design.';
+
+/** Simulates the input that replaces a run. */
+function* simulateChange(cluster: Cluster, before: Run, input: RunInput): ReturnType<typeof simulateInSlices> {
+  const after = yield* simulateInSlices(cluster, input);
+  const shortened = endAtRefusedDrain(cluster, before, after);
+  return shortened ? yield* simulateInSlices(cluster, shortened) : after;
+}
 
 /** Returns the settings that simulate the actions of a run again, also those of a saved one. */
 function settingsToRepeat({ settings, recording: { design, run } }: Playback): LaunchSettings {
@@ -144,10 +160,10 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
   };
   /** Simulates other actions in the design of the run. That of a saved run was never checked. */
   const simulateWith = <T>(input: RunInput, done: RunCallback<T>, use: (next: Run) => T): void => {
-    const { cluster, blockingErrors } = requireLoaded().playback.recording.design;
-    refuseInvalid(blockingErrors);
-    refuseProblems(cluster, input);
-    make(simulateInSlices(cluster, input), done, use);
+    const { design, run } = requireLoaded().playback.recording;
+    refuseInvalid(design.blockingErrors);
+    refuseProblems(design.cluster, input);
+    make(simulateChange(design.cluster, run, input), done, use);
   };
   /** Replaces the run by one with other actions, which leave its first `kept` events as they are. */
   const replaceRun = (next: Run, kept: number, position: RunPosition, reason = 'step'): void => {

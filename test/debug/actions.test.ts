@@ -1,6 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { actionRows } from '../../src/presentation/timeline/actions';
 import { describeRun } from '../../src/presentation/timeline/story';
+import { twoWay } from '../simulation/pool-design';
 import { sessionOver, uri, type SessionClient, type Surroundings } from './session-client';
 
 const design = String.raw`
@@ -162,5 +163,25 @@ describe('running again', () => {
     session.ask('changeAction', { id: '1m fail node B', time: null });
     session.ask('repeat');
     expect(session.evaluate('VM.owner')).toBe('X');
+  });
+});
+
+describe('a failure that is injected into a patch night', () => {
+  const first = ['0s drain node N1', '5m shutdown node N1', '20m start node N1', '20m resume node N1'];
+  const second = ['1h drain node N2', '65m shutdown node N2', '80m start node N2'];
+  const scenario = `scenario Night {\n${[...first, ...second].map((action) => `at ${action}`).join('\n')}\n}`;
+  const faults = [...first, ...second];
+
+  it.each([
+    ['ends it at the drain that is then refused', { faults }, '55m fail drive on node N1', ['drain']],
+    ['leaves it whole if no drain is refused', { faults }, '2h fail drive on node N1', ['drain', 'shutdown', 'start']],
+    ['leaves a scenario whole', { scenario: 'Night' }, '55m fail drive on node N1', ['drain', 'shutdown', 'start']],
+  ])('%s', (_, launch, action, verbs) => {
+    const session = started(launch, () => `${twoWay}\n${scenario}`);
+    session.body('inject', { action });
+    const { events } = shown(session).run;
+    const onSecond = events.filter(({ kind, subject }) => kind === 'action' && subject.name === 'N2');
+    expect(onSecond.map((event) => event.action?.phrase.verb)).toEqual(verbs);
+    expect(shown(session).actions).toContain(action);
   });
 });
