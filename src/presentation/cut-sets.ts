@@ -19,7 +19,7 @@ import { capitalised, formatList } from '../util/text';
 import { assumptionLines, designAssumptions, redundantData, untestedFailures, wholeNetworks } from './assumptions';
 import { answer, heading, type Printout } from './printout';
 import { designVerdict } from './tolerance/design-verdict';
-import { describeChecked } from './tolerance/verdict';
+import { formatFailureSets } from './tolerance/verdict';
 
 type Sets = CutSets['sets'];
 
@@ -52,7 +52,7 @@ function closingLines(
 ): Printout {
   const alone = sets.flatMap((set): readonly Fault[] => (set.length === 1 ? set : []));
   return [
-    `${describeChecked(checked, order, faultsWithoutCabledNetworks(cluster, kinds))}.`,
+    `Checked ${formatFailureSets(checked, order, faultsWithoutCabledNetworks(cluster, kinds))}.`,
     ...assumptionLines([
       ...designAssumptions(cluster, kinds),
       ...redundantData(cluster, alone),

@@ -39,6 +39,7 @@ export function* verifyRequired(
     combinesOnlyNodes: true,
     checked: nodes.checked + alone.checked,
     survived: nodes.survived + alone.survived,
+    inconclusive: nodes.inconclusive + alone.inconclusive,
     tolerates: alone.counterexamples.length > 0 ? 0 : nodes.tolerates,
     counterexamples: [...alone.counterexamples, ...nodes.counterexamples],
     untested: [...nodes.untested, ...alone.untested],

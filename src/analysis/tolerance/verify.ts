@@ -32,6 +32,8 @@ export interface Verification extends VerifyRequest {
   readonly checked: number;
   /** Number of sets that contain neither a counterexample nor untested faults. */
   readonly survived: number;
+  /** Number of sets that contain untested faults, but no counterexample. */
+  readonly inconclusive: number;
   /** The largest number of faults for which no set is a counterexample. */
   readonly tolerates: number;
   /** Faults that the design does not survive, although it survives every part of them; the smallest first. */
@@ -181,6 +183,7 @@ export function* verifyTolerance(
   const counterexamples: Outcome[] = [simulator.atRest].filter(isFatal);
   const untested = new Set<UntestedFaults>();
   let [done, survived] = [0, 0];
+  let inconclusive = 0;
   const applications = isFirstEnough ? undefined : new ApplicationLosses(cluster);
   const sets = ordered
     ? checkSequences(simulator, faults, failures, applications)
@@ -192,6 +195,7 @@ export function* verifyTolerance(
       const included = untestedAmong(cluster, set);
       for (const one of included) untested.add(one);
       if (included.length === 0) survived += 1;
+      else inconclusive += 1;
     }
     yield { done: (done += 1), total };
   }
@@ -202,6 +206,7 @@ export function* verifyTolerance(
     ordered,
     checked: total,
     survived,
+    inconclusive,
     tolerates: smallest === undefined ? sizes.length : Math.max(smallest - 1, 0),
     counterexamples,
     untested: [...untested],

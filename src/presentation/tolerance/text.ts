@@ -45,7 +45,7 @@ import {
 import { questionLines, withQuestions } from '../questions/verdict';
 import { describeUncountedMemory, describeUnprotected, formatAction, formatFault } from '../verdict';
 import { designVerdict, describeApplicationLosses } from './design-verdict';
-import { describeChecked } from './verdict';
+import { formatFailureSets } from './verdict';
 
 /** Maximum number of counterexamples or moves in a list, and of services that are named for one reason. */
 const maxShown = 20;
@@ -170,7 +170,7 @@ export function verificationText(
   questions: readonly QuestionView[] = [],
 ): Printout {
   const { cluster } = simulator;
-  const { counterexamples, checked, survived, failures, kinds, ordered, untested } = verification;
+  const { counterexamples, checked, inconclusive, survived, failures, kinds, ordered, untested } = verification;
   const shown = counterexamples
     .slice(0, maxShown)
     .flatMap((one, index) => counterexampleLines(simulator, one, ordered, file, index === 0));
@@ -178,10 +178,11 @@ export function verificationText(
   const isChecked = checked > 0 && counterexamples[0]?.faults.length !== 0;
   const failedMoves = (moves ?? []).filter(({ why }) => why !== undefined).length;
   const ofMoves = `${formatNumber(failedMoves)} of ${formatCount(moves?.length ?? 0, 'move')} in ${cluster.name} ${failedMoves === 1 ? 'fails' : 'fail'}.`;
-  const tried = verification.combinesOnlyNodes
-    ? `Checked ${formatCount(checked, 'way')} to lose ${formatTolerated(verification)}`
-    : describeChecked(checked, failures, possibleFaults(cluster, kinds), ordered);
-  const sum = `${tried}: ${formatNumber(survived)} survived.`;
+  const sets = verification.combinesOnlyNodes
+    ? `${formatCount(checked, 'way')} to lose ${formatTolerated(verification)}`
+    : formatFailureSets(checked, failures, possibleFaults(cluster, kinds), ordered);
+  const share = inconclusive > 0 ? `${formatNumber(checked - inconclusive)} of ` : '';
+  const sum = `Checked ${share}${sets}: ${formatNumber(survived)} survived.`;
   const lines = withoutExtraEmptyLines([
     ...(failedMoves > 0 && counterexamples.length === 0 ? [answer('red', ofMoves)] : []),
     ...verdictLines(simulator, verification, questions),

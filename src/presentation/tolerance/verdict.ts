@@ -54,14 +54,14 @@ export function describeParts(cluster: Cluster, whole: Fault, parts: ReadonlyMap
   return `with its ${formatList(counts)}`;
 }
 
-/** Returns `Checked 7 single failures of nodes and disks`, without a full stop. */
-export function describeChecked(count: number, failures: number, faults: readonly Fault[], ordered = false): string {
+/** Returns `7 single failures of nodes and disks`. */
+export function formatFailureSets(count: number, failures: number, faults: readonly Fault[], ordered = false): string {
   const kinds = distinct(faults.map(({ kind }) => (kind === 'witness' ? 'the witness' : pluralOfKind(kind))));
   const sets =
     failures === 1
       ? formatCount(count, 'single failure')
       : `${formatCount(count, ordered ? 'sequence' : 'combination')} of up to ${failures} failures`;
-  return `Checked ${sets} of ${formatList(kinds)}`;
+  return `${sets} of ${formatList(kinds)}`;
 }
 
 /**

@@ -193,6 +193,11 @@ virtual_machine Local { host = B  memory = 1GB }`;
     expect([outcome.status, JSON.parse(outcome.stdout)]).toMatchObject([status, expected]);
   });
 
+  it('does not count a failure that is not tested as checked', async () => {
+    const { stdout } = await run(['verify', '-', '--kinds', 'network'], balanced);
+    expect(stdout).toContain('Checked 1 of 2 single failures of networks: 1 survived.');
+  });
+
   it.each([[[]], [['--ordered']]])(
     'says from which placement an example is, and names a worse one %j',
     async (args) => {
