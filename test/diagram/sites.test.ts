@@ -45,10 +45,10 @@ describe('the Overview of a design with sites', () => {
         'Sales: asynchronous',
         'no vote',
         'replicates',
-        '3 of 3 votes, 2 needed',
+        'cluster: 3 of 3 votes, 2 needed',
       ],
     ],
-    [[london], ['Sales: stays down', 'up, but no quorum', 'Sales: asynchronous', '1 of 3 votes, 2 needed']],
+    [[london], ['Sales: stays down', 'up, but no quorum', 'Sales: asynchronous', 'cluster: 1 of 3 votes, 2 needed']],
     [recovered, ['Sales: primary', 'forced quorum', 'The cluster runs with forced quorum']],
   ])('after %j says %j', async (actions, expected) => {
     expect(textsOf(await after(sql, actions))).toEqual(expect.arrayContaining(expected));

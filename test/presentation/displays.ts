@@ -90,7 +90,7 @@ function readExports(source: DiagramSource): readonly Reading[] {
       ).exec(dot);
       return [
         { display: 'Mermaid', subject, shown: view, impression: impressionOfColor(inMermaid?.[1]) },
-        { display: 'DOT', subject, shown: view, impression: impressionOfColor(inDot?.groups?.color) },
+        { display: 'DOT', subject, shown: view, impression: impressionOfColor(inDot?.groups?.['color']) },
       ];
     });
   });

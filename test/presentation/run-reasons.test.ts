@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { runResult } from '../../src/analysis/result/result';
 import { describeResult } from '../../src/presentation/result/headline';
 import { candidateRows } from '../../src/presentation/timeline/event-details';
 import { describePhases } from '../../src/presentation/timeline/story';
@@ -23,11 +24,12 @@ describe('the sentence of a result', () => {
   it.each([
     ['A and B moved to HV-02.', head + role('A') + role('B'), [fail]],
     ['3 roles moved to HV-02.', head + role('A') + role('B') + role('C'), [fail]],
+    ['3 roles moved to HV-02.', head + role('A') + role('B') + role('C'), [fail, '1h fail resource C-Service permanently']],
     ['Every role kept running. V moved to HV-02.', head + machineGroup({ name: 'V', group: 'owner = HV-01  priority = high' }), ['0s drain node HV-01']],
     ['It waited for V (the longest of 2 outages).', failback, [fail, '1h repair node HV-01']],
     ['V moved to HV-02; A moved and returned.', failback, [fail, '1h repair node HV-01']],
     ['No other node can confirm that the remaining client network works: the cluster also counts L1 on HV-01 as failed.', subnets, ['0s fail network L2']],
-    ['network L1 is unavailable on HV-01, and the restart_action of I allows no failover.', address('restart_action = restart'), [unplug]],
+    ['Network L1 is unavailable on HV-01, and the restart_action of I allows no failover.', address('restart_action = restart'), [unplug]],
     ['No remaining possible owner has the network.', address('restart_action = restart'), ['0s fail network L1']],
     ['No remaining possible owner has the network.', address('possible_owners = [HV-01]'), [unplug]],
   ])('says “%s”', (expected, design, actions) => {
@@ -80,4 +82,35 @@ describe.each(['asynchronous', 'synchronous'])('a forced failover of a disk whos
     const { outages } = runOf(cluster, ['0s force failover of CSV to Far', later]);
     expect(outages.map(({ from_ms, to_ms }) => (to_ms ?? Infinity) - from_ms)).toEqual(expected);
   });
+});
+
+it('a result names an address outside its subnet once', () => {
+  const cluster = clusterOf(
+    `${head}network LAN { subnet = "10.0.0.0/24" }\ngroup F { owner = HV-02  ip_address I { address = "10.0.1.51" } }`,
+  );
+  const { sentence } = describeResult(cluster, runOf(cluster, [fail]));
+  expect(sentence).toBe('10.0.1.51 is in no subnet of a network for clients.');
+});
+
+it.each([
+  [['0s disconnect site Harbour from site Airport'], 'Harbour'],
+  [['0s disconnect site Airport from site Harbour'], 'Airport'],
+  [['0s disconnect site Airport from site Harbour', '5s connect site Airport to site Harbour'], undefined],
+  [['0s fail witness', '0s disconnect site Harbour from site Airport'], undefined],
+  [['0s fail site Airport'], undefined],
+])('after %j, the site that a result names as keeping quorum is %s', (actions, site) => {
+  const cluster = example('stretched-sites');
+  const { sentence } = describeResult(cluster, runOf(cluster, actions));
+  expect(/Site (\w+) kept quorum/.exec(sentence)?.[1]).toBe(site);
+});
+
+it('a node resumes although one of its roles cannot fail back', () => {
+  const cluster = clusterOf(`${head}${networks}\ngroup F { owner = HV-01  ip_address I { network = L1 } }`);
+  const run = runOf(cluster, [
+    '0s drain node HV-01',
+    '5m disconnect node HV-01 from network L1',
+    '10m resume node HV-01 failback',
+  ]);
+  expect(run.events.some(({ code }) => code === 'refused')).toBe(true);
+  expect(runResult(cluster, run).refused).toEqual([]);
 });

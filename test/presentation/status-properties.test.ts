@@ -103,7 +103,9 @@ describe('at every phase of every single failure, all displays agree with the ou
       }),
       { numRuns: propertyRuns(25), endOnFailure: true },
     );
-    const all = displays.flatMap((display) => ['available', 'not tested', 'down'].map((shown) => `${display}: ${shown}`));
+    const all = displays.flatMap((display) =>
+      ['available', 'not tested', 'down'].map((shown) => `${display}: ${shown}`),
+    );
     expect(checked).toEqual(new Set(all));
   });
 });

@@ -3,6 +3,8 @@ import type { Cluster } from '../../model/cluster';
 import type { Replica } from '../../model/elements';
 import { findGroup } from '../../model/guest-clusters';
 import { availabilityGroupOf } from '../../model/replicas';
+import { historyOf } from '../../run/history';
+import { replicaSubject } from '../../run/subjects';
 import type { Run, TraceEvent } from '../../run/trace';
 import type { Failover } from '../../simulation/cluster/interventions';
 import { present } from '../../util/arrays';
@@ -25,26 +27,32 @@ export function lossOfReplica(element: Replica, withoutContact_ms = 0, isOutdate
   return { ms: isOutdated ? lag + withoutContact_ms : Math.max(lag, withoutContact_ms) };
 }
 
+function replicasOf(cluster: Cluster, role: string): readonly Replica[] {
+  return present(findGroup(cluster, role.toLowerCase())).flatMap((group) => availabilityGroupOf(group)?.replicas ?? []);
+}
+
+/** Returns the name of the node that has the primary replica of a role at a step. */
+function primaryAt(cluster: Cluster, run: Run, role: string, step: number): string | undefined {
+  const state = historyOf(run).at(step);
+  return replicasOf(cluster, role).find(
+    ({ name }) => state.get('replica', replicaSubject(role, name).name, 'state') === 'primary',
+  )?.name;
+}
+
 /** Returns the replica whose lag a failover between two nodes loses. All secondaries of an asynchronous primary lag behind it. */
 function laggingEnd(cluster: Cluster, role: string, nodes: readonly unknown[]): Replica | undefined {
-  const replicas = present(findGroup(cluster, role.toLowerCase())).flatMap(
-    (group) => availabilityGroupOf(group)?.replicas ?? [],
-  );
+  const replicas = replicasOf(cluster, role);
   const ends = nodes.flatMap((name) => replicas.filter(({ key }) => key === String(name).toLowerCase()));
   return ends.find(({ isSynchronous }) => !isSynchronous) ?? ends[0];
 }
 
 /** Returns what a failover in a run loses; nothing if its replica is not declared. */
-export function lossByEvent(
-  cluster: Cluster,
-  { initial }: Run,
-  { subject, node, details }: TraceEvent,
-): readonly Figure[] {
+export function lossByEvent(cluster: Cluster, run: Run, { id, subject, node, details }: TraceEvent): readonly Figure[] {
   const key = subject.name.toLowerCase();
   const replica =
     subject.kind === 'disk'
       ? cluster.disks.get(key)?.replica
-      : laggingEnd(cluster, key, [node, initial.get('group', key, 'owner')]);
+      : laggingEnd(cluster, key, [node, primaryAt(cluster, run, subject.name, id)]);
   return present(replica).map((one) => lossOfReplica(one, details?.without_contact_ms, details?.outdated));
 }
 

@@ -3,7 +3,9 @@
 import type { Cluster } from '../../model/cluster';
 import type { Group } from '../../model/elements';
 import { allGroups } from '../../model/guest-clusters';
+import { machinesOf } from '../../model/owners';
 import { historyOf } from '../../run/history';
+import { firstStepOfOutage, outagesOfSubject } from '../../run/status/outage-steps';
 import { causesOf, eventOf, subjectOf, type Run, type TraceEvent } from '../../run/trace';
 import type { RuleId } from '../../simulation/rules';
 import { present } from '../../util/arrays';
@@ -21,14 +23,25 @@ export function isRebalancing({ events }: Pick<Run, 'events'>, event: TraceEvent
   return causesOf(events, event).at(-1)?.details?.rule === ('load-balancing' satisfies RuleId);
 }
 
-/** Returns the roles that got another owner after the first action, other than by the load balancer, and have one at the end. */
+/** Returns the step from which a role or one of its virtual machines stays down; Infinity if none does. */
+function stepOfLoss(run: Run, role: Group): number {
+  const outages = [role, ...machinesOf(role)].flatMap((subject) => outagesOfSubject(run, subject));
+  return Math.min(...outages.filter(({ to_ms }) => to_ms === null).map((outage) => firstStepOfOutage(run, outage)));
+}
+
+/**
+ * Returns the roles that got another owner after the first action, other than by the load balancer. The attempts to
+ * start a role that stays down are no moves.
+ */
 export function movedRoles(cluster: Cluster, run: Run): readonly MovedRole[] {
   const history = historyOf(run);
   const start = (run.events.find(({ kind }) => kind === 'action')?.id ?? 1) - 1;
   return allGroups(cluster).flatMap((role) => {
+    const end = stepOfLoss(run, role);
     const steps = history
       .changesOf(subjectOf('group', role.name), 'owner')
-      .filter((step) => step > start && !present(eventOf(run.events, step)).some((one) => isRebalancing(run, one)));
+      .filter((step) => start < step && step < end)
+      .filter((step) => !present(eventOf(run.events, step)).some((one) => isRebalancing(run, one)));
     if (steps[0] === undefined) return [];
     const [first, ...later] = [steps[0] - 1, ...steps].map((step) => history.at(step).get('group', role.name, 'owner'));
     const owner = later.at(-1);

@@ -96,6 +96,8 @@ function refusedActions(run: Run): readonly RefusedAction[] {
     }
     const action = eventOf(events, cause ?? 0);
     if (action?.kind !== 'action') return undefined;
+    // The node resumes even if one of its roles cannot fail back.
+    if (formOf(action) === 'resume node' && kind !== 'node') return undefined;
     const isOrderedMove = kind === 'placement' && ['move group', 'force failover'].includes(formOf(action));
     const isRefused = isOrderedMove ? !candidatesOf(event).some(({ chosen }) => chosen) : details?.refused === true;
     return isRefused ? action : undefined;

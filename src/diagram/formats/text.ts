@@ -18,7 +18,11 @@ function dotString(text: string): string {
     .replace(/&(?=#?\w+;)/g, '&amp;')}"`;
 }
 
-const colors: Readonly<Partial<Record<ServiceLevel, string>>> = { unavailable: 'red', partial: 'orange', not_tested: 'gray' };
+const colors: Readonly<Partial<Record<ServiceLevel, string>>> = {
+  unavailable: 'red',
+  partial: 'orange',
+  not_tested: 'gray',
+};
 
 function colorOf({ status }: SceneNode): string | undefined {
   return status && colors[status.service];

@@ -4,7 +4,8 @@ import { isShownState, type ShownState } from '../../run/status/states';
 import type { Ink, ColorRole } from './theme';
 import { element, type Tree } from './tree';
 
-export type GlyphName = 'online' | 'offline' | 'failed' | 'pending' | 'partial' | 'paused' | 'isolated' | 'queued' | 'untested';
+export type GlyphName =
+  'online' | 'offline' | 'failed' | 'pending' | 'partial' | 'paused' | 'isolated' | 'queued' | 'untested';
 
 /** Appearance of a state. States never differ only by color. `tint` is the background of cards with a problem. */
 export interface StateLook {

@@ -122,8 +122,8 @@ export function addressAmong(
     const [owner, network] = [cluster.nodes.get(node?.toLowerCase()), networkOfAddress(cluster, one)];
     return owner && network && isConnected(owner, network);
   });
-  const online = (input.source.state ? addresses : usable).filter(
-    (address) => isWorking(input.statuses.services.ofResource(address)),
+  const online = (input.source.state ? addresses : usable).filter((address) =>
+    isWorking(input.statuses.services.ofResource(address)),
   );
   return [online, usable, addresses].find(({ length }) => length > 0)?.find(({ values }) => values.address)?.values
     .address;

@@ -5,6 +5,7 @@ import { downReasonTexts } from '../../analysis/failures/reasons';
 import type { ServiceKind } from '../../analysis/failures/services';
 import { namesLosingData, describeState, formatServiceCount, serviceNouns } from '../../analysis/failures/wording';
 import type { Recovery } from '../../analysis/recovery/recovery';
+import { siteKeepingQuorum } from '../../analysis/result/links';
 import { movedRoles, type MovedRole } from '../../analysis/result/moved';
 import { runResult, type Affected, type Mark, type RunResult } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
@@ -323,8 +324,7 @@ function describeServicesOfRun(cluster: Cluster, run: Run, recovery: Recovery | 
   const result = runResult(cluster, run);
   const { mark, affected, outcome } = result;
   const cautions = cautionsOfRun(cluster, run, result);
-  const down = new Set(result.down.map(({ service }) => service?.group ?? service?.name.toLowerCase()));
-  const moved = movedRoles(cluster, run).filter(({ role }) => !down.has(role) && !down.has(role.guestCluster ?? ''));
+  const moved = movedRoles(cluster, run);
   const notesOf = (some: readonly Pick<Caution, 'text'>[]) =>
     some.map(({ text }): ResultNote => ({ mark: 'amber', text }));
   if (result.down.length > 0 || !result.isClusterRunning) {
@@ -395,6 +395,10 @@ function reservationOf(cluster: Cluster, run: Run): string | undefined {
 /** Puts the result of a run into words. `recovery`: its steps, once they are known. */
 export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery): ResultWords {
   const words = describeServicesOfRun(cluster, run, recovery);
-  if (cluster.applications.all.length === 0) return words;
-  return { ...words, ...leadWithApplications(cluster, run, recovery, words, reservationOf(cluster, run)) };
+  const hasApplications = cluster.applications.all.length > 0;
+  const texts = hasApplications
+    ? leadWithApplications(cluster, run, recovery, words, reservationOf(cluster, run))
+    : words;
+  const site = runResult(cluster, run).isClusterRunning ? siteKeepingQuorum(cluster, run) : undefined;
+  return { ...words, ...texts, sentence: paragraph(site && `Site ${site.name} kept quorum.`, texts.sentence) };
 }

@@ -30,7 +30,9 @@ function whyDown(run: Run, reasons: readonly [Reason<'down'>, ...Reason<'down'>[
   const [{ wait }] = reasons;
   if (losses.length === 0) return 'the workload does not start again';
   if (wait.why === 'guest_quorum' && losses.length === 1) return whyNoGuestQuorum(run, wait);
-  if (wait.why !== 'preempted') return describeReason(losses) + (wait.detail ? `: ${wait.detail}` : '');
+  // The reason of a resource that fails is its detail.
+  const detail = wait.detail && wait.why !== 'failed' ? `: ${wait.detail}` : '';
+  if (wait.why !== 'preempted') return describeReason(losses) + detail;
   const preemptors = distinct(reasons.flatMap((reason) => reason.wait.names ?? []));
   return `${losses.length === 1 ? 'it was' : 'they were'} preempted by ${formatSome(preemptors)}, and ${describeReason(losses)}`;
 }

@@ -105,8 +105,7 @@ function timeNotOnline({ events }: Run, bars: readonly TimelineBar[]): number {
   const timeOf = (bar: TimelineBar | undefined): number => (bar ? (events[bar.step - 1]?.time_ms ?? 0) : Infinity);
   const since = bars.findIndex(isUp);
   return bars.reduce(
-    (sum, bar, at) =>
-      since < 0 || at < since || isUp(bar) ? sum : sum + timeOf(bars[at + 1]) - timeOf(bar),
+    (sum, bar, at) => (since < 0 || at < since || isUp(bar) ? sum : sum + timeOf(bars[at + 1]) - timeOf(bar)),
     0,
   );
 }
@@ -243,7 +242,10 @@ function applicationRows(
   return [
     ...merged(rows.filter(isDown), maxRows.application),
     ...merged(others.filter(endsUntested), 1),
-    ...merged(others.filter((row) => !endsUntested(row)), 1),
+    ...merged(
+      others.filter((row) => !endsUntested(row)),
+      1,
+    ),
   ].map(withOutage);
 }
 
@@ -284,8 +286,7 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
   for (const { name, group } of cluster.virtualMachines.all) {
     if (group === '') roles.push(serviceRow('virtual_machine', name));
   }
-  const isAffected = ({ bars, outage_ms = 0 }: Row): boolean =>
-    outage_ms > 0 || (bars.length > 1 && !bars.every(isUp));
+  const isAffected = ({ bars, outage_ms = 0 }: Row): boolean => outage_ms > 0 || (bars.length > 1 && !bars.every(isUp));
   const isInGuests = ({ kind, name }: Row): boolean =>
     kind === 'group' && findGroup(cluster, name.toLowerCase())?.guestCluster !== undefined;
   const nodes = cluster.nodes.all.map((node) => rowOf('node', node, undefined));

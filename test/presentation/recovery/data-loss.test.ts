@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { findRecovery } from '../../../src/analysis/recovery/recovery';
+import { lossByEvent } from '../../../src/analysis/recovery/replica-loss';
 import { designAssumptions } from '../../../src/presentation/assumptions';
 import { simulateSingleFaults } from '../../../src/presentation/overview';
 import { describeResult } from '../../../src/presentation/result/headline';
+import { dataLossIn } from '../../../src/run/data-loss';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf, designOf } from '../../support/design';
 import { runOf } from '../../support/result';
@@ -27,6 +29,16 @@ describe('a replica of a disk that takes over by itself', () => {
     ].map((text) => text.includes('may be lost'));
     expect([mark, ...warnings]).toEqual([mayLoseData ? 'amber' : 'green', mayLoseData, mayLoseData, mayLoseData]);
   });
+});
+
+it('a forced failover loses the lag of the primary at that time, not of the first one', () => {
+  const design = `cluster C { version = "2022"  quorum { witness = "cloudaccount" } }
+defaults { node { memory = 64GB } }\nnode P\nnode A\nnode S
+group Sales { owner = P  availability_group Sales { replica P  replica A { mode = asynchronous  lag = 5m }  replica S } }`;
+  const actions = 'at 0s force failover of Sales to A; at 5h fail node A; at 6h force failover of Sales to S';
+  const [cluster, run] = runOf(design, actions);
+  const losses = dataLossIn(run).flatMap((failover) => lossByEvent(cluster, run, failover));
+  expect(losses).toEqual([{ ms: 300_000 }, { ms: 300_000 }]);
 });
 
 describe('two replicas that became outdated together', () => {

@@ -92,7 +92,9 @@ function isOffline(state: string | undefined): boolean {
 function commonState(all: readonly (ShownState | undefined)[]): ShownState | undefined {
   const states = distinct(all).filter((state) => !isOffline(state));
   if (states.length === 0) return 'offline';
-  const working = states.filter((state) => state === 'degraded' || state === 'not_tested' || (stateLook(state)?.glyph ?? 'online') === 'online');
+  const working = states.filter(
+    (state) => state === 'degraded' || state === 'not_tested' || (stateLook(state)?.glyph ?? 'online') === 'online',
+  );
   return working.length > 0 && working.length < states.length ? 'partial_online' : worstState(states);
 }
 

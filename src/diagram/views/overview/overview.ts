@@ -307,7 +307,8 @@ function summarize(
   const running = roles.filter(({ service }) => service === 'available').length;
   const all = formatCount(roles.length, roles.length > 20 ? roleNoun(roles) : 'role');
   const untested = roles.filter(({ service }) => service === 'not_tested').length;
-  if (untested > 0) return `${formatNumber(untested)} of ${all} on ${nodes} ${untested === 1 ? 'is' : 'are'} not tested`;
+  if (untested > 0)
+    return `${formatNumber(untested)} of ${all} on ${nodes} ${untested === 1 ? 'is' : 'are'} not tested`;
   const some = running < roles.length ? `${formatNumber(running)} of ` : '';
   return `${some}${all} ${running === 1 ? 'runs' : 'run'} on ${nodes}`;
 }

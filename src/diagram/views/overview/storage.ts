@@ -184,7 +184,8 @@ function quorumBox(input: ViewInput, folding: Folding): LowerBox | undefined {
   const color: ColorRole = stateDetail(quorum)?.detailColor ?? 'muted';
   const place = witness === undefined ? 'no witness' : isWitness ? witness : `witness on disk “${witness}”`;
   const description = own === 'online' ? place : `${place}: ${own}`;
-  const tally = isForced ? votes : `${votes}, ${needed} needed`;
+  const count = isForced ? votes : `${votes}, ${needed} needed`;
+  const tally = isAboutWitness ? clusterVotes({ text: count, isForced }) : count;
   const blockOf = (width: number): LayoutBlock => {
     if (input.sites.length > 1) {
       const site = isWitness ? input.cluster.sites.get(input.cluster.settings?.values.witness_site?.key) : undefined;
