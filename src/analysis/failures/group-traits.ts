@@ -25,7 +25,7 @@ import { quorumSetup } from '../../model/quorum';
 import type { ClusterState } from '../../run/state';
 import { balancing, firstWithStorageResiliency, isNever } from '../../simulation/rules';
 import type { DeviceElement } from '../../simulation/state/infrastructure';
-import type { GroupPart } from '../../simulation/structure/groups';
+import type { GroupPart, ResourcePart } from '../../simulation/structure/groups';
 import { structureOf } from '../../simulation/structure/structure';
 import { disksWithForeignFiles, ungroupedDisksInUse } from '../placement/disks';
 import { createReach } from '../placement/reach';
@@ -90,15 +90,37 @@ function recoversWithItsMembers({ groups, quorum }: GuestCluster): boolean {
   return quorum?.values.model !== 'disk_only' && groups.every(isPlacedAgain);
 }
 
-function isPortable(cluster: Cluster, { group, parts, machines, affinityRules, hasTies }: GroupPart): boolean {
-  const { resources, values } = group;
+function areNetworksUniform(cluster: Cluster): boolean {
+  const { nodes, networks, virtualMachines } = cluster;
+  const { hasAdapters, storagesWithPaths, domainControllers, shareHosts } = structureOf(cluster).infrastructure;
+  return (
+    !hasAdapters &&
+    networks.all.every((network) => networksFailingWith(cluster, network).length === 1) &&
+    storagesWithPaths.length + domainControllers.length + shareHosts.length === 0 &&
+    nodes.all.every((node) => networks.all.every((network) => isConnected(node, network))) &&
+    virtualMachines.all.every(({ values }) => values.virtual_switches === undefined)
+  );
+}
+
+/** Checks whether the resources of a group come online on every node that has their memory and their files. */
+function startsAnywhere({ group, parts, machines }: GroupPart, hasUniformNetworks: boolean): boolean {
+  const canStart = ({ offlineOn, addressProblem, onlineTime, pendingLimit }: ResourcePart): boolean =>
+    offlineOn.size === 0 && addressProblem === undefined && onlineTime <= pendingLimit;
+  if (!parts.every(canStart)) return false;
+  if (group.resources.every((one) => isVirtualMachine(one) || isConfiguration(one) || isDiskResource(one))) return true;
+  // The addresses and names of a role need networks and domain controllers.
+  return machines.length === 0 && hasUniformNetworks;
+}
+
+function isPortable(cluster: Cluster, part: GroupPart, hasUniformNetworks: boolean): boolean {
+  const { group, machines, affinityRules, hasTies } = part;
+  const { values } = group;
   const wait_ms =
     cluster.settings?.values.resiliency_default_period ??
     clusterBlocks.cluster.attributes.resiliency_default_period.default;
   return (
-    resources.every((one) => isVirtualMachine(one) || isConfiguration(one) || isDiskResource(one)) &&
+    startsAnywhere(part, hasUniformNetworks) &&
     machines.every(({ startsOnline }) => startsOnline) &&
-    parts.every(({ offlineOn }) => offlineOn.size === 0) &&
     whyUnprotected(cluster, group) === undefined &&
     isPlacedAgain(group) &&
     !values.starts_after &&
@@ -113,7 +135,8 @@ function isPortable(cluster: Cluster, { group, parts, machines, affinityRules, h
 /** Returns the traits of a design; undefined if its nodes depend on each other in further ways, for example in a storage pool. */
 export function designTraits(cluster: Cluster, initial: ClusterState): DesignTraits | undefined {
   if (!hasIndependentNodes(cluster)) return undefined;
-  const { guestClusters, nlbClusters, nodes, networks, virtualMachines } = cluster;
+  const { guestClusters, nlbClusters } = cluster;
+  const hasUniformNetworks = areNetworksUniform(cluster);
   const nestedIn = new Map<string, string[]>();
   const guestsOf = new Map<string, string[]>();
   for (const one of [...guestClusters.all, ...nlbClusters.all])
@@ -144,7 +167,7 @@ export function designTraits(cluster: Cluster, initial: ClusterState): DesignTra
       needsMb: part.startsWithMb,
       priority: part.priority,
       nodes: reach.nodes,
-      isPortable: isUnconstrained && !inFragileGuests.has(group.key) && isPortable(cluster, part),
+      isPortable: isUnconstrained && !inFragileGuests.has(group.key) && isPortable(cluster, part, hasUniformNetworks),
       movesWithoutDisk:
         part.disks.length > 0 ||
         part.machines.length < group.resources.filter((one) => !isConfiguration(one)).length ||
@@ -154,12 +177,5 @@ export function designTraits(cluster: Cluster, initial: ClusterState): DesignTra
     groups.set(group, traits);
     for (const disk of storageKeysOf(cluster, group)) append(usersOf, disk, traits);
   }
-  const { hasAdapters, storagesWithPaths, domainControllers, shareHosts } = structureOf(cluster).infrastructure;
-  const hasUniformNetworks =
-    !hasAdapters &&
-    networks.all.every((network) => networksFailingWith(cluster, network).length === 1) &&
-    storagesWithPaths.length + domainControllers.length + shareHosts.length === 0 &&
-    nodes.all.every((node) => networks.all.every((network) => isConnected(node, network))) &&
-    virtualMachines.all.every(({ values }) => values.virtual_switches === undefined);
   return { groups, usersOf, guestsOf, withUnclustered, hasUniformNetworks, areSpare: createSpareCheck(cluster) };
 }

@@ -12,7 +12,41 @@ import { anyDesign } from '../any-design';
 import { Oracle } from '../oracle';
 import { clusters, clusterText } from '../random-cluster';
 
-const designs = fc.oneof(anyDesign, clusters.map(clusterText));
+const address = 'ip_address Address { network = LAN }';
+
+/** The resources of a role without virtual machines. Some cannot start on every node, or on none. */
+const roleResources = [
+  address,
+  `${address}  network_name Name { depends_on = Address }`,
+  'ip_address Address { network = LAN  possible_owners = [H1, H2] }',
+  'ip_address Address { network = LAN  address = "10.9.9.9" }',
+  `${address}  physical_disk Data  network_name Name { depends_on = Address }  file_server Files { depends_on = Data and Name }`,
+  'generic_service Service { online_time = 10m }',
+  String.raw`generic_application Tool { command_line = "C:\ClusterStorage\Volume1\tool.exe" }`,
+  String.raw`generic_application Tool { command_line = "S:\tool.exe" }  physical_disk Data`,
+];
+
+function designWithRole(resources: string, networks: readonly string[], roleSetting: string): string {
+  return String.raw`cluster C { version = "2022"  quorum { witness = "\\FILES\Witness" } }
+network LAN { role = cluster_and_client  subnet = "10.0.0.0/24" }
+network Heartbeat { role = cluster }
+${networks.map((setting, index) => `node H${index + 1} { memory = 64GB  ${setting} }`).join('\n')}
+storage SAN
+disk CSV { storage = SAN  shared_volume = true  volume "C:\ClusterStorage\Volume1" }
+disk Data { storage = SAN  volume "S:" }
+group VM { owner = H2  virtual_machine VM { memory = 8GB  vhd "C:\ClusterStorage\Volume1\vm.vhdx" } }
+group Role { owner = H1  ${roleSetting}  ${resources} }`;
+}
+
+const withRoles = fc
+  .tuple(
+    fc.constantFrom(...roleResources),
+    fc.array(fc.constantFrom('', '', '', '', 'networks = [Heartbeat]'), { minLength: 1, maxLength: 4 }),
+    fc.constantFrom('', '', 'priority = high', 'failover_threshold = 0', 'preferred_owners = [H2]'),
+  )
+  .map(([resources, networks, roleSetting]) => designWithRole(resources, ['', ...networks], roleSetting));
+
+const designs = fc.oneof(anyDesign, clusters.map(clusterText), withRoles);
 
 /** Sets of up to five faults by their positions. */
 const picks = fc.array(fc.array(fc.nat(), { minLength: 1, maxLength: 5 }), { minLength: 12, maxLength: 12 });
@@ -43,7 +77,7 @@ describe('shortcuts agree with simulate wherever they decide', () => {
           expect([set, more]).toEqual([set, []]);
         }
       }),
-      { numRuns: propertyRuns(60) },
+      { numRuns: propertyRuns(90) },
     );
     expect(proved).toBeGreaterThan(0);
   });
@@ -68,8 +102,20 @@ describe('shortcuts agree with simulate wherever they decide', () => {
           }
         }
       }),
-      { numRuns: propertyRuns(60) },
+      { numRuns: propertyRuns(90) },
     );
     expect(Math.min(decided.true, decided.false)).toBeGreaterThan(0);
+  });
+});
+
+describe('the failure of a node with a role', () => {
+  it.each<readonly [string, string, string, boolean]>([
+    ['is proved if every node can start the role', address, '', true],
+    ['is simulated if a node lacks its network', address, 'networks = [Heartbeat]', false],
+    ['is simulated if a resource starts too slowly', 'generic_service Service { online_time = 10m }', '', false],
+  ])('%s', (_, resources, networks, isProved) => {
+    const cluster = clusterOf(designWithRole(resources, ['', networks], ''));
+    const [proof] = SurvivalProof.fromStarts(new FailureSimulator(cluster)) ?? [];
+    expect(proof?.addsNoLoss(possibleFaults(cluster, ['node']).slice(0, 1))).toBe(isProved);
   });
 });
