@@ -1,6 +1,6 @@
 /** How services get back, in the report of a design. The commands are in the runbook. */
 import { serviceOfMember } from '../../analysis/failures/applications';
-import { allDown, isAnyApplicationDown, needingRepair, worstOutcome } from '../../analysis/failures/outcome';
+import { allDown, isAnyApplicationDown, needingRepair } from '../../analysis/failures/outcome';
 import type { FailureSimulator } from '../../analysis/failures/simulator';
 import type { Progress } from '../../analysis/progress';
 import type { CopyUse } from '../../analysis/recovery/copy-uses';
@@ -12,19 +12,10 @@ import {
   unrecoverable,
   type RecoveryOption,
 } from '../../analysis/recovery/option';
-import { RecoveryPlan } from '../../analysis/recovery/plan/plan';
-import { SimulatedRecovery } from '../../analysis/recovery/simulated';
-import { timedRecovery } from '../../analysis/recovery/timed-runs';
-import {
-  destroyedWithoutCopy,
-  findCopyCases,
-  sortByRecovery,
-  type CopyCase,
-  type FailureCase,
-} from '../../analysis/runbook';
+import { findProcedures, type Procedure } from '../../analysis/recovery/procedures';
+import { destroyedWithoutCopy, findCopyCases, type CopyCase, type FailureCase } from '../../analysis/runbook';
 import type { SingleFault, SingleFaults } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
-import { dataOwnersOf } from '../../model/copies';
 import { formatAtLeast, formatRoundedUp } from '../../model/duration';
 import { distinct, groupBy, sumBy } from '../../util/arrays';
 import { capitalised, paragraph } from '../../util/text';
@@ -35,17 +26,10 @@ import { formatFault } from '../verdict';
 import { reportSection, type ReportSection } from './document';
 import { formatMembers, namesOrCount } from './members';
 
-/** A failure that manual steps recover. */
-interface Procedure {
-  readonly failure: FailureCase;
-  readonly steps: readonly string[];
-  /** That of the last service that the steps bring back. */
-  readonly option: RecoveryOption | undefined;
-}
-
 export interface ReportedRecovery {
   readonly cases: readonly CopyCase[];
-  readonly procedures: readonly Procedure[];
+  /** Each step is given by its title. */
+  readonly procedures: readonly Procedure<string>[];
 }
 
 export const noRecovery: ReportedRecovery = { cases: [], procedures: [] };
@@ -56,22 +40,11 @@ export function* reportedRecovery(
 ): Generator<Progress, ReportedRecovery, undefined> {
   const { cluster } = simulator;
   const { cases } = yield* findCopyCases(simulator, failures);
-  const { recoverable } = yield* sortByRecovery(simulator, failures.results, ({ failure, recovery }) => {
-    const views = describeRecovery(situationAfter(cluster, recovery.run, recovery.restores), recovery.steps);
-    return { failure, steps: views.flatMap(({ instructions }) => instructions.map(({ title }) => title)) };
-  });
-  const procedures: Procedure[] = [];
-  for (const { failure, steps } of recoverable) {
-    const progress = { done: procedures.length, total: recoverable.length };
-    yield progress;
-    const outcome = worstOutcome(simulator.outcomes([failure.fault]));
-    const timed = yield* timedRecovery(simulator, outcome, progress);
-    const plan = new RecoveryPlan(new SimulatedRecovery(simulator, outcome, timed));
-    const options = dataOwnersOf(cluster)
-      .map((owner) => plan.of(owner))
-      .filter(({ method }) => method === 'administrator');
-    procedures.push({ failure, steps, option: options.length > 0 ? options.reduce(later) : undefined });
-  }
+  const procedures = yield* findProcedures(simulator, failures.results, ({ run, restores, steps }) =>
+    describeRecovery(situationAfter(cluster, run, restores), steps).flatMap(({ instructions }) =>
+      instructions.map(({ title }) => title),
+    ),
+  );
   return { cases, procedures };
 }
 

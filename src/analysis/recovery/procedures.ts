@@ -1,0 +1,45 @@
+/** Finds the single failures that manual steps recover, and simulates when their services are back. */
+import { dataOwnersOf } from '../../model/copies';
+import { worstOutcome } from '../failures/outcome';
+import type { FailureSimulator } from '../failures/simulator';
+import type { Progress } from '../progress';
+import { sortByRecovery, type FailureCase } from '../runbook';
+import type { SingleFault } from '../tolerance/single-faults';
+import { later, type RecoveryOption } from './option';
+import { RecoveryPlan } from './plan/plan';
+import type { Recovery } from './recovery';
+import { SimulatedRecovery } from './simulated';
+import { timedRecovery } from './timed-runs';
+
+/** A failure that manual steps recover. */
+export interface Procedure<Step> {
+  readonly failure: FailureCase;
+  readonly steps: readonly Step[];
+  /** The recovery of the last service that the steps bring back. */
+  readonly option: RecoveryOption | undefined;
+}
+
+/** Returns a procedure for each failure that steps recover. `stepsOf` reads the steps from their run, which is not kept. */
+export function* findProcedures<Step>(
+  simulator: FailureSimulator,
+  failures: readonly SingleFault[],
+  stepsOf: (recovery: Recovery) => readonly Step[],
+): Generator<Progress, readonly Procedure<Step>[], undefined> {
+  const { recoverable } = yield* sortByRecovery(simulator, failures, ({ failure, recovery }) => ({
+    failure,
+    steps: stepsOf(recovery),
+  }));
+  const procedures: Procedure<Step>[] = [];
+  for (const { failure, steps } of recoverable) {
+    const progress = { done: procedures.length, total: recoverable.length };
+    yield progress;
+    const outcome = worstOutcome(simulator.outcomes([failure.fault]));
+    const timed = yield* timedRecovery(simulator, outcome, progress);
+    const plan = new RecoveryPlan(new SimulatedRecovery(simulator, outcome, timed));
+    const options = dataOwnersOf(simulator.cluster)
+      .map((owner) => plan.of(owner))
+      .filter(({ method }) => method === 'administrator');
+    procedures.push({ failure, steps, option: options.length > 0 ? options.reduce(later) : undefined });
+  }
+  return procedures;
+}
