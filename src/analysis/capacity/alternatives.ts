@@ -7,7 +7,7 @@ import { sumBy } from '../../util/arrays';
 import { mapProgress } from '../../util/slices';
 import { initiallyRunningMachines, servicesOf } from '../failures/services';
 import type { Progress } from '../progress';
-import { hostsNeeded, limitingFactorOf, type HostsNeeded, type SizingRequest } from './hosts-needed';
+import { hostsNeeded, lacksMemoryUpTo, limitingFactorOf, type HostsNeeded, type SizingRequest } from './hosts-needed';
 import { NodeCounts, protectedMb } from './node-counts';
 import { sharedProcessors, sizingRequest, usualMemory, type SizingChoices } from './sizing';
 import { locationsWithNodes, spreadKinds, toleranceOf, withRecoveredKinds } from './tolerance';
@@ -231,6 +231,19 @@ export class LowerBounds {
     // More and smaller nodes may keep what an answer gives up, and larger ones may give it up too.
     return !found.some((one) => (keepsAll(one) ? beats(one) : one.node.memory <= memory && beats(one, noSpread)));
   }
+
+  /** Returns the most nodes of this memory that could be better in some way than all that were found; Infinity if any number could. */
+  mostWithChance(found: readonly HostsNeeded[], memory: number): number {
+    const rivals = found.filter(keepsAll).map(purchaseOf);
+    if (rivals.length === 0) return Infinity;
+    const mostWith = (cores: number): number => {
+      const least = this.nodes(memory, cores);
+      let count = least;
+      while (!rivals.some((rival) => isAsGood(rival, purchaseFor(count, memory, cores)))) count += 1;
+      return count > least ? count - 1 : 0;
+    };
+    return Math.max(...this.cores.map(mostWith));
+  }
 }
 
 /** Proposes new nodes of a usual size. No other usual size is enough with as few nodes, cores and memory in all. */
@@ -276,10 +289,10 @@ export function* findAlternatives(
   for (const [done, { memory }] of queue.entries()) {
     if (memory > maxMemory || !bounds.cores.some((cores) => bounds.hasChance(found, memory, cores))) continue;
     const progress = { done, total: queue.length };
-    const most = yield* mapProgress(
-      newNodesNeeded(cluster, { ...open, cores: Math.max(...bounds.cores) }, memory),
-      () => progress,
-    );
+    const request = requestFor(cluster, open, memory, Math.max(...bounds.cores));
+    const maxCount = bounds.mostWithChance(found, memory);
+    if (yield* mapProgress(lacksMemoryUpTo(cluster, request, maxCount), () => progress)) continue;
+    const most = yield* mapProgress(hostsNeeded(cluster, request), () => progress);
     const needed = yield* mapProgress(withFewestCores(cluster, open, most), () => progress);
     found.push(needed);
     const cores = bounds.cores.findLast((one) => one < (coresOf(needed.node) ?? 0));

@@ -136,6 +136,23 @@ export function* hostsNeeded(cluster: Cluster, request: SizingRequest): Generato
   };
 }
 
+/** A search begins with so many numbers, one after another. To verify more of them first would seldom save runs. */
+const maxCountsVerifiedFirst = 2;
+
+/** Checks with a few runs whether an answer would need more than `maxCount` nodes for its memory. False if that remains open. */
+export function* lacksMemoryUpTo(
+  cluster: Cluster,
+  request: SizingRequest,
+  maxCount: number,
+): Generator<Progress, boolean, undefined> {
+  if (maxCount === Infinity || missingSettings(cluster).length > 0) return false;
+  const nodes = new NodeCounts(cluster, { ...request, ...(yield* toleranceOf(cluster, request)) });
+  const counts = nodes.candidates().filter((count) => count <= maxCount && !nodes.calculatedShortage(count));
+  if (counts.length === 0 || counts.length > maxCountsVerifiedFirst) return false;
+  for (const count of counts) if ((yield* nodes.limitOf(count))?.why !== 'memory') return false;
+  return true;
+}
+
 /** Returns how many nodes a variant of a design needs, if these are fewer than the `count` of an answer. */
 export function* fewerNodes(variant: Cluster, needed: HostsNeeded): Generator<Progress, number | undefined, undefined> {
   const nodes = new NodeCounts(variant, needed);

@@ -158,6 +158,7 @@ export class NodeCounts {
   readonly #today: EqualNodes | undefined;
   readonly #findLimit: LimitFinder;
   readonly #known: KnownRuns;
+  readonly #built = new Map<number, Cluster>();
   #lastSurvivor: { readonly key: string; readonly simulators: readonly FailureSimulator[] } | undefined;
 
   constructor(
@@ -177,11 +178,15 @@ export class NodeCounts {
 
   /** Drives are added to avoid nodes, but not to do without nodes that the design has in this size. */
   build(count: number): Cluster {
+    const known = this.#built.get(count);
+    if (known) return known;
     const { cluster, requirements } = this;
     const built = this.withoutAddedDrives(count);
     const removesOwnNodes = count < cluster.nodes.all.length && hasTodaysHardware(cluster, requirements.node);
     const keepsDrives = requirements.keepsDrives === true || removesOwnNodes;
-    return keepsDrives ? built : withEnoughDrives(built, this.totals);
+    const complete = keepsDrives ? built : withEnoughDrives(built, this.totals);
+    this.#built.set(count, complete);
+    return complete;
   }
 
   withoutAddedDrives(count: number): Cluster {

@@ -3,6 +3,7 @@ import { drivesInEachNode, oversizedPools } from '../../../src/analysis/capacity
 import {
   hostsNeeded,
   isLimitedByQuorum,
+  lacksMemoryUpTo,
   limitingFactorOf,
   smallestHostMb,
   type HostsNeeded,
@@ -194,5 +195,19 @@ describe('hostsNeeded', () => {
     const cluster = clusterOf(smallDesign(3, ['16', '16', '32']));
     const needed = neededFor(cluster, {});
     expect([needed.count, runToEnd(smallestHostMb(cluster, needed))]).toEqual([3, 51 * mbPerGb]);
+  });
+});
+
+describe('the check that skips a size of nodes', () => {
+  // By the sum of memory, three nodes of 64 GB would do. But each node holds only one of the virtual machines.
+  const cluster = clusterOf(smallDesign(4, ['36', '36', '36']));
+
+  it.each([
+    [3, true],
+    [4, false],
+    [Infinity, false],
+  ])('with at most %d nodes finds too little memory: %s', (maxCount, isLacking) => {
+    expect(neededFor(cluster, {}).count).toBe(4);
+    expect(runToEnd(lacksMemoryUpTo(cluster, sizingRequest(cluster), maxCount))).toBe(isLacking);
   });
 });
