@@ -54,7 +54,7 @@ type Steps<T> = Generator<EarlyAnswers | undefined, T, undefined>;
 function* failuresWithRows(simulator: FailureSimulator): Steps<DesignFailures> {
   const { cluster } = simulator;
   const results: SingleFault[] = [];
-  const work = designFailures(simulator, (result) => results.push(result));
+  const work = designFailures(simulator, { onOutcome: (result) => results.push(result) });
   let reported = 0;
   return yield* mapProgress(work, () => {
     const isNewKind = results.at(-1)?.fault.kind !== results[reported - 1]?.fault.kind;

@@ -60,6 +60,15 @@ describe('the first page of the report', () => {
       databaseDesign(),
       /Site London .* Manual steps: back within 1 h 1 min[^]*\| Administrator \|/,
     ],
+    [
+      'the start of a workload without tiers',
+      smallDesign(
+        2,
+        [],
+        'group DB { owner = H1  virtual_machine DB { memory = 8GB  workload SQL { online_time = 10m } } }',
+      ),
+      /DB is back after 15 min 4\d s[^]*includes the start of its workloads/,
+    ],
     ['the storage that takes longest', onArrays(2), /Storage S1 .* back within 1 d 3 h/],
     ['the longest of many', onArrays(4), /Any one of 4 storages .* longest: S3 .* back within 3 d 3 h/],
   ])('says how soon everything is back: %s', (_, text, expected) => {

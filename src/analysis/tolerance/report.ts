@@ -44,8 +44,11 @@ function longestResiliencyPeriod({ events }: Run): number {
 export function* reportedFailures(simulator: FailureSimulator): Generator<Progress, ReportedFailures, undefined> {
   const { cluster, atRest, services, isBalanced } = simulator;
   const nodes: NodeLoss[] = [];
-  const single = yield* designFailures(simulator, (result, { run }) => {
-    if (result.fault.kind === 'node') nodes.push({ ...result, waited_ms: longestResiliencyPeriod(run) });
+  const single = yield* designFailures(simulator, {
+    includesWorkloads: true,
+    onOutcome: (result, { run }) => {
+      if (result.fault.kind === 'node') nodes.push({ ...result, waited_ms: longestResiliencyPeriod(run) });
+    },
   });
   const survivesOne = atRest.down.length === 0 && nodes.every(({ lost }) => lost.length === 0);
   const pairs =

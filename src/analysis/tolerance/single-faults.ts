@@ -6,6 +6,7 @@ import { failsWith } from '../../model/needs/failures';
 import { endState } from '../../run/state';
 import { declaredSubjects, holderOfReplica } from '../../run/subjects';
 import { faultKinds, type FaultKind } from '../../model/kinds';
+import { outageLengthsIn } from '../failures/applications';
 import { evenlyDividedLinks } from '../failures/assumptions';
 import { elementsFailedBy, possibleFaults, isCabledNetwork, isRedundant, type Fault } from '../failures/faults';
 import {
@@ -84,11 +85,29 @@ function preemptedAmong({ run, interrupted }: FailureOutcome): readonly Service[
   return interrupted.map(({ service }) => service).filter(({ group }) => group && groups.has(group.name));
 }
 
+function outcomesWithWorkloads(simulator: FailureSimulator, fault: Fault): ReturnType<FailureSimulator['outcomes']> {
+  const { cluster, atRest } = simulator;
+  const outcomes = simulator.outcomes([fault]);
+  if (cluster.workloads.all.length === 0) return outcomes;
+  const extended = (outcome: FailureOutcome): FailureOutcome => {
+    const outageOf = outageLengthsIn(cluster, outcome.run, atRest.run);
+    const interrupted = outcome.interrupted.map(({ service, outage_ms }) => ({
+      service,
+      outage_ms: service.machine?.workloads.length ? outageOf(service.machine) : outage_ms,
+    }));
+    return { ...outcome, interrupted };
+  };
+  const [first, ...others] = outcomes;
+  return [extended(first), ...others.map(extended)];
+}
+
 interface SingleFaultOptions {
   /** Whether to search for the steps of an administrator, which takes further runs. */
   readonly searchesSteps?: boolean;
   /** Whether a pool of Storage Spaces Direct also fails as a whole. */
   readonly includesPools?: boolean;
+  /** Whether the interruption of a virtual machine lasts until its workloads have started. */
+  readonly includesWorkloads?: boolean;
   /** Gets each outcome of a fault, not only the worst, and can simulate more. */
   readonly readOutcome?: (
     fault: Fault,
@@ -103,7 +122,13 @@ interface SingleFaultOptions {
 export function* listSingleFaults(
   simulator: FailureSimulator,
   kinds: readonly FaultKind[],
-  { searchesSteps = false, includesPools = false, readOutcome, onOutcome }: SingleFaultOptions = {},
+  {
+    searchesSteps = false,
+    includesPools = false,
+    includesWorkloads = false,
+    readOutcome,
+    onOutcome,
+  }: SingleFaultOptions = {},
 ): Generator<Progress, SingleFaults, undefined> {
   const { cluster, atRest, runsAtRest } = simulator;
   const all = possibleFaults(cluster, kinds).filter(
@@ -119,7 +144,7 @@ export function* listSingleFaults(
   for (const [done, fault] of faults.entries()) {
     const progress = { done, total: faults.length };
     yield progress;
-    const outcomes = simulator.outcomes([fault]);
+    const outcomes = includesWorkloads ? outcomesWithWorkloads(simulator, fault) : simulator.outcomes([fault]);
     if (readOutcome) for (const outcome of outcomes) yield* readOutcome(fault, outcome, progress);
     const worst = worstOutcome(outcomes);
     const [outcome, simulated] = searchesSteps
@@ -161,9 +186,9 @@ export function* findNotTolerated(simulator: FailureSimulator): Generator<Progre
 /** Simulates each fault alone, and as many nodes at once as the design should tolerate. */
 export function* designFailures(
   simulator: FailureSimulator,
-  onOutcome?: SingleFaultOptions['onOutcome'],
+  options: Pick<SingleFaultOptions, 'includesWorkloads' | 'onOutcome'> = {},
 ): Generator<Progress, DesignFailures, undefined> {
-  const single = yield* listSingleFaults(simulator, faultKinds, { searchesSteps: true, onOutcome });
+  const single = yield* listSingleFaults(simulator, faultKinds, { ...options, searchesSteps: true });
   return { ...single, notTolerated: yield* findNotTolerated(simulator) };
 }
 

@@ -129,7 +129,7 @@ function pairRows({ pairs }: ReportedFailures): readonly FailureRow[] {
 }
 
 function describeWorkloads({ workloads }: Cluster): string {
-  return workloads.all.length > 0 ? 'The time of a VM ends when it has booted, before its workloads have started.' : '';
+  return workloads.all.length > 0 ? 'The time of a VM includes the start of its workloads.' : '';
 }
 
 /** Returns the first table of the report for a design without targets. A storage stands for its disks. */
