@@ -36,7 +36,7 @@ import {
   describeNodesNotUsed,
   describeUsedNodes,
   listAlternatives,
-  todaysDrivesRows,
+  rowsOfAnswer,
   type Alternative,
 } from '../../presentation/capacity/alternatives';
 import { capacityText, type CapacityTopic } from '../../presentation/capacity/text';
@@ -264,8 +264,7 @@ function compareSizes(
   const { failures, kinds, growth, freeSpace, perCore, hostReserve: reserve } = call;
   const work = findAlternatives(cluster, { failures, kinds, growth, freeSpace, perCore, reserve });
   const usual = runWithProgress(work, 'sizes of nodes simulated', onProgress);
-  const proposed = cluster === design.cluster ? [] : [{ origin: 'usual', needed: sizing.needed } as const];
-  if (!isSizeTyped(call)) return listAlternatives(usual, [...proposed, ...todaysDrivesRows(sizing.remarks)]);
+  if (!isSizeTyped(call)) return listAlternatives(usual, rowsOfAnswer(design.cluster, sizing));
   const needed = call.hostCores === undefined ? nodesToOrder(design, call, onProgress) : sizing.needed;
   const decisive = needed.count === sizing.needed.count ? sizing.remarks.decisive : [];
   return listAlternatives(usual, [{ origin: 'typed', needed, decisive }]);

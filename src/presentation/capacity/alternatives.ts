@@ -10,10 +10,12 @@ import {
 import type { Decisive, Remarks } from '../../analysis/capacity/decisive';
 import { drivesInEachNode } from '../../analysis/capacity/drives';
 import { limitingFactorOf, type HostsNeeded } from '../../analysis/capacity/hosts-needed';
+import type { ExplainedSizing } from '../../analysis/capacity/sizing';
 import { isTested } from '../../analysis/capacity/tolerance';
 import type { NodesNotUsed, UsedNodes } from '../../analysis/capacity/use-nodes';
 import type { Progress } from '../../analysis/progress';
 import { sizeUnits } from '../../language/schema/units';
+import type { Cluster } from '../../model/cluster';
 import { bytesPerMb, formatMemory, recommendedReserve } from '../../model/memory';
 import { coresOf } from '../../model/processors';
 import type { AlternativeRow, CapacityAlternatives, NodeSizeView } from '../../protocol/capacity';
@@ -43,6 +45,16 @@ export function isSameAnswer(one: HostsNeeded, other: HostsNeeded): boolean {
 /** Returns the row with more nodes in place of more drives; nothing if an answer adds no drives. */
 export function todaysDrivesRows({ todaysDrives }: Remarks): readonly Alternative[] {
   return todaysDrives ? [{ origin: 'drives', needed: todaysDrives }] : [];
+}
+
+/**
+ * Returns the rows that a printed table has beside the usual sizes. The answer for a design is among them if it proposes
+ * new nodes, or adds drives: its row is then compared with the one for today's drives.
+ */
+export function rowsOfAnswer({ nodes }: Cluster, { needed, remarks }: ExplainedSizing): readonly Alternative[] {
+  const others = todaysDrivesRows(remarks);
+  if (nodes.all.length === 0) return [{ origin: 'usual', needed }, ...others];
+  return needed.addedDrives.length > 0 ? [{ origin: 'design', needed, decisive: remarks.decisive }, ...others] : [];
 }
 
 /**

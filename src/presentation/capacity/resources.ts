@@ -137,8 +137,8 @@ function volumesStep(pool: SizedPool, volume: VolumeSpace): PoolSteps['steps'][n
   const efficiency = `${Math.round((size / footprint) * 1000) / 10}% efficiency${mirrored}`;
   return {
     name: 'Volumes',
-    size: formatSpace(footprint),
-    why: `${formatSome(disks.map(({ name }) => name))}: ${formatSpace(size)} as ${resiliencyNames[resiliency]}, ${efficiency}${racks === undefined ? '' : ` with ${racks}`}`,
+    size: formatToBuy(footprint),
+    why: `${formatSome(disks.map(({ name }) => name))}: ${formatToBuy(size)} as ${resiliencyNames[resiliency]}, ${efficiency}${racks === undefined ? '' : ` with ${racks}`}`,
   };
 }
 
@@ -150,14 +150,14 @@ function stepsOf({ pool, drives, driveSize, raw, reserve, volumes, footprint, us
     steps: [
       {
         name: 'Drives',
-        size: formatSpace(raw),
+        size: formatSpace(raw, Math.floor),
         why: `${servers} × ${formatCount(drives, 'drive')} × ${formatSpace(driveSize)} (${labeledTb(driveSize)} TB on the label)`,
       },
       { name: 'Reserve', size: formatSpace(reserve), why: 'for repairs: one drive in each node, at most four' },
       ...volumes.filter(({ size }) => size > 0).map((one) => volumesStep(pool, one)),
       {
         name: free < 0 ? 'Missing' : 'Free',
-        size: formatSpace(Math.abs(free)),
+        size: free < 0 ? formatToBuy(-free) : formatSpace(free, Math.floor),
         why: 'drives less reserve and volumes',
       },
       {

@@ -17,7 +17,7 @@ import type { Design } from '../../model/design';
 import { faultKinds } from '../../model/kinds';
 import type { ReportOptions } from '../../protocol/result';
 import type { LayoutEngine } from '../../diagram/layout/engine';
-import { listAlternatives, todaysDrivesRows } from '../capacity/alternatives';
+import { listAlternatives, rowsOfAnswer } from '../capacity/alternatives';
 import type { ReportedSizing } from '../capacity/report';
 import { distinct } from '../../util/arrays';
 import { describeAssumption, designAssumptions } from '../assumptions';
@@ -40,7 +40,7 @@ function* sizeForReport(
     ...sizing,
     alternatives: listAlternatives(
       yield* findAlternatives(withNodes(design).cluster, { growth }),
-      todaysDrivesRows(sizing.remarks),
+      rowsOfAnswer(design.cluster, sizing),
     ),
   };
 }

@@ -91,3 +91,23 @@ describe('the alternatives of hacluster capacity', () => {
     expect(outcome).toMatchObject({ status, stdout: '', stderr: expect.stringMatching(message) as string });
   });
 });
+
+describe.each([[['capacity']], [['export', '--to', 'markdown']]])('%j for a pool with too few drives', (command) => {
+  const volume = `storage Pool { kind = storage_spaces_direct  drives = 4  drive_size = 4TB }
+disk V { storage = Pool  size = 10580GB  resiliency = mirror_accelerated_parity  shared_volume = true  volume "C:\\ClusterStorage\\V" }
+group VM { virtual_machine VM { memory = 8GB  vhd "C:\\ClusterStorage\\V\\vm.vhdx" { size = 1TB } } }`;
+  const pooled = `cluster C { version = "2025"  quorum { witness = "cloud" } }
+node A { memory = 256GB }
+node B { memory = 256GB }
+${volume}`;
+
+  it('lists the answer beside the row for today’s drives', async () => {
+    const { stdout } = await run([...command, '-'], pooled);
+    expect(stdout).toMatch(/2 \(today’s size\)[ |]+256 GB[ |]+–[ |]+5 [^]*\(today’s drives\)/);
+  });
+
+  it('gives the volume the same size everywhere', async () => {
+    const { stdout } = await run([...command, '-'], pooled);
+    expect(new Set(stdout.match(/\b10\.\d TB/g))).toEqual(new Set(['10.4 TB']));
+  });
+});
