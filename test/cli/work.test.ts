@@ -64,13 +64,13 @@ describe('the work', () => {
     expect(lines).toMatchInlineSnapshot(`
       [
         "simulate | 1 starts | 2 runs | 135 events",
-        "check | 1 starts | 4 runs | 338 events",
+        "check | 1 starts | 2 runs | 93 events",
         "verify | 1 starts | 5 runs | 401 events",
         "targets | 2 starts | 22 runs | 8408 events",
-        "availability | 1 starts | 48 runs | 9333 events",
+        "availability | 1 starts | 46 runs | 8439 events",
         "maintenance | 1 starts | 14 runs | 4415 events",
-        "capacity | 14 starts | 52 runs | 4054 events",
-        "report | 10 starts | 116 runs | 17450 events",
+        "capacity | 14 starts | 39 runs | 2349 events",
+        "report | 10 starts | 101 runs | 14899 events",
         "capacity in two sites | 13 starts | 131 runs | 14484 events",
         "report in two sites | 19 starts | 220 runs | 27248 events",
         "diagram | 1 starts | 1 runs | 0 events",

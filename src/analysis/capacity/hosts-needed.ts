@@ -149,7 +149,7 @@ export function* lacksMemoryUpTo(
   const nodes = new NodeCounts(cluster, { ...request, ...(yield* toleranceOf(cluster, request)) });
   const counts = nodes.candidates().filter((count) => count <= maxCount && !nodes.calculatedShortage(count));
   if (counts.length === 0 || counts.length > maxCountsVerifiedFirst) return false;
-  for (const count of counts) if ((yield* nodes.limitOf(count))?.why !== 'memory') return false;
+  for (const count of counts) if (!(yield* nodes.lacksMemory(count))) return false;
   return true;
 }
 

@@ -129,6 +129,8 @@ const maxFactorForTargets = 2;
 class KnownRuns {
   /** The clusters of equal nodes that survive, and whether they preempt. */
   readonly survivors = new Map<string, boolean>();
+  /** The clusters that `lacksMemory` has found too small, and why. */
+  readonly tooSmall = new Map<string, CapacityLimit>();
   readonly searches = new Map<string, Fewest>();
   readonly lostTargets = new Map<string, readonly LostTarget[]>();
   readonly #losses = new Map<LocationLoss, number>();
@@ -327,11 +329,20 @@ export class NodeCounts {
     return limit && { kind: 'failure', count, left: this.left(count), limit };
   }
 
+  /** Checks whether a failure leaves a number of nodes too little memory. A later search does not repeat these runs. */
+  *lacksMemory(count: number): Generator<Progress, boolean, undefined> {
+    const limit = yield* this.limitOf(count);
+    if (limit?.why !== 'memory') return false;
+    this.#known.tooSmall.set(this.#known.keyOf(this.cluster, count, this.requirements), limit);
+    return true;
+  }
+
   /** Verifies a number of nodes. Returns undefined if it survives. */
   *limitOf(count: number, node = this.requirements.node): Generator<Progress, CapacityLimit | undefined, undefined> {
     const { cluster, requirements } = this;
     const key = this.#known.keyOf(cluster, count, { ...requirements, node });
     if (this.#known.survivors.has(key)) return undefined;
+    if (this.#known.tooSmall.has(key)) return this.#known.tooSmall.get(key);
     const isToday = keepsToday(cluster, count, { ...requirements, node });
     const findLimit = isToday ? createLimitFinder({ ...requirements, kept: [] }) : this.#findLimit;
     const simulators: FailureSimulator[] = [];
