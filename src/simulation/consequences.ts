@@ -245,6 +245,9 @@ export function reactToTask(engine: Engine): void {
   if (!engine.voteCountPlanned) {
     followPools(engine);
     followReplicas(engine);
+    // Virtual machines leave a lost network at once, which needs the domain.
+    if (engine.networksChanged > 0 && engine.recorder.log.timeOf(engine.networksChanged) === engine.now)
+      reviewDomain(engine);
     react(engine);
     shareBandwidth(engine);
   }

@@ -67,6 +67,22 @@ const cases: readonly Case[] = [
     assumes: ['needs-domain'],
   },
   {
+    says: 'no virtual machine leaves a lost network that also led to the domain controllers',
+    design: `cluster C { version = "2022"  domain_controllers = [DC] }
+site North
+site South
+server DC { site = South }
+network NorthLAN { site = North  virtual_switches = ["VMs"] }
+network SouthLAN { site = South  virtual_switches = ["VMs"] }
+network Heartbeat { role = cluster }
+node H1 { memory = 64GB  site = North }
+node H2 { memory = 64GB  site = South }
+group APP { owner = H1  virtual_machine APP { memory = 4GB  virtual_switches = ["VMs"] } }`,
+    actions: ['0s fail network NorthLAN'],
+    outages: { APP: [[0, null]] },
+    never: ['migration_started, group APP'],
+  },
+  {
     says: 'clients cannot use a role whose name has come online without one',
     design: fileServer,
     actions: ['0s fail server DC1', '1m move group Files to H1', '10m repair server DC1'],

@@ -12,6 +12,7 @@ import {
 } from '../groups/live-migration';
 import { machineOf, setCutOff } from '../machines/virtual-machine';
 import { placeGroup, recordPlacement, type Placement } from '../placement/placement';
+import { lacksDomain } from '../questions/domain';
 import { isActive, latestEventOf } from '../questions/groups';
 import {
   describeMissingNetwork,
@@ -135,6 +136,7 @@ function whyItStays(engine: Engine, group: GroupRun, placement: Placement | unde
   if (!isAtLeast(engine.cluster.version, firstWithProtectedNetworks))
     return 'virtual machines leave such a node only from Windows Server 2012 R2 on';
   if (!placement) return canMoveLive(engine, group) ? 'protected_network is false' : whyNotLive(engine, group);
+  if (group.owner && lacksDomain(engine, group.owner)) return 'it cannot move live without a domain controller';
   const full = placement.lackingMemory.filter(
     (node) => lostProtectedNetwork(engine, group.machines, node) === undefined,
   );
