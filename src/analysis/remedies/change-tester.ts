@@ -3,6 +3,8 @@ import { errorFindings } from '../../checks/check';
 import { editedDocument } from '../../checks/fix';
 import type { Edit, Fix } from '../../language/declaration';
 import { createDesignReader, type Design } from '../../model/design';
+import type { FaultKind } from '../../model/kinds';
+import type { Fault } from '../failures/faults';
 import type { Progress } from '../progress';
 import { HarmFinder } from './harm';
 
@@ -31,8 +33,17 @@ export class ChangeTester {
   }
 
   /** Checks whether a changed design is less safe against a single failure. That simulates each of them. */
-  isHarmful({ cluster }: Design, progress: Progress): Generator<Progress, boolean, undefined> {
-    return (this.#harms ??= new HarmFinder(this.design.cluster)).isHarmful(cluster, progress);
+  *isHarmful(changed: Design, progress: Progress): Generator<Progress, boolean, undefined> {
+    return (yield* this.acceptedHarm(changed, [], progress)) === undefined;
+  }
+
+  /** See {@link HarmFinder.acceptedHarm}. */
+  acceptedHarm(
+    { cluster }: Design,
+    accepted: readonly FaultKind[],
+    progress: Progress,
+  ): Generator<Progress, readonly Fault[] | undefined, undefined> {
+    return (this.#harms ??= new HarmFinder(this.design.cluster)).acceptedHarm(cluster, accepted, progress);
   }
 
   /** Returns the fix if it causes no new kind of error. */

@@ -1,6 +1,6 @@
 /** Finds out whether a change makes a design less safe against a single failure. */
 import type { Cluster } from '../../model/cluster';
-import { faultKinds } from '../../model/kinds';
+import { type FaultKind, faultKinds } from '../../model/kinds';
 import { faultsKey, possibleFaults, type Fault } from '../failures/faults';
 import { isFatal, isUntested, needingRepair } from '../failures/outcome';
 import { SurvivalProof } from '../failures/proof';
@@ -28,14 +28,22 @@ export class HarmFinder {
 
   constructor(readonly original: Cluster) {}
 
-  /** Checks whether the failure of an element of the original is no longer survived, or newly needs a repair. */
-  *isHarmful(changed: Cluster, progress: Progress): Generator<Progress, boolean, undefined> {
+  /**
+   * Returns the failures of the `accepted` kinds that are no longer survived, but need no repair. Undefined if the failure
+   * of any other element of the original is no longer survived, or newly needs a repair.
+   */
+  *acceptedHarm(
+    changed: Cluster,
+    accepted: readonly FaultKind[],
+    progress: Progress,
+  ): Generator<Progress, readonly Fault[] | undefined, undefined> {
     const before = (this.#simulator ??= new FailureSimulator(this.original));
-    if (isFatal(before.atRest)) return false;
+    if (isFatal(before.atRest)) return [];
     const after = new FailureSimulator(changed);
-    if (isFatal(after.atRest)) return true;
+    if (isFatal(after.atRest)) return undefined;
     const originals = new Map(possibleFaults(this.original, faultKinds).map((one) => [faultsKey([one]), one]));
     const proofs = exemptServices(changed).length === 0 ? SurvivalProof.fromStarts(after) : undefined;
+    const harmed: Fault[] = [];
     for (const fault of possibleFaults(changed, faultKinds)) {
       const key = faultsKey([fault]);
       const [original, known] = [originals.get(key), this.#known.get(key)];
@@ -45,8 +53,11 @@ export class HarmFinder {
       if (!is.isNotSurvived && !is.needsRepair) continue;
       const was = known ?? (yield* weaknessOf(before, original, progress));
       this.#known.set(key, was);
-      if ((is.isNotSurvived && !was.isNotSurvived) || (is.needsRepair && !was.needsRepair)) return true;
+      if (is.needsRepair && !was.needsRepair) return undefined;
+      if (!is.isNotSurvived || was.isNotSurvived) continue;
+      if (!accepted.includes(fault.kind)) return undefined;
+      harmed.push(fault);
     }
-    return false;
+    return harmed;
   }
 }

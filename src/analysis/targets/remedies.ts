@@ -3,6 +3,7 @@ import type { Finding } from '../../language/declaration';
 import type { Design } from '../../model/design';
 import { unique } from '../../util/arrays';
 import { mapProgress } from '../../util/slices';
+import type { Fault } from '../failures/faults';
 import { FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
 import { rankOf, targetStatuses } from '../recovery/option';
@@ -19,9 +20,18 @@ import { checkTargets, type TargetResult, type TargetsVerdict } from './targets'
 export interface TargetRemedy {
   readonly remedy: Remedy;
   readonly results: SomeResults;
+  /** The figures whose targets are not met without the change. */
+  readonly figures: readonly FigureName[];
+  /** The failures that are survived today, and need an administrator with the change. */
+  readonly harmed: readonly Fault[];
   /** `may_meet`: only facts are missing then. `helps`: a target is still missed. */
   readonly effect: 'meets' | 'may_meet' | 'helps' | 'relaxes';
 }
+
+type Trial = Pick<TargetRemedy, 'results' | 'harmed'>;
+
+/** A site that can take over by itself can also keep quorum when only the link fails. The offer names that price. */
+const acceptedKinds = ['link'] as const;
 
 const maxRemedies = 3;
 
@@ -85,8 +95,8 @@ function candidatesFor(design: Design, findings: readonly Finding[], missed: Som
 }
 
 /**
- * Returns the changes for some results with one cause. None makes a target worse, causes an error or does harm. Those that
- * only help are left out if another one does more, and relaxing the target comes last.
+ * Returns the changes for some results with one cause. None makes a target worse, causes an error or does harm that it does
+ * not name. Those that only help are left out if another one does more, and relaxing the target comes last.
  */
 export function* findTargetRemedies(
   design: Design,
@@ -95,11 +105,9 @@ export function* findTargetRemedies(
   missed: SomeResults,
 ): Generator<Progress, readonly TargetRemedy[], undefined> {
   const tester = new ChangeTester(design);
+  const figures = figureNames.filter((figure) => missed.some((result) => result[figure].status !== 'met'));
 
-  function* resultsWith(
-    { edits }: Remedy,
-    progress: Progress,
-  ): Generator<Progress, SomeResults | undefined, undefined> {
+  function* tryOut({ edits }: Remedy, progress: Progress): Generator<Progress, Trial | undefined, undefined> {
     const changed = tester.apply(edits);
     yield progress;
     if (tester.hasNewErrors(changed)) return undefined;
@@ -110,8 +118,8 @@ export function* findTargetRemedies(
     const helps = missed.some(
       (result) => !staysDown(now(result)) && figureNames.some((figure) => gainOf(result, now(result), figure) > 0),
     );
-    if (!helps || (yield* tester.isHarmful(changed, progress))) return undefined;
-    return [now(missed[0]), ...missed.slice(1).map(now)];
+    const harmed = helps ? yield* tester.acceptedHarm(changed, acceptedKinds, progress) : undefined;
+    return harmed && { results: [now(missed[0]), ...missed.slice(1).map(now)], harmed };
   }
 
   /** Tries a change, and leaves out the parts without which it does as well. */
@@ -120,15 +128,16 @@ export function* findTargetRemedies(
     progress: Progress,
   ): Generator<Progress, TargetRemedy | undefined, undefined> {
     let remedy = change;
-    let results = yield* resultsWith(remedy, progress);
-    if (!results) return undefined;
+    let trial = yield* tryOut(remedy, progress);
+    if (!trial) return undefined;
     for (let index = Math.min(change.parts?.count ?? 0, maxPartsTried) - 1; index >= 0; index--) {
       if (!remedy.parts || remedy.parts.count === 1) break;
       const smaller = remedy.parts.without(index);
-      const after = yield* resultsWith(smaller, progress);
-      if (after && !results.some((result, row) => isWorse(result, after[row]))) [remedy, results] = [smaller, after];
+      const after = yield* tryOut(smaller, progress);
+      if (!after || after.harmed.length > trial.harmed.length) continue;
+      if (!trial.results.some((result, row) => isWorse(result, after.results[row]))) [remedy, trial] = [smaller, after];
     }
-    return { remedy, results, effect: effectOf(results) };
+    return { remedy, ...trial, figures, effect: effectOf(trial.results) };
   }
 
   const candidates = candidatesFor(design, findings, missed);
@@ -145,6 +154,8 @@ export function* findTargetRemedies(
   }
   const found = enough.length > 0 ? enough : helping.slice(0, maxRemedies);
   const remedy = relaxedTargets(missed);
-  const results = remedy && (yield* resultsWith(remedy, { done: total - 1, total }));
-  return results && effectOf(results) === 'meets' ? [...found, { remedy, results, effect: 'relaxes' }] : found;
+  const trial = remedy && (yield* tryOut(remedy, { done: total - 1, total }));
+  return trial && effectOf(trial.results) === 'meets'
+    ? [...found, { remedy, ...trial, figures, effect: 'relaxes' }]
+    : found;
 }

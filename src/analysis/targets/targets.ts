@@ -18,9 +18,10 @@ import {
 import type { TimedAction } from '../../run/input';
 import { distinct } from '../../util/arrays';
 import { type Fault, isCabledNetwork, possibleFaults } from '../failures/faults';
-import { lossIn, withParts } from '../failures/losses';
+import { type Loss, lossIn, withParts } from '../failures/losses';
 import { narrowOutcome, type Outcome } from '../failures/outcome';
 import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
+import { lossesDespiteQuorum } from '../obstacles';
 import type { Progress } from '../progress';
 import { RecoveryPlan } from '../recovery/plan/plan';
 import { servicesDownIn, type Recovery } from '../recovery/recovery';
@@ -131,6 +132,17 @@ function doubtAtRest(cluster: Cluster, holder: TierHolder): MissingFact | undefi
   return role && !shouldRun(role) && role.values.state === undefined ? { kind: 'state', element: role } : undefined;
 }
 
+/** Returns what stays down after the steps. Lost quorum is not the reason if forcing it would not help. */
+function lastingLosses(simulator: FailureSimulator, outcome: FailureOutcome, recovery?: Recovery): readonly Loss[] {
+  const [{ cluster }, { run }] = [simulator, recovery ?? outcome];
+  const despite = new Map(
+    (recovery ? [] : lossesDespiteQuorum(simulator, outcome)).map((loss) => [loss.service, loss]),
+  );
+  return servicesDownIn(cluster, run).map(
+    (service) => despite.get(service) ?? withParts(cluster, run, lossIn(run, service)),
+  );
+}
+
 /** The worst cases of one scope so far. */
 class WorstCases {
   readonly kinds = new Set<FaultKind>();
@@ -163,15 +175,9 @@ class WorstCases {
     const { simulator, scope } = this;
     const plan = new RecoveryPlan(new SimulatedRecovery(simulator, outcome, recovery), { scope });
     for (const { kind } of outcome.faults) this.kinds.add(kind === 'disk' && scope === 'component' ? 'witness' : kind);
-    const { run } = recovery ?? outcome;
     let left: Outcome | undefined;
     const untilRepair = (): Outcome =>
-      (left ??= {
-        ...narrowOutcome(outcome),
-        lost: servicesDownIn(simulator.cluster, run).map((service) =>
-          withParts(simulator.cluster, run, lossIn(run, service)),
-        ),
-      });
+      (left ??= { ...narrowOutcome(outcome), lost: lastingLosses(simulator, outcome, recovery) });
     this.requires.add(plan, this.#add(plan, outcome.faults[0], outcome.actions, untilRepair));
     const growth = simulator.cluster.settings?.values.growth ?? 0;
     if (growth === 0 || plan.restores.length === 0) return;

@@ -12,6 +12,7 @@ import { subjectKey } from '../../run/trace';
 import type { FactField, TargetOffer, TargetsAnswer, TierFields } from '../../protocol/targets';
 import { groupBy, present } from '../../util/arrays';
 import { paragraph } from '../../util/text';
+import { formatFaults } from '../recovery/instruction';
 
 const usualTiers = [
   { name: 'Gold', texts: ['15 min', '0 s', '4 h', '15 min'] },
@@ -126,15 +127,23 @@ const prices = {
   smaller_guest: 'The guest has less memory then.',
 } as const;
 
-export function offerOf({ remedy: { title, price, cost }, results, effect }: TargetRemedy): TargetOffer {
-  const known = figureNames.flatMap((figure) => {
-    if (figure === 'downtime' && results.every(({ targets }) => targets.rto_ms === Infinity)) return [];
-    const largest = largestOf(results, figure);
-    return (largest[figure].doubt ?? largest[figure].option[figure].missing) ? [] : describeFigure(largest, figure);
+export function offerOf({
+  remedy: { title, price, cost },
+  results,
+  figures,
+  harmed,
+  effect,
+}: TargetRemedy): TargetOffer {
+  const known = figureNames.filter((figure) => {
+    if (figure === 'downtime' && results.every(({ targets }) => targets.rto_ms === Infinity)) return false;
+    const { doubt, option } = largestOf(results, figure)[figure];
+    return !(doubt ?? option[figure].missing);
   });
-  const figures =
-    known.length > 0 &&
-    `Then${results.length > 1 ? ', at worst, each' : ` ${results[0].holder.name}`} ${known.join(' and ')}.`;
+  const described = known.map((figure) => describeFigure(largestOf(results, figure), figure));
+  // A figure that met its target before is no gain by itself.
+  const gain =
+    known.some((figure) => figures.includes(figure)) &&
+    `Then${results.length > 1 ? ', at worst, each' : ` ${results[0].holder.name}`} ${described.join(' and ')}.`;
   const missed = results.filter(({ status }) => status !== 'met').length;
   const remarks = {
     meets: '',
@@ -145,5 +154,7 @@ export function offerOf({ remedy: { title, price, cost }, results, effect }: Tar
         : 'A target is still missed.',
     relaxes: '',
   };
-  return { title, text: paragraph(effect !== 'relaxes' && figures, price ?? prices[cost], remarks[effect]), effect };
+  const harm =
+    harmed.length > 0 && `But if ${formatFaults(harmed)} fails, roles can then stay down until an administrator acts.`;
+  return { title, text: paragraph(effect !== 'relaxes' && gain, harm, price ?? prices[cost], remarks[effect]), effect };
 }

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { run } from '../../cli/run';
+import { onlyController, replicaDesign, witnessIn } from '../../presentation/recovery/designs';
 import { edited } from '../../support/infrastructure';
 import { clinic } from '../../support/targets';
 
@@ -31,6 +32,14 @@ const withLab = (needs: string, size: string): string =>
   edited(design, ['and SQL', needs], ['10m', '5h'], ['Lab { }', `Lab { mttr = 1h  ${size} }`]);
 const withRawDisk = `${edited(design, ['workload', 'passthrough_disk Raw  workload'], ['owner = C', 'owner = C  physical_disk Raw'])}disk Raw { storage = Array }`;
 const growing = edited(design, ['version', 'growth = 25  version']);
+const inTwoSites = (text: string): string => `${text}\ntier Gold { rto = 15m }\ndefaults { group { tier = Gold } }`;
+const synchronous = replicaDesign({ replica: 'mode = synchronous' });
+const witnessInNorth = inTwoSites(witnessIn('North', synchronous));
+const withArchive = String.raw`${witnessInNorth}
+tier Slow { rto = 4h  rpo = 5m }
+disk Old { storage = NorthSAN  shared_volume = true  volume "C:\ClusterStorage\Old"  replica SouthSAN { mode = asynchronous  lag = 1m } }
+group DWH { owner = N1  tier = Slow  virtual_machine DWH { memory = 8GB  vhd "C:\ClusterStorage\Old\dwh.vhdx" } }`;
+const controllerInNorth = `${inTwoSites(edited(synchronous, ['version', 'domain_controllers = [DC]  version']))}\nserver DC { site = North }`;
 
 // prettier-ignore
 it.each([
@@ -56,6 +65,11 @@ it.each([
   ['lets the replicas grow', growing, /^Records meets.*the replicas would need 30 GB of memory on Spare, which has 24 GB/],
   ['is silent if they still fit', edited(growing, ['24GB', '30GB']), /^Records meets(?!.*growth)/],
   ['names the reaction time once', design, /^(?!(?:[^]*has done the manual){2})[^]*within 1 h of the failure. That is the default of reaction_time/],
+  ['names what forced quorum would not overcome', inTwoSites(onlyController), /Until a repair, Role stays down: no domain controller is available/],
+  ['adds a domain controller', controllerInNorth, /Add a domain controller in South. Then ERP is down for \d min/],
+  ['gives no figure that was met as the gain', edited(controllerInNorth, ['15m', '15m  rpo = 0s']), /^(?![^]*Then ERP loses)[^]*React within/],
+  ['moves the witness', witnessInNorth, /Move the witness from North to the cloud. Then ERP is down for \d min[^.]*. That needs/],
+  ['names what that does to the link', withArchive, /Move the witness from North to the cloud[^\n]*But if link North to South fails/],
 ])('the answer %s', async (_, text, expected) => {
   expect((await run(['targets', '-'], text)).stdout).toMatch(expected);
 });
