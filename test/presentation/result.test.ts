@@ -84,7 +84,7 @@ describe('the result of a run', () => {
       forced,
       'amber',
       'Sales is back on DR. Data may be lost',
-      'An administrator forced quorum and the failover. Down for 10 min 10 s, with 5 min before each step.',
+      'An administrator forced quorum and the failover. Sales was down for 10 min 10 s, with 5 min before each step.',
       'Sales was forced to fail over to a replica that may lack data.',
       'DR must not fail: it holds the only current copy of AG.',
     ],
@@ -93,7 +93,7 @@ describe('the result of a run', () => {
       'at 0s fail witness; at 0s fail node HV-01; at 5m force quorum on node HV-02',
       'amber',
       'VM1 is back after 6 min 22 s, but quorum had to be forced',
-      'An administrator forced quorum. Down for 6 min 22 s, with 5 min before the step.',
+      'An administrator forced quorum. VM1 was down for 6 min 22 s, with 5 min before the step.',
     ],
     [
       one,

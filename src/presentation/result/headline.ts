@@ -311,6 +311,14 @@ function describeWhereBack(cluster: Cluster, run: Run, affected: readonly Affect
   return `${only.subject.name} is back${typeof node === 'string' ? ` on ${node}` : ''}`;
 }
 
+/** Returns `Sales was down for 10 min`, or `DWH was down longest: 46 min`. */
+function describeLongestOutage(affected: readonly Affected[], longest: Affected): string {
+  const length = formatRounded(longest.outage_ms);
+  const alike = affected.filter(({ outage_ms }) => formatRounded(outage_ms) === length);
+  const who = `${namesOf(alike)} ${alike.length === 1 ? 'was' : 'were'}`;
+  return alike.length === affected.length ? `${who} down for ${length}` : `${who} down longest: ${length}`;
+}
+
 /** If a resource fails on one node, the answer names the node to which the only interrupted role has moved. */
 function nodeAfterResourceFault({ input }: Run, { affected, reasonOf }: RunResult): string | undefined {
   const [only, other] = affected;
@@ -366,7 +374,6 @@ function describeServicesOfRun(cluster: Cluster, run: Run, recovery: Recovery | 
   if (recoverySteps.length === 0 || refused.length > 0 || !longest || isForcedWithoutOutage(run, recoverySteps))
     return { ...words, label, headline };
   const steps = describeSteps(run, recoverySteps);
-  const length = `${affected.length > 1 ? 'up to ' : ''}${formatRounded(longest.outage_ms)}`;
   const copies = [...describeOnlyCopies(cluster, run), ...describeAsynchronousPrimaries(cluster, run)].slice(
     0,
     maxNotes,
@@ -376,7 +383,7 @@ function describeServicesOfRun(cluster: Cluster, run: Run, recovery: Recovery | 
     label,
     headline: dataLoss.length > 0 ? `${describeWhereBack(cluster, run, affected)}. Data may be lost` : headline,
     sentence: paragraph(
-      `${steps} Down for ${length}${describeWaits(cluster, run, recoverySteps)}.`,
+      `${steps} ${describeLongestOutage(affected, longest)}${describeWaits(cluster, run, recoverySteps)}.`,
       moved.length > 1 && describeMoved(moved),
     ),
     notes: notesOf([...cautions.filter(({ text }) => text !== steps), ...copies.map((text) => ({ text }))]),

@@ -323,8 +323,21 @@ const describers: Readonly<Record<PhaseKind, (context: Context) => PhaseWords>> 
   outcome: ({ cluster, run, phase }) => describeOutcome(cluster, run, phase.episode.first, phase.last),
 };
 
+/** Returns the time at which the last outage has ended, up to a time. */
+function lastReturn({ outages }: Run, until_ms: number): number {
+  return outages.reduce((last, { to_ms }) => (to_ms !== null && to_ms <= until_ms ? Math.max(last, to_ms) : last), 0);
+}
+
+/** If everything was back before the last action, a phase only shows the end of what that action has started. */
+function labelOfPhase({ run, phase }: Context, { label }: PhaseWords): string {
+  if (label !== 'Available') return label;
+  const back_ms = lastReturn(run, timeOf(run, phase.stop));
+  const wasBack = run.outages.every(({ to_ms, ended }) => to_ms !== back_ms || (ended ?? 0) < phase.episode.first);
+  return wasBack ? 'Still available' : label;
+}
+
 /** Formats the time at which what the label says happens. What follows, such as a replica that catches up, does not delay it. */
-function formatTimeOfPhase({ cluster, run, phase, events, previous }: Context, { label }: PhaseWords): string {
+function formatTimeOfPhase({ cluster, run, phase, events, previous }: Context, label: string): string {
   const [start_ms, stop_ms] = [timeOf(run, phase.first - 1), timeOf(run, phase.stop)];
   if (phase.kind === 'repairs') return `until ${formatRounded(timeOf(run, phase.first))}`;
   if (label === 'Detected') {
@@ -342,14 +355,9 @@ function formatTimeOfPhase({ cluster, run, phase, events, previous }: Context, {
   if (label === 'Stops') return formatRounded(events.findLast(isClusterStop)?.time_ms ?? stop_ms);
   const first_ms = events.find(isOwnerChange)?.time_ms ?? stop_ms;
   if (phase.kind === 'moves' && stop_ms - first_ms >= 10_000) return `from ${formatRounded(first_ms)}`;
+  if (label === 'Still available') return `at ${formatRounded(stop_ms)}`;
   if (label !== 'Available') return formatRounded(stop_ms);
-  const back_ms = run.outages.reduce(
-    (last, { to_ms }) => (to_ms !== null && to_ms <= stop_ms ? Math.max(last, to_ms) : last),
-    0,
-  );
-  // If everything was back before the last action, the phase shows the end of what that action has started.
-  const wasBack = run.outages.every(({ to_ms, ended }) => to_ms !== back_ms || (ended ?? 0) < phase.episode.first);
-  const time = formatRounded(wasBack ? stop_ms : Math.max(back_ms, start_ms));
+  const time = formatRounded(Math.max(lastReturn(run, stop_ms), start_ms));
   // After a later action, this time differs from the length of the outage in the headline.
   return run.input.actions.some(({ time_ms }) => time_ms > 0 && time_ms <= start_ms) ? `at ${time}` : time;
 }
@@ -369,12 +377,13 @@ export function describePhases(
     const result = index === phases.length - 1 ? describeEnd(cluster, run) : undefined;
     // A last phase that is not an outcome keeps its label, such as that of its action.
     const own = result && kind === 'outcome' ? result : describers[kind](context);
-    const when = kind === 'waits' ? `for ${waitBefore(run, phase)}` : formatTimeOfPhase(context, own);
+    const label = labelOfPhase(context, own);
+    const when = kind === 'waits' ? `for ${waitBefore(run, phase)}` : formatTimeOfPhase(context, label);
     const applications = namesApplications ? describeApplicationsAt(cluster, run, stop) : '';
     const sentence = `${applications} ${own.sentence}`.trim();
     return {
       ...(result ?? { ...own, sentence }),
-      label: own.label,
+      label,
       when,
       first,
       last,

@@ -172,6 +172,14 @@ export class InfrastructureStates {
     return this.nodeState(node) !== 'down' && hasNetwork && this.hasPath(node, storage);
   }
 
+  /** Whether the cluster runs, but only nodes outside it can use a storage. */
+  #isOnOtherSide(storage: Storage): boolean {
+    const { all } = this.#moment.cluster.nodes;
+    const members = all.filter((node) => serviceLevels[this.nodeState(node)] === 'available');
+    const canUse = (node: ClusterNode): boolean => this.#canUse(node, storage);
+    return members.length > 0 && !members.some(canUse) && all.some(canUse);
+  }
+
   /** A disk is lost with its storage, although the cluster notices that later. */
   diskState(disk: Disk): ShownState {
     const { cluster, state } = this.#moment;
@@ -181,6 +189,8 @@ export class InfrastructureStates {
     const storage = sourceStorageIn(cluster, state, disk);
     const ofStorage = storage && this.storageState(storage);
     if (ofStorage === 'unreachable' && observed !== 'down') return ofStorage;
+    if (observed === 'failed' && storage && ofStorage !== 'failed' && this.#isOnOtherSide(storage))
+      return 'unreachable';
     if (observed !== 'online') return observed;
     if (ofStorage === 'failed') return ofStorage;
     return this.pools.healthOf(storage, disk).isDegraded ? 'degraded' : observed;

@@ -8,6 +8,7 @@ import { describeResult } from '../../../src/presentation/result/headline';
 import { recoveryView } from '../../../src/presentation/result/recovery';
 import { describePhases } from '../../../src/presentation/timeline/story';
 import { runViewOf } from '../../../src/presentation/timeline/view';
+import { statusesAt } from '../../../src/run/status/statuses';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf, designOf } from '../../support/design';
 import { runOf } from '../../support/result';
@@ -193,4 +194,30 @@ describe('the words for an outage with replicas', () => {
   ])('%#: agree with the events', (design, actions, sentence) => {
     expect(describeResult(...runOf(design, actions)).sentence).toBe(sentence);
   });
+});
+
+describe('a run with a forced failover', () => {
+  const forced = 'at 0s fail site North; at 45m force failover of Data to SouthSAN';
+
+  it('names the service that was down longest', () => {
+    const design = `${replicaDesign()}\ngroup Web { owner = N1  resource Service { type = "Generic Service" } }`;
+    expect(describeResult(...runOf(design, forced)).sentence).toMatch(/ERP was down longest: 46 min/);
+  });
+
+  it('becomes available with the failover, not after the repair', () => {
+    const phases = describePhases(...runOf(replicaDesign(), `${forced}; at 2h repair site North`));
+    expect(phases.map(({ label, when }) => `${label} ${when}`).filter((text) => /available/i.test(text))).toEqual([
+      expect.stringMatching(/^Available at 46 min/),
+      expect.stringMatching(/^Still available at 2 h/),
+    ]);
+  });
+});
+
+it.each([
+  ['disconnect site South from site North', 'unreachable'],
+  ['fail storage NorthSAN', 'failed'],
+  ['fail site North', 'failed'],
+])('after “%s”, a disk in North is %s', (action, state) => {
+  const [cluster, run] = runOf(replicaDesign(), `at 0s ${action}`);
+  expect(cluster.disks.all.map((disk) => statusesAt(cluster, run).infrastructure.diskState(disk))).toEqual([state]);
 });

@@ -19,7 +19,10 @@ function describeFailure({ input, disks }: Ownership): string | undefined {
     if (state === 'unreachable') return `No running node has a path to ${storage.name}`;
   }
   const failed = disks.filter(({ disk }) => input.failedDisks.has(disk.key));
-  return failed.length > 0 ? `${nameOrCount(failed)} ${failed.length === 1 ? 'has' : 'have'} failed` : undefined;
+  if (failed.length === 0) return undefined;
+  const broken = failed.filter(({ state }) => state !== 'unreachable');
+  if (broken.length === 0) return `No node with quorum has a path to ${nameOrCount(failed)}`;
+  return `${nameOrCount(broken)} ${broken.length === 1 ? 'has' : 'have'} failed`;
 }
 
 function describeMoves({ disks }: Ownership): string | undefined {
