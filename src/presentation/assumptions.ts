@@ -119,8 +119,12 @@ export function neededWithoutSite(cluster: Cluster): readonly Assumption[] {
 }
 
 /** Lists what a verdict about some kinds of failures assumes in place of what the design leaves out. */
-export function designAssumptions(cluster: Cluster, kinds: readonly FaultKind[]): readonly Assumption[] {
-  const found = assumptionsOf(cluster, kinds);
+export function designAssumptions(
+  cluster: Cluster,
+  kinds: readonly FaultKind[],
+  maxFaults = Infinity,
+): readonly Assumption[] {
+  const found = assumptionsOf(cluster, kinds, maxFaults);
   const { sites, nodeWithoutVote } = found;
   const settings = { kind: 'cluster', name: cluster.name };
   const outside = (kind: string) => (names: string, choose: (one: string, many: string) => string) =>

@@ -54,7 +54,7 @@ function closingLines(
   return [
     `Checked ${formatFailureSets(checked, order, faultsWithoutCabledNetworks(cluster, kinds))}.`,
     ...assumptionLines([
-      ...designAssumptions(cluster, kinds),
+      ...designAssumptions(cluster, kinds, order),
       ...redundantData(cluster, alone),
       ...wholeNetworks(cluster, alone),
       ...untestedFailures(untested),

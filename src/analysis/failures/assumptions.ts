@@ -139,13 +139,28 @@ function placedByOrder(cluster: Cluster, kinds: readonly FaultKind[]): readonly 
     .filter(({ group }) => group !== '' && cluster.groups.get(group)?.values.owner === undefined);
 }
 
+function isClusteredMachine(element: NeededElement): boolean {
+  return element.kind === 'virtual_machine' && element.group !== '';
+}
+
 function takingDomain(cluster: Cluster, kinds: readonly FaultKind[]): readonly NeededElement[] {
   const needs = needsOfDomain(cluster);
   // A clustered controller that stays down is a counterexample itself.
-  if (domainControllersOf(cluster).some((one) => one.kind === 'virtual_machine' && one.group !== '')) return [];
+  if (domainControllersOf(cluster).some(isClusteredMachine)) return [];
   return [...needsBehind(cluster, needs).keys()].filter(
     (element) => kinds.some((kind) => kind === element.kind) && !areNeedsMet(cluster, needs, (one) => one === element),
   );
+}
+
+/** Checks whether faults can take all domain controllers. A clustered one is down during its failover, so it counts as taken. */
+function canLoseDomain(cluster: Cluster, kinds: readonly FaultKind[], maxFaults: number): boolean {
+  const needs = needsOfDomain(cluster);
+  const canFail = ({ kind }: NeededElement): boolean => kinds.some((one) => one === kind);
+  if (areNeedsMet(cluster, needs, canFail)) return false;
+  if (maxFaults > 1) return true;
+  return [...needsBehind(cluster, needs).keys()]
+    .filter(canFail)
+    .some((failed) => !areNeedsMet(cluster, needs, (one) => one === failed || isClusteredMachine(one)));
 }
 
 function canFailSwitch(cluster: Cluster, kinds: readonly FaultKind[]): boolean {
@@ -200,8 +215,8 @@ export function evenlyDividedLinks(cluster: Cluster): readonly SiteLink[] {
   });
 }
 
-/** Returns what a verdict about some kinds of faults assumes. */
-export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[]): Assumptions {
+/** Returns what a verdict about some kinds of faults assumes, of which at most `maxFaults` happen together. */
+export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[], maxFaults = Infinity): Assumptions {
   const { nodes, storages, switches, servers, guestClusters, quorum } = cluster;
   const hasRacks = kinds.includes('rack') && nodes.all.some(({ values }) => values.rack);
   const hasStorage = kinds.includes('storage') || kinds.includes('disk');
@@ -210,8 +225,6 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[]): As
   const needingDomain = [{ kind: 'cluster', name: cluster.name, quorum } as const, ...guestClusters.all].filter(
     (one) => one.quorum !== undefined && witnessNeedsDomain(cluster, one.quorum),
   );
-  const canLoseDomain = (): boolean =>
-    !areNeedsMet(cluster, needsOfDomain(cluster), ({ kind }) => kinds.some((one) => one === kind));
   return {
     sites:
       kinds.includes('site') || kinds.includes('link')
@@ -230,6 +243,6 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[]): As
     losingData: cluster.disks.all.filter(({ replica }) => replica?.isAutomatic === true && !replica.isSynchronous),
     siteOfUncabledWitness: siteOfUncabledWitness(cluster, kinds),
     takingDomain: takingDomain(cluster, kinds),
-    dependingOnWitnessOwner: needingDomain.length > 0 && canLoseDomain() ? needingDomain : [],
+    dependingOnWitnessOwner: needingDomain.length > 0 && canLoseDomain(cluster, kinds, maxFaults) ? needingDomain : [],
   };
 }

@@ -60,7 +60,9 @@ function verificationJson(
     not_tested: untested.map(untestedJson),
     assumptions: [
       ...describeErrors(findings),
-      ...[...designAssumptions(cluster, kinds), ...undeclaredFailures(cluster, kinds)].map(({ text }) => text),
+      ...[...designAssumptions(cluster, kinds, failures), ...undeclaredFailures(cluster, kinds)].map(
+        ({ text }) => text,
+      ),
     ],
     reserve: checkReserve(cluster, atRest.run.initial, failures),
     ...(moves && {

@@ -97,7 +97,7 @@ export function* writeRunbook(cluster: Cluster, origin: string): Generator<Progr
   const runbook = yield* runbookSection(simulator, failures);
   // The runbook has both outcomes of a link, and assumes neither.
   const kinds = distinct(failures.results.map(({ fault }) => fault.kind)).filter((kind) => kind !== 'link');
-  const list = designAssumptions(cluster, kinds).map(describeAssumption);
+  const list = designAssumptions(cluster, kinds, 1).map(describeAssumption);
   const sections = [...(runbook.sections ?? []), ...(list.length > 0 ? [reportSection('Assumptions', { list })] : [])];
   const title = `${cluster.name}: runbook for Windows Server ${cluster.version}`;
   return markdownSection({ ...runbook, title, sections }, origin);

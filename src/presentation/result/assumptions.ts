@@ -26,8 +26,12 @@ export function assumedOfDesign(cluster: Cluster, run: Run): readonly string[] {
   const kinds = kindsWithContents.filter((kind) =>
     run.input.actions.some(({ phrase }) => phrase.form === `fail ${kind}`),
   );
+  // The number of failures only matters if they take the domain together.
+  const maxFaults = run.events.some(({ code }) => code === 'domain_lost') ? Infinity : 1;
   const assumptions =
-    kinds.length > 0 ? designAssumptions(cluster, kinds) : inOtherSubnet(cluster, movedToOtherSubnet(cluster, run));
+    kinds.length > 0
+      ? designAssumptions(cluster, kinds, maxFaults)
+      : inOtherSubnet(cluster, movedToOtherSubnet(cluster, run));
   return assumptions.map(({ text }) => text);
 }
 

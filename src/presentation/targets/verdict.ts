@@ -226,6 +226,6 @@ export function assumptionsBesideRequirements(cluster: Cluster, found: TargetsVe
       settable(`${name} has enough memory for its replicas.`, 'memory', kind, name),
     ),
     ...(kinds.disaster.includes('site') ? neededWithoutSite(cluster) : []),
-    ...designAssumptions(cluster, distinct([...kinds.component, ...kinds.disaster])),
+    ...designAssumptions(cluster, distinct([...kinds.component, ...kinds.disaster]), 1),
   ];
 }

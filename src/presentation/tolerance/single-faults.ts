@@ -61,7 +61,7 @@ export function assumptionsOfFailures(
   { results, redundant, skipped }: SingleFaults,
 ): readonly Assumption[] {
   return [
-    ...designAssumptions(cluster, distinct(results.map(({ fault }) => fault.kind))),
+    ...designAssumptions(cluster, distinct(results.map(({ fault }) => fault.kind)), 1),
     ...redundantData(cluster, redundant),
     ...kindsWithTooMany(skipped),
     ...untestedFailures(untestedFaultsIn(results)),

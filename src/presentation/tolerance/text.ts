@@ -204,7 +204,7 @@ export function verificationText(
   return [
     ...lines,
     ...assumptionLines([
-      ...designAssumptions(cluster, kinds),
+      ...designAssumptions(cluster, kinds, failures),
       ...redundantData(
         cluster,
         counterexamples.flatMap(({ faults }) => (faults.length === 1 ? faults : [])),

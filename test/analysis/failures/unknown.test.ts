@@ -9,6 +9,7 @@ import type { FaultKind } from '../../../src/model/kinds';
 import { describeAssumption, designAssumptions, untestedFailures } from '../../../src/presentation/assumptions';
 import { runToEnd } from '../../../src/util/slices';
 import { wordsOf } from '../../checks/support';
+import { replicaDesign } from '../../presentation/recovery/designs';
 import { clusterOf, designOf } from '../../support/design';
 import {
   cabledArray,
@@ -141,6 +142,21 @@ describe('what a verdict assumes', () => {
     const sentences = designAssumptions(clusterOf(design), [kind]).map(describeAssumption);
     expect(sentences.map((sentence, at) => sentence.slice(0, beginnings[at]?.length))).toEqual(beginnings);
   });
+
+  it.each([
+    ['North', 1, true],
+    ['South', 1, false],
+    ['South', 2, true],
+  ])(
+    'about the owner of the witness, with a second domain controller in %s and %i failures: %s',
+    (site, count, isNamed) => {
+      const design = `${replicaDesign().replace('version', 'domain_controllers = [DC1, DC2]  version')}
+server DC1 { site = North }
+server DC2 { site = ${site} }`;
+      const sentences = designAssumptions(clusterOf(design), ['site'], count).map(describeAssumption);
+      expect(sentences.some((sentence) => sentence.includes('take over the witness'))).toBe(isNamed);
+    },
+  );
 
   it.each([
     ['the domain if the cluster lacks only its witness', controllerOn('B'), 'no_domain'],
