@@ -169,6 +169,19 @@ describe('the same question', () => {
     );
   });
 
+  it('keeps the row of single points of failure from being green', () => {
+    const twoNodes = `cluster C { version = "2022"  quorum { witness = "account" } }
+      network LAN
+      defaults { node { memory = 64GB  adapter NIC1 { switch = S1  networks = [LAN] }  adapter NIC2 { switch = S2  networks = [LAN] } } }
+      switch S1
+      switch S2
+      node N1
+      node N2
+      group Any { virtual_machine Any { memory = 4GB } }`;
+    const { sideBar } = runToEnd(simulateSingleFaults(designOf(twoNodes)));
+    expect(sideBar.at(-1)).toMatchObject({ label: 'No single point of failure', tone: 'warning' });
+  });
+
   it('is printed by verify for the nodes, although a storage is not survived', async () => {
     const { status, stdout } = await run(['verify', '-', '--kinds', 'node,storage'], text);
     expect([status, stdout]).toEqual([1, expect.stringContaining(question)]);

@@ -105,7 +105,10 @@ const availabilityGroup: Layout = (answers, [primary = '', partner = '', remote 
     '',
     `ip_address IP-${mainSite} { address = "${roleAddress}" }`,
     `ip_address IP-${secondSite} { address = "${addressInSecondSite}" }`,
-    ...block(`network_name ${name}`, { depends_on: `IP-${mainSite} or IP-${secondSite}` }),
+    ...block(`network_name ${name}`, {
+      depends_on: `IP-${mainSite} or IP-${secondSite}`,
+      reconnect_time: '20m  # 0s: MultiSubnetFailover',
+    }),
     '',
     ...block(
       'availability_group AG1',
@@ -139,7 +142,7 @@ const availabilityGroup: Layout = (answers, [primary = '', partner = '', remote 
       `at 5m force quorum on node ${remote}`,
       `# ${remote} is asynchronous: data may be lost.`,
       `at 10m force failover of AG1 to ${remote}`,
-      `expect group AG1 online on ${remote} within 1m`,
+      `expect group AG1 online on ${remote} within 30m`,
     ),
   ];
 };
