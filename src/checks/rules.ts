@@ -29,6 +29,7 @@ import { unknownDependency } from './rules/dependency/unknown';
 import { differsFromPeers } from './rules/design/differs-from-peers';
 import { placementConflict } from './rules/design/placement-conflict';
 import { domainInsideCluster } from './rules/domain/inside-cluster';
+import { domainNeeded } from './rules/domain/needed';
 import { failbackWindow } from './rules/group/failback-window';
 import { failbackWithoutEffect } from './rules/group/failback-without-effect';
 import { neverFailsOver } from './rules/group/never-fails-over';
@@ -212,6 +213,7 @@ export const allRules: readonly Rule[] = [
   diskOnly,
   evenVotes,
   domainInsideCluster,
+  domainNeeded,
   notShared,
   storageSinglePath,
   pathsTeamed,

@@ -78,8 +78,8 @@ export interface TestedScenario {
   readonly headline: string;
   /** Set if it passed, but the design does not say what one of its failures does: what to add. */
   readonly notTested?: string;
-  /** Its open questions, each as a paragraph. */
-  readonly questions: readonly string[];
+  /** Its open questions. `text` also says why each matters, and what to write. */
+  readonly questions: readonly { readonly question: string; readonly text: string }[];
   readonly expectations: readonly ScenarioVerdict[];
   /** Indexes in the answer to `hacluster/declared`; empty if `coverage` was not requested. */
   readonly exercised: readonly number[];

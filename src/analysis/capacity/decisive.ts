@@ -35,6 +35,8 @@ export type Decisive = { readonly count: number } & (
   | { readonly kind: 'rule'; readonly rule: 'affinity_rule' | 'anti_affinity_class'; readonly name: string }
   /** `count` applies if all volumes in pools have the `other` resiliency. */
   | { readonly kind: 'resiliency'; readonly other: Resiliency }
+  /** The domain controllers fail with a node. `count` applies with one outside the cluster. */
+  | { readonly kind: 'domain' }
   /** The volumes in pools are larger than their contents. */
   | { readonly kind: 'volumes' }
   /** The loss of a site, a rack or another element. `count` survives only the loss of nodes. */
@@ -133,6 +135,14 @@ function* decisiveRule(cluster: Cluster, needed: HostsNeeded): ReturnType<Finder
   return undefined;
 }
 
+function* decisiveDomain(cluster: Cluster, needed: HostsNeeded): ReturnType<Finder> {
+  const { settings } = cluster;
+  if (!settings || needed.shortage?.kind !== 'failure' || needed.shortage.limit.why !== 'no_domain') return undefined;
+  const values = { ...settings.values, domain_controllers: [] };
+  const count = yield* fewerNodes({ ...cluster, settings: { ...settings, values } }, needed);
+  return count === undefined ? undefined : { kind: 'domain', count };
+}
+
 /** A resiliency can need more servers than the load does, allow no further one, or survive too few failures. */
 function* decisiveResiliency(cluster: Cluster, needed: HostsNeeded): ReturnType<Finder> {
   const isSuspected =
@@ -196,6 +206,7 @@ const finders: readonly Finder[] = [
   decisiveAdministrator,
   decisiveLocations,
   decisiveKept,
+  decisiveDomain,
   decisiveRule,
   decisiveMachines,
   decisivePriority,

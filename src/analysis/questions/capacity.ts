@@ -12,6 +12,10 @@ import { type OpenGuess, openGuesses } from './guesses';
 import type { GuessQuestion } from './question';
 import { decisiveGuesses, type Work } from './trials';
 
+function isAboutMemory({ guess }: OpenGuess): boolean {
+  return guess.about === 'memory';
+}
+
 function isAboutReserve({ guess }: OpenGuess): boolean {
   return guess.attribute === 'memory_reserve';
 }
@@ -27,7 +31,7 @@ function* losesTarget({ targets, built }: HostsNeeded, variant: Cluster): Work<b
   return lost.some((target) => !lostAnyway.has(resultKey(target)));
 }
 
-/** Tries the guesses about memory on the nodes of an answer. A reserve that the user has chosen counts as stated. */
+/** Tries the guesses on the nodes of an answer. A reserve that the user has chosen counts as stated. */
 export function* capacityQuestions(
   cluster: Cluster,
   needed: HostsNeeded,
@@ -36,13 +40,16 @@ export function* capacityQuestions(
   const { count, built } = needed;
   if (count === undefined) return [];
   const all = openGuesses(built).filter(
-    (open) => open.guess.about === 'memory' && !(isAboutReserve(open) && chosen.reserve !== undefined),
+    (open) => open.guess.about !== 'time' && !(isAboutReserve(open) && chosen.reserve !== undefined),
   );
   const findLimit = createLimitFinder({ failures: needed.failures, kinds: needed.kinds });
   const questions = yield* decisiveGuesses(all, function* (open) {
     const cautious = cautiousCluster(built, open);
-    const isTooFew = (yield* findLimit(cautious)) !== undefined || (yield* losesTarget(needed, cautious));
-    return isTooFew ? { kind: 'nodes', count } : undefined;
+    const simulator = new FailureSimulator(cautious);
+    const limit = yield* findLimit(cautious, simulator);
+    if (open.some(isAboutMemory) && (limit ?? (yield* losesTarget(needed, cautious)))) return { kind: 'nodes', count };
+    // More nodes are not the remedy for the other guesses.
+    return limit && { kind: 'down', outcome: simulator.evaluate(simulator.run(limit.actions), limit.after) };
   });
   const inDesign = openGuesses(cluster);
   return questions.flatMap((question) =>

@@ -5,20 +5,19 @@ import { isAtLeast } from '../../language/schema/version';
 import type { Cluster } from '../../model/cluster';
 import { isSqlServer, type Storage, type VirtualMachine } from '../../model/elements';
 import { bytesPerMb, recommendedReserve } from '../../model/memory';
-import { isOnShare } from '../../model/needs/storage';
 import { namesWithSeveralAddresses } from '../../model/reconnect';
 import { poolsOf } from '../../model/pools';
-import { witnessNeedsDomain } from '../../model/quorum';
-import { siteOf } from '../../model/sites';
 import { type AnyElement, isStated } from '../../model/stated';
 import { changingSubnet } from '../../model/subnet-changes';
 import { reactionTimeOf } from '../../model/tiers';
 import type { Ref } from '../../model/values';
+import { timings } from '../../simulation/rules';
 import { groupBy, present } from '../../util/arrays';
 import { capitalised } from '../../util/text';
 import { missingSites } from '../failures/assumptions';
 import { initiallyRunningMachines } from '../failures/services';
 import { hasCopies } from '../recovery/copy-uses';
+import { controllersToTry } from './domain';
 
 export interface GuessedElement extends AnyElement {
   readonly kind: BlockName;
@@ -44,6 +43,8 @@ export interface Guess<E extends GuessedElement = GuessedElement> {
   /** The elements that can state the attribute. They are all of one kind. */
   elements(cluster: Cluster): readonly E[];
   cautious?(element: E, cluster: Cluster): GuessedValue | undefined;
+  /** In place of one cautious value: values that are tried in turn. */
+  alternatives?(cluster: Cluster): readonly GuessedValue[];
   /** The stated value is a wish that Windows does not always meet. */
   readonly isGuessedIfStated?: true;
   readonly choice?: Choice;
@@ -83,22 +84,6 @@ function largestSite(cluster: Cluster): Ref | undefined {
 /** Windows 11 requires a TPM (Microsoft, "Windows 11 requirements"), and only generation 2 can have one. */
 function needsTpm({ values }: VirtualMachine): boolean {
   return values.generation === 2 && /\bwin(?:dows)?\s*11\b/i.test(values.guest_os ?? '');
-}
-
-/**
- * Returns a virtual machine that would be a bad domain controller: one on a share, which needs the domain to start, or
- * any if the loss of one node or site leaves the quorum to a witness that needs the domain.
- */
-function worstController(cluster: Cluster): VirtualMachine | undefined {
-  const { all: nodes } = cluster.nodes;
-  const machines = initiallyRunningMachines(cluster).filter(({ group }) => group !== '');
-  const hasSites = new Set(nodes.flatMap((node) => siteOf(cluster, node) ?? [])).size > 1;
-  const needsWitness = (nodes.length === 2 || hasSites) && witnessNeedsDomain(cluster);
-  return machines.find((machine) => isOnShare(cluster, machine)) ?? (needsWitness ? machines[0] : undefined);
-}
-
-function referenceTo({ name, key, declaration, block }: VirtualMachine): Ref {
-  return { name, key, place: { declaration, span: block.header } };
 }
 
 const domainQuestion = 'Which computers are your domain controllers?';
@@ -194,8 +179,8 @@ export const guesses: readonly Guess[] = [
   guess({
     attribute: 'domain_controllers',
     about: 'survival',
-    elements: (cluster) => (worstController(cluster) ? present(cluster.settings) : []),
-    cautious: (_, cluster) => present(worstController(cluster)).map(referenceTo),
+    elements: ({ settings }) => present(settings),
+    alternatives: (cluster) => controllersToTry(cluster).map((controller) => [controller]),
     question: () => domainQuestion,
   }),
   guess({
@@ -204,6 +189,13 @@ export const guesses: readonly Guess[] = [
     elements: initiallyRunningMachines,
     cautious: () => 3 * minute,
     question: (names, does) => `How long ${does} ${names} need to boot?`,
+  }),
+  guess({
+    attribute: 'boot_time',
+    about: 'time',
+    elements: ({ nodes }) => nodes.all,
+    cautious: () => timings.restart,
+    question: (names, does) => `How long ${does} ${names} need to boot when the power returns?`,
   }),
   guess({
     attribute: 'online_time',
@@ -250,6 +242,9 @@ export interface OpenGuess {
   readonly elements: readonly GuessedElement[];
   /** For a size: the part of the way from the counted to the cautious value that is tried. Left out: all of it. */
   readonly share?: number;
+  /** The same guess for each of its alternatives, with that as its `value`. */
+  readonly alternatives?: readonly OpenGuess[];
+  readonly value?: GuessedValue;
 }
 
 /** Returns the value that answers are calculated with. */
@@ -261,10 +256,10 @@ export function countedValue({ attribute, counted }: Guess, element: GuessedElem
 /** Returns the value that is tried. A part of the way to a cautious size is rounded up to whole GB. */
 export function triedValue(
   cluster: Cluster,
-  { guess: row, share }: OpenGuess,
+  { guess: row, share, value }: OpenGuess,
   element: GuessedElement,
 ): GuessedValue | undefined {
-  const cautious = row.cautious?.(element, cluster);
+  const cautious = value ?? row.cautious?.(element, cluster);
   if (share === undefined || typeof cautious !== 'number') return cautious;
   const counted = Number(countedValue(row, element));
   return Math.min(cautious, Math.ceil((counted + share * (cautious - counted)) / sizeUnits.GB) * sizeUnits.GB);
@@ -278,11 +273,14 @@ function isOptimistic(cluster: Cluster, row: Guess, element: GuessedElement): bo
 
 /** Returns the guesses that a design leaves open. */
 export function openGuesses(cluster: Cluster): readonly OpenGuess[] {
-  return guesses.flatMap((row) => {
+  return guesses.flatMap((row): readonly OpenGuess[] => {
     const elements = row
       .elements(cluster)
       .filter((element) => isOptimistic(cluster, row, element))
       .filter((element) => row.isGuessedIfStated ?? !isStated(cluster, element, row.attribute));
-    return elements.length > 0 ? { guess: row, elements } : [];
+    const open = { guess: row, elements };
+    if (elements.length === 0) return [];
+    const alternatives = row.alternatives?.(cluster).map((value) => ({ ...open, value }));
+    return alternatives ? alternatives.slice(0, 1).map((first) => ({ ...first, alternatives })) : [open];
   });
 }

@@ -8,6 +8,19 @@ export type Work<T> = Generator<Progress, T, undefined>;
 /** Calculates an answer, or a part of it, again with cautious values; undefined if it holds. */
 export type Trial = (open: readonly OpenGuess[]) => Work<Consequence | undefined>;
 
+/** Repeats a trial with each alternative of a guess, until the answer breaks. */
+function withAlternatives(trial: Trial): Trial {
+  return function* (open) {
+    const varied = open.find(({ alternatives }) => alternatives);
+    if (!varied?.alternatives) return yield* trial(open);
+    for (const alternative of varied.alternatives) {
+      const consequence = yield* trial(open.map((other) => (other === varied ? alternative : other)));
+      if (consequence) return consequence;
+    }
+    return undefined;
+  };
+}
+
 /** Leaves out each guess without which the answer still breaks. */
 function* neededTogether(all: readonly OpenGuess[], ofAll: Consequence, trial: Trial): Work<readonly GuessQuestion[]> {
   let needed = all;
@@ -56,7 +69,7 @@ export function* decisiveGuesses(
 ): Work<readonly GuessQuestion[]> {
   const alone = new Map<OpenGuess, GuessQuestion>();
   let together: readonly GuessQuestion[] = [];
-  for (const trial of parts) {
+  for (const trial of parts.map(withAlternatives)) {
     const undecided = all.filter((open) => !alone.has(open));
     const ofAll = undecided.length > 0 ? yield* trial(undecided) : undefined;
     if (!ofAll) continue;

@@ -25,7 +25,6 @@ import {
   type Printout,
 } from '../../presentation/printout';
 import { describeScenarioQuestion, scenarioQuestionViews } from '../../presentation/questions/scenarios';
-import { formatQuestionCount } from '../../presentation/questions/verdict';
 import { assumedOfDesign, assumedOfRestarts } from '../../presentation/result/assumptions';
 import { describeRefusal, describeResult } from '../../presentation/result/headline';
 import { describeUntestedScenario } from '../../presentation/result/untested';
@@ -168,13 +167,13 @@ function testText({ files, passed, failed }: TestReport): Printout {
   const others = `${untested > 0 ? `, ${untested} not tested` : ''}${refused > 0 ? `, ${refused} not run` : ''}`;
   const sum = `${countOf(proven.length, 'scenario')} passed, ${failed} failed${others}.`;
   const down = proven.filter(({ result }) => result.mark === 'red');
-  const questions = proven.flatMap(({ open_questions = [] }) => open_questions);
+  const questioned = proven.filter(({ open_questions = [] }) => open_questions.length > 0);
   const remark = [
     ...(down.length > 0 ? [`Something stays down in ${countOf(down.length, 'passed scenario')}.`] : []),
-    ...(questions.length > 0 ? [`The passed scenarios leave ${formatQuestionCount(questions)}.`] : []),
+    ...(questioned.length > 0 ? [`Questions are open in ${countOf(questioned.length, 'passed scenario')}.`] : []),
   ];
   const broken = files.filter(({ errors }) => errors !== undefined).length;
-  const isComplete = untested + questions.length === 0 && proven.some(({ expectations }) => expectations.length > 0);
+  const isComplete = untested + questioned.length === 0 && proven.some(({ expectations }) => expectations.length > 0);
   const markOfSuccess = isComplete ? 'green' : 'amber';
   const mark = failed + refused + broken > 0 ? 'red' : markOfSuccess;
   const notSimulated = broken > 0 && `${countOf(broken, 'file')} not simulated.`;

@@ -94,6 +94,8 @@ export function describeDecisive(needed: HostsNeeded, one: Decisive): string {
       return `Without the ${one.rule === 'affinity_rule' ? 'affinity rule' : 'anti-affinity class'} ${one.name}, ${wouldDo}.`;
     case 'resiliency':
       return `With resiliency = ${one.other}, ${wouldDo}${one.other === 'two_way_mirror' ? ', but the data would have only two copies' : ''}.`;
+    case 'domain':
+      return `With a domain controller outside the cluster, ${wouldDo}.`;
     case 'volumes':
       return `With volumes no larger than they need to be, ${wouldDo}.`;
     case 'locations':

@@ -38,7 +38,8 @@ import { formatCount, formatNumber, formatSome } from '../../util/text';
 import { describeCopy, describeTier } from './recovery';
 import { elementRow, entryOf, plainRow, type TreeInput } from './rows';
 import { lazyEntry, type TreeEntry } from './tree';
-import { scenarioVerdict, type ScenarioOutcome } from './verdicts';
+import { describeScenarioQuestion } from '../questions/scenarios';
+import { questionRow, scenarioVerdict, type ScenarioOutcome } from './verdicts';
 
 /** `owner` is the name of the disk or availability group. */
 function replicaEntry(input: TreeInput, owner: string, replica: Replica): TreeEntry {
@@ -311,7 +312,12 @@ function scenarioSection({ cluster, source }: TreeInput, outcomes: ReadonlyMap<s
   const entries = cluster.scenarios.all.map(({ name, key }): TreeEntry => {
     const element = ids.scenario(name);
     const menu = elementMenu({ element, kind: 'scenario' }, source.run !== undefined);
-    return { row: { key: element, element, menu, label: name, ...scenarioVerdict(outcomes.get(key)) } };
+    const outcome = outcomes.get(key);
+    const row = { key: element, element, menu, label: name, ...scenarioVerdict(outcome) };
+    const questions = (outcome?.questions ?? []).map((view) => ({
+      row: { ...questionRow(view), detail: describeScenarioQuestion(view) },
+    }));
+    return questions.length > 0 ? lazyEntry({ ...row, children: 'expanded' }, () => questions) : { row };
   });
   const ran = cluster.scenarios.all.flatMap(({ key }) => outcomes.get(key) ?? []);
   const count = (word: string, some: readonly ScenarioOutcome[]): string | undefined =>

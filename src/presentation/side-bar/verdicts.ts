@@ -62,18 +62,21 @@ export function blockedVerdict(problem: string): VerdictRow {
 
 const verdictMarks = { green: 'good', amber: 'warning', red: 'bad', none: 'open' } as const;
 
-/** Lists the open questions below their verdict. A click opens the page that has their fields. */
-function withQuestionRows(row: VerdictRow, questions: readonly QuestionView[]): VerdictRow {
-  if (questions.length === 0) return row;
-  const rows = questions.map(({ kind, attribute, question, reason }): SideBarRow => ({
+export function questionRow({ kind, attribute, question, reason }: QuestionView): SideBarRow {
+  return {
     key: `${kind} ${attribute}`,
     label: question,
     description: '',
     detail: reason,
     icon: 'question',
     tone: 'warning',
-    page: row.page,
-  }));
+  };
+}
+
+/** Lists the open questions below their verdict. A click opens the page that has their fields. */
+function withQuestionRows(row: VerdictRow, questions: readonly QuestionView[]): VerdictRow {
+  if (questions.length === 0) return row;
+  const rows = questions.map((view) => ({ ...questionRow(view), page: row.page }));
   return { ...row, children: 'expanded', rows };
 }
 

@@ -78,7 +78,10 @@ function* describeRun(
     kind: 'judged',
     passed: run.verdicts.every(({ passed }) => passed),
     ...(notTested !== undefined && { notTested }),
-    questions: (yield* scenarioQuestionViews(cluster, run)).map(describeScenarioQuestion),
+    questions: (yield* scenarioQuestionViews(cluster, run)).map((view) => ({
+      question: view.question,
+      text: describeScenarioQuestion(view),
+    })),
     duration_ms: run.end_ms,
     simulated: formatRounded(run.end_ms),
     headline: describeResult(cluster, run).headline,

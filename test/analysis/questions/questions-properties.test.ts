@@ -55,6 +55,7 @@ function withCautiousText(design: Design): Design {
   return editedDesign(design, [
     ...nodes.all.flatMap((node) =>
       write(node, {
+        boot_time: '5m',
         memory_reserve: size(Math.max(node.values.memory_reserve, recommendedReserve(node.values.memory ?? 0))),
       }),
     ),

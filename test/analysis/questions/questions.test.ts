@@ -290,6 +290,20 @@ describe('a failover that needs the domain', () => {
   });
 });
 
+describe('capacity for two nodes with a share as witness', () => {
+  const text = (domain: string): string => `cluster C { version = "2022"  ${domain}  quorum { witness = "//NAS/W" } }
+    node A { memory = 64GB }
+    node B { memory = 64GB }
+    group DC { virtual_machine DC { memory = 4GB } }`;
+
+  it.each([
+    ['', /Which computers are your domain controllers\?\n.*, DC would stay down after the loss of /],
+    ['domain_controllers = [DC]', /With a domain controller outside the cluster, 2 nodes would do\./],
+  ])('with “%s”', async (domain, expected) => {
+    expect((await run(['capacity', '-', '--no-alternatives'], text(domain))).stdout).toMatch(expected);
+  });
+});
+
 describe('an application that stays down while every role runs', () => {
   it('is named by capacity', async () => {
     const text = `${tieredDesign().replace('WEB and DB', 'WEB and S1')}server S1\n`;

@@ -32,6 +32,8 @@ describe('the open questions of a scenario', () => {
     ['a name that changes its subnet', withScenario(usual, 'outage of AG below 5m'), ['reconnect_time']],
     ['a virtual machine that changes its subnet', withScenario(guessingDesign({ reconnect: '' }), 'outage of WEB below 1h'), ['reconnect_time']],
     ['no listed domain controller', withScenario(guessingDesign({ domain: '' }), 'cluster running'), ['domain_controllers']],
+    ['no listed domain controller, if the other node fails', withScenario(guessingDesign({ domain: '' }), 'cluster running', 'fail node W'), ['domain_controllers']],
+    ['a node that is repaired', withScenario(usual, 'node E up within 2m', 'fail node E\n  at 1h repair node E'), ['boot_time']],
     ['subnets without a site', withScenario(unplaced, 'outage of AG below 1h'), ['site']],
     ['subnets without a site, if nothing moves', withScenario(unplaced, 'no outage of AG', 'fail witness'), []],
     ['an expectation that fails', withScenario(guessingDesign({ nodeGb: 43 }), 'no outage of WEB'), []],

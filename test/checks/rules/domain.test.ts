@@ -9,6 +9,12 @@ const cabled = (...changes: readonly Change[]): string => edited(cabledDesign(),
 const unclustered = (folder: string): string =>
   `virtual_machine DC2 { host = H1  memory = 2GB  vhd "${folder}\\dc2.vhdx" }\n`;
 
+const withoutDomain = (list: string, account: string): string =>
+  `cluster C { version = "2022"  domain_controllers = ${list}  quorum { witness = "//NAS/W"  ${account} } }
+node A { memory = 32GB }
+node B { memory = 32GB }
+`;
+
 const rows: readonly Row[] = [
   {
     code: 'domain/inside-cluster',
@@ -19,6 +25,17 @@ const rows: readonly Row[] = [
     code: 'domain/inside-cluster',
     what: 'not on a local drive of a node',
     text: `${cabled(['[DC1]', '[DC2]'])}${unclustered('C:\\VMs')}`,
+  },
+  {
+    code: 'domain/needed',
+    what: 'a file share witness',
+    text: withoutDomain('«[]»', ''),
+  },
+  { code: 'domain/needed', what: 'not with a local account', text: withoutDomain('[]', 'local_account = true') },
+  {
+    code: 'domain/needed',
+    what: 'a virtual machine on a share',
+    text: `${withoutDomain('«[]»', 'local_account = true')}group V { virtual_machine V { memory = 1GB  vhd "//NAS/VMs/V.vhdx" } }`,
   },
 ];
 

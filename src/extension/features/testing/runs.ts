@@ -228,7 +228,7 @@ function reportResult(
   const asked = questions.length > 0 && formatCount(questions.length, 'open question');
   item.description = [asked, mark !== 'green' && headline].filter(Boolean).join(' · ');
   run.appendOutput(`${passed ? 'passed' : 'FAILED'}: ${name}. ${time}${newLine}`, undefined, item);
-  for (const question of questions) run.appendOutput(`  ${question}${newLine}`, undefined, item);
+  for (const { text } of questions) run.appendOutput(`  ${text}${newLine}`, undefined, item);
   expectations.forEach((verdict, index) => {
     reportVerdict(run, item.children.get(`expect ${index}`), verdict);
   });

@@ -90,7 +90,9 @@ function networkParts({ cluster, missing }: ScriptContext): readonly ScriptPart[
     if (address === undefined && network.values.role === 'none' && fabrics.some(({ key }) => key === network.key))
       return [];
     if (address === undefined) {
-      missing.push(`Network ${network.name}: name it yourself, because its subnet is missing in the design.`);
+      missing.push(
+        `Network ${network.name}: set its name and role yourself, because its subnet is missing in the design.`,
+      );
       return [];
     }
     if (network.values.role === 'client')

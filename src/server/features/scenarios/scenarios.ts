@@ -157,7 +157,7 @@ interface Kept {
 function titleFor(result: TestedScenario | ScenarioRefusal): string {
   if (result.kind === 'refused') return '$(error) Could not be run';
   const { passed, expectations, mark, headline, questions } = result;
-  if (questions.length > 0) return `$(warning) Passed, with ${formatQuestionCount(questions)}`;
+  if (questions[0]) return `$(warning) Passed, with ${formatQuestionCount(questions)}: ${questions[0].question}`;
   if (passed) return mark === 'green' ? '$(pass) Passed' : `$(warning) Passed · ${headline}`;
   const failed = expectations.filter((one) => !one.passed).length;
   return `$(error) Failed: ${failed} of ${expectations.length}`;

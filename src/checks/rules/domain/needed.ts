@@ -1,0 +1,34 @@
+/** The rule `domain/needed`, explained in docs/rules/domain/needed.md. */
+
+import type { Cluster } from '../../../model/cluster';
+import { isOnShare } from '../../../model/needs/storage';
+import { isSharePath, quorumSetup, witnessNeedsDomain } from '../../../model/quorum';
+import { isStated } from '../../../model/stated';
+import { writtenValueOf } from '../../queries/syntax';
+import type { DesignRule } from '../../rule';
+
+/** Returns what needs a domain, as the subject of a sentence, each with a way to do without one. */
+function usesOfDomain(cluster: Cluster): readonly (readonly [what: string, advice: string])[] {
+  const hasShareWitness = isSharePath(quorumSetup(cluster).witness ?? '') && witnessNeedsDomain(cluster);
+  const machine = cluster.virtualMachines.all.find((candidate) => isOnShare(cluster, candidate));
+  return [
+    ...(hasShareWitness ? [['the file share witness', 'use another witness or local_account = true'] as const] : []),
+    ...(machine ? [[`the SMB share of ${machine.name}`, 'use other storage'] as const] : []),
+  ];
+}
+
+/** Finds what cannot work in a design that says that there is no domain. */
+export const domainNeeded: DesignRule = {
+  code: 'domain/needed',
+  severity: 'warning',
+  checkAll: ({ cluster }) => {
+    const { settings } = cluster;
+    if (settings?.values.domain_controllers?.length !== 0 || !isStated(cluster, settings, 'domain_controllers'))
+      return [];
+    return usesOfDomain(cluster).map(([what, advice]) => ({
+      message: `The empty list says that there is no domain, but ${what} needs one.`,
+      detail: `List your domain controllers, or ${advice}.`,
+      place: writtenValueOf(settings, 'domain_controllers'),
+    }));
+  },
+};
