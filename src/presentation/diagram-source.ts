@@ -2,7 +2,7 @@
 
 import { simulateStart, stateAfterStart } from '../analysis/placement/after-start';
 import { isRebalancing } from '../analysis/result/moved';
-import { shownStatusesAt, untestedSince, untestedSubjects } from '../analysis/result/statuses';
+import { shownAsUntested, shownStatusesAt, untestedSince } from '../analysis/result/statuses';
 import { blocksSimulation } from '../checks/codes';
 import type { ViewName } from '../diagram/diagram';
 import { buildScene } from '../diagram/formats/scene/build-scene';
@@ -136,8 +136,7 @@ const factsOf = memoize((run: Run, cluster: Cluster): RunFacts => {
       if (property !== 'votes') changing.add(subject.name.toLowerCase());
     for (const volume of volumesOf(event)) changing.add(volume.toLowerCase());
   }
-  if (untestedSince(run, cluster).size > 0)
-    for (const { name } of untestedSubjects(cluster, run)) changing.add(name.toLowerCase());
+  for (const { name } of shownAsUntested(cluster, run)) changing.add(name.toLowerCase());
   const action = run.events.find(({ kind }) => kind === 'action');
   const beforeActions = action && action.time_ms > 0 ? historyOf(run).at(action.id - 1) : run.initial;
   const startsAndFailovers = run.events.filter(

@@ -13,7 +13,7 @@ import { lastStops, type NodeStop } from '../node-stops';
 import type { ClusterState } from '../state';
 import { adapterSubject, holderOfReplica, replicaSubject } from '../subjects';
 import { subjectOf, type Run, type Subject } from '../trace';
-import { actionsUntil, observedAt, stateFor, timeOfStep, type Moment } from './moment';
+import { actionsUntil, isUntestedAt, observedAt, stateFor, timeOfStep, type Moment } from './moment';
 import { PoolStatuses } from './pools';
 import { serviceLevels, type ShownState } from './states';
 
@@ -145,8 +145,10 @@ export class InfrastructureStates {
     const { cluster, at } = this.#moment;
     const observed = observedAt(this.#moment, storage);
     if (observed === 'failed') return observed;
-    if (!at || cluster.nodes.all.some((node) => this.#canUse(node, storage)))
+    if (!at || cluster.nodes.all.some((node) => this.#canUse(node, storage))) {
+      if (isUntestedAt(this.#moment, storage)) return 'not_tested';
       return this.#lacksCopies(storage) ? 'degraded' : observed;
+    }
     const designed = new Connectivity(cluster);
     return cluster.nodes.all.some((node) => designed.reachesStorage(node, storage)) ? 'unreachable' : observed;
   });
@@ -192,7 +194,7 @@ export class InfrastructureStates {
     if (observed === 'failed' && storage && ofStorage !== 'failed' && this.#isOnOtherSide(storage))
       return 'unreachable';
     if (observed !== 'online') return observed;
-    if (ofStorage === 'failed') return ofStorage;
+    if (ofStorage === 'failed' || ofStorage === 'not_tested') return ofStorage;
     return this.pools.healthOf(storage, disk).isDegraded ? 'degraded' : observed;
   }
 
@@ -200,7 +202,9 @@ export class InfrastructureStates {
   witnessState(witness: Subject): ShownState {
     const observed = observedAt(this.#moment, witness);
     const disk = this.#moment.cluster.disks.get(witness.name.toLowerCase());
-    return disk && observed === 'online' && this.isDiskLost(disk) ? this.diskState(disk) : observed;
+    if (!disk || observed !== 'online') return observed;
+    const ofDisk = this.diskState(disk);
+    return this.isDiskLost(disk) || ofDisk === 'not_tested' ? ofDisk : observed;
   }
 
   /** Whether a disk has failed in the run, or its source storage has failed or is unreachable. */

@@ -7,7 +7,7 @@ import { isOffByDesign, memberOfSubject } from '../applications';
 import type { RunInput } from '../input';
 import { observedState } from '../observed';
 import type { ClusterState } from '../state';
-import { eventOf, type Run, type Subject } from '../trace';
+import { eventOf, subjectKey, type Run, type Subject } from '../trace';
 import { isShownState, type ShownState } from './states';
 
 /** The elements that do not start as declared, and a simulated state that has them. */
@@ -20,7 +20,7 @@ export interface Deviations {
 export interface RunStep {
   readonly run: Run;
   readonly step: number;
-  /** The step from which the design does not say whether a service or application works, by the key of its subject. */
+  /** The step from which the design does not say whether a service, application or storage works, by the key of its subject. */
   readonly untestedSince?: ReadonlyMap<string, number> | undefined;
 }
 
@@ -37,6 +37,11 @@ export interface Moment {
 /** Returns the state to show an element from; undefined if it is shown as declared. */
 export function stateFor(name: string, state?: ClusterState, deviations?: Deviations): ClusterState | undefined {
   return state ?? (deviations?.names.has(name) ? deviations.state : undefined);
+}
+
+/** Whether a failure has happened whose effect on an element the design does not describe. */
+export function isUntestedAt({ at }: Moment, subject: Subject): boolean {
+  return at !== undefined && (at.untestedSince?.get(subjectKey(subject)) ?? Infinity) <= at.step;
 }
 
 /** Returns the time of a step in ms; -1 before the first event. */

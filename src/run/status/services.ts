@@ -34,10 +34,10 @@ import { isOffByDesign, servingIn } from '../applications';
 import { countUpTo, historyOf } from '../history';
 import { observedState } from '../observed';
 import { isAccessPoint, resourcesLostBy, isService } from '../partial-roles';
-import { eventOf, subjectKey, subjectOf, type Outage, type Subject } from '../trace';
+import { eventOf, subjectOf, type Outage, type Subject } from '../trace';
 import { isTemporary } from '../waits';
 import type { InfrastructureStates } from './infrastructure';
-import { observedAt, stateFor, type Moment } from './moment';
+import { isUntestedAt, observedAt, stateFor, type Moment } from './moment';
 import { outageAt, unnoticedReason } from './outage-steps';
 import { isImpaired, isQueued, isWorking, serviceLevels, statusFor, type ShownState, type Status } from './states';
 
@@ -125,7 +125,7 @@ export class ServiceStatuses {
   #isUntested(member: Member): boolean {
     const { cluster, at } = this.#moment;
     if (!at?.untestedSince?.size) return false;
-    if ((at.untestedSince.get(subjectKey(member)) ?? Infinity) <= at.step) return true;
+    if (isUntestedAt(this.#moment, member)) return true;
     if (member.kind === 'workload')
       return present(machineOfWorkload(cluster, member)).some((machine) => this.#isUntested(machine));
     if (member.kind !== 'group') return false;

@@ -138,7 +138,7 @@ function storageBox(storage: Storage, disks: readonly OwnedDisk[], input: ViewIn
         ? `only ${names(reached)}`
         : `no path from ${names(cut)}`;
   const note = paths ?? (isForGuests ? `for ${someNames(guests, 'guest cluster', input, 1)}` : undefined);
-  const isWorking = base.state === 'online' || base.state === 'degraded';
+  const isWorking = base.state === 'online' || base.state === 'degraded' || base.state === 'not_tested';
   const card: Card = {
     ...base,
     style: 'frame',
