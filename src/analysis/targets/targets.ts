@@ -134,7 +134,8 @@ function doubtAtRest(cluster: Cluster, holder: TierHolder): MissingFact | undefi
 
 /** Returns what stays down after the steps. Lost quorum is not the reason if forcing it would not help. */
 function lastingLosses(simulator: FailureSimulator, outcome: FailureOutcome, recovery?: Recovery): readonly Loss[] {
-  const [{ cluster }, { run }] = [simulator, recovery ?? outcome];
+  const { cluster } = simulator;
+  const { run } = recovery ?? outcome;
   const despite = new Map(
     (recovery ? [] : lossesDespiteQuorum(simulator, outcome)).map((loss) => [loss.service, loss]),
   );
@@ -163,7 +164,8 @@ class WorstCases {
     const { cluster, atRest } = simulator;
     const tiers = tierHoldersOf(cluster);
     this.#rows = distinct([...cluster.applications.all, ...tiers.keys()]).map((holder) => {
-      const [tier, doubt] = [tiers.get(holder), doubtAtRest(cluster, holder)];
+      const tier = tiers.get(holder);
+      const doubt = doubtAtRest(cluster, holder);
       const targets = tier ? targetsOfHolder(cluster, holder, tier, scope) : { rto_ms: Infinity, rpo_ms: Infinity };
       const downtime: WorstCase = doubt ? { ...unaffected, status: 'unknown', doubt } : unaffected;
       return { holder, tier, scope, targets, downtime, dataLoss: unaffected };

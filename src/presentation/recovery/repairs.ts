@@ -7,15 +7,15 @@ import { formatAlternatives } from './instruction';
 
 /** Returns what a failure has broken: `node DB1`, `the link between London and Leeds`. */
 function formatBroken({ phrase: { form, arguments: slots } }: TimedAction): string {
-  const [one = '', other = ''] = slots.map(({ words }) => formatSome(words.map(({ text }) => text)));
+  const [first = '', second = ''] = slots.map(({ words }) => formatSome(words.map(({ text }) => text)));
   const [verb, kind = ''] = form.split(' ');
   if (form === 'fail witness') return 'the witness';
-  if (form === 'fail adapter') return `adapter ${one} of ${other}`;
-  if (form === 'fail drive') return `a drive of ${one}`;
-  if (form === 'isolate node') return `the networks of ${one}`;
-  if (form === 'disconnect site') return `the link between ${one} and ${other}`;
-  if (verb === 'disconnect' || verb === 'partition') return `the connection between ${one} and ${other}`;
-  return `${kind} ${one}`;
+  if (form === 'fail adapter') return `adapter ${first} of ${second}`;
+  if (form === 'fail drive') return `a drive of ${first}`;
+  if (form === 'isolate node') return `the networks of ${first}`;
+  if (form === 'disconnect site') return `the link between ${first} and ${second}`;
+  if (verb === 'disconnect' || verb === 'partition') return `the connection between ${first} and ${second}`;
+  return `${kind} ${first}`;
 }
 
 function formatFailures(failures: readonly TimedAction[], any: boolean): string {
