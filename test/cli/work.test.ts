@@ -71,10 +71,10 @@ describe('the work', () => {
         "maintenance | 1 starts | 14 runs | 4415 events",
         "capacity | 14 starts | 39 runs | 2349 events",
         "report | 10 starts | 101 runs | 14899 events",
-        "capacity in two sites | 13 starts | 131 runs | 14484 events",
-        "report in two sites | 19 starts | 220 runs | 27248 events",
+        "capacity in two sites | 15 starts | 138 runs | 14882 events",
+        "report in two sites | 22 starts | 231 runs | 28039 events",
         "diagram | 1 starts | 1 runs | 0 events",
-        "If it fails | 2 starts | 26 runs | 2706 events",
+        "If it fails | 3 starts | 32 runs | 3099 events",
         "tolerance page | 1 starts | 20 runs | 2313 events",
       ]
     `);

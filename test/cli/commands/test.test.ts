@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { run, soundDesign } from '../run';
 
-const design = String.raw`cluster C { version = "2022"  quorum { witness = "\\FS\W" } }
+const design = String.raw`cluster C { version = "2022"  quorum { witness = "\\FS\W"  local_account = true } }
 network LAN
 network iSCSI { role = none }
 node A { memory = 64GB }

@@ -336,7 +336,7 @@ group "Manual on" { priority = no_auto_start  state = online  generic_service C 
       /^Volumes: .* first\. Drive letters and mount points: G: \(D\) and G:\\Logs \(D\)\.$/,
     ],
     ['storage X { kind = storage_spaces_direct }', /^Storage Spaces Direct: enable it/],
-    ['network L { }', /^Network L: name it yourself/],
+    ['network L { }', /^Network L: set its name and role yourself/],
     ['network L { subnet = "10.0.0.0/24"  role = client }', /^Network L: Windows does not support the role client/],
     ['group G { file_share Users }', /^File shares of roles: Users\. Create them with New-SmbShare/],
     ['group G { network_name "SQL Network Name (A)" }', /: if it is new, set its computer_name yourself/],

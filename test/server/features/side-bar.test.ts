@@ -16,7 +16,7 @@ import { startClient, type TestClient } from '../client';
 const uri = 'file:///designs/lab.hacluster';
 const vm = (name: string, owner: string, memory: number): string =>
   `group ${name} { owner = ${owner}  virtual_machine ${name} { memory = ${memory}GB  vhd "C:\\ClusterStorage\\Volume1\\${name}.vhdx" } }\n`;
-const lab = `cluster LAB { version = "2022"  quorum { witness = "\\\\DC\\Witness" } }
+const lab = `cluster LAB { version = "2022"  quorum { witness = "\\\\DC\\Witness"  local_account = true } }
 node A { memory = 32GB }
 node B { memory = 32GB }
 storage SAN { kind = fibre_channel }
