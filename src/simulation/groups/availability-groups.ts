@@ -2,6 +2,7 @@
  * SQL Server availability groups. The replica on the owner of the group is the primary; where the group may go is
  * decided by `whyNotPrimary` (questions/replicas.ts).
  */
+import { present } from '../../util/arrays';
 import { inContact } from '../questions/networks';
 import { isUp, takesGroups } from '../questions/nodes';
 import { needsForcedFailover, replicaOn, riskOfFailover, type DataRisk } from '../questions/replicas';
@@ -24,7 +25,9 @@ export function reviewAvailabilityGroups(engine: Engine, cause: number): void {
     for (const replica of set.replicas) {
       const node = engine.nodes.get(replica.key);
       const hasContact = node !== undefined && isUp(node) && inContact(engine, owner, node);
-      if (replica !== primary) reviewSecondary(engine, set, replica, { primaryNodes, hasContact }, last);
+      const secondaryNodes = () => present(node);
+      if (replica !== primary)
+        reviewSecondary(engine, set, replica, { primaryNodes, secondaryNodes, hasContact }, last);
     }
   }
 }

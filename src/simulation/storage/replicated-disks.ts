@@ -127,7 +127,8 @@ export function reviewReplicatedDisks(engine: Engine, cause: number): void {
       nodesOfCopy(engine, set, set.destination).some((node) =>
         primaryNodes.some((other) => inContact(engine, node, other)),
       );
-    reviewSecondary(engine, set, set.destination, { primaryNodes, hasContact }, cause, withoutQuorum);
+    const secondaryNodes = () => engine.nodeList.filter((node) => reachesCopy(engine, node, set.disk, set.destination));
+    reviewSecondary(engine, set, set.destination, { primaryNodes, secondaryNodes, hasContact }, cause, withoutQuorum);
     reviewTakeover(engine, set, cause);
   }
 }

@@ -4,7 +4,7 @@
  */
 import { formatDuration } from '../../model/duration';
 import type { ReplicaState, TraceDetails } from '../../run/trace';
-import { hasLostSomeContact, haveLostContact } from '../questions/nodes';
+import { hasLostSomeContact, haveLostContact, isUp } from '../questions/nodes';
 import { tallyOf, voters } from '../questions/quorum';
 import { ruleDetails, timings, type RuleId } from '../rules';
 import { record, type Engine } from '../state/engine';
@@ -95,15 +95,27 @@ function catchUp(engine: Engine, set: ReplicaSet, replica: ReplicaRun, cause: nu
   });
 }
 
-/**
- * Reviews a secondary. `primaryNodes` are the nodes on which the primary runs; there are none if it is lost, and the
- * secondary then misses nothing.
- */
+/** Returns the event with which the last of some nodes has gone down, if that was at this instant. */
+function lossOfAll({ recorder, now }: Engine, nodes: readonly NodeRun[]): number | undefined {
+  if (nodes.some(isUp)) return undefined;
+  const last = Math.max(0, ...nodes.map(({ lastEvent }) => lastEvent ?? 0));
+  return last > 0 && recorder.log.timeOf(last) === now ? last : undefined;
+}
+
+interface Contact {
+  /** The nodes on which the primary runs. There are none if it is lost, and the secondary then misses nothing. */
+  readonly primaryNodes: readonly NodeRun[];
+  /** Returns the nodes that can hold the secondary, also those that are down. */
+  readonly secondaryNodes: () => readonly NodeRun[];
+  readonly hasContact: boolean;
+}
+
+/** Reviews a secondary. `cause` is the last of all changes at this instant, and need not concern it. */
 export function reviewSecondary(
   engine: Engine,
   set: ReplicaSet,
   replica: ReplicaRun,
-  { primaryNodes, hasContact }: { readonly primaryNodes: readonly NodeRun[]; readonly hasContact: boolean },
+  { primaryNodes, secondaryNodes, hasContact }: Contact,
   cause: number,
   withoutQuorum = new Set<NodeRun>(),
 ): void {
@@ -132,10 +144,11 @@ export function reviewSecondary(
   else if (replica.timer) return;
   else if (isOutdated) catchUp(engine, set, replica, last);
   else {
+    const lostBy = lossOfAll(engine, secondaryNodes()) ?? cause;
     replica.timer = schedule(engine, timings.replicaTimeout, { class: 'storage' }, () => {
       replica.timer = undefined;
       replica.isOverdue = true;
-      engine.infrastructure.replicasChanged = cause;
+      engine.infrastructure.replicasChanged = lostBy;
     });
   }
 }
