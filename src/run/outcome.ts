@@ -67,6 +67,14 @@ function describerOf(cluster: Cluster, subject: Subject, expected: string): Clai
   };
 }
 
+/** Describes a subject that serves. The cluster may have reported it as online long before. */
+function describerOfServing(cluster: Cluster, subject: Subject): Claim['describe'] {
+  return (state) => {
+    const place = locationOfSubject(cluster, state, subject);
+    return place === null ? 'serving' : `serving on ${String(place)}`;
+  };
+}
+
 /** An application either serves or is down. */
 function claimOfApplication(run: RunRecord, subject: Subject, expected: string): Claim {
   const gaps = gapsFor(run, subject);
@@ -283,7 +291,9 @@ function checkWithin(
     ? checkLasting(run, claim, window, input)
     : look(run, claim, window, true);
   if (!judgement || judgement.passed) return judgement;
-  const late = look(run, claim, { from_ms: window.to_ms, to_ms: Infinity }, true);
+  const lateClaim =
+    subject && isAboutClients ? { ...claim, describe: describerOfServing(run.cluster, subject) } : claim;
+  const late = look(run, lateClaim, { from_ms: window.to_ms, to_ms: Infinity }, true);
   return late?.passed ? { ...judgement, detail: `${judgement.detail}, then ${late.detail}` } : judgement;
 }
 

@@ -22,6 +22,7 @@ describe('an expectation with "within"', () => {
       false,
       'offline on A at 1 min, then online on B (still booting) at 4 min 41 s',
     ],
+    ['at 0s fail node A; expect Files serving within 5s', false, 'offline on A at 5 s, then serving on B at 28 s'],
     ['at 0s fail node A; expect Files online within 5s', false, 'offline on A at 5 s, then online on B at 28 s'],
     ['at 0s fail storage SAN; expect SQL online within 10m', false, 'down, although reported as online on A at 10 min'],
     [
