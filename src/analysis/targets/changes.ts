@@ -21,12 +21,13 @@ import {
 } from '../../model/copies';
 import type { Design } from '../../model/design';
 import { formatDuration } from '../../model/duration';
-import type { Group } from '../../model/elements';
+import { type Group, isSqlServer } from '../../model/elements';
 import { replicaMemoryFor, runningMemory } from '../../model/memory';
 import { DestroyedData } from '../../model/needs/data';
 import { elementsLacking } from '../../model/needs/needs';
 import { storageKeysOf } from '../../model/needs/storage';
-import { availabilityGroupOf } from '../../model/replicas';
+import { reconnectTimeOf } from '../../model/reconnect';
+import { availabilityGroupOf, hasAvailabilityGroup } from '../../model/replicas';
 import { siteOf } from '../../model/sites';
 import { isRestricted } from '../../model/ties';
 import { isOffByDesign } from '../../run/applications';
@@ -230,10 +231,39 @@ function newCopy(design: Design, kind: Copy['kind'], needed: readonly DataHolder
   return [{ ...remedy(title, price, edits), cost: 'hardware', series: kind }];
 }
 
+/** Lets clients find the network names that a holder needs within a time, after these have changed their subnet. */
+function fasterClients(cluster: Cluster, holder: TargetResult['holder'], limit_ms: number): readonly Remedy[] {
+  const roles = [...membersBehind(cluster, holder)].filter((member) => member.kind === 'group');
+  const changeOf = (some: readonly Group[], time_ms: number, title: (names: string) => string, price: string) => {
+    const names = some
+      .flatMap(({ resources }) => resources)
+      .filter((resource) => resource.kind === 'network_name' && reconnectTimeOf(resource) > Math.max(0, limit_ms));
+    const edits = names.flatMap((name) => withValues(name, { reconnect_time: writeDuration(time_ms) }));
+    return names.length > 0 ? [remedy(title(formatSome(names.map(({ name }) => name))), price, edits)] : [];
+  };
+  const life_ms = [m, ...usualTimes].findLast((usual) => usual <= limit_ms);
+  return [
+    ...changeOf(
+      roles.filter((role) => hasAvailabilityGroup(role) || role.resources.some(isSqlServer)),
+      0,
+      (names) => `Connect to ${names} with MultiSubnetFailover`,
+      'Every client needs that in its connection string, and a driver that supports it.',
+    ),
+    ...present(life_ms).flatMap((time_ms) =>
+      changeOf(
+        roles,
+        time_ms,
+        (names) => `Shorten the HostRecordTTL of ${names} to ${formatDuration(time_ms)}`,
+        'Clients then ask DNS more often. Every DNS server has to learn the new address within that time.',
+      ),
+    ),
+  ];
+}
+
 /** States a better figure for one term of the downtime, shorter by all that is too much. */
 export function shorterParts(
   cluster: Cluster,
-  { downtime: { option, fault }, targets }: TargetResult,
+  { holder, downtime: { option, fault }, targets }: TargetResult,
 ): readonly Remedy[] {
   const excess = option.downtime.ms - targets.rto_ms;
   if (!(excess > 0 && excess < Infinity)) return [];
@@ -250,6 +280,7 @@ export function shorterParts(
       const edits = withValues(at, { [attribute]: writeDuration(time) });
       return [{ ...remedy(`${what} within ${formatDuration(time)}`, price, edits), series: kind }];
     };
+    if (kind === 'reconnect') return fasterClients(cluster, holder, ms - excess);
     if (kind === 'reaction')
       return within(cluster.settings, 'reaction_time', 'React', 'Somebody has to be on call at all hours.');
     if (kind === 'repair' && fault)

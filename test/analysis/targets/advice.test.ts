@@ -40,9 +40,23 @@ tier Slow { rto = 4h  rpo = 5m }
 disk Old { storage = NorthSAN  shared_volume = true  volume "C:\ClusterStorage\Old"  replica SouthSAN { mode = asynchronous  lag = 1m } }
 group DWH { owner = N1  tier = Slow  virtual_machine DWH { memory = 8GB  vhd "C:\ClusterStorage\Old\dwh.vhdx" } }`;
 const controllerInNorth = `${inTwoSites(edited(synchronous, ['version', 'domain_controllers = [DC]  version']))}\nserver DC { site = North }`;
+const inTwoSubnets = (service: string): string => `cluster C { quorum { witness = "account" } }
+network One { subnet = "10.1.0.0/24" }
+network Two { subnet = "10.2.0.0/24" }
+network Both { role = cluster }
+node A { memory = 64GB  networks = [One, Both] }
+node B { memory = 64GB  networks = [Two, Both] }
+tier Gold { rto = 7m }
+group Pay { owner = A  tier = Gold
+  ip_address IP1 { address = "10.1.0.5" }
+  ip_address IP2 { address = "10.2.0.5" }
+  network_name Name { depends_on = IP1 or IP2  reconnect_time = 20m }
+  ${service} }`;
 
 // prettier-ignore
 it.each([
+  ['lets clients of SQL Server follow sooner', inTwoSubnets('availability_group AG { depends_on = Name  replica A  replica B }'), /Connect to Name with MultiSubnetFailover. Then Pay is down for \d+ s[^]*HostRecordTTL of Name to 5 min[^]*Accept an RTO/],
+  ['offers other clients only a shorter life of the record', inTwoSubnets('generic_service App { depends_on = Name }'), /^(?![^]*Connect to)[^]*HostRecordTTL of Name to 5 min/],
   ['gives a server what its replicas need', edited(design, ['24GB', '20GB']), /Give Spare 24 GB of memory for replicas/],
   ['with their growth', edited(growing, ['24GB', '20GB']), /Give Spare 30 GB of memory for replicas/],
   ['moves a lost replica', edited(design, ['Spare { site = Annex', 'Spare { site = Main']), /replica on Spare is lost with site Main[^]*Put Spare in site Annex/],
