@@ -57,3 +57,8 @@ export function failoverTargetsOf({ disks, resources }: Cluster, key: string): r
   if (disk?.replica) return [...(disk.values.storage ? [disk.values.storage] : []), disk.replica.target];
   return resource && isAvailabilityGroup(resource) ? resource.replicas.map(({ target }) => target) : [];
 }
+
+/** Checks whether a disk is set to fail over automatically to a replica that can lack the last writes. */
+export function takesOverAsynchronously({ replica }: Disk): boolean {
+  return replica?.isAutomatic === true && !replica.isSynchronous;
+}

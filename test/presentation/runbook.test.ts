@@ -155,3 +155,21 @@ describe('the mark of a report', () => {
     expect(reportOf(`${sound}\n${scenario}`).mark).toBe(mark);
   });
 });
+
+describe('an asynchronous replica that is set to fail over automatically', () => {
+  const automatic = replicaDesign({ replica: 'mode = asynchronous  failover_mode = automatic' });
+
+  it('has the steps of a manual one in the runbook, and the way back from both', () => {
+    const [steps] = /## Site North[^]*(?=## Not covered)/.exec(runbookOf(replicaDesign())) ?? [];
+    expect(runbookOf(automatic)).toContain(`${steps}## The way back after an automatic failover`);
+    expect(runbookOf(automatic)).toMatch(/^[^#]*#[^#]*only brings Data online[^#]*has caught up/);
+  });
+
+  it('has them in the report, whose times stay those of the design', () => {
+    const recoveryOf = (design: string) => runToEnd(simulateForReport(designOf(design), [])).recovery;
+    const stepsOf = (design: string) => recoveryOf(design)?.planned.map(({ steps }) => steps);
+    expect(stepsOf(automatic)).toEqual(stepsOf(replicaDesign()));
+    expect(JSON.stringify(reportOf(automatic))).toContain('Bring Data online');
+    expect(recoveryOf(automatic)?.procedures).toEqual([]);
+  });
+});

@@ -17,6 +17,7 @@ import { pathNetworksOf } from '../../model/networks';
 import { resolvePath } from '../../model/paths';
 import { isPool } from '../../model/pools';
 import { countVotes, isSharePath, quorumSetup, witnessNeedsDomain } from '../../model/quorum';
+import { takesOverAsynchronously } from '../../model/replicas';
 import { providersOfShare } from '../../model/shares';
 import { siteLinks, type SiteLink } from '../../model/links';
 import { siteOf } from '../../model/sites';
@@ -240,7 +241,7 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[], max
     uncabledServers: hasSwitches ? servers.all.filter(({ values }) => !values.switch) : [],
     withoutSwitches: hasSwitches ? storages.all.filter((storage) => lacksSwitches(cluster, storage)) : [],
     nodeWithoutVote: nodeWithoutVote(cluster, kinds),
-    losingData: cluster.disks.all.filter(({ replica }) => replica?.isAutomatic === true && !replica.isSynchronous),
+    losingData: cluster.disks.all.filter(takesOverAsynchronously),
     siteOfUncabledWitness: siteOfUncabledWitness(cluster, kinds),
     takingDomain: takingDomain(cluster, kinds),
     dependingOnWitnessOwner: needingDomain.length > 0 && canLoseDomain(cluster, kinds, maxFaults) ? needingDomain : [],

@@ -1,7 +1,7 @@
 /** How services get back, in the report of a design. The commands are in the runbook. */
 import { serviceOfMember } from '../../analysis/failures/applications';
 import { allDown, isAnyApplicationDown, needingRepair } from '../../analysis/failures/outcome';
-import type { FailureSimulator } from '../../analysis/failures/simulator';
+import { FailureSimulator } from '../../analysis/failures/simulator';
 import type { Progress } from '../../analysis/progress';
 import type { CopyUse } from '../../analysis/recovery/copy-uses';
 import {
@@ -12,13 +12,16 @@ import {
   unrecoverable,
   type RecoveryOption,
 } from '../../analysis/recovery/option';
+import { withManualTakeover } from '../../analysis/recovery/manual-takeover';
 import { findProcedures, type Procedure } from '../../analysis/recovery/procedures';
 import { destroyedWithoutCopy, findCopyCases, type CopyCase, type FailureCase } from '../../analysis/runbook';
-import type { SingleFault, SingleFaults } from '../../analysis/tolerance/single-faults';
+import { listSingleFaults, type SingleFault, type SingleFaults } from '../../analysis/tolerance/single-faults';
 import type { Cluster } from '../../model/cluster';
+import { faultKinds } from '../../model/kinds';
+import { takesOverAsynchronously } from '../../model/replicas';
 import { formatAtLeast, formatRoundedUp } from '../../model/duration';
 import { distinct, groupBy, sumBy } from '../../util/arrays';
-import { capitalised, paragraph } from '../../util/text';
+import { capitalised, formatSome, paragraph } from '../../util/text';
 import { destinationName } from '../recovery/copies';
 import { describeRecovery } from '../recovery/recovery';
 import { situationAfter } from '../recovery/situation';
@@ -30,22 +33,40 @@ export interface ReportedRecovery {
   readonly cases: readonly CopyCase[];
   /** Each step is given by its title. */
   readonly procedures: readonly Procedure<string>[];
+  /** The procedures of the runbook, which counts on no asynchronous replica to take over by itself. */
+  readonly planned: readonly Procedure<string>[];
 }
 
-export const noRecovery: ReportedRecovery = { cases: [], procedures: [] };
+export const noRecovery: ReportedRecovery = { cases: [], procedures: [], planned: [] };
+
+function proceduresOf(
+  simulator: FailureSimulator,
+  { results }: SingleFaults,
+): Generator<Progress, readonly Procedure<string>[], undefined> {
+  return findProcedures(simulator, results, ({ run, restores, steps }) =>
+    describeRecovery(situationAfter(simulator.cluster, run, restores), steps).flatMap(({ instructions }) =>
+      instructions.map(({ title }) => title),
+    ),
+  );
+}
 
 export function* reportedRecovery(
   simulator: FailureSimulator,
   failures: SingleFaults,
 ): Generator<Progress, ReportedRecovery, undefined> {
-  const { cluster } = simulator;
   const { cases } = yield* findCopyCases(simulator, failures);
-  const procedures = yield* findProcedures(simulator, failures.results, ({ run, restores, steps }) =>
-    describeRecovery(situationAfter(cluster, run, restores), steps).flatMap(({ instructions }) =>
-      instructions.map(({ title }) => title),
-    ),
-  );
-  return { cases, procedures };
+  const procedures = yield* proceduresOf(simulator, failures);
+  const cluster = withManualTakeover(simulator.cluster);
+  if (cluster === simulator.cluster) return { cases, procedures, planned: procedures };
+  const manual = new FailureSimulator(cluster);
+  return { cases, procedures, planned: yield* proceduresOf(manual, yield* listSingleFaults(manual, faultKinds)) };
+}
+
+/** Says why there are steps for disks that are set to fail over automatically; empty if the design has none. */
+export function describeUncertainTakeover({ disks }: Cluster): string {
+  const names = disks.all.filter(takesOverAsynchronously).map(({ name }) => name);
+  if (names.length === 0) return '';
+  return `Windows only brings ${formatSome(names)} online in the other site if the asynchronous replica has caught up. The steps assume that it has not.`;
 }
 
 const copyNames = { replication: 'Replicas', backup: 'Backup' } as const;
@@ -101,8 +122,8 @@ function formatCase({ fault, continuingSite, hasOtherOutcome }: FailureCase): st
   return `${formatFault(fault)}${hasOtherOutcome ? ` (if ${continuingSite ?? ''} keeps quorum)` : ''}`;
 }
 
-export function recoverySections(cluster: Cluster, { cases, procedures }: ReportedRecovery): readonly ReportSection[] {
-  const stepRows = [...groupBy(procedures, ({ steps }) => steps.join('\n')).values()].map((alike) => {
+export function recoverySections(cluster: Cluster, { cases, planned }: ReportedRecovery): readonly ReportSection[] {
+  const stepRows = [...groupBy(planned, ({ steps }) => steps.join('\n')).values()].map((alike) => {
     const names = distinct(alike.map(({ failure }) => formatCase(failure))).map((name) => ({ name }));
     const steps = alike[0].steps.map((title) => `${title}.`);
     return [capitalised(namesOrCount(names, 'element')), steps.join(' ')];
@@ -119,7 +140,10 @@ export function recoverySections(cluster: Cluster, { cases, procedures }: Report
   const loss = largest ? `After the loss of ${formatFault(largest.fault)}` : '';
   return [
     reportSection('Order of recovery', {
-      lead: 'The commands for each step are in the runbook, which is a document of its own.',
+      lead: paragraph(
+        'The commands for each step are in the runbook, which is a document of its own.',
+        describeUncertainTakeover(cluster),
+      ),
       tables: [
         { head: ['Failure', 'Manual steps, in their order'], numbers: [], rows: stepRows },
         { head: [loss, 'From', 'When'], numbers: [], rows: copyRows },

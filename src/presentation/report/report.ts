@@ -6,6 +6,7 @@ import type { Progress } from '../../analysis/progress';
 import { type QuestionedSizing, withCapacityQuestions } from '../../analysis/questions/capacity';
 import { failureQuestions } from '../../analysis/questions/survival';
 import { targetQuestions } from '../../analysis/questions/targets';
+import { withManualTakeover } from '../../analysis/recovery/manual-takeover';
 import { simulationFindings } from '../../analysis/rules/rules';
 import { withLaterFindings } from '../../checks/suppressions';
 import { reportedFailures } from '../../analysis/tolerance/report';
@@ -20,13 +21,15 @@ import type { LayoutEngine } from '../../diagram/layout/engine';
 import { listAlternatives, rowsOfAnswer } from '../capacity/alternatives';
 import type { ReportedSizing } from '../capacity/report';
 import { distinct } from '../../util/arrays';
+import { paragraph } from '../../util/text';
 import { describeAssumption, designAssumptions } from '../assumptions';
 import { reportAssumptions } from './appendix';
 import { clusterReport, type ReportSource } from './content';
 import { reportSection } from './document';
 import { drawDiagrams } from './diagrams';
+import { failbackSections } from './failback';
 import { describeSitesLimit, reportedPlans } from './plans';
-import { reportedRecovery } from './recovery';
+import { describeUncertainTakeover, reportedRecovery } from './recovery';
 import { htmlReport, markdownReport, markdownSection } from './render';
 import { runbookSection } from './runbook';
 import { reportedScenarios } from './scenarios';
@@ -92,13 +95,17 @@ export async function writeReport(
 
 /** Simulates the single failures of a design, and writes its runbook as Markdown. */
 export function* writeRunbook(cluster: Cluster, origin: string): Generator<Progress, string, undefined> {
-  const simulator = new FailureSimulator(cluster);
+  const simulator = new FailureSimulator(withManualTakeover(cluster));
   const failures = yield* listSingleFaults(simulator, faultKinds);
-  const runbook = yield* runbookSection(simulator, failures);
+  // The way back is also needed for a replica that did take over by itself.
+  const designed = simulator.cluster === cluster ? simulator : new FailureSimulator(cluster);
+  const { results } = designed === simulator ? failures : yield* listSingleFaults(designed, ['site', 'link']);
+  const runbook = yield* runbookSection(simulator, failures, failbackSections(designed, results));
   // The runbook has both outcomes of a link, and assumes neither.
   const kinds = distinct(failures.results.map(({ fault }) => fault.kind)).filter((kind) => kind !== 'link');
-  const list = designAssumptions(cluster, kinds, 1).map(describeAssumption);
+  const list = designAssumptions(simulator.cluster, kinds, 1).map(describeAssumption);
   const sections = [...(runbook.sections ?? []), ...(list.length > 0 ? [reportSection('Assumptions', { list })] : [])];
   const title = `${cluster.name}: runbook for Windows Server ${cluster.version}`;
-  return markdownSection({ ...runbook, title, sections }, origin);
+  const lead = paragraph(runbook.lead, describeUncertainTakeover(cluster));
+  return markdownSection({ ...runbook, title, lead, sections }, origin);
 }

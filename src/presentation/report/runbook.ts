@@ -40,7 +40,6 @@ import { mergeSituations, situationAfter, type Situation } from '../recovery/sit
 import { formatFault } from '../verdict';
 import { copyChapters } from './copies';
 import { recoveryParts, reportSection, type ReportSection } from './document';
-import { failbackSections } from './failback';
 
 /** What the runbook keeps of one failure that steps recover. */
 interface Procedure {
@@ -250,6 +249,7 @@ const severalFailures = 'Several failures at once, or one during maintenance: si
 export function* runbookSection(
   simulator: FailureSimulator,
   failures: SingleFaults,
+  failback: readonly ReportSection[],
 ): Generator<Progress, ReportSection, undefined> {
   const { cluster } = simulator;
   const { cases, notSearched } = yield* findCopyCases(simulator, failures);
@@ -263,7 +263,7 @@ export function* runbookSection(
   const withSteps = [
     ...[...alike.values()].map(procedureSection),
     ...addressSections(cluster),
-    ...failbackSections(simulator, failures.results),
+    ...failback,
     ...chapters.flatMap(({ sections }) => sections),
   ];
   const recovered = cases.filter(({ uses }) => membersWithoutCopy(uses).length === 0).map(({ fault }) => fault);

@@ -136,17 +136,19 @@ export function describeAsynchronousPrimaries(cluster: Cluster, run: Run): reado
   });
 }
 
-/** Warns of the virtual machines that resume because of one of some forced failovers that may lose data; empty if none does. */
+/** Warns of the virtual machines that resume because of one of some failovers that may lose data; empty if none does. */
 export function describeResumed({ events }: Run, losses: readonly TraceEvent[]): readonly string[] {
   if (losses.length === 0) return [];
-  const resumed = events.filter(
-    (event) =>
-      event.code === 'resumed' && causesOf(events, event).some(({ id }) => losses.some((loss) => loss.id === id)),
-  );
+  const resumedAfter = (some: readonly TraceEvent[]): readonly TraceEvent[] =>
+    events.filter(
+      (event) =>
+        event.code === 'resumed' && causesOf(events, event).some(({ id }) => some.some((loss) => loss.id === id)),
+    );
+  const resumed = resumedAfter(losses);
   const names = distinct(resumed.map(({ subject }) => subject.name));
   if (names.length === 0) return [];
   const [verb, them] = names.length === 1 ? ['resumes', 'it'] : ['resume', 'them'];
-  return [
-    `${formatSome(names)} ${verb} on a disk that may lack the last writes, which can corrupt files. It is safer to turn ${them} off before the forced failover.`,
-  ];
+  const isForced = resumedAfter(losses.filter(({ code }) => code === 'takeover')).length === 0;
+  const advice = isForced ? ` It is safer to turn ${them} off before the forced failover.` : '';
+  return [`${formatSome(names)} ${verb} on a disk that may lack the last writes, which can corrupt files.${advice}`];
 }

@@ -103,7 +103,16 @@ group Sales {
     [northWitness, link, /^The replica on SouthSAN has fallen behind\. NorthSAN must not fail/],
     [northWitness, `${link}; at 5m connect site North to site South`, /^$/],
     [databaseDesign(), `${forced}; at 20m repair site London`, /DR must not fail: while the primary of Sales is async/],
-    [replicaDesign(), 'at 0s fail storage NorthSAN; at 5m force failover of Data to SouthSAN', /ERP resumes on a disk/],
+    [
+      replicaDesign(),
+      'at 0s fail storage NorthSAN; at 5m force failover of Data to SouthSAN',
+      /ERP resumes on a disk.*turn it off before the forced failover/,
+    ],
+    [
+      replicaDesign({ replica: 'mode = asynchronous  failover_mode = automatic' }),
+      'at 0s fail storage NorthSAN',
+      /^(?!.*forced).*ERP resumes on a disk/,
+    ],
     [
       replicaDesign(),
       'at 0s fail storage NorthSAN; at 1h force failover of Data to SouthSAN',
