@@ -16,7 +16,7 @@ import type { VerdictRow } from '../protocol/side-bar';
 import { unique } from '../util/arrays';
 import { mapProgress } from '../util/slices';
 import { machineOutageCells } from './machine-table/outages';
-import { withQuestions } from './questions/verdict';
+import { describeQuestion, withQuestions } from './questions/verdict';
 import { questionViews } from './questions/view';
 import { designVerdictRow, failureVerdicts } from './side-bar/verdicts';
 import { assumptionsOfTargets, describeDesignErrors, leadingVerdict } from './targets/verdict';
@@ -97,14 +97,18 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
     ],
     ({ text }) => text,
   ).filter(({ untested }) => untested === 0);
-  const notes = kindsWithTooMany(found.skipped).map(({ text }) => text);
+  const questions = questionViews(cluster, [...ofTargets, ...ofFailures]);
+  const notes = [
+    ...questions.map((view) => `Open question: ${describeQuestion(view)} To answer it, select it in the side bar.`),
+    ...kindsWithTooMany(found.skipped).map(({ text }) => text),
+  ];
   const applications = [...applicationFaultRows(cluster, found)].map(([name, rows]) => ({
     id: ids.application(name),
     rows,
   }));
   return {
     overview: {
-      verdict: verdictView(withQuestions(leading ?? verdict, questionViews(cluster, [...ofTargets, ...ofFailures]))),
+      verdict: verdictView(withQuestions(leading ?? verdict, questions)),
       rows: singleFaultRows(cluster, found),
       applications,
       notes,

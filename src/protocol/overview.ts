@@ -48,7 +48,7 @@ export interface SingleFaultsView {
   readonly rows: readonly SingleFaultRow[];
   /** The rows of each application, by its id in diagrams. They list only the first of their `faults`. */
   readonly applications?: readonly { readonly id: string; readonly rows: readonly SingleFaultRow[] }[];
-  /** Sentences about what was not simulated. */
+  /** The open questions of the verdict, and sentences about what was not simulated. */
   readonly notes: readonly string[];
   readonly assumptions: readonly Assumption[];
 }

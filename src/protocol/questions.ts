@@ -9,7 +9,8 @@ export type AnswerForm =
   | { readonly kind: 'value'; readonly value: string; readonly example: string; readonly keep: string }
   /** `text` is the value that an option stands for. */
   | { readonly kind: 'choice'; readonly options: readonly { readonly label: string; readonly text: string }[] }
-  | { readonly kind: 'computers' }
+  /** `sites`: those of the nodes, if there are several. */
+  | { readonly kind: 'computers'; readonly sites: readonly string[] }
   | { readonly kind: 'sites'; readonly sites: readonly string[] };
 
 export interface QuestionView {

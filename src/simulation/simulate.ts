@@ -228,6 +228,12 @@ export class StepwiseRun {
     runToEnd(runTasks(this.#started, { ...this.#input, until_ms: Infinity }, pauses));
   }
 
+  /** Runs until clients have found everything that has a new address. */
+  waitForClients(): void {
+    const { reconnects } = this.#started.engine.infrastructure;
+    if (reconnects.size > 0) this.waitForRetries(() => reconnects.size === 0);
+  }
+
   /** Runs until `isDone`, or until no retry can have another result. */
   waitForRetries(isDone: () => boolean): void {
     runToEnd(runTasks(this.#started, this.#input, isDone));

@@ -13,7 +13,15 @@ describe('a scenario that passes in the Test Explorer', () => {
     [{}, ['passed'], /^passed: S/, ''],
     [{ notTested: 'Name the networks.' }, ['skipped', 'skipped'], /^NOT TESTED: S\. Name the networks\./, 'not tested'],
   ])('with %j', async (more, expected, words, description) => {
-    const result = { kind: 'judged', passed: true, mark: 'green', expectations: [], exercised: [], ...more };
+    const result = {
+      kind: 'judged',
+      passed: true,
+      mark: 'green',
+      expectations: [],
+      questions: [],
+      exercised: [],
+      ...more,
+    };
     const states: string[] = [];
     const output: string[] = [];
     const run = {

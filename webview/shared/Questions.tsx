@@ -51,13 +51,21 @@ function ChoiceForm({ options, answer }: FormProps<'choice'>): VNode {
   );
 }
 
-function ComputersForm({ answer }: FormProps<'computers'>): VNode {
+function ComputersForm({ sites, answer }: FormProps<'computers'>): VNode {
   return (
     <div class="question-form">
       <Button primary onClick={() => answer('selectComputers')}>
         Select…
       </Button>
-      <LinkButton onClick={() => answer('domainElsewhere')}>They are elsewhere</LinkButton>
+      {sites.length > 0 && (
+        <LinkButton onClick={() => answer('domainElsewhere', ...sites)}>One in each site</LinkButton>
+      )}
+      {sites.map((site) => (
+        <LinkButton key={site} onClick={() => answer('domainElsewhere', site)}>{`Only in ${site}`}</LinkButton>
+      ))}
+      <LinkButton onClick={() => answer('domainElsewhere')}>
+        {sites.length > 0 ? 'In none of these sites' : 'They are elsewhere'}
+      </LinkButton>
       <LinkButton onClick={() => answer('noDomain')}>There is no domain</LinkButton>
     </div>
   );

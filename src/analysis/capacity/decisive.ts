@@ -6,6 +6,7 @@ import { collectionOf } from '../../model/collection';
 import type { VirtualMachine } from '../../model/elements';
 import { locationKinds } from '../../model/kinds';
 import { bytesPerMb, machineMb, recommendedReserve, runningMb } from '../../model/memory';
+import { domainControllersOf } from '../../model/needs/needs';
 import { isPool, type Resiliency } from '../../model/pools';
 import { ratioFor, usualPerCore } from '../../model/processors';
 import { distinct, present } from '../../util/arrays';
@@ -35,7 +36,7 @@ export type Decisive = { readonly count: number } & (
   | { readonly kind: 'rule'; readonly rule: 'affinity_rule' | 'anti_affinity_class'; readonly name: string }
   /** `count` applies if all volumes in pools have the `other` resiliency. */
   | { readonly kind: 'resiliency'; readonly other: Resiliency }
-  /** The domain controllers fail with a node. `count` applies with one outside the cluster. */
+  /** The domain controllers fail with a node or site. `count` applies with one that does not. */
   | { readonly kind: 'domain' }
   /** The volumes in pools are larger than their contents. */
   | { readonly kind: 'volumes' }
@@ -137,7 +138,9 @@ function* decisiveRule(cluster: Cluster, needed: HostsNeeded): ReturnType<Finder
 
 function* decisiveDomain(cluster: Cluster, needed: HostsNeeded): ReturnType<Finder> {
   const { settings } = cluster;
-  if (!settings || needed.shortage?.kind !== 'failure' || needed.shortage.limit.why !== 'no_domain') return undefined;
+  const lacksDomain = needed.shortage?.kind === 'failure' && needed.shortage.limit.why === 'no_domain';
+  const mayLackDomain = needed.count === undefined && domainControllersOf(cluster).length > 0;
+  if (!settings || !(lacksDomain || mayLackDomain)) return undefined;
   const values = { ...settings.values, domain_controllers: [] };
   const count = yield* fewerNodes({ ...cluster, settings: { ...settings, values } }, needed);
   return count === undefined ? undefined : { kind: 'domain', count };

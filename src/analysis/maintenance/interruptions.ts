@@ -19,6 +19,7 @@ import type { HostUpdate } from './update-host';
  * - `not_running`: it is down before the first action.
  * - `other`: it fails, or loses something that it needs, such as the file server with its files.
  * - `replica`: its Cluster Shared Volume is unavailable until the replica has taken over.
+ * - `reconnect`: it moves to another subnet, and clients need its `reconnect_time`.
  * - `device`: its role does not move live because of an assigned device.
  * - `saved`: a virtual machine does not move live. `moved`: a role goes offline to move.
  * - `member`: a virtual machine of a guest cluster or NLB cluster is interrupted.
@@ -31,6 +32,7 @@ const interruptionReasons = [
   'not_running',
   'other',
   'replica',
+  'reconnect',
   'device',
   'saved',
   'moved',
@@ -147,16 +149,11 @@ const reasonsOfWaits: Readonly<Partial<Record<WaitReason, InterruptionReason>>> 
   // The plan stops roles only to free their memory.
   stopped: 'preempted',
   takeover: 'replica',
+  reconnect: 'reconnect',
 };
 
 /** What a service waits for in a move in which nothing goes wrong. */
-const stepsOfMove: ReadonlySet<WaitReason> = new Set<WaitReason>([
-  'moving',
-  'preempting',
-  'start_order',
-  'starting',
-  'reconnect',
-]);
+const stepsOfMove: ReadonlySet<WaitReason> = new Set<WaitReason>(['moving', 'preempting', 'start_order', 'starting']);
 
 /** Returns the gravest of the reasons that the engine has recorded for an outage, in the words of a plan. */
 function reasonInPlan(
@@ -210,7 +207,7 @@ export function interruptionsIn(
       why,
       ms: (before?.ms ?? 0) + ms,
       during: [...during, { host, ms: (earlier?.ms ?? 0) + ms }],
-      waitsForHost: before?.waitsForHost === true || steps.some(spans),
+      waitsForHost: before?.waitsForHost === true || (why !== 'reconnect' && steps.some(spans)),
       staysDown: loss?.why,
       isPartial: loss?.parts?.every(({ isPartial }) => isPartial) ?? false,
     });

@@ -390,6 +390,7 @@ export function bringHostBack(
     );
   }
   run.wait();
+  run.waitForClients();
   waitForStopped(run, eventsOfStep());
 
   const to_ms = Math.max(resumed_ms, roundUp(run.now_ms));

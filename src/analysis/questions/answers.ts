@@ -79,18 +79,19 @@ export function listDomainControllers({ cluster }: Design, names: readonly strin
   return present(cluster.settings).flatMap((settings) => stateValue(settings, 'domain_controllers', writeNames(names)));
 }
 
-/** Adds a server without a site, which no failure of a site takes down, and lists it. */
-export function addOutsideDomainController(design: Design): FormEdit {
+/** Adds a server in each of the sites, and lists them. Without any, it adds one that no failure of a site takes down. */
+export function addDomainControllers(design: Design, sites: readonly string[]): FormEdit {
   const ofServers = design.cluster.bound.flatMap(({ defaults }) => present(defaults.blocks.get('server')));
   if (ofServers.some(({ block }) => locationKinds.some((kind) => attributeIn(block, kind))))
     return {
       refused:
         'A new server would get its location from defaults. Add a server with its real site, and select it as the domain controller.',
     };
-  const name = new UnusedValues(design.cluster).name('DC1');
-  return {
-    edits: [...listDomainControllers(design, [name]), ...addBlocks(design, [{ keyword: 'server', label: name }])],
-  };
+  const unused = new UnusedValues(design.cluster);
+  const places = sites.length > 0 ? sites.map((site) => ({ site: writeName(site) })) : [{}];
+  const servers = places.map((attributes) => ({ keyword: 'server' as const, label: unused.name('DC1'), attributes }));
+  const names = servers.map(({ label }) => label);
+  return { edits: [...listDomainControllers(design, names), ...addBlocks(design, servers)] };
 }
 
 /** `sites` has the name of a site for each network that is only there. Without any, the nodes list their networks. */

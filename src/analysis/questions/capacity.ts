@@ -39,7 +39,7 @@ export function* capacityQuestions(
 ): Work<readonly GuessQuestion[]> {
   const { count, built } = needed;
   if (count === undefined) return [];
-  const all = openGuesses(built).filter(
+  const all = openGuesses(built, needed.failures).filter(
     (open) => open.guess.about !== 'time' && !(isAboutReserve(open) && chosen.reserve !== undefined),
   );
   const findLimit = createLimitFinder({ failures: needed.failures, kinds: needed.kinds });
@@ -51,7 +51,8 @@ export function* capacityQuestions(
     // More nodes are not the remedy for the other guesses.
     return limit && { kind: 'down', outcome: simulator.evaluate(simulator.run(limit.actions), limit.after) };
   });
-  const inDesign = openGuesses(cluster);
+  // The proposed nodes can be fewer than the design has, and so depend on the witness.
+  const inDesign = openGuesses(cluster, Infinity);
   return questions.flatMap((question) =>
     present(inDesign.find(({ guess }) => guess === question.guess)).map(({ elements }) => ({
       ...question,

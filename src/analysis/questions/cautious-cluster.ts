@@ -5,6 +5,7 @@ import type { Disk, Group, Resource, VirtualMachine } from '../../model/elements
 import { withNodes } from '../../model/paths';
 import { groupBy, present } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
+import { guessedControllers } from './domain';
 import { type GuessedElement, type OpenGuess, triedValue } from './guesses';
 
 function mapCollection<E extends GuessedElement & { readonly key: string }>(
@@ -49,15 +50,20 @@ export function cautiousCluster(cluster: Cluster, open: readonly OpenGuess[]): C
     if (!replica || replica === disk.replica) return disk;
     return { ...disk, replica: { ...replica, isAutomatic: replica.values.failover_mode === 'automatic' } };
   };
+  const settings = cluster.settings && changed(cluster.settings);
+  const controllers = settings === cluster.settings ? [] : (settings?.values.domain_controllers ?? []);
+  const addedServers = guessedControllers(cluster).filter((server) =>
+    controllers.some(({ key }) => key === server.key),
+  );
   const nodes = mapCollection(cluster.nodes, changed);
   return {
     ...cluster,
-    settings: cluster.settings && changed(cluster.settings),
+    settings,
     nodes,
     paths: withNodes(cluster.paths, nodes.all),
     storages: mapCollection(cluster.storages, changed),
     disks: mapCollection(cluster.disks, changedDisk),
-    servers: mapCollection(cluster.servers, changed),
+    servers: collectionOf([...cluster.servers.all.map(changed), ...addedServers]),
     groups: mapCollection(cluster.groups, changedRole),
     resources: mapCollection(cluster.resources, changedResource),
     virtualMachines: mapCollection(cluster.virtualMachines, changedMachine),

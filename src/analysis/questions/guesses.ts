@@ -32,6 +32,8 @@ export interface Choice {
   /** What was counted, and the condition for the cautious value, as sentences begin. */
   readonly counted: string;
   otherwise(cluster: Cluster): string;
+  /** What to write, if naming the attribute does not say it. */
+  readonly advice?: string;
   /** Each `text` is a value as a user would type it. */
   options(cluster: Cluster): readonly { readonly label: string; readonly text: string }[];
 }
@@ -43,8 +45,8 @@ export interface Guess<E extends GuessedElement = GuessedElement> {
   /** The elements that can state the attribute. They are all of one kind. */
   elements(cluster: Cluster): readonly E[];
   cautious?(element: E, cluster: Cluster): GuessedValue | undefined;
-  /** In place of one cautious value: values that are tried in turn. */
-  alternatives?(cluster: Cluster): readonly GuessedValue[];
+  /** In place of one cautious value: values that are tried in turn, for an answer about up to `failures` faults at once. */
+  alternatives?(cluster: Cluster, failures: number): readonly GuessedValue[];
   /** The stated value is a wish that Windows does not always meet. */
   readonly isGuessedIfStated?: true;
   readonly choice?: Choice;
@@ -172,6 +174,7 @@ export const guesses: readonly Guess[] = [
     choice: {
       counted: 'We counted on that, but an asynchronous replica only does so if it has caught up',
       otherwise: () => 'If it has not',
+      advice: 'Set failover_mode = manual in the replica, or make it synchronous.',
       options: () => [{ label: 'Count on an Administrator', text: 'manual' }],
     },
     question: (names) => `Will the replica on ${names} really take over by itself?`,
@@ -180,7 +183,7 @@ export const guesses: readonly Guess[] = [
     attribute: 'domain_controllers',
     about: 'survival',
     elements: ({ settings }) => present(settings),
-    alternatives: (cluster) => controllersToTry(cluster).map((controller) => [controller]),
+    alternatives: (cluster, failures) => controllersToTry(cluster, failures).map((controller) => [controller]),
     question: () => domainQuestion,
   }),
   guess({
@@ -195,7 +198,7 @@ export const guesses: readonly Guess[] = [
     about: 'time',
     elements: ({ nodes }) => nodes.all,
     cautious: () => timings.restart,
-    question: (names, does) => `How long ${does} ${names} need to boot when the power returns?`,
+    question: (names, does) => `How long ${does} ${names} need to boot after a power-on?`,
   }),
   guess({
     attribute: 'online_time',
@@ -271,8 +274,8 @@ function isOptimistic(cluster: Cluster, row: Guess, element: GuessedElement): bo
   return typeof cautious === 'number' ? cautious > Number(counted) : cautious !== counted;
 }
 
-/** Returns the guesses that a design leaves open. */
-export function openGuesses(cluster: Cluster): readonly OpenGuess[] {
+/** Returns the guesses that a design leaves open, for an answer about `failures` faults at once or as many as it tolerates. */
+export function openGuesses(cluster: Cluster, failures = 1): readonly OpenGuess[] {
   return guesses.flatMap((row): readonly OpenGuess[] => {
     const elements = row
       .elements(cluster)
@@ -280,7 +283,9 @@ export function openGuesses(cluster: Cluster): readonly OpenGuess[] {
       .filter((element) => row.isGuessedIfStated ?? !isStated(cluster, element, row.attribute));
     const open = { guess: row, elements };
     if (elements.length === 0) return [];
-    const alternatives = row.alternatives?.(cluster).map((value) => ({ ...open, value }));
+    const alternatives = row
+      .alternatives?.(cluster, Math.max(1, failures, cluster.tolerates))
+      .map((value) => ({ ...open, value }));
     return alternatives ? alternatives.slice(0, 1).map((first) => ({ ...first, alternatives })) : [open];
   });
 }

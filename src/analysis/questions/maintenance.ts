@@ -1,21 +1,31 @@
 /** The open questions of a maintenance plan that is possible. */
 import type { Cluster } from '../../model/cluster';
+import { FailureSimulator } from '../failures/simulator';
+import { missedRtosIn } from '../maintenance/missed-targets';
 import { type Maintenance, type MaintenanceRequest, simulateMaintenance } from '../maintenance/plan';
 import { cautiousCluster } from './cautious-cluster';
 import { openGuesses } from './guesses';
 import type { GuessQuestion } from './question';
 import { decisiveGuesses, type Work } from './trials';
 
-/** Tries the guesses about memory, which decide whether a drain finds a node for every role. */
+/** Tries the guesses about memory, which decide whether a drain finds a node for every role, and those about clients. */
 export function* maintenanceQuestions(
   cluster: Cluster,
   request: MaintenanceRequest,
   plan: Maintenance,
 ): Work<readonly GuessQuestion[]> {
   if (!plan.isPossible) return [];
-  const all = openGuesses(cluster).filter(({ guess }) => guess.about === 'memory');
+  const all = openGuesses(cluster).filter(
+    ({ guess }) => guess.about === 'memory' || guess.attribute === 'reconnect_time',
+  );
   return yield* decisiveGuesses(all, function* (open) {
-    const { isPossible } = yield* simulateMaintenance(cautiousCluster(cluster, open), request);
-    return isPossible ? undefined : { kind: 'maintenance' };
+    const cautious = cautiousCluster(cluster, open);
+    const simulator = new FailureSimulator(cautious);
+    const { isPossible, run } = yield* simulateMaintenance(cautious, request, simulator);
+    if (!isPossible) return { kind: 'maintenance' };
+    const missed = missedRtosIn(cautious, run, simulator.atRest.run).find(
+      ({ name }) => !plan.missedRtos.some((today) => today.name === name),
+    );
+    return missed && { kind: 'maintenance', missed };
   });
 }

@@ -3,6 +3,7 @@ import type { Network, VirtualMachine } from '../../model/elements';
 import type { ExpectationVerdict } from '../../run/trace';
 import type { Fault } from '../failures/faults';
 import type { Outcome } from '../failures/outcome';
+import type { MissedRto } from '../maintenance/missed-targets';
 import type { RecoveryOption } from '../recovery/option';
 import type { FigureName } from '../targets/misses';
 import type { TargetResult } from '../targets/targets';
@@ -26,8 +27,8 @@ export type Consequence =
   | { readonly kind: 'missed'; readonly misses: readonly [CautiousMiss, ...CautiousMiss[]] }
   /** An expectation of a scenario fails. */
   | { readonly kind: 'expectation'; readonly verdict: ExpectationVerdict }
-  /** The maintenance plan has an outage. */
-  | { readonly kind: 'maintenance' }
+  /** The maintenance plan has an outage, or one that is longer than an RTO. */
+  | { readonly kind: 'maintenance'; readonly missed?: MissedRto }
   /** `count` nodes are too few. */
   | { readonly kind: 'nodes'; readonly count: number };
 

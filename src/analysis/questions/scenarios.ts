@@ -32,7 +32,7 @@ export function* scenarioQuestions(cluster: Cluster, run: Run): Work<readonly Op
   const { verdicts, input } = run;
   if (verdicts.length === 0 || verdicts.some(({ passed }) => !passed) || untestedScenario(cluster, run)) return [];
   // A simulation does not recover from copies.
-  const all = openGuesses(cluster).filter(({ guess }) => !guess.waitsForLastMachine);
+  const all = openGuesses(cluster, input.actions.length).filter(({ guess }) => !guess.waitsForLastMachine);
   const decisive = yield* decisiveGuesses(all, function* (open) {
     const slices = simulateInSlices(cautiousCluster(cluster, open), input);
     const cautious = yield* mapProgress(slices, () => ({ done: 0, total: 1 }));

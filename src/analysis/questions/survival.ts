@@ -18,10 +18,11 @@ import { decisiveGuesses, type Work } from './trials';
 /** `findLoss` returns one of the failures that the answer calls survived, if a variant does not survive it. */
 function* survivalQuestions(
   cluster: Cluster,
+  failures: number,
   findLoss: (variant: FailureSimulator) => Work<Outcome | undefined>,
 ): Work<readonly OpenQuestion[]> {
   if (servicesOf(cluster).length === 0) return [];
-  const all = openGuesses(cluster).filter(({ guess }) => guess.about !== 'time');
+  const all = openGuesses(cluster, failures).filter(({ guess }) => guess.about !== 'time');
   const decisive = yield* decisiveGuesses(all, function* (open) {
     const simulator = new FailureSimulator(cautiousCluster(cluster, open));
     const outcome = isFatal(simulator.atRest) ? simulator.atRest : yield* findLoss(simulator);
@@ -44,7 +45,7 @@ export function* verificationQuestions(cluster: Cluster, verification: Verificat
         { ...verification, kinds: kinds.filter((kind) => kind !== 'node'), failures: 1 },
       ]
     : [verification];
-  return yield* survivalQuestions(cluster, function* (simulator) {
+  return yield* survivalQuestions(cluster, failures, function* (simulator) {
     for (const request of requests) {
       const [loss] = (yield* verifyTolerance(simulator, request, true)).counterexamples;
       if (loss) return loss;
@@ -78,7 +79,7 @@ export function* toleranceQuestions(
     (fault) => !fatalKinds.has(fault.kind) && (isNamed(fault) || mustSurvive(cluster, fault)),
   );
   if (survived.length === 0) return [];
-  return yield* survivalQuestions(cluster, function* (simulator) {
+  return yield* survivalQuestions(cluster, atOnce, function* (simulator) {
     for (const { result } of checkSets(simulator, survived, atOnce, { provesNodes: true })) {
       if (typeof result === 'object') return result;
       yield { done: 0, total: 1 };

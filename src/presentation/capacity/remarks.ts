@@ -95,7 +95,7 @@ export function describeDecisive(needed: HostsNeeded, one: Decisive): string {
     case 'resiliency':
       return `With resiliency = ${one.other}, ${wouldDo}${one.other === 'two_way_mirror' ? ', but the data would have only two copies' : ''}.`;
     case 'domain':
-      return `With a domain controller outside the cluster, ${wouldDo}.`;
+      return `With a further domain controller that does not fail with the others, ${wouldDo}.`;
     case 'volumes':
       return `With volumes no larger than they need to be, ${wouldDo}.`;
     case 'locations':
@@ -134,8 +134,9 @@ export function remarksOf(
   { decisive, recommendedReserve, usualRatio, todaysDrives }: Remarks,
 ): readonly string[] {
   const { count, built, totals, givenUp, withoutWitness } = needed;
-  // With an administrator or another priority, all that is asked for is still covered.
+  // With a domain controller, an administrator or another priority, all that is asked for is still covered.
   const strongest =
+    decisive.find(({ kind }) => kind === 'domain') ??
     decisive.find(({ kind }) => kind === 'administrator' || kind === 'priority') ??
     decisive.toSorted((one, other) => one.count - other.count)[0];
   return [

@@ -1,5 +1,6 @@
 /** An open question in words, with the form for its answer. */
 import { formatFailed, formatServices } from '../../analysis/failures/wording';
+import { sitesOfNodes } from '../../analysis/questions/domain';
 import { type Choice, countedValue, type GuessedValue, triedValue } from '../../analysis/questions/guesses';
 import type {
   CautiousMiss,
@@ -37,7 +38,12 @@ function describeConsequence(consequence: Consequence): string {
   if (consequence.kind === 'missed') return describeMiss(consequence.misses[0]);
   if (consequence.kind === 'expectation')
     return `“expect ${consequence.verdict.text}” would fail: ${consequence.verdict.detail}.`;
-  if (consequence.kind === 'maintenance') return 'this plan would have an outage.';
+  if (consequence.kind === 'maintenance') {
+    const { missed } = consequence;
+    return missed
+      ? `${missed.name} would be down for longer than its RTO of ${formatDuration(missed.rto_ms)}.`
+      : 'this plan would have an outage.';
+  }
   if (consequence.kind === 'nodes') return `${formatCount(consequence.count, 'node')} would not be enough.`;
   const { down, faults } = consequence.outcome;
   if (faults.length === 0) return `${formatServices(down)} would not start.`;
@@ -108,27 +114,27 @@ function valueDetails(cluster: Cluster, question: GuessQuestion, kind: string): 
 function choiceDetails(cluster: Cluster, question: GuessQuestion, choice: Choice, kind: string): Details {
   return {
     reason: `${choice.counted}. ${choice.otherwise(cluster)}${describeTogether(question)}, ${describeConsequence(question.consequence)}`,
-    advice: adviceOf(question, kind),
+    advice: choice.advice ?? adviceOf(question, kind),
     form: { kind: 'choice', options: choice.options(cluster) },
   };
 }
 
-function domainDetails(question: GuessQuestion): Details {
+function domainDetails(cluster: Cluster, question: GuessQuestion): Details {
   const { guess, consequence } = question;
   const controller = consequence.kind === 'missed' ? consequence.misses[0].controller : undefined;
   const condition = guess.waitsForLastMachine
     ? `If the domain had to wait for ${controller?.name ?? 'the last virtual machine'}`
-    : 'If the only one were a virtual machine of this cluster';
+    : 'We counted on one that never fails. If the failure took the last one too';
   return {
     reason: `${condition}${describeTogether(question)}, ${describeConsequence(consequence)}`,
     advice: 'Set domain_controllers in the cluster, or domain_controllers = [] if there is no domain.',
-    form: { kind: 'computers' },
+    form: { kind: 'computers', sites: sitesOfNodes(cluster) },
   };
 }
 
 function detailsOf(cluster: Cluster, question: GuessQuestion, kind: string): Details {
   const { attribute, choice } = question.guess;
-  if (attribute === 'domain_controllers') return domainDetails(question);
+  if (attribute === 'domain_controllers') return domainDetails(cluster, question);
   return choice ? choiceDetails(cluster, question, choice, kind) : valueDetails(cluster, question, kind);
 }
 

@@ -1,6 +1,6 @@
 /** Turns the answer to an open question into one edit of the design. */
 import {
-  addOutsideDomainController,
+  addDomainControllers,
   answerAsCounted,
   answerWithValue,
   listDomainControllers,
@@ -39,7 +39,7 @@ export function answerEdits(design: Design, answer: QuestionAnswer): FormEdit {
   const { action, attribute, kind, texts } = answer;
   if (action === 'setSites') return subnetEdits(design, answer);
   const names = new Set(answer.names);
-  const open = openGuesses(design.cluster)
+  const open = openGuesses(design.cluster, Infinity)
     .map(({ guess, elements }) => ({
       guess,
       elements: elements.filter((element) => element.kind === kind && names.has(element.name)),
@@ -56,7 +56,7 @@ export function answerEdits(design: Design, answer: QuestionAnswer): FormEdit {
     case 'noDomain':
       return { edits: listDomainControllers(design, []) };
     case 'domainElsewhere':
-      return addOutsideDomainController(design);
+      return addDomainControllers(design, texts);
   }
 }
 

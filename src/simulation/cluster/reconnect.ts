@@ -17,7 +17,7 @@ function startReconnect(engine: Engine, resource: ResourceRun, delay = 0, onEnd?
     reconnects.delete(resource);
     onEnd?.();
   };
-  // As a repetition, it keeps no administrator from the next step of a recovery or of a maintenance plan.
+  // As a repetition, it keeps no administrator from the next step of a recovery.
   const repetition = { text: undefined, settled: () => false };
   const end_ms = engine.now + delay + reconnectTimeOf(resource.part.resource);
   reconnects.set(resource, engine.queue.add(end_ms, { class: 'timer' }, end, repetition));
@@ -29,7 +29,8 @@ export function describeReconnect({ part, subject }: ResourceRun): string {
 }
 
 function onlineAddressesOf(name: ResourceRun): readonly ResourceRun[] {
-  if (name.group.state !== 'online') return [];
+  // The time begins when the role has started all that it can.
+  if (name.state !== 'online' || name.group.state === 'pending') return [];
   return allProvidersOf(name).filter(({ part, state }) => part.resource.kind === 'ip_address' && state === 'online');
 }
 
@@ -96,5 +97,8 @@ export function reviewMachineAddresses(engine: Engine, group: GroupRun): void {
 export function noteAddressesAtStart(engine: Engine): void {
   const { rolesWithReconnectTime, machineRolesWithReconnectTime } = engine.structure.infrastructure;
   for (const part of rolesWithReconnectTime) reviewNameAddresses(engine, engine.groups.of(part));
-  for (const part of machineRolesWithReconnectTime) reviewMachineAddresses(engine, engine.groups.of(part));
+  for (const part of machineRolesWithReconnectTime) {
+    const { owner, machines } = engine.groups.of(part);
+    if (owner) for (const machine of machines) engine.infrastructure.knownHosts.set(machine, owner);
+  }
 }

@@ -162,8 +162,11 @@ describe('the same question', () => {
 
   it('follows the verdicts of the side bar', () => {
     const early: unknown[] = [];
-    const { sideBar } = runToEnd(simulateSingleFaults(designOf(text)), (step) => early.push(...(step?.sideBar ?? [])));
+    const { sideBar, overview } = runToEnd(simulateSingleFaults(designOf(text)), (step) =>
+      early.push(...(step?.sideBar ?? [])),
+    );
     expect(early[0]).toMatchObject({ key: 'targets', tone: 'good' });
+    expect(overview.notes).toContainEqual(expect.stringContaining(question));
     expect(sideBar.slice(0, 2)).toMatchObject(
       ['targets', 'tolerance'].map((page) => ({ tone: 'warning', rows: [{ label: question, page }] })),
     );
@@ -249,6 +252,28 @@ describe('reconnect_time', () => {
     expect(JSON.parse(stdout)).toMatchObject({ missed_targets: missed });
   });
 
+  it('is asked for by a maintenance plan that it would make late', async () => {
+    const { stdout } = await run(['maintenance', '-'], guessingDesign({ nameRto: '5m' }));
+    expect(stdout).toContain('With 20 min, AG would be down for longer than its RTO of 5 min.');
+  });
+
+  it('is the reason of an interruption in a maintenance plan', async () => {
+    const { stdout } = await run(
+      ['maintenance', '-', '--format', 'json'],
+      guessingDesign({ reconnect: 'reconnect_time = 40m' }),
+    );
+    expect(stdout).toContain('"reconnect"');
+  });
+
+  it('is added to the time from a copy', () => {
+    const slow = `${tieredDesign()}defaults { virtual_machine { reconnect_time = 7m } }`;
+    const fromCopies = targetsVerdictOf(slow)
+      .results.map(({ downtime }) => downtime.option)
+      .filter(({ copy }) => copy);
+    expect(fromCopies).not.toEqual([]);
+    for (const { parts } of fromCopies) expect(parts.at(-1)).toEqual({ kind: 'reconnect', ms: 420_000 });
+  });
+
   it('gets the finding if it makes a role late', async () => {
     const slow = guessingDesign({ nameRto: '5m' }).replace('IP1 or IP2', '$&\nreconnect_time = 10m\n');
     const line = slow.split('\n').indexOf('reconnect_time = 10m') + 1;
@@ -280,6 +305,7 @@ describe('a failover that needs the domain', () => {
     ['no domain', 'domain_controllers = []  quorum { witness = "//NAS/Witness" }', 'AB', '', false],
     ['a local account', 'quorum { witness = "//NAS/Witness"  local_account = true }', 'AB', '', false],
     ['a witness that three nodes do not need', 'quorum { witness = "//NAS/Witness" }', 'ABC', '', false],
+    ['four nodes that tolerate two failures', 'tolerates = 2  quorum { witness = "//NAS/Witness" }', 'ABCD', '', true],
     ['files on a share', '', 'ABC', onShare, true],
   ])('with %s', (_, settings, nodes, files, isAsked) => {
     const text = `cluster C { version = "2022"  ${settings} }
@@ -287,6 +313,29 @@ describe('a failover that needs the domain', () => {
       group Any { virtual_machine Any { memory = 4GB  ${files} } }`;
     const { survives, ofSurvival } = answersOf(clusterOf(text));
     expect([survives, ofSurvival.map(({ attribute }) => attribute)]).toEqual([true, isAsked ? ['domain_controllers'] : []]);
+  });
+});
+
+describe('two sites without virtual machines', () => {
+  const design = designOf(`cluster C { version = "2022"  must_survive = [node, site]  quorum { witness = "account" } }
+site East
+site West
+node E { site = East }
+node W { site = West }
+group AG { owner = E  availability_group Sales { replica E  replica W } }
+`);
+
+  it.each([
+    [['East', 'West'], true],
+    [['East'], false],
+    [[], true],
+  ])('ask for the domain controllers, and with new ones in %j survive: %s', (texts, survives) => {
+    const [question] = answersOf(design.cluster).ofSurvival;
+    expect(question).toMatchObject({ attribute: 'domain_controllers', form: { sites: ['East', 'West'] } });
+    const change = question && answerEdits(design, { ...question, action: 'domainElsewhere', texts });
+    const { cluster } = editedDesign(design, change && 'edits' in change ? change.edits : []);
+    expect(cluster.servers.all).toHaveLength(Math.max(1, texts.length));
+    expect(answersOf(cluster)).toMatchObject({ survives, ofSurvival: [] });
   });
 });
 
@@ -298,7 +347,10 @@ describe('capacity for two nodes with a share as witness', () => {
 
   it.each([
     ['', /Which computers are your domain controllers\?\n.*, DC would stay down after the loss of /],
-    ['domain_controllers = [DC]', /With a domain controller outside the cluster, 2 nodes would do\./],
+    [
+      'domain_controllers = [DC]',
+      /With a further domain controller that does not fail with the others, 2 nodes would do\./,
+    ],
   ])('with “%s”', async (domain, expected) => {
     expect((await run(['capacity', '-', '--no-alternatives'], text(domain))).stdout).toMatch(expected);
   });

@@ -124,7 +124,7 @@ describe('hacluster verify', () => {
   });
 
   it('names dynamic memory that it has no reason to ask about', async () => {
-    const text = `cluster C { version = "2022"  quorum { witness = "account" } }
+    const text = `cluster C { version = "2022"  domain_controllers = []  quorum { witness = "account" } }
       node A { memory = 128GB }
       node B { memory = 128GB }
       group RDS { virtual_machine RDS { memory = 8GB  maximum_memory = 200GB } }`;

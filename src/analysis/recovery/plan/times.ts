@@ -55,11 +55,14 @@ export function afterWaiting(
   if (own.copy) {
     const ms = needed.downtime.ms - own.downtime.ms;
     const waiting = ms > 0 ? [{ ...needed.downtime, kind: 'waiting', ms } as const] : [];
-    const downtime = sumOfFigures([largestFigure([own.downtime, needed.downtime]), start]);
+    // A design does not say in which subnet a copy starts.
+    const reconnect_ms = holder.kind === 'virtual_machine' ? holder.values.reconnect_time : 0;
+    const reconnect = reconnect_ms > 0 ? [{ kind: 'reconnect', ms: reconnect_ms } as const] : [];
+    const downtime = sumOfFigures([largestFigure([own.downtime, needed.downtime]), start, ...reconnect]);
     return {
       ...own,
       downtime,
-      parts: [...own.parts, ...waiting, start],
+      parts: [...own.parts, ...waiting, start, ...reconnect],
       delayedBy: ms > 0 ? needed.waitsFor : undefined,
     };
   }

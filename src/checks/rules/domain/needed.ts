@@ -14,6 +14,7 @@ function usesOfDomain(cluster: Cluster): readonly (readonly [what: string, advic
   return [
     ...(hasShareWitness ? [['the file share witness', 'use another witness or local_account = true'] as const] : []),
     ...(machine ? [[`the SMB share of ${machine.name}`, 'use other storage'] as const] : []),
+    ...(cluster.disks.all.some(({ replica }) => replica) ? [['Storage Replica', 'remove the replicas'] as const] : []),
   ];
 }
 

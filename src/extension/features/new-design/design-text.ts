@@ -56,12 +56,13 @@ function oneSite(answers: NewDesignAnswers, nodes: readonly string[], workload: 
   ];
 }
 
-/** Returns the two sites. A file share witness is in a third, so that it fails with neither. */
+/** Returns the two sites with their domain controllers. A file share witness is in a third, so that it fails with neither. */
 function siteParagraphs(answers: NewDesignAnswers): readonly Paragraph[] {
   const sites = [`site ${mainSite}`, `site ${secondSite}`];
-  if (witnessOf(answers) !== 'share') return [sites];
+  const controllers = domainParagraphs(answers, [{ site: mainSite }, { site: secondSite }]);
+  if (witnessOf(answers) !== 'share') return [sites, ...controllers];
   const server = block(`server ${nameOf(computerOfShare(answers.witnessShare))}`, { site: 'West' });
-  return [sites, ['# The witness has to be in a third site.', 'site West'], server];
+  return [sites, ['# The witness has to be in a third site.', 'site West'], server, ...controllers];
 }
 
 /** Each site has half of the nodes and a SAN. The networks reach both, so that virtual machines keep their addresses. */
@@ -85,7 +86,6 @@ const storageReplica: Layout = (answers, nodes) => {
       block(`storage ${site}SAN`, { kind: answers.connection, site, nodes: `[${names.join(', ')}]`, networks }),
     ),
     ...disks,
-    ...domainParagraphs(answers, [{ site: mainSite }, { site: secondSite }]),
     ...copyParagraphs(answers, { site: secondSite }),
     assumed(block('network LAN', { subnet: '"10.0.0.0/24"', role: 'cluster_and_client', virtual_switches: '["LAN"]' })),
     assumed(block('network Replication', { subnet: '"192.168.50.0/24"', role: 'cluster', speed: '10Gbps' })),

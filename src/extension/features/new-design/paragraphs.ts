@@ -58,22 +58,19 @@ function freeNames({ name, witnessShare, storageShare }: NewDesignAnswers, prefi
     .slice(0, count);
 }
 
-function hasMachines({ kind }: NewDesignAnswers): boolean {
-  return kind === 'hyper-v' || kind === 'storage-replica';
-}
-
 export function witnessOf(answers: NewDesignAnswers): WitnessKind | undefined {
   const choices = witnessChoices(answers);
   return choices.includes(answers.witness) ? answers.witness : choices[0];
 }
 
-/** Returns the domain controllers, if virtual machines could not fail over without one: on a share, or with one of two equal halves. */
+/** Returns the domain controllers, if a failover needs one: for files on a share, or for the vote of the witness. */
 function domainControllersOf(answers: NewDesignAnswers): readonly string[] {
-  const { kind, nodes, machines, storage } = answers;
-  const hasHalves = kind === 'storage-replica' || nodes.count === 2;
+  const { kind, machines, storage } = answers;
   const witness = witnessOf(answers);
-  const needsDomain = storage === 'smb' || (hasHalves && (witness === 'share' || witness === 'cloud'));
-  return hasMachines(answers) && machines > 0 && needsDomain ? freeNames(answers, 'DC', 2) : [];
+  const hasSites = kind === 'storage-replica' || kind === 'availability-group';
+  const hasShares = kind === 'hyper-v' && storage === 'smb';
+  const needsDomain = hasShares || witness === 'share' || witness === 'cloud';
+  return needsDomain && (hasSites || (kind === 'hyper-v' && machines > 0)) ? freeNames(answers, 'DC', 2) : [];
 }
 
 /** Returns a domain controller at each of two places. */
@@ -87,7 +84,8 @@ export function domainParagraphs(
 export function clusterBlock(answers: NewDesignAnswers, more: Readonly<Record<string, string>> = {}): Paragraph {
   const witness = witnessOf(answers);
   const values = { disk: 'Quorum', share: `"${answers.witnessShare}"`, cloud: `"${answers.cloudAccount}"` };
-  const limit = hasMachines(answers) && { processors_per_core: processorsPerCore(answers) };
+  const hasMachines = answers.kind === 'hyper-v' || answers.kind === 'storage-replica';
+  const limit = hasMachines && { processors_per_core: processorsPerCore(answers) };
   const controllers = domainControllersOf(answers);
   const domain = controllers.length > 0 && { domain_controllers: `[${controllers.join(', ')}]` };
   return block(
