@@ -1,4 +1,4 @@
-import { expect, it, vi } from 'vitest';
+import { afterAll, expect, it, vi } from 'vitest';
 import { askForDesign } from '../../src/extension/features/new-design/questions';
 
 /** A quick pick whose events the test fires, as VS Code does some time after the user has acted. */
@@ -19,6 +19,9 @@ const list = vi.hoisted(() => {
   };
 });
 
+// Test files share their modules, and the others have another stand-in for VS Code.
+vi.hoisted(() => vi.resetModules());
+afterAll(() => void vi.resetModules());
 vi.mock('vscode', () => ({ window: { createQuickPick: () => list }, QuickInputButtons: {} }));
 
 function type(text: string): void {

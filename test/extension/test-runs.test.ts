@@ -1,9 +1,12 @@
-import { describe, expect, it, vi } from 'vitest';
+import { afterAll, describe, expect, it, vi } from 'vitest';
 import type * as vscode from 'vscode';
 import type { ScenarioItem, ScenarioItems } from '../../src/extension/features/testing/items';
 import { createTestRuns } from '../../src/extension/features/testing/runs';
 import type { Services } from '../../src/extension/shared/services';
 
+// Test files share their modules, and the others have another stand-in for VS Code.
+vi.hoisted(() => vi.resetModules());
+afterAll(() => void vi.resetModules());
 vi.mock('vscode', () => ({ workspace: { openTextDocument: () => Promise.resolve() } }));
 vi.mock('../../src/extension/shared/debugging', () => ({}));
 vi.mock('../../src/extension/shared/designs', () => ({}));
