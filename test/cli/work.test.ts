@@ -69,12 +69,12 @@ describe('the work', () => {
         "targets | 2 starts | 22 runs | 8408 events",
         "availability | 1 starts | 46 runs | 8439 events",
         "maintenance | 1 starts | 14 runs | 4415 events",
-        "capacity | 14 starts | 39 runs | 2349 events",
-        "report | 10 starts | 101 runs | 14899 events",
-        "capacity in two sites | 15 starts | 138 runs | 14882 events",
-        "report in two sites | 22 starts | 231 runs | 28039 events",
+        "capacity | 14 starts | 40 runs | 2349 events",
+        "report | 10 starts | 102 runs | 14899 events",
+        "capacity in two sites | 14 starts | 137 runs | 14872 events",
+        "report in two sites | 21 starts | 230 runs | 28019 events",
         "diagram | 1 starts | 1 runs | 0 events",
-        "If it fails | 3 starts | 32 runs | 3099 events",
+        "If it fails | 3 starts | 31 runs | 3089 events",
         "tolerance page | 1 starts | 20 runs | 2313 events",
       ]
     `);

@@ -320,8 +320,8 @@ describe('two sites without virtual machines', () => {
   const design = designOf(`cluster C { version = "2022"  must_survive = [node, site]  quorum { witness = "account" } }
 site East
 site West
-node E { site = East }
-node W { site = West }
+node E { site = East  memory = 64GB }
+node W { site = West  memory = 64GB }
 group AG { owner = E  availability_group Sales { replica E  replica W } }
 `);
 

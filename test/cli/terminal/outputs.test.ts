@@ -106,7 +106,7 @@ describe('a terminal of 80 columns shows', () => {
       Different (in lab → in smaller):
         memory of LAB-01, LAB-02 and LAB-03: 64GB → 32GB
 
-      Settings: 63 the same, 3 different.
+      Settings: 64 the same, 3 different.
 
       Add --verbose for 1 assumption.
       "
