@@ -16,7 +16,7 @@ import type { VerdictRow } from '../protocol/side-bar';
 import { unique } from '../util/arrays';
 import { mapProgress } from '../util/slices';
 import { machineOutageCells } from './machine-table/outages';
-import { describeQuestion, withQuestions } from './questions/verdict';
+import { withQuestions } from './questions/verdict';
 import { questionViews } from './questions/view';
 import { designVerdictRow, failureVerdicts } from './side-bar/verdicts';
 import { assumptionsOfTargets, describeDesignErrors, leadingVerdict } from './targets/verdict';
@@ -99,7 +99,8 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
   ).filter(({ untested }) => untested === 0);
   const questions = questionViews(cluster, [...ofTargets, ...ofFailures]);
   const notes = [
-    ...questions.map((view) => `Open question: ${describeQuestion(view)} To answer it, select it in the side bar.`),
+    ...questions.map((view) => `Open question: ${view.question}`),
+    ...(questions.length > 0 ? ['To answer a question, expand its verdict in the side bar and select it.'] : []),
     ...kindsWithTooMany(found.skipped).map(({ text }) => text),
   ];
   const applications = [...applicationFaultRows(cluster, found)].map(([name, rows]) => ({
