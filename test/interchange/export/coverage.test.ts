@@ -17,6 +17,7 @@ type Settings = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
 /** What a design needs besides an attribute, so that it has an effect. */
 const contexts: Readonly<Record<string, Settings>> = {
+  'quorum local_account': { quorum: { witness: '"//NAS/Witness"' } },
   'network role': { network: { subnet: '"10.0.0.0/24"' } },
   'disk resiliency': { storage: { kind: 'storage_spaces_direct' } },
   'disk thin': { storage: { kind: 'storage_spaces_direct' } },

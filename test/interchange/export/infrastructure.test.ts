@@ -50,7 +50,6 @@ describe('a build script', () => {
     ),
     [replicatedDesign, 'Storage Replica for disks: CSV1.'],
     [replicatedDesign, 'The replicas of availability groups: Sales-AG.'],
-    ['cluster C { quorum { witness = "\\\\NAS\\W"  local_account = true } }', 'Quorum: set the witness with'],
   ])('lists what it leaves to the administrator (%#)', (text, note) => {
     expect(buildScript(designOf(text)).text).toContain(`# - ${note}`);
   });
@@ -70,4 +69,9 @@ describe('a build script', () => {
       0, 2,
     ]);
   });
+});
+
+it('a build script asks for the local account of a witness', () => {
+  const { text } = buildScript(designOf('cluster C { quorum { witness = "\\\\NAS\\W"  local_account = true } }'));
+  expect(text).toContain("Set-ClusterQuorum -FileShareWitness '\\\\NAS\\W' -Credential (Get-Credential");
 });

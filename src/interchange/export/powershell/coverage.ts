@@ -90,7 +90,7 @@ export const scriptCoverage: { readonly [B in BlockName]: BlockCoverage<Attribut
       ...each('planning', 'customer', 'author', 'description'),
     },
   },
-  quorum: { block: 'scripted', attributes: { model: 'scripted', witness: 'scripted', local_account: 'own note' } },
+  quorum: { block: 'scripted', attributes: { model: 'scripted', witness: 'scripted', local_account: 'scripted' } },
   network: {
     block: 'scripted',
     attributes: {

@@ -48,10 +48,13 @@ export function quorumChange(cluster: Cluster, key: string): QuorumChange | unde
   const isDisk = `[string] ${current} -eq ${witness}`;
   const type = '[string] (Get-ClusterQuorum).QuorumType';
   const hasMajority = cluster.quorum?.values.model === undefined ? '' : ` -and ${type} -ne 'DiskOnly'`;
+  const share = cluster.quorum?.values.local_account
+    ? `-FileShareWitness ${witness} -Credential (Get-Credential -Message 'Local account for the witness')`
+    : `-NodeAndFileShareMajority ${witness}`;
   const steps = {
     node_majority: [`-not ${current}`, '-NodeMajority'],
     node_and_disk_majority: [isDisk + hasMajority, `-NodeAndDiskMajority ${witness}`],
-    node_and_file_share_majority: [parameter('SharePath'), `-NodeAndFileShareMajority ${witness}`],
+    node_and_file_share_majority: [parameter('SharePath'), share],
     node_and_cloud_majority: [
       parameter('AccountName'),
       `-CloudWitness -AccountName ${witness} -AccessKey ([Net.NetworkCredential]::new('', ${key}).Password)`,

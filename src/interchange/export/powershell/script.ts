@@ -191,12 +191,6 @@ function stepLines(what: string, test: string, commands: readonly string[]): rea
 }
 
 function quorumLines({ cluster, missing }: ScriptContext): readonly string[] {
-  if (cluster.quorum?.values.local_account === true) {
-    missing.push(
-      'Quorum: set the witness with Set-ClusterQuorum -FileShareWitness and -Credential for its local account.',
-    );
-    return [];
-  }
   const change = quorumChange(cluster, '$key');
   const model = quorumModelOf(cluster, cluster.quorum);
   if (!change) {

@@ -371,7 +371,8 @@ function Get-ClusterQuorum { [pscustomobject] @{ QuorumType = (Get-Running).Quor
 function Set-ClusterQuorum {
     param(
         [Alias('NodeMajority')] [switch] $NoWitness, [Alias('NodeAndDiskMajority')] [string] $DiskWitness, [string] $DiskOnly,
-        [Alias('NodeAndFileShareMajority')] [string] $FileShareWitness, [switch] $CloudWitness, [string] $AccountName, [string] $AccessKey
+        [Alias('NodeAndFileShareMajority')] [string] $FileShareWitness, [switch] $CloudWitness, [string] $AccountName, [string] $AccessKey,
+        [pscredential] $Credential
     )
     $lab = Get-Running
     if ($FileShareWitness -and $FileShareWitness -notlike '\\*\*') { throw "$FileShareWitness is no file share." }

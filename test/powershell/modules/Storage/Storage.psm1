@@ -59,6 +59,7 @@ function Invoke-Command {
     $env:COMPUTERNAME = $here
 }
 function Start-Sleep { param([int] $Seconds) }
+function Get-Credential([string] $Message) { [pscredential]::new('witness', (ConvertTo-SecureString $Message -AsPlainText -Force)) }
 function Read-Host {
     param([string] $Prompt, [switch] $AsSecureString)
     $global:Lab.Questions++
