@@ -2,15 +2,19 @@ import { strToU8, zipSync } from 'fflate';
 import type { ImportOptions } from '../../../src/interchange/import';
 import { fileOf, imported } from './collected';
 
-export type Cell = string | number | null | { readonly error: string };
+export type Cell = string | number | null;
 export type Rows = readonly (readonly Cell[])[];
+export type WorkbookCell = Cell | { readonly error: string };
 
 const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
 
 /** An Excel workbook with texts in the cells, as small programs write it. */
-export function workbook(sheets: Readonly<Record<string, Rows>>, openRow = '<row>'): Uint8Array {
+export function workbook(
+  sheets: Readonly<Record<string, readonly (readonly WorkbookCell[])[]>>,
+  openRow = '<row>',
+): Uint8Array {
   const names = Object.keys(sheets);
-  const cell = (value: Cell): string => {
+  const cell = (value: WorkbookCell): string => {
     if (value === null) return '<c/>';
     if (typeof value === 'object') return `<c t="e"><v>${value.error}</v></c>`;
     return typeof value === 'number'

@@ -3,7 +3,7 @@ import { applyDifferences, verdictAfterUpdate } from '../../../src/presentation/
 import { presentUpdate } from '../../../src/presentation/update/preview';
 import { runToEnd } from '../../../src/util/slices';
 import { collected, fileOf, group } from '../../interchange/import/collected';
-import { workbook, type Rows } from '../../interchange/import/workbooks';
+import { workbook, type WorkbookCell } from '../../interchange/import/workbooks';
 import { hardware, TableUser } from '../../server/features/machine-table/table-user';
 import { designOf } from '../../support/design';
 import { differencesOf, listIn, listInFiles, updated } from '../../support/update';
@@ -132,7 +132,7 @@ describe('the differences between an inventory and a design', () => {
     });
   });
 
-  it.each<[Rows[number], string]>([
+  it.each<[readonly WorkbookCell[], string]>([
     [[{ error: '#REF!' }, 60, null, null], 'processors of WEB1'],
     [[1, 60, { error: '#N/A' }, null], 'size of a disk of WEB1'],
     [[1, 60, null, { error: '#NAME?' }], 'tier of WEB1'],
