@@ -160,7 +160,7 @@ const factsOf = memoize((run: Run, cluster: Cluster): RunFacts => {
   };
 });
 
-/** Returns the state from which moves are drawn. Those of the load balancer are no consequences of an action. */
+/** Returns the state from which moves are drawn. Those of the load balancer are not consequences of an action. */
 function originOfMoves(run: Run, { beforeActions, rebalancings }: RunFacts, step: number): ClusterState {
   if (rebalancings.size === 0) return beforeActions;
   const history = historyOf(run);

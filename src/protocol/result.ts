@@ -106,7 +106,7 @@ export interface RemedyRow {
   readonly price?: string | undefined;
   /** The result with this change, for example `ERP1 still stays down`. */
   readonly outcome: string;
-  /** It is no improvement, but a fact whose absence leaves the run untested. */
+  /** It is not an improvement, but a fact whose absence leaves the run untested. */
   readonly isFact?: true;
 }
 

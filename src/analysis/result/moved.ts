@@ -31,7 +31,7 @@ function stepOfLoss(run: Run, role: Group): number {
 
 /**
  * Returns the roles that got another owner after the first action, other than by the load balancer. The attempts to
- * start a role that stays down are no moves.
+ * start a role that stays down are not moves.
  */
 export function movedRoles(cluster: Cluster, run: Run): readonly MovedRole[] {
   const history = historyOf(run);

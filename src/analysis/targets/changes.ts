@@ -39,7 +39,7 @@ import { waitsOf } from '../recovery/plan/waits';
 import { strictestTargets } from '../recovery/scope';
 import { isDataOwner } from '../recovery/simulated';
 import type { Remedy } from '../remedies/remedy';
-import { furtherControllers, witnessElsewhere } from './lost-with-site';
+import { addedControllers, witnessElsewhere } from './lost-with-site';
 import { movedServers } from './lost-copies';
 import { figureNames, largestOf, type SomeResults, targetNames } from './misses';
 import type { TargetResult } from './targets';
@@ -366,7 +366,7 @@ export function changesForTargets(design: Design, results: SomeResults): readonl
     ...(method === 'backup' || blockedReplica || delayedBy ? earlierTurns(cluster, owners, slowest) : []),
     ...figureNames.flatMap((figure) => movedServers(cluster, largestOf(results, figure)[figure].fault, owners)),
     ...witnessElsewhere(cluster, slowest.downtime.fault),
-    ...furtherControllers(design, slowest.downtime.fault),
+    ...addedControllers(design, slowest.downtime.fault),
     ...fasterReplicas(cluster, owners.filter(isDataOwner)),
     ...(awaited.length > 0 ? copies.flatMap((copy) => extendedCopy(design, copy, awaited, Infinity)) : []),
     ...copies.flatMap((copy) => extendedCopy(design, copy, owners, rpo_ms)),

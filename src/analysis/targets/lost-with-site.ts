@@ -41,7 +41,7 @@ export function witnessElsewhere(cluster: Cluster, fault: Fault | undefined): re
 }
 
 /** Adds a domain controller to another site with nodes, if none is left after the loss of a site. */
-export function furtherControllers(design: Design, fault: Fault | undefined): readonly Remedy[] {
+export function addedControllers(design: Design, fault: Fault | undefined): readonly Remedy[] {
   const { cluster } = design;
   const { settings, sites, nodes } = cluster;
   const list = settings && attributeIn(settings.block, 'domain_controllers')?.value;

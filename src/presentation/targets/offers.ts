@@ -140,7 +140,7 @@ export function offerOf({
     return !(doubt ?? option[figure].missing);
   });
   const described = known.map((figure) => describeFigure(largestOf(results, figure), figure));
-  // A figure that met its target before is no gain by itself.
+  // A figure that met its target before is not a gain by itself.
   const gain =
     known.some((figure) => figures.includes(figure)) &&
     `Then${results.length > 1 ? ', at worst, each' : ` ${results[0].holder.name}`} ${described.join(' and ')}.`;

@@ -186,7 +186,7 @@ export function usedSizeLimitEdits({ cluster }: Design, machines: readonly Virtu
     });
 }
 
-/** A new disk goes beside the first one. The first one goes on the volume with the most free space, or on a new volume. */
+/** A new disk is put beside the first one. The first one is put on the volume with the most free space, or on a new volume. */
 function additionEdits(design: Design, added: readonly Difference[]): FormEdit {
   if (added.length === 0) return { edits: [] };
   const { cluster } = design;

@@ -52,7 +52,7 @@ function repeatedKeys(all: readonly { readonly name: string }[]): readonly strin
   return [...groupBy(all, ({ name }) => keyOf(name))].flatMap(([key, { length }]) => (length > 1 ? key : []));
 }
 
-/** Checks whether a figure that is not the real one tells anything. What is in use only does if the design does not have more. */
+/** Checks whether a figure that is not the real one shows anything. What is in use only does if the design does not have more. */
 function isComparable(design: Design, machine: VirtualMachine, row: ListedMachine, key: 'memory' | 'storage'): boolean {
   const listed = roundedMb(bytesOfCell(design, key, row.texts[key]));
   const designed = roundedMb(key === 'memory' ? runningMemory(machine) : storageOf(design.cluster, machine));
