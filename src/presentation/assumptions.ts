@@ -135,6 +135,11 @@ export function designAssumptions(
     ...(warning ? [assumed(`Roles count as able to start despite this warning${more}: ${warning.message}`)] : []),
     ...inOtherSubnet(cluster, found.changingSubnet),
     ...about(
+      found.withFurtherServices,
+      (names) => `Only the virtual machines of ${names} are tested, and not the services beside them.`,
+      'Give those services a role of their own.',
+    ),
+    ...about(
       sites.storages,
       (names, choose) =>
         `${names} ${choose('has', 'have')} no site, so ${choose('it counts', 'they count')} as mirrored between the sites.`,

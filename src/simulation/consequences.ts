@@ -292,6 +292,7 @@ function react(engine: Engine): void {
   retryWaitingGroups(engine);
   for (const group of affected) {
     if (group.failbackDueAfter !== undefined) failBackIfDue(engine, group);
+    reviewMachineAddresses(engine, group);
     recordWaitsOfGroup(engine, group);
   }
   if (engine.failures.length > 0 || engine.affectedGroups.size > 0) react(engine);
@@ -311,7 +312,6 @@ function advanceGroups(engine: Engine): void {
     if (group.part.hasReplicas && group.cause !== null) reviewReplicas(engine, group.cause);
     // Resources go offline or come online.
     advanceResources(engine, group);
-    reviewMachineAddresses(engine, group);
     leaveLostNetwork(engine, group);
   }
 }

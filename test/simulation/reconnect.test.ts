@@ -1,14 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { inputOfScenario } from '../../src/run/input';
-import type { Outage } from '../../src/run/trace';
+import { totalDuration } from '../../src/run/outages';
+import { remainingServicesOf } from '../../src/run/partial-roles';
+import { type Outage, subjectOf } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
 import { clusterOf } from '../support/design';
 
 const minute = 60_000;
 
 /** A1 and A2 share a subnet, and B1 has another. */
-function runOf(reconnectTime: string, statements: readonly string[]) {
-  const cluster = clusterOf(`cluster C { version = "2022"  quorum { witness = "account" } }
+function designOf(reconnectTime: string, statements: readonly string[], further: string) {
+  return clusterOf(`cluster C { version = "2022"  quorum { witness = "account" } }
 site A
 site B
 network NetA { subnet = "10.1.0.0/24"  site = A }
@@ -22,11 +24,17 @@ group Print {
   ip_address InA { address = "10.1.0.9" }
   ip_address InB { address = "10.2.0.9" }
   network_name PRINT1 { depends_on = InA or InB  reconnect_time = ${reconnectTime} }
+  ${further}
 }
 group Web { owner = A1  virtual_machine Web { memory = 1GB  reconnect_time = ${reconnectTime} } }
 scenario S {
 ${statements.join('\n')}
 }`);
+}
+
+/** `further`: more resources of the role Print. */
+function runOf(reconnectTime: string, statements: readonly string[], further = '') {
+  const cluster = designOf(reconnectTime, statements, further);
   const [scenario] = cluster.scenarios.all;
   if (!scenario) throw new Error('The scenario was not read.');
   return simulate(cluster, inputOfScenario(scenario));
@@ -59,6 +67,25 @@ describe('reconnect_time', () => {
     expect(minutesOf(outages)).toEqual(minutes);
     for (const { to_ms, waits } of outages)
       expect(waits.at(-1)).toMatchObject({ why: 'reconnect', from_ms: (to_ms ?? 0) - 10 * minute });
+  });
+
+  it.each([
+    ['a move within the subnet', 'at 0s move group Print to A2', '0s', 0],
+    ['a move to the other subnet', toB, '0s', 10],
+    ['a move that takes its own clients less time', toB, '3m', 10],
+    ['a move that takes its own clients longer', toB, '30m', 30],
+  ])('keeps clients from a virtual machine in the role of the name after %s', (_, action, own, minutes) => {
+    const { outages } = runOf('10m', [action], `virtual_machine Guest { memory = 1GB  reconnect_time = ${own} }`);
+    const total_ms = totalDuration(outages.filter(({ subject }) => subject.name === 'Guest'));
+    expect(Math.round(total_ms / minute)).toBe(minutes);
+  });
+
+  it('interrupts what is left of a role that is partially online', () => {
+    const services = 'generic_service Spooler { depends_on = PRINT1 }  generic_service Agent { depends_on = Spooler }';
+    const actions = ['at 0s offline resource Agent', 'at 1m move group Print to B1'];
+    const cluster = designOf('10m', actions, services);
+    const [left] = remainingServicesOf(cluster, runOf('10m', actions, services), subjectOf('group', 'Print'));
+    expect([left?.name, Math.round((left?.outage_ms ?? 0) / minute)]).toEqual(['Spooler', 10]);
   });
 
   it('is the last reason of the outage', () => {

@@ -1,7 +1,17 @@
 /** What a verdict has to assume because the design leaves it out: where elements are and how they are connected, and who owns the witness. */
 import { switchesCarrying, switchesOfStorage } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
-import type { Disk, Resource, Server, Storage, Switch, VirtualMachine } from '../../model/elements';
+import {
+  type Disk,
+  type Group,
+  isConfiguration,
+  isVirtualMachine,
+  type Resource,
+  type Server,
+  type Storage,
+  type Switch,
+  type VirtualMachine,
+} from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
 import { collectionOfKind, locationKinds, type FaultKind } from '../../model/kinds';
 import { failsWith } from '../../model/needs/failures';
@@ -23,6 +33,7 @@ import { siteLinks, type SiteLink } from '../../model/links';
 import { siteOf } from '../../model/sites';
 import { changingSubnet } from '../../model/subnet-changes';
 import { tieOf } from '../../model/ties';
+import { isService } from '../../run/partial-roles';
 import { structureOf } from '../../simulation/structure/structure';
 import { distinct, ofEach, unique } from '../../util/arrays';
 import { elementsFailedBy, isAssumedMirrored, possibleFaults } from './faults';
@@ -78,6 +89,8 @@ export interface Assumptions {
   readonly withoutSharedStorage: readonly Resource[];
   /** Virtual machines that count as reachable after a failover into another subnet. */
   readonly changingSubnet: readonly VirtualMachine[];
+  /** Roles whose virtual machines stand for them, although they have a further service. */
+  readonly withFurtherServices: readonly Group[];
   /** Servers that count as connected to the outside. */
   readonly uncabledServers: readonly Server[];
   /** Storages that count as connected to every switch that carries their networks. */
@@ -164,6 +177,12 @@ function canLoseDomain(cluster: Cluster, kinds: readonly FaultKind[], maxFaults:
     .some((failed) => !areNeedsMet(cluster, needs, (one) => one === failed || isClusteredMachine(one)));
 }
 
+function hasFurtherService({ resources }: Group): boolean {
+  const isFurther = (resource: Resource): boolean =>
+    isService(resource) && !isVirtualMachine(resource) && !isConfiguration(resource);
+  return resources.some(isVirtualMachine) && resources.some(isFurther);
+}
+
 function canFailSwitch(cluster: Cluster, kinds: readonly FaultKind[]): boolean {
   const applying = (['switch', ...locationKinds] as const).filter((kind) => kinds.includes(kind));
   return (
@@ -238,6 +257,7 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[], max
     onLocalDrives: hasStorage ? databasesOnLocalDrives(cluster) : [],
     withoutSharedStorage: instancesWithoutStorage(cluster).map(([one]) => one),
     changingSubnet: changingSubnet(cluster, initiallyRunningMachines(cluster)),
+    withFurtherServices: cluster.groups.all.filter(hasFurtherService),
     uncabledServers: hasSwitches ? servers.all.filter(({ values }) => !values.switch) : [],
     withoutSwitches: hasSwitches ? storages.all.filter((storage) => lacksSwitches(cluster, storage)) : [],
     nodeWithoutVote: nodeWithoutVote(cluster, kinds),

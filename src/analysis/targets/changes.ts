@@ -233,7 +233,11 @@ function newCopy(design: Design, kind: Copy['kind'], needed: readonly DataHolder
 
 /** Lets clients find the network names that a holder needs within a time, after these have changed their subnet. */
 function fasterClients(cluster: Cluster, holder: TargetResult['holder'], limit_ms: number): readonly Remedy[] {
-  const roles = [...membersBehind(cluster, holder)].filter((member) => member.kind === 'group');
+  const roles = distinct(
+    [...membersBehind(cluster, holder)].flatMap((member) =>
+      member.kind === 'virtual_machine' || member.kind === 'group' ? present(roleOfOwner(cluster, member)) : [],
+    ),
+  );
   const changeOf = (some: readonly Group[], time_ms: number, title: (names: string) => string, price: string) => {
     const names = some
       .flatMap(({ resources }) => resources)

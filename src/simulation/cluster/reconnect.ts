@@ -9,17 +9,18 @@ import { record, type Engine } from '../state/engine';
 import { cancel } from '../state/planning';
 import type { GroupRun, MachineRun, NodeRun, ResourceRun } from '../state/records';
 
-/** Lets clients look for a resource. They begin after `delay` ms. */
-function startReconnect(engine: Engine, resource: ResourceRun, delay = 0, onEnd?: () => void): void {
+/** Lets clients look for a resource for `duration` ms, or for as long as they already have to. */
+function startReconnect(engine: Engine, resource: ResourceRun, duration: number, onEnd?: () => void): void {
   const { reconnects } = engine.infrastructure;
-  cancel(reconnects.get(resource));
+  const earlier = reconnects.get(resource);
+  cancel(earlier);
   const end = (): void => {
     reconnects.delete(resource);
     onEnd?.();
   };
   // As a repetition, it keeps no administrator from the next step of a recovery.
   const repetition = { text: undefined, settled: () => false };
-  const end_ms = engine.now + delay + reconnectTimeOf(resource.part.resource);
+  const end_ms = Math.max(engine.now + duration, earlier?.time_ms ?? 0);
   reconnects.set(resource, engine.queue.add(end_ms, { class: 'timer' }, end, repetition));
 }
 
@@ -34,71 +35,86 @@ function onlineAddressesOf(name: ResourceRun): readonly ResourceRun[] {
   return allProvidersOf(name).filter(({ part, state }) => part.resource.kind === 'ip_address' && state === 'online');
 }
 
-/** Notes the addresses that a name has now. If clients know none of them, they start to look for it. */
-function followAddresses(engine: Engine, name: ResourceRun): void {
-  const { knownAddresses } = engine.infrastructure;
-  const addresses = onlineAddressesOf(name);
-  if (addresses.length === 0) return;
-  const known = knownAddresses.get(name);
-  knownAddresses.set(name, addresses);
-  if (known && !addresses.some((address) => known.includes(address))) startReconnect(engine, name);
+function namesWithReconnectTime({ resources }: GroupRun): readonly ResourceRun[] {
+  return resources.filter(
+    ({ part: { resource } }) => resource.kind === 'network_name' && reconnectTimeOf(resource) > 0,
+  );
+}
+
+/** Notes the addresses that the names of a role have now. Returns the names of which clients know no address. */
+function followAddresses({ infrastructure: { knownAddresses } }: Engine, group: GroupRun): readonly ResourceRun[] {
+  return namesWithReconnectTime(group).filter((name) => {
+    const addresses = onlineAddressesOf(name);
+    if (addresses.length === 0) return false;
+    const known = knownAddresses.get(name);
+    knownAddresses.set(name, addresses);
+    return known !== undefined && !addresses.some((address) => known.includes(address));
+  });
 }
 
 /** Returns a network name of a role that clients have not found at its new address yet. */
-export function reviewNameAddresses(engine: Engine, { resources }: GroupRun): ResourceRun | undefined {
-  const names = resources.filter(({ part }) => reconnectTimeOf(part.resource) > 0);
-  for (const name of names) followAddresses(engine, name);
-  return names.find((name) => engine.infrastructure.reconnects.has(name));
+export function reviewNameAddresses(engine: Engine, group: GroupRun): ResourceRun | undefined {
+  for (const name of followAddresses(engine, group)) startReconnect(engine, name, reconnectTimeOf(name.part.resource));
+  return namesWithReconnectTime(group).find((name) => engine.infrastructure.reconnects.has(name));
 }
 
-function recordReach(engine: Engine, resource: ResourceRun, machine: MachineRun, isCutOff: boolean): void {
+/** `sought` is what clients have yet to find; undefined once they have. */
+function recordReach(engine: Engine, resource: ResourceRun, machine: MachineRun, sought?: ResourceRun): void {
   const { group, subject } = resource;
   engine.affectedGroups.add(group);
   engine.clientAccessChanged = record(engine, {
     kind: 'group',
-    code: isCutOff ? 'cut_off' : 'reachable',
+    code: sought ? 'cut_off' : 'reachable',
     subject: group.subject,
     cause: latestEventOf(group, machine.lastEvent ?? 0),
-    text: isCutOff
-      ? `Clients cannot reach ${subject.name}: ${describeReconnect(resource)}`
+    text: sought
+      ? `Clients cannot reach ${subject.name}: ${describeReconnect(sought)}`
       : `Clients have found ${subject.name} at its new address`,
-    sets: setCutOff(engine, machine, isCutOff),
+    sets: setCutOff(engine, machine, sought !== undefined),
   });
 }
 
-/** Keeps clients from a virtual machine until its `reconnect_time` has passed after its boot. */
-function cutOffUntilReconnect(engine: Engine, resource: ResourceRun, machine: MachineRun): void {
+/** Keeps clients from a virtual machine until the `reconnect_time` of `sought` has passed after its boot. */
+function cutOffUntilReconnect(engine: Engine, resource: ResourceRun, machine: MachineRun, sought: ResourceRun): void {
   const bootLeft = machine.booting?.cancelled === false ? Math.max(0, machine.booting.time_ms - engine.now) : 0;
-  startReconnect(engine, resource, bootLeft, () => {
+  startReconnect(engine, resource, bootLeft + reconnectTimeOf(sought.part.resource), () => {
     const { owner } = resource.group;
     engine.affectedGroups.add(resource.group);
     if (owner && !missingClientNetwork(engine, resource.part.networks(engine.cluster), owner))
-      recordReach(engine, resource, machine, false);
+      recordReach(engine, resource, machine);
   });
-  recordReach(engine, resource, machine, true);
+  recordReach(engine, resource, machine, sought);
 }
 
-/** Notes the node on which the virtual machines of a role run now, and cuts off those that have changed their subnet. */
+/** Notes the node on which a virtual machine runs now. Returns whether it has changed its subnet, and that takes time. */
+function followHost(engine: Engine, resource: ResourceRun, { machine }: MachineRun, host: NodeRun): boolean {
+  const { knownHosts } = engine.infrastructure;
+  const known = knownHosts.get(resource) ?? host;
+  knownHosts.set(resource, host);
+  if (known === host || reconnectTimeOf(machine) === 0) return false;
+  return subnetChangeFinder(engine.cluster, () => [known.node, host.node])?.(machine) !== undefined;
+}
+
+/** Cuts off the virtual machines of a role that have changed their subnet. They also stand for the names of their role. */
 export function reviewMachineAddresses(engine: Engine, group: GroupRun): void {
-  const { cluster, structure, infrastructure } = engine;
   const { owner, part, machines } = group;
-  if (!owner || !structure.infrastructure.machineRolesWithReconnectTime.has(part)) return;
+  if (!owner || !engine.structure.infrastructure.machineRolesWithReconnectTime.has(part)) return;
+  const movedNames = followAddresses(engine, group);
   for (const resource of machines) {
     const machine = machineOf(engine, resource);
-    if (!machine || resource.state !== 'online' || reconnectTimeOf(machine.machine) === 0) continue;
-    const known: NodeRun = infrastructure.knownHosts.get(resource) ?? owner;
-    infrastructure.knownHosts.set(resource, owner);
-    if (known !== owner && subnetChangeFinder(cluster, () => [known.node, owner.node])?.(machine.machine))
-      cutOffUntilReconnect(engine, resource, machine);
+    if (!machine || resource.state !== 'online') continue;
+    const moved = followHost(engine, resource, machine, owner) ? [resource, ...movedNames] : movedNames;
+    for (const sought of moved) cutOffUntilReconnect(engine, resource, machine, sought);
   }
 }
 
 /** Notes the addresses that clients know at the start of a run. */
 export function noteAddressesAtStart(engine: Engine): void {
   const { rolesWithReconnectTime, machineRolesWithReconnectTime } = engine.structure.infrastructure;
-  for (const part of rolesWithReconnectTime) reviewNameAddresses(engine, engine.groups.of(part));
-  for (const part of machineRolesWithReconnectTime) {
-    const { owner, machines } = engine.groups.of(part);
+  for (const part of [...rolesWithReconnectTime, ...machineRolesWithReconnectTime]) {
+    const group = engine.groups.of(part);
+    const { owner, machines } = group;
+    followAddresses(engine, group);
     if (owner) for (const machine of machines) engine.infrastructure.knownHosts.set(machine, owner);
   }
 }

@@ -4,6 +4,7 @@
  * server serves while its group moves.
  */
 import { formatDuration } from '../../model/duration';
+import { isService } from '../../run/partial-roles';
 import { lacksDomain } from '../questions/domain';
 import { latestEventOf } from '../questions/groups';
 import {
@@ -72,16 +73,22 @@ function recordAccess(engine: Engine, group: GroupRun, reachable: boolean | null
   });
 }
 
-/** Records that clients cannot use a role that is online, or that they can again. */
+/** Checks whether a role is online, or has come to rest with some of its services. */
+function offersService({ state, resources }: GroupRun): boolean {
+  if (state === 'online') return true;
+  return state !== 'pending' && resources.some(({ part, state: own }) => own === 'online' && isService(part.resource));
+}
+
+/** Records that clients cannot use a role that offers a service, or that they can again. */
 function reportProblem(engine: Engine, group: GroupRun, problem: Problem | undefined): void {
   const { reachable, problem: reported } = accessOf(engine, group);
   const { name } = group.subject;
-  const isOnline = group.state === 'online';
+  const isOffered = offersService(group);
   // Only the wait for clients ends by itself, so a change to it or from it is a new problem.
   const isNew = reachable !== false || (problem?.reason === 'reconnect') !== (reported === 'reconnect');
-  if (problem && isOnline && isNew)
+  if (problem && isOffered && isNew)
     recordAccess(engine, group, false, { ...problem, text: `Clients cannot use ${name}: ${problem.text}` });
-  else if (!problem && isOnline && reachable === false) {
+  else if (!problem && isOffered && reachable === false) {
     const { log } = engine.recorder;
     const lackedDisk = accessOf(engine, group).problem === 'disk';
     const disk = lackedDisk ? log.lastAbout(({ kind }) => kind === 'disk' || kind === 'storage') : null;

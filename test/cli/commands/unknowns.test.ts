@@ -30,6 +30,7 @@ it.each([
   ['test', 0, 'SAN has no site', head() + sites + stored + scenario('fail site E')],
   ['test', 1, 'Y is down', head() + tooSmall + scenario('shutdown node A', 'at 5s pause node D')],
   ['verify', 0, 'Engine has no shared storage', head() + nodes + sql],
+  ['verify', 0, 'Only the virtual machines of Mixed are tested', `${head() + nodes}group Mixed { virtual_machine M { memory = 1GB }  generic_service Agent }`],
   ['capacity', 0, 'Failures of sites are left out', head('must_survive = [site]') + nodes + machine],
   ['capacity', 0, 'need 200 GB', `${head() + nodes + stored}disk S { storage = SAN  size = 100GB }\n${sql.replace('{', '{ physical_disk S')}`],
   ['capacity', 0, 'at least 100 GB of storage, and 2 nodes', head() + nodes + stored + sql],

@@ -32,7 +32,7 @@ function settingsOfParts(
     repair: [[fault && elementToRepair(cluster, fault), 'mttr']],
     restore: [[option.copy, 'restore_speed']],
     start: [[last, 'boot_time'], ...started.map((one): Setting => [one, 'online_time'])],
-    reconnect: [last, ...started].map((element): Setting => [element, 'reconnect_time']),
+    reconnect: [last, ...started, ...(role?.resources ?? [])].map((element): Setting => [element, 'reconnect_time']),
   };
 }
 
