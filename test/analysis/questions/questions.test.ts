@@ -316,6 +316,40 @@ describe('a failover that needs the domain', () => {
   });
 });
 
+describe('a network name, which needs the domain', () => {
+  const role = 'ip_address IP  network_name NAME { depends_on = IP }  generic_service Service { depends_on = NAME }';
+  const sql = (rto: string): string => `tier T { rto = ${rto} }  group SQL { owner = A  tier = T  ${role} }`;
+  const machine = (name: string, node: string, values = 'boot_time = 1m'): string =>
+    `group ${name} { owner = ${node}  virtual_machine ${name} { memory = 4GB  ${values} } }`;
+  const guests = `${machine('G1', 'A')}  ${machine('G2', 'B')}  ${machine('G3', 'C')}  tier T { rto = 2m }
+    guest_cluster Guests { members = [G1, G2, G3]  group SQL { owner = G1  tier = T  ${role} } }`;
+  // prettier-ignore
+  it.each([
+    ['no virtual machine', sql('2m'), false],
+    ['a virtual machine on its node', sql('2m') + machine('DC', 'A'), true],
+    ['a virtual machine on another node', sql('2m') + machine('DC', 'B'), false],
+    ['time to wait for a virtual machine', sql('10m') + machine('DC', 'A'), false],
+    ['a virtual machine that boots too long', sql('10m') + machine('Web', 'A') + machine('DC', 'A', 'boot_time = 8m'), true],
+    ['a virtual machine that is not clustered', `${sql('1h')}${machine('Web', 'A')} virtual_machine DC { host = A  memory = 4GB }`, true],
+    ['only the members of its guest cluster', guests, false],
+    ['a virtual machine beside a member of its guest cluster', guests + machine('DC', 'A'), true],
+  ])('with %s', (_, roles, isAsked) => {
+    const text = `cluster C { version = "2022"  auto_balancer_mode = off }
+      node A { memory = 64GB }  node B { memory = 64GB }  node C { memory = 64GB }  ${roles}`;
+    const { met, ofTargets } = answersOf(clusterOf(text));
+    expect(met).toContain('SQL component');
+    expect(ofTargets.map(({ attribute }) => attribute)).toEqual(isAsked ? ['domain_controllers'] : []);
+  });
+
+  it('asks about the loss of a site, even without a witness', () => {
+    const { survives, ofSurvival } = answersOf(
+      clusterOf(`cluster C { version = "2022"  must_survive = [node, site] }  site X  site Y  site Z
+        defaults { node { memory = 64GB } }  node A { site = X }  node B { site = Y }  node C { site = Z }  ${sql('1h')}`),
+    );
+    expect([survives, ofSurvival.map(({ attribute }) => attribute)]).toEqual([true, ['domain_controllers']]);
+  });
+});
+
 describe('two sites without virtual machines', () => {
   const design = designOf(`cluster C { version = "2022"  must_survive = [node, site]  quorum { witness = "account" } }
 site East
