@@ -15,7 +15,7 @@ export interface ListedMachine {
   readonly unset?: readonly string[];
   /** Whether an import would bring its role online. */
   readonly isRoleOnline?: boolean;
-  /** The figures that stand in for the real ones. */
+  /** The figures that are used in place of the real ones. */
   readonly estimates?: Readonly<Partial<Record<'memory' | 'storage', 'in use' | 'provisioned' | undefined>>>;
   /** The figures that the input should have, and that cannot be read. */
   readonly unreadable?: readonly ('memory' | 'processors' | 'storage' | 'state')[];

@@ -71,7 +71,7 @@ export class Statuses {
     return state ? stateOf(cluster, state, subject) : null;
   }
 
-  /** Returns what the cluster says about an impaired role or resource, if it does not know of the problem. */
+  /** Returns what the cluster says about an impaired role or resource, if it does not know about the problem. */
   misleadingReport(subject: Subject): 'online' | 'unmonitored' | undefined {
     const { cluster, state } = this.#moment;
     const key = subject.name.toLowerCase();

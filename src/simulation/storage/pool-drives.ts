@@ -117,7 +117,7 @@ export function replaceDrive(engine: Engine, node: NodeRun, cause: number): void
   engine.poolsChanged = recordOnServer(engine, drive.pool, node.node, { code: 'drive_replaced', cause, text });
 }
 
-/** Carries out `repair disk` for a volume that failed drives have destroyed. Returns false if the disk is no such volume. */
+/** Carries out `repair disk` for a volume that failed drives have destroyed. Returns false for any other disk. */
 export function restoreVolume(engine: Engine, key: string, cause: number): boolean {
   if (!engine.destroyedVolumes.has(key)) return false;
   for (const pool of engine.structure.pools) {

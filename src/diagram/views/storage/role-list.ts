@@ -1,4 +1,4 @@
-/** The roles that use a shared volume, listed below cells that only have space for counts. */
+/** The roles that use a Cluster Shared Volume, listed below cells that only have space for counts. */
 
 import { groupBy } from '../../../util/arrays';
 import { mergeAlike, type MergedEntry } from '../../filter/merge';
