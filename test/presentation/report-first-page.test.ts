@@ -94,6 +94,11 @@ describe('the first page of the report', () => {
     ],
     ['replicas after growth', grown(withReplicas, 50), /\| DR \| 1 \| 72 GB of memory .*, 2.6 TB for replicas \|/],
     ['the administrator', withReplicas, /\| Administrator \|.* within 1 h\. \|/],
+    [
+      'a domain controller',
+      `${smallDesign(2, ['8@H1']).replace('version', 'domain_controllers = [AD]  version')}\nserver AD`,
+      '| Domain controller | 1 | the server AD |',
+    ],
     ['the nodes of each site', databaseDesign(), /\| Node in London \| 2 \|.*\n\| Node in \w+ \| 1 \|/],
     [
       'a file server',

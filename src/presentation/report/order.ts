@@ -17,6 +17,7 @@ import { copiesOf, dataHoldersOf, destinationOf, intervalOf, type Copy } from '.
 import { formatDuration } from '../../model/duration';
 import type { Adapter, ClusterNode, Storage, VirtualMachine } from '../../model/elements';
 import { savedMemoryOf, usualFreeSpace, withFreeSpace } from '../../model/free-space';
+import { domainControllersOf } from '../../model/needs/needs';
 import { providersOfWitness } from '../../model/needs/storage';
 import { reaches } from '../../model/owners';
 import { labeledTb, poolSpace, poolsWithReplicas, volumeSpaces, type SizedPool } from '../../model/pool-space';
@@ -276,6 +277,17 @@ function copyItems(cluster: Cluster, needed: HostsNeeded | undefined): readonly 
   });
 }
 
+/** Virtual machines are part of the load of the nodes, so only servers are listed. */
+function controllerItems(cluster: Cluster): readonly OrderItem[] {
+  return domainControllersOf(cluster)
+    .filter((controller) => controller.kind === 'server')
+    .map((server) => {
+      const site = cluster.sites.get(siteOf(cluster, server))?.name;
+      const name = site ? `Domain controller in ${site}` : 'Domain controller';
+      return { name, count: 1, size: [`the server ${server.name}`], covers: [server.name] };
+    });
+}
+
 function witnessItems(cluster: Cluster): readonly OrderItem[] {
   const { model, witness, disk } = quorumSetup(cluster);
   const [server] = providersOfWitness(cluster, cluster.quorum).filter((provider) => provider.kind === 'server');
@@ -366,6 +378,7 @@ export function orderSection(
     ...storageItems(cluster, ordered, needed),
     ...editionItems(ordered),
     ...witnessItems(ordered),
+    ...controllerItems(cluster),
     ...copyItems(cluster, needed),
   ]);
   const repairs = repairsOf(targets, cases);
