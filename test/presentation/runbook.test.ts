@@ -5,6 +5,7 @@ import { htmlReport } from '../../src/presentation/report/render';
 import { simulateForReport, writeRunbook } from '../../src/presentation/report/report';
 import { runToEnd } from '../../src/util/slices';
 import { clusterOf, designOf } from '../support/design';
+import { guessingDesign } from '../support/questions';
 import { databaseDesign, onlyController, rackDesign, replicaDesign, witnessIn } from './recovery/designs';
 
 function runbookOf(design: string): string {
@@ -119,6 +120,11 @@ describe('the runbook', () => {
     ['lists any number of lost disks', withDisks(101), /\| Disk D100 \| G100 stays down/],
     ['states its limit', withNetworks(101), /failure of network N100\. No steps were searched for these/],
     ['names its assumptions', `${databaseDesign()}\nstorage SAN`, /## Assumptions\n[^]*SAN[^\n]* mirrored/],
+    [
+      'expects no client before a guest has its new address',
+      guessingDesign().replace('replica WestSAN', 'replica WestSAN { mode = asynchronous }'),
+      /Start-ClusterGroup -Name 'APP'\s+```\s+Expect: Online\.\s+#+ \d+\. Change the IP addresses/,
+    ],
     ['says if there are no roles', sound.replace(/^group .*/m, ''), /incomplete[^]*has no role that runs/],
     ['says if nothing needs an administrator', sound, /\n\nNo single failure needs an administrator/],
     [

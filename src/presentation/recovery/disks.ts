@@ -7,6 +7,7 @@ import { sources } from '../../language/sources';
 import type { Cluster } from '../../model/cluster';
 import type { Disk, Group } from '../../model/elements';
 import { reaches } from '../../model/owners';
+import { changingSubnet } from '../../model/subnet-changes';
 import type { Instruction } from '../../protocol/result';
 import type { Failover, Intervention } from '../../simulation/cluster/interventions';
 import { distinct } from '../../util/arrays';
@@ -130,6 +131,7 @@ export function startUsersInstructions(
 ): readonly Instruction[] {
   const users = usersOf(cluster, disks, services);
   const roles = distinct(users.flatMap(({ group }) => group?.name ?? []));
+  const machines = users.flatMap(({ machine }) => machine ?? []);
   if (users.length === 0) return [];
   return [
     instruction({
@@ -140,7 +142,8 @@ export function startUsersInstructions(
             roles.map((role) => onElement('Start', 'ClusterGroup', role)),
           )
         : { text: `Start everything that uses ${namesOf(disks)}.` }),
-      expect: 'a client can connect and write.',
+      // The next step gives such guests their addresses.
+      expect: changingSubnet(cluster, machines).length > 0 ? 'Online.' : 'a client can connect and write.',
     }),
   ];
 }
