@@ -34,6 +34,7 @@ import { bytesPerMb, formatMemory, machineOverheadMb, mbPerGb, serverMemoryGb } 
 import { formatSpace, limitingRacks, type PoolSpace } from '../../model/pool-space';
 import { coresOf } from '../../model/processors';
 import { hasAvailabilityGroup } from '../../model/replicas';
+import { isStated } from '../../model/stated';
 import { hasDevices } from '../../model/ties';
 import type { PlanReason } from '../../protocol/pages';
 import { present } from '../../util/arrays';
@@ -195,8 +196,13 @@ export function formatMachineSize({ vmMemory, vmProcessors }: MachineSize): stri
 }
 
 /** Says what further virtual machines are counted without. */
-export function formatNotCounting({ virtualMachines }: Cluster): string {
-  return `not counting disk space${virtualMachines.all.some(hasDevices) ? ' or assigned devices' : ''}`;
+export function formatNotCounting(cluster: Cluster): string {
+  const devices = cluster.virtualMachines.all.some(hasDevices) ? ' or assigned devices' : '';
+  const guessed = cluster.nodes.all.find((node) => !isStated(cluster, node, 'memory_reserve'));
+  const reserve = guessed
+    ? `, if Windows itself needs only ${formatMemory(guessed.values.memory_reserve / bytesPerMb)}`
+    : '';
+  return `not counting disk space${devices}${reserve}`;
 }
 
 function describeProcessorShortage(supply: ProcessorSupply, needed: string, failures: number): string {

@@ -114,7 +114,7 @@ describe('hacluster capacity', () => {
       'first what was asked: more virtual machines',
       soundDesign,
       ['--vm-memory', '512MB'],
-      /^On today’s nodes, 3 more virtual machines of 512 MB fit, not counting disk space\.\nWhy not 4\? /,
+      /^On today’s nodes, 3 more virtual machines of 512 MB fit, not counting disk space, if Windows itself needs only 2 GB\.\nWhy not 4\? /,
     ],
     [
       'first what was asked: other nodes',
