@@ -258,7 +258,7 @@ function fasterClients(cluster: Cluster, holder: TargetResult['holder'], limit_m
         roles,
         time_ms,
         (names) => `Shorten the HostRecordTTL of ${names} to ${formatDuration(time_ms)}`,
-        'Clients then ask DNS more often. Every DNS server has to learn the new address within that time.',
+        'That only helps if RegisterAllProvidersIP is 0. Clients then ask DNS more often. Every DNS server has to learn the new address within that time.',
       ),
     ),
   ];
