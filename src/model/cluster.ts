@@ -98,4 +98,6 @@ export interface Cluster {
   readonly bound: readonly BoundDeclaration[];
   /** In the model of a guest cluster: the design that declares it, in which its paths and needs are looked up. */
   readonly host?: Cluster;
+  /** In the model of a guest cluster: the node of `host` on which a virtual machine starts. */
+  readonly hostNodeOf?: (machine: VirtualMachine) => ClusterNode | undefined;
 }

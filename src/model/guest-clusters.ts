@@ -2,6 +2,7 @@
 
 import type { Version } from '../language/schema/version';
 import type { Block } from '../language/tree';
+import { distinct } from '../util/arrays';
 import { bindElement, type Binding } from './bind/element';
 import { silentReporter } from './bind/report';
 import type { Cluster } from './cluster';
@@ -15,10 +16,12 @@ import {
   type Element,
   type Group,
   type GuestCluster,
+  type Network,
   type NlbCluster,
   type Storage,
   type VirtualMachine,
 } from './elements';
+import { isConnected } from './networks';
 import { isPool } from './pools';
 import { profileFor } from './profile';
 
@@ -112,6 +115,14 @@ function nodeOf(guest: GuestCluster, version: Version, machine: VirtualMachine, 
   };
 }
 
+/** Returns the keys of the networks that a member lacks because its node does. A guest can use networks that no node has. */
+function networksLackingOn({ networks, nodes }: Cluster, node: ClusterNode | undefined): readonly string[] {
+  if (!node) return [];
+  const isOnSomeNode = (network: Network): boolean => nodes.all.some((other) => isConnected(other, network));
+  const lacking = networks.all.filter((network) => !isConnected(node, network) && isOnSomeNode(network));
+  return distinct([...node.remoteNetworks, ...lacking.map(({ key }) => key)]);
+}
+
 function disksOf(host: Cluster, guest: GuestCluster): readonly Disk[] {
   const keys = guest.groups.flatMap(({ resources }) => resources.filter(isDiskResource).map(({ disk }) => disk.key));
   const witness = guest.quorum?.values.witness?.key;
@@ -145,13 +156,19 @@ function storageFor(guest: GuestCluster, storage: Storage): Storage {
 
 /**
  * Returns a guest cluster as a cluster of its own, so that it can be simulated like any other: its nodes are its
- * members, up if `isUp` says so, with its own groups, quorum and version.
+ * members, up if `isUp` says so, with its own groups, quorum and version. A member stays in the subnets in which it starts.
  */
-export function guestModel(host: Cluster, guest: GuestCluster, isUp: (machine: VirtualMachine) => boolean): Cluster {
+export function guestModel(
+  host: Cluster,
+  guest: GuestCluster,
+  isUp: (machine: VirtualMachine) => boolean,
+  hostNodeOf: (machine: VirtualMachine) => ClusterNode | undefined = () => undefined,
+): Cluster {
   const version = guest.values.version ?? host.version;
-  const nodes = membersOf(host, guest).map((machine, index) =>
-    nodeOf(guest, version, machine, index + 1, isUp(machine)),
-  );
+  const nodes = membersOf(host, guest).map((machine, index) => ({
+    ...nodeOf(guest, version, machine, index + 1, isUp(machine)),
+    remoteNetworks: networksLackingOn(host, hostNodeOf(machine)),
+  }));
   const resources = guest.groups.flatMap((group) => group.resources);
   return {
     name: guest.name,
@@ -187,5 +204,6 @@ export function guestModel(host: Cluster, guest: GuestCluster, isUp: (machine: V
     paths: host.paths,
     bound: [],
     host,
+    hostNodeOf,
   };
 }

@@ -41,6 +41,12 @@ export function isConnected(node: ClusterNode, network: Pick<Network, 'key'>): b
   return node.values.networks?.some((ref) => ref.key === network.key) ?? true;
 }
 
+/** Checks whether the design says which nodes have a network. Otherwise all count as connected to it. */
+export function isPlaced({ nodes }: Cluster, { key, values }: Network): boolean {
+  const decides = (node: ClusterNode): boolean => node.values.networks !== undefined || node.adapterNetworks.has(key);
+  return values.site !== undefined || nodes.all.some(decides);
+}
+
 /** Returns the node with its `remoteNetworks`; the same object if they are right. Undeclared sites are ignored. */
 export function withRemoteNetworks(
   cluster: Pick<Cluster, 'networks' | 'sites' | 'racks'>,
@@ -70,10 +76,14 @@ export function networkOfAddress({ networks }: Cluster, resource: Resource): Net
   return networks.all.find(({ values }) => values.subnet !== undefined && isInSubnet(address, values.subnet) === true);
 }
 
-/** Returns the network that an IP address needs: its own, or else the only one for clients. */
+/**
+ * Returns the network that an IP address needs: its own, or else the only one for clients. A guest cluster follows the
+ * faults of networks through its hosts, so it only needs a network that some members lack by design.
+ */
 export function networkNeededBy(cluster: Cluster, resource: Resource): Network | undefined {
-  const own = networkOfAddress(cluster, resource);
-  if (own !== undefined || resource.kind !== 'ip_address' || resource.values.network || cluster.host) return own;
+  const own = networkOfAddress(cluster.host ?? cluster, resource);
+  if (cluster.host) return own && cluster.nodes.all.some((member) => !isConnected(member, own)) ? own : undefined;
+  if (own !== undefined || resource.kind !== 'ip_address' || resource.values.network) return own;
   const [only, other] = cluster.networks.all.filter(carriesClients);
   return other ? undefined : only;
 }

@@ -1,11 +1,13 @@
 /** Virtual machines that can fail over into another subnet, where a fixed IP address of the guest does not work. */
 
-import { unique } from '../util/arrays';
+import { distinct, unique } from '../util/arrays';
+import { memoize } from '../util/memoize';
 import { addressInSubnet, readSubnet } from './addresses';
 import type { Cluster } from './cluster';
 import type { Group, ClusterNode, Network, VirtualMachine } from './elements';
-import { carriesClients, isConnected } from './networks';
+import { carriesClients, isConnected, isPlaced } from './networks';
 import { possibleOwners } from './owners';
+import { siteOf } from './sites';
 import { networksBySwitch, ofClients } from './virtual-switches';
 
 /** Two networks in different subnets, in the order of the nodes that have them. */
@@ -17,17 +19,23 @@ function subnetKey({ key, values }: Network): string {
   return subnet ? addressInSubnet(subnet) : key;
 }
 
-/** Returns the networks of two nodes that have some of these networks, but share no subnet among them. */
+/** Returns one of some networks whose subnet is not among the others. */
+function firstNotIn(networks: readonly Network[], others: readonly Network[]): Network | undefined {
+  const subnets = others.map(subnetKey);
+  return networks.find((network) => !subnets.includes(subnetKey(network)));
+}
+
+/** Returns networks of two nodes that the other node lacks. A virtual machine can be on these, whatever else the nodes share. */
 function changeAmong(networks: readonly Network[], nodes: readonly ClusterNode[]): SubnetChange | undefined {
   const ofNodes = unique(
     nodes.map((node) => networks.filter((network) => isConnected(node, network))),
     (own) => own.map(({ key }) => key).join('\n'),
   );
-  for (const own of ofNodes) {
-    const subnets = own.map(subnetKey);
-    const other = ofNodes.find((some) => some.length > 0 && !some.some((one) => subnets.includes(subnetKey(one))));
-    if (own[0] && other?.[0]) return [own[0], other[0]];
-  }
+  for (const own of ofNodes)
+    for (const other of ofNodes) {
+      const [from, to] = [firstNotIn(own, other), firstNotIn(other, own)];
+      if (from && to) return [from, to];
+    }
   return undefined;
 }
 
@@ -36,6 +44,28 @@ function defaultNetworks({ networks }: Cluster): readonly Network[] {
   const withSwitches = networks.all.filter(({ values }) => values.virtual_switches);
   return withSwitches.length > 0 ? withSwitches : networks.all.filter(carriesClients);
 }
+
+/** Returns the networks that a virtual machine can be on, for each of its connections to clients. */
+function networksOfConnections(cluster: Cluster, machine: VirtualMachine): readonly (readonly Network[])[] {
+  const named = ofClients(networksBySwitch(cluster, machine));
+  return named.length > 0 ? named : [defaultNetworks(cluster)];
+}
+
+/** Checks whether the design leaves open in which of several subnets a virtual machine is. */
+export function hasSeveralSubnets(cluster: Cluster, machine: VirtualMachine): boolean {
+  return networksOfConnections(cluster, machine).some((networks) => distinct(networks.map(subnetKey)).length > 1);
+}
+
+/**
+ * Returns the client networks of a cluster in several sites, if they have several subnets and none says where it is. All
+ * then count as reaching every site.
+ */
+export const unplacedSubnets = memoize((cluster: Cluster): readonly Network[] => {
+  const networks = cluster.networks.all.filter(carriesClients);
+  const sites = distinct(cluster.nodes.all.flatMap((node) => siteOf(cluster, node) ?? []));
+  const hasSeveral = sites.length > 1 && distinct(networks.map(subnetKey)).length > 1;
+  return hasSeveral && !networks.some((network) => isPlaced(cluster, network)) ? networks : [];
+});
 
 /** Returns a function that finds the change of a virtual machine; undefined if the networks allow none. */
 export function subnetChangeFinder(
@@ -55,8 +85,8 @@ export function subnetChangeFinder(
       owners !== cluster.nodes.all && owners.map(({ id }) => id),
     ]);
     if (!known.has(key)) {
-      const named = ofClients(networksBySwitch(cluster, machine));
-      known.set(key, (named.length > 0 ? named : [networks]).map((some) => changeAmong(some, owners)).find(Boolean));
+      const changes = networksOfConnections(cluster, machine).map((some) => changeAmong(some, owners));
+      known.set(key, changes.find(Boolean));
     }
     return known.get(key);
   };

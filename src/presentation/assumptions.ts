@@ -7,7 +7,7 @@ import { startWarnings } from '../checks/start-warnings';
 import type { Finding } from '../language/declaration';
 import type { Cluster } from '../model/cluster';
 import { dataHoldersOf } from '../model/copies';
-import type { VirtualMachine } from '../model/elements';
+import type { Resource, VirtualMachine } from '../model/elements';
 import { elementKinds, locationKinds, type FaultKind } from '../model/kinds';
 import { mustSurvive } from '../model/must-survive';
 import { sharedPlacesOf } from '../model/needs/unnamed-files';
@@ -100,7 +100,16 @@ export function inOtherSubnet(cluster: Cluster, machines: readonly VirtualMachin
     machines.filter((machine) => !isStated(cluster, machine, 'reconnect_time')),
     (names, choose) =>
       `${names} ${choose('counts', 'count')} as reachable in another subnet, where a fixed IP address does not work.`,
-    'Set reconnect_time in the virtual machine, or use one subnet for all nodes.',
+    'Set reconnect_time in the virtual machine, or connect it to a subnet that all nodes have.',
+  );
+}
+
+/** Says that clients count as finding the names without a `reconnect_time` at once. */
+export function atNewAddress(cluster: Cluster, names: readonly Resource[]): readonly Assumption[] {
+  return about(
+    names.filter((name) => !isStated(cluster, name, 'reconnect_time')),
+    (listed) => `Clients count as finding ${listed} at once in another subnet.`,
+    'Set reconnect_time in the network name.',
   );
 }
 
@@ -134,6 +143,12 @@ export function designAssumptions(
   return [
     ...(warning ? [assumed(`Roles count as able to start despite this warning${more}: ${warning.message}`)] : []),
     ...inOtherSubnet(cluster, found.changingSubnet),
+    ...about(
+      found.stretchedNetworks,
+      (names, choose) =>
+        `${names} ${choose('has no site, so it counts', 'have no site, so they count')} as reaching every site.`,
+      'Set site in the network, or networks in each node.',
+    ),
     ...about(
       found.withFurtherServices,
       (names) => `Only the virtual machines of ${names} are tested, and not the services beside them.`,
@@ -228,16 +243,9 @@ export function designAssumptions(
       () => null,
     ),
     ...about(
-      found.dependingOnWitnessOwner.filter(({ kind }) => kind === 'cluster'),
-      (name) =>
-        `Without a domain controller, no other node can take over the witness of ${name || 'the cluster'}. If a node can fail together with a domain controller, it is assumed to own the witness.`,
-      '',
-      () => null,
-    ),
-    ...about(
-      found.dependingOnWitnessOwner.filter(({ kind }) => kind === 'guest_cluster'),
-      (names, choose) =>
-        `Without a domain controller, no other member can take over the witness of the guest ${choose('cluster', 'clusters')} ${names}. The first member is assumed to own the witness.`,
+      found.dependingOnWitnessOwner,
+      (names) =>
+        `Without a domain controller, no other node can take over the witness of ${names || 'the cluster'}. If a node can fail together with a domain controller, it is assumed to own the witness.`,
       '',
       () => null,
     ),

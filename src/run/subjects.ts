@@ -4,7 +4,7 @@ import type { Declaration } from '../language/declaration';
 import { subjectKinds } from '../language/schema/actions';
 import type { Block, SubjectPhrase } from '../language/tree';
 import type { Cluster } from '../model/cluster';
-import { isAvailabilityGroup, type VirtualMachine } from '../model/elements';
+import { type ClusterNode, isAvailabilityGroup, type VirtualMachine } from '../model/elements';
 import { allGroups, findGroup, guestOf } from '../model/guest-clusters';
 import { kindsBySlot } from '../model/kinds';
 import { siteLinks } from '../model/links';
@@ -212,6 +212,13 @@ export function stateOf(cluster: Cluster, state: ClusterState, { kind, name }: S
   if (kind !== 'virtual_machine') return state.get(kind, name, 'state');
   if (cluster.virtualMachines.get(name.toLowerCase())?.group !== '') return state.get('resource', name, 'state');
   return state.get('virtual_machine', name, 'state') === 'stopped' ? 'offline' : 'online';
+}
+
+/** Returns the node that an owner is. A member of a guest cluster stands for the node that it runs on. */
+export function nodeOfOwner(cluster: Cluster, state: ClusterState, owner: StateValue): ClusterNode | undefined {
+  const key = String(owner).toLowerCase();
+  const member = cluster.nodes.get(key) ? undefined : cluster.virtualMachines.get(key);
+  return cluster.nodes.get(member ? String(locationOfSubject(cluster, state, member)).toLowerCase() : key);
 }
 
 /**

@@ -100,3 +100,69 @@ describe('reconnect_time', () => {
     },
   );
 });
+
+function outageOf(text: string, action: string, name: string): number {
+  const cluster = clusterOf(`${text}\nscenario S { at 0s ${action} }`);
+  const outages = cluster.scenarios.all.flatMap((scenario) => simulate(cluster, inputOfScenario(scenario)).outages);
+  return Math.round(totalDuration(outages.filter(({ subject }) => subject.name === name)) / minute);
+}
+
+const settings = 'cluster C { version = "2022"  quorum { witness = "account" } }  defaults { node { memory = 16GB } }';
+const inSites = 'site A  site B  node A1 { site = A }  node A2 { site = A }  node B1 { site = B }';
+const withoutSites = 'node A1  node A2  node B1';
+const subnets = 'network NetA { subnet = "10.1.0.0/24" }  network NetB { subnet = "10.2.0.0/24" }';
+const subnetsInSites = `network NetA { subnet = "10.1.0.0/24"  site = A }  network NetB { subnet = "10.2.0.0/24"  site = B }
+  network Heartbeat { role = cluster }`;
+
+function roleWith(owner: string, needs: string, second = '10.2.0.9'): string {
+  const other = needs.includes('InB') ? `ip_address InB { address = "${second}" }` : '';
+  return `group Print { owner = ${owner}  ip_address InA { address = "10.1.0.9" }  ${other}
+    network_name PRINT1 { depends_on = ${needs}  reconnect_time = 10m } }`;
+}
+
+describe('a name whose subnets the design does not place', () => {
+  const either = roleWith('A1', 'InA or InB');
+  const stretched = withoutSites.replaceAll(/node \w+/g, '$& { networks = [NetA, NetB] }');
+  it.each([
+    ['another site', [inSites, 'network LAN', either], 'B1', 10],
+    ['its own site', [inSites, 'network LAN', either], 'A2', 0],
+    ['any node, without sites', [withoutSites, subnets, either], 'A2', 10],
+    ['a node that lists both subnets', [stretched, subnets, either], 'B1', 0],
+    ['a node, with both addresses', [withoutSites, subnets, roleWith('A1', 'InA and InB')], 'B1', 0],
+    ['a node, with IPv4 and IPv6', [withoutSites, 'network LAN', roleWith('A1', 'InA or InB', 'fd00::9')], 'B1', 0],
+  ])('moves to %s', (_, parts, target, minutes) => {
+    expect(outageOf([settings, ...parts].join('\n'), `move group Print to ${target}`, 'Print')).toBe(minutes);
+  });
+});
+
+describe('a guest cluster with a member in each subnet', () => {
+  it.each([
+    ['InA or InB', 'A2', 0],
+    ['InA or InB', 'B1', 10],
+    ['InA', 'A2', 0],
+    ['InA', 'B1', Infinity],
+  ])('needs %s, and fails over to a member on %s', (needs, host, minutes) => {
+    const text = `${settings}  ${inSites}  ${subnetsInSites}
+      virtual_machine G1 { host = A1  memory = 1GB }  virtual_machine G2 { host = ${host}  memory = 1GB }
+      guest_cluster Guests { members = [G1, G2]  quorum { witness = "guests" }  ${roleWith('G1', needs)} }`;
+    expect(outageOf(text, 'fail node A1', 'Guests')).toBe(minutes);
+  });
+});
+
+describe('a virtual machine that changes its subnet', () => {
+  const design = `${settings}  ${inSites}  ${subnetsInSites}`;
+  const machine = (values = ''): string =>
+    `group DC { owner = A1  virtual_machine DC { memory = 1GB  reconnect_time = 30m  ${values} } }`;
+
+  it.each([
+    ['network Management', '', 30],
+    ['network Stretched { virtual_switches = ["LAN"] }', 'virtual_switches = ["LAN"]', 0],
+  ])('may do so beside %s', (network, values, minutes) => {
+    expect(outageOf(`${design}  ${network}  ${machine(values)}`, 'move group DC to B1', 'DC')).toBe(minutes);
+  });
+
+  it('does not serve as a domain controller meanwhile, even on its own node', () => {
+    const text = `${design.replace('quorum', 'domain_controllers = [DC]  quorum')}  ${machine()}  ${roleWith('A1', 'InA or InB')}`;
+    expect(outageOf(text, 'move group DC to B1\nat 5m move group Print to B1', 'Print')).toBe(25);
+  });
+});

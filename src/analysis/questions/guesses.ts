@@ -11,6 +11,7 @@ import { type AnyElement, isStated } from '../../model/stated';
 import { changingSubnet } from '../../model/subnet-changes';
 import { reactionTimeOf } from '../../model/tiers';
 import type { Ref } from '../../model/values';
+import type { Run } from '../../run/trace';
 import { timings } from '../../simulation/rules';
 import { groupBy, present } from '../../util/arrays';
 import { capitalised } from '../../util/text';
@@ -45,8 +46,8 @@ export interface Guess<E extends GuessedElement = GuessedElement> {
   /** The elements that can state the attribute. They are all of one kind. */
   elements(cluster: Cluster): readonly E[];
   cautious?(element: E, cluster: Cluster): GuessedValue | undefined;
-  /** In place of one cautious value: values that are tried in turn, for an answer about up to `failures` faults at once. */
-  alternatives?(cluster: Cluster, failures: number): readonly GuessedValue[];
+  /** In place of one cautious value: values that are tried in turn, for up to `failures` faults at once, or for one run. */
+  alternatives?(cluster: Cluster, failures: number, run?: Run): readonly GuessedValue[];
   /** The stated value is a wish that Windows does not always meet. */
   readonly isGuessedIfStated?: true;
   readonly choice?: Choice;
@@ -183,7 +184,8 @@ export const guesses: readonly Guess[] = [
     attribute: 'domain_controllers',
     about: 'survival',
     elements: ({ settings }) => present(settings),
-    alternatives: (cluster, failures) => controllersToTry(cluster, failures).map((controller) => [controller]),
+    alternatives: (cluster, failures, run) =>
+      controllersToTry(cluster, failures, run).map((controller) => [controller]),
     question: () => domainQuestion,
   }),
   guess({
@@ -197,6 +199,13 @@ export const guesses: readonly Guess[] = [
     attribute: 'boot_time',
     about: 'time',
     elements: ({ nodes }) => nodes.all,
+    cautious: () => timings.restart,
+    question: (names, does) => `How long ${does} ${names} need to boot after a power-on?`,
+  }),
+  guess({
+    attribute: 'boot_time',
+    about: 'time',
+    elements: ({ servers }) => servers.all,
     cautious: () => timings.restart,
     question: (names, does) => `How long ${does} ${names} need to boot after a power-on?`,
   }),
@@ -275,7 +284,7 @@ function isOptimistic(cluster: Cluster, row: Guess, element: GuessedElement): bo
 }
 
 /** Returns the guesses that a design leaves open, for an answer about `failures` faults at once or as many as it tolerates. */
-export function openGuesses(cluster: Cluster, failures = 1): readonly OpenGuess[] {
+export function openGuesses(cluster: Cluster, failures = 1, run?: Run): readonly OpenGuess[] {
   return guesses.flatMap((row): readonly OpenGuess[] => {
     const elements = row
       .elements(cluster)
@@ -284,7 +293,7 @@ export function openGuesses(cluster: Cluster, failures = 1): readonly OpenGuess[
     const open = { guess: row, elements };
     if (elements.length === 0) return [];
     const alternatives = row
-      .alternatives?.(cluster, Math.max(1, failures, cluster.tolerates))
+      .alternatives?.(cluster, Math.max(1, failures, cluster.tolerates), run)
       .map((value) => ({ ...open, value }));
     return alternatives ? alternatives.slice(0, 1).map((first) => ({ ...first, alternatives })) : [open];
   });

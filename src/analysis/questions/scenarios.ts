@@ -1,6 +1,7 @@
 /** The open questions of a scenario that passes. */
 import type { Cluster } from '../../model/cluster';
 import { siteOf } from '../../model/sites';
+import { nodeOfOwner } from '../../run/subjects';
 import type { StateValue, Run } from '../../run/trace';
 import { simulateInSlices } from '../../simulation/simulate';
 import { mapProgress } from '../../util/slices';
@@ -8,23 +9,20 @@ import { untestedScenario } from '../result/untested';
 import { cautiousCluster } from './cautious-cluster';
 import { openGuesses } from './guesses';
 import type { OpenQuestion } from './question';
-import { subnetQuestions } from './subnets';
+import { needsSubnetInTime, subnetQuestions } from './subnets';
 import { decisiveGuesses, type Work } from './trials';
 
-/** Checks whether a run takes a role with an address to another site. */
-function movesAddressBetweenSites(cluster: Cluster, { initial, events }: Run): boolean {
-  const siteOfOwner = (owner: StateValue): string | undefined => {
-    const node = cluster.nodes.get(String(owner).toLowerCase());
+/** Returns the names of the roles that a run takes to another site. */
+function rolesChangingSite(cluster: Cluster, { initial, events }: Run): ReadonlySet<string> {
+  const siteOfOwner = (name: StateValue): string | undefined => {
+    const node = nodeOfOwner(cluster, initial, name);
     return node && siteOf(cluster, node);
   };
-  return events.some(({ changes }) =>
-    changes.some(({ subject: { kind, name }, property, after }) => {
-      if (kind !== 'group' || property !== 'owner' || after === null) return false;
-      const resources = cluster.groups.get(name.toLowerCase())?.resources ?? [];
-      const hasAddress = resources.some((resource) => resource.kind === 'ip_address');
-      return hasAddress && siteOfOwner(after) !== siteOfOwner(initial.get(kind, name, 'owner'));
-    }),
-  );
+  const moves = events
+    .flatMap(({ changes }) => changes)
+    .filter(({ subject, property, after }) => subject.kind === 'group' && property === 'owner' && after !== null)
+    .filter(({ subject, after }) => siteOfOwner(after) !== siteOfOwner(initial.get('group', subject.name, 'owner')));
+  return new Set(moves.map(({ subject }) => subject.name));
 }
 
 /** Runs the scenario again with cautious values. A scenario that fails or proves nothing has no questions. */
@@ -32,13 +30,13 @@ export function* scenarioQuestions(cluster: Cluster, run: Run): Work<readonly Op
   const { verdicts, input } = run;
   if (verdicts.length === 0 || verdicts.some(({ passed }) => !passed) || untestedScenario(cluster, run)) return [];
   // A simulation does not recover from copies.
-  const all = openGuesses(cluster, input.actions.length).filter(({ guess }) => !guess.waitsForLastMachine);
+  const all = openGuesses(cluster, input.actions.length, run).filter(({ guess }) => !guess.waitsForLastMachine);
   const decisive = yield* decisiveGuesses(all, function* (open) {
     const slices = simulateInSlices(cautiousCluster(cluster, open), input);
     const cautious = yield* mapProgress(slices, () => ({ done: 0, total: 1 }));
     const verdict = cautious.verdicts.find(({ passed }) => !passed);
     return verdict && { kind: 'expectation', verdict };
   });
-  const ofSubnets = subnetQuestions(cluster);
-  return ofSubnets.length > 0 && movesAddressBetweenSites(cluster, run) ? [...ofSubnets, ...decisive] : decisive;
+  const moved = rolesChangingSite(cluster, run);
+  return [...subnetQuestions(cluster, (role) => moved.has(role.name) && needsSubnetInTime(cluster, role)), ...decisive];
 }

@@ -1,24 +1,27 @@
 /** The one question that needs no trial: whether the client subnets reach every site. */
 import type { Cluster } from '../../model/cluster';
-import { carriesClients } from '../../model/networks';
-import { shouldRun } from '../../model/owners';
+import type { Group } from '../../model/elements';
+import { allGroups } from '../../model/guest-clusters';
+import { possibleOwners, shouldRun, startingMachines } from '../../model/owners';
 import { siteOf } from '../../model/sites';
+import { hasSeveralSubnets, unplacedSubnets } from '../../model/subnet-changes';
 import { distinct } from '../../util/arrays';
 import type { SubnetQuestion } from './question';
 
-export function subnetQuestions(cluster: Cluster): readonly SubnetQuestion[] {
-  const nodes = cluster.nodes.all;
-  const networks = cluster.networks.all.filter(carriesClients);
-  const sites = distinct(nodes.flatMap((node) => siteOf(cluster, node) ?? []));
-  const subnets = distinct(networks.map(({ key, values }) => values.subnet ?? key));
-  if (sites.length < 2 || subnets.length < 2) return [];
-  const isAnswered =
-    nodes.some(({ values }) => values.networks !== undefined) ||
-    networks.some(
-      ({ key, values }) => values.site !== undefined || nodes.some((node) => node.adapterNetworks.has(key)),
-    );
-  const hasAddress = cluster.groups.all.some(
-    (role) => shouldRun(role) && role.resources.some(({ kind }) => kind === 'ip_address'),
-  );
-  return hasAddress && !isAnswered ? [{ kind: 'subnets', elements: networks }] : [];
+/** An address does not come online without its subnet. */
+export function hasAddress(role: Group): boolean {
+  return shouldRun(role) && role.resources.some(({ kind }) => kind === 'ip_address');
+}
+
+/** A virtual machine also runs in another subnet, but its clients need time to follow. So it only matters for times. */
+export function needsSubnetInTime(cluster: Cluster, role: Group): boolean {
+  if (hasAddress(role)) return true;
+  if (!startingMachines(role).some((machine) => hasSeveralSubnets(cluster, machine))) return false;
+  return distinct(possibleOwners(cluster, role).map((node) => siteOf(cluster, node))).length > 1;
+}
+
+/** `matters` checks whether an answer depends on the subnet of a role. */
+export function subnetQuestions(cluster: Cluster, matters: (role: Group) => boolean): readonly SubnetQuestion[] {
+  const elements = unplacedSubnets(cluster);
+  return elements.length > 0 && allGroups(cluster).some(matters) ? [{ kind: 'subnets', elements }] : [];
 }

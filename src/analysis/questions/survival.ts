@@ -12,7 +12,7 @@ import { checkSets, type Verification, type VerifyRequest, verifyTolerance } fro
 import { cautiousCluster } from './cautious-cluster';
 import { openGuesses } from './guesses';
 import type { OpenQuestion } from './question';
-import { subnetQuestions } from './subnets';
+import { hasAddress, subnetQuestions } from './subnets';
 import { decisiveGuesses, type Work } from './trials';
 
 /** `findLoss` returns one of the failures that the answer calls survived, if a variant does not survive it. */
@@ -28,7 +28,7 @@ function* survivalQuestions(
     const outcome = isFatal(simulator.atRest) ? simulator.atRest : yield* findLoss(simulator);
     return outcome && { kind: 'down', outcome };
   });
-  return [...subnetQuestions(cluster), ...decisive];
+  return [...subnetQuestions(cluster, hasAddress), ...decisive];
 }
 
 /** Returns the questions of `hacluster verify`. */

@@ -16,14 +16,20 @@ import { judgeFigure, type TargetResult, type TargetsVerdict } from '../targets/
 import { cautiousCluster } from './cautious-cluster';
 import { openGuesses, type OpenGuess } from './guesses';
 import type { CautiousMiss, GuessQuestion, OpenQuestion, Consequence } from './question';
-import { subnetQuestions } from './subnets';
+import { needsSubnetInTime, subnetQuestions } from './subnets';
 import { decisiveGuesses, type Trial, type Work } from './trials';
+
+/** A downtime is shown as met even if the result loses too much data. */
+function meetsRto({ downtime }: TargetResult): boolean {
+  return downtime.status === 'met';
+}
 
 function missesIn(plan: RecoveryPlan, fault: Fault, met: readonly TargetResult[]): readonly CautiousMiss[] {
   const { cluster } = plan.simulated.simulator;
   return met.flatMap((result) =>
     present(memberOfSubject(cluster, result.holder)).flatMap((holder) =>
       figureNames
+        .filter((figure) => result[figure].status === 'met')
         .filter((figure) => judgeFigure(plan, holder, figure, result.targets).status !== 'met')
         .map((figure) => ({ result, figure, fault, option: plan.of(holder), controller: plan.lastMachine })),
     ),
@@ -40,6 +46,11 @@ function worstMissFirst(left: CautiousMiss, right: CautiousMiss): number {
   );
 }
 
+function missed(misses: readonly CautiousMiss[]): Consequence | undefined {
+  const [worst, ...others] = misses.toSorted(worstMissFirst);
+  return worst && { kind: 'missed', misses: [worst, ...others] };
+}
+
 /** Holds the results that are met today to their targets again, with cautious values. */
 class TargetTrials {
   /** The faults of the scopes in which a target is met. */
@@ -51,10 +62,7 @@ class TargetTrials {
     readonly today: FailureSimulator,
     { results, faults }: TargetsVerdict,
   ) {
-    this.#met = groupBy(
-      results.filter(({ status }) => status === 'met'),
-      ({ scope }) => scope,
-    );
+    this.#met = groupBy(results.filter(meetsRto), ({ scope }) => scope);
     this.#variants = [{ open: [], simulator: today }];
     this.faults = faults.filter((fault) => this.#met.has(scopeOf(today.cluster, fault)));
   }
@@ -86,8 +94,7 @@ class TargetTrials {
         );
       }
     }
-    const [worst, ...others] = misses.flat().sort(worstMissFirst);
-    return worst && { kind: 'missed', misses: [worst, ...others] };
+    return missed(misses.flat());
   }
 }
 
@@ -113,13 +120,18 @@ function* narrowed(trials: TargetTrials, question: GuessQuestion): Work<GuessQue
 /** With more misses after one failure, a question is about all its elements. */
 const maxNamedMisses = 20;
 
-/** A question comes from the first failure that shows it. For a time, the later failures show who else would be late. */
+/** A question comes from the first failure that shows it. The later ones, and other alternatives, show who else would be late. */
 function* completed(trials: TargetTrials, question: GuessQuestion): Work<GuessQuestion> {
   const { guess, together, consequence: first } = question;
-  if (guess.about !== 'time' || first.kind !== 'missed' || first.misses.length > maxNamedMisses) return question;
+  if (guess.about === 'memory' || first.kind !== 'missed' || first.misses.length > maxNamedMisses) return question;
   const faults = trials.faults.slice(trials.faults.indexOf(first.misses[0].fault));
-  const consequence = (yield* trials.run([...together, question], faults)) ?? first;
-  return yield* narrowed(trials, { ...question, consequence });
+  const misses: (readonly CautiousMiss[])[] = [];
+  for (const tried of question.alternatives ?? [question]) {
+    const found = yield* trials.run([...together, tried], faults);
+    if (found?.kind === 'missed') misses.push(found.misses);
+  }
+  const complete = { ...question, consequence: missed(misses.flat()) ?? first };
+  return guess.about === 'time' ? yield* narrowed(trials, complete) : complete;
 }
 
 /** `errors`: those of the design. With any, no target counts as met. */
@@ -128,7 +140,7 @@ export function* targetQuestions(
   found: TargetsVerdict | undefined,
   errors: readonly unknown[],
 ): Work<readonly OpenQuestion[]> {
-  if (!found?.results.some(({ status }) => status === 'met') || errors.length > 0) return [];
+  if (!found?.results.some(meetsRto) || errors.length > 0) return [];
   const { cluster } = simulator;
   const trials = new TargetTrials(simulator, found);
   const parts = trials.faults.map(
@@ -136,7 +148,7 @@ export function* targetQuestions(
       (open) =>
         trials.run(open, [fault]),
   );
-  const questions: OpenQuestion[] = [...subnetQuestions(cluster)];
+  const questions: OpenQuestion[] = [...subnetQuestions(cluster, (role) => needsSubnetInTime(cluster, role))];
   for (const question of yield* decisiveGuesses(openGuesses(cluster), ...parts))
     questions.push(yield* completed(trials, question));
   return questions;

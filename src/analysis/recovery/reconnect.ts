@@ -8,8 +8,9 @@ import type { Run } from '../../run/trace';
 export function reconnectTimesIn(cluster: Cluster, run: Run): (member: Member) => number {
   const byEnd = new Map<number | null | undefined, number>();
   for (const { to_ms, waits } of run.outages) {
-    const last = waits.at(-1);
-    if (to_ms !== null && last?.why === 'reconnect') byEnd.set(to_ms, to_ms - last.from_ms);
+    // A guest cluster begins a new wait whenever a member returns.
+    const first = waits[waits.findLastIndex(({ why }) => why !== 'reconnect') + 1];
+    if (to_ms !== null && first) byEnd.set(to_ms, to_ms - first.from_ms);
   }
   if (byEnd.size === 0) return () => 0;
   return (member) => byEnd.get(memberOutagesIn(cluster, run)(member).at(-1)?.to_ms) ?? 0;

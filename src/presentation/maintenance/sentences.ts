@@ -18,6 +18,7 @@ import { formatMemory, mbPerGb, runningMb } from '../../model/memory';
 import { carriesHeartbeats } from '../../model/networks';
 import { startingMachines } from '../../model/owners';
 import { isPool } from '../../model/pools';
+import { namesWithSeveralAddresses } from '../../model/reconnect';
 import { availabilityGroupOf } from '../../model/replicas';
 import { isStated } from '../../model/stated';
 import { changingSubnet } from '../../model/subnet-changes';
@@ -26,7 +27,7 @@ import type { Assumption } from '../../protocol/assumptions';
 import { groupBy } from '../../util/arrays';
 import { formatCount, formatList, formatSome } from '../../util/text';
 import { timings } from '../../simulation/rules';
-import { inOtherSubnet, assumed, kindsOfPlaces, skippedKinds, untestedFailures } from '../assumptions';
+import { atNewAddress, inOtherSubnet, assumed, kindsOfPlaces, skippedKinds, untestedFailures } from '../assumptions';
 import type { MachineWord } from '../capacity/sentences';
 
 export const megabitsPerGigabit = 1000;
@@ -292,6 +293,7 @@ export function maintenanceAssumptions(cluster: Cluster, { steps }: Maintenance)
   const isSaved = steps.some(({ savingInDrain, savingInReturn }) => savingInDrain ?? savingInReturn);
   return [
     ...inOtherSubnet(cluster, changingSubnet(cluster, [...moved])),
+    ...atNewAddress(cluster, namesWithSeveralAddresses(cluster)),
     ...(modes.has('live') ? [live] : []),
     ...(isSaved ? [assumed(savedRate)] : []),
     ...(steps.some(({ returned_ms, to_ms }) => to_ms > returned_ms) ? assumedRepairTimes(cluster) : []),

@@ -34,6 +34,7 @@ import { isOffByDesign, servingIn } from '../applications';
 import { countUpTo, historyOf } from '../history';
 import { observedState } from '../observed';
 import { isAccessPoint, resourcesLostBy, isService } from '../partial-roles';
+import { nodeOfOwner } from '../subjects';
 import { eventOf, subjectOf, type Outage, type Subject } from '../trace';
 import { isTemporary } from '../waits';
 import type { InfrastructureStates } from './infrastructure';
@@ -213,7 +214,7 @@ export class ServiceStatuses {
 
   #isInOtherSubnet(address: Resource, role: Group): boolean {
     const { cluster, state } = this.#moment;
-    const owner = cluster.nodes.get(String(state?.get('group', role.name, 'owner')).toLowerCase());
+    const owner = state && nodeOfOwner(cluster, state, state.get('group', role.name, 'owner'));
     const network = networkOfAddress(cluster, address);
     return owner !== undefined && network !== undefined && !isConnected(owner, network);
   }

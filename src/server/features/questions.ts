@@ -7,11 +7,11 @@ import {
   placeSubnets,
 } from '../../analysis/questions/answers';
 import { openGuesses } from '../../analysis/questions/guesses';
-import { subnetQuestions } from '../../analysis/questions/subnets';
 import { inLineBreaksOf } from '../../checks/edits/new-blocks';
 import type { FormEdit } from '../../checks/edits/properties/attributes';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
+import { unplacedSubnets } from '../../model/subnet-changes';
 import type { QuestionAnswer } from '../../protocol/pages';
 import { answerQuestionRequest, type AnswerResult } from '../../protocol/questions';
 import { placedEdits, plannedFiles } from '../lsp/edits';
@@ -31,7 +31,7 @@ function subnetEdits(design: Design, { names, texts }: QuestionAnswer): FormEdit
   const { cluster } = design;
   const sites = new Map(names.flatMap((name, index) => (texts[index] ? [[name, texts[index]] as const] : [])));
   const areKnown = [...sites.values()].every((site) => cluster.sites.get(site.toLowerCase()));
-  return areKnown && subnetQuestions(cluster).length > 0 ? { edits: placeSubnets(design, sites) } : planOutdated;
+  return areKnown && unplacedSubnets(cluster).length > 0 ? { edits: placeSubnets(design, sites) } : planOutdated;
 }
 
 /** Refuses an answer whose elements have stated the attribute in the meantime. */

@@ -1,6 +1,7 @@
 /** Clients keep the old address of a network name or virtual machine for its `reconnect_time`. */
 import { formatDuration } from '../../model/duration';
-import { reconnectTimeOf } from '../../model/reconnect';
+import { hasUnplacedAddresses, reconnectTimeOf } from '../../model/reconnect';
+import { siteOf } from '../../model/sites';
 import { subnetChangeFinder } from '../../model/subnet-changes';
 import { machineOf, setCutOff } from '../machines/virtual-machine';
 import { allProvidersOf, latestEventOf } from '../questions/groups';
@@ -41,13 +42,34 @@ function namesWithReconnectTime({ resources }: GroupRun): readonly ResourceRun[]
   );
 }
 
+/** Notes the node on which a resource runs now. Returns the one before, if that is another. */
+function followHost(
+  { infrastructure: { knownHosts } }: Engine,
+  resource: ResourceRun,
+  host: NodeRun,
+): NodeRun | undefined {
+  const known = knownHosts.get(resource);
+  knownHosts.set(resource, host);
+  return known === host ? undefined : known;
+}
+
+/** If the design does not place the addresses of a name, only nodes of one site count as sharing a subnet. */
+function mayChangeSubnet({ cluster }: Engine, name: ResourceRun, from: NodeRun, to: NodeRun): boolean {
+  const site = siteOf(cluster, from.node);
+  const isInOneSite = site !== undefined && site === siteOf(cluster, to.node);
+  return !isInOneSite && hasUnplacedAddresses(cluster.host ?? cluster, name.part.resource);
+}
+
 /** Notes the addresses that the names of a role have now. Returns the names of which clients know no address. */
-function followAddresses({ infrastructure: { knownAddresses } }: Engine, group: GroupRun): readonly ResourceRun[] {
+function followAddresses(engine: Engine, group: GroupRun): readonly ResourceRun[] {
+  const { knownAddresses } = engine.infrastructure;
+  const { owner } = group;
   return namesWithReconnectTime(group).filter((name) => {
     const addresses = onlineAddressesOf(name);
-    if (addresses.length === 0) return false;
-    const known = knownAddresses.get(name);
+    if (!owner || addresses.length === 0) return false;
+    const [known, from] = [knownAddresses.get(name), followHost(engine, name, owner)];
     knownAddresses.set(name, addresses);
+    if (from && mayChangeSubnet(engine, name, from, owner)) return true;
     return known !== undefined && !addresses.some((address) => known.includes(address));
   });
 }
@@ -86,13 +108,10 @@ function cutOffUntilReconnect(engine: Engine, resource: ResourceRun, machine: Ma
   recordReach(engine, resource, machine, sought);
 }
 
-/** Notes the node on which a virtual machine runs now. Returns whether it has changed its subnet, and that takes time. */
-function followHost(engine: Engine, resource: ResourceRun, { machine }: MachineRun, host: NodeRun): boolean {
-  const { knownHosts } = engine.infrastructure;
-  const known = knownHosts.get(resource) ?? host;
-  knownHosts.set(resource, host);
-  if (known === host || reconnectTimeOf(machine) === 0) return false;
-  return subnetChangeFinder(engine.cluster, () => [known.node, host.node])?.(machine) !== undefined;
+function waitsAfterMove({ cluster }: Engine, { machine }: MachineRun, from: NodeRun, to: NodeRun): boolean {
+  return (
+    reconnectTimeOf(machine) > 0 && subnetChangeFinder(cluster, () => [from.node, to.node])?.(machine) !== undefined
+  );
 }
 
 /** Cuts off the virtual machines of a role that have changed their subnet. They also stand for the names of their role. */
@@ -103,7 +122,8 @@ export function reviewMachineAddresses(engine: Engine, group: GroupRun): void {
   for (const resource of machines) {
     const machine = machineOf(engine, resource);
     if (!machine || resource.state !== 'online') continue;
-    const moved = followHost(engine, resource, machine, owner) ? [resource, ...movedNames] : movedNames;
+    const from = followHost(engine, resource, owner);
+    const moved = from && waitsAfterMove(engine, machine, from, owner) ? [resource, ...movedNames] : movedNames;
     for (const sought of moved) cutOffUntilReconnect(engine, resource, machine, sought);
   }
 }

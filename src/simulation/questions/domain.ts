@@ -23,6 +23,10 @@ export function reachesController(engine: Engine, node: NodeRun, controller: Ser
   if (controller.kind === 'server') return reachesServer(engine, node, controller);
   const machine = engine.machines.get(controller.key);
   if (machine?.condition !== 'serving') return false;
+  // Even its own node looks for it at the old address.
+  const { reconnects } = engine.infrastructure;
+  const resource = reconnects.size > 0 ? engine.resources.get(controller.key) : undefined;
+  if (resource && reconnects.has(resource)) return false;
   const host = hostOf(engine, machine);
   if (lackSiteLink(engine, node.node, host?.node)) return false;
   return host === node || (!engine.cutOffMachines.has(machine) && reachesOutside(engine, node));

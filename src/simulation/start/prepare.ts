@@ -3,7 +3,7 @@
  * The start of a cluster is tried on an engine that is then discarded.
  */
 import type { Cluster } from '../../model/cluster';
-import type { GuestCluster, VirtualMachine } from '../../model/elements';
+import type { ClusterNode, GuestCluster, VirtualMachine } from '../../model/elements';
 import { guestModel } from '../../model/guest-clusters';
 import { countVotes, majorityOf, quorumSetup } from '../../model/quorum';
 import { CurrentState } from '../../run/current-state';
@@ -208,12 +208,14 @@ function computeGuestStart(
   { lostPools, lostVolumes }: Start,
 ): GuestStart {
   const runs = ({ name }: VirtualMachine): boolean => initial.get('virtual_machine', name, 'state') === 'serving';
-  const model = guestModel(host, guest, runs);
+  const hostNodeOf = ({ group, values }: VirtualMachine): ClusterNode | undefined =>
+    host.nodes.get(group ? String(initial.get('group', group, 'owner')).toLowerCase() : values.host?.key);
+  const model = guestModel(host, guest, runs, hostNodeOf);
   const state = guestViewOf(guest.name, initial);
   const lost = pathsLostWithHosts(host, guest, (member, disk) => {
     const machine = host.virtualMachines.get(member);
-    const on = machine?.group ? initial.get('group', machine.group, 'owner') : machine?.values.host?.key;
-    const position = structureOf(host).nodes.findIndex(({ key }) => key === String(on).toLowerCase());
+    const on = machine && hostNodeOf(machine);
+    const position = structureOf(host).nodes.findIndex(({ key }) => key === on?.key);
     return isForwarded(disk) || disk.reachedBy?.[position] !== 0;
   });
   const start = runToEnd(computeStart(model, state, { lostPaths: lost, lostPools, lostVolumes }));

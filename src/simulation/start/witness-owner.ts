@@ -17,19 +17,26 @@ export function firstWitnessOwner(
   nodes: readonly NodeRun[],
   ownerOf: (group: GroupPart) => string | undefined,
 ): NodeRun | undefined {
-  const { groups, infrastructure } = structureOf(cluster);
+  const design = cluster.host ?? cluster;
+  const { groups, infrastructure } = structureOf(design);
   const controllers = infrastructure.domainControllers;
   if (controllers.length === 0 || !witnessNeedsDomain(cluster)) return nodes[0];
   const hostOf = (machine: VirtualMachine): string | undefined => {
+    if (cluster.hostNodeOf) return cluster.hostNodeOf(machine)?.key;
     const group = groups.get(machine.group);
     return group ? ownerOf(group) : machine.values.host?.key;
   };
+  // A member of a guest cluster fails with its host.
+  const placeOf = ({ node: { key } }: NodeRun): string | undefined => {
+    const member = cluster.host?.virtualMachines.get(key);
+    return member ? hostOf(member) : key;
+  };
   const hosts = controllers.filter((one) => one.kind === 'virtual_machine').map(hostOf);
   // Racks come after sites, and a node in the rack of a server is in its site too.
-  const neighbors = allLocations(cluster)
+  const neighbors = allLocations(design)
     .toReversed()
-    .map((location) => failsWith(cluster, location))
+    .map((location) => failsWith(design, location))
     .filter(({ devices }) => controllers.some((one) => one.kind === 'server' && devices.includes(one)))
     .flatMap((together) => together.nodes.map(({ key }) => key));
-  return [...hosts, ...neighbors].flatMap((key) => nodes.filter(({ node }) => node.key === key))[0] ?? nodes[0];
+  return [...hosts, ...neighbors].flatMap((key) => nodes.filter((node) => placeOf(node) === key))[0] ?? nodes[0];
 }

@@ -134,7 +134,7 @@ describe('what a verdict assumes', () => {
     ['node', guests(orders).replace('owner = B', ''), ['SQL2 has no owner, so it starts where']],
     ['node', twoArrays.replace('quorum { witness = "account" }', ''), ['Without a witness, one node has no vote: here B']],
     ['node', inRack, []],
-    ['server', `${guests(orders).replace('"2022"', '"2022"  domain_controllers = [DC]')}server DC`, ['Without DC', 'Without a domain controller, no other node', 'Without a domain controller, no other member can take over the witness of the guest cluster FCI.']],
+    ['server', `${guests(orders).replace('"2022"', '"2022"  domain_controllers = [DC]')}server DC`, ['Without DC', 'Without a domain controller, no other node can take over the witness of HV and FCI.']],
     ['server', `${twoArrays.replace('"2022"', '"2022"  domain_controllers = [DC]')}server DC`, ['Without DC, no domain controller is left', 'Without a domain controller, no other node']],
     ['node', controllerOn('B'), ['Without a domain controller, no other node can take over the witness of ']],
     ['node', controllerOn('B', 'local_account = true'), []],

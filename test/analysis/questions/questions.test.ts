@@ -14,6 +14,9 @@ import { tieredDesign } from '../../support/tiered-design';
 const full = guessingDesign({ nodeGb: 43 });
 const growing = guessingDesign({ webGb: 48, maximumGb: 200 });
 const slowBoot = guessingDesign({ webRto: '7m' });
+const losingData = guessingDesign()
+  .replace('tier Web { rto = 1h  disaster_rto = 1d', 'tier Web { rto = 1h  disaster_rto = 63m')
+  .replace('replica WestSAN', 'replica WestSAN { mode = asynchronous  lag = 5m }');
 const slowTogether = guessingDesign({ appRto: '9m' });
 const unplaced = guessingDesign().replaceAll(/(\/24") {2}site = \w+/g, '$1');
 const shareWitness = guessingDesign({ witness: '//Files/Witness', disasterRto: '30m' });
@@ -28,6 +31,7 @@ describe('the open questions of targets', () => {
     ['a reserve in defaults', `${full}defaults { node { memory_reserve = 2GB } }`, []],
     ['dynamic memory', growing, ['memory_demand WEB']],
     ['only the virtual machine that would be late', slowBoot, ['boot_time WEB']],
+    ['a downtime that is met beside a missed RPO', losingData, ['boot_time WEB']],
     ['a target that is missed anyway', guessingDesign({ webRto: '1m' }), []],
     ['a workload', guessingDesign({ appRto: '7m', machine: 'boot_time = 1m' }), ['online_time Ledger']],
     ['two guesses that only matter together', slowTogether, ['boot_time APP', 'online_time Ledger']],
@@ -220,6 +224,13 @@ function guestListener(stated: string): string {
 }
 
 describe('reconnect_time', () => {
+  it('is one part of the downtime in a guest cluster, although a member returns meanwhile', () => {
+    const { results } = targetsVerdictOf(guestListener('reconnect_time = 20m'));
+    const ends = results.map(({ downtime }) => downtime.option.parts.at(-1));
+    expect(ends).toContainEqual({ kind: 'reconnect', ms: 20 * 60_000 });
+    expect(ends.filter((part) => part?.kind === 'reconnect' && part.ms !== 20 * 60_000)).toEqual([]);
+  });
+
   const downtimeOf = (text: string, name: string): number =>
     targetsVerdictOf(text).results.find(({ holder }) => holder.name === name)?.downtime.option.downtime.ms ?? NaN;
   const withShop = (needs: string): string => `${guessingDesign()}application Shop { needs = ${needs}  tier = Name }`;
@@ -341,12 +352,41 @@ describe('a network name, which needs the domain', () => {
     expect(ofTargets.map(({ attribute }) => attribute)).toEqual(isAsked ? ['domain_controllers'] : []);
   });
 
+  it.each(['G1, G2', 'G2, G1'])('takes the worst owner for the witness of the members %s', (members) => {
+    const text = `cluster C { version = "2022"  domain_controllers = [DC] }  defaults { node { memory = 64GB } }
+      node A  node B  node C  ${machine('G1', 'A')}  ${machine('G2', 'B')}  virtual_machine DC { host = B  memory = 4GB }
+      guest_cluster Guests { members = [${members}]  quorum { witness = "//NAS/W" }  group App { tier = T  generic_service Service } }
+      tier T { rto = 2m }`;
+    expect(targetsVerdictOf(text).results.find(({ scope }) => scope === 'component')?.status).toBe('missed');
+  });
+
   it('asks about the loss of a site, even without a witness', () => {
     const { survives, ofSurvival } = answersOf(
       clusterOf(`cluster C { version = "2022"  must_survive = [node, site] }  site X  site Y  site Z
         defaults { node { memory = 64GB } }  node A { site = X }  node B { site = Y }  node C { site = Z }  ${sql('1h')}`),
     );
     expect([survives, ofSurvival.map(({ attribute }) => attribute)]).toEqual([true, ['domain_controllers']]);
+  });
+});
+
+describe('a virtual machine in two sites', () => {
+  const subnets = 'network One { subnet = "10.1.0.0/24" }  network Two { subnet = "10.2.0.0/24" }';
+  // prettier-ignore
+  it.each([
+    ['two subnets', 'domain_controllers = []', subnets, '', ['site']],
+    ['two subnets, and owners in one site', 'domain_controllers = []', subnets, 'possible_owners = [A, A2]', []],
+    ['one subnet', 'domain_controllers = []', 'network One', '', []],
+    ['no domain controller', '', 'network One', '', ['domain_controllers']],
+  ])('with %s', (_, domain, networks, owners, expected) => {
+    const { ofSurvival, ofTargets } = answersOf(
+      clusterOf(`cluster C { version = "2022"  ${domain}  quorum { witness = "//NAS/W"  local_account = true }  witness_site = Z }
+        site X  site Y  site Z  ${networks}  defaults { node { memory = 64GB } }  tier T { rto = 15m }
+        node A { site = X }  node A2 { site = X }  node B { site = Y }  node B2 { site = Y }
+        group Web { owner = A  tier = T  virtual_machine Web { memory = 4GB  ${owners}  vhd "C:/ClusterStorage/V/Web.vhdx" } }
+        storage InX { site = X  nodes = [A, A2] }  storage InY { site = Y  nodes = [B, B2] }
+        disk CSV { storage = InX  shared_volume = true  volume "C:/ClusterStorage/V"  replica InY }`),
+    );
+    expect([ofSurvival, ofTargets.map(({ attribute }) => attribute)]).toEqual([[], expected]);
   });
 });
 

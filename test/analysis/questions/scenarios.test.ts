@@ -34,6 +34,8 @@ describe('the open questions of a scenario', () => {
     ['no listed domain controller', withScenario(guessingDesign({ domain: '' }), 'cluster running'), ['domain_controllers']],
     ['no listed domain controller, if the other node fails', withScenario(guessingDesign({ domain: '' }), 'cluster running', 'fail node W'), ['domain_controllers']],
     ['a node that is repaired', withScenario(usual, 'node E up within 2m', 'fail node E\n  at 1h repair node E'), ['boot_time']],
+    ['a server that is repaired', withScenario(`${usual}server NAS\napplication Files { needs = NAS }\n`, 'outage of Files below 62m', 'fail server NAS\n  at 1h repair server NAS'), ['boot_time']],
+    ['a name that waits for a virtual machine', withScenario(guessingDesign({ domain: '', name: 'reconnect_time = 0s' }).replace('"account"', '"//NAS/W"  local_account = true'), 'outage of AG below 3m'), ['domain_controllers']],
     ['subnets without a site', withScenario(unplaced, 'outage of AG below 1h'), ['site']],
     ['subnets without a site, if nothing moves', withScenario(unplaced, 'no outage of AG', 'fail witness'), []],
     ['an expectation that fails', withScenario(guessingDesign({ nodeGb: 43 }), 'no outage of WEB'), []],

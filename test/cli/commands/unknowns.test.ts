@@ -27,6 +27,8 @@ it.each([
   ['verify --strict', 1, 'if all roles can start', head() + nodes + machine.replace('8GB', '8GB  minimum_memory = 9GB')],
   ['test', 0, 'V counts as reachable in another subnet', head() + subnets + scenario('fail node A')],
   ['maintenance', 0, 'V counts as reachable in another subnet', head() + subnets],
+  ['maintenance', 0, 'Clients count as finding N at once', `${head() + subnets}group R { ip_address I1 { network = L1 }  ip_address I2 { network = L2 }  network_name N { depends_on = I1 or I2 } }`],
+  ['verify --kinds site', 0, 'Wide has no site', `${head() + sites + machine}network Wide\nnetwork Local { site = E }`],
   ['test', 0, 'SAN has no site', head() + sites + stored + scenario('fail site E')],
   ['test', 1, 'Y is down', head() + tooSmall + scenario('shutdown node A', 'at 5s pause node D')],
   ['verify', 0, 'Engine has no shared storage', head() + nodes + sql],

@@ -24,7 +24,7 @@ export const subnetChanges: DesignRule = {
       {
         message: `Virtual machines such as ${machine.name} can fail over between ${first.name} and ${second.name}, which are different subnets.`,
         detail:
-          'Clients then cannot reach a guest with a fixed IP address. Use one subnet for all nodes, or set reconnect_time in the virtual machines.',
+          'Clients then cannot reach a guest with a fixed IP address. Connect the virtual machines to a subnet that all nodes have, or set their reconnect_time.',
         place: writtenValueOf(second, 'subnet'),
         related: [
           { place: writtenValueOf(first, 'subnet'), message: `This is the subnet of ${first.name}.` },
