@@ -21,7 +21,7 @@ import {
   type Storage,
   type VirtualMachine,
 } from './elements';
-import { isConnected } from './networks';
+import { guestsLack, networkOfSomeHosts } from './networks';
 import { isPool } from './pools';
 import { profileFor } from './profile';
 
@@ -115,12 +115,10 @@ function nodeOf(guest: GuestCluster, version: Version, machine: VirtualMachine, 
   };
 }
 
-/** Returns the keys of the networks that a member lacks because its node does. A guest can use networks that no node has. */
-function networksLackingOn({ networks, nodes }: Cluster, node: ClusterNode | undefined): readonly string[] {
-  if (!node) return [];
-  const isOnSomeNode = (network: Network): boolean => nodes.all.some((other) => isConnected(other, network));
-  const lacking = networks.all.filter((network) => !isConnected(node, network) && isOnSomeNode(network));
-  return distinct([...node.remoteNetworks, ...lacking.map(({ key }) => key)]);
+/** Returns the networks of the addresses of a guest cluster that only some hosts have. */
+export function hostSubnetsOf(host: Cluster, { groups }: GuestCluster): readonly Network[] {
+  const resources = groups.flatMap((group) => group.resources);
+  return distinct(resources.flatMap((resource) => networkOfSomeHosts(host, resource) ?? []));
 }
 
 function disksOf(host: Cluster, guest: GuestCluster): readonly Disk[] {
@@ -156,7 +154,7 @@ function storageFor(guest: GuestCluster, storage: Storage): Storage {
 
 /**
  * Returns a guest cluster as a cluster of its own, so that it can be simulated like any other: its nodes are its
- * members, up if `isUp` says so, with its own groups, quorum and version. A member stays in the subnets in which it starts.
+ * members, up if `isUp` says so, with its own groups, quorum and version. A member only has the subnets in which it starts.
  */
 export function guestModel(
   host: Cluster,
@@ -165,9 +163,12 @@ export function guestModel(
   hostNodeOf: (machine: VirtualMachine) => ClusterNode | undefined = () => undefined,
 ): Cluster {
   const version = guest.values.version ?? host.version;
+  const subnets = hostSubnetsOf(host, guest);
+  const lackingOn = (node: ClusterNode | undefined): readonly string[] =>
+    subnets.filter((network) => node && guestsLack(host, node, network)).map(({ key }) => key);
   const nodes = membersOf(host, guest).map((machine, index) => ({
     ...nodeOf(guest, version, machine, index + 1, isUp(machine)),
-    remoteNetworks: networksLackingOn(host, hostNodeOf(machine)),
+    remoteNetworks: lackingOn(hostNodeOf(machine)),
   }));
   const resources = guest.groups.flatMap((group) => group.resources);
   return {

@@ -41,10 +41,16 @@ export function isConnected(node: ClusterNode, network: Pick<Network, 'key'>): b
   return node.values.networks?.some((ref) => ref.key === network.key) ?? true;
 }
 
-/** Checks whether the design says which nodes have a network. Otherwise all count as connected to it. */
+/** Checks whether the design says for each node whether it has a network. */
 export function isPlaced({ nodes }: Cluster, { key, values }: Network): boolean {
   const decides = (node: ClusterNode): boolean => node.values.networks !== undefined || node.adapterNetworks.has(key);
-  return values.site !== undefined || nodes.all.some(decides);
+  return values.site !== undefined || nodes.all.every(decides);
+}
+
+/** Checks whether the guests on a node lack a network. They can use one that no node has, unless it is in another site. */
+export function guestsLack({ nodes }: Cluster, node: ClusterNode, network: Network): boolean {
+  if (isConnected(node, network)) return false;
+  return node.remoteNetworks.includes(network.key) || nodes.all.some((other) => isConnected(other, network));
 }
 
 /** Returns the node with its `remoteNetworks`; the same object if they are right. Undeclared sites are ignored. */
@@ -76,13 +82,19 @@ export function networkOfAddress({ networks }: Cluster, resource: Resource): Net
   return networks.all.find(({ values }) => values.subnet !== undefined && isInSubnet(address, values.subnet) === true);
 }
 
+/** Returns the network of an IP address in a guest cluster, if some hosts lack it. */
+export function networkOfSomeHosts(host: Cluster, resource: Resource): Network | undefined {
+  const network = networkOfAddress(host, resource);
+  return network && host.nodes.all.some((node) => guestsLack(host, node, network)) ? network : undefined;
+}
+
 /**
  * Returns the network that an IP address needs: its own, or else the only one for clients. A guest cluster follows the
- * faults of networks through its hosts, so it only needs a network that some members lack by design.
+ * faults of networks through its hosts, so it only needs a network that some hosts lack by design.
  */
 export function networkNeededBy(cluster: Cluster, resource: Resource): Network | undefined {
-  const own = networkOfAddress(cluster.host ?? cluster, resource);
-  if (cluster.host) return own && cluster.nodes.all.some((member) => !isConnected(member, own)) ? own : undefined;
+  if (cluster.host) return networkOfSomeHosts(cluster.host, resource);
+  const own = networkOfAddress(cluster, resource);
   if (own !== undefined || resource.kind !== 'ip_address' || resource.values.network) return own;
   const [only, other] = cluster.networks.all.filter(carriesClients);
   return other ? undefined : only;

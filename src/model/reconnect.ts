@@ -1,5 +1,5 @@
 /** The network names and virtual machines whose clients need time to follow a new address. */
-import { groupBy } from '../util/arrays';
+import { distinct, groupBy } from '../util/arrays';
 import { memoize } from '../util/memoize';
 import type { Cluster } from './cluster';
 import type { Resource } from './elements';
@@ -41,10 +41,14 @@ export function hasUnplacedAddresses(cluster: Cluster, name: Resource): boolean 
     const network = networkOfAddress(cluster, address);
     return !network || !(isPlaced(cluster, network) || unplacedSubnets(cluster).includes(network));
   };
+  const areInOneNetwork = (addresses: readonly Resource[]): boolean => {
+    const [network, ...others] = distinct(addresses.map((address) => networkOfAddress(cluster, address)));
+    return network !== undefined && others.length === 0;
+  };
   // `or` also joins the IPv4 and the IPv6 address of one subnet.
   return alternativesIn(cluster, name.values.depends_on)
     .flatMap((addresses) => [...groupBy(addresses, isIpv6).values()])
-    .some((addresses) => addresses.length > 1 && addresses.some(isUnplaced));
+    .some((addresses) => addresses.length > 1 && !areInOneNetwork(addresses) && addresses.some(isUnplaced));
 }
 
 /** Returns the time in ms that clients need to find a resource at a new address. */

@@ -57,14 +57,17 @@ export function hasSeveralSubnets(cluster: Cluster, machine: VirtualMachine): bo
 }
 
 /**
- * Returns the client networks of a cluster in several sites, if they have several subnets and none says where it is. All
- * then count as reaching every site.
+ * Returns the client networks that count as reaching every site only because they do not say where they are. That is in
+ * doubt if none says so, or if only some sites have a network of their own.
  */
 export const unplacedSubnets = memoize((cluster: Cluster): readonly Network[] => {
   const networks = cluster.networks.all.filter(carriesClients);
   const sites = distinct(cluster.nodes.all.flatMap((node) => siteOf(cluster, node) ?? []));
-  const hasSeveral = sites.length > 1 && distinct(networks.map(subnetKey)).length > 1;
-  return hasSeveral && !networks.some((network) => isPlaced(cluster, network)) ? networks : [];
+  if (sites.length < 2 || distinct(networks.map(subnetKey)).length < 2) return [];
+  const unplaced = networks.filter((network) => !isPlaced(cluster, network));
+  const withOwn = sites.filter((site) => networks.some(({ values }) => values.site?.key === site));
+  const isInDoubt = unplaced.length === networks.length || (withOwn.length > 0 && withOwn.length < sites.length);
+  return isInDoubt ? unplaced : [];
 });
 
 /** Returns a function that finds the change of a virtual machine; undefined if the networks allow none. */

@@ -68,6 +68,7 @@ import {
   reviewPausedCluster,
 } from './guests/guest-cluster';
 import { followHostDomain, followHostNetworks, followHostPaths } from './guests/host-faults';
+import { followHostSubnets } from './guests/host-subnets';
 import { followNlbCluster } from './guests/nlb-cluster';
 import { followLocalDisks, followLocalNetworks } from './machines/unclustered';
 import { sortForPlacement } from './questions/groups';
@@ -374,6 +375,7 @@ function followReplicas(engine: Engine): void {
 
 /** The virtual machines of a guest cluster, or their hosts, have changed. */
 function reactInGuest(engine: Engine, guest: GuestRun): void {
+  followHostSubnets(engine, guest);
   followVirtualMachines(engine, guest);
   followHostNetworks(engine, guest);
   followHostPaths(engine, guest);

@@ -66,7 +66,7 @@ describe('the work', () => {
         "simulate | 1 starts | 2 runs | 135 events",
         "check | 1 starts | 2 runs | 93 events",
         "verify | 1 starts | 5 runs | 401 events",
-        "targets | 2 starts | 23 runs | 8430 events",
+        "targets | 2 starts | 22 runs | 8408 events",
         "availability | 1 starts | 46 runs | 8439 events",
         "maintenance | 1 starts | 14 runs | 4415 events",
         "capacity | 14 starts | 40 runs | 2349 events",

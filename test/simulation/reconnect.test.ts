@@ -80,6 +80,12 @@ describe('reconnect_time', () => {
     expect(Math.round(total_ms / minute)).toBe(minutes);
   });
 
+  it('keeps clients from a virtual machine that was off during the move of the name', () => {
+    const actions = ['at 0s offline resource Guest', 'at 1m move group Print to B1', 'at 2m online resource Guest'];
+    const { outages } = runOf('10m', actions, 'virtual_machine Guest { memory = 1GB }');
+    expect(Math.round(totalDuration(outages.filter(({ subject }) => subject.name === 'Guest')) / minute)).toBe(11);
+  });
+
   it('interrupts what is left of a role that is partially online', () => {
     const services = 'generic_service Spooler { depends_on = PRINT1 }  generic_service Agent { depends_on = Spooler }';
     const actions = ['at 0s offline resource Agent', 'at 1m move group Print to B1'];
@@ -128,6 +134,12 @@ describe('a name whose subnets the design does not place', () => {
     ['its own site', [inSites, 'network LAN', either], 'A2', 0],
     ['any node, without sites', [withoutSites, subnets, either], 'A2', 10],
     ['a node that lists both subnets', [stretched, subnets, either], 'B1', 0],
+    [
+      'a node, with two addresses in one subnet',
+      [withoutSites, subnets, roleWith('A1', 'InA or InB', '10.1.0.10')],
+      'B1',
+      0,
+    ],
     ['a node, with both addresses', [withoutSites, subnets, roleWith('A1', 'InA and InB')], 'B1', 0],
     ['a node, with IPv4 and IPv6', [withoutSites, 'network LAN', roleWith('A1', 'InA or InB', 'fd00::9')], 'B1', 0],
   ])('moves to %s', (_, parts, target, minutes) => {
@@ -146,6 +158,21 @@ describe('a guest cluster with a member in each subnet', () => {
       virtual_machine G1 { host = A1  memory = 1GB }  virtual_machine G2 { host = ${host}  memory = 1GB }
       guest_cluster Guests { members = [G1, G2]  quorum { witness = "guests" }  ${roleWith('G1', needs)} }`;
     expect(outageOf(text, 'fail node A1', 'Guests')).toBe(minutes);
+  });
+});
+
+describe('a guest cluster whose members leave the subnet of its address', () => {
+  const member = (name: string): string => `group ${name} { owner = A1  virtual_machine ${name} { memory = 1GB } }`;
+  const text = `${settings}  ${inSites}  ${subnetsInSites}  ${member('G1')}  ${member('G2')}
+    guest_cluster Guests { members = [G1, G2]  quorum { witness = "guests" }  ${roleWith('G1', 'InA')} }`;
+  const away = 'move group G1 to B1\nat 0s move group G2 to B1';
+  it.each([
+    ['move group G1 to A2', true],
+    ['move group G1 to B1', true],
+    [away, false],
+    [`${away}\nat 1h move group G1 to A1\nat 2h online group Print`, true],
+  ])('after %j is back: %s', (actions, isBack) => {
+    expect(Number.isFinite(outageOf(text, actions, 'Guests'))).toBe(isBack);
   });
 });
 

@@ -6,7 +6,6 @@ import {
   type Group,
   isConfiguration,
   isVirtualMachine,
-  type Network,
   type Resource,
   type Server,
   type Storage,
@@ -24,7 +23,7 @@ import {
   type NeededElement,
 } from '../../model/needs/needs';
 import { filePathsOf, onlyPlaceOf, providersOfWitness } from '../../model/needs/storage';
-import { carriesClients, isPlaced, pathNetworksOf } from '../../model/networks';
+import { pathNetworksOf } from '../../model/networks';
 import { resolvePath } from '../../model/paths';
 import { isPool } from '../../model/pools';
 import { countVotes, isSharePath, quorumSetup, witnessNeedsDomain } from '../../model/quorum';
@@ -90,8 +89,6 @@ export interface Assumptions {
   readonly withoutSharedStorage: readonly Resource[];
   /** Virtual machines that count as reachable after a failover into another subnet. */
   readonly changingSubnet: readonly VirtualMachine[];
-  /** Client networks that count as in every site, although others have a site. */
-  readonly stretchedNetworks: readonly Network[];
   /** Roles whose virtual machines stand for them, although they have a further service. */
   readonly withFurtherServices: readonly Group[];
   /** Servers that count as connected to the outside. */
@@ -180,11 +177,6 @@ function canLoseDomain(cluster: Cluster, kinds: readonly FaultKind[], maxFaults:
     .some((failed) => !areNeedsMet(cluster, needs, (one) => one === failed || isClusteredMachine(one)));
 }
 
-function stretchedNetworks(cluster: Cluster): readonly Network[] {
-  const networks = cluster.networks.all.filter(carriesClients);
-  return networks.some(({ values }) => values.site) ? networks.filter((network) => !isPlaced(cluster, network)) : [];
-}
-
 function hasFurtherService({ resources }: Group): boolean {
   const isFurther = (resource: Resource): boolean =>
     isService(resource) && !isVirtualMachine(resource) && !isConfiguration(resource);
@@ -265,7 +257,6 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[], max
     onLocalDrives: hasStorage ? databasesOnLocalDrives(cluster) : [],
     withoutSharedStorage: instancesWithoutStorage(cluster).map(([one]) => one),
     changingSubnet: changingSubnet(cluster, initiallyRunningMachines(cluster)),
-    stretchedNetworks: kinds.includes('site') ? stretchedNetworks(cluster) : [],
     withFurtherServices: cluster.groups.all.filter(hasFurtherService),
     uncabledServers: hasSwitches ? servers.all.filter(({ values }) => !values.switch) : [],
     withoutSwitches: hasSwitches ? storages.all.filter((storage) => lacksSwitches(cluster, storage)) : [],

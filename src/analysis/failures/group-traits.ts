@@ -16,7 +16,7 @@ import {
   type GuestCluster,
   type Storage,
 } from '../../model/elements';
-import { membersOf } from '../../model/guest-clusters';
+import { hostSubnetsOf, membersOf } from '../../model/guest-clusters';
 import { providerKey, providersOfWitness, storageKeysOf } from '../../model/needs/storage';
 import { isConnected, networksFailingWith } from '../../model/networks';
 import { reaches } from '../../model/owners';
@@ -86,8 +86,10 @@ function isPlacedAgain({ values }: Group): boolean {
   return values.failover_threshold !== 0 && !isNever(values.failover_period) && values.priority !== 'no_auto_start';
 }
 
-function recoversWithItsMembers({ groups, quorum }: GuestCluster): boolean {
-  return quorum?.values.model !== 'disk_only' && groups.every(isPlacedAgain);
+function recoversWithItsMembers(cluster: Cluster, guest: GuestCluster): boolean {
+  const { groups, quorum } = guest;
+  const hasAddressesEverywhere = hostSubnetsOf(cluster, guest).length === 0;
+  return quorum?.values.model !== 'disk_only' && groups.every(isPlacedAgain) && hasAddressesEverywhere;
 }
 
 function areNetworksUniform(cluster: Cluster): boolean {
@@ -147,7 +149,7 @@ export function designTraits(cluster: Cluster, initial: ClusterState): DesignTra
   }
   const inFragileGuests = new Set(
     guestClusters.all
-      .filter((guest) => !recoversWithItsMembers(guest))
+      .filter((guest) => !recoversWithItsMembers(cluster, guest))
       .flatMap((guest) => membersOf(cluster, guest).map(({ group }) => group)),
   );
   const reachOf = createReach(cluster, (group) => ownerIn(initial, group));

@@ -1,5 +1,5 @@
 /** Finds the networks, switches and adapters that a service may need because the design does not say how it reaches something. */
-import { addressProblemOf } from '../../model/address-problems';
+import { addressProblemOf, whyOutsideSubnet } from '../../model/address-problems';
 import { adaptersOf, Connectivity, hasAdapters, losesSwitches, type CablingPart } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Network, Server, Storage } from '../../model/elements';
@@ -29,7 +29,7 @@ import type { UntestedFaults } from './outcome';
 import { needsAnyDisk } from './reasons';
 import { findService, servicesOf, type Service } from './services';
 import { databaseGap } from './unknown-databases';
-import { filesGap, possibleUsersFinder } from './unknown-files';
+import { filesGap, possibleUsersFinder, rolesOf } from './unknown-files';
 
 /** Networks of which some services may need one. */
 interface PossibleNeed extends Omit<UntestedFaults, 'faults'> {
@@ -154,16 +154,25 @@ function clientNetworks(cluster: Cluster): readonly PossibleNeed[] {
   });
 }
 
-/** An address can be on any network for clients. */
-function addressNetworks(cluster: Cluster): readonly PossibleNeed[] {
-  return servicesOf(cluster).flatMap((service) => {
-    const addresses = service.group?.resources.filter(({ kind }) => kind === 'ip_address') ?? [];
-    const elements = addresses.filter(
-      (address) => !networkNeededBy(cluster, address) && addressProblemOf(cluster, address) === undefined,
+/** An address of some services can be on any network for clients. */
+function addressNetworks(cluster: Cluster, services: readonly Service[]): readonly PossibleNeed[] {
+  return services.flatMap((service) => {
+    const addresses = rolesOf(cluster, service).flatMap(({ resources }) =>
+      resources.filter(({ kind }) => kind === 'ip_address'),
     );
+    const elements = addresses
+      .filter((address) => !networkNeededBy(cluster, address))
+      .filter((address) => (addressProblemOf(cluster, address) ?? whyOutsideSubnet(cluster, address)) === undefined);
     const networks = elements.length > 0 ? cluster.networks.all.filter(carriesClients) : [];
     return eachOf(networks, { missing: 'address_network', elements, services: [service] });
   });
+}
+
+function hostAddressNetworks(cluster: Cluster): readonly PossibleNeed[] {
+  return addressNetworks(
+    cluster,
+    servicesOf(cluster).filter(({ group }) => group),
+  );
 }
 
 /** A guest cluster needs the networks of its addresses. The simulation only knows those of the virtual switches of its members. */
@@ -257,7 +266,7 @@ function joined<T extends Omit<UntestedFaults, 'faults'>>(all: readonly T[], key
 
 /** An address that names no network may have no node left once those of one network have failed. */
 export function unknownAddressNodes(cluster: Cluster): readonly UntestedFaults[] {
-  const sets = addressNetworks(cluster).flatMap(({ networks, ...need }) => {
+  const sets = addressNetworks(cluster, servicesOf(cluster)).flatMap(({ networks, ...need }) => {
     const nodes = cluster.nodes.all.filter((node) => networks.some((network) => isConnected(node, network)));
     if (nodes.length === 0 || nodes.length === cluster.nodes.all.length) return [];
     const locations = possibleFaults(cluster, locationKinds).filter((fault) =>
@@ -291,7 +300,7 @@ export function unknownNetworks(cluster: Cluster): readonly UntestedFaults[] {
     fileNetworks,
     shareNetworks,
     clientNetworks,
-    addressNetworks,
+    hostAddressNetworks,
     guestNetworks,
     networksOfOneSubnet,
   ];

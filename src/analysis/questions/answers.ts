@@ -41,9 +41,21 @@ function stateUpToLimit({ guess, elements }: OpenGuess, written: string, limited
   });
 }
 
+/** A server that only a path names is declared with the value. */
+function stateOrDeclare(design: Design, open: OpenGuess, written: string): readonly Edit[] {
+  const isNew = ({ kind, name }: GuessedElement): boolean =>
+    kind === 'server' && !design.cluster.servers.get(name.toLowerCase());
+  const attributes = { [open.guess.attribute]: written };
+  const servers = open.elements
+    .filter(isNew)
+    .map(({ name }) => ({ keyword: 'server' as const, label: name, attributes }));
+  const declared = { ...open, elements: open.elements.filter((element) => !isNew(element)) };
+  return [...stateForAll(design, declared, written), ...addBlocks(design, servers)];
+}
+
 function placeInNewSite(design: Design, open: OpenGuess): readonly Edit[] {
   const name = new UnusedValues(design.cluster).name('Elsewhere');
-  return [...stateForAll(design, open, name), ...addBlocks(design, [{ keyword: 'site', label: name }])];
+  return [...stateOrDeclare(design, open, name), ...addBlocks(design, [{ keyword: 'site', label: name }])];
 }
 
 /** Gives all elements of a question the value that the user has typed or selected. No site means a new one. */
@@ -57,7 +69,7 @@ export function answerWithValue(design: Design, open: OpenGuess, text: string): 
   if ('refused' in value) return value;
   const limitedBy = schema.type === 'size' && open.guess.counted ? schema.atMost?.attribute : undefined;
   return {
-    edits: limitedBy ? stateUpToLimit(open, value.written, limitedBy) : stateForAll(design, open, value.written),
+    edits: limitedBy ? stateUpToLimit(open, value.written, limitedBy) : stateOrDeclare(design, open, value.written),
   };
 }
 

@@ -7,6 +7,7 @@ import { groupBy, present } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
 import { guessedControllers } from './domain';
 import { type GuessedElement, type OpenGuess, triedValue } from './guesses';
+import { unplacedWitnessServers } from './witness-servers';
 
 function mapCollection<E extends GuessedElement & { readonly key: string }>(
   { all }: Collection<E>,
@@ -55,6 +56,9 @@ export function cautiousCluster(cluster: Cluster, open: readonly OpenGuess[]): C
   const addedServers = guessedControllers(cluster).filter((server) =>
     controllers.some(({ key }) => key === server.key),
   );
+  const witnesses = unplacedWitnessServers(cluster).filter(
+    ({ key, block }) => byBlock.has(block) && !cluster.servers.get(key),
+  );
   const nodes = mapCollection(cluster.nodes, changed);
   return {
     ...cluster,
@@ -63,7 +67,7 @@ export function cautiousCluster(cluster: Cluster, open: readonly OpenGuess[]): C
     paths: withNodes(cluster.paths, nodes.all),
     storages: mapCollection(cluster.storages, changed),
     disks: mapCollection(cluster.disks, changedDisk),
-    servers: collectionOf([...cluster.servers.all.map(changed), ...addedServers]),
+    servers: collectionOf([...cluster.servers.all, ...witnesses, ...addedServers].map(changed)),
     groups: mapCollection(cluster.groups, changedRole),
     resources: mapCollection(cluster.resources, changedResource),
     virtualMachines: mapCollection(cluster.virtualMachines, changedMachine),

@@ -4,17 +4,20 @@ import { writeName } from '../../language/tokens';
 import type { Member } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import { readDesign } from '../../model/design';
-import type { ClusterNode, Server, VirtualMachine } from '../../model/elements';
+import type { ClusterNode, Group, Server, Site, VirtualMachine } from '../../model/elements';
 import { allGroups, membersOf } from '../../model/guest-clusters';
 import { isOnShare } from '../../model/needs/storage';
 import { witnessNeedsDomain } from '../../model/quorum';
 import { siteOf } from '../../model/sites';
+import type { Scope } from '../../model/tiers';
 import type { Ref } from '../../model/values';
+import { totalDuration } from '../../run/outages';
 import { locationOfSubject, nodeOfOwner } from '../../run/subjects';
 import type { Run, Subject } from '../../run/trace';
-import { distinct, groupBy, unique } from '../../util/arrays';
+import { distinct, unique } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
-import { servicesOf } from '../failures/services';
+import { outageLengthsIn } from '../failures/applications';
+import { findService, initiallyRunningMachines, servicesOf } from '../failures/services';
 import { strictestTargets } from '../recovery/scope';
 import { simulatorOf } from '../result/result';
 
@@ -24,77 +27,97 @@ export function sitesOfNodes(cluster: Cluster): readonly string[] {
   return names.length > 1 ? names : [];
 }
 
-/** Returns a server in each of these sites, which the design does not have. */
-export const guessedControllers = memoize((cluster: Cluster): readonly Server[] => {
-  const servers = sitesOfNodes(cluster).map(
-    (site) => `server ${writeName(`the domain controller in ${site}`)} { site = ${writeName(site)} }`,
-  );
-  return servers.length > 0 ? readDesign([createDocument('', servers.join('\n'))]).cluster.servers.all : [];
-});
+/** Returns the servers of some blocks that are not part of the design. */
+export function undeclaredServers(blocks: readonly string[]): readonly Server[] {
+  return blocks.length > 0 ? readDesign([createDocument('', blocks.join('\n'))]).cluster.servers.all : [];
+}
+
+/** Returns a server in each site of the nodes, which the design does not have. */
+export const guessedControllers = memoize((cluster: Cluster): readonly Server[] =>
+  undeclaredServers(
+    sitesOfNodes(cluster).map(
+      (site) => `server ${writeName(`the domain controller in ${site}`)} { site = ${writeName(site)} }`,
+    ),
+  ),
+);
 
 /** Returns the node that a role or virtual machine runs on while nothing has failed. */
-function nodeAtRest(cluster: Cluster, subject: Subject): ClusterNode | undefined {
+export function nodeAtRest(cluster: Cluster, subject: Subject): ClusterNode | undefined {
   const { initial } = simulatorOf(cluster).atRest.run;
   return nodeOfOwner(cluster, initial, locationOfSubject(cluster, initial, subject));
 }
 
-/** A running virtual machine, with what decides how soon it is back after the loss of its node. */
-interface Candidate {
-  readonly machine: VirtualMachine;
-  readonly staysDown: boolean;
-}
-
-function slowestFirst(left: Candidate, right: Candidate): number {
-  return (
-    Number(right.staysDown) - Number(left.staysDown) || right.machine.values.boot_time - left.machine.values.boot_time
-  );
-}
-
-/** Something that needs the domain in a failover, and its RTO in ms. */
+/** Something that needs the domain in a failover. */
 interface DomainUser {
-  readonly node: ClusterNode | undefined;
-  readonly rto_ms: number;
+  /** The role or member whose failure begins that failover. */
+  readonly failing: Group | VirtualMachine;
+  /** What then waits for a domain controller. */
+  readonly waiting: readonly Member[];
 }
 
 /** Returns the roles with a network name, and the members of guest clusters whose witness needs the domain. */
-function usersOfDomain(cluster: Cluster): readonly DomainUser[] {
-  const userAt = (subject: Subject, services: readonly Member[]): DomainUser => ({
-    node: nodeAtRest(cluster, subject),
-    rto_ms: Math.min(
-      ...services.map((service) => strictestTargets(cluster).component.get(service)?.rto_ms ?? Infinity),
-    ),
-  });
+export const usersOfDomain = memoize((cluster: Cluster): readonly DomainUser[] => {
   const roles = allGroups(cluster).filter(({ resources }) => resources.some(({ kind }) => kind === 'network_name'));
   const guests = cluster.guestClusters.all.filter(({ quorum }) => quorum && witnessNeedsDomain(cluster, quorum));
   return [
-    ...roles.map((role) => userAt(role, [role])),
-    ...guests.flatMap((guest) => membersOf(cluster, guest).map((member) => userAt(member, [guest, ...guest.groups]))),
+    ...roles.map((role) => ({ failing: role, waiting: [role] })),
+    ...guests.flatMap((guest) =>
+      membersOf(cluster, guest).map((member) => ({ failing: member, waiting: [guest, ...guest.groups] })),
+    ),
   ];
+});
+
+/** Nobody would take one of these for the domain controller. */
+const guestMembers = memoize(
+  (cluster: Cluster) => new Set(cluster.guestClusters.all.flatMap((guest) => membersOf(cluster, guest))),
+);
+
+/** Returns the outages of the virtual machines that may be a domain controller, the longest first. */
+function longestOutages(cluster: Cluster, { outages }: Run) {
+  return outages
+    .flatMap((outage) => {
+      const machine = findService(cluster, outage.subject)?.machine;
+      const ms = Math.min(totalDuration([outage]), Number.MAX_SAFE_INTEGER);
+      return machine && !guestMembers(cluster).has(machine) ? { machine, from_ms: outage.from_ms, ms } : [];
+    })
+    .sort((left, right) => right.ms - left.ms);
 }
 
-/**
- * Returns the slowest virtual machine on the nodes of the users of the domain. A node without one can fail together with
- * its rack or any other node.
- */
-function machinesNearUsers(cluster: Cluster, candidates: readonly Candidate[], run?: Run): readonly VirtualMachine[] {
-  // Nobody would take a member of a guest cluster for the domain controller.
-  const members = new Set(cluster.guestClusters.all.flatMap((guest) => membersOf(cluster, guest)));
-  const others = candidates.filter(({ machine }) => !members.has(machine));
-  const users = others.length > 0 ? usersOfDomain(cluster) : [];
-  if (users.length === 0) return [];
-  const byNode = groupBy(others, ({ machine }) => nodeAtRest(cluster, machine));
-  const nodes = [...byNode.keys()];
-  const pairs = users.flatMap(({ node, rto_ms }) => {
-    const inRack = nodes.find((other) => other?.values.rack?.key === node?.values.rack?.key);
-    const nearest = (byNode.get(node) ?? byNode.get(inRack ?? nodes[0]))?.[0];
-    return nearest ? { ...nearest, rto_ms, isBeside: byNode.has(node) } : [];
-  });
-  // Each trial repeats a whole answer. A run only depends on those that it interrupts, and equal pairs give equal verdicts.
-  const interrupted = new Set(run?.outages.map(({ subject }) => subject.name));
-  const tried = run
-    ? pairs.filter(({ machine }) => interrupted.has(machine.name))
-    : unique(pairs, ({ machine, ...rest }) => JSON.stringify([machine.values.boot_time, rest]));
-  return tried.map(({ machine }) => machine);
+/** Returns the virtual machine that is back last in a run, if a user of the domain may miss its RTO by waiting for it. */
+export function lateController(cluster: Cluster, run: Run, scope: Scope): VirtualMachine | undefined {
+  const users = usersOfDomain(cluster);
+  const [last] = users.length > 0 ? longestOutages(cluster, run) : [];
+  if (!last) return undefined;
+  const outageOf = outageLengthsIn(cluster, run, undefined);
+  const mayBeLate = (member: Member): boolean => {
+    const rto_ms = strictestTargets(cluster)[scope].get(member)?.rto_ms ?? Infinity;
+    return outageOf(member) <= rto_ms && outageOf(member) + last.ms > rto_ms;
+  };
+  return users.some(({ failing, waiting }) => outageOf(failing) > 0 && waiting.some(mayBeLate))
+    ? last.machine
+    : undefined;
+}
+
+/** Returns the virtual machines that stay down with their node, if that can fail together with a user of the domain. */
+function lostWithUsers(cluster: Cluster, failures: number): readonly VirtualMachine[] {
+  const unprotected = servicesOf(cluster).flatMap(({ machine, unprotected: why }) => (why && machine) ?? []);
+  if (unprotected.length === 0) return [];
+  const placeOf = (subject: Subject): string | undefined => {
+    const node = nodeAtRest(cluster, subject);
+    return failures > 1 ? '' : (node?.values.rack?.key ?? node?.key);
+  };
+  const places = new Set(usersOfDomain(cluster).map(({ failing }) => placeOf(failing)));
+  return unprotected.filter((machine) => !guestMembers(cluster).has(machine) && places.has(placeOf(machine)));
+}
+
+/** Returns the virtual machine that is back last after each failure of a scenario. */
+function backLast(cluster: Cluster, run: Run): readonly VirtualMachine[] {
+  const outages = usersOfDomain(cluster).length > 0 ? longestOutages(cluster, run) : [];
+  return unique(outages, ({ from_ms }) => from_ms).map(({ machine }) => machine);
+}
+
+export function refTo({ name, key, declaration, block }: Server | Site | VirtualMachine): Ref {
+  return { name, key, place: { declaration, span: block.header } };
 }
 
 /**
@@ -102,18 +125,11 @@ function machinesNearUsers(cluster: Cluster, candidates: readonly Candidate[], r
  * witness that decides the loss of `failures` nodes. A server is tried in each site. `run` is that of a scenario.
  */
 export function controllersToTry(cluster: Cluster, failures: number, run?: Run): readonly Ref[] {
-  const candidates = servicesOf(cluster)
-    .flatMap(({ machine, unprotected }) => (machine ? { machine, staysDown: unprotected !== undefined } : []))
-    .sort(slowestFirst);
-  const machines = candidates.map(({ machine }) => machine);
+  const machines = initiallyRunningMachines(cluster);
   const isVoteNeeded = witnessNeedsDomain(cluster) && cluster.nodes.all.length <= 2 * failures;
   const onShares = machines.filter((machine) => isOnShare(cluster, machine));
-  const all = [...onShares, ...(isVoteNeeded ? machines : []), ...machinesNearUsers(cluster, candidates, run)];
+  const decisive = [...onShares, ...lostWithUsers(cluster, failures), ...(isVoteNeeded ? machines : [])];
   // Any node can be the one that fails.
-  const onNodes = unique(all, (machine) => nodeAtRest(cluster, machine));
-  return [...onNodes, ...guessedControllers(cluster)].map(({ name, key, declaration, block }) => ({
-    name,
-    key,
-    place: { declaration, span: block.header },
-  }));
+  const onNodes = unique(decisive, (machine) => nodeAtRest(cluster, machine));
+  return [...distinct([...onNodes, ...(run ? backLast(cluster, run) : [])]), ...guessedControllers(cluster)].map(refTo);
 }

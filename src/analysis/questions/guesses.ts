@@ -18,7 +18,8 @@ import { capitalised } from '../../util/text';
 import { missingSites } from '../failures/assumptions';
 import { initiallyRunningMachines } from '../failures/services';
 import { hasCopies } from '../recovery/copy-uses';
-import { controllersToTry } from './domain';
+import { controllersToTry, usersOfDomain } from './domain';
+import { unplacedWitnessServers, worstSiteOf } from './witness-servers';
 
 export interface GuessedElement extends AnyElement {
   readonly kind: BlockName;
@@ -51,7 +52,7 @@ export interface Guess<E extends GuessedElement = GuessedElement> {
   /** The stated value is a wish that Windows does not always meet. */
   readonly isGuessedIfStated?: true;
   readonly choice?: Choice;
-  /** In place of a cautious value: services from a copy wait for the virtual machine that is back last. */
+  /** In place of a cautious value: after each failure, the virtual machine that is back last is the domain controller. */
   readonly waitsForLastMachine?: true;
   /** For a size without a default: what is counted in its place, and a size that has the same effect. */
   readonly counted?: { readonly text: string; value(element: E): number };
@@ -95,6 +96,21 @@ const minute = durationUnits.m;
 
 /** The default HostRecordTTL of a network name. */
 const recordLife = 20 * minute;
+
+function powerOn(elements: Guess['elements']): Guess {
+  return {
+    attribute: 'boot_time',
+    about: 'time',
+    elements,
+    cautious: () => timings.restart,
+    question: (names, does) => `How long ${does} ${names} need to boot after a power-on?`,
+  };
+}
+
+const siteOptions: Choice['options'] = ({ sites }) => [
+  ...sites.all.map(({ name }) => ({ label: name, text: name })),
+  { label: 'Another Site', text: '' },
+];
 
 /** To add a guess, add a row here, and one to the table in docs/open-questions.md. */
 export const guesses: readonly Guess[] = [
@@ -140,12 +156,22 @@ export const guesses: readonly Guess[] = [
     choice: {
       counted: 'We counted on a third site',
       otherwise: (cluster) => `If it is in ${largestSite(cluster)?.name ?? 'one of the sites'}`,
-      options: ({ sites }) => [
-        ...sites.all.map(({ name }) => ({ label: name, text: name })),
-        { label: 'Another Site', text: '' },
-      ],
+      options: siteOptions,
     },
     question: () => 'In which site is the file share witness?',
+  }),
+  guess({
+    attribute: 'site',
+    about: 'survival',
+    elements: unplacedWitnessServers,
+    cautious: worstSiteOf,
+    choice: {
+      counted: 'We counted on a third site',
+      otherwise: () => 'If it is in a site of the members',
+      advice: 'Set site in a server of that name.',
+      options: siteOptions,
+    },
+    question: (names) => `A guest cluster has its witness on ${names}. In which site is that?`,
   }),
   guess({
     attribute: 'virtual_tpm',
@@ -195,20 +221,8 @@ export const guesses: readonly Guess[] = [
     cautious: () => 3 * minute,
     question: (names, does) => `How long ${does} ${names} need to boot?`,
   }),
-  guess({
-    attribute: 'boot_time',
-    about: 'time',
-    elements: ({ nodes }) => nodes.all,
-    cautious: () => timings.restart,
-    question: (names, does) => `How long ${does} ${names} need to boot after a power-on?`,
-  }),
-  guess({
-    attribute: 'boot_time',
-    about: 'time',
-    elements: ({ servers }) => servers.all,
-    cautious: () => timings.restart,
-    question: (names, does) => `How long ${does} ${names} need to boot after a power-on?`,
-  }),
+  powerOn(({ nodes }) => nodes.all),
+  powerOn(({ servers }) => servers.all),
   guess({
     attribute: 'online_time',
     about: 'time',
@@ -242,7 +256,7 @@ export const guesses: readonly Guess[] = [
   guess({
     attribute: 'domain_controllers',
     about: 'time',
-    elements: (cluster) => (hasCopies(cluster) ? present(cluster.settings) : []),
+    elements: (cluster) => (hasCopies(cluster) || usersOfDomain(cluster).length > 0 ? present(cluster.settings) : []),
     waitsForLastMachine: true,
     question: () => domainQuestion,
   }),

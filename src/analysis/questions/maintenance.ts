@@ -5,7 +5,8 @@ import { missedRtosIn } from '../maintenance/missed-targets';
 import { type Maintenance, type MaintenanceRequest, simulateMaintenance } from '../maintenance/plan';
 import { cautiousCluster } from './cautious-cluster';
 import { openGuesses } from './guesses';
-import type { GuessQuestion } from './question';
+import type { OpenQuestion } from './question';
+import { needsSubnetInTime, subnetQuestions } from './subnets';
 import { decisiveGuesses, type Work } from './trials';
 
 /** Tries the guesses about memory, which decide whether a drain finds a node for every role, and those about clients. */
@@ -13,12 +14,12 @@ export function* maintenanceQuestions(
   cluster: Cluster,
   request: MaintenanceRequest,
   plan: Maintenance,
-): Work<readonly GuessQuestion[]> {
+): Work<readonly OpenQuestion[]> {
   if (!plan.isPossible) return [];
   const all = openGuesses(cluster).filter(
     ({ guess }) => guess.about === 'memory' || guess.attribute === 'reconnect_time',
   );
-  return yield* decisiveGuesses(all, function* (open) {
+  const decisive = yield* decisiveGuesses(all, function* (open) {
     const cautious = cautiousCluster(cluster, open);
     const simulator = new FailureSimulator(cautious);
     const { isPossible, run } = yield* simulateMaintenance(cautious, request, simulator);
@@ -28,4 +29,5 @@ export function* maintenanceQuestions(
     );
     return missed && { kind: 'maintenance', missed };
   });
+  return [...subnetQuestions(cluster, (role) => needsSubnetInTime(cluster, role)), ...decisive];
 }

@@ -5,7 +5,7 @@ import { memberOfSubject } from '../../run/applications';
 import { distinct, groupBy, present, isSameList } from '../../util/arrays';
 import type { Fault } from '../failures/faults';
 import { narrowOutcome } from '../failures/outcome';
-import { FailureSimulator } from '../failures/simulator';
+import { type FailureOutcome, FailureSimulator } from '../failures/simulator';
 import { rankOf } from '../recovery/option';
 import { RecoveryPlan } from '../recovery/plan/plan';
 import { scopeOf } from '../recovery/scope';
@@ -14,6 +14,7 @@ import { timedRecovery } from '../recovery/timed-runs';
 import { figureNames } from '../targets/misses';
 import { judgeFigure, type TargetResult, type TargetsVerdict } from '../targets/targets';
 import { cautiousCluster } from './cautious-cluster';
+import { lateController, refTo } from './domain';
 import { openGuesses, type OpenGuess } from './guesses';
 import type { CautiousMiss, GuessQuestion, OpenQuestion, Consequence } from './question';
 import { needsSubnetInTime, subnetQuestions } from './subnets';
@@ -75,24 +76,44 @@ class TargetTrials {
     return simulator;
   }
 
+  *#missesAfter(
+    simulator: FailureSimulator,
+    fault: Fault,
+    outcomes: readonly FailureOutcome[],
+    waitsForLastMachine: boolean,
+  ): Work<readonly CautiousMiss[]> {
+    const scope = scopeOf(this.today.cluster, fault);
+    const progress = { done: this.faults.indexOf(fault), total: this.faults.length };
+    yield progress;
+    const misses: (readonly CautiousMiss[])[] = [];
+    for (const outcome of outcomes) {
+      const simulated = new SimulatedRecovery(simulator, outcome, yield* timedRecovery(simulator, outcome, progress));
+      misses.push(
+        missesIn(new RecoveryPlan(simulated, { scope, waitsForLastMachine }), fault, this.#met.get(scope) ?? []),
+      );
+    }
+    return misses.flat();
+  }
+
   *run(open: readonly OpenGuess[], faults: readonly Fault[]): Work<Consequence | undefined> {
     const simulator = this.#simulatorWith(open);
     const downToday = new Set(this.today.atRest.down.map(({ position }) => position));
     const atRest = narrowOutcome(simulator.atRest, ({ position }) => !downToday.has(position));
     if (atRest.down.length > 0) return { kind: 'down', outcome: atRest };
 
-    const waitsForLastMachine = open.some(({ guess }) => guess.waitsForLastMachine);
+    const waiting = open.find(({ guess }) => guess.waitsForLastMachine);
     const misses: (readonly CautiousMiss[])[] = [];
     for (const fault of faults) {
-      const scope = scopeOf(this.today.cluster, fault);
-      const progress = { done: this.faults.indexOf(fault), total: this.faults.length };
-      yield progress;
-      for (const outcome of simulator.outcomes([fault])) {
-        const simulated = new SimulatedRecovery(simulator, outcome, yield* timedRecovery(simulator, outcome, progress));
-        misses.push(
-          missesIn(new RecoveryPlan(simulated, { scope, waitsForLastMachine }), fault, this.#met.get(scope) ?? []),
-        );
-      }
+      const outcomes = simulator.outcomes([fault]);
+      misses.push(yield* this.#missesAfter(simulator, fault, outcomes, waiting !== undefined));
+      const scope = scopeOf(simulator.cluster, fault);
+      const controller =
+        waiting && outcomes.map(({ run }) => lateController(simulator.cluster, run, scope)).find(Boolean);
+      if (!controller) continue;
+      const tried = open.map((other) => (other === waiting ? { ...other, value: [refTo(controller)] } : other));
+      const variant = new FailureSimulator(cautiousCluster(this.today.cluster, tried));
+      const withController = yield* this.#missesAfter(variant, fault, variant.outcomes([fault]), false);
+      misses.push(withController.map((miss) => ({ ...miss, controller })));
     }
     return missed(misses.flat());
   }

@@ -157,8 +157,9 @@ function subnetView({ sites }: Cluster, { elements }: SubnetQuestion): QuestionV
     attribute: 'site',
     kind: 'network',
     names,
-    question: `Do the subnets ${formatSome(names)} reach every site?`,
-    reason: 'We counted on that. If each site has its own subnet, a role needs an address in each to fail over.',
+    question: `${names.length === 1 ? 'Does the subnet' : 'Do the subnets'} ${formatSome(names)} reach every site?`,
+    reason:
+      'We counted on that. If each site has its own subnet, a role or guest needs another address after a failover.',
     advice: 'Set site in each network, or networks in each node.',
     form: { kind: 'sites', sites: sites.all.map(({ name }) => name) },
   };

@@ -1,7 +1,7 @@
 /** Runs the plan behind the page *Plan Maintenance*. */
 import { planMaintenance, type Maintenance, type MaintenanceRequest } from '../../analysis/maintenance/plan';
 import { maintenanceQuestions } from '../../analysis/questions/maintenance';
-import type { GuessQuestion } from '../../analysis/questions/question';
+import type { OpenQuestion } from '../../analysis/questions/question';
 import { addBlocks, withValues, type WrittenValues } from '../../checks/edits/new-blocks';
 import { setAttribute } from '../../checks/edits/text';
 import { UnusedValues } from '../../checks/edits/unused-values';
@@ -49,7 +49,7 @@ function speedEdits(design: Design, speed: number): readonly Edit[] {
 /** The plans for one version of a design. Each is made once for the same values. */
 export class MaintenancePlanner {
   readonly #plans = createCache<Maintenance>();
-  readonly #questions = createCache<readonly GuessQuestion[]>();
+  readonly #questions = createCache<readonly OpenQuestion[]>();
 
   constructor(readonly design: Design) {}
 

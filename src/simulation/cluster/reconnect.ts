@@ -10,19 +10,22 @@ import { record, type Engine } from '../state/engine';
 import { cancel } from '../state/planning';
 import type { GroupRun, MachineRun, NodeRun, ResourceRun } from '../state/records';
 
-/** Lets clients look for a resource for `duration` ms, or for as long as they already have to. */
-function startReconnect(engine: Engine, resource: ResourceRun, duration: number, onEnd?: () => void): void {
+/** Lets clients look for a resource until a time. */
+function startReconnect(engine: Engine, resource: ResourceRun, end_ms: number, onEnd?: () => void): void {
   const { reconnects } = engine.infrastructure;
-  const earlier = reconnects.get(resource);
-  cancel(earlier);
+  cancel(reconnects.get(resource));
   const end = (): void => {
     reconnects.delete(resource);
     onEnd?.();
   };
   // As a repetition, it keeps no administrator from the next step of a recovery.
   const repetition = { text: undefined, settled: () => false };
-  const end_ms = Math.max(engine.now + duration, earlier?.time_ms ?? 0);
   reconnects.set(resource, engine.queue.add(end_ms, { class: 'timer' }, end, repetition));
+}
+
+/** Returns when clients will have found a resource; 0 if they are not looking for it. */
+function reconnectEndOf({ infrastructure }: Engine, resource: ResourceRun): number {
+  return infrastructure.reconnects.get(resource)?.time_ms ?? 0;
 }
 
 /** Returns the end of a sentence about clients. */
@@ -74,10 +77,11 @@ function followAddresses(engine: Engine, group: GroupRun): readonly ResourceRun[
   });
 }
 
-/** Returns a network name of a role that clients have not found at its new address yet. */
-export function reviewNameAddresses(engine: Engine, group: GroupRun): ResourceRun | undefined {
-  for (const name of followAddresses(engine, group)) startReconnect(engine, name, reconnectTimeOf(name.part.resource));
-  return namesWithReconnectTime(group).find((name) => engine.infrastructure.reconnects.has(name));
+/** Returns the network names of a role that clients have not found at their new addresses yet. */
+export function reviewNameAddresses(engine: Engine, group: GroupRun): readonly ResourceRun[] {
+  for (const name of followAddresses(engine, group))
+    startReconnect(engine, name, engine.now + reconnectTimeOf(name.part.resource));
+  return namesWithReconnectTime(group).filter((name) => engine.infrastructure.reconnects.has(name));
 }
 
 /** `sought` is what clients have yet to find; undefined once they have. */
@@ -96,10 +100,16 @@ function recordReach(engine: Engine, resource: ResourceRun, machine: MachineRun,
   });
 }
 
-/** Keeps clients from a virtual machine until the `reconnect_time` of `sought` has passed after its boot. */
-function cutOffUntilReconnect(engine: Engine, resource: ResourceRun, machine: MachineRun, sought: ResourceRun): void {
-  const bootLeft = machine.booting?.cancelled === false ? Math.max(0, machine.booting.time_ms - engine.now) : 0;
-  startReconnect(engine, resource, bootLeft + reconnectTimeOf(sought.part.resource), () => {
+/** Keeps clients from a virtual machine at least until `end_ms`, when they have found `sought`. */
+function cutOffUntil(
+  engine: Engine,
+  resource: ResourceRun,
+  machine: MachineRun,
+  sought: ResourceRun,
+  end_ms: number,
+): void {
+  if (end_ms <= reconnectEndOf(engine, resource)) return;
+  startReconnect(engine, resource, end_ms, () => {
     const { owner } = resource.group;
     engine.affectedGroups.add(resource.group);
     if (owner && !missingClientNetwork(engine, resource.part.networks(engine.cluster), owner))
@@ -108,23 +118,28 @@ function cutOffUntilReconnect(engine: Engine, resource: ResourceRun, machine: Ma
   recordReach(engine, resource, machine, sought);
 }
 
+function endOfBoot({ now }: Engine, { booting }: MachineRun): number {
+  return booting?.cancelled === false ? Math.max(now, booting.time_ms) : now;
+}
+
 function waitsAfterMove({ cluster }: Engine, { machine }: MachineRun, from: NodeRun, to: NodeRun): boolean {
   return (
     reconnectTimeOf(machine) > 0 && subnetChangeFinder(cluster, () => [from.node, to.node])?.(machine) !== undefined
   );
 }
 
-/** Cuts off the virtual machines of a role that have changed their subnet. They also stand for the names of their role. */
+/** Cuts off the virtual machines of a role while clients look for them, or for a network name of the role. */
 export function reviewMachineAddresses(engine: Engine, group: GroupRun): void {
   const { owner, part, machines } = group;
   if (!owner || !engine.structure.infrastructure.machineRolesWithReconnectTime.has(part)) return;
-  const movedNames = followAddresses(engine, group);
+  const names = reviewNameAddresses(engine, group);
   for (const resource of machines) {
     const machine = machineOf(engine, resource);
     if (!machine || resource.state !== 'online') continue;
     const from = followHost(engine, resource, owner);
-    const moved = from && waitsAfterMove(engine, machine, from, owner) ? [resource, ...movedNames] : movedNames;
-    for (const sought of moved) cutOffUntilReconnect(engine, resource, machine, sought);
+    if (from && waitsAfterMove(engine, machine, from, owner))
+      cutOffUntil(engine, resource, machine, resource, endOfBoot(engine, machine) + reconnectTimeOf(machine.machine));
+    for (const name of names) cutOffUntil(engine, resource, machine, name, reconnectEndOf(engine, name));
   }
 }
 

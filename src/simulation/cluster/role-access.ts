@@ -113,7 +113,7 @@ function nameProblem(engine: Engine, group: GroupRun): Problem | undefined {
 }
 
 function reconnectProblem(engine: Engine, group: GroupRun): Problem | undefined {
-  const name = reviewNameAddresses(engine, group);
+  const [name] = reviewNameAddresses(engine, group);
   return name && { reason: 'reconnect', text: describeReconnect(name), cause: latestCause(engine, group) };
 }
 

@@ -118,7 +118,7 @@ export interface InfrastructureState {
   readonly roleAccess: Map<GroupPart, RoleAccess>;
 
   // Network names and virtual machines with a reconnect_time (cluster/reconnect.ts).
-  /** The node on which each has last run. */
+  /** The node on which each name or virtual machine has last run. */
   readonly knownHosts: Map<ResourceRun, NodeRun>;
   /** The addresses with which each name was last online. */
   readonly knownAddresses: Map<ResourceRun, readonly ResourceRun[]>;

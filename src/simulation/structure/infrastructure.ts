@@ -58,6 +58,8 @@ export interface Infrastructure {
   readonly witnessShare: readonly DiskPart[];
   /** Only in the host cluster. A host that holds no files has a witness share. */
   readonly shareHosts: readonly { readonly host: ShareHost; readonly holdsFiles: boolean }[];
+  /** Only in a guest cluster: the networks of its addresses that some hosts lack. */
+  readonly hostSubnets: readonly Network[];
   readonly scaleOutRoles: readonly ScaleOutRole[];
   /** Roles with and without virtual machines whose clients need time to follow a new address. */
   readonly machineRolesWithReconnectTime: ReadonlySet<GroupPart>;
@@ -141,6 +143,9 @@ export function infrastructureOf(
     witnessServer: providersOfWitness(cluster, cluster.quorum).find((one) => one.kind === 'server'),
     witnessShare: witnessShareOf(cluster, cluster.quorum).map((provider) => disks.ofProvider(provider)),
     shareHosts: cluster.host ? [] : shareHostsOf(cluster, groups),
+    hostSubnets: cluster.host
+      ? distinct(groups.flatMap(({ parts }) => parts.flatMap(({ network }) => network ?? [])))
+      : [],
     scaleOutRoles: scaleOut.map((part) => ({
       part,
       volumes: distinct(part.parts.flatMap((one) => one.sharedDisks(cluster))),

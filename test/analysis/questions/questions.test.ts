@@ -1,4 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { possibleFaults } from '../../../src/analysis/failures/faults';
+import { untestedAmong } from '../../../src/analysis/failures/untested';
+import type { Design } from '../../../src/model/design';
 import { errorFindings } from '../../../src/checks/check';
 import { simulateSingleFaults } from '../../../src/presentation/overview';
 import { describeQuestion } from '../../../src/presentation/questions/verdict';
@@ -341,6 +344,7 @@ describe('a network name, which needs the domain', () => {
     ['a virtual machine on another node', sql('2m') + machine('DC', 'B'), false],
     ['time to wait for a virtual machine', sql('10m') + machine('DC', 'A'), false],
     ['a virtual machine that boots too long', sql('10m') + machine('Web', 'A') + machine('DC', 'A', 'boot_time = 8m'), true],
+    ['a virtual machine that fails over late', sql('10m') + machine('Web', 'A') + machine('DC', 'A').replace('{', '{ resiliency_period = 20m'), true],
     ['a virtual machine that is not clustered', `${sql('1h')}${machine('Web', 'A')} virtual_machine DC { host = A  memory = 4GB }`, true],
     ['only the members of its guest cluster', guests, false],
     ['a virtual machine beside a member of its guest cluster', guests + machine('DC', 'A'), true],
@@ -375,6 +379,8 @@ describe('a virtual machine in two sites', () => {
   it.each([
     ['two subnets', 'domain_controllers = []', subnets, '', ['site']],
     ['two subnets, and owners in one site', 'domain_controllers = []', subnets, 'possible_owners = [A, A2]', []],
+    ['a subnet for only one of the sites', 'domain_controllers = []', subnets.replace('{', '{ site = X'), '', ['site']],
+    ['a node that lists its networks', 'domain_controllers = []', `${subnets}  node B3 { site = Y  networks = [Two] }`, '', ['site']],
     ['one subnet', 'domain_controllers = []', 'network One', '', []],
     ['no domain controller', '', 'network One', '', ['domain_controllers']],
   ])('with %s', (_, domain, networks, owners, expected) => {
@@ -387,6 +393,41 @@ describe('a virtual machine in two sites', () => {
         disk CSV { storage = InX  shared_volume = true  volume "C:/ClusterStorage/V"  replica InY }`),
     );
     expect([ofSurvival, ofTargets.map(({ attribute }) => attribute)]).toEqual([[], expected]);
+  });
+});
+
+describe('a guest cluster in two sites', () => {
+  const withShare = (rest: string): string =>
+    `${guestListener('reconnect_time = 0s').replace('"guests"', '"//Files/Guests"')}\n${rest}\n`;
+  const askedIn = ({ cluster }: Design) => answersOf(cluster).ofTargets.filter(({ kind }) => kind === 'server');
+
+  it.each([
+    ['', ['Files']],
+    ['server Files', ['Files']],
+    ['site Third  server Files { site = Third }', []],
+  ])('with “%s” is asked for the site of %j', (rest, names) => {
+    expect(askedIn(designOf(withShare(rest))).flatMap((question) => question.names)).toEqual(names);
+  });
+
+  it.each([
+    ['', 'West', 'West'],
+    ['', '', 'Elsewhere'],
+    ['server Files', 'West', 'West'],
+  ])('with “%s” and the answer “%s” has its server in %s', (rest, text, site) => {
+    const design = designOf(withShare(rest));
+    const [question] = askedIn(design);
+    const change = question && answerEdits(design, { ...question, action: 'setValue', texts: [text] });
+    const answered = editedDesign(design, change && 'edits' in change ? change.edits : []);
+    expect(answered.cluster.servers.all.map(({ name, values }) => [name, values.site?.name])).toEqual([
+      ['Files', site],
+    ]);
+    expect(askedIn(answered)).toEqual([]);
+  });
+
+  it('is not tested for the loss of a site if its address names no network', () => {
+    const cluster = clusterOf(guestListener('').replace('address = "10.1.0.9"', ''));
+    const untested = untestedAmong(cluster, possibleFaults(cluster, ['site']));
+    expect(untested.map(({ missing }) => missing)).toContain('address_network');
   });
 });
 
