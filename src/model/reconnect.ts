@@ -32,23 +32,21 @@ function isIpv6(address: Resource): boolean {
   return address.kind === 'ip_address' && address.values.address?.includes(':') === true;
 }
 
-/**
- * Checks whether a name has addresses for several subnets, but the design does not say which nodes have these. Subnets
- * without a site in a cluster with sites are left to their open question.
- */
+/** Checks whether some addresses may be in different subnets, and the design does not say which nodes have these. */
+function areUnplaced(cluster: Cluster, addresses: readonly Resource[]): boolean {
+  const networks = distinct(addresses.map((address) => networkOfAddress(cluster, address)));
+  if (!networks.every((network) => network !== undefined)) return addresses.length > 1;
+  // These count as reaching every site, and an open question says so.
+  const areInQuestion = networks.every((network) => unplacedSubnets(cluster).includes(network));
+  return networks.length > 1 && !areInQuestion && !networks.every((network) => isPlaced(cluster, network));
+}
+
+/** Checks whether a name may change its subnet in a move, although its addresses come online on any node. */
 export function hasUnplacedAddresses(cluster: Cluster, name: Resource): boolean {
-  const isUnplaced = (address: Resource): boolean => {
-    const network = networkOfAddress(cluster, address);
-    return !network || !(isPlaced(cluster, network) || unplacedSubnets(cluster).includes(network));
-  };
-  const areInOneNetwork = (addresses: readonly Resource[]): boolean => {
-    const [network, ...others] = distinct(addresses.map((address) => networkOfAddress(cluster, address)));
-    return network !== undefined && others.length === 0;
-  };
   // `or` also joins the IPv4 and the IPv6 address of one subnet.
   return alternativesIn(cluster, name.values.depends_on)
     .flatMap((addresses) => [...groupBy(addresses, isIpv6).values()])
-    .some((addresses) => addresses.length > 1 && !areInOneNetwork(addresses) && addresses.some(isUnplaced));
+    .some((addresses) => areUnplaced(cluster, addresses));
 }
 
 /** Returns the time in ms that clients need to find a resource at a new address. */

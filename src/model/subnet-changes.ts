@@ -33,7 +33,8 @@ function changeAmong(networks: readonly Network[], nodes: readonly ClusterNode[]
   );
   for (const own of ofNodes)
     for (const other of ofNodes) {
-      const [from, to] = [firstNotIn(own, other), firstNotIn(other, own)];
+      const from = firstNotIn(own, other);
+      const to = firstNotIn(other, own);
       if (from && to) return [from, to];
     }
   return undefined;

@@ -144,6 +144,12 @@ export function designAssumptions(
     ...(warning ? [assumed(`Roles count as able to start despite this warning${more}: ${warning.message}`)] : []),
     ...inOtherSubnet(cluster, found.changingSubnet),
     ...about(
+      found.stretchedNetworks,
+      (names, choose) =>
+        `${names} ${choose('has no site, so it counts', 'have no site, so they count')} as reaching every site.`,
+      'Set site in the network, or networks in each node.',
+    ),
+    ...about(
       found.withFurtherServices,
       (names) => `Only the virtual machines of ${names} are tested, and not the services beside them.`,
       'Give those services a role of their own.',

@@ -131,6 +131,7 @@ describe('a name whose subnets the design does not place', () => {
   const stretched = withoutSites.replaceAll(/node \w+/g, '$& { networks = [NetA, NetB] }');
   it.each([
     ['another site', [inSites, 'network LAN', either], 'B1', 10],
+    ['another site, with one subnet placed', [inSites, subnets.replace('{', '{ site = A'), either], 'B1', 10],
     ['its own site', [inSites, 'network LAN', either], 'A2', 0],
     ['any node, without sites', [withoutSites, subnets, either], 'A2', 10],
     ['a node that lists both subnets', [stretched, subnets, either], 'B1', 0],

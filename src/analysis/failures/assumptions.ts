@@ -6,6 +6,7 @@ import {
   type Group,
   isConfiguration,
   isVirtualMachine,
+  type Network,
   type Resource,
   type Server,
   type Storage,
@@ -23,7 +24,7 @@ import {
   type NeededElement,
 } from '../../model/needs/needs';
 import { filePathsOf, onlyPlaceOf, providersOfWitness } from '../../model/needs/storage';
-import { pathNetworksOf } from '../../model/networks';
+import { carriesClients, isPlaced, pathNetworksOf } from '../../model/networks';
 import { resolvePath } from '../../model/paths';
 import { isPool } from '../../model/pools';
 import { countVotes, isSharePath, quorumSetup, witnessNeedsDomain } from '../../model/quorum';
@@ -31,7 +32,7 @@ import { takesOverAsynchronously } from '../../model/replicas';
 import { providersOfShare } from '../../model/shares';
 import { siteLinks, type SiteLink } from '../../model/links';
 import { siteOf } from '../../model/sites';
-import { changingSubnet } from '../../model/subnet-changes';
+import { changingSubnet, unplacedSubnets } from '../../model/subnet-changes';
 import { tieOf } from '../../model/ties';
 import { isService } from '../../run/partial-roles';
 import { structureOf } from '../../simulation/structure/structure';
@@ -89,6 +90,8 @@ export interface Assumptions {
   readonly withoutSharedStorage: readonly Resource[];
   /** Virtual machines that count as reachable after a failover into another subnet. */
   readonly changingSubnet: readonly VirtualMachine[];
+  /** Client networks that count as reaching every site, beside those of the sites. */
+  readonly stretchedNetworks: readonly Network[];
   /** Roles whose virtual machines stand for them, although they have a further service. */
   readonly withFurtherServices: readonly Group[];
   /** Servers that count as connected to the outside. */
@@ -177,6 +180,13 @@ function canLoseDomain(cluster: Cluster, kinds: readonly FaultKind[], maxFaults:
     .some((failed) => !areNeedsMet(cluster, needs, (one) => one === failed || isClusteredMachine(one)));
 }
 
+/** Leaves out those that an open question asks about. */
+function stretchedNetworks(cluster: Cluster): readonly Network[] {
+  const networks = cluster.networks.all.filter(carriesClients);
+  if (networks.every(({ values }) => !values.site)) return [];
+  return networks.filter((network) => !isPlaced(cluster, network) && !unplacedSubnets(cluster).includes(network));
+}
+
 function hasFurtherService({ resources }: Group): boolean {
   const isFurther = (resource: Resource): boolean =>
     isService(resource) && !isVirtualMachine(resource) && !isConfiguration(resource);
@@ -257,6 +267,7 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[], max
     onLocalDrives: hasStorage ? databasesOnLocalDrives(cluster) : [],
     withoutSharedStorage: instancesWithoutStorage(cluster).map(([one]) => one),
     changingSubnet: changingSubnet(cluster, initiallyRunningMachines(cluster)),
+    stretchedNetworks: kinds.includes('site') ? stretchedNetworks(cluster) : [],
     withFurtherServices: cluster.groups.all.filter(hasFurtherService),
     uncabledServers: hasSwitches ? servers.all.filter(({ values }) => !values.switch) : [],
     withoutSwitches: hasSwitches ? storages.all.filter((storage) => lacksSwitches(cluster, storage)) : [],

@@ -19,7 +19,7 @@ import {
 import { hostSubnetsOf, membersOf } from '../../model/guest-clusters';
 import { providerKey, providersOfWitness, storageKeysOf } from '../../model/needs/storage';
 import { isConnected, networksFailingWith } from '../../model/networks';
-import { reaches } from '../../model/owners';
+import { possibleOwners, reaches } from '../../model/owners';
 import { isPool } from '../../model/pools';
 import { quorumSetup } from '../../model/quorum';
 import type { ClusterState } from '../../run/state';
@@ -86,10 +86,17 @@ function isPlacedAgain({ values }: Group): boolean {
   return values.failover_threshold !== 0 && !isNever(values.failover_period) && values.priority !== 'no_auto_start';
 }
 
+/** Checks whether a member can move to a host that lacks the subnet of an address. */
+function canLoseSubnet(cluster: Cluster, guest: GuestCluster): boolean {
+  const roles = membersOf(cluster, guest).flatMap(({ group }) => cluster.groups.get(group) ?? []);
+  return hostSubnetsOf(cluster, guest).some((network) =>
+    roles.some((role) => new Set(possibleOwners(cluster, role).map((node) => isConnected(node, network))).size > 1),
+  );
+}
+
 function recoversWithItsMembers(cluster: Cluster, guest: GuestCluster): boolean {
   const { groups, quorum } = guest;
-  const hasAddressesEverywhere = hostSubnetsOf(cluster, guest).length === 0;
-  return quorum?.values.model !== 'disk_only' && groups.every(isPlacedAgain) && hasAddressesEverywhere;
+  return quorum?.values.model !== 'disk_only' && groups.every(isPlacedAgain) && !canLoseSubnet(cluster, guest);
 }
 
 function areNetworksUniform(cluster: Cluster): boolean {

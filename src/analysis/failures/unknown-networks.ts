@@ -1,5 +1,5 @@
 /** Finds the networks, switches and adapters that a service may need because the design does not say how it reaches something. */
-import { addressProblemOf, whyOutsideSubnet } from '../../model/address-problems';
+import { addressProblemOf } from '../../model/address-problems';
 import { adaptersOf, Connectivity, hasAdapters, losesSwitches, type CablingPart } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Network, Server, Storage } from '../../model/elements';
@@ -160,9 +160,9 @@ function addressNetworks(cluster: Cluster, services: readonly Service[]): readon
     const addresses = rolesOf(cluster, service).flatMap(({ resources }) =>
       resources.filter(({ kind }) => kind === 'ip_address'),
     );
-    const elements = addresses
-      .filter((address) => !networkNeededBy(cluster, address))
-      .filter((address) => (addressProblemOf(cluster, address) ?? whyOutsideSubnet(cluster, address)) === undefined);
+    const elements = addresses.filter(
+      (address) => !networkNeededBy(cluster, address) && addressProblemOf(cluster, address) === undefined,
+    );
     const networks = elements.length > 0 ? cluster.networks.all.filter(carriesClients) : [];
     return eachOf(networks, { missing: 'address_network', elements, services: [service] });
   });

@@ -9,8 +9,10 @@ import { attributeSchema, blocks } from '../../language/schema/schema';
 import { bytesOf, writeDuration, writeSize } from '../../language/schema/units';
 import { writeName } from '../../language/tokens';
 import type { Design } from '../../model/design';
+import type { Network } from '../../model/elements';
 import { locationKinds } from '../../model/kinds';
-import { isConnected } from '../../model/networks';
+import { carriesClients, isConnected } from '../../model/networks';
+import { siteOf } from '../../model/sites';
 import { isAssumed } from '../../model/stated';
 import { groupBy, present } from '../../util/arrays';
 import { countedValue, type GuessedElement, type OpenGuess } from './guesses';
@@ -106,15 +108,23 @@ export function addDomainControllers(design: Design, sites: readonly string[]): 
   return { edits: [...listDomainControllers(design, names), ...addBlocks(design, servers)] };
 }
 
-/** `sites` has the name of a site for each network that is only there. Without any, the nodes list their networks. */
+/**
+ * `sites` has the name of a site for each network that is only there. Unless that gives each site a network of its own,
+ * the nodes list their networks, to state that the others reach every site.
+ */
 export function placeSubnets({ cluster }: Design, sites: ReadonlyMap<string, string>): readonly Edit[] {
   const networks = cluster.networks.all;
-  if (sites.size > 0)
-    return networks.flatMap((network) =>
-      present(sites.get(network.name)).flatMap((site) => stateValue(network, 'site', writeName(site))),
-    );
-  return cluster.nodes.all.flatMap((node) => {
-    const names = networks.filter((network) => isConnected(node, network)).map(({ name }) => name);
-    return stateValue(node, 'networks', writeNames(names));
+  const nodes = cluster.nodes.all;
+  const onlyIn = ({ name, values }: Network): string | undefined => sites.get(name)?.toLowerCase() ?? values.site?.key;
+  const ofNetworks = networks.flatMap((network) =>
+    present(sites.get(network.name)).flatMap((site) => stateValue(network, 'site', writeName(site))),
+  );
+  const withOwn = networks.filter(carriesClients).flatMap((network) => onlyIn(network) ?? []);
+  if (nodes.flatMap((node) => siteOf(cluster, node) ?? []).every((site) => withOwn.includes(site))) return ofNetworks;
+  const ofNodes = nodes.flatMap((node) => {
+    const own = networks.filter((network) => isConnected(node, network));
+    const names = own.filter((network) => [undefined, siteOf(cluster, node)].includes(onlyIn(network)));
+    return stateValue(node, 'networks', writeNames(names.map(({ name }) => name)));
   });
+  return [...ofNetworks, ...ofNodes];
 }

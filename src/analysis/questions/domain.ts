@@ -42,7 +42,7 @@ export const guessedControllers = memoize((cluster: Cluster): readonly Server[] 
 );
 
 /** Returns the node that a role or virtual machine runs on while nothing has failed. */
-export function nodeAtRest(cluster: Cluster, subject: Subject): ClusterNode | undefined {
+function nodeAtRest(cluster: Cluster, subject: Subject): ClusterNode | undefined {
   const { initial } = simulatorOf(cluster).atRest.run;
   return nodeOfOwner(cluster, initial, locationOfSubject(cluster, initial, subject));
 }
@@ -67,7 +67,7 @@ export const usersOfDomain = memoize((cluster: Cluster): readonly DomainUser[] =
   ];
 });
 
-/** Nobody would take one of these for the domain controller. */
+/** The members of all guest clusters. Nobody would take one of them for the domain controller. */
 const guestMembers = memoize(
   (cluster: Cluster) => new Set(cluster.guestClusters.all.flatMap((guest) => membersOf(cluster, guest))),
 );

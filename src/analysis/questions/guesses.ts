@@ -13,13 +13,13 @@ import { reactionTimeOf } from '../../model/tiers';
 import type { Ref } from '../../model/values';
 import type { Run } from '../../run/trace';
 import { timings } from '../../simulation/rules';
-import { groupBy, present } from '../../util/arrays';
+import { present } from '../../util/arrays';
 import { capitalised } from '../../util/text';
 import { missingSites } from '../failures/assumptions';
 import { initiallyRunningMachines } from '../failures/services';
 import { hasCopies } from '../recovery/copy-uses';
-import { controllersToTry, usersOfDomain } from './domain';
-import { unplacedWitnessServers, worstSiteOf } from './witness-servers';
+import { controllersToTry, refTo, sitesOfNodes, usersOfDomain } from './domain';
+import { unplacedWitnessServers } from './witness-servers';
 
 export interface GuessedElement extends AnyElement {
   readonly kind: BlockName;
@@ -33,7 +33,7 @@ export type GuessedValue = number | boolean | string | Ref | readonly Ref[];
 export interface Choice {
   /** What was counted, and the condition for the cautious value, as sentences begin. */
   readonly counted: string;
-  otherwise(cluster: Cluster): string;
+  readonly otherwise: string;
   /** What to write, if naming the attribute does not say it. */
   readonly advice?: string;
   /** Each `text` is a value as a user would type it. */
@@ -77,14 +77,6 @@ function poolsInRacks(cluster: Cluster): readonly Storage[] {
     .map(({ storage }) => storage);
 }
 
-/** Returns the site whose loss takes the most votes, as one of its nodes names it. */
-function largestSite(cluster: Cluster): Ref | undefined {
-  const sites = cluster.nodes.all.flatMap(
-    ({ values }) => values.site ?? cluster.racks.get(values.rack?.key)?.values.site ?? [],
-  );
-  return [...groupBy(sites, ({ key }) => key).values()].toSorted((left, right) => right.length - left.length)[0]?.[0];
-}
-
 /** Windows 11 requires a TPM (Microsoft, "Windows 11 requirements"), and only generation 2 can have one. */
 function needsTpm({ values }: VirtualMachine): boolean {
   return values.generation === 2 && /\bwin(?:dows)?\s*11\b/i.test(values.guest_os ?? '');
@@ -107,10 +99,20 @@ function powerOn(elements: Guess['elements']): Guess {
   };
 }
 
-const siteOptions: Choice['options'] = ({ sites }) => [
-  ...sites.all.map(({ name }) => ({ label: name, text: name })),
-  { label: 'Another Site', text: '' },
-];
+/** The part of a row that asks for the site of a witness. */
+const inAnySite: Pick<Guess, 'about' | 'alternatives'> & { readonly choice: Choice } = {
+  about: 'survival',
+  alternatives: (cluster) =>
+    sitesOfNodes(cluster).flatMap((name) => present(cluster.sites.get(name.toLowerCase())).map(refTo)),
+  choice: {
+    counted: 'We counted on a third site',
+    otherwise: 'If it is in a site of the nodes',
+    options: ({ sites }) => [
+      ...sites.all.map(({ name }) => ({ label: name, text: name })),
+      { label: 'Another Site', text: '' },
+    ],
+  },
+};
 
 /** To add a guess, add a row here, and one to the table in docs/open-questions.md. */
 export const guesses: readonly Guess[] = [
@@ -140,7 +142,7 @@ export const guesses: readonly Guess[] = [
     cautious: () => false,
     choice: {
       counted: 'We counted on that',
-      otherwise: () => 'If not',
+      otherwise: 'If not',
       options: () => [
         { label: 'Yes', text: 'true' },
         { label: 'No', text: 'false' },
@@ -149,28 +151,16 @@ export const guesses: readonly Guess[] = [
     question: (names, does) => `${capitalised(does)} ${names} keep the copies of the data in different racks?`,
   }),
   guess({
+    ...inAnySite,
     attribute: 'witness_site',
-    about: 'survival',
     elements: (cluster) => (missingSites(cluster).witness === undefined ? [] : present(cluster.settings)),
-    cautious: (_, cluster) => largestSite(cluster),
-    choice: {
-      counted: 'We counted on a third site',
-      otherwise: (cluster) => `If it is in ${largestSite(cluster)?.name ?? 'one of the sites'}`,
-      options: siteOptions,
-    },
     question: () => 'In which site is the file share witness?',
   }),
   guess({
+    ...inAnySite,
     attribute: 'site',
-    about: 'survival',
     elements: unplacedWitnessServers,
-    cautious: worstSiteOf,
-    choice: {
-      counted: 'We counted on a third site',
-      otherwise: () => 'If it is in a site of the members',
-      advice: 'Set site in a server of that name.',
-      options: siteOptions,
-    },
+    choice: { ...inAnySite.choice, advice: 'Set site in a server of that name.' },
     question: (names) => `A guest cluster has its witness on ${names}. In which site is that?`,
   }),
   guess({
@@ -181,7 +171,7 @@ export const guesses: readonly Guess[] = [
     cautious: () => 'local',
     choice: {
       counted: 'Windows 11 needs a virtual TPM, and we counted on none',
-      otherwise: () => 'If only one node has its certificates',
+      otherwise: 'If only one node has its certificates',
       options: () => [
         { label: 'Every Node', text: 'shared' },
         { label: 'Only the Owner', text: 'local' },
@@ -200,7 +190,7 @@ export const guesses: readonly Guess[] = [
     cautious: () => 'manual',
     choice: {
       counted: 'We counted on that, but an asynchronous replica only does so if it has caught up',
-      otherwise: () => 'If it has not',
+      otherwise: 'If it has not',
       advice: 'Set failover_mode = manual in the replica, or make it synchronous.',
       options: () => [{ label: 'Count on an Administrator', text: 'manual' }],
     },

@@ -8,13 +8,15 @@ export type Work<T> = Generator<Progress, T, undefined>;
 /** Calculates an answer, or a part of it, again with cautious values; undefined if it holds. */
 export type Trial = (open: readonly OpenGuess[]) => Work<Consequence | undefined>;
 
-/** Repeats a trial with each alternative of a guess, until the answer breaks. */
+/** Repeats a trial with each further alternative of each guess, until the answer breaks. */
 function withAlternatives(trial: Trial): Trial {
   return function* (open) {
-    const varied = open.find(({ alternatives }) => alternatives);
-    if (!varied?.alternatives) return yield* trial(open);
-    for (const alternative of varied.alternatives) {
-      const consequence = yield* trial(open.map((other) => (other === varied ? alternative : other)));
+    const first = open.map((guess) => guess.alternatives?.[0] ?? guess);
+    const others = open.flatMap(({ alternatives = [] }, index) =>
+      alternatives.slice(1).map((alternative) => first.with(index, alternative)),
+    );
+    for (const tried of [first, ...others]) {
+      const consequence = yield* trial(tried);
       if (consequence) return consequence;
     }
     return undefined;

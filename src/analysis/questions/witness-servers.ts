@@ -2,14 +2,12 @@
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import type { Server } from '../../model/elements';
-import { membersOf } from '../../model/guest-clusters';
 import { providersOfWitness } from '../../model/needs/storage';
 import { resolvePath } from '../../model/paths';
 import { siteOf } from '../../model/sites';
-import type { Ref } from '../../model/values';
-import { distinct, groupBy, unique } from '../../util/arrays';
+import { unique } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
-import { nodeAtRest, refTo, sitesOfNodes, undeclaredServers } from './domain';
+import { sitesOfNodes, undeclaredServers } from './domain';
 
 /** Returns the name of the computer with the witness share, unless something else than a server provides that. */
 function witnessComputerOf(cluster: Cluster, { quorum }: Pick<Cluster, 'quorum'>): string | undefined {
@@ -20,25 +18,23 @@ function witnessComputerOf(cluster: Cluster, { quorum }: Pick<Cluster, 'quorum'>
   return path?.kind === 'share' ? path.server : undefined;
 }
 
+/** Returns the key of the computer with the witness of the hosts, if `witness_site` puts that in a site without nodes. */
+function computerInThirdSite(cluster: Cluster): string | undefined {
+  const site = cluster.settings?.values.witness_site?.key;
+  const isThird = site !== undefined && cluster.nodes.all.every((node) => siteOf(cluster, node) !== site);
+  return isThird ? witnessComputerOf(cluster, cluster)?.toLowerCase() : undefined;
+}
+
 /** A computer that the design does not declare is returned as a server too. */
 export const unplacedWitnessServers = memoize((cluster: Cluster): readonly Server[] => {
   if (sitesOfNodes(cluster).length === 0) return [];
-  const names = cluster.guestClusters.all.flatMap((guest) => witnessComputerOf(cluster, guest) ?? []);
-  const declared = distinct(names.flatMap((name) => cluster.servers.get(name.toLowerCase()) ?? []));
-  const others = names.filter((name) => !cluster.servers.get(name.toLowerCase()));
-  const blocks = unique(others, (name) => name.toLowerCase()).map((name) => `server ${writeName(name)}`);
-  return [...declared.filter((server) => siteOf(cluster, server) === undefined), ...undeclaredServers(blocks)];
+  const all = cluster.guestClusters.all.flatMap((guest) => witnessComputerOf(cluster, guest) ?? []);
+  const names = unique(all, (name) => name.toLowerCase());
+  const declared = names.flatMap((name) => cluster.servers.get(name.toLowerCase()) ?? []);
+  const blocks = names
+    .filter((name) => !cluster.servers.get(name.toLowerCase()))
+    .map((name) => `server ${writeName(name)}`);
+  return [...declared, ...undeclaredServers(blocks)].filter(
+    (server) => siteOf(cluster, server) === undefined && server.key !== computerInThirdSite(cluster),
+  );
 });
-
-/** Returns the site with the most members that need a server, unless `witness_site` says where that is. */
-export function worstSiteOf(server: Server, cluster: Cluster): Ref | undefined {
-  const stated = cluster.settings?.values.witness_site;
-  if (stated && witnessComputerOf(cluster, cluster)?.toLowerCase() === server.key) return stated;
-  const sites = cluster.guestClusters.all
-    .filter((guest) => witnessComputerOf(cluster, guest)?.toLowerCase() === server.key)
-    .flatMap((guest) => membersOf(cluster, guest))
-    .flatMap((member) => nodeAtRest(cluster, member) ?? [])
-    .flatMap((node) => cluster.sites.get(siteOf(cluster, node)) ?? []);
-  const [largest] = [...groupBy(sites, (site) => site).values()].sort((left, right) => right.length - left.length);
-  return largest && refTo(largest[0]);
-}

@@ -113,7 +113,7 @@ function valueDetails(cluster: Cluster, question: GuessQuestion, kind: string): 
 
 function choiceDetails(cluster: Cluster, question: GuessQuestion, choice: Choice, kind: string): Details {
   return {
-    reason: `${choice.counted}. ${choice.otherwise(cluster)}${describeTogether(question)}, ${describeConsequence(question.consequence)}`,
+    reason: `${choice.counted}. ${choice.otherwise}${describeTogether(question)}, ${describeConsequence(question.consequence)}`,
     advice: choice.advice ?? adviceOf(question, kind),
     form: { kind: 'choice', options: choice.options(cluster) },
   };

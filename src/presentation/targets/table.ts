@@ -220,9 +220,10 @@ export function targetsView(
   questions: readonly OpenQuestion[] = [],
 ): TargetsView {
   const open = openResultsOf(questions);
+  const views = questionViews(cluster, questions);
   return {
-    verdict: verdictView(withQuestions(verdictOnTargets(found, errors), questions)),
-    questions: questionViews(cluster, questions),
+    verdict: verdictView(withQuestions(verdictOnTargets(found, errors), views)),
+    questions: views,
     sections: [...groupBy(resultsByRow(found), ([{ scope }]) => scope)].map(([scope, rows]) => ({
       title: scopeTitles[scope],
       remark: found.kinds[scope].length > 0 ? `the worst ${formatList(found.kinds[scope], 'or')}` : '',

@@ -70,7 +70,8 @@ function followAddresses(engine: Engine, group: GroupRun): readonly ResourceRun[
   return namesWithReconnectTime(group).filter((name) => {
     const addresses = onlineAddressesOf(name);
     if (!owner || addresses.length === 0) return false;
-    const [known, from] = [knownAddresses.get(name), followHost(engine, name, owner)];
+    const known = knownAddresses.get(name);
+    const from = followHost(engine, name, owner);
     knownAddresses.set(name, addresses);
     if (from && mayChangeSubnet(engine, name, from, owner)) return true;
     return known !== undefined && !addresses.some((address) => known.includes(address));

@@ -12,7 +12,8 @@ export function followHostSubnets(host: Engine, { engine, guest, members }: Gues
     for (const { node, machine } of members) {
       const on = hostOf(host, machine);
       if (!on || !isConnected(node.node, network)) continue;
-      const [link, isLost] = [linkKey(node.node.key, network.key), guestsLack(host.cluster, on.node, network)];
+      const link = linkKey(node.node.key, network.key);
+      const isLost = guestsLack(host.cluster, on.node, network);
       if (isLost === links.has(link)) continue;
       if (isLost) links.add(link);
       else links.delete(link);

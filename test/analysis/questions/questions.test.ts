@@ -99,6 +99,7 @@ describe('an answer', () => {
     ['noDomain', [], /domain_controllers = \[\]/, lateMail],
     ['domainElsewhere', [], /domain_controllers = \[DC1\][^]*\nserver DC1\n/, lateMail],
     ['setSites', ['East', 'West'], /network WestLAN \{.*site = West/, unplaced],
+    ['setSites', ['East', ''], /node W \{.*networks = \[WestLAN, Heartbeat\]/, unplaced],
     ['setSites', [], /node W \{.*networks = \[EastLAN, WestLAN, Heartbeat\]/, unplaced],
   ] as const)('%s %j writes %s', (action, texts, expected, text) => {
     const design = designOf(text);
@@ -362,6 +363,12 @@ describe('a network name, which needs the domain', () => {
       guest_cluster Guests { members = [${members}]  quorum { witness = "//NAS/W" }  group App { tier = T  generic_service Service } }
       tier T { rto = 2m }`;
     expect(targetsVerdictOf(text).results.find(({ scope }) => scope === 'component')?.status).toBe('missed');
+  });
+
+  it('is one question, although two guesses raise it', async () => {
+    const text = `cluster C { version = "2022" }  defaults { node { memory = 64GB } }  node A  node B  node D
+      ${sql('1h')}  virtual_machine DC { host = A  memory = 4GB }`;
+    expect((await run(['targets', '-'], text)).stdout).toMatch(/\b1 (open )?question/);
   });
 
   it('asks about the loss of a site, even without a witness', () => {

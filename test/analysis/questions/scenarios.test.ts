@@ -23,6 +23,7 @@ const usual = guessingDesign();
 const named = `cluster C { version = "2022" }  defaults { node { memory = 64GB } }  node A  node B  node D
   group Files { owner = A  ip_address IP  network_name FS { depends_on = IP } }
   group DC { owner = B  virtual_machine DC { memory = 4GB  boot_time = 1m } }\n`;
+const shareWitness = guessingDesign({ witness: '//Files/Witness' });
 const unplaced = usual.replaceAll(/(\/24") {2}site = \w+/g, '$1');
 
 describe('the open questions of a scenario', () => {
@@ -40,6 +41,8 @@ describe('the open questions of a scenario', () => {
     ['a server that is repaired', withScenario(`${usual}server NAS\napplication Files { needs = NAS }\n`, 'outage of Files below 62m', 'fail server NAS\n  at 1h repair server NAS'), ['boot_time']],
     ['a name that waits for a virtual machine', withScenario(guessingDesign({ domain: '', name: 'reconnect_time = 0s' }).replace('"account"', '"//NAS/W"  local_account = true'), 'outage of AG below 3m'), ['domain_controllers']],
     ['a name that has moved to the node of a virtual machine', withScenario(named, 'outage of Files below 2m', 'move group Files to B\n  at 10m fail node B'), ['domain_controllers']],
+    ['a witness share, if the first site fails', withScenario(shareWitness, 'cluster running', 'fail site East'), ['witness_site']],
+    ['a witness share, if the second site fails', withScenario(shareWitness, 'cluster running', 'fail site West'), ['witness_site']],
     ['subnets without a site', withScenario(unplaced, 'outage of AG below 1h'), ['site']],
     ['subnets without a site, if nothing moves', withScenario(unplaced, 'no outage of AG', 'fail witness'), []],
     ['an expectation that fails', withScenario(guessingDesign({ nodeGb: 43 }), 'no outage of WEB'), []],
