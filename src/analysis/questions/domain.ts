@@ -11,13 +11,14 @@ import { witnessNeedsDomain } from '../../model/quorum';
 import { siteOf } from '../../model/sites';
 import type { Scope } from '../../model/tiers';
 import type { Ref } from '../../model/values';
-import { totalDuration } from '../../run/outages';
 import { locationOfSubject, nodeOfOwner } from '../../run/subjects';
-import type { Run, Subject } from '../../run/trace';
+import type { Outage, Run, Subject } from '../../run/trace';
 import { distinct, unique } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
 import { outageLengthsIn } from '../failures/applications';
 import { findService, initiallyRunningMachines, servicesOf } from '../failures/services';
+import { rankOf } from '../recovery/option';
+import type { RecoveryPlan } from '../recovery/plan/plan';
 import { strictestTargets } from '../recovery/scope';
 import { simulatorOf } from '../result/result';
 
@@ -72,30 +73,32 @@ const guestMembers = memoize(
   (cluster: Cluster) => new Set(cluster.guestClusters.all.flatMap((guest) => membersOf(cluster, guest))),
 );
 
-/** Returns the outages of the virtual machines that may be a domain controller, the longest first. */
-function longestOutages(cluster: Cluster, { outages }: Run) {
-  return outages
-    .flatMap((outage) => {
-      const machine = findService(cluster, outage.subject)?.machine;
-      const ms = Math.min(totalDuration([outage]), Number.MAX_SAFE_INTEGER);
-      return machine && !guestMembers(cluster).has(machine) ? { machine, from_ms: outage.from_ms, ms } : [];
-    })
-    .sort((left, right) => right.ms - left.ms);
+/** Returns the outages of the virtual machines that may be a domain controller. */
+function outagesOfCandidates(cluster: Cluster, { outages }: Run) {
+  if (usersOfDomain(cluster).length === 0) return [];
+  return outages.flatMap((outage) => {
+    const machine = findService(cluster, outage.subject)?.machine;
+    return machine && !guestMembers(cluster).has(machine) ? { machine, outage } : [];
+  });
 }
 
-/** Returns the virtual machine that is back last in a run, if a user of the domain may miss its RTO by waiting for it. */
-export function lateController(cluster: Cluster, run: Run, scope: Scope): VirtualMachine | undefined {
-  const users = usersOfDomain(cluster);
-  const [last] = users.length > 0 ? longestOutages(cluster, run) : [];
+/** Returns the virtual machine that is back last in a plan, if a user of the domain may miss its RTO by waiting for it. */
+export function lateController(plan: RecoveryPlan, scope: Scope): VirtualMachine | undefined {
+  const { cluster } = plan.simulated.simulator;
+  const { run } = plan.simulated.outcome;
+  const [last] = outagesOfCandidates(cluster, run)
+    .map(({ machine }) => ({ machine, ms: rankOf(plan.of(machine), 'downtime') }))
+    .sort((left, right) => right.ms - left.ms);
   if (!last) return undefined;
   const outageOf = outageLengthsIn(cluster, run, undefined);
   const mayBeLate = (member: Member): boolean => {
     const rto_ms = strictestTargets(cluster)[scope].get(member)?.rto_ms ?? Infinity;
     return outageOf(member) <= rto_ms && outageOf(member) + last.ms > rto_ms;
   };
-  return users.some(({ failing, waiting }) => outageOf(failing) > 0 && waiting.some(mayBeLate))
-    ? last.machine
-    : undefined;
+  const isNeeded = usersOfDomain(cluster).some(
+    ({ failing, waiting }) => outageOf(failing) > 0 && waiting.some(mayBeLate),
+  );
+  return isNeeded ? last.machine : undefined;
 }
 
 /** Returns the virtual machines that stay down with their node, if that can fail together with a user of the domain. */
@@ -112,8 +115,9 @@ function lostWithUsers(cluster: Cluster, failures: number): readonly VirtualMach
 
 /** Returns the virtual machine that is back last after each failure of a scenario. */
 function backLast(cluster: Cluster, run: Run): readonly VirtualMachine[] {
-  const outages = usersOfDomain(cluster).length > 0 ? longestOutages(cluster, run) : [];
-  return unique(outages, ({ from_ms }) => from_ms).map(({ machine }) => machine);
+  const endOf = ({ to_ms }: Outage): number => to_ms ?? Number.MAX_SAFE_INTEGER;
+  const lastFirst = outagesOfCandidates(cluster, run).sort((left, right) => endOf(right.outage) - endOf(left.outage));
+  return unique(lastFirst, ({ outage }) => outage.from_ms).map(({ machine }) => machine);
 }
 
 export function refTo({ name, key, declaration, block }: Server | Site | VirtualMachine): Ref {

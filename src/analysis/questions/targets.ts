@@ -5,7 +5,7 @@ import { memberOfSubject } from '../../run/applications';
 import { distinct, groupBy, present, isSameList } from '../../util/arrays';
 import type { Fault } from '../failures/faults';
 import { narrowOutcome } from '../failures/outcome';
-import { type FailureOutcome, FailureSimulator } from '../failures/simulator';
+import { FailureSimulator } from '../failures/simulator';
 import { rankOf } from '../recovery/option';
 import { RecoveryPlan } from '../recovery/plan/plan';
 import { scopeOf } from '../recovery/scope';
@@ -76,23 +76,16 @@ class TargetTrials {
     return simulator;
   }
 
-  *#missesAfter(
-    simulator: FailureSimulator,
-    fault: Fault,
-    outcomes: readonly FailureOutcome[],
-    waitsForLastMachine: boolean,
-  ): Work<readonly CautiousMiss[]> {
+  *#plansAfter(simulator: FailureSimulator, fault: Fault, waitsForLastMachine = false): Work<readonly RecoveryPlan[]> {
     const scope = scopeOf(this.today.cluster, fault);
     const progress = { done: this.faults.indexOf(fault), total: this.faults.length };
     yield progress;
-    const misses: (readonly CautiousMiss[])[] = [];
-    for (const outcome of outcomes) {
+    const plans: RecoveryPlan[] = [];
+    for (const outcome of simulator.outcomes([fault])) {
       const simulated = new SimulatedRecovery(simulator, outcome, yield* timedRecovery(simulator, outcome, progress));
-      misses.push(
-        missesIn(new RecoveryPlan(simulated, { scope, waitsForLastMachine }), fault, this.#met.get(scope) ?? []),
-      );
+      plans.push(new RecoveryPlan(simulated, { scope, waitsForLastMachine }));
     }
-    return misses.flat();
+    return plans;
   }
 
   *run(open: readonly OpenGuess[], faults: readonly Fault[]): Work<Consequence | undefined> {
@@ -104,16 +97,18 @@ class TargetTrials {
     const waiting = open.find(({ guess }) => guess.waitsForLastMachine);
     const misses: (readonly CautiousMiss[])[] = [];
     for (const fault of faults) {
-      const outcomes = simulator.outcomes([fault]);
-      misses.push(yield* this.#missesAfter(simulator, fault, outcomes, waiting !== undefined));
-      const scope = scopeOf(simulator.cluster, fault);
-      const controller =
-        waiting && outcomes.map(({ run }) => lateController(simulator.cluster, run, scope)).find(Boolean);
+      const scope = scopeOf(this.today.cluster, fault);
+      const missesOf = (plan: RecoveryPlan) => missesIn(plan, fault, this.#met.get(scope) ?? []);
+      const plans = yield* this.#plansAfter(simulator, fault, waiting !== undefined);
+      misses.push(plans.flatMap(missesOf));
+      const controller = waiting && plans.map((plan) => lateController(plan, scope)).find(Boolean);
       if (!controller) continue;
       const tried = open.map((other) => (other === waiting ? { ...other, value: [refTo(controller)] } : other));
-      const variant = new FailureSimulator(cautiousCluster(this.today.cluster, tried));
-      const withController = yield* this.#missesAfter(variant, fault, variant.outcomes([fault]), false);
-      misses.push(withController.map((miss) => ({ ...miss, controller })));
+      const withController = yield* this.#plansAfter(
+        new FailureSimulator(cautiousCluster(this.today.cluster, tried)),
+        fault,
+      );
+      misses.push(withController.flatMap(missesOf).map((miss) => ({ ...miss, controller })));
     }
     return missed(misses.flat());
   }
