@@ -142,7 +142,7 @@ export function pageOf(
       Object.keys(questionDesigns).map((label) => questionRow(label, figures)),
     ),
     `## ${formatNumber(machines)} virtual machines`,
-    `The design has ${nodes} nodes. Each command ran once.`,
+    `The design has ${nodes} nodes. Each command ran once. \`targets\` recovers from every failure a second time, with cautious values, which takes more than half of its time.`,
     commandTable([designLabel({ nodes, machines, sites: 1 })]),
     editorTable(largeHeadlines),
     'If a design breaks a rule or leaves an owner open, only a simulated start shows what runs where. With more than 500 roles, that start follows a pause in typing, and is not part of the keystroke.',
