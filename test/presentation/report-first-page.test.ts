@@ -97,7 +97,7 @@ describe('the first page of the report', () => {
     [
       'a domain controller',
       `${smallDesign(2, ['8@H1']).replace('version', 'domain_controllers = [AD]  version')}\nserver AD`,
-      '| Domain controller | 1 | the server AD |',
+      '| AD | 1 | a domain controller |',
     ],
     ['the nodes of each site', databaseDesign(), /\| Node in London \| 2 \|.*\n\| Node in \w+ \| 1 \|/],
     [

@@ -281,11 +281,12 @@ function copyItems(cluster: Cluster, needed: HostsNeeded | undefined): readonly 
 function controllerItems(cluster: Cluster): readonly OrderItem[] {
   return domainControllersOf(cluster)
     .filter((controller) => controller.kind === 'server')
-    .map((server) => {
-      const site = cluster.sites.get(siteOf(cluster, server))?.name;
-      const name = site ? `Domain controller in ${site}` : 'Domain controller';
-      return { name, count: 1, size: [`the server ${server.name}`], covers: [server.name] };
-    });
+    .map((server) => ({
+      name: inSite(cluster, server.name, server),
+      count: 1,
+      size: ['a domain controller'],
+      covers: [server.name],
+    }));
 }
 
 function witnessItems(cluster: Cluster): readonly OrderItem[] {
