@@ -7,7 +7,8 @@ import type { Resource } from '../model/elements';
 import { memoize } from '../util/memoize';
 import { allGroupsIn, machinesIn } from './queries/elements';
 import { checksFor } from './rule-index';
-import { checkDeclaration, designWithFacts } from './run-rules';
+import { domainNeeded } from './rules/domain/needed';
+import { checkDeclaration, checkRule, designWithFacts } from './run-rules';
 import { shownSimulationFindings } from './suppressions';
 
 const codes: ReadonlySet<string> = new Set([
@@ -35,10 +36,10 @@ function findWarnings(cluster: Cluster): readonly Finding[] {
     const findings = [...(checkDeclaration(rules, bound, checked)?.values() ?? [])].flat();
     return findings.filter((finding) => !isAtFailingAddress(cluster, bound.parts.resources, finding));
   });
-  return shownSimulationFindings(design, found).filter(
+  return shownSimulationFindings(design, [...found, ...checkRule(domainNeeded, checked)]).filter(
     ({ severity }) => severity === 'warning' || severity === 'error',
   );
 }
 
-/** Returns those about roles and virtual machines that the design does not hide. They are found once. */
+/** Returns those that the design does not hide. They are found once. */
 export const startWarnings = memoize(findWarnings);

@@ -138,7 +138,7 @@ describe('what the design leaves open', () => {
       ['NorthSAN and SouthSAN count as connected to every switch that carries their networks.'],
     ],
   ])('a verdict about sites with "%s" says %j', (line, expected) => {
-    const design = stretched.replace('version', 'domain_controllers = []  version') + line;
+    const design = stretched + line;
     expect(designAssumptions(clusterOf(design), ['site']).map(({ text }) => text)).toEqual(expected);
   });
 });

@@ -5,7 +5,12 @@ import { scenarioVerdict } from '../../../src/presentation/side-bar/verdicts';
 import { runToEnd } from '../../../src/util/slices';
 import { run } from '../../cli/run';
 import { clusterOf } from '../../support/design';
-import { guessingDesign } from '../../support/questions';
+import { guessingDesign as designWith, type GuessingOptions } from '../../support/questions';
+
+/** Storage Replica needs a domain, and a scenario proves nothing if the design says that there is none. */
+function guessingDesign(options: GuessingOptions = {}): string {
+  return `${designWith({ domain: 'domain_controllers = [AD]', ...options })}server AD { boot_time = 1m }\n`;
+}
 
 const withScenario = (design: string, expectation: string, action = 'fail node E'): string =>
   `${design}scenario Loss {\n  at 0s ${action}\n  expect ${expectation}\n}\n`;

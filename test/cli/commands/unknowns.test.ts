@@ -30,6 +30,7 @@ it.each([
   ['maintenance', 0, 'Clients count as finding N at once', `${head() + subnets}group R { ip_address I1 { network = L1 }  ip_address I2 { network = L2 }  network_name N { depends_on = I1 or I2 } }`],
   ['maintenance', 0, 'Do the subnets L1 and L2 reach every site?', `${head() + sites}network L1\nnetwork L2\n${machine}`],
   ['verify --kinds site', 0, 'Wide has no site', `${head() + sites + machine}network Wide\nnetwork InE { site = E }\nnetwork InW { site = W }`],
+  ['verify --strict', 1, 'there is no domain, but the file share witness needs one', head('domain_controllers = []').replace(/witness = "[^"]*"/, 'witness = "//NAS/W"') + nodes + machine],
   ['test', 0, 'SAN has no site', head() + sites + stored + scenario('fail site E')],
   ['test', 1, 'Y is down', head() + tooSmall + scenario('shutdown node A', 'at 5s pause node D')],
   ['verify', 0, 'Engine has no shared storage', head() + nodes + sql],
