@@ -15,7 +15,7 @@ import { failsWith } from '../../src/model/needs/failures';
 import { areNeedsMet, type NeededElement } from '../../src/model/needs/needs';
 import { runToEnd } from '../../src/util/slices';
 import { clusterOf, designOf } from '../support/design';
-import { propertyRuns } from '../support/property-runs';
+import { hasFixedCases, propertyRuns } from '../support/property-runs';
 import { anyDesign, anyDesignWithInfrastructure } from './any-design';
 
 const designs = fc.oneof(anyDesign, anyDesignWithInfrastructure);
@@ -56,7 +56,7 @@ function declarationsOf(text: string): readonly string[] {
 }
 
 describe('the description of needs', () => {
-  it('knows a generator that writes every kind that can fail', () => {
+  it.runIf(hasFixedCases)('knows a generator that writes every kind that can fail', () => {
     const written = fc.sample(designs, 100).flatMap((text) => possibleFaults(clusterOf(text), faultKinds));
     expect(new Set(written.map(({ kind }) => kind))).toEqual(new Set(faultKinds));
   });

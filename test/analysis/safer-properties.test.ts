@@ -15,7 +15,7 @@ import { designsVerdict } from '../../src/presentation/compare-designs';
 import { designsView } from '../../src/presentation/compare-table';
 import { runToEnd } from '../../src/util/slices';
 import { designOf } from '../support/design';
-import { propertyRuns } from '../support/property-runs';
+import { hasFixedCases, propertyRuns } from '../support/property-runs';
 import { anyDesign } from './any-design';
 
 const renaming = 'other names';
@@ -119,5 +119,5 @@ it('the safer of two designs is the one that verify finds safer', () => {
   });
   const numRuns = propertyRuns(60);
   fc.assert(property, { numRuns });
-  if (numRuns >= 60) expect(seen.size).toBeGreaterThan(1);
+  if (hasFixedCases) expect(seen.size).toBeGreaterThan(1);
 });

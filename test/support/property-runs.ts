@@ -8,3 +8,6 @@ export function propertyRuns(usual: number): number {
   if (!Number.isInteger(runs) || runs < 1) throw new Error(`HACLUSTER_PROPERTY_RUNS is no number of runs: ${setting}`);
   return runs;
 }
+
+/** Whether properties try their usual cases. Only those are known to cover every kind: others may miss one by chance. */
+export const hasFixedCases = setting === undefined && Number(process.env['HACLUSTER_SEED'] ?? 1) === 1;

@@ -16,7 +16,7 @@ import { sizeUnits } from '../../../src/language/schema/units';
 import type { Design } from '../../../src/model/design';
 import { runToEnd } from '../../../src/util/slices';
 import { designOf } from '../../support/design';
-import { propertyRuns } from '../../support/property-runs';
+import { hasFixedCases, propertyRuns } from '../../support/property-runs';
 import { anyDesign } from '../any-design';
 
 function errorCodes(design: Design): readonly string[] {
@@ -95,7 +95,7 @@ describe('the alternatives of a random design', () => {
       }),
       { numRuns: propertyRuns(20) },
     );
-    expect(Math.min(seen.added, seen.removed, seen.locations)).toBeGreaterThan(0);
-    expect(seen.refused).toBeLessThan(seen.written / 5);
+    if (hasFixedCases) expect(Math.min(seen.added, seen.removed, seen.locations)).toBeGreaterThan(0);
+    if (hasFixedCases) expect(seen.refused).toBeLessThan(seen.written / 5);
   });
 });

@@ -21,7 +21,7 @@ import type { TimedAction } from '../../../src/run/input';
 import { simulate } from '../../../src/simulation/simulate';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf, designOf, documentOf } from '../../support/design';
-import { propertyRuns } from '../../support/property-runs';
+import { hasFixedCases, propertyRuns } from '../../support/property-runs';
 import { anyDesign } from '../any-design';
 import { Oracle, downIn } from '../oracle';
 
@@ -125,6 +125,6 @@ describe('capacity', () => {
       }),
       { numRuns: propertyRuns(30) },
     );
-    expect(Math.min(seen.fits, seen.fails, seen.built), JSON.stringify(seen)).toBeGreaterThan(0);
+    if (hasFixedCases) expect(Math.min(seen.fits, seen.fails, seen.built), JSON.stringify(seen)).toBeGreaterThan(0);
   });
 });

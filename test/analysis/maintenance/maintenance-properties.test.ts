@@ -11,7 +11,7 @@ import type { Run } from '../../../src/run/trace';
 import { simulate } from '../../../src/simulation/simulate';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf } from '../../support/design';
-import { propertyRuns } from '../../support/property-runs';
+import { hasFixedCases, propertyRuns } from '../../support/property-runs';
 import { anyDesign } from '../any-design';
 
 /** Adds up how long each service is unavailable; Infinity if it stays down. */
@@ -95,6 +95,7 @@ describe('a maintenance plan', () => {
       }),
       { numRuns: propertyRuns(40) },
     );
-    expect(Math.min(seen.possible, seen.impossible, seen.reserve), JSON.stringify(seen)).toBeGreaterThan(0);
+    if (hasFixedCases)
+      expect(Math.min(seen.possible, seen.impossible, seen.reserve), JSON.stringify(seen)).toBeGreaterThan(0);
   });
 });

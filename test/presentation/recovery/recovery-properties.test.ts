@@ -10,7 +10,7 @@ import { runToEnd } from '../../../src/util/slices';
 import { anyDesign, anyDesignWithInfrastructure } from '../../analysis/any-design';
 import { anyActions } from '../../analysis/any-scenario';
 import { clusterOf } from '../../support/design';
-import { propertyRuns } from '../../support/property-runs';
+import { hasFixedCases, propertyRuns } from '../../support/property-runs';
 import { runOf } from '../../support/result';
 import { databaseDesign, instructionsIn, recoveryAfter, replicaDesign, witnessIn } from './designs';
 
@@ -66,5 +66,5 @@ it('says for each step what to do, and warns before data can be lost', { timeout
     ).toEqual([]);
   });
   fc.assert(property, { numRuns: propertyRuns(100) });
-  expect(described).toBeGreaterThan(0);
+  if (hasFixedCases) expect(described).toBeGreaterThan(0);
 });
