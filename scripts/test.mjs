@@ -3,6 +3,7 @@
 //   --all       runs all cases, and the other suites too
 //   --only unit,browser,newcomer,smoke,host,tools,pages,properties,types  runs all cases of only these suites
 //   --only windows  runs the suite that needs Wine, which runs only on request
+//   --deep      runs the properties with new seeds instead; its options are in lib/deep-run.mjs
 //   --lanes 1   runs one suite after another; by default, those after `unit` run two at a time
 //   --desktop   runs the host suite in a desktop VS Code: a downloaded one, or that in VSCODE_EXECUTABLE
 //   --screenshots  saves pictures of all screens in out/screenshots, not only of failures
@@ -13,6 +14,7 @@
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { parseArgs, stripVTControlCharacters } from 'node:util';
 import { afterSecondTry, broken, countsLine, explainsFailure, judge, readProgress, summarize } from './lib/counts.mjs';
+import { deepRun } from './lib/deep-run.mjs';
 import { removeTree } from './lib/file-tree.mjs';
 import { PlainError } from './lib/plain-error.mjs';
 import { buildProject, installProject, installWorkbench } from './lib/prepare.mjs';
@@ -181,8 +183,8 @@ async function runAll({ runs, lanes }) {
   return [...results, ...(await suitesInLanes({ runs: runs.filter(({ inLane }) => inLane), lanes }))];
 }
 
-let total = { passed: 0, failed: 1, skipped: 0 };
-await runMain(async () => {
+/** @returns {Promise<import('./lib/counts.d.mts').Counts>} */
+async function runSuites() {
   const chosen = options();
   const needBrowser = chosen.runs.map(({ title }) => title).filter((title) => inBrowser.has(title));
   const skipped = needBrowser.length > 0 && !installChromium() ? needBrowser : [];
@@ -194,7 +196,12 @@ await runMain(async () => {
   if (skipped.length > 0)
     console.log(`Not run, because there is no browser: ${skipped.join(', ')}. ${howToGetChromium}`);
   if (chosen.isQuick) console.log('These are the quick tests. "npm test -- --all" runs all suites and all cases.');
-  total = summary.total;
+  return summary.total;
+}
+
+let total = { passed: 0, failed: 1, skipped: 0 };
+await runMain(async () => {
+  total = await (process.argv.includes('--deep') ? deepRun() : runSuites());
 });
 process.exitCode = total.failed === 0 ? 0 : 1;
 console.log(countsLine(total));

@@ -9,11 +9,9 @@ jobs:
     # requests. A failure prints the command that repeats it.
     runs-on: ubuntu-latest
     timeout-minutes: 60
-    env:
-      HACLUSTER_SEED: ${{ github.run_id }}
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
           node-version: 20
-      - run: npm test -- --strict --only unit,properties
+      - run: npm test -- --deep --minutes 45

@@ -39,6 +39,7 @@ export class Project {
       this.pathOf('scripts'),
       (file) => !file.endsWith('node_modules'),
     );
+    copyTree(path.resolve(__dirname, '../../config'), this.pathOf('config'));
     mkdirSync(this.pathOf('node_modules'));
     for (const name of ['package-lock.json', 'node_modules/.package-lock.json'])
       writeFileSync(this.pathOf(name), '{ "packages": {} }');

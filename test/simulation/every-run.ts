@@ -57,8 +57,11 @@ export function itHoldsInEveryRun(
     }
   };
   beforeAll(() => {
-    const details = fc.check(fc.property(designs, actions, checkAll), { numRuns: propertyRuns(usual) });
-    if (details.failed) failure = new Error(fc.defaultReportMessage(details), { cause: details.errorInstance });
+    try {
+      fc.assert(fc.property(designs, actions, checkAll), { numRuns: propertyRuns(usual) });
+    } catch (error) {
+      failure = error as Error;
+    }
   }, longest);
   it.each(Object.keys(properties))('%s', (name) => {
     if (failure && (failed ?? name) === name) throw failure;

@@ -1,0 +1,1 @@
+export declare function repeatCommand(seed: number, files: readonly string[], runs: string | undefined): string;
