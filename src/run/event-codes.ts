@@ -66,6 +66,7 @@ export const eventCodes = [
   'follows_volume',
   'repairing',
   'repair_suspended',
+  'repair_abandoned',
   'repaired',
   /** Of the drives of a node in a pool. */
   'maintenance_began',

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { problemsOfInput } from '../../src/run/input';
+import { statusesAt } from '../../src/run/status/statuses';
 import { clusterOf } from '../support/design';
 import { eventsLike, expectEvents, expectInOrder } from '../support/events';
 import { failDrive, nested, poolDesign, repairDrive, threeWay, twoWay } from './pool-design';
@@ -154,5 +155,17 @@ describe('a pool', () => {
     const cluster = clusterOf(poolDesign({ nodes: 3, pool: 'nodes = [N1, N2]' }));
     const problems = problemsOfInput(cluster, inputOf([failDrive('0s', 1), failDrive('0s', 3)]));
     expect(problems.map(({ text }) => text)).toEqual(['fail drive on node N3']);
+  });
+});
+
+describe('a pool whose volume is destroyed before a node is repaired', () => {
+  it.each([
+    ['suspended', 2, 1],
+    ['running', 1, 2],
+  ])('is online after the restore, if that repair was %s', (_, first, second) => {
+    const cluster = clusterOf(twoWay);
+    const failures = ['0s restart node N1', failDrive('10m', first), failDrive('11m', second)];
+    const run = runOf(cluster, [...failures, repairDrive('1h', 1), repairDrive('1h', 2), '9h repair disk V']);
+    expect(statusesAt(cluster, run).of({ kind: 'storage', name: 'Pool' })?.state).toBe('online');
   });
 });

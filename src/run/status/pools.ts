@@ -85,7 +85,7 @@ export class PoolStatuses {
     const missing = count('drive_failed') - count('rebuilt');
     const rebuilding = count('rebuilding') - count('rebuild_suspended') - count('rebuilt');
     const mode = lastOf('maintenance_began', 'maintenance_ended');
-    const repair = lastOf('repairing', 'repair_suspended', 'repaired');
+    const repair = lastOf('repairing', 'repair_suspended', 'repair_abandoned', 'repaired');
     return {
       failed: count('drive_failed') - count('drive_replaced'),
       missing,
@@ -93,7 +93,7 @@ export class PoolStatuses {
       isInMaintenanceMode: mode
         ? mode.code === 'maintenance_began'
         : startsInMaintenanceMode(this.#moment.cluster, node),
-      isOutdated: repair !== undefined && repair.code !== 'repaired',
+      isOutdated: repair?.code === 'repairing' || repair?.code === 'repair_suspended',
       repairedAt_ms: plannedEnd(repair),
     };
   }

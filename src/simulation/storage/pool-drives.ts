@@ -8,8 +8,15 @@ import { isStated } from '../../model/stated';
 import type { EventDraft } from '../../run/recorder';
 import { subjectOf } from '../../run/trace';
 import { formatSome } from '../../util/text';
-import { copyKey, hasAllData, isServerInUse, lacksTooManyDrives, poolsOfNode } from '../questions/pools';
-import { storageState } from '../questions/storage';
+import {
+  copyKey,
+  hasAllData,
+  hasOutdatedCopies,
+  isServerInUse,
+  lacksTooManyDrives,
+  poolsOfNode,
+} from '../questions/pools';
+import { pathKey, storageState } from '../questions/storage';
 import { ruleDetails } from '../rules';
 import { record, recordRefusal, type Engine } from '../state/engine';
 import type { FailedDrive } from '../state/infrastructure';
@@ -48,6 +55,15 @@ function refuseOnDrives(engine: Engine, { subject }: NodeRun, cause: number, why
   recordRefusal(engine, { kind: 'storage', subject, node: subject.name, cause, text: `${subject.name} ${why}` });
 }
 
+/** Ends the repair of a server whose outdated copies all belonged to destroyed volumes. */
+function abandonRepair(engine: Engine, pool: Pool, server: ClusterNode, cause: number): void {
+  const key = pathKey(server.key, pool.storage.key);
+  cancel(engine.poolRepairs.get(key)?.task);
+  engine.poolRepairs.delete(key);
+  const text = `Pool ${pool.storage.name} has no data left to repair on ${server.name}`;
+  recordOnServer(engine, pool, server, { code: 'repair_abandoned', cause, text });
+}
+
 /** Marks the volumes for which the failed drives alone are too many. Returns the event, or `cause` if there is none. */
 function destroyVolumes(engine: Engine, pool: Pool, cause: number): number {
   const { destroyedVolumes, outdatedCopies } = engine;
@@ -55,13 +71,14 @@ function destroyVolumes(engine: Engine, pool: Pool, cause: number): number {
     (volume) => !destroyedVolumes.has(volume.disk.key) && lacksTooManyDrives(engine, pool, volume),
   );
   if (lost.length === 0) return cause;
+  const outdatedServers = pool.servers.filter((server) => hasOutdatedCopies(engine, server, lost));
   for (const volume of lost) {
     destroyedVolumes.add(volume.disk.key);
     for (const server of pool.servers) outdatedCopies.delete(copyKey(server, volume));
   }
   const { name } = pool.storage;
   const volumes = lost.map(({ disk }) => disk.name);
-  return record(engine, {
+  const event = record(engine, {
     kind: 'storage',
     code: 'volumes_destroyed',
     subject: subjectOf('storage', name),
@@ -69,6 +86,9 @@ function destroyVolumes(engine: Engine, pool: Pool, cause: number): number {
     text: `Pool ${name} has lost the data of ${formatSome(volumes)}: too many drives have failed`,
     details: { volumes, ...ruleDetails['failed-drives'] },
   });
+  for (const server of outdatedServers)
+    if (!hasOutdatedCopies(engine, server, pool.volumes)) abandonRepair(engine, pool, server, event);
+  return event;
 }
 
 /** Lets one more capacity drive of a node fail. */
