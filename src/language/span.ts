@@ -51,3 +51,8 @@ export function lineStartsOf(text: string): number[] {
 }
 
 const lineBreak = /\r\n?|\n/g;
+
+/** Returns where the contents of the body of a block begin: after its `{`, unless that is missing. */
+export function startOfContents(text: string, body: Span): number {
+  return text[body.start] === '{' ? body.start + 1 : body.start;
+}

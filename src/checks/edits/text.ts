@@ -4,7 +4,7 @@ import type { Comment, Declaration, Edit, Place } from '../../language/declarati
 import type { Document } from '../../language/document';
 import { lex } from '../../language/lexer';
 import { blockSchema } from '../../language/schema/schema';
-import { endOfLine, type Span } from '../../language/span';
+import { endOfLine, startOfContents, type Span } from '../../language/span';
 import type { Attribute, Block, Item, ListValue, Value } from '../../language/tree';
 
 /** Indentation of one level, if the surrounding text has no tabs. */
@@ -240,7 +240,7 @@ export function insertStatements(at: BlockAt, statements: readonly string[], aft
   const lines = statements.flatMap((statement) => statement.split(/\r?\n/));
   const added = lines.map((line) => lineBreak + (line && indentation + line)).join('');
   if (block.body) {
-    const offset = endOfStatementLine(at, block.body, after ? after.span.end : block.body.start + 1);
+    const offset = endOfStatementLine(at, block.body, after ? after.span.end : startOfContents(text, block.body));
     return insertion(declaration, offset, added);
   }
   const end = lineBreak + indentationOf(text, block.span.start);
@@ -291,7 +291,7 @@ function insertInLine(at: BlockAt, body: Span, statements: readonly string[], af
     const { end } = withSemicolon(declaration, after.span);
     return insertion(declaration, end, end > after.span.end ? ` ${joined};` : `${separator} ${joined}`);
   }
-  const start = body.start + 1;
+  const start = startOfContents(declaration.text, body);
   const closes = start === body.end - 1;
   const isEmpty = isBlank(declaration.text, { start, end: body.end - 1 });
   return insertion(declaration, start, ` ${joined}${closes ? ' ' : isEmpty ? '' : separator}`);

@@ -3,6 +3,7 @@ import type { Declaration } from '../../language/declaration';
 import { attributeSchema, blockSchema } from '../../language/schema/schema';
 import type { AttributeSchema, BlockSchema } from '../../language/schema/types';
 import { atVersion, type Version } from '../../language/schema/version';
+import { startOfContents } from '../../language/span';
 import type { Attribute, Block } from '../../language/tree';
 import { readValue } from './read-value';
 import { singleNamespaces, silentReporter, type Reporter, type ReferenceUse } from './report';
@@ -173,7 +174,7 @@ function reportAbsent(block: Block, name: string, attribute: AttributeSchema, re
   const label = block.label ? ` ${block.label.quoted ? `"${block.label.text}"` : block.label.text}` : '';
   const message = `${block.keyword.text}${label} needs the attribute ${name}.`;
   const text = `${name} = ${placeholders[attribute.type] ?? '${1:name}'}`;
-  const at = block.body ? block.body.start + 1 : block.header.end;
+  const at = block.body ? startOfContents(reporter.declaration.text, block.body) : block.header.end;
   const newLine = /^[ \t]*(\r?\n[ \t]*)[^\s}]/.exec(reporter.declaration.text.slice(at))?.[1];
   const inBody = newLine === undefined ? ` ${text} ` : newLine + text;
   const edit = {

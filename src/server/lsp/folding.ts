@@ -75,11 +75,12 @@ export function foldingOf(document: Document): FoldingRange[] {
 }
 
 /** Returns the parts of an item that can be selected separately. */
-function partsOf(item: Item): readonly Span[] {
+function partsOf(item: Item, text: string): readonly Span[] {
   switch (item.kind) {
     case 'block': {
       const { keyword, label, header, body, span } = item;
-      const inside = body && { start: body.start + 1, end: Math.max(body.start + 1, body.end - 1) };
+      const inside = body &&
+        text[body.start] === '{' && { start: body.start + 1, end: Math.max(body.start + 1, body.end - 1) };
       return [keyword.span, header, span, ...(label ? [label.span] : []), ...(body && inside ? [inside, body] : [])];
     }
     case 'attribute': {
@@ -110,7 +111,7 @@ export function selectionRangesAt(document: Document, positions: readonly Positi
   return positions.map((position) => {
     const { declaration, offset, blocks, item } = syntaxAt(document, position);
     const spans = [...blocks, ...(item ? [item] : [])]
-      .flatMap(partsOf)
+      .flatMap((part) => partsOf(part, declaration.text))
       .filter((span) => spanTouches(span, offset))
       .sort((a, b) => b.end - b.start - (a.end - a.start) || a.start - b.start);
     // If several spans touch each other at the position, only one of them can be used.

@@ -134,3 +134,11 @@ describe('a term', () => {
     expect(writeTerm(name)).toBe(written);
   });
 });
+
+describe('inserting into a block without its opening brace', () => {
+  it.each(['\n', '\r\n'])('keeps the line break %j whole', (lineBreak) => {
+    const at = blockOf(['node A', '  memory = 1GB', '}'].join(lineBreak));
+    const after = applyEdits(at.document, [insertStatements(at, ['cores = 8'], undefined)]);
+    expect(after.split(lineBreak)).toEqual(['node A', '  cores = 8', '  memory = 1GB', '}']);
+  });
+});
