@@ -69,6 +69,8 @@ interface SingleFailure {
   readonly settled_ms: number;
   /** The subjects that stay down until the repair. */
   readonly down: ReadonlySet<string>;
+  /** The same two without the steps. */
+  readonly unattended: Pick<SingleFailure, 'settled_ms' | 'down'>;
   /** Whether it may take an alternative from an application. The survival proof only knows services. */
   readonly mayTakeAlternative: boolean;
 }
@@ -148,6 +150,7 @@ export class DowntimeEstimate {
       steps: steps.map(({ action }) => ({ ...action, time_ms: action.time_ms - start_ms })),
       settled_ms: timeAfter(run),
       down: downAtEnd(run),
+      unattended: { settled_ms: timeAfter(outcome.run), down },
       mayTakeAlternative:
         simulator.cluster.applications.all.length > 0 &&
         [...run.outages, ...run.unlistedOutages].some(({ began, to_ms }) => began !== null && to_ms === null),
@@ -225,9 +228,9 @@ export class DowntimeEstimate {
     const { simulator, start_ms } = this;
     const faults = [first.fault, second.fault];
     const failures = [...this.#withSteps(first, start_ms), ...this.#withSteps(second, second_ms)];
-    const keys = [...downAtEnd(simulator.run(failures))].filter(
-      (key) => !faults.some((fault) => this.#alone.get(subjectKey(fault))?.down.has(key)),
-    );
+    const down = downAtEnd(simulator.run(failures));
+    this.#addWaitForSteps(first, second, second_ms, down);
+    const keys = [...down].filter((key) => !faults.some((fault) => this.#alone.get(subjectKey(fault))?.down.has(key)));
     if (keys.length === 0) return;
     const repairs = [first, second].map(({ fault, mttr_ms }) => repairAction(fault, second_ms + mttr_ms));
     const repaired = simulator.run([...failures, ...repairs]);
@@ -242,6 +245,34 @@ export class DowntimeEstimate {
       const needsAdministrator = waiting.has(key);
       const each_ms = overlap_ms + (needsAdministrator ? this.#reaction_ms : 0);
       this.#add(key, { faults, downtime_ms: times * each_ms, times, needsAdministrator });
+    }
+  }
+
+  /** Adds the subjects that survive each of two faults, but both only with the steps of an administrator. */
+  #addWaitForSteps(
+    first: RatedFault,
+    second: RatedFault,
+    second_ms: number,
+    downAfterSteps: ReadonlySet<string>,
+  ): void {
+    const { simulator, start_ms } = this;
+    const faults = [first.fault, second.fault];
+    const singles = faults.flatMap((fault) => this.#alone.get(subjectKey(fault)) ?? []);
+    if (singles.every(({ steps }) => steps.length === 0)) return;
+    const early_ms = Math.min(singles[0]?.unattended.settled_ms ?? second_ms, second_ms);
+    const withoutSteps = simulator.run([faultAction(first.fault, start_ms), faultAction(second.fault, early_ms)]);
+    const keys = [...downAtEnd(withoutSteps)].filter(
+      (key) => !downAfterSteps.has(key) && !singles.some(({ unattended }) => unattended.down.has(key)),
+    );
+    if (keys.length === 0) return;
+    const downAfterFirstSteps = downAtEnd(
+      simulator.run([...this.#withSteps(first, start_ms), faultAction(second.fault, second_ms)]),
+    );
+    for (const key of keys) {
+      // What the steps after the first fault protect is only at risk until they are taken.
+      const window_ms = downAfterFirstSteps.has(key) ? first.mttr_ms : this.#reaction_ms;
+      const times = (year_ms / first.mtbf_ms) * (window_ms / second.mtbf_ms);
+      this.#add(key, { faults, downtime_ms: times * this.#reaction_ms, times, needsAdministrator: true });
     }
   }
 

@@ -175,3 +175,17 @@ describe('single points of failure without a rate', () => {
     expect(estimate(text, kinds).notCounted.map(({ fault }) => fault.name)).toEqual(names);
   });
 });
+
+describe('two failures that only the resumption of a paused node makes up for', () => {
+  const design = `cluster C { quorum { witness = "account" } }
+node A { memory = 64GB  mtbf = 876h  mttr = 8h }
+node B { memory = 16GB  mtbf = 876h  mttr = 8h }
+node Spare { memory = 64GB  state = paused }
+group Large { owner = A  virtual_machine Large { memory = 32GB } }
+group VM1 { owner = A  virtual_machine VM1 { memory = 1GB } }`;
+
+  // Spare is resumed an hour after A fails. B can fail in that hour, or A in the 8 hours without B: 90 / 876 times a year.
+  it('count for the reaction time', () => {
+    expect(causes(estimate(design, ['node']))).toContainEqual(['A B', 6.2]);
+  });
+});
