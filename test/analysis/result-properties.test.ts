@@ -14,6 +14,7 @@ import { possibleOwners } from '../../src/model/owners';
 import { describeResult } from '../../src/presentation/result/headline';
 import { remedyRow } from '../../src/presentation/result/result';
 import { runViewOf } from '../../src/presentation/timeline/view';
+import { applicationsOffByDesign } from '../../src/run/applications';
 import { historyOf } from '../../src/run/history';
 import { inputOfScenario } from '../../src/run/input';
 import { observedState } from '../../src/run/observed';
@@ -22,7 +23,7 @@ import { candidatesOf } from '../../src/run/placements';
 import { endState, type ClusterState } from '../../src/run/state';
 import { downSubjectsOf } from '../../src/run/status/statuses';
 import { freeMemory } from '../../src/run/subjects';
-import type { Outage, Run } from '../../src/run/trace';
+import type { Outage, Run, Subject } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
 import { runToEnd } from '../../src/util/slices';
 import { clusterOf, designOf } from '../support/design';
@@ -50,7 +51,7 @@ const cases = fc
   .tuple(fc.oneof(anyDesign, anyDesignWithInfrastructure), anyActions)
   .map(([text, actionsFor]) => ({ text, actions: actionsFor(clusterOf(text)) }));
 
-function outagesOf({ outages }: Run, { kind, name }: Pick<Service, 'kind' | 'name'>): readonly Outage[] {
+function outagesOf({ outages }: Run, { kind, name }: Subject): readonly Outage[] {
   return outages.filter(({ subject }) => subject.kind === kind && subject.name === name);
 }
 
@@ -60,6 +61,12 @@ function staysDown(run: Run, service: Service): boolean {
 
 function downIn({ cluster, run }: Simulated): readonly Service[] {
   return servicesOf(cluster).filter((service) => staysDown(run, service));
+}
+
+/** Checks whether an application needs what the design has turned off, and has never served in the run. */
+function staysOffByDesign({ cluster, run }: Simulated, application: Subject): boolean {
+  const hasNeverServed = outagesOf(run, application).some(({ from_ms, to_ms }) => from_ms === 0 && to_ms === null);
+  return hasNeverServed && applicationsOffByDesign(cluster).has(application.name);
 }
 
 function stateAt(run: Run, time_ms: number): ClusterState {
@@ -162,6 +169,7 @@ describe('the result of a run', () => {
       const isWorkloadDown = run.outages.some(({ subject, to_ms }) => subject.kind === 'workload' && to_ms === null);
       const applicationsDown = cluster.applications.all
         .filter((application) => observedState(cluster, endState(run), application) === 'down')
+        .filter((application) => !staysOffByDesign(one, application))
         .map(({ name }) => name);
       expect(mark === 'red').toBe(down.length + applicationsDown.length > 0 || isStopped || isWorkloadDown);
 

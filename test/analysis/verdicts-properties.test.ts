@@ -5,7 +5,13 @@ import { estimateAvailability } from '../../src/analysis/availability/availabili
 import { findCutSets } from '../../src/analysis/availability/cut-sets';
 import { faultCombinations, someSubset } from '../../src/analysis/failures/combinations';
 import { faultKinds, type FaultKind } from '../../src/model/kinds';
-import { isCabledNetwork, isRedundant, possibleFaults, type Fault } from '../../src/analysis/failures/faults';
+import {
+  faultsWithoutCabledNetworks,
+  isCabledNetwork,
+  isRedundant,
+  possibleFaults,
+  type Fault,
+} from '../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { simulationFindings } from '../../src/analysis/rules/rules';
 import { nodeOutcomes, outagesAfter, staysDown } from '../../src/analysis/tolerance/compare';
@@ -115,7 +121,7 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     oracle,
     { kinds },
   ) => {
-    const sets = upToTwo(possibleFaults(simulator.cluster, kinds));
+    const sets = upToTwo(faultsWithoutCabledNetworks(simulator.cluster, kinds));
     // The first and the last are mostly of different kinds.
     for (const { kind, name } of simulator.services.filter((_, at, all) => at === 0 || at === all.length - 1)) {
       const found = runToEnd(findCutSets(simulator, { of: { kind, name }, order: 2, kinds }));

@@ -16,6 +16,7 @@ import { layOut } from '../../../src/cli/terminal/layout';
 import { sizeUnits, writeSize } from '../../../src/language/schema/units';
 import type { Cluster } from '../../../src/model/cluster';
 import { readDesign } from '../../../src/model/design';
+import { withoutDevices } from '../../../src/model/ties';
 import { capacityText } from '../../../src/presentation/capacity/text';
 import type { TimedAction } from '../../../src/run/input';
 import { simulate } from '../../../src/simulation/simulate';
@@ -77,9 +78,14 @@ function withEqualNodes(text: string, count: number, { memory, reserve, processo
     ...nodes.slice(count).map(({ block, declaration }) => removeStatement(declaration, block.span)),
     ...nodes.slice(0, count).flatMap((node) => attributes.map(([name, value]) => setAttribute(node, name, value))),
   ];
+  // Added nodes get the devices that all nodes have.
+  const devices = nodes
+    .map(({ values }) => values.devices ?? [])
+    .reduce((common, own) => withoutDevices(common, withoutDevices(common, own)));
+  const ofAdded = devices.length > 0 ? [...attributes, ['devices', JSON.stringify(devices)]] : attributes;
   const added = Array.from(
     { length: Math.max(0, count - nodes.length) },
-    (_, index) => `node Added${index} { ${attributes.map((pair) => pair.join(' = ')).join('  ')} }`,
+    (_, index) => `node Added${index} { ${ofAdded.map((pair) => pair.join(' = ')).join('  ')} }`,
   );
   return [editedDocument(document, edits).text(), ...added].join('\n');
 }
