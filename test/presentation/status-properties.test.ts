@@ -12,8 +12,9 @@ import { faultKinds } from '../../src/model/kinds';
 import { phasesOf } from '../../src/presentation/timeline/phases';
 import { timelineRows } from '../../src/presentation/timeline/rows';
 import { isOffByDesign, memberOfSubject } from '../../src/run/applications';
+import { firstStepOfOutage } from '../../src/run/status/outage-steps';
 import { machineSubject } from '../../src/run/subjects';
-import { eventOf, subjectKey, subjectOf, type Run, type Subject } from '../../src/run/trace';
+import { eventOf, subjectKey, subjectOf, type Outage, type Run, type Subject } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
 import { runToEnd } from '../../src/util/slices';
 import { anyDesign } from '../analysis/any-design';
@@ -44,10 +45,17 @@ function serviceOf(cluster: Cluster, subject: Subject): Subject | undefined {
 /** Returns the keys of the services that have an outage at a step. */
 function servicesInOutage(run: Run, step: number): ReadonlySet<string> {
   const timeOf = (id: number | null): number => eventOf(run.events, id ?? 0)?.time_ms ?? 0;
-  const current = [...run.outages, ...run.unlistedOutages].filter(({ from_ms, began, ended }) => {
-    const hasBegun = timeOf(began) > from_ms ? from_ms <= timeOf(step) : (began ?? 0) <= step;
-    return hasBegun && step < (ended ?? Infinity);
-  });
+  const isLastOfInstant = eventOf(run.events, step + 1)?.time_ms !== timeOf(step);
+  const hasBegun = (outage: Outage): boolean => {
+    const { from_ms, began } = outage;
+    if (timeOf(began) <= from_ms) return (began ?? 0) <= step;
+    // The time of an outage that is noticed later does not say with which event of that instant it begins.
+    if (from_ms === timeOf(step) && !isLastOfInstant) return firstStepOfOutage(run, outage) <= step;
+    return from_ms <= timeOf(step);
+  };
+  const current = [...run.outages, ...run.unlistedOutages].filter(
+    (outage) => hasBegun(outage) && step < (outage.ended ?? Infinity),
+  );
   return new Set(current.map(({ subject }) => subjectKey(subject)));
 }
 
@@ -101,7 +109,7 @@ describe('at every phase of every single failure, all displays agree with the ou
         for (const reading of seen) checked.add(reading);
         expect(contradictions).toEqual([]);
       }),
-      { numRuns: propertyRuns(25), endOnFailure: true },
+      { numRuns: propertyRuns(25) },
     );
     const all = displays.flatMap((display) =>
       ['available', 'not tested', 'down'].map((shown) => `${display}: ${shown}`),
