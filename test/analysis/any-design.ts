@@ -6,6 +6,8 @@ import {
   noInfrastructure,
   type InfrastructureChoices,
 } from './any-infrastructure';
+import { anySettings, withSettings } from './any-settings';
+import { anySubnets, withSubnets } from './any-subnets';
 
 /** An attribute that one element in `rarity` has. */
 function sometimes(rarity: number, ...attributes: readonly string[]): fc.Arbitrary<string> {
@@ -71,7 +73,9 @@ function parameters(rarity: number, nodes: readonly [least: number, most: number
     ),
     witness: fc.constantFrom('share', 'share', 'share', 'disk', 'cloud', 'none', ...(rarity < 10 ? ['machine'] : [])),
     storage: sometimes(rarity / 2, 'kind = iscsi', 'kind = storage_spaces_direct', 'nodes = [H1, H2]'),
-    layout: sometimes(3, 'sites', 'sites with storage', 'racks', 'three racks'),
+    poolVolume: sometimes(2, 'resiliency = two_way_mirror', 'resiliency = dual_parity', 'thin = true'),
+    mixedProcessors: sometimes(rarity, 'processor_vendor', 'processor_generation'),
+    layout: sometimes(3, 'sites', 'sites with storage', 'sites with racks', 'racks', 'three racks'),
     networks: fc.constantFrom(0, 2, 2, 3),
     nodes: fc.array(node, { minLength: nodes[0], maxLength: nodes[1] }),
     machines: fc.array(machine, { maxLength: 12, size: 'max' }),
@@ -80,7 +84,9 @@ function parameters(rarity: number, nodes: readonly [least: number, most: number
     nlb: sometimes(4, 'minimum = 1', 'minimum = 2'),
     application: fc.constantFrom('', 'V1 and V2', 'V1 or V2', '(V1 or V2) and V3', 'V1 and V2 or V3'),
     ties: sometimes(4, 'ties'),
-    affinity: sometimes(rarity, 'same_node', 'different_node'),
+    affinity: sometimes(rarity, 'same_node', 'different_node', 'same_fault_domain', 'different_fault_domain'),
+    subnets: anySubnets,
+    settings: anySettings,
   });
 }
 
@@ -97,21 +103,24 @@ const since: Readonly<Record<string, string>> = {
   starts_after: '2016',
   ties: '2016',
   storage_spaces_direct: '2016',
-  sites: '2016',
-  racks: '2016',
   cloud: '2016',
+  thin: '2022',
   _node: '2022',
+  _fault_domain: '2022',
   'processors = 8': '2012',
 };
+
+const sites = ['East', 'West'];
 
 const rates = 'mtbf = 200d  mttr = 8h';
 
 function textOf([design, choices]: readonly [Parameters, InfrastructureChoices | undefined]): string {
-  const { version, nodes, machines, guest, nlb } = design;
+  const { version, layout, nodes, machines, guest, nlb } = design;
   const networks = choices ? 3 : design.networks;
   const supported = (text: string): string =>
     Object.entries(since).some(([word, first]) => text.includes(word) && version < first) ? '' : text;
-  const [layout, role, affinity] = [supported(design.layout), supported(design.role), supported(design.affinity)];
+  const role = supported(design.role);
+  const affinity = supported(design.affinity);
   const hasTies = supported(design.ties) !== '';
   const hasSites = layout.startsWith('sites');
   const witness = {
@@ -121,8 +130,9 @@ function textOf([design, choices]: readonly [Parameters, InfrastructureChoices |
     cloud: '"account"',
   }[supported(design.witness)];
   const racks = layout === 'three racks' ? ['R1', 'R2', 'R3'] : ['R1', 'R2'];
-  const location = (at: number): string =>
-    hasSites ? `site = ${at % 2 ? 'West' : 'East'}` : layout && `rack = ${racks[at % racks.length] ?? ''}`;
+  const hasRacks = layout.endsWith('racks');
+  const siteAt = (at: number): string => (hasSites ? `site = ${sites[at % 2] ?? ''}` : '');
+  const location = (at: number): string => (hasRacks ? `rack = ${racks[at % racks.length] ?? ''}` : siteAt(at));
   const machineText = (machine: Parameters['machines'][number], at: number): string => {
     const name = `V${at + 1}`;
     const owner = `H${((machine.owner ?? 0) % nodes.length) + 1}`;
@@ -145,17 +155,26 @@ function textOf([design, choices]: readonly [Parameters, InfrastructureChoices |
       `group ${name} { ${machine.owner === null ? '' : `owner = ${owner}`}  ${group}`,
       group.includes('priority') ? '' : supported(machine.priority),
       hasOwnDisk ? `physical_disk D${at}` : '',
-      `virtual_machine ${name} { ${memory}  ${extra}  ${vhd}  ${hasOwnDisk ? `depends_on = D${at}` : ''} } }`,
+      `virtual_machine ${name} { ${memory}  ${extra}  ${vhd}  ${hasOwnDisk && at === 0 ? 'depends_on = D0' : ''} } }`,
     ].join('  ');
   };
   const storage = supported(design.storage);
   const context = { version, nodes: nodes.length, machines: machines.length, location };
   const more = choices ? infrastructureText(choices, context) : noInfrastructure;
   const site = layout === 'sites with storage' ? 'site = East' : '';
+  const hasNodesForVolume = nodes.length > 3 || !design.poolVolume.includes('parity');
+  const poolVolume = storage.includes('direct') && hasNodesForVolume ? supported(design.poolVolume) : '';
+  const processorKind = (at: number): string =>
+    design.mixedProcessors && `${design.mixedProcessors} = ${at === 1 ? 'amd' : 'intel'}`;
   const guestDisk = guest === 'storage' ? 'physical_disk GuestData' : '';
-  return [
+  const accessPoint = (name: string): string =>
+    networks > 0
+      ? `ip_address ${name}Address { network = LAN }  network_name ${name}Name { depends_on = ${name}Address }`
+      : '';
+  const text = [
     `cluster C { version = "${version}"  ${supported(design.setting)}  ${more.cluster}  ${witness ? `quorum { witness = ${witness} }` : ''} }`,
-    hasSites ? 'site East { }\nsite West { }' : layout && racks.map((rack) => `rack ${rack} { }`).join('\n'),
+    ...(hasSites ? sites.map((name) => `site ${name} { }`) : []),
+    ...(hasRacks ? racks.map((rack, at) => `rack ${rack} { ${siteAt(at)} }`) : []),
     ...[
       'network LAN { role = cluster_and_client  virtual_switches = [External] }',
       'network Heartbeat { role = cluster }',
@@ -164,22 +183,22 @@ function textOf([design, choices]: readonly [Parameters, InfrastructureChoices |
     more.declarations,
     ...nodes.map(
       ({ memory, processors, devices, extra }, at) =>
-        `node H${at + 1} { memory = ${memory}GB  ${processors}  ${hasTies ? devices : ''}  ${supported(extra)}  ${location(at)}  ${rates}  ${at === 0 ? more.firstNode : ''} }`,
+        `node H${at + 1} { memory = ${memory}GB  ${processors}  ${processorKind(at)}  ${hasTies ? devices : ''}  ${supported(extra)}  ${location(at)}  ${rates}  ${at === 0 ? more.firstNode : ''} }`,
     ),
     `storage SAN { ${site}  ${rates} }`,
     `storage Shared { ${storage}  ${storage.includes('direct') ? '' : `${site}  ${more.storage}`} }`,
     design.witness === 'disk' ? 'disk Witness { storage = SAN  size = 1GB }' : '',
     `disk CSV1 { storage = Shared  shared_volume = true  volume "C:\\ClusterStorage\\Volume1"  ${more.disk} }`,
-    'disk CSV2 { storage = Shared  shared_volume = true  volume "C:\\ClusterStorage\\Volume2" }',
+    `disk CSV2 { storage = Shared  shared_volume = true  volume "C:\\ClusterStorage\\Volume2"  ${poolVolume} }`,
     ...machines.map(machineText),
     role &&
       `disk Data { storage = SAN  volume "S:" }
-group SQL { ${role}  physical_disk Data  ${networks > 0 ? 'ip_address Address { network = LAN }' : ''}
-  resource Server { type = "SQL Server"  depends_on = Data ${networks > 0 ? 'and Address' : ''} } }`,
+group SQL { ${role}  physical_disk Data  ${accessPoint('Sql')}
+  resource Server { type = "SQL Server"  depends_on = Data ${networks > 0 ? 'and SqlName' : ''} } }`,
     guestDisk && 'storage Guests { kind = iscsi }\ndisk GuestData { storage = Guests  volume "T:" }',
     guest && machines.length > 1
       ? `guest_cluster GC { members = [V1, V2${machines.length > 6 ? ', V7' : ''}]  ${guestDisk ? 'storage = [Guests]' : supported(guest)}
-  group DB { ${guestDisk}  generic_service Database { } } }`
+  group DB { ${guestDisk}  ${machines.length % 2 ? accessPoint('Db') : ''}  generic_service Database { } } }`
       : '',
     nlb && machines.length > 3 ? `nlb_cluster Web { members = [V3, V4]  ${nlb} }` : '',
     design.application && machines.length > 2
@@ -192,19 +211,21 @@ application Office { needs = ${['Shop', role && 'SQL', guest && 'DB', nlb && mac
   ]
     .filter((line) => line !== '')
     .join('\n');
+  return withSettings(hasSites && networks > 0 ? withSubnets(text, design.subnets) : text, design.settings, version);
 }
 
-/** Pools that count racks, and volumes that can change their site, would be rare otherwise. */
+/** Pools that count racks, and volumes and names that can change their site, would be rare otherwise. */
 const inLocations = fc.oneof(
   parameters(20, [6, 7]).map((one) => ({ ...one, storage: 'kind = storage_spaces_direct', layout: 'three racks' })),
   parameters(20, [4, 5]).map((one) => ({ ...one, storage: '', layout: 'sites with storage' })),
+  parameters(20, [2, 4]).map((design) => ({ ...design, layout: 'sites', networks: 2 as const, role: 'owner = H1' })),
 );
 
 /** Half of the designs are larger and more uniform: there, shortcuts take the place of runs. */
 const anyParameters = fc.oneof(
   { arbitrary: parameters(6, [2, 4]), weight: 4 },
   { arbitrary: parameters(20, [4, 7]), weight: 3 },
-  { arbitrary: inLocations, weight: 1 },
+  { arbitrary: inLocations, weight: 2 },
 );
 
 /** The text of a design that can be simulated, without switches, replicas and domain controllers. */

@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 
 const onFar = 'C:\\ClusterStorage\\Volume3';
+const guid = '{9c0d7a52-7f7e-4a34-8f2e-5a1b0c2d3e4f}';
 
 function machineOn(path: string): string {
   return `group User { owner = H2  virtual_machine User { memory = 1GB  vhd "${path}\\user.vhdx" } }`;
@@ -37,6 +38,26 @@ const users: readonly (readonly [since: string, text: string])[] = [
     guestWith(`storage = [Far]  group InnerRole { ${named}  generic_service InnerService { depends_on = InnerName } }`),
   ],
   ['2008', 'storage NAS { kind = smb }\ndisk Votes { storage = NAS  volume "\\\\FILES\\Witness" }'],
+  [
+    '2008',
+    `group User { owner = H2  virtual_machine User { memory = 1GB
+  vhd "C:\\ClusterStorage\\Volume1\\user.vhd" { kind = differencing  parent = "${onFar}\\base.vhd" } } }`,
+  ],
+  [
+    '2008',
+    'disk Raw { storage = Far }\ngroup User { owner = H2  physical_disk Raw  virtual_machine User { memory = 1GB  passthrough_disk Raw } }',
+  ],
+  ['2008', `disk Unlisted { storage = Far  clustered = false  volume "V:" }\n${machineOn('V:')}`],
+  [
+    '2008',
+    `storage Vendor { kind = third_party }\ndisk Managed { storage = Vendor  volume "V:" }
+group Job { owner = H2  storage_class Managed  generic_service Run { depends_on = Managed } }`,
+  ],
+  ...['guid', 'guid_on H2'].map((attribute): [string, string] => [
+    '2008',
+    `disk Unnamed { storage = Far  volume { ${attribute} = "${guid}" } }\n${machineOn(`\\\\?\\Volume${guid}`)}`,
+  ]),
+  ['2012', `${fileServer.replace('HOMES1 {', '$& computer_name = "PEOPLE"')}\n${machineOn('\\\\PEOPLE\\VMs')}`],
   ['2012', `storage NAS { kind = smb }\n${machineOn('\\\\NAS\\VMs')}`],
   ['2012', machineOn('\\\\FILES\\VMs')],
   ['2012', machineOn('\\\\H1\\VMs')],

@@ -1,10 +1,12 @@
 /** Random actions for any design: failures, their repairs, and what administrators do. */
 import fc from 'fast-check';
 import { faultAction, possibleFaults } from '../../src/analysis/failures/faults';
+import { isAtLeast } from '../../src/language/schema/version';
 import type { Cluster } from '../../src/model/cluster';
 import { isAvailabilityGroup } from '../../src/model/elements';
-import { allGroups } from '../../src/model/guest-clusters';
+import { allGroups, membersOf } from '../../src/model/guest-clusters';
 import { faultKinds } from '../../src/model/kinds';
+import { isPool } from '../../src/model/pools';
 
 function forcedFailovers({ disks, resources }: Cluster): readonly string[] {
   return [
@@ -15,10 +17,37 @@ function forcedFailovers({ disks, resources }: Cluster): readonly string[] {
   ];
 }
 
+function each(all: readonly { readonly name: string }[], ...verbs: readonly string[]): readonly string[] {
+  return all.flatMap(({ name }) => verbs.map((verb) => `${verb} "${name}"`));
+}
+
+function lostConnections({ nodes, storages, networks }: Cluster): readonly string[] {
+  const names = nodes.all.map(({ name }) => `"${name}"`);
+  return [
+    ...names.flatMap((name) => each(storages.all, `disconnect node ${name} from storage`)),
+    ...names.flatMap((name) => each(networks.all, `disconnect node ${name} from network`)),
+    ...names
+      .slice(1)
+      .map((_, at) => `partition [${names.slice(0, at + 1).join(', ')}] from [${names.slice(at + 1).join(', ')}]`),
+  ];
+}
+
+function maintenanceActions(cluster: Cluster): readonly string[] {
+  const { nodes, version } = cluster;
+  return [
+    ...each(nodes.all, 'shutdown node', 'move witness to node'),
+    ...(isAtLeast(version, '2012') ? each(nodes.all, 'drain node') : []),
+    ...each(cluster.switches.all, 'restart switch'),
+    ...each(cluster.servers.all, 'restart server'),
+    ...each(
+      cluster.nlbClusters.all.flatMap((nlb) => membersOf(cluster, nlb)),
+      'drain nlb_host',
+    ),
+  ];
+}
+
 /** Returns the actions that are possible in a design, in lists of similar ones. */
 function actionsOf(cluster: Cluster): readonly (readonly string[])[] {
-  const each = (all: readonly { readonly name: string }[], ...verbs: string[]): readonly string[] =>
-    all.flatMap(({ name }) => verbs.map((verb) => `${verb} "${name}"`));
   const { nodes, virtualMachines, workloads } = cluster;
   const groups = allGroups(cluster);
   const resources = groups.flatMap((group) => group.resources).filter(({ isImplied }) => isImplied !== true);
@@ -36,7 +65,43 @@ function actionsOf(cluster: Cluster): readonly (readonly string[])[] {
       ...resources.flatMap(({ name }) => [`fail resource "${name}"`, `fail resource "${name}" permanently`]),
       ...each(workloads.all, 'fail workload'),
     ],
+    lostConnections(cluster),
+    maintenanceActions(cluster),
+    cluster.storages.all.some(isPool) ? each(nodes.all, 'fail drive on node') : [],
+    cluster.groups.all
+      .flatMap(({ name }) => each(nodes.all, `move group "${name}" to`))
+      .flatMap((move) => [move, `${move} live`, `${move} quick`]),
+    [
+      ...each(virtualMachines.all, 'save virtual_machine'),
+      ...each(resources, 'offline resource'),
+      ...cluster.groups.all.flatMap(({ resources: own, values: { owner } }) =>
+        owner
+          ? each(
+              own.filter((resource) => resources.includes(resource)),
+              'fail resource',
+            ).map((failure) => `${failure} on node "${owner.name}"`)
+          : [],
+      ),
+    ],
   ].filter((list) => list.length > 0);
+}
+
+/** Actions, and what takes each back. The first row that matches counts. */
+const reversals: readonly (readonly [action: RegExp, reversal: string])[] = [
+  [/^fail (resource "[^"]*").*/, 'repair $1'],
+  [/^fail/, 'repair'],
+  [/^disconnect (.+) from /, 'connect $1 to '],
+  [/^partition.*/, 'heal partition'],
+  [/^isolate/, 'rejoin'],
+  [/^pause/, 'resume'],
+  [/^drain (node .*)/, 'resume $1 failback'],
+  [/^(?:stop|shutdown|save)/, 'start'],
+  [/^offline/, 'online'],
+];
+
+function reversalOf(text: string): string | undefined {
+  const row = reversals.find(([action]) => action.test(text));
+  return row && text.replace(...row);
 }
 
 const anyStep = fc.record({
@@ -55,12 +120,8 @@ export const anyActions: fc.Arbitrary<(cluster: Cluster) => readonly string[]> =
     let time_s = 0;
     return steps.map(({ list, action, after_s, repairs }, index) => {
       const some = lists[list % lists.length] ?? [];
-      const failure = repairs ? texts.findLast((text) => /^fail (?!resource)|^disconnect site/.test(text)) : undefined;
-      texts.push(
-        failure?.replace(/^fail/, 'repair').replace(/^disconnect (.+) from /, 'connect $1 to ') ??
-          some[action % some.length] ??
-          '',
-      );
+      const reversal = repairs ? texts.map(reversalOf).findLast(Boolean) : undefined;
+      texts.push(reversal ?? some[action % some.length] ?? '');
       time_s += index === 0 ? 0 : after_s;
       return `at ${time_s}s ${texts.at(-1) ?? ''}`;
     });

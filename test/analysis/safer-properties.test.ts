@@ -36,7 +36,8 @@ const changes: Readonly<Record<string, (text: string) => string>> = {
   'one shared volume': (text) => text.replace(/Volume2(?=\\)/g, 'Volume1'),
   'one switch': (text) => text.replaceAll('switch = B', 'switch = A'),
   'asynchronous replicas': (text) => text.replace(/(replica \w+) \{[^}]*\}/g, '$1 { mode = asynchronous }'),
-  'no sites or racks': (text) => text.replace(/^(?:site|rack) \w+ \{ \}$|\b(?:witness_site|site|rack) = \w+/gm, ''),
+  'no sites or racks': (text) =>
+    text.replace(/^(?:site|rack) \w+ \{.*|\b(?:witness_site|preferred_site|site|rack) = \w+/gm, ''),
 };
 
 /** Each design gets one of the changes that apply to it. */

@@ -13,15 +13,16 @@ import { faultKinds } from '../../../src/model/kinds';
 import { availabilityView } from '../../../src/presentation/availability';
 import { groupBy } from '../../../src/util/arrays';
 import { runToEnd } from '../../../src/util/slices';
+import { blocksIn } from '../../support/blocks';
 import { clusterOf, designOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
-import { anyDesignAndChoices, blocksIn, shuffled, without } from '../laws/verdicts';
+import { anyDesignAndChoices, shuffled, without } from '../laws/verdicts';
 
 function estimate(text: string): Availability {
   return runToEnd(estimateAvailability(new FailureSimulator(clusterOf(text)), faultKinds));
 }
 
-/** The random designs rate no places. */
+/** Few random designs rate their places. */
 function withRatedSites(text: string): string {
   return `${text}\ndefaults { site { mtbf = 3650d  mttr = 7d } }\n`;
 }

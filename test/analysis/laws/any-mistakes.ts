@@ -30,7 +30,7 @@ const mistakes: Readonly<Record<string, (text: string) => string>> = {
   'a misspelt attribute': replacing('node H2 { memory', 'node H2 { memroy'),
   'a misspelt name': replacing('storage = Shared', 'storage = Shraed'),
   'a name in another case': replacing('owner = H1', 'owner = h1'),
-  'an undeclared site': replacing('site West { }', ''),
+  'an undeclared site': replacing(/^site West .*/m, ''),
   'an undeclared storage': replacing('storage = Shared', 'storage = Elsewhere'),
   'no clustering feature': replacing('node H2 {', '$& features = ["Hyper-V"]'),
   'no Hyper-V role': replacing('node H1 {', '$& features = ["Failover-Clustering"]'),
@@ -82,7 +82,7 @@ virtual_machine Large { host = H1  memory = 100GB  vhd "${shared}\\Large.vhd" }`
   ),
   'a name without its address': adding('group Named { ip_address NamedAddress  network_name NamedName }'),
   'an address in another subnet': (text) =>
-    `${text.replace('network LAN {', '$& subnet = "10.0.0.0/24"').replace('network Heartbeat {', '$& subnet = "10.1.0.0/24"')}
+    `${text.replace(/network LAN \{(?!.*subnet)/, '$& subnet = "10.0.0.0/24"').replace('network Heartbeat {', '$& subnet = "10.1.0.0/24"')}
 group Portal { ip_address PortalAddress { address = "10.1.0.5"  network = LAN } }`,
   'failback of an availability group': adding(availabilityGroup('auto_failback = true', '')),
   'owners of an availability group': adding(availabilityGroup('preferred_owners = [H2]', 'possible_owners = [H1, H2]')),

@@ -7,21 +7,24 @@ import { anyDesignAndChoices } from './verdicts';
 function withTargets(text: string, choices: readonly number[]): string {
   let next = 0;
   const pick = (...options: readonly string[]): string => options[(choices[next++] ?? 0) % options.length] ?? '';
-  const site = (): string => (text.includes('site East') ? pick('site = East', 'site = West') : '');
+  const site = (): string => (text.includes('site East') ? pick('site = East', 'site = West', 'site = West', '') : '');
   return `${text
     .replace(
       /group \w+ \{/g,
       (head) => `${head} tier = Top  protected_by = [${pick('', 'Daily', 'Away', 'Away, Daily')}] `,
     )
     .replace(/application \w+ \{/g, '$& tier = Top ')
-    .replace(/(?:site|rack) \w+ \{|storage Shared \{/g, '$& mttr = 5h ')
-    .replaceAll('.vhd"', '.vhd" { size = 200GB }')
+    .replace('virtual_machine V2 {', (head) => `${head} ${pick('', '', 'tier = Top  protected_by = [Away]')} `)
+    .replace('server FILES {', (head) => `${head} ${pick('', 'protected_by = [Daily]  data_size = 500GB')} `)
+    .replace('availability_group AG {', (head) => `${head} ${pick('', 'data_size = 300GB')} `)
+    .replace(/(?:(?:site|rack) \w+|storage Shared) \{(?!.*mttr)/g, '$& mttr = 5h ')
+    .replace(/vhd "[^"]*\.vhd"(?! \{)/g, '$& { size = 200GB }')
     .replaceAll('mode = asynchronous', () => `mode = asynchronous  lag = ${pick('1m', '2d')}`)}
 server Vault { ${site()} }
 server Standby { ${site()}  memory = ${pick('16GB', '512GB')} }
-backup Daily { destination = ${pick('Vault', 'Vault', 'SAN')}  restore_speed = 1Gbps }
-replication Away { destination = Standby }
-tier Top { rto = ${pick('10m', '2h', '1d')}  disaster_rto = ${pick('2h', '6h', '5d')}  disaster_rpo = ${pick('15m', '1d')} }`;
+backup Daily { destination = ${pick('Vault', 'Vault', 'SAN')}  restore_speed = 1Gbps  ${pick('', 'interval = 4h')} }
+replication Away { destination = Standby  ${pick('', '', 'interval = 5m', 'method = other  interval = 1h')} }
+tier Top { rto = ${pick('10m', '2h', '1d')}  ${pick('', 'rpo = 15m', 'assumed = [rto]')}  disaster_rto = ${pick('2h', '6h', '5d')}  disaster_rpo = ${pick('15m', '1d')} }`;
 }
 
 export const anyDesignWithTargets = anyDesignAndChoices

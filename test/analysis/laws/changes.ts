@@ -4,8 +4,9 @@ import { blockSchema } from '../../../src/language/schema/schema';
 import type { UnknownFact } from '../../../src/language/schema/types';
 import type { Item } from '../../../src/language/tree';
 import { groupBy } from '../../../src/util/arrays';
+import { blocksIn } from '../../support/blocks';
 import { designOf } from '../../support/design';
-import { blocksIn, shuffled, without } from './verdicts';
+import { shuffled, without } from './verdicts';
 
 /** With binary numbers, the new names contain each other. */
 const purposes = ['iSCSI', 'SMB', 'FC', 'VM'];

@@ -4,10 +4,9 @@ import { possibleFaults } from '../../../src/analysis/failures/faults';
 import { allDown } from '../../../src/analysis/failures/outcome';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import type { Span } from '../../../src/language/span';
-import type { Block } from '../../../src/language/tree';
 import { faultKinds, type FaultKind } from '../../../src/model/kinds';
 import { designAssumptions } from '../../../src/presentation/assumptions';
-import { clusterOf, documentOf } from '../../support/design';
+import { clusterOf } from '../../support/design';
 import { anyDesign } from '../any-design';
 
 /** One failure, from any start and with any choice of Windows. */
@@ -60,26 +59,6 @@ export function verdictsOn(
   });
   const assumptionsOn = (kind: FaultKind) => designAssumptions(cluster, [kind]).map(({ text }) => text);
   return { downAtRest, failures: new Map(failures), assumptionsOn };
-}
-
-/** A block, and the offset in the text from which its spans count. */
-export interface PlacedBlock {
-  readonly block: Block;
-  readonly parent: Block | undefined;
-  readonly offset: number;
-}
-
-/** Returns all blocks of a text, nested ones too. */
-export function blocksIn(text: string): readonly PlacedBlock[] {
-  const document = documentOf(text);
-  const placed = (block: Block, parent: Block | undefined, offset: number): readonly PlacedBlock[] => [
-    { block, parent, offset },
-    ...block.items.flatMap((item) => (item.kind === 'block' ? placed(item, block, offset) : [])),
-  ];
-  return document.declarations.flatMap((declaration) => {
-    const offset = document.offsetAt({ line: document.lineOf(declaration) ?? 0, character: 0 });
-    return declaration.blocks.flatMap((block) => placed(block, undefined, offset));
-  });
 }
 
 /** Returns a text without some parts, which are in its order. */
