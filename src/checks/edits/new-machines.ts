@@ -3,7 +3,7 @@
 import { sizeUnits, writeSize } from '../../language/schema/units';
 import { writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
-import type { ClusterNode, Disk, VirtualMachine } from '../../model/elements';
+import type { ClusterNode, Disk, Group, VirtualMachine } from '../../model/elements';
 import { bytesPerMb, machineOverheadMb } from '../../model/memory';
 import { nodesWithPath } from '../../model/owners';
 import { resolvePath } from '../../model/paths';
@@ -141,8 +141,13 @@ export class PlaceChoice {
   readonly #isShared: boolean;
   #added: ChosenPlace | undefined;
 
-  constructor(private readonly context: TemplateContext) {
-    this.#places = filePlaces(context.cluster);
+  /** A virtual machine in an existing role only gets the places that the owner of this role has a path to. */
+  constructor(
+    private readonly context: TemplateContext,
+    role?: Group,
+  ) {
+    const owner = context.cluster.nodes.get(role?.values.owner?.key);
+    this.#places = filePlaces(context.cluster).filter(({ nodes }) => !owner || nodes.includes(owner));
     this.#isShared = usesSharedVolumes(context.cluster);
   }
 
@@ -192,11 +197,12 @@ export const machineTemplate: TemplateOf = (context) => {
     return { refused: 'A role of a guest cluster cannot have a virtual machine.' };
   }
   const free = nodesByFreeMemory(cluster);
-  const owner = parent ? cluster.groups.get(keyOf(parent))?.values.owner?.name : near('node');
+  const role = parent && cluster.groups.get(keyOf(parent));
+  const owner = parent ? role?.values.owner?.name : near('node');
   const first = free.find(({ node }) => node.key === owner?.toLowerCase()) ?? free[0];
   const model = usualMachine(cluster);
   const fewest = Math.min(...cluster.nodes.all.map(({ values }) => logicalProcessorsOf(values) ?? Infinity));
-  const place = new PlaceChoice(context);
+  const place = new PlaceChoice(context, role);
   const network = model ? undefined : usualMachineNetwork(cluster);
   const firstSwitch = network && switchOn(cluster, network);
   const switches = firstSwitch ? writeSwitches([firstSwitch.name]) : statedValue(design, model, 'virtual_switches');

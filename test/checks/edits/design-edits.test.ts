@@ -296,3 +296,12 @@ it.each([
 ])('continues %s to %i names', (name, count, expected) => {
   expect(newNames(designOf(`${head}node V2`), name, count).join(' ')).toBe(expected);
 });
+
+it.each([
+  ['A', 'Volume1'],
+  ['B', 'Volume2'],
+])('puts a further virtual machine of a role on %s on a volume that this node has a path to', (owner, volume) => {
+  const storages = `storage Everywhere\n${csv.replace('S { }', 'S { nodes = [A] }')}`;
+  const design = designOf(head + nodes + storages + vm('Web', `owner = ${owner}`));
+  expect(outcome(design, adding('virtual_machine', undefined, 'group Web'))).toContain(`${volume}\\VM-01`);
+});
