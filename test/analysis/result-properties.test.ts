@@ -193,7 +193,7 @@ describe('the result of a run', () => {
       if (down.length > 2) expect(parseInt(said)).toBe(down.length);
       else if (!said.includes('workload'))
         for (const { name } of down.flatMap((service) => downSubjectsOf(cluster, run, service)))
-          expect(said.split(' and ')).toContain(name);
+          expect(said.split(/ and | is only partially online: /)).toContain(name);
 
       const { phases, rows } = runViewOf(cluster, run, { run: '', session: '' });
       expect([phases.at(-1)?.headline, phases.at(-1)?.state === 'online']).toEqual([headline, mark === 'green']);

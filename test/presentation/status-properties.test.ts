@@ -59,6 +59,15 @@ function servicesInOutage(run: Run, step: number): ReadonlySet<string> {
   return new Set(current.map(({ subject }) => subjectKey(subject)));
 }
 
+/** Checks whether an outage of a service has begun at the time of a step, but a later event of that instant records it. */
+function isAboutToBeRecorded(run: Run, key: string, step: number): boolean {
+  const time_ms = eventOf(run.events, step)?.time_ms;
+  return [...run.outages, ...run.unlistedOutages].some(
+    ({ subject, began }) =>
+      subjectKey(subject) === key && began !== null && began > step && eventOf(run.events, began)?.time_ms === time_ms,
+  );
+}
+
 /** Returns the keys of what the result of a run calls not tested, with the roles and workloads in those services. */
 function untestedServices(cluster: Cluster, run: Run): ReadonlySet<string> {
   const { notTested, applications } = runResult(cluster, run).outcome;
@@ -87,7 +96,7 @@ async function compareWithRuns(text: string) {
         const withoutOutage = untested.has(key) ? 'not tested' : 'available';
         const expected = inOutage.has(key) ? 'down' : withoutOutage;
         seen.add(`${display}: ${expected}`);
-        if (impression !== expected)
+        if (impression !== expected && !(impression === 'down' && isAboutToBeRecorded(run, key, step)))
           contradictions.push(`${failure}, step ${step}: ${key} is ${expected}; ${display}: ${shown}`);
       }
     }
