@@ -9,12 +9,13 @@ import { possibleFaults, type Fault } from '../failures/faults';
 import { FailureSimulator } from '../failures/simulator';
 import { createSpareCheck } from '../failures/spare-cabling';
 import type { Progress } from '../progress';
-import { statusOf } from '../recovery/option';
+import { isMissed } from '../recovery/option';
 import { RecoveryPlan } from '../recovery/plan/plan';
 import { scopeOf, targetsOfHolder } from '../recovery/scope';
 import { SimulatedRecovery } from '../recovery/simulated';
 import { timedRecovery } from '../recovery/timed-runs';
 import { figureNames, hasTargets, resultKey, targetsOfDesign, type FigureName } from '../targets/misses';
+import { judgeFigure } from '../targets/targets';
 import type { ToleranceRequest } from './tolerance';
 
 /** A target that is missed after one failure. */
@@ -73,8 +74,7 @@ function* findMisses(simulator: FailureSimulator): Generator<Progress, readonly 
         const option = plan.of(holder);
         const targets = targetsOfHolder(cluster, holder, tier, scope);
         for (const figure of figureNames) {
-          const status = statusOf(option, figure, targets);
-          if (status === 'missed' || status === 'unrecoverable')
+          if (isMissed(judgeFigure(plan, holder, figure, targets).status))
             misses.push({ holder, scope, targets, fault, figure, ms: option[figure].ms });
         }
       }

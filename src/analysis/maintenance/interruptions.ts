@@ -4,9 +4,11 @@ import { startingMachines } from '../../model/owners';
 import { isPool } from '../../model/pools';
 import { storagesOf } from '../../model/replicas';
 import { hasDevices } from '../../model/ties';
+import { memberOutagesIn } from '../../run/applications';
 import { replicaSubject } from '../../run/subjects';
 import type { Outage, Run, TraceEvent } from '../../run/trace';
 import type { WaitReason } from '../../run/waits';
+import { groupBy } from '../../util/arrays';
 import { lossIn, withParts } from '../failures/losses';
 import type { DownReason } from '../failures/reasons';
 import { findService, type Service } from '../failures/services';
@@ -45,7 +47,7 @@ export type InterruptionReason = (typeof interruptionReasons)[number];
 export interface PlannedOutage {
   readonly service: Service;
   readonly why: InterruptionReason;
-  /** An outage that does not end counts until the end of the run. */
+  /** A virtual machine counts until its workloads serve. An outage that does not end counts until the end of the run. */
   readonly ms: number;
   /** During the maintenance of which hosts, and how long each time. */
   readonly during: readonly { readonly host: string; readonly ms: number }[];
@@ -180,6 +182,13 @@ function reasonInPlan(
   return gravest ?? (waits.some(({ why }) => why === 'moving') ? moves : 'other');
 }
 
+/** Returns when a service and its workloads serve after one of its outages; null if they never do. */
+function timeOfReturn(cluster: Cluster, run: Run, { machine }: Service, { to_ms }: Outage): number | null {
+  if (!machine || to_ms === null) return to_ms;
+  const whole = memberOutagesIn(cluster, run)(machine).findLast(({ from_ms }) => from_ms < to_ms);
+  return whole ? whole.to_ms : to_ms;
+}
+
 /** Returns the interruptions in a run, in the order of the services. A service has an entry for each reason. */
 export function interruptionsIn(
   cluster: Cluster,
@@ -189,6 +198,7 @@ export function interruptionsIn(
 ): readonly PlannedOutage[] {
   const found = new Map<string, PlannedOutage>();
   const end_ms = Math.max(run.end_ms, steps.at(-1)?.to_ms ?? 0);
+  const byService = groupBy(run.outages, ({ subject }) => findService(cluster, subject));
   for (const outage of run.outages) {
     const service = findService(cluster, outage.subject);
     if (!service) continue;
@@ -196,11 +206,14 @@ export function interruptionsIn(
     const key = `${service.position} ${why}`;
     const before = found.get(key);
     const host = stepAt(steps, outage.from_ms)?.host ?? '';
-    const ms = (outage.to_ms ?? end_ms) - outage.from_ms;
+    // A virtual machine can stop again before its workloads serve.
+    const next = byService.get(service)?.find(({ from_ms }) => from_ms > outage.from_ms);
+    const ms =
+      Math.min(timeOfReturn(cluster, run, service, outage) ?? end_ms, next?.from_ms ?? end_ms) - outage.from_ms;
     const during = [...(before?.during ?? [])];
     const earlier = during.at(-1)?.host === host ? during.pop() : undefined;
     const spans = ({ started_ms, resumed_ms }: HostUpdate): boolean =>
-      outage.from_ms < started_ms && outage.from_ms + ms >= resumed_ms;
+      outage.from_ms < started_ms && (outage.to_ms ?? end_ms) >= resumed_ms;
     const loss = outage.to_ms === null ? withParts(cluster, run, lossIn(run, service)) : undefined;
     found.set(key, {
       service,

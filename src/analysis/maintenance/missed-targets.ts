@@ -4,7 +4,7 @@ import type { Cluster } from '../../model/cluster';
 import { tierHoldersOf, type TierHolder } from '../../model/tiers';
 import { memberOutagesIn } from '../../run/applications';
 import type { Run } from '../../run/trace';
-import { targetsOfHolder } from '../recovery/scope';
+import { missedRtoOf } from '../recovery/scope';
 
 export interface MissedRto extends Pick<TierHolder, 'kind' | 'name'> {
   /** Its longest outage; Infinity if it stays down. */
@@ -23,9 +23,9 @@ export function missedRtosIn(cluster: Cluster, run: Run, atRest: Run): readonly 
     );
     return Math.max(0, ...planned.map(({ from_ms, to_ms }) => (to_ms ?? Infinity) - from_ms));
   };
-  return [...tierHoldersOf(cluster)].flatMap(([holder, tier]) => {
+  return [...tierHoldersOf(cluster).keys()].flatMap((holder) => {
     const ms = longestOutageOf(holder);
-    const { rto_ms } = targetsOfHolder(cluster, holder, tier, 'component');
-    return ms > rto_ms ? { kind: holder.kind, name: holder.name, ms, rto_ms } : [];
+    const rto_ms = missedRtoOf(cluster, holder, 'component', ms);
+    return rto_ms === undefined ? [] : { kind: holder.kind, name: holder.name, ms, rto_ms };
   });
 }

@@ -139,6 +139,10 @@ export function statusOf(
   return missing && target_ms < Infinity ? 'unknown' : 'met';
 }
 
+export function isMissed(status: TargetStatus): boolean {
+  return status === 'missed' || status === 'unrecoverable';
+}
+
 /** Returns the fastest of the options that meet the targets; else of those that may; else of all. */
 export function chooseOption(options: readonly RecoveryOption[], targets: Targets | undefined): RecoveryOption {
   const fit = (option: RecoveryOption): number =>

@@ -5,10 +5,11 @@ import type { Tier } from '../../model/elements';
 import type { FaultKind } from '../../model/kinds';
 import { holdsData } from '../../model/needs/data-places';
 import { quorumSetup } from '../../model/quorum';
-import { type Scope, type TierHolder, type Targets, targetsOf, tierHoldersOf } from '../../model/tiers';
+import { type Scope, type TierHolder, type Targets, targetsOf, tierHoldersOf, tierOf } from '../../model/tiers';
 import { isOffByDesign } from '../../run/applications';
 import { memoize } from '../../util/memoize';
 import type { Fault } from '../failures/faults';
+import { isMissed, keepsRunning, statusOf } from './option';
 
 const disasterKinds: readonly FaultKind[] = ['disk', 'storage', 'rack', 'site', 'link'];
 
@@ -20,6 +21,14 @@ export function scopeOf(cluster: Cluster, { kind, key }: Pick<Fault, 'kind' | 'k
 
 export function targetsOfHolder(cluster: Cluster, holder: TierHolder, tier: Tier, scope: Scope): Targets {
   return { ...targetsOf(tier, scope), ...(isOffByDesign(cluster, holder) && { rto_ms: Infinity }) };
+}
+
+/** Returns the RTO that an outage of `ms` misses; undefined if it misses none. */
+export function missedRtoOf(cluster: Cluster, holder: TierHolder, scope: Scope, ms: number): number | undefined {
+  const tier = tierOf(cluster, holder);
+  if (!tier) return undefined;
+  const targets = targetsOfHolder(cluster, holder, tier, scope);
+  return isMissed(statusOf({ ...keepsRunning, downtime: { ms } }, 'downtime', targets)) ? targets.rto_ms : undefined;
 }
 
 function findStrictest(cluster: Cluster, scope: Scope): ReadonlyMap<Member, Targets> {

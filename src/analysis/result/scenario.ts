@@ -15,6 +15,7 @@ import { endState } from '../../run/state';
 import { declaredSubject, locationOfSubject, stateOf } from '../../run/subjects';
 import { formOf, subjectKey, type Outage, type Run, type Subject } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
+import type { Service } from '../failures/services';
 import { applicationsKeptRunning } from './applications';
 import { runResult, type Affected } from './result';
 
@@ -38,6 +39,11 @@ function writeSubject(cluster: Cluster, { kind, name }: Subject): string {
   const first = subjectKinds.find((one) => declaredSubject(cluster, one, name));
   const isSame = first === kind || (first === 'resource' && kind === 'virtual_machine');
   return isSame ? writeName(name) : `${kind} ${writeName(name)}`;
+}
+
+/** Returns the workloads of a service as an expectation names them. The outage of a virtual machine does not include theirs. */
+export function writeWorkloads({ machine }: Service): readonly string[] {
+  return (machine?.workloads ?? []).map(({ name }) => `workload ${writeName(name)}`);
 }
 
 /** Returns the next multiple of 10 s, or of a minute if the outage is longer than that. */

@@ -29,6 +29,7 @@ import { targetsOfHolder, scopeOf } from '../recovery/scope';
 import { SimulatedRecovery } from '../recovery/simulated';
 import { timedRecovery } from '../recovery/timed-runs';
 import {
+  isMissed,
   keepsRunning,
   rankOf,
   statusOf,
@@ -214,7 +215,7 @@ class WorstCases {
       for (const figure of figures) {
         const { status, doubt } = judgeFigure(plan, row.holder, figure, row.targets);
         const next = { status, doubt, option, fault, actions };
-        if (fault && row.tier && (status === 'missed' || status === 'unrecoverable')) this.missedAfter.add(fault);
+        if (fault && row.tier && isMissed(status)) this.missedAfter.add(fault);
         if (isWorse(next, row[figure], figure))
           row[figure] = option.method === 'repair' ? { ...next, untilRepair: untilRepair?.() } : next;
       }

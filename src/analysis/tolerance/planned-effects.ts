@@ -1,5 +1,4 @@
 /** Gives the effects in the table of failure tolerance the times that Targets counts. */
-import { tierOf, targetsOf } from '../../model/tiers';
 import { memberOfSubject } from '../../run/applications';
 import { outageLengthsIn } from '../failures/applications';
 import type { Fault } from '../failures/faults';
@@ -8,7 +7,7 @@ import type { FailureSimulator, FailureOutcome } from '../failures/simulator';
 import { hasCopies } from '../recovery/copy-uses';
 import { later, keepsRunning } from '../recovery/option';
 import { RecoveryPlan } from '../recovery/plan/plan';
-import { scopeOf } from '../recovery/scope';
+import { missedRtoOf, scopeOf } from '../recovery/scope';
 import { SimulatedRecovery, isDataOwner } from '../recovery/simulated';
 import { timedRecovery } from '../recovery/timed-runs';
 
@@ -45,8 +44,8 @@ export function* plannedEffects<Progress>(
       effect.outage_ms,
       ...lengths.map((lengthOf) => lengthOf(member)).filter(Number.isFinite),
     );
-    const tier = hasTargets && (member.kind === 'application' || isDataOwner(member)) && tierOf(cluster, member);
-    const rto_ms = tier ? targetsOf(tier, scopeOf(cluster, fault)).rto_ms : Infinity;
-    return { ...effect, outage_ms, missedRto_ms: outage_ms > rto_ms ? rto_ms : undefined };
+    const isJudged = hasTargets && (member.kind === 'application' || isDataOwner(member));
+    const missedRto_ms = isJudged ? missedRtoOf(cluster, member, scopeOf(cluster, fault), outage_ms) : undefined;
+    return { ...effect, outage_ms, missedRto_ms };
   };
 }

@@ -1,6 +1,7 @@
 /** A maintenance plan as a scenario with the actions of its run. */
 import { servicesOf, type Service } from '../../analysis/failures/services';
 import type { Maintenance } from '../../analysis/maintenance/plan';
+import { writeWorkloads } from '../../analysis/result/scenario';
 import { writeDuration } from '../../language/schema/units';
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
@@ -13,6 +14,12 @@ function subjectOf({ kind, name, group }: Service): string {
   return `${kind === 'virtual_machine' && group ? '' : `${kind} `}${writeName(name)}`;
 }
 
+function expectOutage(subject: string, ms: number): string {
+  if (ms === 0) return `expect no outage of ${subject}`;
+  if (ms === Infinity) return `expect no outage of ${subject} # fails: it does not come back`;
+  return `expect outage of ${subject} below ${writeDuration((Math.floor(ms / 1000) + 1) * 1000)}`;
+}
+
 /** Expects the outages of the run, the longest first. A service that does not come back fails the scenario. */
 function expectations(cluster: Cluster, { interrupted }: Maintenance): readonly string[] {
   const sums = new Map<Service, number>();
@@ -20,12 +27,11 @@ function expectations(cluster: Cluster, { interrupted }: Maintenance): readonly 
     sums.set(service, (sums.get(service) ?? 0) + (staysDown ? Infinity : ms));
   const longestFirst = [...sums].sort(([, one], [, other]) => Number(other > one) - Number(other < one));
   const services = new Set([...longestFirst.map(([service]) => service), ...servicesOf(cluster)]);
-  return [...services].slice(0, maxExpectations).map((service) => {
-    const [subject, ms] = [subjectOf(service), sums.get(service) ?? 0];
-    if (ms === 0) return `expect no outage of ${subject}`;
-    if (ms === Infinity) return `expect no outage of ${subject} # fails: it does not come back`;
-    return `expect outage of ${subject} below ${writeDuration((Math.floor(ms / 1000) + 1) * 1000)}`;
-  });
+  return [...services]
+    .slice(0, maxExpectations)
+    .flatMap((service) =>
+      [subjectOf(service), ...writeWorkloads(service)].map((subject) => expectOutage(subject, sums.get(service) ?? 0)),
+    );
 }
 
 /** Writes a maintenance plan as a scenario, to be added to the design, stepped through and tested. */

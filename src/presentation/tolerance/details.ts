@@ -14,6 +14,7 @@ import {
 import { awaitedMembers } from '../../analysis/result/applications';
 import { allEffectsOf, smallestSetsOf, type TableOutcome } from '../../analysis/tolerance/effects';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
+import { writeWorkloads } from '../../analysis/result/scenario';
 import { writeName, writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
@@ -98,9 +99,11 @@ function scenarioOf(
     effect?.level === 'interrupted' ? Math.ceil(effect.outage_ms / 60_000) + 1 : 0,
   );
   const subject = `${service.kind === 'virtual_machine' ? '' : `${service.kind} `}${writeName(service.name)}`;
-  const expected = effect ? `outage of ${subject} below ${wait_min}m` : `no outage of ${subject}`;
+  const expectations = [subject, ...(service.kind === 'application' ? [] : writeWorkloads(service))].map((written) =>
+    effect ? `  expect outage of ${written} below ${wait_min}m\n` : `  expect no outage of ${written}\n`,
+  );
   const actions = run.input.actions.map((action) => `  at ${formatAction(action)}\n`);
-  return `scenario ${writeString(name)} {\n${actions.join('')}  expect ${expected}\n}\n`;
+  return `scenario ${writeString(name)} {\n${actions.join('')}${expectations.join('')}}\n`;
 }
 
 function describeSets({ found }: ToleranceResults, position: number): readonly string[] {

@@ -1,5 +1,9 @@
 import { expect, it } from 'vitest';
+import { planMaintenance } from '../../../src/analysis/maintenance/plan';
+import { maintenanceScenario } from '../../../src/interchange/export/maintenance';
+import { runToEnd } from '../../../src/util/slices';
 import { run } from '../../cli/run';
+import { clusterOf } from '../../support/design';
 import { edited } from '../../support/infrastructure';
 import { clinic } from '../../support/targets';
 
@@ -11,4 +15,18 @@ it.each([
 ])('with priority %s and an RTO of %s, the headline ends with "%s"', async (priority, rto, end) => {
   const { stdout, status } = await run(['maintenance', '-'], edited(clinic, ['high', priority], ['10m', rto]));
   expect([/^All 3 nodes are updated after [\w ]+(.*)/.exec(stdout)?.[1], status]).toEqual([end, 0]);
+});
+
+it('a virtual machine is interrupted until its workloads serve, in the plan and in its scenario', async () => {
+  const design = `${clinic}group Till {
+  owner = A  tier = Top
+  virtual_machine Till { memory = 4GB  possible_owners = [A]  offline_action = shut_down  workload Sales { online_time = 2h } }
+}\n`;
+  const cluster = clusterOf(design);
+  const plan = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 600_000 }));
+  expect(plan.interrupted.map(({ ms }) => ms)).toEqual(plan.missedRtos.map(({ ms }) => ms));
+  expect(plan.interrupted[0]?.ms).toBeGreaterThan(7_200_000);
+  const scenario = maintenanceScenario(cluster, plan);
+  expect(scenario).toContain('expect outage of workload Sales below');
+  expect((await run(['test', '-'], design + scenario)).status).toBe(0);
 });
