@@ -265,8 +265,7 @@ function checkLasting(
     held = claim.holds(state, from_ms) ? (held ?? found(Math.max(from_ms, window.from_ms))) : undefined;
     first ??= held;
     if (to_ms <= window.to_ms) continue;
-    const rest = until_ms < window.to_ms ? `, until the run ends at ${formatRounded(until_ms)}` : '';
-    if (held !== undefined) return { passed: true, detail: held + rest, settled_ms: end_ms };
+    if (held !== undefined) return { passed: true, detail: held, settled_ms: end_ms };
     const last = found(Math.min(window.to_ms, until_ms));
     if (first === undefined) return { passed: false, detail: last, settled_ms: end_ms };
     return { passed: false, detail: `${first}, but ${last}`, settled_ms: end_ms, lapsed: true };
@@ -302,6 +301,7 @@ function checkTerm(
   term: ExpectTerm,
   expectation: TimedExpectation,
   input: RunInput,
+  isCutOff: boolean,
 ): Judgement | undefined {
   const { since_ms, statement } = expectation;
   const window = windowOf(statement.time, since_ms, run.end_ms);
@@ -315,7 +315,7 @@ function checkTerm(
   if (claim && statement.time?.kind === 'within') return checkWithin(run, term, claim, window, input);
   if (claim) return look(run, claim, window, statement.time?.kind !== 'always');
   const timed = statement.time !== undefined && statement.time.kind !== 'always';
-  return checkOutage(run, term, window, input.until_ms !== undefined || timed);
+  return checkOutage(run, term, window, timed || isCutOff);
 }
 
 /**
@@ -361,13 +361,34 @@ function describeUnreported(
   return `It only tests what the cluster reports. ${subject.name}: ${found.detail}. To test what clients get, use 'expect no outage of' or 'expect outage of … below'.`;
 }
 
-/**
- * Checks an expectation: within a time, at a time, always, or at the end. If the run was ended at a given
- * time, an open outage counts up to it, and not indefinitely.
- */
-export function checkExpectations(run: RunRecord, expectation: TimedExpectation, input: RunInput): ExpectationVerdict {
+/** What has ended a run while more would have happened, and when. */
+export interface RunLimit {
+  readonly kind: 'events' | 'time';
+  readonly time_ms: number;
+}
+
+/** Fails an expectation that was still open when a limit ended the run. The limit of events can end it within an instant. */
+function withinLimit(
+  judgement: Judgement,
+  { statement: { time }, since_ms }: TimedExpectation,
+  limit: RunLimit,
+): Judgement {
+  const isOver = limit.kind === 'time' && windowOf(time, since_ms, Infinity).to_ms <= limit.time_ms;
+  if (isOver || judgement.settled_ms < limit.time_ms) return judgement;
+  const detail = `not decided when the run reached its limit of ${limit.kind} at ${formatRounded(limit.time_ms)}`;
+  return { passed: false, detail, settled_ms: limit.time_ms };
+}
+
+/** Checks an expectation: within a time, at a time, always, or at the end. */
+export function checkExpectations(
+  run: RunRecord,
+  expectation: TimedExpectation,
+  input: RunInput,
+  limit: RunLimit | undefined,
+): ExpectationVerdict {
   const { statement, text, place, since_ms } = expectation;
-  const judgement = statement.term && checkTerm(run, statement.term, expectation, input);
+  const found = statement.term && checkTerm(run, statement.term, expectation, input, limit !== undefined);
+  const judgement = found && limit ? withinLimit(found, expectation, limit) : found;
   const unknown: Judgement = { passed: false, detail: 'the design has no such element', settled_ms: since_ms };
   const note = judgement?.passed
     ? (describeUnreported(run, expectation) ?? describeUncounted(run, expectation, input))

@@ -4,7 +4,7 @@ import type { ClusterNode } from '../model/elements';
 import type { MissingCopies } from '../model/needs/data';
 import { allOutagesOf } from '../run/applications';
 import type { RunInput, TimedAction } from '../run/input';
-import { checkExpectations } from '../run/outcome';
+import { checkExpectations, type RunLimit } from '../run/outcome';
 import type { ClusterState } from '../run/state';
 import type { Run, TraceEvent } from '../run/trace';
 import { work } from '../run/work';
@@ -79,6 +79,21 @@ export function* simulateInSlices(cluster: Cluster, input: RunInput): Generator<
   return endRun(started, input, bounded);
 }
 
+/** Checks whether more would have happened after `until_ms`, when a run had so many events. */
+export function continuesAfterEnd(cluster: Cluster, input: RunInput, events: number): boolean {
+  if (input.until_ms === undefined) return false;
+  return (
+    simulate(cluster, { ...input, expectations: [], until_ms: undefined, events: events + 1 }).events.length > events
+  );
+}
+
+function limitOf({ cluster, now, recorder }: Engine, input: RunInput, bounded: boolean): RunLimit | undefined {
+  if (bounded) return { kind: 'events', time_ms: now };
+  return continuesAfterEnd(cluster, input, recorder.log.length)
+    ? { kind: 'time', time_ms: input.until_ms ?? now }
+    : undefined;
+}
+
 /** Ends a run, and returns its result. */
 function endRun({ engine, initial, end }: StartedRun, input: RunInput, bounded: boolean): Run {
   const { cluster } = engine;
@@ -106,8 +121,9 @@ function endRun({ engine, initial, end }: StartedRun, input: RunInput, bounded: 
   };
   let final: ClusterState | undefined;
   const derived = allOutagesOf(recorded);
+  const limit = input.expectations.length > 0 ? limitOf(engine, input, bounded) : undefined;
   end();
-  const verdicts = input.expectations.map((expectation) => checkExpectations(recorded, expectation, input));
+  const verdicts = input.expectations.map((expectation) => checkExpectations(recorded, expectation, input, limit));
   return {
     input,
     // Created when they are first read: many callers only need the end of the run.

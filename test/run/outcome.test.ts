@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { untestedScenario } from '../../src/analysis/result/untested';
+import { simulate } from '../../src/simulation/simulate';
 import { runOf } from '../support/result';
 
 const design = `cluster C { version = "2022"  quorum { witness = "account" } }
@@ -38,4 +40,34 @@ it.each([
 ])('a name of a role only serves with it: %s | %s | %s', (action, expectation, expected) => {
   const [, run] = runOf(design, `at 0s ${action}; expect ${expectation}`);
   expect(run.verdicts.map(({ passed }) => passed)).toEqual([expected]);
+});
+
+const hour = 3_600_000;
+
+it.each([
+  ['cluster running', { events: 3 }, 'events'],
+  ['cluster running', { events: 3, until_ms: 9 * hour }, 'events'],
+  ['cluster running always', { events: 3 }, 'events'],
+  ['cluster running at 1h', { events: 3 }, 'events'],
+  ['no data loss', { events: 3 }, 'events'],
+  ['all services serving within 10m', { events: 3 }, 'events'],
+  ['outage of VM below 10m', { events: 3 }, 'events'],
+  ['cluster running at 1m', { events: 3 }, true],
+  ['cluster running at 2h', { until_ms: 1000 }, 'time'],
+  ['outage of VM below 2m', { until_ms: hour + 60_000 }, 'time'],
+  ['outage of VM below 30s', { until_ms: hour + 60_000 }, false],
+  ['FS serving at 61m', { until_ms: hour + 60_000 }, true],
+  ['FS serving on B within 10m', { until_ms: hour + 60_000 }, true],
+  ['cluster running always', { until_ms: 2 * hour }, true],
+])('an expectation that is open at a limit fails and names it: %s | %j | %s', (expectation, limit, expected) => {
+  const [cluster, { input }] = runOf(design, `at 1h fail node A; expect ${expectation}`);
+  const { verdicts } = simulate(cluster, { ...input, ...limit });
+  expect(verdicts.map(({ passed, detail }) => passed || (/limit of (\w+)/.exec(detail)?.[1] ?? false))).toEqual([
+    expected,
+  ]);
+});
+
+it('a scenario that is cut off after its last expectation is not tested', () => {
+  const [cluster, { input }] = runOf(design, 'at 0s pause node B; expect cluster running at 1m; at 1h fail node A');
+  expect(untestedScenario(cluster, simulate(cluster, { ...input, events: 4 }))).toEqual({ kind: 'cut_off' });
 });

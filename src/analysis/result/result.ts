@@ -23,7 +23,7 @@ import {
   type Subject,
   type TraceEvent,
 } from '../../run/trace';
-import { simulate } from '../../simulation/simulate';
+import { continuesAfterEnd } from '../../simulation/simulate';
 import { distinct, groupBy } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
 import { faultsKey, possibleFaults, type Fault } from '../failures/faults';
@@ -188,8 +188,7 @@ function storageLostIn(cluster: Cluster, run: Run): readonly Fault[] {
 
 /** Checks whether more would have happened after the end of a run. */
 function endsEarly(cluster: Cluster, { input, events, bounded }: Run): boolean {
-  if (bounded || input.until_ms === undefined) return bounded;
-  return simulate(cluster, { ...input, expectations: [], until_ms: undefined }).events.length > events.length;
+  return bounded || continuesAfterEnd(cluster, input, events.length);
 }
 
 /** Returns the simulator that all results of a cluster share. */

@@ -11,6 +11,7 @@ import type { UntestedFaults } from '../failures/outcome';
 import { runResult } from './result';
 
 export type UntestedScenario =
+  | { readonly kind: 'cut_off' }
   | { readonly kind: 'faults'; readonly untested: UntestedFaults }
   | { readonly kind: 'refused' | 'too_early'; readonly verdict: ExpectationVerdict; readonly action: TraceEvent }
   | { readonly kind: 'may_not_start'; readonly verdict: ExpectationVerdict; readonly warning: Finding }
@@ -47,6 +48,7 @@ function startWarningOf(cluster: Cluster, expectation: TimedExpectation): Findin
 export function untestedScenario(cluster: Cluster, run: Run): UntestedScenario | undefined {
   const { outcome, refused, services, failedExpectations } = runResult(cluster, run);
   if (failedExpectations > 0) return undefined;
+  if (run.bounded) return { kind: 'cut_off' };
   if (outcome.untested) return { kind: 'faults', untested: outcome.untested };
   for (const [index, verdict] of run.verdicts.entries()) {
     const expectation = run.input.expectations[index];
