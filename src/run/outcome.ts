@@ -367,13 +367,20 @@ export interface RunLimit {
   readonly time_ms: number;
 }
 
+/** Checks whether an expectation asks about nothing later than a time at which the run is told to end. */
+function isOverAt(
+  { statement: { term, time }, since_ms }: TimedExpectation,
+  { actions }: RunInput,
+  end_ms: number,
+): boolean {
+  if (time) return windowOf(time, since_ms, Infinity).to_ms <= end_ms;
+  const isAboutLastState = term?.kind !== 'outage' && term?.kind !== 'no_outage' && term?.kind !== 'no_data_loss';
+  return isAboutLastState && actions.every(({ time_ms }) => time_ms <= end_ms);
+}
+
 /** Fails an expectation that was still open when a limit ended the run. The limit of events can end it within an instant. */
-function withinLimit(
-  judgement: Judgement,
-  { statement: { time }, since_ms }: TimedExpectation,
-  limit: RunLimit,
-): Judgement {
-  const isOver = limit.kind === 'time' && windowOf(time, since_ms, Infinity).to_ms <= limit.time_ms;
+function withinLimit(judgement: Judgement, expectation: TimedExpectation, input: RunInput, limit: RunLimit): Judgement {
+  const isOver = limit.kind === 'time' && isOverAt(expectation, input, limit.time_ms);
   if (isOver || judgement.settled_ms < limit.time_ms) return judgement;
   const detail = `not decided when the run reached its limit of ${limit.kind} at ${formatRounded(limit.time_ms)}`;
   return { passed: false, detail, settled_ms: limit.time_ms };
@@ -388,7 +395,7 @@ export function checkExpectations(
 ): ExpectationVerdict {
   const { statement, text, place, since_ms } = expectation;
   const found = statement.term && checkTerm(run, statement.term, expectation, input, limit !== undefined);
-  const judgement = found && limit ? withinLimit(found, expectation, limit) : found;
+  const judgement = found && limit ? withinLimit(found, expectation, input, limit) : found;
   const unknown: Judgement = { passed: false, detail: 'the design has no such element', settled_ms: since_ms };
   const note = judgement?.passed
     ? (describeUnreported(run, expectation) ?? describeUncounted(run, expectation, input))

@@ -53,6 +53,8 @@ it.each([
   ['all services serving within 10m', { events: 3 }, 'events'],
   ['outage of VM below 10m', { events: 3 }, 'events'],
   ['cluster running at 1m', { events: 3 }, true],
+  ['cluster running', { until_ms: 1000 }, 'time'],
+  ['cluster running', { until_ms: hour + 60_000 }, true],
   ['cluster running at 2h', { until_ms: 1000 }, 'time'],
   ['outage of VM below 2m', { until_ms: hour + 60_000 }, 'time'],
   ['outage of VM below 30s', { until_ms: hour + 60_000 }, false],

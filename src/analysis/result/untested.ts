@@ -46,9 +46,9 @@ function startWarningOf(cluster: Cluster, expectation: TimedExpectation): Findin
 
 /** Returns why a scenario is not tested; undefined if it is, or if an expectation fails. */
 export function untestedScenario(cluster: Cluster, run: Run): UntestedScenario | undefined {
-  const { outcome, refused, services, failedExpectations } = runResult(cluster, run);
+  const { outcome, refused, services, failedExpectations, isCutShort } = runResult(cluster, run);
   if (failedExpectations > 0) return undefined;
-  if (run.bounded) return { kind: 'cut_off' };
+  if (isCutShort && (run.bounded || run.verdicts.length > 0)) return { kind: 'cut_off' };
   if (outcome.untested) return { kind: 'faults', untested: outcome.untested };
   for (const [index, verdict] of run.verdicts.entries()) {
     const expectation = run.input.expectations[index];

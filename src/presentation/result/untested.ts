@@ -8,7 +8,8 @@ import { describeWhyUntested } from '../assumptions';
 export function describeUntestedScenario(cluster: Cluster, run: Run): string | undefined {
   const found = untestedScenario(cluster, run);
   if (!found) return undefined;
-  if (found.kind === 'cut_off') return 'The run reached its limit of events before the scenario ended.';
+  if (found.kind === 'cut_off')
+    return `The run reached its limit of ${run.bounded ? 'events' : 'time'} before the scenario ended.`;
   if (found.kind === 'faults') return describeWhyUntested(found.untested);
   const expectation = `“expect ${found.verdict.text}”`;
   if (found.kind === 'refused') return `${expectation} does not test “${found.action.text}”, which was refused.`;
