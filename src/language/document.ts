@@ -6,6 +6,7 @@ import { binaryDeclaration, isBinary, withEncodingProblem } from './file-problem
 import { parseDeclaration } from './parser/parse';
 import { topKeywords } from './schema/schema';
 import { endOfLine, startOfLine, type Position, type Range } from './span';
+import { joinUnindented } from './unindented';
 
 /** A position in a document: a declaration and the offset in it. Changes to earlier declarations do not affect it. */
 export interface DocumentSpot {
@@ -43,7 +44,7 @@ export interface Document {
 export function createDocument(file: string, text: string, isLegacy = false): Document {
   if (isBinary(text)) return createBinary(file, text);
   const split = splitDeclarations(text);
-  const read = cut(file, text, split.starts, []);
+  const read = joinUnindented(cut(file, text, split.starts, []), (whole) => parseDeclaration(file, whole));
   const declarations = isLegacy ? withEncodingProblem(read) : read;
   return assemble(file, declarations, startsOf(declarations), { openComment: split.openComment, covered: [] });
 }
@@ -204,7 +205,8 @@ function replace(
     openComment: split.openComment,
     covered: coveredAfter(covered, part.known, fresh, end - start),
   };
-  return assemble(file, joined, shiftedStarts(starts, replaced), comments);
+  const whole = joinUnindented(joined, (text) => parseDeclaration(file, text));
+  return assemble(file, whole, whole === joined ? shiftedStarts(starts, replaced) : startsOf(whole), comments);
 }
 
 /**
@@ -302,7 +304,7 @@ const headerOrComment = new RegExp(`[\\r\\n](?=${header.source})|/\\*`, 'g');
 const inLine = /"[^"\r\n]*"?|(?:#|\/\/)[^\r\n]*|\/\*|[\r\n]|$/g;
 
 /**
- * Splits a text where a line starts a top-level block at column 1; blocks that are still open end there. Lines inside a block comment do
+ * Splits a text where a line starts a top-level block at column 1. Lines inside a block comment do
  * not count, unless the comment is never closed.
  */
 export function splitDeclarations(text: string): DeclarationSplit {

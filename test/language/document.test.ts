@@ -140,6 +140,8 @@ describe('incremental document', () => {
       ' ',
       '{',
       '}',
+      '\ndefaults {\n',
+      '\ngroup R {\n}\n}\n',
       '"',
       '/*',
       '*/',
@@ -207,3 +209,20 @@ describe('incremental document', () => {
 function fail(): never {
   throw new Error('the design of this test lacks what the test looks at');
 }
+
+it.each([
+  ['guest_cluster G {|group R {|}|group S|}|node A', 2, 0],
+  ['group R {|virtual_machine V {|}|}', 1, 0],
+  ['defaults {|node { }|group {|}|}', 1, 0],
+  ['guest_cluster G {|group R {|}|node A', 3, 1],
+  ['guest_cluster G {|node A {|}|}', 2, 2],
+])('without indentation, %s has %i declarations and %i errors, also when it is typed', (lines, count, errors) => {
+  const text = lines.replaceAll('|', '\n');
+  let typed = createDocument('a', '');
+  for (const character of text) {
+    const end = typed.positionAt(typed.length);
+    typed = typed.change({ start: end, end }, character);
+  }
+  for (const { declarations } of [createDocument('a', text), typed])
+    expect([declarations.length, declarations.flatMap(({ problems }) => problems).length]).toEqual([count, errors]);
+});

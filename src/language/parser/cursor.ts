@@ -23,7 +23,7 @@ export class Cursor {
     private readonly tokens: readonly Token[],
     readonly byIndentation = false,
   ) {
-    const open = tokens.reduce((sum, { kind }) => (kind === '{' ? sum + 1 : kind === '}' ? sum - 1 : sum), 0);
+    const open = countOpenBraces(tokens);
     this.lacksClosing = open > 0;
     this.lacksOpening = open < 0;
     this.end = tokens.at(-1) ?? { kind: 'end', start: text.length, end: text.length, text: '', startsLine: true };
@@ -98,4 +98,9 @@ export function indentationAt(text: string, offset: number): number {
   let end = start;
   while (text[end] === ' ' || text[end] === '\t') end += 1;
   return end - start;
+}
+
+/** Returns how many more `{` than `}` there are. */
+export function countOpenBraces(tokens: readonly Token[]): number {
+  return tokens.reduce((sum, { kind }) => sum + Number(kind === '{') - Number(kind === '}'), 0);
 }
