@@ -43,11 +43,11 @@ function unusedDisks(cluster: Cluster): readonly Disk[] {
   return cluster.disks.all.filter((disk) => !used.has(disk));
 }
 
-/** A replica on a node has storage of its own, so it is not on a disk that the design gives to the cluster. */
-function canHold(cluster: Cluster, disk: Disk, [database, { group }]: User): boolean {
+/** A replica has storage of its own, so it is not on a disk that the design gives to the cluster. */
+function canHold(cluster: Cluster, disk: Disk, [database]: User): boolean {
   const { shared_volume: isShared, clustered } = disk.values;
   const belongsToCluster = clustered && (isShared || isStated(cluster, disk, 'clustered'));
-  return !(belongsToCluster && group !== undefined && isAvailabilityGroup(database));
+  return !(belongsToCluster && isAvailabilityGroup(database));
 }
 
 /** What is missing about these databases, and where they can be. */

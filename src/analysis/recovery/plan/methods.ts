@@ -1,4 +1,5 @@
 /** Step 2 of a recovery plan: the ways back that a failure leaves to each service. */
+import { attributeIn } from '../../../checks/edits/text';
 import { losesSwitches } from '../../../model/cabling';
 import type { Cluster } from '../../../model/cluster';
 import {
@@ -14,6 +15,7 @@ import {
 import type { VirtualMachine } from '../../../model/elements';
 import type { DestroyedData } from '../../../model/needs/data';
 import { dataPlacesOf, holdsData, homeNodesOf } from '../../../model/needs/data-places';
+import { isNeedMet } from '../../../model/needs/needs';
 import { providersOfPath, type StorageProvider } from '../../../model/needs/storage';
 import { isPool } from '../../../model/pools';
 import { siteOf } from '../../../model/sites';
@@ -23,6 +25,7 @@ import { present } from '../../../util/arrays';
 import { memoize } from '../../../util/memoize';
 import type { MissingFact, RecoveryOption } from '../option';
 import { missingOwner, type Damage } from './damage';
+import { waitsOf } from './waits';
 
 /** A copy that a failure has left, or that it may have left if `missing` is set. */
 export interface CopyLeft {
@@ -115,6 +118,22 @@ function asBackup({ cluster, isDestroyed }: DestroyedData, holder: DataHolder, l
     : { ...left, missing: missingOwner(cluster, holder) };
 }
 
+/**
+ * Checks whether a backup adds nothing to the restore of those that hold the data of a role: they have the same backup, or
+ * the role only inherits it and theirs is as recent.
+ */
+function isCoveredByHolders(
+  cluster: Cluster,
+  role: DataHolder,
+  backup: Copy,
+  isLeft: (copy: Copy) => boolean,
+): boolean {
+  const isInherited = attributeIn(role.block, 'protected_by') === undefined;
+  const covers = (copy: Copy): boolean =>
+    copy === backup || (isInherited && copy.values.interval <= backup.values.interval && isLeft(copy));
+  return isNeedMet(waitsOf(cluster, role).data, (holder) => copiesOf(cluster, holder).some(covers));
+}
+
 /** Returns the ways of the services that are down. Their times decide later between several (`chooseOption`). */
 export function findRecoveryMethods(
   destroyed: DestroyedData,
@@ -123,12 +142,14 @@ export function findRecoveryMethods(
 ): ReadonlyMap<DataHolder, RecoveryMethods> {
   const { cluster } = destroyed;
   const leftOf = memoize((copy: Copy) => present(whatIsLeft(destroyed, copy)));
+  const isLeft = (copy: Copy): boolean => leftOf(copy).length > 0;
   const waysOf = (holder: DataHolder): RecoveryMethods => {
     const data = damage.get(holder)?.data;
     const copies = copiesOf(cluster, holder).flatMap(leftOf);
-    const backups =
-      data === 'destroyed' || data === 'inside' ? copies.filter(({ copy }) => copy.kind === 'backup') : [];
-    const hasGuestBackup = backups.length > 0 && holder.kind === 'group' && holder.guestCluster !== undefined;
+    const isInGuests = data === 'inside' && holder.kind === 'group' && holder.guestCluster !== undefined;
+    const all = data === 'destroyed' || data === 'inside' ? copies.filter(({ copy }) => copy.kind === 'backup') : [];
+    const backups = isInGuests && all.every(({ copy }) => isCoveredByHolders(cluster, holder, copy, isLeft)) ? [] : all;
+    const hasGuestBackup = isInGuests && backups.length > 0;
     return {
       canWait: data !== 'destroyed' && !hasGuestBackup,
       replicas: copies
