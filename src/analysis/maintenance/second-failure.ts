@@ -1,10 +1,12 @@
 /** Whether a second node may fail while one is in maintenance. */
+import { domainControllersOf } from '../../model/needs/needs';
+import { witnessNeedsDomain } from '../../model/quorum';
 import type { TimedAction } from '../../run/input';
 import { isOfApplication } from '../../run/outages';
 import { applyChanges, overlay, type ClusterState } from '../../run/state';
 import type { Run, Subject } from '../../run/trace';
 import { balancing } from '../../simulation/rules';
-import { faultAction, possibleFaults, type Fault } from '../failures/faults';
+import { faultAction, possibleFaults, witnessAction, type Fault } from '../failures/faults';
 import { type Outcome, allDown, narrowOutcome, worstFirst } from '../failures/outcome';
 import { SurvivalProof } from '../failures/proof';
 import type { Service } from '../failures/services';
@@ -69,9 +71,15 @@ interface Replay {
   readonly actions: readonly TimedAction[];
 }
 
-/** Runs the plan up to a time, at which a fault ends it. */
+/** Runs the plan up to a time, at which a fault ends it. A node that fails owns a witness that needs the domain (rule `witness-owner`). */
 function runWithFault({ simulator, offset_ms, actions }: Replay, fault: Fault, at_ms: number): Run {
-  const all = [...actions.filter(({ time_ms }) => time_ms < at_ms), faultAction(fault, at_ms)];
+  const { cluster } = simulator;
+  const ownsWitness = fault.kind === 'node' && witnessNeedsDomain(cluster) && domainControllersOf(cluster).length > 0;
+  const all = [
+    ...actions.filter(({ time_ms }) => time_ms < at_ms),
+    ...(ownsWitness ? [witnessAction(fault.name, at_ms)] : []),
+    faultAction(fault, at_ms),
+  ];
   return simulator.run(all.map((action) => ({ ...action, time_ms: action.time_ms - offset_ms })));
 }
 

@@ -12,6 +12,7 @@ import type { Drain, GroupRun, NodeRun } from '../state/records';
 import { drainVolumes } from '../storage/disks';
 import { setMaintenanceMode } from '../storage/pool-drives';
 import { endDrain, refuseOnNode, setNodeState } from './node-changes';
+import { drainWitness } from './witness';
 
 const drainRule: RuleId = 'drain-order';
 
@@ -44,7 +45,9 @@ export function beginDrain(engine: Engine, node: NodeRun, cause: number, text: s
   node.drain = { cause: event, stuck: new Map() };
   engine.drainingNodes.add(node);
   cancelIncomingMoves(engine, node, event);
-  if (node.paused) drainVolumes(engine, node, event);
+  if (!node.paused) return;
+  drainVolumes(engine, node, event);
+  drainWitness(engine, node, event);
 }
 
 /** Virtual machines of low priority do not move live when a node is drained or resumed. */

@@ -3,8 +3,9 @@ import { formatDuration } from '../../model/duration';
 import { quorumSetup } from '../../model/quorum';
 import { subjectOf } from '../../run/trace';
 import { lacksDomainForWitness } from '../questions/domain';
-import { areAllMembersFrozen, isUp, membersUp } from '../questions/nodes';
-import { canAccessWitness, isWitnessWorking, reachesWitness, tallyOf, voters } from '../questions/quorum';
+import { inContact } from '../questions/networks';
+import { areAllMembersFrozen, isUp, membersUp, nodesAfter, takesGroups } from '../questions/nodes';
+import { canAccessWitness, isWitnessWorking, reachesWitness, tallyOf, voters, witnessOwner } from '../questions/quorum';
 import { ruleDetails, type RuleId } from '../rules';
 import { noteChoice, record, recordRefusal, recordState, type Engine } from '../state/engine';
 import { cancel, noteMembershipChange, noteVoteChange, schedule } from '../state/planning';
@@ -67,6 +68,15 @@ export function moveWitness(engine: Engine, node: NodeRun, cause: number): void 
     own.owner = node;
     recordDiskOwner(engine, own.subjectNumber, node, cause);
   } else record(engine, { ...event, code: 'owner_changed', text: `${name} now owns the witness` });
+}
+
+/** Moves the witness of a drained node to the next member that accepts roles and can access it. */
+export function drainWitness(engine: Engine, node: NodeRun, cause: number): void {
+  if (quorumSetup(engine.cluster).witness === undefined || witnessOwner(engine) !== node) return;
+  const next = nodesAfter(engine.nodeList, node).find(
+    (other) => takesGroups(other) && inContact(engine, node, other) && canAccessWitness(engine, [other]),
+  );
+  if (next) moveWitness(engine, next, cause);
 }
 
 /** Plans the next restart of a failed witness that members can access again (rule `witness-restart`). */
