@@ -154,7 +154,7 @@ function storageFor(guest: GuestCluster, storage: Storage): Storage {
 
 /**
  * Returns a guest cluster as a cluster of its own, so that it can be simulated like any other: its nodes are its
- * members, up if `isUp` says so, with its own groups, quorum and version. A member only has the subnets in which it starts.
+ * members, up if `isUp` says so, with its own groups, quorum and version. A member has the subnets of its host.
  */
 export function guestModel(
   host: Cluster,

@@ -175,6 +175,16 @@ describe('a guest cluster whose members leave the subnet of its address', () => 
   ])('after %j is back: %s', (actions, isBack) => {
     expect(Number.isFinite(outageOf(text, actions, 'Guests'))).toBe(isBack);
   });
+
+  it.each([
+    [away, 10],
+    ['move group G1 to B1', 10],
+    [`${away}\nat 1h move group G1 to A1\nat 1h move group G2 to A1`, 20],
+    ['fail node A1\nat 0s pause node A2', 16],
+  ])('with an address there, after %j it is down for %i min', (actions, minutes) => {
+    const withAddress = text.replace(roleWith('G1', 'InA'), roleWith('G1', 'InA or InB'));
+    expect(outageOf(withAddress, actions, 'Guests')).toBe(minutes);
+  });
 });
 
 describe('a virtual machine that changes its subnet', () => {

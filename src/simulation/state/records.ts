@@ -14,7 +14,8 @@ import type { GroupList, OwnedGroups, WaitingStarts } from './collections';
 import type { Task } from './planning';
 
 export interface NodeRun extends Load {
-  readonly node: ClusterNode;
+  /** That of a guest cluster's member is replaced when its host has other subnets. */
+  node: ClusterNode;
   readonly subject: Subject;
   readonly subjectNumber: number;
   /** Its name as a number (`recorder.wordOf`). Events store nodes and states that way; `noWord` means none. */

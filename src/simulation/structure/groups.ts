@@ -24,6 +24,7 @@ import { networksBySwitch, createMissingSwitchFinder } from '../../model/virtual
 import type { SubjectNumbers } from '../../run/subject-table';
 import { subjectOf, type Subject } from '../../run/trace';
 import { trimmedToLength } from '../../util/arrays';
+import { memoizePairs } from '../../util/memoize';
 import { priorities, timings } from '../rules';
 import type { TaskRank } from '../state/planning';
 import {
@@ -222,8 +223,9 @@ export class ResourcePart {
     return period > 0 ? period : timings.retryAtOnce;
   }
 
-  /** Checks whether the node is in `offlineOn`, which is nearly always empty. */
+  /** Checks whether the node is in `offlineOn`, which is nearly always empty. The subnets of a guest can change during a run. */
   staysOfflineOn(node: ClusterNode): boolean {
+    if (this.group.group.guestCluster !== undefined) return dispensableOn(this.group.parts, node).has(this);
     return this.offlineOn !== noNodeKeys && this.offlineOn.has(node.key);
   }
 
@@ -370,6 +372,12 @@ function canNeverRunOn({ resource, network }: ResourcePart, node: ClusterNode): 
 function offlineOn(parts: readonly ResourcePart[], node: ClusterNode): ReadonlySet<ResourcePart> {
   return withDependents(parts, [...parts.filter((part) => canNeverRunOn(part, node)), ...dispensableAddresses(parts)]);
 }
+
+/** The same if the group works without them; otherwise none. */
+const dispensableOn = memoizePairs((parts: readonly ResourcePart[], node: ClusterNode): ReadonlySet<ResourcePart> => {
+  const offline = offlineOn(parts, node);
+  return stopsGroup(offline) ? new Set() : offline;
+});
 
 /** Returns the addresses with a problem if `or` lets the group work without them. Otherwise they are started, and fail. */
 function dispensableAddresses(parts: readonly ResourcePart[]): readonly ResourcePart[] {
