@@ -6,6 +6,7 @@ import { availabilityAssumptions, elementToRate, ratedFaults } from '../analysis
 import { faultsKey, type Fault } from '../analysis/failures/faults';
 import { servicesOf } from '../analysis/failures/services';
 import { describeDown, describeState, formatFailed, formatServices } from '../analysis/failures/wording';
+import { destroysData } from '../analysis/recovery/plan/damage';
 import type { Cluster } from '../model/cluster';
 import { formatDuration } from '../model/duration';
 import { elementKinds } from '../model/kinds';
@@ -187,8 +188,11 @@ function estimateAssumptions(cluster: Cluster, availability: Availability): read
   if (rated.length === 0) return [];
   const waits = subjects.some(({ contributions }) => contributions.some((one) => one.needsAdministrator));
   const loss = dataAtRisk.length > 0 ? `, and accepts that ${formatSome(dataAtRisk)} may lose data` : '';
+  const destructive = rated.filter((fault) => destroysData(cluster, fault));
   const sentences = [
     'Failures are independent, and at most two exist at the same time.',
+    destructive.length > 0 &&
+      `No data is lost with ${formatByKind(destructive)}: it is back after the repair, without a restore.`,
     waits && `An administrator has done the manual steps after ${formatDuration(reactionTimeOf(cluster))}${loss}.`,
     withoutMttr.length > 0 &&
       `Without a stated repair time (mttr), a repair of ${formatByKind(withoutMttr)} takes ${formatDuration(mttr_ms)}.`,

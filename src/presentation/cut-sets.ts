@@ -78,13 +78,24 @@ export function cutSetsText(cluster: Cluster, found: CutSets, kinds: readonly Fa
   ];
 }
 
-/** Formats the cut sets that all services share, and then the further ones of alike services. */
+/** Applications with the same cut sets share a list. */
+function applicationLines(found: AllCutSets): Printout {
+  const alike = groupBy(found.applications, ({ sets }) => JSON.stringify(sets.map(faultsKey)));
+  return [...alike.values()].flatMap((some) => {
+    const [{ sets }] = some;
+    const names = formatServiceNames(some, maxNames);
+    if (sets[0]?.length === 0) return [`${describeState('atRest', names, some.length)}.`, ''];
+    return effectLines(sets, found, () => describeState('down', names, some.length));
+  });
+}
+
+/** Formats the cut sets that all services share, the further ones of alike services, and those of applications. */
 export function allCutSetsText(cluster: Cluster, found: AllCutSets, kinds: readonly FaultKind[]): Printout {
   const { alike } = found;
   if (alike.length === 0) return [answer('amber', 'The design runs no virtual machine or role.')];
   if (faultsWithoutCabledNetworks(cluster, kinds).length === 0) return nothingFails(kinds);
   const all = alike.flatMap(({ services }) => services);
-  const sets = distinct(alike.flatMap((one) => one.sets));
+  const sets = distinct([...alike, ...found.applications].flatMap((one) => one.sets));
   const ofEach = alike.map((one) => new Set(one.sets));
   const shared = new Set(sets.filter((set) => set.length > 0 && ofEach.every((own) => own.has(set))));
   const linesOf = (services: readonly Service[], own: Sets): Printout => {
@@ -103,6 +114,7 @@ export function allCutSetsText(cluster: Cluster, found: AllCutSets, kinds: reado
       : []),
     ...effectLines([...shared], found, (losses) => describeDown(all, losses, formatShared)),
     ...alike.flatMap((one) => linesOf(one.services, one.sets)),
+    ...applicationLines(found),
     ...closingLines(cluster, { ...found, sets }, kinds),
   ];
 }

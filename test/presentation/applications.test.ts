@@ -181,6 +181,8 @@ application Archive { needs = Old }`);
       sentences: ['It lacks FE1 and FE2.'],
     });
     expect(details.at(-1)?.scenario).toContain('expect outage of application Records below 10m');
+    const ofMachine = found.map((row) => toleranceDetails(results, row, [2], () => undefined)).at(-1);
+    expect(ofMachine?.scenario).toContain('expect outage of workload Charts below 10m');
   });
 
   it('have a single point of failure if a server alone stops one', () => {

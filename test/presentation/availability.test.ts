@@ -114,10 +114,11 @@ group D { virtual_machine D { memory = 1GB  vhd "C:\ClusterStorage\W\D.vhdx" } }
     const more = 'group D { owner = H2  priority = no_auto_start  state = online  virtual_machine D { memory = 1GB } }';
     expect(
       viewOf(shop({ storage: 'mtbf = 3650d', more }))
-        .assumptions.slice(0, 4)
+        .assumptions.slice(0, 5)
         .map(({ text }) => text),
     ).toEqual([
       'Failures are independent, and at most two exist at the same time.',
+      'No data is lost with storage SAN: it is back after the repair, without a restore.',
       'An administrator has done the manual steps after 1 h.',
       'Without a stated repair time (mttr), a repair of storage SAN takes 4 h.',
       'Without mtbf, disk CSV1 and the witness never fail.',

@@ -1,5 +1,7 @@
-/** The minimal cut sets of all services at once: each set of faults is simulated one time for all of them. */
+/** The minimal cut sets of all services and applications at once: each set of faults is simulated one time for all of them. */
+import type { Application } from '../../model/elements';
 import type { FaultKind } from '../../model/kinds';
+import { applicationsOffByDesign, memberOutagesIn } from '../../run/applications';
 import { append, groupBy } from '../../util/arrays';
 import { countOfSets, faultCombinations, someSubset } from '../failures/combinations';
 import { faultsKey, faultsWithoutCabledNetworks, type Fault } from '../failures/faults';
@@ -7,7 +9,7 @@ import type { Loss } from '../failures/losses';
 import { allDown, type UntestedFaults } from '../failures/outcome';
 import { SurvivalProof } from '../failures/proof';
 import type { Service } from '../failures/services';
-import type { FailureSimulator } from '../failures/simulator';
+import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
 import { includesAll, untestedAmong } from '../failures/untested';
 import type { Progress } from '../progress';
 import { partialLossesAmong, roleLossesIn } from './partial-losses';
@@ -22,6 +24,7 @@ export interface AlikeServices {
 export interface AllCutSets {
   readonly order: number;
   readonly alike: readonly AlikeServices[];
+  readonly applications: readonly { readonly name: string; readonly sets: AlikeServices['sets'] }[];
   /** The services that still run in part after a set, by its `faultsKey`. */
   readonly partial: ReadonlyMap<string, readonly Loss[]>;
   /** Number of sets of one to `order` faults. */
@@ -30,7 +33,13 @@ export interface AllCutSets {
   readonly untested: readonly UntestedFaults[];
 }
 
-/** Returns, for all services, the smallest sets of at most `order` faults after which they stay down. */
+type Affected = Service | Application;
+
+function leavesMemberDown({ run }: FailureOutcome): boolean {
+  return [...run.outages, ...run.unlistedOutages].some(({ to_ms }) => to_ms === null);
+}
+
+/** Returns, for all services and applications, the smallest sets of at most `order` faults after which they stay down. */
 export function* findAllCutSets(
   simulator: FailureSimulator,
   { order, kinds }: { readonly order: number; readonly kinds: readonly FaultKind[] },
@@ -40,26 +49,37 @@ export function* findAllCutSets(
   const sizes = Array.from({ length: Math.min(order, faults.length) }, (_, index) => index + 1);
   const checked = sizes.reduce((sum, size) => sum + countOfSets(faults.length, size), 0);
   const proofs = SurvivalProof.fromStarts(simulator);
-  /** The services that a set keeps down, by the positions of its faults. */
-  const downBy = new Map<string, ReadonlySet<Service>>();
-  const setsOf = new Map<Service, { readonly id: string; readonly set: readonly Fault[] }[]>();
+  const applications = cluster.applications.all.filter(({ name }) => !applicationsOffByDesign(cluster).has(name));
+  const downIn = (outcome: FailureOutcome): readonly Affected[] => [
+    ...allDown(outcome),
+    ...applications.filter((application) => memberOutagesIn(cluster, outcome.run)(application).at(-1)?.to_ms === null),
+  ];
+  /** The faults that may take an alternative from an application. The survival proof only knows services. */
+  const takingAlternative = new Set<Fault>();
+  /** What a set keeps down, by the positions of its faults. */
+  const downBy = new Map<string, ReadonlySet<Affected>>();
+  const setsOf = new Map<Affected, { readonly id: string; readonly set: readonly Fault[] }[]>();
   const partial = new Map<string, readonly Loss[]>();
   let done = 0;
   for (const size of [0, ...sizes])
     for (const positions of faultCombinations([...faults.keys()], size)) {
       yield { done: size === 0 ? 0 : done++, total: checked };
-      const somePart = (test: (down: ReadonlySet<Service> | undefined) => boolean | undefined): boolean =>
+      const somePart = (test: (down: ReadonlySet<Affected> | undefined) => boolean | undefined): boolean =>
         someSubset(positions, (part) => test(downBy.get(part.join())) === true);
       const [id, set] = [positions.join(), positions.flatMap((one) => faults[one] ?? [])];
-      if (somePart((down) => down?.size === services.length)) continue;
-      if (size > 1 && proofs?.every((proof) => proof.addsNoLoss(set))) continue;
+      if (somePart((down) => down?.size === services.length + applications.length)) continue;
+      const isProvable = size > 1 && !set.some((fault) => takingAlternative.has(fault));
+      if (isProvable && proofs?.every((proof) => proof.addsNoLoss(set))) continue;
       const outcomes = size === 0 ? [simulator.atRest] : simulator.outcomes(set);
-      const down = new Set(outcomes.flatMap(allDown));
+      if (size === 1 && applications.length > 0 && outcomes.some(leavesMemberDown))
+        for (const fault of set) takingAlternative.add(fault);
+      const down = new Set(outcomes.flatMap(downIn));
       if (down.size > 0) partial.set(faultsKey(set), partialLossesAmong(roleLossesIn(outcomes)));
       for (const service of down) if (!somePart((part) => part?.has(service))) append(setsOf, service, { id, set });
       if (down.size > 0 && size < order) downBy.set(id, down);
     }
-  const setsFor = (service: Service): readonly (readonly Fault[])[] => setsOf.get(service)?.map(({ set }) => set) ?? [];
+  const setsFor = (affected: Affected): readonly (readonly Fault[])[] =>
+    setsOf.get(affected)?.map(({ set }) => set) ?? [];
   const alike = groupBy(services, (service) => JSON.stringify(setsOf.get(service)?.map(({ id }) => id) ?? []));
   const untested = untestedAmong(cluster, faults).flatMap((one) => {
     const open = one.services.filter(
@@ -70,6 +90,7 @@ export function* findAllCutSets(
   return {
     order,
     alike: [...alike.values()].map((some) => ({ services: some, sets: setsFor(some[0]) })),
+    applications: applications.map((application) => ({ name: application.name, sets: setsFor(application) })),
     partial,
     checked,
     untested,

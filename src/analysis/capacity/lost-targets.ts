@@ -47,13 +47,16 @@ export function mustKeep({ kinds }: KeptTargets, { fault }: LostTarget): boolean
   return kinds?.includes(fault.kind) ?? true;
 }
 
-/** Returns the failures that move roles. A repair or a restore takes as long with any nodes. */
+/** Returns the failures that move roles, or fill a replica server. A repair or a restore takes as long with any nodes. */
 function faultsThatMoveRoles(cluster: Cluster): readonly Fault[] {
   const isSpare = createSpareCheck(cluster);
   const hasReplica = cluster.disks.all.some(({ replica }) => replica);
+  const canFillServer = cluster.replications.all.some(
+    ({ values }) => cluster.servers.get(values.destination?.key)?.values.memory !== undefined,
+  );
   return [
     ...possibleFaults(cluster, ['node', 'rack', 'site', 'link']),
-    ...(hasReplica ? possibleFaults(cluster, ['storage']) : []),
+    ...(hasReplica || canFillServer ? possibleFaults(cluster, ['storage']) : []),
     ...possibleFaults(cluster, ['switch', 'adapter']).filter((fault) => !isSpare(failsWith(cluster, fault).devices)),
   ];
 }

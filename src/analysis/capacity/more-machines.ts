@@ -20,14 +20,7 @@ import { proposeDistributions } from './distribution';
 import { createExtender, extraNames, type MachineSize, type ExtraOwners } from './extra-machines';
 import { createLimitFinder, type CapacityLimit } from './limit';
 import { withFurtherMachines } from './location-losses';
-import {
-  findLostTargets,
-  keptTargets,
-  mustKeep,
-  withUnlimitedReplicaServers,
-  type KeptTargets,
-  type LostTarget,
-} from './lost-targets';
+import { findLostTargets, keptTargets, mustKeep, type KeptTargets, type LostTarget } from './lost-targets';
 import { processorSupply, type ProcessorSupply } from './resources';
 import { findBoundary, type SearchRange } from './search';
 import {
@@ -217,7 +210,7 @@ function* fitMachines(
 
   function simulatorWith(owners: ExtraOwners): FailureSimulator {
     if (lastSurvivor && isSameList(lastSurvivor.owners, owners)) return lastSurvivor.simulator;
-    return new CachingSimulator(withUnlimitedReplicaServers(extend(owners)));
+    return new CachingSimulator(extend(owners));
   }
 
   function* failureWith(owners: ExtraOwners): Generator<Progress, Obstacle | undefined, undefined> {

@@ -1,8 +1,9 @@
 /** Holds everything that has a tier to its recovery targets, for each single failure (docs/targets.md). */
-import type { Member } from '../../model/applications';
+import { startWarnings } from '../../checks/start-warnings';
+import { type Member, membersBehind } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import { type DataOwner, type Copy, destinationOf, roleOfOwner } from '../../model/copies';
-import type { Server, Tier } from '../../model/elements';
+import type { Server, Tier, VirtualMachine } from '../../model/elements';
 import { type FaultKind, faultKinds } from '../../model/kinds';
 import { shouldRun } from '../../model/owners';
 import { siteOf } from '../../model/sites';
@@ -16,7 +17,7 @@ import {
   tierHoldersOf,
 } from '../../model/tiers';
 import type { TimedAction } from '../../run/input';
-import { distinct } from '../../util/arrays';
+import { distinct, present } from '../../util/arrays';
 import { type Fault, isCabledNetwork, possibleFaults } from '../failures/faults';
 import { type Loss, lossIn, withParts } from '../failures/losses';
 import { narrowOutcome, type Outcome } from '../failures/outcome';
@@ -24,7 +25,7 @@ import type { FailureOutcome, FailureSimulator } from '../failures/simulator';
 import { lossesDespiteQuorum } from '../obstacles';
 import type { Progress } from '../progress';
 import { RecoveryPlan } from '../recovery/plan/plan';
-import { servicesDownIn, type Recovery } from '../recovery/recovery';
+import { lossesDespiteFailover, servicesDownIn, type Recovery } from '../recovery/recovery';
 import { targetsOfHolder, scopeOf } from '../recovery/scope';
 import { SimulatedRecovery } from '../recovery/simulated';
 import { timedRecovery } from '../recovery/timed-runs';
@@ -92,6 +93,10 @@ export interface TargetsVerdict {
   readonly growth: { readonly percent: number; readonly late: readonly TierHolder[] } | undefined;
   /** Whether a downtime includes a `reaction_time` that the design does not state. */
   readonly assumesReactionTime: boolean;
+  /** A virtual machine whose boot is part of a downtime, and that states no `boot_time`. */
+  readonly withoutBootTime: VirtualMachine | undefined;
+  /** Whether the targets are met, but a warning says that a role may not start in Windows. */
+  readonly mayNotStart: boolean;
   /** The copies that are relied on. The last one of each is assumed to have succeeded. */
   readonly copies: readonly Copy[];
   /** Replica servers whose memory is assumed to be enough. */
@@ -133,16 +138,29 @@ function doubtAtRest(cluster: Cluster, holder: TierHolder): MissingFact | undefi
   return role && !shouldRun(role) && role.values.state === undefined ? { kind: 'state', element: role } : undefined;
 }
 
-/** Returns what stays down after the steps. Lost quorum is not the reason if forcing it would not help. */
+/** Returns what stays down after the steps. Neither quorum nor a replica is the reason if forcing it would not help. */
 function lastingLosses(simulator: FailureSimulator, outcome: FailureOutcome, recovery?: Recovery): readonly Loss[] {
   const { cluster } = simulator;
   const { run } = recovery ?? outcome;
   const despite = new Map(
-    (recovery ? [] : lossesDespiteQuorum(simulator, outcome)).map((loss) => [loss.service, loss]),
+    [...lossesDespiteFailover(cluster, outcome.run), ...(recovery ? [] : lossesDespiteQuorum(simulator, outcome))].map(
+      (loss) => [loss.service, loss],
+    ),
   );
   return servicesDownIn(cluster, run).map(
     (service) => despite.get(service) ?? withParts(cluster, run, lossIn(run, service)),
   );
+}
+
+/** Returns the virtual machines whose boot can be part of the downtime of a result. */
+function machinesBootingIn(
+  cluster: Cluster,
+  { holder, downtime: { option } }: UnjudgedResult,
+): readonly VirtualMachine[] {
+  const { ms } = option.downtime;
+  return [...membersBehind(cluster, holder), ...present(option.waitsFor), ...present(option.delayedBy)]
+    .filter((member) => member.kind === 'virtual_machine')
+    .filter(({ values }) => values.boot_time <= ms && ms < Infinity);
 }
 
 /** The worst cases of one scope so far. */
@@ -261,6 +279,7 @@ export function* checkTargets(simulator: FailureSimulator): Generator<Progress, 
 
   const all = scopes.map((scope) => worst[scope]);
   const results = all.flatMap((cases) => cases.results);
+  const notJudged = all.flatMap((cases) => cases.notJudged);
   const copies = [...requires.copies];
   const grown = all.flatMap((cases) => [...cases.withGrowth]);
   const late = distinct(grown.flatMap(([holder, isInTime]) => (isInTime ? [] : holder)));
@@ -277,7 +296,7 @@ export function* checkTargets(simulator: FailureSimulator): Generator<Progress, 
         const storage = fault.kind === 'disk' && cluster.disks.get(fault.key)?.values.storage;
         return !storage || !faults.some(({ kind, key }) => kind === 'storage' && key === storage.key);
       }),
-    notJudged: all.flatMap((cases) => cases.notJudged),
+    notJudged,
     requires,
     growth:
       late.length > 0 || (grown.length > 0 && status === 'met')
@@ -292,6 +311,10 @@ export function* checkTargets(simulator: FailureSimulator): Generator<Progress, 
         : []),
     ],
     assumesReactionTime: requires.hasReaction && !(settings && isStated(cluster, settings, 'reaction_time')),
+    withoutBootTime: [...results, ...notJudged]
+      .flatMap((result) => machinesBootingIn(cluster, result))
+      .find((machine) => !isStated(cluster, machine, 'boot_time')),
+    mayNotStart: status === 'met' && startWarnings(cluster).length > 0,
     withoutTarget: ownersWithoutTarget(cluster),
     copies,
     withoutMemory: servers.all.filter(

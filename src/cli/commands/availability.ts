@@ -106,12 +106,13 @@ function describeCutSets({ of, order, sets, untested }: CutSets): unknown {
   };
 }
 
-function describeAllCutSets({ order, alike, untested }: AllCutSets): unknown {
+function describeAllCutSets({ order, alike, applications, untested }: AllCutSets): unknown {
   return {
     version: 1,
     order,
     complete: true,
     alike: alike.map(({ services, sets }) => ({ services: services.map(namedJson), cut_sets: sets.map(faultNames) })),
+    applications: applications.map(({ name, sets }) => ({ name, cut_sets: sets.map(faultNames) })),
     not_tested: untested.map(untestedJson),
   };
 }

@@ -5,7 +5,6 @@ import { sizeUnits } from '../../language/schema/units';
 import { hasAdapters } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
-import { formatRounded } from '../../model/duration';
 import { isAssumed, isStated, leftOutCommentsOf } from '../../model/stated';
 import { distinct, sumBy } from '../../util/arrays';
 import { formatNumber } from '../../util/text';
@@ -16,7 +15,7 @@ import {
   type ColumnDefinition,
   type MachineRow,
 } from '../machine-table/columns';
-import { assumptionsOfTargets } from '../targets/verdict';
+import { assumedBootTime, assumptionsOfTargets } from '../targets/verdict';
 import { assumptionsOfFailures } from '../tolerance/single-faults';
 import { markAssumed, markedName } from './assumed';
 import { reportSection, type ReportSection, type ReportTable } from './document';
@@ -85,13 +84,11 @@ function findingTable(diagnostics: readonly Diagnostic[]): ReportTable {
 
 /** Lists what a customer could correct. The assumptions of the engine are in the manual. */
 export function reportAssumptions(cluster: Cluster, failures: ReportedFailures): readonly string[] {
-  // With targets, a boot time that matters is an open question.
-  const machine =
-    !failures.targets && cluster.virtualMachines.all.find((element) => !isStated(cluster, element, 'boot_time'));
+  const machine = cluster.virtualMachines.all.find((element) => !isStated(cluster, element, 'boot_time'));
   const ofTargets = failures.targets ? assumptionsOfTargets(cluster, failures.targets) : [];
   return distinct([
     ...[...ofTargets, ...assumptionsOfFailures(cluster, failures)].map(({ text }) => text),
-    ...(machine ? [`A virtual machine without boot_time starts in ${formatRounded(machine.values.boot_time)}.`] : []),
+    ...(machine ? [assumedBootTime(machine).text] : []),
     `Processor load, storage performance and ${hasAdapters(cluster) ? 'the network beyond its switches' : 'switches and cables'} are not part of the design.`,
     'Failures are simulated, not provoked on a real cluster.',
   ]);

@@ -17,11 +17,12 @@ import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import { copiesOf } from '../../model/copies';
 import { formatDuration, formatRoundedUp } from '../../model/duration';
+import type { VirtualMachine } from '../../model/elements';
 import { formatMemory, bytesPerMb } from '../../model/memory';
 import { reactionTimeOf, type TierHolder } from '../../model/tiers';
 import { hasDevices } from '../../model/ties';
 import type { Assumption } from '../../protocol/assumptions';
-import { distinct, groupBy } from '../../util/arrays';
+import { distinct, groupBy, present } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { assumed, designAssumptions, neededWithoutSite } from '../assumptions';
 import { fittingHeadline } from '../headline-length';
@@ -129,8 +130,10 @@ export function verdictOnTargets(found: TargetsVerdict, errors: readonly string[
   const [status, simulated] = [statusWith(found.status, errors), worstStatus(results.map((result) => result.status))];
   const worst = results.filter((result) => result.status === simulated);
   const holders = holdersOf(worst);
-  const [mark, verb] = [marks[status], describeStatus(status, holders.length)];
-  const ofDesign = describeStatus(mark === 'red' ? 'missed' : status, 1);
+  const mark = marks[status];
+  const condition = status === 'met' && found.mayNotStart && 'if all roles can start';
+  const verb = paragraph(describeStatus(status, holders.length), condition);
+  const ofDesign = paragraph(describeStatus(mark === 'red' ? 'missed' : status, 1), condition);
   const failure = mark === 'red' && describeFailures(worst);
   const [named, counted] = [formatHolders(holders), formatHolderCount(holders)];
   const [full, who] = [paragraph(named, verb, failure), holders.length > 3 ? counted : named];
@@ -139,7 +142,7 @@ export function verdictOnTargets(found: TargetsVerdict, errors: readonly string[
   const unjudged = [...found.notJudged.map(({ holder }) => holder), ...found.withoutTarget];
   const areOthersMet = others.length > 0 && others.every((result) => statusWith(result.status, errors) === 'met');
   return {
-    mark,
+    mark: condition ? 'amber' : mark,
     headline: fittingHeadline(full, paragraph(counted, verb, failure), paragraph(counted, verb)),
     predicate: {
       red: `does not meet its targets: ${paragraph(who, verb, failure)}`,
@@ -195,6 +198,15 @@ function settable(text: string, attribute: string, kind: string, name: string): 
   return { ...assumed(text), advice: `Set ${attribute} in the ${kind}.`, fix: { action: 'goToText', kind, name } };
 }
 
+export function assumedBootTime({ kind, name, values }: VirtualMachine): Assumption {
+  return settable(
+    `A virtual machine without boot_time starts in ${formatDuration(values.boot_time)}.`,
+    'boot_time',
+    kind,
+    name,
+  );
+}
+
 /** Lists what the figures assume. */
 export function assumptionsOfTargets(cluster: Cluster, found: TargetsVerdict): readonly Assumption[] {
   const reaction = settable(describeReaction(cluster), 'reaction_time', 'cluster', cluster.name);
@@ -222,6 +234,7 @@ export function assumptionsBesideRequirements(cluster: Cluster, found: TargetsVe
     ...(withTpm.length > 0
       ? [assumed(`The certificates for the virtual TPM of ${formatHolders(withTpm)} are kept with the copies.`)]
       : []),
+    ...present(found.withoutBootTime).map(assumedBootTime),
     ...withoutMemory.map(({ kind, name }) =>
       settable(`${name} has enough memory for its replicas.`, 'memory', kind, name),
     ),

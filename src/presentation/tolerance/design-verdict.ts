@@ -96,7 +96,7 @@ function formatAlternatives(faults: readonly Fault[], all: readonly Fault[], nam
     : `${name(first)} or ${formatCount(faults.length - 1, 'other element')}`;
 }
 
-/** Names the largest failures of which every one is survived. Beside nodes, only sites and racks with nodes are worth naming. */
+/** Names the largest failures of which every one is survived. Beside nodes, these are sites and racks with nodes, and `must_survive`. */
 function describeSurvived(cluster: Cluster, { faults, failures, fatal, untested }: TestedFailures): string | undefined {
   const open = [...fatal, ...untested].map((one) => one.faults);
   const kinds = distinct(faults.map(({ kind }) => kind));
@@ -109,7 +109,8 @@ function describeSurvived(cluster: Cluster, { faults, failures, fatal, untested 
       faults.filter((fault) => fault.kind === kind),
     ).nodes.size > 0;
   const places = locationKinds.filter((kind) => sound.includes(kind) && hasNodes(kind));
-  const named = sound.includes('node') ? (['node', ...places] as const) : sound;
+  const required = sound.filter((kind) => mustSurvive(cluster, { kind }));
+  const named = sound.includes('node') ? distinct<FaultKind>(['node', ...places, ...required]) : sound;
   return named.length > 0 ? formatAny(named) : undefined;
 }
 

@@ -1,15 +1,23 @@
 /** Step 1 of a recovery plan: whose data is destroyed, and how much of it there is. */
 import type { Cluster } from '../../../model/cluster';
-import { type DataHolder, roleOfOwner, dataHoldersOf, vhdsOfGuest, sharedVhdsOf } from '../../../model/copies';
+import {
+  type DataHolder,
+  roleOfOwner,
+  dataHoldersOf,
+  dataOwnersOf,
+  vhdsOfGuest,
+  sharedVhdsOf,
+} from '../../../model/copies';
 import type { Vhd, Group } from '../../../model/elements';
 import { guestOf } from '../../../model/guest-clusters';
-import type { DestroyedData } from '../../../model/needs/data';
+import { DestroyedData } from '../../../model/needs/data';
 import { withShareHosts, dataPlacesOf } from '../../../model/needs/data-places';
 import { providersOfPath, disksUsedBy } from '../../../model/needs/storage';
 import { availabilityGroupOf } from '../../../model/replicas';
 import type { Scope } from '../../../model/tiers';
 import { distinct, present, groupBy, sumBy } from '../../../util/arrays';
 import { memoize, memoizePairs } from '../../../util/memoize';
+import type { Fault } from '../../failures/faults';
 import type { MissingFact } from '../option';
 
 /** What a failure does to the data of a service. */
@@ -47,6 +55,12 @@ export function findDamage(destroyed: DestroyedData, scope: Scope): ReadonlyMap<
     else damage.set(holder, { data: destroyed.includesDirectly(holder) ? 'destroyed' : 'inside', missing });
   }
   return damage;
+}
+
+/** Checks whether the worst case of a fault destroys the data of a service. */
+export function destroysData(cluster: Cluster, fault: Fault): boolean {
+  const destroyed = new DestroyedData(cluster, [fault]);
+  return dataOwnersOf(cluster).some((owner) => destroyed.includes(owner));
 }
 
 /** A file, disk, database or server that a restore copies. */
