@@ -19,6 +19,7 @@ import { historyOf } from '../../src/run/history';
 import { inputOfScenario } from '../../src/run/input';
 import { observedState } from '../../src/run/observed';
 import { isAvailable } from '../../src/run/outages';
+import { lostResourcesOfPartialRole } from '../../src/run/partial-roles';
 import { candidatesOf } from '../../src/run/placements';
 import { endState, type ClusterState } from '../../src/run/state';
 import { downSubjectsOf } from '../../src/run/status/statuses';
@@ -189,11 +190,14 @@ describe('the result of a run', () => {
       for (const name of applicationsDown) expect(headline).toContain(name);
       const ofServices =
         applicationsDown.length > 0 || / stays? down/.test(sentence) ? sentence : headline.replace(/.*, but /, '');
-      const said = /(?:^|\. )([^.]+) stays? down/.exec(ofServices)?.[1] ?? '';
+      const said = /(?:^|\. )([^.]+?) stays? down/.exec(ofServices)?.[1] ?? '';
+      const saidPartial = /([^.,]+) (?:is|are) only partially online/.exec(`${headline}. ${sentence}`)?.[1] ?? '';
+      const namesLike = (subject: Subject): readonly string[] =>
+        (lostResourcesOfPartialRole(cluster, run, subject).length > 0 ? saidPartial : said).trim().split(/ ?\band /);
       if (down.length > 2) expect(parseInt(said)).toBe(down.length);
       else if (!said.includes('workload'))
-        for (const { name } of down.flatMap((service) => downSubjectsOf(cluster, run, service)))
-          expect(said.split(/ and | is only partially online: /)).toContain(name);
+        for (const subject of down.flatMap((service) => downSubjectsOf(cluster, run, service)))
+          expect(namesLike(subject)).toContain(subject.name);
 
       const { phases, rows } = runViewOf(cluster, run, { run: '', session: '' });
       expect([phases.at(-1)?.headline, phases.at(-1)?.state === 'online']).toEqual([headline, mark === 'green']);
