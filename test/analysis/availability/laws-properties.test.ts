@@ -63,7 +63,7 @@ it('a figure that became better by saying less says what it does not count', () 
       expect(saysMore || !isBetter, `without ${what}:\n${less}`).toBe(true);
     }
   });
-  fc.assert(property, { numRuns: propertyRuns(4), endOnFailure: true });
+  fc.assert(property, { numRuns: propertyRuns(4) });
 });
 
 it('the page and the command give one estimate, which counts or names each single point of failure', () => {
@@ -84,7 +84,7 @@ it('the page and the command give one estimate, which counts or names each singl
     );
     if (named.length > 0) expect(view.verdict.state).not.toBe('information');
   });
-  fc.assert(property, { numRuns: propertyRuns(4), endOnFailure: true });
+  fc.assert(property, { numRuns: propertyRuns(4) });
 });
 
 it('a service has the same cut sets alone and among all', () => {
@@ -97,5 +97,5 @@ it('a service has the same cut sets alone and among all', () => {
           runToEnd(findCutSets(simulator, { ...request, of: { kind, name } })).sets,
         );
   });
-  fc.assert(property, { numRuns: propertyRuns(4), endOnFailure: true });
+  fc.assert(property, { numRuns: propertyRuns(4) });
 });

@@ -139,7 +139,7 @@ describe('capacity keeps the targets', () => {
       if ('design' in used && needed.lostTargets.length === 0)
         expect(newMisses(text, used.design.documents[0]?.text() ?? '')).toEqual([]);
     });
-    fc.assert(property, { numRuns: propertyRuns(runs), endOnFailure: true });
+    fc.assert(property, { numRuns: propertyRuns(runs) });
   });
 
   it('with more virtual machines', () => {
@@ -150,6 +150,6 @@ describe('capacity keeps the targets', () => {
       const owners = Array.from({ length: more }, (_, index) => placement[index]);
       expect(newMisses(text, text + extraMachines(design.cluster, owners, request).join(''))).toEqual([]);
     });
-    fc.assert(property, { numRuns: propertyRuns(12), endOnFailure: true });
+    fc.assert(property, { numRuns: propertyRuns(12) });
   });
 });

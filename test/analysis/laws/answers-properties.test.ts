@@ -61,5 +61,5 @@ it('a design has one answer', () => {
       expect([...outcome.down, ...outcome.notTested]).toEqual(expect.arrayContaining([...single.notTested]));
     }
   });
-  fc.assert(property, { numRuns: propertyRuns(15), endOnFailure: true });
+  fc.assert(property, { numRuns: propertyRuns(15) });
 });

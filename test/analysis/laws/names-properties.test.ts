@@ -29,7 +29,7 @@ it('renaming changes only names', () => {
     expect([after.downAtRest, after.failures]).toEqual([before.downAtRest, before.failures]);
     expect(codesOf(copy)).toEqual(codesOf(text));
   });
-  fc.assert(property, { numRuns: propertyRuns(15), endOnFailure: true });
+  fc.assert(property, { numRuns: propertyRuns(15) });
 });
 
 function hasReason({ failures }: Verdicts, why: string): boolean {
@@ -69,5 +69,5 @@ it('reordering changes no verdict while memory is not short', () => {
     if (isByNumber) expect(fatalAmong(kinds, after)).toEqual(fatalAmong(kinds, before));
     else expect(statesIn(after)).toEqual(statesIn(before));
   });
-  fc.assert(property, { numRuns: propertyRuns(15), endOnFailure: true });
+  fc.assert(property, { numRuns: propertyRuns(15) });
 });

@@ -36,5 +36,5 @@ it('a service that stayed down still does, or is not tested, when a fact is left
       expect(lookingSafer, less).toEqual([]);
     }
   });
-  fc.assert(property, { numRuns: propertyRuns(20), endOnFailure: true });
+  fc.assert(property, { numRuns: propertyRuns(20) });
 });

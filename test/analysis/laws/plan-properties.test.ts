@@ -140,7 +140,7 @@ it('nothing serves before what it needs, and no destination restores more than i
       expect(repair_ms + sumBy(done, ({ ms }) => ms), server).toBeLessThanOrEqual(end_ms + 1);
     }
   });
-  fc.assert(property, { numRuns: propertyRuns(100), endOnFailure: true });
+  fc.assert(property, { numRuns: propertyRuns(100) });
 });
 
 it('no target is met if all places of the data and all copies fail together', () => {
@@ -152,5 +152,5 @@ it('no target is met if all places of the data and all copies fail together', ()
       expect(worstStatus(statuses), name).not.toBe('met');
     }
   });
-  fc.assert(property, { numRuns: propertyRuns(20), endOnFailure: true });
+  fc.assert(property, { numRuns: propertyRuns(20) });
 });

@@ -29,7 +29,7 @@ function law(title: string, runs: number, check: (text: string, choices: readonl
     const property = fc.property(anyDesignWithTargets, ([text, choices]) => {
       check(text, choices);
     });
-    fc.assert(property, { numRuns: propertyRuns(runs), endOnFailure: true });
+    fc.assert(property, { numRuns: propertyRuns(runs) });
   });
 }
 

@@ -192,6 +192,6 @@ describe('adding, duplicating and deleting keeps the comments and causes no erro
     const property = fc.property(anyDesign, (text) => {
       expect(problemsIn(designOf(text))).toEqual([]);
     });
-    fc.assert(property, { numRuns: propertyRuns(10), endOnFailure: true });
+    fc.assert(property, { numRuns: propertyRuns(10) });
   });
 });
