@@ -31,7 +31,7 @@ export const readableCounterexample: fc.Plugin<unknown> = () => ({
 });
 
 /** Ends the search for a smaller counterexample once `isOver` is true for the time of the first failure. */
-export function limitShrinking(isOver: (failedAt_ms: number) => boolean): fc.Plugin<unknown> {
+export function limitShrinking<Values>(isOver: (failedAt_ms: number) => boolean): fc.Plugin<Values> {
   return () => {
     let failedAt_ms: number | undefined;
     const note = (result: fc.PreconditionFailure | fc.PropertyFailure | null): typeof result => {
