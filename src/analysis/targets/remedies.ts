@@ -14,6 +14,7 @@ import { fixesOfFindings } from '../remedies/settings';
 import { runResult } from '../result/result';
 import { changesForTargets, relaxedTargets, shorterParts, type TargetChange } from './changes';
 import { type FigureName, figureNames, largestOf, resultKey, type SomeResults } from './misses';
+import { startApart } from './start-apart';
 import { checkTargets, type TargetResult, type TargetsVerdict } from './targets';
 
 /** A change, and the results that it was made for, with it. */
@@ -82,6 +83,7 @@ function candidatesFor(design: Design, findings: readonly Finding[], missed: Som
       ? undefined
       : new FailureSimulator(design.cluster).run(actions);
   const all = [
+    ...startApart(design, findings),
     ...changesForTargets(design, missed),
     ...(run ? remediesToTry({ ...design, findings }, run, runResult(design.cluster, run)) : []),
     ...fixesOfFindings({ findings }),

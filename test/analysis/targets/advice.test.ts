@@ -95,3 +95,12 @@ it.each([
   const { stdout } = await run(['export', '-', '--to', 'markdown'], withLab('and Lab', `data_size = ${size}`));
   expect(/Data of Lab.*Is intact after a failure of the server/.test(stdout)).toBe(isListed);
 });
+
+it.each([
+  ['FE1 or FE2', ''],
+  ['Farm', 'nlb_cluster Farm { members = [FE1, FE2] }'],
+])('offers to separate the members of %s that start on one node', async (needs, further) => {
+  const together = edited(clinic, ['(FE1 or FE2) and SQL', needs], ['owner = B', 'owner = A'], ['10m', '2m']);
+  const { stdout } = await run(['targets', '-'], together + further);
+  expect(stdout).toMatch(/Put FE1 and FE2 into anti-affinity class .*, and move FE2 to B\./);
+});
