@@ -6,7 +6,9 @@ import { isAtLeast } from '../../language/schema/version';
 import { writeName, writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import { affinityRulesOf } from '../../model/owners';
+import { redundantSetOf } from '../queries/redundancy';
 import { releaseName } from '../queries/releases';
+import { keepApart } from './keep-apart';
 import { witnessShare } from './new-disks';
 import { attributesOf, field, textsIn, writeNames, type TemplateOf } from './templates';
 
@@ -33,7 +35,13 @@ export function machineClusterTemplate(keyword: 'guest_cluster' | 'nlb_cluster',
       write: (name, values) => {
         const quorum = { keyword: 'quorum', label: undefined, attributes: { witness: witnessShare({ name }) } };
         const inner = keyword === 'guest_cluster' ? [quorum] : [];
-        return { blocks: [{ keyword, label: name, attributes: attributesOf(keyword, values), blocks: inner }] };
+        const machines = textsIn(values['members']).flatMap(
+          (member) => cluster.virtualMachines.get(member.toLowerCase()) ?? [],
+        );
+        return {
+          blocks: [{ keyword, label: name, attributes: attributesOf(keyword, values), blocks: inner }],
+          edits: keepApart(cluster, [redundantSetOf(cluster, name, machines)]),
+        };
       },
     };
   };

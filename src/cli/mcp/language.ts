@@ -36,11 +36,11 @@ defaults {
 
 # A group is a clustered role. A virtual machine outside a group does not fail over.
 group WEB1 {
-  owner = HV1  anti_affinity_class_names = ["Web"]
+  preferred_owners = [HV1]  auto_failback = true  anti_affinity_class_names = ["Web"]
   virtual_machine WEB1 { vhd "C:\ClusterStorage\Volume1\WEB1\os.vhdx" }
 }
 group WEB2 {
-  owner = HV2  anti_affinity_class_names = ["Web"]
+  preferred_owners = [HV2]  auto_failback = true  anti_affinity_class_names = ["Web"]
   virtual_machine WEB2 { vhd "C:\ClusterStorage\Volume1\WEB2\os.vhdx" }
 }
 group DB {

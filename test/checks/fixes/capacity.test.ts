@@ -5,6 +5,7 @@ const hosts = { HostA: 'memory = 18GB', HostB: 'memory = 34GB' };
 const design = (settings: readonly string[] = ['tolerates = 0']): string => sharedVolume(hosts, settings);
 const mail = group('MAIL', { owner: 'HostA', memory: '10GB' });
 const web = (owner: string): string => group('WEB', { owner, memory: '4GB' });
+const failback = (node: string): string[] => [`preferred_owners = [${node}]`, 'auto_failback = true'];
 const farm = 'nlb_cluster Web { members = [WEB-1, WEB-2] }\n';
 const hostA = 'owner = HostA';
 
@@ -46,9 +47,8 @@ testFixes([
     before: design() + group('DNS-1', { owner: 'HostA' }) + group('DNS-2', { owner: 'HostA' }),
     after:
       design() +
-      ['DNS-1', 'DNS-2']
-        .map((name) => group(name, { owner: 'HostA', group: ['anti_affinity_class_names = ["dns"]'] }))
-        .join(''),
+      group('DNS-1', { owner: 'HostA', group: ['anti_affinity_class_names = ["dns"]', ...failback('HostA')] }) +
+      group('DNS-2', { owner: 'HostA', group: ['anti_affinity_class_names = ["dns"]', ...failback('HostB')] }),
   },
   {
     code: 'affinity/broken-at-start',
@@ -68,8 +68,11 @@ testFixes([
       farm,
     after:
       design() +
-      group('WEB-1', { owner: 'HostA', group: ['anti_affinity_class_names = ["x", "Web"] # tier'] }) +
-      group('WEB-2', { owner: 'HostB', group: ['anti_affinity_class_names = ["Web"]'] }) +
+      group('WEB-1', {
+        owner: 'HostA',
+        group: ['anti_affinity_class_names = ["x", "Web"] # tier', ...failback('HostA')],
+      }) +
+      group('WEB-2', { owner: 'HostB', group: ['anti_affinity_class_names = ["Web"]', ...failback('HostB')] }) +
       farm,
   },
   {
@@ -84,9 +87,9 @@ testFixes([
       farm.replace('WEB-2]', 'WEB-2, WEB-3]'),
     after:
       design() +
-      group('WEB-1', { owner: 'HostA', group: ['anti_affinity_class_names = ["tier"]'] }) +
-      group('WEB-2', { owner: 'HostB', group: ['anti_affinity_class_names = ["Tier"]'] }) +
-      group('WEB-3', { owner: 'HostB', group: ['anti_affinity_class_names = ["Tier"]'] }) +
+      group('WEB-1', { owner: 'HostA', group: ['anti_affinity_class_names = ["tier"]', ...failback('HostA')] }) +
+      group('WEB-2', { owner: 'HostB', group: ['anti_affinity_class_names = ["Tier"]', ...failback('HostB')] }) +
+      group('WEB-3', { owner: 'HostB', group: ['anti_affinity_class_names = ["Tier"]', ...failback('HostB')] }) +
       farm.replace('WEB-2]', 'WEB-2, WEB-3]'),
   },
   {
@@ -94,7 +97,7 @@ testFixes([
     what: 'keeps classes from defaults',
     title: 'Put',
     before: `defaults { group { anti_affinity_class_names = ["x"] } }\n${design()}${group('WEB-1', { owner: 'HostA', group: ['anti_affinity_class_names = ["y"]'] })}${group('WEB-2', { owner: 'HostB' })}${farm}`,
-    after: `defaults { group { anti_affinity_class_names = ["x"] } }\n${design()}${group('WEB-1', { owner: 'HostA', group: ['anti_affinity_class_names = ["y", "Web"]'] })}${group('WEB-2', { owner: 'HostB', group: ['anti_affinity_class_names = ["x", "Web"]'] })}${farm}`,
+    after: `defaults { group { anti_affinity_class_names = ["x"] } }\n${design()}${group('WEB-1', { owner: 'HostA', group: ['anti_affinity_class_names = ["y", "Web"]', ...failback('HostA')] })}${group('WEB-2', { owner: 'HostB', group: ['anti_affinity_class_names = ["x", "Web"]', ...failback('HostB')] })}${farm}`,
   },
   {
     code: 'guest/members-together',

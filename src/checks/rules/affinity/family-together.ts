@@ -4,12 +4,13 @@ import type { Fix } from '../../../language/declaration';
 import type { ClusterNode, Group, VirtualMachine } from '../../../model/elements';
 import { possibleOwners, startingNode } from '../../../model/owners';
 import { distinct, groupBy } from '../../../util/arrays';
-import { putInOneClass } from '../../edits/anti-affinity';
+import { keepApartFix } from '../../edits/keep-apart';
 import type { Checked } from '../../facts/types';
 import { formatSomeNames } from '../../phrases';
 import { areKeptApart } from '../../queries/affinity';
 import { elementsIn } from '../../queries/elements';
 import { declaredNodeOf } from '../../queries/load';
+import { redundantSetOf } from '../../queries/redundancy';
 import { hasSyntaxErrors, blockLabelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -57,7 +58,7 @@ function domainControllersTogether(design: Checked, node: ClusterNode): readonly
         'If it fails, there is no domain until they have failed over. Put their roles into one anti-affinity class.',
       place: blockLabelOf(own),
       related: others.map((machine) => ({ place: blockLabelOf(machine), message: `${machine.name} is here.` })),
-      fixes: keepApart(groups, 'DC'),
+      fixes: keepApart(design, groups, 'DC'),
     },
   ];
 }
@@ -103,7 +104,7 @@ function together(design: Checked, node: ClusterNode, family: string): readonly 
       detail: `If it fails, ${sharing.machines.length} of ${machines.length} are down. Put their roles into one anti-affinity class.`,
       place: blockLabelOf(own),
       related: others.map((machine) => ({ place: blockLabelOf(machine), message: `${machine.name} is here.` })),
-      fixes: keepApart(groups, family),
+      fixes: keepApart(design, groups, family),
     },
   ];
 }
@@ -137,6 +138,8 @@ function mayBeApart(design: Checked, groups: readonly Group[], nodeCount: number
   return !isKept && nodes.size >= nodeCount;
 }
 
-function keepApart(groups: readonly Group[], family: string): readonly Fix[] {
-  return groups.some(({ declaration }) => hasSyntaxErrors(declaration)) ? [] : [putInOneClass(groups, family)];
+function keepApart({ cluster }: Checked, groups: readonly Group[], family: string): readonly Fix[] {
+  return groups.some(({ declaration }) => hasSyntaxErrors(declaration))
+    ? []
+    : [keepApartFix(cluster, redundantSetOf(cluster, family, groups))];
 }

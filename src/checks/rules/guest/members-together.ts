@@ -5,7 +5,7 @@ import type { Cluster } from '../../../model/cluster';
 import type { ClusterNode, Group, VirtualMachine } from '../../../model/elements';
 import { membersOf } from '../../../model/guest-clusters';
 import { possibleOwners } from '../../../model/owners';
-import { putInOneClass } from '../../edits/anti-affinity';
+import { keepApartFix } from '../../edits/keep-apart';
 import type { Checked } from '../../facts/types';
 import { formatSomeNames } from '../../phrases';
 import { areKeptApart } from '../../queries/affinity';
@@ -16,6 +16,7 @@ import {
   guestAndNlbClustersIn,
   type GuestOrNlbCluster,
 } from '../../queries/guests';
+import { redundantSetOf } from '../../queries/redundancy';
 import { hasSyntaxErrors, blockLabelOf } from '../../queries/syntax';
 import type { DeclarationRule, Found } from '../../rule';
 
@@ -99,7 +100,7 @@ function onOneNode(design: Checked, team: GuestOrNlbCluster, members: readonly M
       detail,
       place: membersPlace(team),
       related: machines.map((machine) => ({ place: blockLabelOf(machine), message: `${machine.name} is here.` })),
-      fixes: keepApart(team, [...free]),
+      fixes: keepApart(design.cluster, team, [...free]),
     },
   ];
 }
@@ -111,8 +112,8 @@ function mayMeet(design: Checked, one: Member, other: Member): boolean {
 }
 
 /** Returns the fix that puts the members into one anti-affinity class. */
-function keepApart(team: GuestOrNlbCluster, members: readonly Member[]): readonly Fix[] {
+function keepApart(cluster: Cluster, team: GuestOrNlbCluster, members: readonly Member[]): readonly Fix[] {
   const groups = [...new Set(members.map(({ group }) => group))].filter((group) => group !== undefined);
   if (!members.every(({ group }) => group && !hasSyntaxErrors(group.declaration))) return [];
-  return [putInOneClass(groups, team.name)];
+  return [keepApartFix(cluster, redundantSetOf(cluster, team.name, groups))];
 }

@@ -1,0 +1,131 @@
+/**
+ * The edits that keep redundant roles on different nodes. An anti-affinity class does so while there is a choice. Roles that
+ * a failover forces onto one node stay there, so they also get different preferred owners and failback.
+ */
+
+import type { Edit, Fix } from '../../language/declaration';
+import { writeName, writeString } from '../../language/tokens';
+import type { Cluster } from '../../model/cluster';
+import type { ClusterNode, Group } from '../../model/elements';
+import { startingNode } from '../../model/owners';
+import { append, distinct, unique } from '../../util/arrays';
+import { formatList } from '../../util/text';
+import { hasSeparateParts, type Hosted, type RedundantSet, rolesOf } from '../queries/redundancy';
+import { antiAffinityClassesOf, classKeysOf } from './anti-affinity';
+import { withValues } from './new-blocks';
+import { addToList, attributeIn } from './text';
+
+/** Members that may share a node. */
+type Part = readonly Hosted[];
+
+interface AntiAffinityClass {
+  readonly name: string;
+  readonly roles: readonly Group[];
+}
+
+function partsOf(set: RedundantSet): readonly Part[] {
+  if (hasSeparateParts(set)) return set.alternatives.slice(0, 2);
+  return unique(set.alternatives.flat(), ({ role, name }) => role ?? name).map((member) => [member]);
+}
+
+function sharedClass(roles: readonly Group[]): string | undefined {
+  const all = roles.flatMap((role) => antiAffinityClassesOf(role));
+  return all.find((name, index) => all.findIndex((other) => other.toLowerCase() === name.toLowerCase()) < index);
+}
+
+/** Parts with several roles get a class for each pair. Otherwise there is one class, if possible an existing one. */
+function classesFor(set: RedundantSet): readonly AntiAffinityClass[] {
+  if (hasSeparateParts(set)) {
+    const [first = [], second = []] = partsOf(set).map(rolesOf);
+    return first.flatMap((role) =>
+      second.map((other) => ({ name: `${role.name}-${other.name}`, roles: [role, other] })),
+    );
+  }
+  const roles = rolesOf(set.alternatives.flat());
+  return roles.length > 1 ? [{ name: sharedClass(roles) ?? set.name, roles }] : [];
+}
+
+function hasClass(role: Group, name: string): boolean {
+  return classKeysOf(role).includes(name.toLowerCase());
+}
+
+/** A class does nothing about a virtual machine without a role. */
+function needsFailback(cluster: Cluster, set: RedundantSet): boolean {
+  const parts = partsOf(set);
+  const isEnforced = cluster.settings?.values.cluster_enforced_anti_affinity === true;
+  const hasTooFewNodes = ({ nodes }: Hosted): boolean =>
+    nodes.length > 1 && nodes.filter(({ values }) => values.state === 'up').length <= parts.length;
+  return parts.flat().some((member) => !member.role || (!isEnforced && hasTooFewNodes(member)));
+}
+
+/** Adds a node for the roles of each part to `owners`: the one that it starts on, unless another part has that. */
+function choosePreferredOwners(cluster: Cluster, parts: readonly Part[], owners: Map<Group, ClusterNode>): void {
+  const startOf = ({ role, nodes }: Hosted): ClusterNode | undefined =>
+    role && nodes.length > 1 ? (owners.get(role) ?? startingNode(cluster, role)) : nodes[0];
+  const isFixed = ({ role, nodes }: Hosted): boolean => nodes.length === 1 || (role !== undefined && owners.has(role));
+  const rankOf = (part: Part): number => Number(part.some(isFixed)) + Number(part.some(startOf));
+  const taken: ClusterNode[] = [];
+  const usesOf = ({ key }: ClusterNode): number => taken.filter((node) => node.key === key).length;
+  for (const part of parts.toSorted((left, right) => rankOf(right) - rankOf(left))) {
+    const starts = part.flatMap((member) => startOf(member) ?? []);
+    const [node] = [...starts, ...cluster.nodes.all]
+      .filter(
+        ({ key, values }) => values.state === 'up' && part.every(({ nodes }) => nodes.some((own) => own.key === key)),
+      )
+      .sort((left, right) => usesOf(left) - usesOf(right));
+    if (!node) continue;
+    taken.push(node);
+    for (const role of rolesOf(part.filter((member) => !isFixed(member)))) owners.set(role, node);
+  }
+}
+
+function failbackValues({ values }: Group, owner: ClusterNode): Readonly<Record<string, string>> {
+  const { preferred_owners: preferred = [], auto_failback } = values;
+  const names = unique([owner, ...preferred], ({ key }) => key).map(({ name }) => writeName(name));
+  return {
+    ...(preferred[0]?.key !== owner.key && { preferred_owners: `[${names.join(', ')}]` }),
+    ...(!auto_failback && { auto_failback: 'true' }),
+  };
+}
+
+/** A role that inherits its classes from `defaults` gets a list of its own. */
+function editsOfRole(role: Group, classes: readonly string[], owner: ClusterNode | undefined): readonly Edit[] {
+  const failback = owner ? failbackValues(role, owner) : {};
+  const added = distinct(classes).map((name) => writeString(name));
+  if (added.length === 0) return withValues(role, failback);
+  const written = attributeIn(role.block, 'anti_affinity_class_names')?.value;
+  if (written?.kind === 'list') return [addToList(role.declaration, written, added), ...withValues(role, failback)];
+  const inherited = antiAffinityClassesOf(role).map((name) => writeString(name));
+  return withValues(role, { anti_affinity_class_names: `[${[...inherited, ...added].join(', ')}]`, ...failback });
+}
+
+/** `isClassTooWeak`: the roles are known to meet, so those that have their class already need failback. */
+export function keepApart(cluster: Cluster, sets: readonly RedundantSet[], isClassTooWeak = false): readonly Edit[] {
+  const classes = new Map<Group, string[]>();
+  const owners = new Map<Group, ClusterNode>();
+  for (const set of sets) {
+    const lacking = classesFor(set).flatMap(({ name, roles }) =>
+      roles.filter((role) => !hasClass(role, name)).map((role) => ({ name, role })),
+    );
+    for (const { role, name } of lacking) append(classes, role, name);
+    if (needsFailback(cluster, set) || (isClassTooWeak && lacking.length === 0))
+      choosePreferredOwners(cluster, partsOf(set), owners);
+  }
+  return distinct([...classes.keys(), ...owners.keys()]).flatMap((role) =>
+    editsOfRole(role, classes.get(role) ?? [], owners.get(role)),
+  );
+}
+
+function describeClasses(set: RedundantSet): string {
+  const namesOf = (members: Part = []): string => formatList(rolesOf(members).map(({ name }) => name));
+  const [first, second] = set.alternatives;
+  return hasSeparateParts(set)
+    ? `Keep ${namesOf(first)} apart from ${namesOf(second)} with anti-affinity classes`
+    : `Put ${namesOf(set.alternatives.flat())} into anti-affinity class ${classesFor(set)[0]?.name ?? set.name}`;
+}
+
+export function keepApartFix(cluster: Cluster, set: RedundantSet): Fix {
+  const failback = needsFailback(cluster, set) ? ', and let them fail back to different nodes' : '';
+  // Not preferred: the roles fail over to other nodes, where they can take the memory that another one needs.
+  return { title: describeClasses(set) + failback, preferred: false, edits: keepApart(cluster, [set]) };
+}
