@@ -188,6 +188,11 @@ export function designAssumptions(
       () => null,
     ),
     ...about(
+      found.fitsOnlyAsPlaced ? [settings] : [],
+      () => 'Little memory is spare after a failure, so this holds for the owners that the simulation chose.',
+      'Set owner in each group.',
+    ),
+    ...about(
       found.withoutOwner,
       (names, choose) =>
         `${names} ${choose('has', 'have')} no owner, so ${choose('it starts', 'they start')} where the simulation places ${choose('it', 'them')}.`,

@@ -25,6 +25,7 @@ import {
 } from '../../model/needs/needs';
 import { filePathsOf, onlyPlaceOf, providersOfWitness } from '../../model/needs/storage';
 import { carriesClients, isPlaced, pathNetworksOf } from '../../model/networks';
+import { startingMachines } from '../../model/owners';
 import { resolvePath } from '../../model/paths';
 import { isPool } from '../../model/pools';
 import { countVotes, isSharePath, quorumSetup, witnessNeedsDomain } from '../../model/quorum';
@@ -39,6 +40,7 @@ import { structureOf } from '../../simulation/structure/structure';
 import { distinct, ofEach, unique } from '../../util/arrays';
 import { elementsFailedBy, isAssumedMirrored, possibleFaults } from './faults';
 import { initiallyRunningMachines } from './services';
+import { isMemoryTight } from './tight-memory';
 import { databasesOnLocalDrives, instancesWithoutStorage } from './unknown-databases';
 import { withoutFiles } from './unknown-files';
 
@@ -82,6 +84,8 @@ export interface Assumptions {
   readonly undeclaredComputers: readonly string[];
   /** Virtual machines that others need or that may be unable to leave their node, and whose node the order of the file decides. */
   readonly withoutOwner: readonly VirtualMachine[];
+  /** Whether roles have no owner, and might not all fit after a failure if they had other nodes. */
+  readonly fitsOnlyAsPlaced: boolean;
   /** Virtual machines and SQL Server instances that name no files, and so count as in the only place for them. */
   readonly withoutFiles: readonly Resource[];
   /** Databases that name no storage, and so count as on the drives of their nodes. */
@@ -255,6 +259,10 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[], max
   const needingDomain = [{ kind: 'cluster', name: cluster.name, quorum } as const, ...guestClusters.all].filter(
     (one) => one.quorum !== undefined && witnessNeedsDomain(cluster, one.quorum),
   );
+  const fitsOnlyAsPlaced =
+    cluster.groups.all.some((role) => !role.values.owner && startingMachines(role).length > 0) &&
+    isMemoryTight(cluster, kinds, maxFaults === Infinity ? Math.max(1, cluster.tolerates) : maxFaults);
+  const losesNodes = kinds.some((kind) => kind === 'node' || canSplit[kind]);
   return {
     sites:
       kinds.includes('site') || kinds.includes('link')
@@ -262,7 +270,8 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[], max
         : { storages: [], witness: undefined, devices: [] },
     withoutRack: hasRacks ? standing.filter(({ values }) => !values.rack) : [],
     undeclaredComputers: undeclaredComputers(cluster, kinds),
-    withoutOwner: kinds.some((kind) => kind === 'node' || canSplit[kind]) ? placedByOrder(cluster, kinds) : [],
+    fitsOnlyAsPlaced,
+    withoutOwner: losesNodes && !fitsOnlyAsPlaced ? placedByOrder(cluster, kinds) : [],
     withoutFiles: hasStorage ? withoutFiles(cluster).flatMap(([one]) => (onlyPlaceOf(cluster, one) ? one : [])) : [],
     onLocalDrives: hasStorage ? databasesOnLocalDrives(cluster) : [],
     withoutSharedStorage: instancesWithoutStorage(cluster).map(([one]) => one),
