@@ -26,8 +26,8 @@ function stated(text: string): string {
 }
 
 export const questionDesigns = {
-  'no guess matters': () => guessingDesign(1.125, '15m'),
-  'memory and boot time matter': () => guessingDesign(1.5, '7m'),
+  'only the domain matters': () => guessingDesign(1.125, '15m'),
+  'memory and boot time matter too': () => guessingDesign(1.5, '7m'),
 };
 
 export const questionCommands = ['verify', 'targets'];

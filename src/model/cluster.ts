@@ -47,6 +47,9 @@ export interface Collection<T> {
   spelling(key: string): string | undefined;
 }
 
+/** A `temporary` loss of the domain ends when every computer that could be its controller is available again. */
+export type DomainLoss = 'permanent' | 'temporary';
+
 /**
  * A design as immutable data. It can be created from any text: invalid parts are left out or undefined, and reported as
  * findings. Defaults come from the schema and the version profile.
@@ -96,6 +99,8 @@ export interface Cluster {
   readonly paths: PathIndex;
   /** The declarations from which the cluster was created, in the order of the files. */
   readonly bound: readonly BoundDeclaration[];
+  /** Set to try a design that lists no domain controller: every fault that could take the last one does. */
+  readonly domainLoss?: DomainLoss | undefined;
   /** In the model of a guest cluster: the design that declares it, in which its paths and needs are looked up. */
   readonly host?: Cluster;
   /** In the model of a guest cluster: the node of `host` on which a virtual machine starts. */

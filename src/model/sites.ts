@@ -21,3 +21,9 @@ export function areInDifferentSites(cluster: Cluster, one: ClusterNode, other: C
   const [site, another] = [siteOf(cluster, one), siteOf(cluster, other)];
   return site !== undefined && another !== undefined && site !== another;
 }
+
+/** Returns the sites of the nodes if there are several, as they are named. */
+export function sitesOfNodes(cluster: Cluster): readonly string[] {
+  const names = [...new Set(cluster.nodes.all.flatMap((node) => cluster.sites.get(siteOf(cluster, node))?.name ?? []))];
+  return names.length > 1 ? names : [];
+}

@@ -13,12 +13,14 @@ import { elementKinds } from '../model/kinds';
 import { reactionTimeOf } from '../model/tiers';
 import type { Assumption } from '../protocol/assumptions';
 import type { AvailabilityView, DowntimeRow, MissingRate } from '../protocol/availability';
+import type { QuestionView } from '../protocol/questions';
 import type { ToleranceVerdict } from '../protocol/tolerance';
 import type { Subject } from '../run/trace';
 import { distinct, groupBy, present, sumBy } from '../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber, formatSome, paragraph, withArticle } from '../util/text';
 import { assumed, assumptionLines, designAssumptions, skippedKinds, untestedFailures } from './assumptions';
 import { answer, markOfState, table, type Part, type Printout } from './printout';
+import { pageVerdictWithQuestions, questionLines } from './questions/verdict';
 import { formatFault } from './verdict';
 
 const { year_ms, mttr_ms } = availabilityAssumptions;
@@ -229,14 +231,19 @@ function missingRates(cluster: Cluster, { notCounted, unrated }: Availability): 
 }
 
 /** Returns everything that the page and the command say about an estimate. */
-export function availabilityView(cluster: Cluster, availability: Availability): AvailabilityView {
+export function availabilityView(
+  cluster: Cluster,
+  availability: Availability,
+  questions: readonly QuestionView[] = [],
+): AvailabilityView {
   const { subjects, rated } = availability;
   const tables =
     rated.length === 0
       ? []
       : [...groupBy(subjects, ({ subject }) => subject.kind === 'application').values()].map(downtimeRows);
   return {
-    verdict: availabilityVerdict(cluster, availability),
+    verdict: pageVerdictWithQuestions(availabilityVerdict(cluster, availability), questions),
+    questions,
     missing: subjects.length === 0 ? [] : missingRates(cluster, availability),
     rows: tables.flatMap((rows) => rows.slice(0, maxShown.rows)),
     note: tables.some((rows) => rows.length > maxShown.rows) ? 'The others are down for less time.' : '',
@@ -252,13 +259,21 @@ function downtimeTable(rows: readonly DowntimeRow[]): Part {
 }
 
 /** Formats an estimate for a terminal. */
-export function availabilityText({ verdict, missing, rows, note, assumptions }: AvailabilityView): Printout {
+export function availabilityText({
+  verdict,
+  questions = [],
+  missing,
+  rows,
+  note,
+  assumptions,
+}: AvailabilityView): Printout {
   const kinds = formatList(missing.map(({ kind }) => kind));
   const example = missing[0]?.kind === 'node' ? 'mtbf = 730d  mttr = 4h' : 'mtbf = 3650d  mttr = 1d';
   return [
     answer(markOfState(verdict.state), `${verdict.title}.`),
     ...(verdict.detail ? [verdict.detail] : []),
     ...(kinds ? [`Add rates to the ${kinds} blocks, such as ${example}.`] : []),
+    ...questionLines(questions),
     ...(rows.length > 0 ? ['', downtimeTable(rows)] : []),
     ...(note ? [note] : []),
     ...assumptionLines(assumptions),

@@ -18,6 +18,7 @@ import { mapProgress } from '../util/slices';
 import { machineOutageCells } from './machine-table/outages';
 import { withQuestions } from './questions/verdict';
 import { questionViews } from './questions/view';
+import { factQuestions } from './targets/offers';
 import { designVerdictRow, failureVerdicts } from './side-bar/verdicts';
 import { assumptionsOfTargets, describeDesignErrors, leadingVerdict } from './targets/verdict';
 import {
@@ -64,6 +65,8 @@ function* failuresWithRows(simulator: FailureSimulator): Steps<DesignFailures> {
   });
 }
 
+const maxQuestionNotes = 5;
+
 /** The background job: simulates each single fault. */
 export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers> {
   const { cluster } = design;
@@ -73,11 +76,12 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
   const errors = targets ? describeDesignErrors(errorFindings(design)) : [];
   const leading = targets && leadingVerdict(cluster, found, targets, errors);
   const verdict = verdictOnFailures(cluster, found);
+  const facts = factQuestions(cluster, targets);
   const sideBarWith = (
     ofTargets: readonly OpenQuestion[],
     ofFailures: readonly OpenQuestion[],
   ): readonly VerdictRow[] => [
-    ...(leading ? [designVerdictRow('targets', leading, questionViews(cluster, ofTargets))] : []),
+    ...(leading ? [designVerdictRow('targets', leading, [...questionViews(cluster, ofTargets), ...facts])] : []),
     ...failureVerdicts(
       cluster,
       found,
@@ -97,9 +101,9 @@ export function* simulateSingleFaults(design: Design): Steps<SingleFaultsAnswers
     ],
     ({ text }) => text,
   ).filter(({ untested }) => untested === 0);
-  const questions = questionViews(cluster, [...ofTargets, ...ofFailures]);
+  const questions = [...questionViews(cluster, [...ofTargets, ...ofFailures]), ...facts];
   const notes = [
-    ...questions.map((view) => `Open question: ${view.question}`),
+    ...questions.slice(0, maxQuestionNotes).map((view) => `Open question: ${view.question}`),
     ...(questions.length > 0 ? ['To answer a question, expand its verdict in the side bar and select it.'] : []),
     ...kindsWithTooMany(found.skipped).map(({ text }) => text),
   ];

@@ -2,6 +2,7 @@
 import { RequestType } from 'vscode-jsonrpc';
 import type { Assumption } from './assumptions';
 import type { PlannedFile } from './files';
+import type { QuestionView } from './questions';
 
 /** Services with the same figures. */
 export interface DowntimeRow {
@@ -36,6 +37,7 @@ export interface MissingRate extends RatedElements {
 
 export interface AvailabilityView {
   readonly verdict: { readonly state: string; readonly title: string; readonly detail: string };
+  readonly questions?: readonly QuestionView[];
   readonly missing: readonly MissingRate[];
   readonly rows: readonly DowntimeRow[];
   /** Says that rows are left out; otherwise empty. */

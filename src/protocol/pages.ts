@@ -49,6 +49,7 @@ export const answerActions = [
   'domainElsewhere',
   'noDomain',
   'setSites',
+  'keepApart',
 ] as const;
 
 /** The answer to the question about an attribute of some elements. */

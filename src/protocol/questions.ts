@@ -11,7 +11,11 @@ export type AnswerForm =
   | { readonly kind: 'choice'; readonly options: readonly { readonly label: string; readonly text: string }[] }
   /** `sites`: those of the nodes, if there are several. */
   | { readonly kind: 'computers'; readonly sites: readonly string[] }
+  | { readonly kind: 'apart' }
   | { readonly kind: 'sites'; readonly sites: readonly string[] };
+
+/** What lists show of any question. */
+export type ListedQuestion = Pick<QuestionView, 'question'> & Partial<Pick<QuestionView, 'reason' | 'advice'>>;
 
 export interface QuestionView {
   readonly attribute: string;

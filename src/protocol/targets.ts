@@ -46,15 +46,16 @@ export interface TargetSection {
 export interface TargetsView {
   readonly verdict: ToleranceVerdict;
   readonly questions?: readonly QuestionView[];
+  readonly facts: readonly FactQuestion[];
   readonly sections: readonly TargetSection[];
   /** The repair times, speeds and memory that the figures rely on. */
   readonly requires: readonly string[];
   readonly assumptions: readonly Assumption[];
 }
 
-/** The field for an attribute that a figure needs. */
-export interface FactField {
-  readonly label: string;
+/** Asks for an attribute that a figure needs. */
+export interface FactQuestion {
+  readonly question: string;
   readonly example: string;
 }
 
@@ -75,7 +76,6 @@ export interface TierFields {
 
 export interface TargetsAnswer extends TargetsView {
   readonly part: 'targets';
-  readonly fields: readonly FactField[];
   readonly tiers: readonly TierFields[];
   readonly firstTiers?: FirstTiersForm;
 }
@@ -99,5 +99,5 @@ export interface TargetsValues {
   readonly row?: string;
 }
 
-/** Their `texts` are, in this order: all fields of the tiers; the name and the fields of one; a label and what was typed; a row and a title; a row and the index of a case. */
+/** Their `texts` are, in this order: all fields of the tiers; the name and the fields of one; a question and what was typed; a row and a title; a row and the index of a case. */
 export type TargetsAction = 'addTiers' | 'setTier' | 'setFact' | 'applyRemedy' | 'stepThroughCase';

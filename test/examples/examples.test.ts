@@ -15,7 +15,7 @@ import { scenarioQuestionViews } from '../../src/presentation/questions/scenario
 import type { Run } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
 import { runToEnd } from '../../src/util/slices';
-import { answersOf } from '../support/questions';
+import { answersOf, maintenanceOf } from '../support/questions';
 
 const folder = path.resolve(import.meta.dirname, '../../examples');
 const files = readdirSync(folder).filter((file) => file.endsWith('.hacluster'));
@@ -38,6 +38,7 @@ describe.each(files)('%s', (file) => {
   it('leaves no question open', () => {
     expect(answersOf(cluster)).toMatchObject({ ofSurvival: [], ofTargets: [] });
     expect(runToEnd(capacitySummary(cluster)).questions).toEqual([]);
+    expect(maintenanceOf(cluster).questions).toEqual([]);
     const runs = cluster.scenarios.all.map((scenario) => simulate(cluster, inputOfScenario(scenario)));
     expect(runs.flatMap((run) => runToEnd(scenarioQuestionViews(cluster, run)))).toEqual([]);
   });

@@ -1,5 +1,9 @@
 /** A design to which every guess applies, and the open questions of a design. */
+import { sizeCluster } from '../../src/analysis/capacity/sizing';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
+import { planMaintenance } from '../../src/analysis/maintenance/plan';
+import { capacityQuestions } from '../../src/analysis/questions/capacity';
+import { maintenanceQuestions } from '../../src/analysis/questions/maintenance';
 import { verificationQuestions } from '../../src/analysis/questions/survival';
 import { targetQuestions } from '../../src/analysis/questions/targets';
 import { targetsOfDesign } from '../../src/analysis/targets/misses';
@@ -80,9 +84,20 @@ export function answersOf(cluster: Cluster) {
   };
 }
 
+export function maintenanceOf(cluster: Cluster) {
+  const request = { order: undefined, update_ms: 1_800_000 };
+  const plan = runToEnd(planMaintenance(cluster, request));
+  return { plan, questions: questionViews(cluster, runToEnd(maintenanceQuestions(cluster, request, plan))) };
+}
+
+export function capacityOf(cluster: Cluster) {
+  const { needed } = runToEnd(sizeCluster(cluster));
+  return { needed, questions: questionViews(cluster, runToEnd(capacityQuestions(cluster, needed))) };
+}
+
 /** A pool whose nodes are in these racks, one letter for each node. It has to survive the loss of a rack. */
 export function poolInRacks(racks: string, pool = '', volume = ''): string {
-  return `cluster C { version = "2025"  must_survive = [node, rack]  quorum { witness = "account" } }
+  return `cluster C { version = "2025"  must_survive = [node, rack]  domain_controllers = []  quorum { witness = "account" } }
 ${Array.from(new Set(racks), (rack) => `rack ${rack}`).join('\n')}
 ${Array.from(racks, (rack, index) => `node N${index} { memory = 128GB  rack = ${rack} }`).join('\n')}
 storage Pool { kind = storage_spaces_direct  ${pool} }

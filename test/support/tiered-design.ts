@@ -8,16 +8,17 @@ const usual = {
   roles: 'protected_by = [Nightly]',
   shop: 'tier = Gold',
   memory: '64GB',
+  domain: 'domain_controllers = []',
 };
 
 export type TieredOptions = Partial<typeof usual>;
 
 /** Shop needs WEB and DB, on three nodes and one array. As it is, it meets its targets. */
 export function tieredDesign(options: TieredOptions = {}): string {
-  const { gold, san, disk, copies, roles, shop, memory } = { ...usual, ...options };
+  const { gold, san, disk, copies, roles, shop, memory, domain } = { ...usual, ...options };
   const machine = (name: string, index: number): string =>
     `group ${name} { owner = H${index + 1}  virtual_machine ${name} { memory = 16GB  vhd "C:/ClusterStorage/V/${name}.vhdx" { size = 400GB } } }`;
-  return `cluster C { version = "2022"  quorum { witness = "account" } }
+  return `cluster C { version = "2022"  quorum { witness = "account" }  ${domain} }
 network LAN
 network Heartbeat { role = cluster }
 defaults { node { memory = ${memory} }  group { ${roles} } }

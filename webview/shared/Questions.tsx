@@ -1,8 +1,9 @@
 /** The open questions below a verdict, each with the fields that answer it. */
-import { createContext, type VNode } from 'preact';
+import { type ComponentChildren, createContext, type VNode } from 'preact';
 import { useContext, useState } from 'preact/hooks';
 import type { QuestionAnswer } from '../../src/protocol/pages';
 import type { AnswerForm, QuestionView } from '../../src/protocol/questions';
+import type { FactQuestion } from '../../src/protocol/targets';
 import { Button, LinkButton } from './controls';
 import { SelectField } from './planning';
 import './questions.css';
@@ -15,27 +16,60 @@ type FormProps<Kind> = Extract<AnswerForm, { readonly kind: Kind }> & {
   readonly answer: (action: QuestionAnswer['action'], ...texts: readonly string[]) => void;
 };
 
-function ValueForm({ value, example, keep, view, answer }: FormProps<'value'>): VNode {
+interface ValueFieldProps {
+  readonly question: string;
+  readonly value?: string;
+  readonly example: string;
+  readonly button?: string;
+  readonly advice?: string;
+  readonly onSet: (text: string) => void;
+  readonly children?: ComponentChildren;
+}
+
+function ValueField({
+  question,
+  value = '',
+  example,
+  button = 'Set',
+  advice = '',
+  onSet,
+  children,
+}: ValueFieldProps): VNode {
   const [text, setText] = useState(value);
   const isEmpty = text.trim() === '';
   const set = (): void => {
-    if (!isEmpty) answer('setValue', text);
+    if (!isEmpty) onSet(text);
   };
   return (
     <div class="question-form number">
       <input
         maxLength={64}
-        aria-label={view.question}
+        aria-label={question}
         value={text}
         placeholder={example}
         onInput={({ currentTarget }) => setText(currentTarget.value)}
         onKeyDown={({ key }) => key === 'Enter' && set()}
       />
-      <Button primary disabled={isEmpty} title={view.advice} onClick={set}>
-        {view.names.length > 1 ? 'Set for Each' : 'Set'}
+      <Button primary disabled={isEmpty} title={advice} onClick={set}>
+        {button}
       </Button>
-      {keep !== '' && <LinkButton onClick={() => answer('keepValue')}>{keep}</LinkButton>}
+      {children}
     </div>
+  );
+}
+
+function ValueForm({ value, example, keep, view, answer }: FormProps<'value'>): VNode {
+  return (
+    <ValueField
+      question={view.question}
+      value={value}
+      example={example}
+      button={view.names.length > 1 ? 'Set for Each' : 'Set'}
+      advice={view.advice}
+      onSet={(text) => answer('setValue', text)}
+    >
+      {keep !== '' && <LinkButton onClick={() => answer('keepValue')}>{keep}</LinkButton>}
+    </ValueField>
   );
 }
 
@@ -67,6 +101,16 @@ function ComputersForm({ sites, answer }: FormProps<'computers'>): VNode {
         {sites.length > 0 ? 'In none of these sites' : 'They are elsewhere'}
       </LinkButton>
       <LinkButton onClick={() => answer('noDomain')}>There is no domain</LinkButton>
+    </div>
+  );
+}
+
+function ApartForm({ view, answer }: FormProps<'apart'>): VNode {
+  return (
+    <div class="question-form">
+      <Button primary title={view.advice} onClick={() => answer('keepApart')}>
+        Keep Them Apart
+      </Button>
     </div>
   );
 }
@@ -111,23 +155,36 @@ function Question({ view }: { readonly view: QuestionView }): VNode {
       {form.kind === 'value' && <ValueForm {...form} view={view} answer={answer} />}
       {form.kind === 'choice' && <ChoiceForm {...form} view={view} answer={answer} />}
       {form.kind === 'computers' && <ComputersForm {...form} view={view} answer={answer} />}
+      {form.kind === 'apart' && <ApartForm {...form} view={view} answer={answer} />}
       {form.kind === 'sites' && <SitesForm {...form} view={view} answer={answer} />}
     </li>
   );
 }
 
-/** Shows nothing for an empty list. */
-export function Questions({
-  questions = [],
-}: {
+interface QuestionsProps {
   readonly questions: readonly QuestionView[] | undefined;
-}): VNode | null {
-  if (questions.length === 0) return null;
+  /** Questions about values that cannot be guessed. */
+  readonly facts?: readonly FactQuestion[] | undefined;
+  readonly onFact?: (question: string, text: string) => void;
+}
+
+const maxFacts = 3;
+
+/** Shows nothing if no question is open. */
+export function Questions({ questions = [], facts = [], onFact }: QuestionsProps): VNode | null {
+  if (questions.length + facts.length === 0) return null;
   return (
     <ul class="open-questions" aria-label="Open questions">
       {questions.map((view) => (
         <Question key={view.question} view={view} />
       ))}
+      {facts.slice(0, maxFacts).map(({ question, example }) => (
+        <li key={question} class="missing-fact">
+          <b>{question}</b>
+          <ValueField question={question} example={example} onSet={(text) => onFact?.(question, text)} />
+        </li>
+      ))}
+      {facts.length > maxFacts && <li>{facts.length - maxFacts} more will follow when you have answered these.</li>}
     </ul>
   );
 }

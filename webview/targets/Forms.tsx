@@ -1,29 +1,10 @@
-/** The fields of the page *Targets*: the tiers, and a missing fact. */
+/** The fields of the tiers on the page *Targets*. */
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import type { FactField, FirstTiersForm, TargetsAction, TierFields } from '../../src/protocol/targets';
+import type { FirstTiersForm, TargetsAction, TierFields } from '../../src/protocol/targets';
 import { Button } from '../shared/controls';
-import { InputField } from '../shared/Field';
 
 export type Act = (action: TargetsAction, ...texts: readonly string[]) => void;
-
-export function Fact({ label, example, act }: FactField & { readonly act: Act }): VNode {
-  const [text, setText] = useState('');
-  const isEmpty = text.trim() === '';
-  const add = (): void => {
-    if (!isEmpty) act('setFact', label, text);
-  };
-  return (
-    <div class="missing-fact">
-      <div onKeyDown={({ key }) => key === 'Enter' && add()}>
-        <InputField label={label} usual={example} value={text} onInput={setText} />
-      </div>
-      <Button disabled={isEmpty} onClick={add}>
-        Add to Design
-      </Button>
-    </div>
-  );
-}
 
 const targets = ['RTO', 'RPO', 'Disaster RTO', 'Disaster RPO'];
 

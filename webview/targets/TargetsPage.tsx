@@ -8,7 +8,7 @@ import { StateGlyph } from '../shared/drawing';
 import { Icon } from '../shared/icons';
 import { type PlanHost, usePlan } from '../shared/plan-state';
 import { PlanPage } from '../shared/planning';
-import { type Act, Fact, FirstTiers, Tiers } from './Forms';
+import { type Act, FirstTiers, Tiers } from './Forms';
 import './targets.css';
 
 function isMissed({ status }: TargetCell | TargetRow): boolean {
@@ -165,11 +165,12 @@ export function TargetsPage({ host }: { readonly host: PlanHost }): VNode {
       {targets?.firstTiers && (
         <FirstTiers key={JSON.stringify(targets.firstTiers.tiers)} {...targets.firstTiers} act={act} />
       )}
-      <Questions questions={targets?.questions} />
+      <Questions
+        questions={targets?.questions}
+        facts={targets?.facts}
+        onFact={(question, text) => act('setFact', question, text)}
+      />
       {hasAssumed && tierFields}
-      {targets?.fields.map((field) => (
-        <Fact key={field.label} {...field} act={act} />
-      ))}
       {targets?.sections.map((section) => (
         <Section key={section.title} {...section} selected={selected} select={(row) => change({ row })}>
           {selected && (

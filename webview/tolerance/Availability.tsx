@@ -5,6 +5,7 @@ import type { AvailabilityView, MissingRate, RateRefusal, RateTexts } from '../.
 import { Assumptions } from '../shared/Assumptions';
 import { Button } from '../shared/controls';
 import { VerdictLine } from '../shared/parts';
+import { Questions } from '../shared/Questions';
 import type { TableProps } from './Options';
 import './availability.css';
 
@@ -65,11 +66,12 @@ function RateFields({ view: { missing }, refusals, send }: AvailabilityProps): V
 }
 
 export function Availability(props: AvailabilityProps): VNode {
-  const { verdict, missing, rows, note, assumptions } = props.view;
+  const { verdict, questions, missing, rows, note, assumptions } = props.view;
   return (
     <main>
       <div class="sheet narrow availability">
         <VerdictLine verdict={verdict} />
+        <Questions questions={questions} />
         {missing.length > 0 && <RateFields {...props} />}
         {rows.length > 0 && (
           <>

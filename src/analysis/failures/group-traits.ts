@@ -17,13 +17,13 @@ import {
   type Storage,
 } from '../../model/elements';
 import { hostSubnetsOf, membersOf } from '../../model/guest-clusters';
-import { providerKey, providersOfWitness, storageKeysOf } from '../../model/needs/storage';
+import { isOnShare, providerKey, providersOfWitness, storageKeysOf } from '../../model/needs/storage';
 import { isConnected, networksFailingWith } from '../../model/networks';
 import { possibleOwners, reaches } from '../../model/owners';
 import { isPool } from '../../model/pools';
-import { quorumSetup } from '../../model/quorum';
+import { quorumSetup, witnessNeedsDomain } from '../../model/quorum';
 import type { ClusterState } from '../../run/state';
-import { balancing, firstWithStorageResiliency, isNever } from '../../simulation/rules';
+import { balancing, firstWithoutDomainAccount, firstWithStorageResiliency, isNever } from '../../simulation/rules';
 import type { DeviceElement } from '../../simulation/state/infrastructure';
 import type { GroupPart, ResourcePart } from '../../simulation/structure/groups';
 import { structureOf } from '../../simulation/structure/structure';
@@ -94,18 +94,29 @@ function canLoseSubnet(cluster: Cluster, guest: GuestCluster): boolean {
   );
 }
 
+function hasNetworkName({ resources }: Group): boolean {
+  return resources.some(({ kind }) => kind === 'network_name');
+}
+
 function recoversWithItsMembers(cluster: Cluster, guest: GuestCluster): boolean {
   const { groups, quorum } = guest;
+  const needsDomain = groups.some(hasNetworkName) || (quorum !== undefined && witnessNeedsDomain(cluster, quorum));
+  if (
+    cluster.domainLoss &&
+    (needsDomain || !isAtLeast(guest.values.version ?? cluster.version, firstWithoutDomainAccount))
+  )
+    return false;
   return quorum?.values.model !== 'disk_only' && groups.every(isPlacedAgain) && !canLoseSubnet(cluster, guest);
 }
 
 function areNetworksUniform(cluster: Cluster): boolean {
   const { nodes, networks, virtualMachines } = cluster;
-  const { hasAdapters, storagesWithPaths, domainControllers, shareHosts } = structureOf(cluster).infrastructure;
+  const { hasAdapters, storagesWithPaths, canLoseDomain, shareHosts } = structureOf(cluster).infrastructure;
   return (
     !hasAdapters &&
     networks.all.every((network) => networksFailingWith(cluster, network).length === 1) &&
-    storagesWithPaths.length + domainControllers.length + shareHosts.length === 0 &&
+    !canLoseDomain &&
+    storagesWithPaths.length + shareHosts.length === 0 &&
     nodes.all.every((node) => networks.all.every((network) => isConnected(node, network))) &&
     virtualMachines.all.every(({ values }) => values.virtual_switches === undefined)
   );
@@ -135,6 +146,7 @@ function isPortable(cluster: Cluster, part: GroupPart, hasUniformNetworks: boole
     !values.starts_after &&
     affinityRules.length === 0 &&
     !hasTies &&
+    !(cluster.domainLoss && group.resources.some((resource) => isOnShare(cluster, resource))) &&
     // Otherwise the load balancer can use up the free memory while the group waits, or waits longer than others.
     values.resiliency_period === undefined &&
     wait_ms < balancing.interval / 2

@@ -6,7 +6,7 @@ import type { ClusterNode } from '../../model/elements';
 import { attachments } from '../../model/heartbeats';
 import { nodeMb } from '../../model/memory';
 import { failsWith } from '../../model/needs/failures';
-import { quorumSetup } from '../../model/quorum';
+import { quorumSetup, witnessNeedsDomain } from '../../model/quorum';
 import { endState, type ClusterState } from '../../run/state';
 import type { Subject } from '../../run/trace';
 import type { DeviceElement } from '../../simulation/state/infrastructure';
@@ -186,6 +186,7 @@ export class SurvivalProof {
     const lacksWitness =
       state.get('witness', witness ?? '', 'state') === 'failed' ||
       impacts.some(({ hasWitness }) => hasWitness) ||
+      (cluster.domainLoss !== undefined && witnessNeedsDomain(cluster)) ||
       (disk === undefined && areLost(networks.witness));
     const ofWitness = witness === undefined || lacksWitness ? 0 : Number(state.get('witness', witness, 'votes'));
     return sumBy(left, ({ votes }) => votes) + ofWitness >= Number(state.get('cluster', cluster.name, 'needed'));

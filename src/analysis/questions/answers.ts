@@ -1,9 +1,11 @@
 /** The edits that write the answer to an open question into a design. */
+import { keepApart } from '../../checks/edits/keep-apart';
 import { addBlocks, addDefault, withValues } from '../../checks/edits/new-blocks';
 import { type FormEdit, removeAssumption } from '../../checks/edits/properties/attributes';
 import { readTyped } from '../../checks/edits/properties/typed-values';
 import { attributeIn } from '../../checks/edits/text';
 import { UnusedValues } from '../../checks/edits/unused-values';
+import { redundantSetOf, setsOfRoles } from '../../checks/queries/redundancy';
 import type { Edit } from '../../language/declaration';
 import { attributeSchema, blocks } from '../../language/schema/schema';
 import { bytesOf, writeDuration, writeSize } from '../../language/schema/units';
@@ -91,6 +93,18 @@ function writeNames(names: readonly string[]): string {
 /** An empty list says that there is no domain. */
 export function listDomainControllers({ cluster }: Design, names: readonly string[]): readonly Edit[] {
   return present(cluster.settings).flatMap((settings) => stateValue(settings, 'domain_controllers', writeNames(names)));
+}
+
+/** Lists computers of the design, and keeps the virtual machines among them apart. */
+export function selectDomainControllers(design: Design, names: readonly string[]): readonly Edit[] {
+  const { cluster } = design;
+  const machines = names.flatMap((name) => cluster.virtualMachines.get(name.toLowerCase()) ?? []);
+  const sets = machines.length > 1 ? [redundantSetOf(cluster, 'DC', machines)] : [];
+  return [...listDomainControllers(design, names), ...keepApart(cluster, sets)];
+}
+
+export function keepRolesApart({ cluster }: Design, names: readonly string[]): readonly Edit[] {
+  return keepApart(cluster, setsOfRoles(cluster, names), true);
 }
 
 /** Adds a server in each of the sites, and lists them. Without any, it adds one that no failure of a site takes down. */

@@ -9,26 +9,40 @@ import { FailureSimulator } from '../failures/simulator';
 import { resultKey } from '../targets/misses';
 import { cautiousCluster } from './cautious-cluster';
 import { type OpenGuess, openGuesses } from './guesses';
-import type { GuessQuestion } from './question';
-import { decisiveGuesses, type Work } from './trials';
+import { openQuestions } from './open-questions';
+import type { OpenQuestion } from './question';
+import type { Trial, Work } from './trials';
 
 function isAboutMemory({ guess }: OpenGuess): boolean {
   return guess.about === 'memory';
 }
 
-function isAboutReserve({ guess }: OpenGuess): boolean {
-  return guess.attribute === 'memory_reserve';
+function isAboutReserve(question: OpenQuestion): boolean {
+  return question.kind === 'guess' && question.guess.attribute === 'memory_reserve';
 }
 
-/** Checks whether a variant of the nodes misses a target that the answer keeps. */
-function* losesTarget({ targets, built }: HostsNeeded, variant: Cluster): Work<boolean> {
-  if (!targets) return false;
+/** Checks whether the nodes, with less memory to spare, miss a target that the answer keeps. */
+function* losesTarget({ targets, built }: HostsNeeded, open: readonly OpenGuess[]): Work<boolean> {
+  if (!targets || open.length === 0) return false;
   const lostIn = (cluster: Cluster): Work<readonly LostTarget[]> =>
     findLostTargets(targets.today, new FailureSimulator(withUnlimitedReplicaServers(cluster)));
-  const lost = (yield* lostIn(variant)).filter((target) => mustKeep(targets, target));
+  const lost = (yield* lostIn(cautiousCluster(built, open))).filter((target) => mustKeep(targets, target));
   if (lost.length === 0) return false;
   const lostAnyway = new Set((yield* lostIn(built)).map(resultKey));
   return lost.some((target) => !lostAnyway.has(resultKey(target)));
+}
+
+/** Turns a question about the proposed nodes into one that the design can answer. */
+function aboutDesign(cluster: Cluster, question: OpenQuestion): OpenQuestion | undefined {
+  if (question.kind === 'subnets') return question;
+  const { guess, elements: triedOn } = question;
+  // On fewer nodes, a class can be too little to keep roles apart.
+  const roles = triedOn.flatMap(({ kind, name }) =>
+    kind === 'group' ? present(cluster.groups.get(name.toLowerCase())) : [],
+  );
+  if (roles.some(({ values }) => !values.auto_failback)) return question;
+  const inDesign = openGuesses(cluster, guess.attribute).find((open) => open.guess === guess);
+  return inDesign && { ...question, elements: inDesign.elements, triedOn };
 }
 
 /** Tries the guesses on the nodes of an answer. A reserve that the user has chosen counts as stated. */
@@ -36,34 +50,25 @@ export function* capacityQuestions(
   cluster: Cluster,
   needed: HostsNeeded,
   chosen: SizingChoices = {},
-): Work<readonly GuessQuestion[]> {
+): Work<readonly OpenQuestion[]> {
   const { count, built } = needed;
   if (count === undefined) return [];
-  const all = openGuesses(built, needed.failures).filter(
-    (open) => open.guess.about !== 'time' && !(isAboutReserve(open) && chosen.reserve !== undefined),
-  );
   const findLimit = createLimitFinder({ failures: needed.failures, kinds: needed.kinds });
-  const questions = yield* decisiveGuesses(all, function* (open) {
+  const trial: Trial = function* (open) {
     const cautious = cautiousCluster(built, open);
     const simulator = new FailureSimulator(cautious);
     const limit = yield* findLimit(cautious, simulator);
-    if (open.some(isAboutMemory) && (limit ?? (yield* losesTarget(needed, cautious)))) return { kind: 'nodes', count };
-    // More nodes are not the remedy for the other guesses.
+    const lacksMemory = limit ? limit.why === 'memory' : yield* losesTarget(needed, open.filter(isAboutMemory));
+    if (lacksMemory) return { kind: 'nodes', count };
     return limit && { kind: 'down', outcome: simulator.evaluate(simulator.run(limit.actions), limit.after) };
-  });
-  // The proposed nodes can be fewer than the design has, and so depend on the witness.
-  const inDesign = openGuesses(cluster, Infinity);
-  return questions.flatMap((question) =>
-    present(inDesign.find(({ guess }) => guess === question.guess)).map(({ elements }) => ({
-      ...question,
-      elements,
-      triedOn: question.elements,
-    })),
-  );
+  };
+  const given = chosen.reserve === undefined ? [] : ['memory_reserve'];
+  const questions = yield* openQuestions(built, { trials: [trial], judgesTimes: false, given });
+  return questions.flatMap((question) => present(aboutDesign(cluster, question)));
 }
 
 export interface QuestionedSizing extends ExplainedSizing {
-  readonly questions?: readonly GuessQuestion[];
+  readonly questions?: readonly OpenQuestion[];
 }
 
 /** Adds the questions to an answer. The question about the reserve takes the place of the remark on it. */

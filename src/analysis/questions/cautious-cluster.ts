@@ -5,8 +5,7 @@ import type { Disk, Group, Resource, VirtualMachine } from '../../model/elements
 import { withNodes } from '../../model/paths';
 import { groupBy, present } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
-import { guessedControllers } from './domain';
-import { type GuessedElement, type OpenGuess, triedValue } from './guesses';
+import { type GuessedElement, type GuessedValue, type OpenGuess, refTo, triedValue } from './guesses';
 import { unplacedWitnessServers } from './witness-servers';
 
 function mapCollection<E extends GuessedElement & { readonly key: string }>(
@@ -16,21 +15,32 @@ function mapCollection<E extends GuessedElement & { readonly key: string }>(
   return collectionOf(all.map((element) => change(element)));
 }
 
+interface Change {
+  readonly element: GuessedElement;
+  readonly attribute: string;
+  readonly value: GuessedValue;
+}
+
+export function changesOf(cluster: Cluster, tried: OpenGuess): readonly Change[] {
+  const { guess, elements, owners } = tried;
+  if (owners) return [...owners].map(([element, node]) => ({ element, attribute: 'owner', value: refTo(node) }));
+  return elements.flatMap((element) =>
+    present(triedValue(cluster, tried, element)).map((value) => ({ element, attribute: guess.attribute, value })),
+  );
+}
+
 /** Returns the cluster with cautious values in its settings, nodes, storages, replicas, servers, roles, resources and workloads. */
 export function cautiousCluster(cluster: Cluster, open: readonly OpenGuess[]): Cluster {
-  const changes = open.flatMap((tried) =>
-    tried.elements.flatMap((element) =>
-      present(triedValue(cluster, tried, element)).map((value) => ({ guess: tried.guess, element, value })),
-    ),
-  );
-  if (changes.length === 0) return cluster;
+  const changes = open.flatMap((tried) => changesOf(cluster, tried));
+  const domainLoss = open.find((tried) => tried.domainLoss)?.domainLoss ?? cluster.domainLoss;
+  if (changes.length === 0 && domainLoss === cluster.domainLoss) return cluster;
   const byBlock = groupBy(changes, ({ element }) => element.block);
   const changed = <E extends GuessedElement>(original: E): E =>
     (byBlock.get(original.block) ?? [])
       // An implied resource has the block of its virtual machine.
       .filter(({ element }) => element.kind === original.kind)
       .reduce(
-        (before, { guess, value }) => ({ ...before, values: { ...before.values, [guess.attribute]: value } }),
+        (before, { attribute, value }) => ({ ...before, values: { ...before.values, [attribute]: value } }),
         original,
       );
 
@@ -51,23 +61,19 @@ export function cautiousCluster(cluster: Cluster, open: readonly OpenGuess[]): C
     if (!replica || replica === disk.replica) return disk;
     return { ...disk, replica: { ...replica, isAutomatic: replica.values.failover_mode === 'automatic' } };
   };
-  const settings = cluster.settings && changed(cluster.settings);
-  const controllers = settings === cluster.settings ? [] : (settings?.values.domain_controllers ?? []);
-  const addedServers = guessedControllers(cluster).filter((server) =>
-    controllers.some(({ key }) => key === server.key),
-  );
   const witnesses = unplacedWitnessServers(cluster).filter(
     ({ key, block }) => byBlock.has(block) && !cluster.servers.get(key),
   );
   const nodes = mapCollection(cluster.nodes, changed);
   return {
     ...cluster,
-    settings,
+    domainLoss,
+    settings: cluster.settings && changed(cluster.settings),
     nodes,
     paths: withNodes(cluster.paths, nodes.all),
     storages: mapCollection(cluster.storages, changed),
     disks: mapCollection(cluster.disks, changedDisk),
-    servers: collectionOf([...cluster.servers.all, ...witnesses, ...addedServers].map(changed)),
+    servers: collectionOf([...cluster.servers.all, ...witnesses].map(changed)),
     groups: mapCollection(cluster.groups, changedRole),
     resources: mapCollection(cluster.resources, changedResource),
     virtualMachines: mapCollection(cluster.virtualMachines, changedMachine),

@@ -2,23 +2,23 @@
 import { durationUnits, sizeUnits } from '../../language/schema/units';
 import type { BlockName } from '../../language/schema/schema';
 import { isAtLeast } from '../../language/schema/version';
-import type { Cluster } from '../../model/cluster';
-import { isSqlServer, type Storage, type VirtualMachine } from '../../model/elements';
+import type { Cluster, DomainLoss } from '../../model/cluster';
+import { type ClusterNode, isSqlServer, type Site, type Storage, type VirtualMachine } from '../../model/elements';
 import { bytesPerMb, recommendedReserve } from '../../model/memory';
 import { namesWithSeveralAddresses } from '../../model/reconnect';
 import { poolsOf } from '../../model/pools';
+import { hasReplicaElsewhere } from '../../model/replica-subnets';
+import { sitesOfNodes } from '../../model/sites';
 import { type AnyElement, isStated } from '../../model/stated';
 import { changingSubnet } from '../../model/subnet-changes';
 import { reactionTimeOf } from '../../model/tiers';
 import type { Ref } from '../../model/values';
-import type { Run } from '../../run/trace';
 import { timings } from '../../simulation/rules';
-import { present } from '../../util/arrays';
+import { distinct, groupBy, present } from '../../util/arrays';
 import { capitalised } from '../../util/text';
 import { missingSites } from '../failures/assumptions';
 import { initiallyRunningMachines } from '../failures/services';
-import { hasCopies } from '../recovery/copy-uses';
-import { controllersToTry, refTo, sitesOfNodes, usersOfDomain } from './domain';
+import { oneInEachLocation, type Owners, placementsWith, rolesOfSets, sharedNodesOf } from './shared-nodes';
 import { unplacedWitnessServers } from './witness-servers';
 
 export interface GuessedElement extends AnyElement {
@@ -26,8 +26,16 @@ export interface GuessedElement extends AnyElement {
   readonly name: string;
 }
 
-/** A size in bytes, a time in ms, a switch, a keyword, or the names of elements. */
-export type GuessedValue = number | boolean | string | Ref | readonly Ref[];
+/** A size in bytes, a time in ms, a switch, a keyword, or the name of an element. */
+export type GuessedValue = number | boolean | string | Ref;
+
+/** One way to try a guess that has no single cautious value. */
+interface Alternative {
+  readonly value?: GuessedValue;
+  readonly owners?: Owners;
+  readonly domainLoss?: DomainLoss;
+  readonly isAsDesigned?: true;
+}
 
 /** For a question that is answered by selecting one of a few values. */
 export interface Choice {
@@ -42,18 +50,18 @@ export interface Choice {
 
 export interface Guess<E extends GuessedElement = GuessedElement> {
   readonly attribute: string;
-  /** A guess about `memory` or `survival` is tried for every verdict, and one about a `time` only for targets. */
+  /** A guess about `memory` or `survival` is tried for every answer, and one about a `time` for those that judge times. */
   readonly about: 'memory' | 'survival' | 'time';
   /** The elements that can state the attribute. They are all of one kind. */
   elements(cluster: Cluster): readonly E[];
   cautious?(element: E, cluster: Cluster): GuessedValue | undefined;
-  /** In place of one cautious value: values that are tried in turn, for up to `failures` faults at once, or for one run. */
-  alternatives?(cluster: Cluster, failures: number, run?: Run): readonly GuessedValue[];
+  /** In place of one cautious value: what is tried in turn. `isOneRun`: for a scenario or a maintenance plan. */
+  alternatives?(cluster: Cluster, elements: readonly E[], isOneRun: boolean): readonly Alternative[];
+  /** Divides the elements into parts that can be asked about separately. */
+  parts?(cluster: Cluster): readonly (readonly E[])[];
   /** The stated value is a wish that Windows does not always meet. */
   readonly isGuessedIfStated?: true;
   readonly choice?: Choice;
-  /** In place of a cautious value: after each failure, the virtual machine that is back last is the domain controller. */
-  readonly waitsForLastMachine?: true;
   /** For a size without a default: what is counted in its place, and a size that has the same effect. */
   readonly counted?: { readonly text: string; value(element: E): number };
   /** `does` is `does` or `do`, to go with the names. */
@@ -82,7 +90,15 @@ function needsTpm({ values }: VirtualMachine): boolean {
   return values.generation === 2 && /\bwin(?:dows)?\s*11\b/i.test(values.guest_os ?? '');
 }
 
-const domainQuestion = 'Which computers are your domain controllers?';
+export function refTo({ name, key, declaration, block }: Site | ClusterNode): Ref {
+  return { name, key, place: { declaration, span: block.header } };
+}
+
+function mayChangeSubnet(cluster: Cluster): readonly VirtualMachine[] {
+  const machines = initiallyRunningMachines(cluster);
+  const withReplica = machines.filter((machine) => hasReplicaElsewhere(cluster, machine));
+  return distinct([...changingSubnet(cluster, machines), ...withReplica]);
+}
 
 const minute = durationUnits.m;
 
@@ -103,7 +119,9 @@ function powerOn(elements: Guess['elements']): Guess {
 const inAnySite: Pick<Guess, 'about' | 'alternatives'> & { readonly choice: Choice } = {
   about: 'survival',
   alternatives: (cluster) =>
-    sitesOfNodes(cluster).flatMap((name) => present(cluster.sites.get(name.toLowerCase())).map(refTo)),
+    sitesOfNodes(cluster).flatMap((name) =>
+      present(cluster.sites.get(name.toLowerCase())).map((site) => ({ value: refTo(site) })),
+    ),
   choice: {
     counted: 'We counted on a third site',
     otherwise: 'If it is in a site of the nodes',
@@ -200,9 +218,23 @@ export const guesses: readonly Guess[] = [
     attribute: 'domain_controllers',
     about: 'survival',
     elements: ({ settings }) => present(settings),
-    alternatives: (cluster, failures, run) =>
-      controllersToTry(cluster, failures, run).map((controller) => [controller]),
-    question: () => domainQuestion,
+    alternatives: (_cluster, _elements, isOneRun) => [{ domainLoss: isOneRun ? 'temporary' : 'permanent' }],
+    question: () => 'Which computers are your domain controllers?',
+  }),
+  guess({
+    attribute: 'anti_affinity_class_names',
+    about: 'survival',
+    elements: (cluster) => rolesOfSets(sharedNodesOf(cluster)),
+    isGuessedIfStated: true,
+    alternatives(cluster, roles, isOneRun) {
+      const asked = new Set(roles);
+      const shared = sharedNodesOf(cluster).filter((node) => node.roles.every((role) => asked.has(role)));
+      const placements = placementsWith(cluster, isOneRun ? shared : oneInEachLocation(cluster, shared));
+      // The other guesses have to be tried on the placement of the design too.
+      return [{ isAsDesigned: true }, ...placements.map((owners) => ({ owners }))];
+    },
+    parts: (cluster) => [...groupBy(sharedNodesOf(cluster), ({ set }) => set).values()].map(rolesOfSets),
+    question: (names) => `What keeps ${names} on different nodes?`,
   }),
   guess({
     attribute: 'boot_time',
@@ -237,30 +269,22 @@ export const guesses: readonly Guess[] = [
   guess({
     attribute: 'reconnect_time',
     about: 'time',
-    elements: (cluster) => changingSubnet(cluster, initiallyRunningMachines(cluster)),
+    elements: mayChangeSubnet,
     // An administrator changes a fixed address, and then the DNS record has to expire.
     cautious: (_, cluster) => reactionTimeOf(cluster) + recordLife,
     question: (names) =>
       `How long do clients need to reach ${names} in another subnet, where a fixed IP address does not work?`,
   }),
-  guess({
-    attribute: 'domain_controllers',
-    about: 'time',
-    elements: (cluster) => (hasCopies(cluster) || usersOfDomain(cluster).length > 0 ? present(cluster.settings) : []),
-    waitsForLastMachine: true,
-    question: () => domainQuestion,
-  }),
 ];
 
 /** A guess, and elements that do not state its value. */
-export interface OpenGuess {
+export interface OpenGuess extends Alternative {
   readonly guess: Guess;
   readonly elements: readonly GuessedElement[];
   /** For a size: the part of the way from the counted to the cautious value that is tried. Left out: all of it. */
   readonly share?: number;
-  /** The same guess for each of its alternatives, with that as its `value`. */
+  /** The same guess for each of its alternatives. */
   readonly alternatives?: readonly OpenGuess[];
-  readonly value?: GuessedValue;
 }
 
 /** Returns the value that answers are calculated with. */
@@ -287,18 +311,14 @@ function isOptimistic(cluster: Cluster, row: Guess, element: GuessedElement): bo
   return typeof cautious === 'number' ? cautious > Number(counted) : cautious !== counted;
 }
 
-/** Returns the guesses that a design leaves open, for an answer about `failures` faults at once or as many as it tolerates. */
-export function openGuesses(cluster: Cluster, failures = 1, run?: Run): readonly OpenGuess[] {
-  return guesses.flatMap((row): readonly OpenGuess[] => {
+/** Returns the guesses that a design leaves open: all of them, or those about one attribute. */
+export function openGuesses(cluster: Cluster, attribute?: string): readonly OpenGuess[] {
+  const rows = guesses.filter((row) => attribute === undefined || row.attribute === attribute);
+  return rows.flatMap((row) => {
     const elements = row
       .elements(cluster)
       .filter((element) => isOptimistic(cluster, row, element))
       .filter((element) => row.isGuessedIfStated ?? !isStated(cluster, element, row.attribute));
-    const open = { guess: row, elements };
-    if (elements.length === 0) return [];
-    const alternatives = row
-      .alternatives?.(cluster, Math.max(1, failures, cluster.tolerates), run)
-      .map((value) => ({ ...open, value }));
-    return alternatives ? alternatives.slice(0, 1).map((first) => ({ ...first, alternatives })) : [open];
+    return elements.length > 0 ? { guess: row, elements } : [];
   });
 }

@@ -1,8 +1,9 @@
 /** An open question: something that a design leaves out, and that decides a green answer. */
-import type { Network, VirtualMachine } from '../../model/elements';
+import type { Network } from '../../model/elements';
 import type { ExpectationVerdict } from '../../run/trace';
 import type { Fault } from '../failures/faults';
 import type { Outcome } from '../failures/outcome';
+import type { Service } from '../failures/services';
 import type { MissedRto } from '../maintenance/missed-targets';
 import type { RecoveryOption } from '../recovery/option';
 import type { FigureName } from '../targets/misses';
@@ -16,8 +17,6 @@ export interface CautiousMiss {
   readonly figure: FigureName;
   readonly fault: Fault;
   readonly option: RecoveryOption;
-  /** The virtual machine that was taken for the domain controller. */
-  readonly controller: VirtualMachine | undefined;
 }
 
 /** What cautious values do to an answer. */
@@ -29,6 +28,8 @@ export type Consequence =
   | { readonly kind: 'expectation'; readonly verdict: ExpectationVerdict }
   /** The maintenance plan has an outage, or one that is longer than an RTO. */
   | { readonly kind: 'maintenance'; readonly missed?: MissedRto }
+  /** The maintenance plan interrupts further services. */
+  | { readonly kind: 'interrupted'; readonly services: readonly Service[] }
   /** `count` nodes are too few. */
   | { readonly kind: 'nodes'; readonly count: number };
 

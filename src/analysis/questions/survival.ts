@@ -7,28 +7,26 @@ import { type Fault, possibleFaults } from '../failures/faults';
 import { isFatal, type Outcome } from '../failures/outcome';
 import { servicesOf } from '../failures/services';
 import { FailureSimulator } from '../failures/simulator';
+import { verifyRequired } from '../tolerance/required';
 import { type DesignFailures, findNotTolerated } from '../tolerance/single-faults';
 import { checkSets, type Verification, type VerifyRequest, verifyTolerance } from '../tolerance/verify';
 import { cautiousCluster } from './cautious-cluster';
-import { openGuesses } from './guesses';
+import { openQuestions } from './open-questions';
 import type { OpenQuestion } from './question';
-import { hasAddress, subnetQuestions } from './subnets';
-import { decisiveGuesses, type Work } from './trials';
+import type { Trial, Work } from './trials';
 
 /** `findLoss` returns one of the failures that the answer calls survived, if a variant does not survive it. */
 function* survivalQuestions(
   cluster: Cluster,
-  failures: number,
   findLoss: (variant: FailureSimulator) => Work<Outcome | undefined>,
 ): Work<readonly OpenQuestion[]> {
   if (servicesOf(cluster).length === 0) return [];
-  const all = openGuesses(cluster, failures).filter(({ guess }) => guess.about !== 'time');
-  const decisive = yield* decisiveGuesses(all, function* (open) {
+  const trial: Trial = function* (open) {
     const simulator = new FailureSimulator(cautiousCluster(cluster, open));
     const outcome = isFatal(simulator.atRest) ? simulator.atRest : yield* findLoss(simulator);
     return outcome && { kind: 'down', outcome };
-  });
-  return [...subnetQuestions(cluster, hasAddress), ...decisive];
+  };
+  return yield* openQuestions(cluster, { trials: [trial], judgesTimes: false });
 }
 
 /** Returns the questions of `hacluster verify`. */
@@ -45,13 +43,19 @@ export function* verificationQuestions(cluster: Cluster, verification: Verificat
         { ...verification, kinds: kinds.filter((kind) => kind !== 'node'), failures: 1 },
       ]
     : [verification];
-  return yield* survivalQuestions(cluster, failures, function* (simulator) {
+  return yield* survivalQuestions(cluster, function* (simulator) {
     for (const request of requests) {
       const [loss] = (yield* verifyTolerance(simulator, request, true)).counterexamples;
       if (loss) return loss;
     }
     return undefined;
   });
+}
+
+/** Returns the questions of `hacluster verify` without options. */
+export function* requiredQuestions(simulator: FailureSimulator): Work<readonly OpenQuestion[]> {
+  const verification = yield* verifyRequired(simulator, { failures: undefined, kinds: undefined, ordered: false });
+  return yield* verificationQuestions(simulator.cluster, verification);
 }
 
 /** The verdict on a design names these kinds as survived. */
@@ -79,7 +83,7 @@ export function* toleranceQuestions(
     (fault) => !fatalKinds.has(fault.kind) && (isNamed(fault) || mustSurvive(cluster, fault)),
   );
   if (survived.length === 0) return [];
-  return yield* survivalQuestions(cluster, atOnce, function* (simulator) {
+  return yield* survivalQuestions(cluster, function* (simulator) {
     for (const { result } of checkSets(simulator, survived, atOnce, { provesNodes: true })) {
       if (typeof result === 'object') return result;
       yield { done: 0, total: 1 };

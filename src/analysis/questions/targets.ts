@@ -1,7 +1,8 @@
 /** The open questions of the targets that are met. */
 import { membersBehind, partsOfMember } from '../../model/applications';
+import { locationKinds } from '../../model/kinds';
 import type { Scope } from '../../model/tiers';
-import { memberOfSubject } from '../../run/applications';
+import { isOffByDesign, memberOfSubject } from '../../run/applications';
 import { distinct, groupBy, present, isSameList } from '../../util/arrays';
 import type { Fault } from '../failures/faults';
 import { narrowOutcome } from '../failures/outcome';
@@ -14,26 +15,41 @@ import { timedRecovery } from '../recovery/timed-runs';
 import { figureNames } from '../targets/misses';
 import { judgeFigure, type TargetResult, type TargetsVerdict } from '../targets/targets';
 import { cautiousCluster } from './cautious-cluster';
-import { lateController, refTo } from './domain';
-import { openGuesses, type OpenGuess } from './guesses';
+import type { OpenGuess } from './guesses';
+import { openQuestions } from './open-questions';
 import type { CautiousMiss, GuessQuestion, OpenQuestion, Consequence } from './question';
-import { needsSubnetInTime, subnetQuestions } from './subnets';
-import { decisiveGuesses, type Trial, type Work } from './trials';
+import type { Owners } from './shared-nodes';
+import type { Trial, Work } from './trials';
 
 /** A downtime is shown as met even if the result loses too much data. */
 function meetsRto({ downtime }: TargetResult): boolean {
   return downtime.status === 'met';
 }
 
+/** Checks whether a fault destroys a computer, or a site or rack, in a trial in which it takes the domain. */
+function destroysDomain({ simulator, outcome, destroyed }: SimulatedRecovery): boolean {
+  const { domainLoss, virtualMachines } = simulator.cluster;
+  if (!domainLoss) return false;
+  return (
+    outcome.faults.some(({ kind }) => locationKinds.some((location) => location === kind)) ||
+    virtualMachines.all.some((machine) => destroyed.includes(machine) && !isOffByDesign(simulator.cluster, machine))
+  );
+}
+
 function missesIn(plan: RecoveryPlan, fault: Fault, met: readonly TargetResult[]): readonly CautiousMiss[] {
   const { cluster } = plan.simulated.simulator;
+  const withoutDomain = { of: plan.of, domainBack: { ms: Infinity } };
+  const isDestroyed = destroysDomain(plan.simulated);
   return met.flatMap((result) =>
-    present(memberOfSubject(cluster, result.holder)).flatMap((holder) =>
-      figureNames
+    present(memberOfSubject(cluster, result.holder)).flatMap((holder) => {
+      const option = plan.of(holder);
+      // A copy only starts after a domain controller.
+      const times = isDestroyed || (cluster.domainLoss && option.copy) ? withoutDomain : plan;
+      return figureNames
         .filter((figure) => result[figure].status === 'met')
-        .filter((figure) => judgeFigure(plan, holder, figure, result.targets).status !== 'met')
-        .map((figure) => ({ result, figure, fault, option: plan.of(holder), controller: plan.lastMachine })),
-    ),
+        .filter((figure) => judgeFigure(times, holder, figure, result.targets).status !== 'met')
+        .map((figure) => ({ result, figure, fault, option }));
+    }),
   );
 }
 
@@ -52,6 +68,12 @@ function missed(misses: readonly CautiousMiss[]): Consequence | undefined {
   return worst && { kind: 'missed', misses: [worst, ...others] };
 }
 
+/** The loss of a storage or of another node does the same wherever some roles run, so it is not tried with each placement. */
+function dependsOnOwners({ kind, key }: Fault, owners: Owners): boolean {
+  if (kind === 'node') return [...owners.values()].some((node) => node.key === key);
+  return kind !== 'disk' && kind !== 'storage';
+}
+
 /** Holds the results that are met today to their targets again, with cautious values. */
 class TargetTrials {
   /** The faults of the scopes in which a target is met. */
@@ -68,22 +90,21 @@ class TargetTrials {
     this.faults = faults.filter((fault) => this.#met.has(scopeOf(today.cluster, fault)));
   }
 
-  #simulatorWith(guesses: readonly OpenGuess[]): FailureSimulator {
-    const open = guesses.filter(({ guess }) => !guess.waitsForLastMachine);
+  #simulatorWith(open: readonly OpenGuess[]): FailureSimulator {
     const known = this.#variants.find((variant) => isSameList(variant.open, open));
     const simulator = known?.simulator ?? new FailureSimulator(cautiousCluster(this.today.cluster, open));
     if (!known) this.#variants.push({ open, simulator });
     return simulator;
   }
 
-  *#plansAfter(simulator: FailureSimulator, fault: Fault, waitsForLastMachine = false): Work<readonly RecoveryPlan[]> {
+  *#plansAfter(simulator: FailureSimulator, fault: Fault): Work<readonly RecoveryPlan[]> {
     const scope = scopeOf(this.today.cluster, fault);
     const progress = { done: this.faults.indexOf(fault), total: this.faults.length };
     yield progress;
     const plans: RecoveryPlan[] = [];
     for (const outcome of simulator.outcomes([fault])) {
       const simulated = new SimulatedRecovery(simulator, outcome, yield* timedRecovery(simulator, outcome, progress));
-      plans.push(new RecoveryPlan(simulated, { scope, waitsForLastMachine }));
+      plans.push(new RecoveryPlan(simulated, { scope }));
     }
     return plans;
   }
@@ -94,21 +115,10 @@ class TargetTrials {
     const atRest = narrowOutcome(simulator.atRest, ({ position }) => !downToday.has(position));
     if (atRest.down.length > 0) return { kind: 'down', outcome: atRest };
 
-    const waiting = open.find(({ guess }) => guess.waitsForLastMachine);
     const misses: (readonly CautiousMiss[])[] = [];
-    for (const fault of faults) {
-      const scope = scopeOf(this.today.cluster, fault);
-      const missesOf = (plan: RecoveryPlan) => missesIn(plan, fault, this.#met.get(scope) ?? []);
-      const plans = yield* this.#plansAfter(simulator, fault, waiting !== undefined);
-      misses.push(plans.flatMap(missesOf));
-      const controller = waiting && plans.map((plan) => lateController(plan, scope)).find(Boolean);
-      if (!controller) continue;
-      const tried = open.map((other) => (other === waiting ? { ...other, value: [refTo(controller)] } : other));
-      const withController = yield* this.#plansAfter(
-        new FailureSimulator(cautiousCluster(this.today.cluster, tried)),
-        fault,
-      );
-      misses.push(withController.flatMap(missesOf).map((miss) => ({ ...miss, controller })));
+    for (const fault of faults.filter((own) => open.every(({ owners }) => !owners || dependsOnOwners(own, owners)))) {
+      const met = this.#met.get(scopeOf(this.today.cluster, fault)) ?? [];
+      for (const plan of yield* this.#plansAfter(simulator, fault)) misses.push(missesIn(plan, fault, met));
     }
     return missed(misses.flat());
   }
@@ -142,7 +152,7 @@ function* completed(trials: TargetTrials, question: GuessQuestion): Work<GuessQu
   if (guess.about === 'memory' || first.kind !== 'missed' || first.misses.length > maxNamedMisses) return question;
   const faults = trials.faults.slice(trials.faults.indexOf(first.misses[0].fault));
   const misses: (readonly CautiousMiss[])[] = [];
-  for (const tried of question.alternatives ?? [question]) {
+  for (const tried of question.alternatives?.filter(({ isAsDesigned }) => !isAsDesigned) ?? [question]) {
     const found = yield* trials.run([...together, tried], faults);
     if (found?.kind === 'missed') misses.push(found.misses);
   }
@@ -157,15 +167,14 @@ export function* targetQuestions(
   errors: readonly unknown[],
 ): Work<readonly OpenQuestion[]> {
   if (!found?.results.some(meetsRto) || errors.length > 0) return [];
-  const { cluster } = simulator;
   const trials = new TargetTrials(simulator, found);
   const parts = trials.faults.map(
     (fault): Trial =>
       (open) =>
         trials.run(open, [fault]),
   );
-  const questions: OpenQuestion[] = [...subnetQuestions(cluster, (role) => needsSubnetInTime(cluster, role))];
-  for (const question of yield* decisiveGuesses(openGuesses(cluster), ...parts))
-    questions.push(yield* completed(trials, question));
+  const questions: OpenQuestion[] = [];
+  for (const question of yield* openQuestions(simulator.cluster, { trials: parts, judgesTimes: true }))
+    questions.push(question.kind === 'guess' ? yield* completed(trials, question) : question);
   return questions;
 }

@@ -9,14 +9,15 @@ export type Work<T> = Generator<Progress, T, undefined>;
 export type Trial = (open: readonly OpenGuess[]) => Work<Consequence | undefined>;
 
 /** Repeats a trial with each further alternative of each guess, until the answer breaks. */
-function withAlternatives(trial: Trial): Trial {
+export function withAlternatives(trial: Trial): Trial {
   return function* (open) {
     const first = open.map((guess) => guess.alternatives?.[0] ?? guess);
     const others = open.flatMap(({ alternatives = [] }, index) =>
       alternatives.slice(1).map((alternative) => first.with(index, alternative)),
     );
     for (const tried of [first, ...others]) {
-      const consequence = yield* trial(tried);
+      const changing = tried.filter(({ isAsDesigned }) => !isAsDesigned);
+      const consequence = changing.length > 0 ? yield* trial(changing) : undefined;
       if (consequence) return consequence;
     }
     return undefined;
@@ -63,27 +64,28 @@ function* withSmallestSize(question: GuessQuestion, parts: readonly Trial[]): Wo
 
 /**
  * Tries all guesses at once on each part of an answer. Where that breaks it, each is tried alone. Returns the guesses that
- * break the answer alone or, if there are none, those that do so together.
+ * break the answer alone, and those of the others that do so together.
  */
-export function* decisiveGuesses(
-  all: readonly OpenGuess[],
-  ...parts: readonly Trial[]
-): Work<readonly GuessQuestion[]> {
+export function* decisiveGuesses(all: readonly OpenGuess[], parts: readonly Trial[]): Work<readonly GuessQuestion[]> {
   const alone = new Map<OpenGuess, GuessQuestion>();
   let together: readonly GuessQuestion[] = [];
   for (const trial of parts.map(withAlternatives)) {
-    const undecided = all.filter((open) => !alone.has(open));
-    const ofAll = undecided.length > 0 ? yield* trial(undecided) : undefined;
-    if (!ofAll) continue;
-    for (const open of undecided) {
-      const consequence = undecided.length === 1 ? ofAll : yield* trial([open]);
-      if (consequence) alone.set(open, { kind: 'guess', ...open, consequence, together: [] });
+    const candidates = all.filter((open) => !alone.has(open));
+    let undecided = candidates;
+    let ofUndecided = yield* trial(undecided);
+    for (const open of candidates) {
+      if (!ofUndecided) break;
+      const consequence = undecided.length === 1 ? ofUndecided : yield* trial([open]);
+      if (!consequence) continue;
+      alone.set(open, { kind: 'guess', ...open, consequence, together: [] });
+      if (together.some(({ guess }) => guess === open.guess)) together = [];
+      undecided = undecided.filter((other) => other !== open);
+      ofUndecided = yield* trial(undecided);
     }
-    if (alone.size + together.length === 0) together = yield* neededTogether(undecided, ofAll, trial);
+    if (ofUndecided && together.length === 0) together = yield* neededTogether(undecided, ofUndecided, trial);
   }
-  if (alone.size === 0) return together;
   const questions: GuessQuestion[] = [];
   for (const question of all.flatMap((open) => alone.get(open) ?? []))
     questions.push(yield* withSmallestSize(question, parts));
-  return questions;
+  return [...questions, ...together];
 }

@@ -1,13 +1,19 @@
 /** The servers with the witness share of a guest cluster, if the design does not say in which site they are. */
+import { createDocument } from '../../language/document';
 import { writeName } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
+import { readDesign } from '../../model/design';
 import type { Server } from '../../model/elements';
 import { providersOfWitness } from '../../model/needs/storage';
 import { resolvePath } from '../../model/paths';
-import { siteOf } from '../../model/sites';
+import { siteOf, sitesOfNodes } from '../../model/sites';
 import { unique } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
-import { sitesOfNodes, undeclaredServers } from './domain';
+
+/** Returns the servers of some blocks that are not part of the design. */
+function undeclaredServers(blocks: readonly string[]): readonly Server[] {
+  return blocks.length > 0 ? readDesign([createDocument('', blocks.join('\n'))]).cluster.servers.all : [];
+}
 
 /** Returns the name of the computer with the witness share, unless something else than a server provides that. */
 function witnessComputerOf(cluster: Cluster, { quorum }: Pick<Cluster, 'quorum'>): string | undefined {

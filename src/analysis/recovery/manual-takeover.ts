@@ -5,6 +5,5 @@ import { openGuesses } from '../questions/guesses';
 
 /** Returns the cluster in which every asynchronous replica of a disk waits for an administrator; the same one if they all do. */
 export function withManualTakeover(cluster: Cluster): Cluster {
-  const open = openGuesses(cluster).filter(({ guess }) => guess.attribute === 'failover_mode');
-  return cautiousCluster(cluster, open);
+  return cautiousCluster(cluster, openGuesses(cluster, 'failover_mode'));
 }

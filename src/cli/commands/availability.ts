@@ -7,12 +7,15 @@ import type { ExpectedDowntime } from '../../analysis/availability/downtime';
 import { availabilityAssumptions as assumptions } from '../../analysis/availability/rates';
 import type { Fault } from '../../analysis/failures/faults';
 import { FailureSimulator } from '../../analysis/failures/simulator';
+import { requiredQuestions } from '../../analysis/questions/survival';
 import type { Cluster } from '../../model/cluster';
 import { reactionTimeOf } from '../../model/tiers';
 import { designAssumptions } from '../../presentation/assumptions';
 import { availabilityText, availabilityView } from '../../presentation/availability';
 import { allCutSetsText, cutSetsText } from '../../presentation/cut-sets';
 import type { Printout } from '../../presentation/printout';
+import { questionViews } from '../../presentation/questions/view';
+import type { QuestionView } from '../../protocol/questions';
 import { distinct } from '../../util/arrays';
 import {
   printedOutcome,
@@ -23,7 +26,15 @@ import {
   type OnProgress,
 } from '../call';
 import { readSource, readToRun } from '../io/read';
-import { namedJson, notRunOutcome, runWithProgress, subjectOfText, untestedJson, withDesignErrors } from './common';
+import {
+  namedJson,
+  notRunOutcome,
+  questionJson,
+  runWithProgress,
+  subjectOfText,
+  untestedJson,
+  withDesignErrors,
+} from './common';
 
 const minute_ms = 60_000;
 
@@ -56,11 +67,12 @@ function subjectReport({ subject, downtime_ms, contributions }: ExpectedDowntime
 }
 
 /** Creates the JSON output. */
-function report(cluster: Cluster, found: Availability): unknown {
+function report(cluster: Cluster, found: Availability, questions: readonly QuestionView[]): unknown {
   const { subjects, rated, withoutMttr, unrated, notCounted, untested, dataAtRisk } = found;
   return {
     version: 1,
     subjects: subjects.map(subjectReport),
+    open_questions: questions.map(questionJson),
     not_counted: notCounted.map(({ fault }) => namedJson(fault)),
     assumptions: {
       faults: 'independent',
@@ -81,15 +93,16 @@ export function availabilityCommand(call: AvailabilityCall, stdin: Uint8Array, o
   const { design, errors } = readToRun(readSource(call.file, stdin));
   const { cluster, documents } = design;
   if (errors.length > 0) return notRunOutcome(call.format, documents[0]?.file ?? call.file, errors);
-  const found = runWithProgress(
-    estimateAvailability(new FailureSimulator(cluster), call.kinds),
-    'combinations simulated',
-    onProgress,
+  const simulator = new FailureSimulator(cluster);
+  const found = runWithProgress(estimateAvailability(simulator, call.kinds), 'combinations simulated', onProgress);
+  const questions = questionViews(
+    cluster,
+    runWithProgress(requiredQuestions(simulator), 'failures checked with cautious values', onProgress),
   );
   return printedOutcome(
     call.format === 'json'
-      ? formatJson(report(cluster, found))
-      : withDesignErrors(availabilityText(availabilityView(cluster, found)), design),
+      ? formatJson(report(cluster, found, questions))
+      : withDesignErrors(availabilityText(availabilityView(cluster, found, questions)), design),
     true,
   );
 }

@@ -8,6 +8,7 @@ import { designFailures } from '../../analysis/tolerance/single-faults';
 import { assumptionLines, describeErrors } from '../../presentation/assumptions';
 import { questionLines, withQuestions } from '../../presentation/questions/verdict';
 import { questionViews } from '../../presentation/questions/view';
+import { factQuestions } from '../../presentation/targets/offers';
 import { leadingVerdict, statusWith } from '../../presentation/targets/verdict';
 import { assumptionsOfFailures, singleFaultRows } from '../../presentation/tolerance/single-faults';
 import { paragraph } from '../../util/text';
@@ -25,10 +26,11 @@ export function overviewCommand({ file }: OverviewCall, stdin: Uint8Array, onPro
   const notes = describeErrors(designErrors(design));
   const judged = targets && { ...targets, status: statusWith(targets.status, notes) };
   const trials = [targetQuestions(simulator, targets, notes), failureQuestions(cluster, failures)];
-  const questions = questionViews(
+  const guessed = questionViews(
     cluster,
     trials.flatMap((work) => runWithProgress(work, 'failures checked with cautious values', onProgress)),
   );
+  const questions = [...guessed, ...factQuestions(cluster, targets)];
   const { mark, predicate, sentence } = withQuestions(leadingVerdict(cluster, failures, judged, []), questions);
   const rows = singleFaultRows(cluster, failures).map(
     ({ label, text, detail, action }) => `  ${paragraph(`${label}: ${text}.`, detail, `[${action}]`)}`,

@@ -1,6 +1,6 @@
 /** How open questions change a verdict, and how they follow it in a text. */
-import type { PageVerdictView } from '../../protocol/pages';
-import type { QuestionView } from '../../protocol/questions';
+import type { ListedQuestion } from '../../protocol/questions';
+import { present } from '../../util/arrays';
 import { formatCount, paragraph } from '../../util/text';
 import { fittingHeadline } from '../headline-length';
 import { section, type Printout } from '../printout';
@@ -32,18 +32,35 @@ export function withQuestions(verdict: DesignVerdict, questions: readonly unknow
 }
 
 /** The same for a number of nodes or a plan, whose headline is too long for more. */
-export function pageVerdictWithQuestions(verdict: PageVerdictView, questions: readonly unknown[]): PageVerdictView {
+export function pageVerdictWithQuestions<V extends { readonly state: string }>(
+  verdict: V,
+  questions: readonly unknown[],
+): V {
   return questions.length > 0 && verdict.state === 'online' ? { ...verdict, state: 'pending' } : verdict;
 }
 
-export function describeQuestion({ question, reason }: QuestionView): string {
+export function describeQuestion({ question, reason }: ListedQuestion): string {
   return paragraph(question, reason);
 }
 
+/** A design can lack a fact for each of its virtual machines. */
+const maxListed = 20;
+
+/** Returns the first questions of a long list, and an entry that counts the others. */
+export function firstQuestions(questions: readonly ListedQuestion[], most = maxListed): readonly ListedQuestion[] {
+  const more = questions.length - most;
+  return more > 1
+    ? [...questions.slice(0, most), { question: `${more} more follow when these are answered.` }]
+    : questions;
+}
+
 /** Returns the lines that follow a verdict in a terminal, beginning with an empty one. */
-export function questionLines(questions: readonly QuestionView[]): Printout {
+export function questionLines(questions: readonly ListedQuestion[]): Printout {
   return section(
     'Open questions:',
-    questions.flatMap(({ question, reason, advice }) => [`  - ${question}`, `    ${reason}`, `    ${advice}`]),
+    firstQuestions(questions).flatMap(({ question, reason, advice }) => [
+      `  - ${question}`,
+      ...[reason, advice].flatMap(present).map((line) => `    ${line}`),
+    ]),
   );
 }

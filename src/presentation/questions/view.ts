@@ -1,6 +1,5 @@
 /** An open question in words, with the form for its answer. */
 import { formatFailed, formatServices } from '../../analysis/failures/wording';
-import { sitesOfNodes } from '../../analysis/questions/domain';
 import { type Choice, countedValue, type GuessedValue, triedValue } from '../../analysis/questions/guesses';
 import type {
   CautiousMiss,
@@ -10,32 +9,39 @@ import type {
   SubnetQuestion,
 } from '../../analysis/questions/question';
 import { describeCopyObstacle, targetOf } from '../../analysis/targets/wording';
+import { setsOfRoles } from '../../checks/queries/redundancy';
 import { attributeSchema, blocks } from '../../language/schema/schema';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration, formatRoundedUp } from '../../model/duration';
 import { bytesPerMb, formatMemory } from '../../model/memory';
+import { sitesOfNodes } from '../../model/sites';
 import type { QuestionView } from '../../protocol/questions';
 import { distinct, unique } from '../../util/arrays';
 import { formatCount, formatList, formatSome, paragraph } from '../../util/text';
 
-function describeMiss({ result, figure, fault, option }: CautiousMiss): string {
+function describeMiss({ result, figure, option }: CautiousMiss, when: string): string {
   const { name } = result.holder;
   const { ms, missing } = option[figure];
-  const when = `after the loss of ${formatFailed(fault)}`;
   const target_ms = targetOf(result, figure);
   const target = formatDuration(target_ms);
   const obstacle = describeCopyObstacle(option.blockedReplica ?? option);
-  if (obstacle) return `${name} would miss its target ${when}: ${obstacle}.`;
-  if (ms === Infinity) return `${name} would stay down ${when}.`;
-  if (ms <= target_ms) return `${name} could miss its target of ${target} ${when}.`;
+  if (obstacle) return `${name} would miss its target${when}: ${obstacle}.`;
+  if (ms === Infinity) return `${name} would stay down${when}.`;
+  if (ms <= target_ms) return `${name} could miss its target of ${target}${when}.`;
   const time = `${missing ? 'at least ' : ''}${formatRoundedUp(ms)}`;
   const effect = figure === 'downtime' ? `be down for ${time}` : `lose ${time} of data`;
-  return `${name} would ${effect} ${when}. Its target is ${target}.`;
+  return `${name} would ${effect}${when}. Its target is ${target}.`;
+}
+
+/** Names the elements after whose loss the answer breaks; empty if it is not about a loss. */
+function formatLost(consequence: Consequence): string {
+  if (consequence.kind === 'missed') return formatFailed(consequence.misses[0].fault);
+  return consequence.kind === 'down' ? formatList(consequence.outcome.faults.map(formatFailed)) : '';
 }
 
 /** Returns the end of a sentence that begins with a condition. */
-function describeConsequence(consequence: Consequence): string {
-  if (consequence.kind === 'missed') return describeMiss(consequence.misses[0]);
+function describeConsequence(consequence: Consequence, when = ` after the loss of ${formatLost(consequence)}`): string {
+  if (consequence.kind === 'missed') return describeMiss(consequence.misses[0], when);
   if (consequence.kind === 'expectation')
     return `“expect ${consequence.verdict.text}” would fail: ${consequence.verdict.detail}.`;
   if (consequence.kind === 'maintenance') {
@@ -44,16 +50,16 @@ function describeConsequence(consequence: Consequence): string {
       ? `${missed.name} would be down for longer than its RTO of ${formatDuration(missed.rto_ms)}.`
       : 'this plan would have an outage.';
   }
+  if (consequence.kind === 'interrupted') return `${formatServices(consequence.services)} would be interrupted.`;
   if (consequence.kind === 'nodes') return `${formatCount(consequence.count, 'node')} would not be enough.`;
   const { down, faults } = consequence.outcome;
   if (faults.length === 0) return `${formatServices(down)} would not start.`;
-  return `${formatServices(down)} would stay down after the loss of ${formatList(faults.map(formatFailed))}.`;
+  return `${formatServices(down)} would stay down${when}.`;
 }
 
 function describeTogether({ together }: GuessQuestion): string {
-  return together.length === 0
-    ? ''
-    : `, and with a cautious answer to the other ${together.length === 1 ? 'question' : 'questions'}`;
+  const attributes = distinct(together.map(({ guess }) => guess.attribute));
+  return attributes.length === 0 ? '' : `, and with a cautious answer for ${formatList(attributes)}`;
 }
 
 /** Returns the different values in words, the smallest first. */
@@ -120,21 +126,43 @@ function choiceDetails(cluster: Cluster, question: GuessQuestion, choice: Choice
 }
 
 function domainDetails(cluster: Cluster, question: GuessQuestion): Details {
-  const { guess, consequence } = question;
-  const controller = consequence.kind === 'missed' ? consequence.misses[0].controller : undefined;
-  const condition = guess.waitsForLastMachine
-    ? `If the domain had to wait for ${controller?.name ?? 'the last virtual machine'}`
-    : 'We counted on one that never fails. If the failure took the last one too';
+  const { consequence } = question;
+  const lost = formatLost(consequence);
+  const run = consequence.kind === 'expectation' ? 'scenario' : 'maintenance';
+  const condition = lost === '' ? `If the ${run} interrupted the last one` : `If the last one were lost with ${lost}`;
   return {
-    reason: `${condition}${describeTogether(question)}, ${describeConsequence(consequence)}`,
+    reason: `${condition}${describeTogether(question)}, ${describeConsequence(consequence, '')}`,
     advice: 'Set domain_controllers in the cluster, or domain_controllers = [] if there is no domain.',
     form: { kind: 'computers', sites: sitesOfNodes(cluster) },
   };
 }
 
+function sharedNodeDetails(question: GuessQuestion): Details {
+  return {
+    reason: `A failover can leave them on one node. If it did${describeTogether(question)}, ${describeConsequence(question.consequence)}`,
+    advice:
+      'Set anti_affinity_class_names in each group. If a failure leaves too few nodes to separate them, also set different preferred_owners and auto_failback = true.',
+    form: { kind: 'apart' },
+  };
+}
+
+/** Redundant roles are named set by set, together with the members that have no role. */
+function namesInQuestion(cluster: Cluster, { guess }: GuessQuestion, names: readonly string[]): string {
+  if (guess.attribute !== 'anti_affinity_class_names') return formatSome(names);
+  const sets = distinct(
+    setsOfRoles(cluster, names).map(({ alternatives }) =>
+      formatSome(distinct(alternatives.flat().map(({ name }) => name))),
+    ),
+  );
+  const [first = '', second] = sets;
+  if (sets.length > 2) return `${first}, and ${sets.length - 1} more sets of redundant roles,`;
+  return second === undefined ? first : `${first}, and also ${second},`;
+}
+
 function detailsOf(cluster: Cluster, question: GuessQuestion, kind: string): Details {
   const { attribute, choice } = question.guess;
   if (attribute === 'domain_controllers') return domainDetails(cluster, question);
+  if (attribute === 'anti_affinity_class_names') return sharedNodeDetails(question);
   return choice ? choiceDetails(cluster, question, choice, kind) : valueDetails(cluster, question, kind);
 }
 
@@ -146,7 +174,7 @@ function guessView(cluster: Cluster, question: GuessQuestion): QuestionView {
     attribute: guess.attribute,
     kind,
     names,
-    question: guess.question(formatSome(names), names.length === 1 ? 'does' : 'do'),
+    question: guess.question(namesInQuestion(cluster, question, names), names.length === 1 ? 'does' : 'do'),
     ...detailsOf(cluster, question, kind),
   };
 }

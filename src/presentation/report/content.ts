@@ -5,13 +5,14 @@ import type { ReportedFailures } from '../../analysis/tolerance/report';
 import type { Diagnostic } from '../../interchange/diagnostics';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
-import type { QuestionView } from '../../protocol/questions';
+import type { ListedQuestion } from '../../protocol/questions';
 import { present } from '../../util/arrays';
 import { countOf, formatList, paragraph } from '../../util/text';
 import { alternativesSections } from '../capacity/alternatives';
 import { sizingSections, type ReportedSizing } from '../capacity/report';
-import { describeQuestion, withQuestions } from '../questions/verdict';
+import { describeQuestion, firstQuestions, withQuestions } from '../questions/verdict';
 import { questionViews } from '../questions/view';
+import { factQuestions } from '../targets/offers';
 import { leadingVerdict } from '../targets/verdict';
 import { failuresSection, failureTimesSection } from '../tolerance/report';
 import { acceptanceLead, acceptanceSections } from './acceptance';
@@ -124,14 +125,19 @@ function chaptersOf(source: ReportSource, errors: readonly string[]): readonly R
 }
 
 /** The questions of the sizing count unless the design has more nodes than it needs. */
-function firstPageQuestions({ design: { cluster }, questions = [], sizing }: ReportSource): readonly QuestionView[] {
+function firstPageQuestions({
+  design: { cluster },
+  failures,
+  questions = [],
+  sizing,
+}: ReportSource): readonly ListedQuestion[] {
   const ofOrder = sizing && (sizing.needed.count ?? 0) >= cluster.nodes.all.length ? sizing.questions : undefined;
-  return questionViews(cluster, [...questions, ...(ofOrder ?? [])]);
+  return [...questionViews(cluster, [...questions, ...(ofOrder ?? [])]), ...factQuestions(cluster, failures.targets)];
 }
 
-function confirmSection(cluster: Cluster, questions: readonly QuestionView[]): ReportSection {
+function confirmSection(cluster: Cluster, questions: readonly ListedQuestion[]): ReportSection {
   const assumed = describeAssumed(cluster);
-  const list = [...questions.map(describeQuestion), assumed].filter(Boolean);
+  const list = [...firstQuestions(questions).map(describeQuestion), assumed].filter(Boolean);
   return reportSection('Please confirm', questions.length > 0 ? { list } : { lead: assumed });
 }
 

@@ -12,13 +12,13 @@ import {
 } from '../../analysis/tolerance/single-faults';
 import { ids } from '../../diagram/ids';
 import type { Cluster } from '../../model/cluster';
-import type { QuestionView } from '../../protocol/questions';
+import type { ListedQuestion, QuestionView } from '../../protocol/questions';
 import type { SideBarRow, VerdictRow } from '../../protocol/side-bar';
 import { present } from '../../util/arrays';
 import { formatCount, formatList, formatSome } from '../../util/text';
 import type { CapacitySummary } from '../capacity/verdict';
 import { describeScenarioQuestion } from '../questions/scenarios';
-import { formatQuestionCount, withQuestions } from '../questions/verdict';
+import { firstQuestions, formatQuestionCount, withQuestions } from '../questions/verdict';
 import type { DesignVerdict } from '../tolerance/design-verdict';
 import { describeParts, pluralOfKind } from '../tolerance/verdict';
 import { faultName } from '../verdict';
@@ -62,9 +62,11 @@ export function blockedVerdict(problem: string): VerdictRow {
 
 const verdictMarks = { green: 'good', amber: 'warning', red: 'bad', none: 'open' } as const;
 
-export function questionRow({ kind, attribute, question, reason }: QuestionView): SideBarRow {
+const maxQuestionRows = 5;
+
+export function questionRow({ question, reason = question }: ListedQuestion): SideBarRow {
   return {
-    key: `${kind} ${attribute}`,
+    key: question,
     label: question,
     description: '',
     detail: reason,
@@ -74,9 +76,9 @@ export function questionRow({ kind, attribute, question, reason }: QuestionView)
 }
 
 /** Lists the open questions below their verdict. A click opens the page that has their fields. */
-function withQuestionRows(row: VerdictRow, questions: readonly QuestionView[]): VerdictRow {
+function withQuestionRows(row: VerdictRow, questions: readonly ListedQuestion[]): VerdictRow {
   if (questions.length === 0) return row;
-  const rows = questions.map((view) => ({ ...questionRow(view), page: row.page }));
+  const rows = firstQuestions(questions, maxQuestionRows).map((view) => ({ ...questionRow(view), page: row.page }));
   return { ...row, children: 'expanded', rows };
 }
 
@@ -84,7 +86,7 @@ function withQuestionRows(row: VerdictRow, questions: readonly QuestionView[]): 
 export function designVerdictRow(
   name: VerdictName,
   verdict: DesignVerdict,
-  questions: readonly QuestionView[] = [],
+  questions: readonly ListedQuestion[] = [],
 ): VerdictRow {
   const { mark, headline, sentence, brief } = withQuestions(verdict, questions);
   const row = { ...verdictRow(name, verdictMarks[mark], ...brief), detail: `${headline}. ${sentence}`.trim() };

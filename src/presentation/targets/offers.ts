@@ -9,7 +9,7 @@ import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import { isAssumed } from '../../model/stated';
 import { subjectKey } from '../../run/trace';
-import type { FactField, TargetOffer, TargetsAnswer, TierFields } from '../../protocol/targets';
+import type { FactQuestion, TargetOffer, TargetsAnswer, TierFields } from '../../protocol/targets';
 import { groupBy, present } from '../../util/arrays';
 import { paragraph } from '../../util/text';
 import { formatFaults } from '../recovery/instruction';
@@ -34,7 +34,7 @@ export function tierFields({ tiers }: Cluster): readonly TierFields[] {
 /** Returns the page for a design in which nothing has a tier. */
 export function firstTiersView(cluster: Cluster): TargetsAnswer {
   const holders = possibleHolders(cluster).slice(0, maxChoices);
-  const empty = { part: 'targets', sections: [], requires: [], tiers: [], assumptions: [], fields: [] } as const;
+  const empty = { part: 'targets', sections: [], requires: [], tiers: [], assumptions: [], facts: [] } as const;
   if (holders.length === 0)
     return {
       ...empty,
@@ -70,15 +70,15 @@ export function firstTiersView(cluster: Cluster): TargetsAnswer {
 }
 
 const questions = {
-  lag: [(name: string) => `Replicas on ${name} are behind by up to`, '5 min'],
-  restore_speed: [(name: string) => `${name} restores at`, '1 Gbps or 200 MB/s'],
-  size: [(name: string) => `Size of ${name}`, '100 GB'],
-  site: [(name: string) => `${name} is in the site`, ''],
-  mttr: [(name: string) => `${name} is repaired or replaced within`, '8 h'],
-  data_size: [(name: string) => `Data to restore for ${name}`, '500 GB, or 0 GB for none'],
-  protected_by: [(name: string) => `${name} is in the backup`, ''],
-  owner: [(name: string) => `${name} is set up on the node`, ''],
-  state: [(name: string) => `${name} is normally`, 'online or offline'],
+  lag: [(name: string) => `How far can the replicas on ${name} be behind?`, '5 min'],
+  restore_speed: [(name: string) => `How fast does ${name} restore?`, '1 Gbps or 200 MB/s'],
+  size: [(name: string) => `How large is ${name}?`, '100 GB'],
+  site: [(name: string) => `In which site is ${name}?`, ''],
+  mttr: [(name: string) => `How soon is ${name} repaired or replaced?`, '8 h'],
+  data_size: [(name: string) => `How much data has to be restored for ${name}?`, '500 GB, or 0 GB for none'],
+  protected_by: [(name: string) => `In which backup is ${name}?`, ''],
+  owner: [(name: string) => `On which node is ${name} set up?`, ''],
+  state: [(name: string) => `Is ${name} normally online or offline?`, 'online'],
 } as const;
 
 type AttributeFact = Extract<MissingFact, { readonly kind: keyof typeof questions }>;
@@ -92,8 +92,8 @@ export function choicesOfFact({ backups, nodes, sites }: Cluster, { kind }: Attr
   return (kind === 'protected_by' ? backups : kind === 'owner' ? nodes : sites).all;
 }
 
-/** Returns the missing attributes by the labels of their fields. Elements with one name share a field. */
-export function factsByLabel(
+/** Returns the missing attributes by their questions. Elements with one name share a question. */
+export function factsByQuestion(
   cluster: Cluster,
   { results }: TargetsVerdict,
 ): ReadonlyMap<string, readonly [AttributeFact, ...AttributeFact[]]> {
@@ -108,12 +108,11 @@ export function factsByLabel(
   return groupBy(facts, ({ kind, element }) => questions[kind][0](element.name));
 }
 
-/** Further fields appear once these are filled in. */
-const maxFields = 3;
-
-export function factFields(cluster: Cluster, found: TargetsVerdict): readonly FactField[] {
-  return [...factsByLabel(cluster, found)].slice(0, maxFields).map(([label, [fact]]) => ({
-    label,
+/** Returns the questions without whose answers a figure is unknown. */
+export function factQuestions(cluster: Cluster, found: TargetsVerdict | undefined): readonly FactQuestion[] {
+  if (!found) return [];
+  return [...factsByQuestion(cluster, found)].map(([question, [fact]]) => ({
+    question,
     example: `for example ${questions[fact.kind][1] || (choicesOfFact(cluster, fact).at(-1)?.name ?? '')}`,
   }));
 }

@@ -38,7 +38,7 @@ import { withQuestions } from '../questions/verdict';
 import { questionViews } from '../questions/view';
 import { verdictView } from '../tolerance/verdict';
 import { formatAction } from '../verdict';
-import { isAttributeFact } from './offers';
+import { factQuestions, isAttributeFact } from './offers';
 import { assumptionsBesideRequirements, verdictOnTargets, describeRequirements, statusWith } from './verdict';
 
 const scopeTitles = { component: 'A component fails', disaster: 'Disaster' } as const;
@@ -220,10 +220,12 @@ export function targetsView(
   questions: readonly OpenQuestion[] = [],
 ): TargetsView {
   const open = openResultsOf(questions);
+  const facts = factQuestions(cluster, found);
   const views = questionViews(cluster, questions);
   return {
-    verdict: verdictView(withQuestions(verdictOnTargets(found, errors), views)),
+    verdict: verdictView(withQuestions(verdictOnTargets(found, errors), [...views, ...facts])),
     questions: views,
+    facts,
     sections: [...groupBy(resultsByRow(found), ([{ scope }]) => scope)].map(([scope, rows]) => ({
       title: scopeTitles[scope],
       remark: found.kinds[scope].length > 0 ? `the worst ${formatList(found.kinds[scope], 'or')}` : '',

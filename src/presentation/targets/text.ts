@@ -32,7 +32,7 @@ function offerLines({ label }: TargetRow, offers: readonly TargetOffer[] = []): 
 
 /** `offers`: by the key of their row. */
 export function targetsText(
-  { verdict, questions = [], sections, requires, assumptions }: TargetsView,
+  { verdict, questions = [], facts, sections, requires, assumptions }: TargetsView,
   offers?: ReadonlyMap<string, readonly TargetOffer[]>,
 ): Printout {
   const mark = markOfState(verdict.state);
@@ -41,7 +41,7 @@ export function targetsText(
       () => [answer(mark, paragraph(`${verdict.title}.`, verdict.detail))],
       () => [answer(mark, `${verdict.title}.`), verdict.detail],
     ),
-    ...questionLines(questions),
+    ...questionLines([...questions, ...facts]),
     ...sections.flatMap(({ title, remark, rows }) =>
       section(`${title}${remark && ` (${remark})`}:`, [
         table(rows.map(targetCells), { head: targetColumns }),

@@ -96,10 +96,10 @@ const noEstimate = {
 
 /** Returns the view of the expected downtime in a year, or of the reason why there is none yet. */
 export function downtimeView(
-  { cluster, downtimes, state }: ToleranceResults,
+  { cluster, downtimes, state, questions }: ToleranceResults,
   overall: ToleranceVerdict,
 ): AvailabilityView {
-  if (typeof downtimes === 'object') return availabilityView(cluster, downtimes);
+  if (typeof downtimes === 'object') return availabilityView(cluster, downtimes, questions);
   const verdict =
     typeof state === 'object' ? overall : noEstimate[downtimes ?? (state === 'working' ? state : 'stopped')];
   return { verdict, missing: [], rows: [], note: '', assumptions: [] };

@@ -3,8 +3,10 @@ import {
   addDomainControllers,
   answerAsCounted,
   answerWithValue,
+  keepRolesApart,
   listDomainControllers,
   placeSubnets,
+  selectDomainControllers,
 } from '../../analysis/questions/answers';
 import { openGuesses } from '../../analysis/questions/guesses';
 import { inLineBreaksOf } from '../../checks/edits/new-blocks';
@@ -38,13 +40,17 @@ function subnetEdits(design: Design, { names, texts }: QuestionAnswer): FormEdit
 export function answerEdits(design: Design, answer: QuestionAnswer): FormEdit {
   const { action, attribute, kind, texts } = answer;
   if (action === 'setSites') return subnetEdits(design, answer);
+  if (action === 'keepApart') {
+    const edits = keepRolesApart(design, answer.names);
+    return edits.length > 0 ? { edits } : planOutdated;
+  }
   const names = new Set(answer.names);
-  const open = openGuesses(design.cluster, Infinity)
+  const open = openGuesses(design.cluster, attribute)
     .map(({ guess, elements }) => ({
       guess,
       elements: elements.filter((element) => element.kind === kind && names.has(element.name)),
     }))
-    .find(({ guess, elements }) => guess.attribute === attribute && elements.length > 0);
+    .find(({ elements }) => elements.length > 0);
   if (!open) return planOutdated;
   switch (action) {
     case 'setValue':
@@ -52,7 +58,7 @@ export function answerEdits(design: Design, answer: QuestionAnswer): FormEdit {
     case 'keepValue':
       return open.guess.choice ? planOutdated : { edits: answerAsCounted(open) };
     case 'selectComputers':
-      return { edits: listDomainControllers(design, texts) };
+      return { edits: selectDomainControllers(design, texts) };
     case 'noDomain':
       return { edits: listDomainControllers(design, []) };
     case 'domainElsewhere':

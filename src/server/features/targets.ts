@@ -18,14 +18,7 @@ import { readTyped } from '../../checks/edits/properties/typed-values';
 import type { Finding } from '../../language/declaration';
 import { attributeSchema, blocks } from '../../language/schema/schema';
 import type { Design } from '../../model/design';
-import {
-  factFields,
-  factsByLabel,
-  firstTiersView,
-  offerOf,
-  tierFields,
-  choicesOfFact,
-} from '../../presentation/targets/offers';
+import { factsByQuestion, firstTiersView, offerOf, tierFields, choicesOfFact } from '../../presentation/targets/offers';
 import { resultsByRow, targetsView } from '../../presentation/targets/table';
 import { describeDesignErrors } from '../../presentation/targets/verdict';
 import type { RemediesAnswer, TargetsAction, TargetsAnswer, TargetsValues } from '../../protocol/targets';
@@ -55,7 +48,6 @@ export class TargetsPlanner {
       part: 'targets',
       ...targetsView(cluster, found, describeDesignErrors(this.findings), this.#questions),
       tiers: tierFields(cluster),
-      fields: factFields(cluster, found),
     };
   }
 
@@ -115,10 +107,10 @@ export const targetsActions: PlanActions<TargetsAction, TargetsPlanner> = {
     return 'refused' in change ? change : fieldEdit(design, change.edits, context);
   },
   *setFact(planner, context) {
-    const [label = '', text = ''] = context.texts ?? [];
+    const [question = '', text = ''] = context.texts ?? [];
     const { cluster } = planner.design;
     const verdict = yield* planner.verdict();
-    const facts = verdict && factsByLabel(cluster, verdict).get(label);
+    const facts = verdict && factsByQuestion(cluster, verdict).get(question);
     const schema = facts && attributeSchema(blocks[facts[0].element.kind], facts[0].kind);
     if (!schema) return planOutdated;
     const value = readTyped(text, schema, {

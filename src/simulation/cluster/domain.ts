@@ -3,6 +3,7 @@ import { subjectOf } from '../../run/trace';
 import { formatList } from '../../util/text';
 import { lacksDomain, reachesController } from '../questions/domain';
 import { isUp } from '../questions/nodes';
+import { hasLostOutside, mayLackController, memberLostWithDomain } from '../questions/unlisted-domain';
 import { ruleDetails } from '../rules';
 import { record, type Engine } from '../state/engine';
 import type { NodeRun } from '../state/records';
@@ -11,7 +12,8 @@ import type { NodeRun } from '../state/records';
 function updateWitnessHolder(engine: Engine): void {
   const { coreOwner, infrastructure } = engine;
   const isOnline = engine.running && engine.witnessFailedAt === undefined;
-  const holder = coreOwner && !lacksDomain(engine, coreOwner) ? coreOwner : infrastructure.witnessHolder;
+  const connected = coreOwner && !lacksDomain(engine, coreOwner) ? coreOwner : infrastructure.witnessHolder;
+  const holder = memberLostWithDomain(engine) ?? connected;
   infrastructure.witnessHolder = isOnline && holder && isUp(holder) ? holder : undefined;
 }
 
@@ -50,8 +52,17 @@ export function updateDomain(engine: Engine, hasDomain: (node: NodeRun) => boole
   recordDomain(engine, back, false, cause);
 }
 
+function reviewUnlistedDomain(engine: Engine): void {
+  const isLost = mayLackController(engine);
+  const isPermanent = engine.cluster.domainLoss === 'permanent';
+  const hasDomain = (node: NodeRun): boolean =>
+    !isLost && !hasLostOutside(engine, node) && !(isPermanent && lacksDomain(engine, node));
+  updateDomain(engine, hasDomain, () => engine.recorder.log.length);
+}
+
 /** Updates which nodes of the host cluster reach a domain controller. Called after each task. */
 export function reviewDomain(engine: Engine): void {
+  if (engine.cluster.domainLoss) reviewUnlistedDomain(engine);
   const { domainControllers } = engine.structure.infrastructure;
   if (domainControllers.length === 0) return;
   const hasDomain = (node: NodeRun): boolean => domainControllers.some((one) => reachesController(engine, node, one));

@@ -269,7 +269,7 @@ export function doSomeHostsLackPaths(host: Cluster, guest: GuestCluster): boolea
 
 /** Lets members use the domain controllers that their hosts reach (rule `needs-domain`). */
 export function followHostDomain(host: Engine, guest: GuestRun): void {
-  if (host.structure.infrastructure.domainControllers.length === 0) return;
+  if (!host.structure.infrastructure.canLoseDomain) return;
   const hasDomain = (node: NodeRun): boolean => {
     const member = guest.members.find((one) => one.node === node);
     const on = member && hostOf(host, member.machine);

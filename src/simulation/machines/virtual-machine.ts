@@ -127,6 +127,7 @@ export function machineStops(engine: Engine, run: MachineRun, cause: number, how
   if (isKept) run.bootLeft = timeLeft(engine, run.booting);
   cancel(run.booting);
   cancel(run.pauseEnd);
+  if (engine.cluster.domainLoss && run.condition === 'serving') engine.infrastructure.stoppedMachines.add(run);
   run.condition = conditionAfter[how];
   run.lastEvent = cause;
   for (const workload of run.workloads) {
@@ -181,6 +182,7 @@ function startWorkload(engine: Engine, run: WorkloadRun, restored: boolean, caus
 /** Makes the guest available, and starts its workloads. */
 function finishBoot(engine: Engine, run: MachineRun, restored: boolean, cause: number): void {
   run.condition = 'serving';
+  if (engine.cluster.domainLoss) engine.infrastructure.stoppedMachines.delete(run);
   run.lastEvent = cause;
   for (const workload of run.workloads) startWorkload(engine, workload, restored, cause);
   // Its outage continues for another reason if clients have yet to find it.

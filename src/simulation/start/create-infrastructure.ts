@@ -86,6 +86,7 @@ export function createInfrastructure(
     withoutDomain: new Set(),
     domainChanged: 0,
     witnessHolder: undefined,
+    stoppedMachines: new Set(),
     roleAccess: new Map(),
     knownHosts: new Map(),
     knownAddresses: new Map(),

@@ -7,7 +7,7 @@ import type { ReplicaState, Subject } from '../../run/trace';
 import type { GroupPart } from '../structure/groups';
 import type { DiskPart } from '../structure/structure';
 import type { Task } from './planning';
-import type { GroupRun, NodeRun, ResourceRun } from './records';
+import type { GroupRun, MachineRun, NodeRun, ResourceRun } from './records';
 
 /** Hardware beside the nodes that can fail. */
 export type DeviceElement = Switch | Server | Adapter;
@@ -113,6 +113,8 @@ export interface InfrastructureState {
   domainChanged: number;
   /** The node whose open connection to the witness continues without a domain controller. */
   witnessHolder: NodeRun | undefined;
+  /** With `domainLoss`: the virtual machines that have stopped, and do not serve again yet. */
+  readonly stoppedMachines: Set<MachineRun>;
 
   // Roles without virtual machines (cluster/role-access.ts).
   readonly roleAccess: Map<GroupPart, RoleAccess>;

@@ -52,6 +52,8 @@ export interface Infrastructure {
   readonly replicatedDisks: readonly ReplicatedDisk[];
   readonly availabilityGroups: readonly GroupPart[];
   readonly domainControllers: readonly (Server | VirtualMachine)[];
+  /** Whether nodes can be without a domain controller. */
+  readonly canLoseDomain: boolean;
   /** The declared server with the witness share. */
   readonly witnessServer: Server | undefined;
   /** What else the witness share is on. */
@@ -122,7 +124,8 @@ export function infrastructureOf(
   const isCabled = hasAdapters(cluster);
   const forClients = isCabled ? cluster.networks.all.filter(carriesClients) : [];
   const domainControllers = domainControllersOf(cluster);
-  const hasDomain = domainControllersOf(cluster.host ?? cluster).length > 0;
+  const design = cluster.host ?? cluster;
+  const canLoseDomain = design.domainLoss !== undefined || domainControllersOf(design).length > 0;
   const roles = groups.filter(({ group, machines }) => machines.length === 0 && isOtherRole(group));
   // In a guest cluster, a scale-out file server is simulated like any other role.
   const scaleOut = cluster.host ? [] : roles.filter(isScaleOut);
@@ -140,6 +143,7 @@ export function infrastructureOf(
     replicatedDisks: replicatedDisksOf(cluster),
     availabilityGroups: groups.filter(({ availabilityGroup }) => availabilityGroup !== undefined),
     domainControllers,
+    canLoseDomain,
     witnessServer: providersOfWitness(cluster, cluster.quorum).find((one) => one.kind === 'server'),
     witnessShare: witnessShareOf(cluster, cluster.quorum).map((provider) => disks.ofProvider(provider)),
     shareHosts: cluster.host ? [] : shareHostsOf(cluster, groups),
@@ -154,6 +158,6 @@ export function infrastructureOf(
       groups.filter(({ machines, group }) => machines.length > 0 && group.resources.some(reconnectTimeOf)),
     ),
     rolesWithReconnectTime: otherRoles.filter(({ group }) => group.resources.some(reconnectTimeOf)),
-    otherRoles: isCabled || hasDomain ? otherRoles : [],
+    otherRoles: isCabled || canLoseDomain ? otherRoles : [],
   };
 }

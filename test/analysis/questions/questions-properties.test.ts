@@ -1,17 +1,26 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { withValues } from '../../../src/checks/edits/new-blocks';
-import type { Design } from '../../../src/model/design';
-import { isSqlServer } from '../../../src/model/elements';
-import { bytesPerMb, recommendedReserve } from '../../../src/model/memory';
-import { isPool } from '../../../src/model/pools';
-import { type AnyElement, isStated } from '../../../src/model/stated';
+import { cautiousCluster, changesOf } from '../../../src/analysis/questions/cautious-cluster';
+import { openGuesses } from '../../../src/analysis/questions/guesses';
+import { guessToTry } from '../../../src/analysis/questions/open-questions';
+import type { Cluster } from '../../../src/model/cluster';
+import type { AnyElement } from '../../../src/model/stated';
 import { answerEdits } from '../../../src/server/features/questions';
 import { present } from '../../../src/util/arrays';
-import { designOf, editedDesign } from '../../support/design';
+import { clusterOf, designOf, editedDesign } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
-import { answersOf, guessingDesign, type GuessingOptions, poolInRacks } from '../../support/questions';
+import {
+  answersOf,
+  capacityOf,
+  guessingDesign,
+  type GuessingOptions,
+  maintenanceOf,
+  poolInRacks,
+} from '../../support/questions';
 import { anyDesignWithTargets } from '../laws/any-targets';
+import { withCautiousText } from './cautious-text';
 
 const seconds = (min: number, max: number) => fc.noBias(fc.integer({ min, max })).map((value) => `${value}s`);
 
@@ -42,82 +51,116 @@ const anyPoolInRacks = fc
   )
   .map(([racks, volume]) => poolInRacks(racks, '', volume));
 
-/** Writes the cautious values of the manual into the text. It does not read the table of guesses. */
-function withCautiousText(design: Design): Design {
-  const { cluster } = design;
-  const { nodes, virtualMachines, workloads, resources, storages, disks } = cluster;
-  const write = (element: AnyElement, values: Record<string, string>) =>
-    withValues(
-      element,
-      Object.fromEntries(Object.entries(values).filter(([name]) => !isStated(cluster, element, name))),
-    );
-  const size = (bytes: number): string => `${bytes / bytesPerMb}MB`;
-  return editedDesign(design, [
-    ...nodes.all.flatMap((node) =>
-      write(node, {
-        boot_time: '5m',
-        memory_reserve: size(Math.max(node.values.memory_reserve, recommendedReserve(node.values.memory ?? 0))),
-      }),
-    ),
-    ...virtualMachines.all.flatMap((machine) => {
-      const { memory = 0, maximum_memory = 0 } = machine.values;
-      const demand = maximum_memory > memory && { memory_demand: size(Math.min(2 * memory, maximum_memory)) };
-      const tpm = machine.values.guest_os === 'Windows 11' && { virtual_tpm: 'local' };
-      return write(machine, { boot_time: '3m', reconnect_time: '80m', ...demand, ...tpm });
-    }),
-    ...(cluster.quorum?.values.witness?.text.includes('Files') ? present(cluster.settings) : []).flatMap((settings) =>
-      write(settings, { witness_site: 'East' }),
-    ),
-    ...(cluster.groups.get('web') && cluster.sites.get('west') ? present(cluster.settings) : []).flatMap((settings) =>
-      write(settings, { domain_controllers: '[WEB]' }),
-    ),
-    ...storages.all
-      .filter(isPool)
-      .filter(() => disks.all.every(({ values }) => values.resiliency !== 'four_copies'))
-      .flatMap((pool) => write(pool, { rack_aware: 'false' })),
-    ...workloads.all.flatMap((workload) => write(workload, { online_time: '2m' })),
-    ...resources.all.filter(isSqlServer).flatMap((instance) => write(instance, { online_time: '1m' })),
-    ...resources.all
-      .filter(({ kind }) => kind === 'network_name')
-      .flatMap((name) => write(name, { reconnect_time: '20m' })),
-  ]);
+/** Each checks that one answer, if it is green without a question, is still green with the cautious values. */
+const laws = Object.entries({
+  'verify and targets'(text: string, choice: number): void {
+    const design = designOf(text);
+    const today = answersOf(design.cluster);
+    if (today.survives && today.ofSurvival.length === 0)
+      expect(answersOf(withCautiousText(design, choice, false).cluster).survives).toBe(true);
+    if (today.met.length > 0 && today.ofTargets.length === 0)
+      expect(answersOf(withCautiousText(design, choice).cluster).met).toEqual(expect.arrayContaining(today.met));
+  },
+  maintenance(text: string, choice: number): void {
+    const design = designOf(text);
+    const today = maintenanceOf(design.cluster);
+    if (!today.plan.isPossible || today.questions.length > 0) return;
+    const { plan } = maintenanceOf(withCautiousText(design, choice).cluster);
+    const harmOf = ({ missedRtos, interrupted }: typeof plan): string[] => [
+      ...missedRtos.map(({ name }) => `${name} is late`),
+      ...interrupted.map(({ service }) => `${service.name} is interrupted`),
+    ];
+    expect(plan.isPossible).toBe(true);
+    expect(harmOf(today.plan)).toEqual(expect.arrayContaining(harmOf(plan)));
+  },
+  capacity(text: string, choice: number): void {
+    const design = designOf(text);
+    const { needed, questions } = capacityOf(design.cluster);
+    if (needed.count === undefined || questions.length > 0) return;
+    expect(capacityOf(withCautiousText(design, choice, false).cluster).needed.count).toBeLessThanOrEqual(needed.count);
+  },
+});
+
+/** Returns the elements of all collections, and those inside them. */
+function elementsOf(cluster: Cluster): readonly AnyElement[] {
+  const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
+  const within = (value: unknown): readonly AnyElement[] => {
+    if (Array.isArray(value)) return value.flatMap(within);
+    if (!isObject(value)) return [];
+    if ('all' in value) return within(value.all);
+    return 'block' in value && 'values' in value ? [value as AnyElement, ...within(Object.values(value))] : [];
+  };
+  return within(Object.values(cluster));
 }
 
 /** The choices that have the same effect as what is counted. */
-const asCounted: Readonly<Record<string, string>> = { rack_aware: 'true', witness_site: '', virtual_tpm: 'off' };
+const asCounted: Readonly<Record<string, string>> = {
+  rack_aware: 'true',
+  witness_site: '',
+  site: '',
+  virtual_tpm: 'off',
+};
+
+/** These answers change the design. */
+const changing: Readonly<Record<string, string>> = { failover_mode: 'manual', anti_affinity_class_names: '' };
+
+const actions = {
+  value: 'keepValue',
+  choice: 'setValue',
+  computers: 'noDomain',
+  sites: 'setSites',
+  apart: 'keepApart',
+} as const;
 
 describe.each([
-  ['with little to spare', anyTightDesign, 120],
-  ['with a pool in racks', anyPoolInRacks, 16],
-  ['of any kind', anyDesignWithTargets.map(([text]) => text), 20],
+  ['with little to spare', anyTightDesign, 60],
+  ['with a pool in racks', anyPoolInRacks, 12],
+  ['of any kind', anyDesignWithTargets.map(([text]) => text), 30],
 ])('a random design %s', (_, anyText, runs) => {
-  it('stays green with the cautious values, if it has no open question', () => {
-    const staysGreen = (text: string): void => {
-      const design = designOf(text);
-      const today = answersOf(design.cluster);
-      const cautious = answersOf(withCautiousText(design).cluster);
-      if (today.survives && today.ofSurvival.length === 0) expect(cautious.survives).toBe(true);
-      if (today.ofTargets.length === 0) expect(cautious.met).toEqual(expect.arrayContaining(today.met));
+  it.each(laws)('stays green in %s with the cautious values, if it has no open question', (_name, staysGreen) => {
+    fc.assert(fc.property(anyText, fc.nat(99), staysGreen), { numRuns: propertyRuns(runs) });
+  });
+
+  it('gets every cautious value that is tried', () => {
+    const isApplied = (text: string): void => {
+      const cluster = clusterOf(text);
+      for (const tried of openGuesses(cluster).flatMap((open) => guessToTry(cluster, open).alternatives ?? open)) {
+        const elements = elementsOf(cautiousCluster(cluster, [tried]));
+        for (const { element, attribute, value } of changesOf(cluster, tried)) {
+          const copies = elements.filter(({ kind, block }) => kind === element.kind && block === element.block);
+          expect(copies, `${element.kind} ${element.name}`).not.toEqual([]);
+          for (const { values } of copies) expect(Reflect.get(values, attribute), attribute).toEqual(value);
+        }
+      }
     };
-    fc.assert(fc.property(anyText, staysGreen), { numRuns: propertyRuns(runs) });
+    fc.assert(fc.property(anyText, isApplied), { numRuns: propertyRuns(runs) });
   });
 
   it('no longer has a question that was answered', () => {
     const losesQuestion = (text: string): void => {
       const design = designOf(text);
-      const actions = { value: 'keepValue', choice: 'setValue', computers: 'noDomain', sites: 'setSites' } as const;
       const today = answersOf(design.cluster);
       for (const question of [...today.ofSurvival, ...today.ofTargets]) {
-        const texts = present(asCounted[question.attribute]);
+        const texts = present(asCounted[question.attribute] ?? changing[question.attribute]);
         const change = answerEdits(design, { ...question, action: actions[question.form.kind], texts });
         const after = answersOf(editedDesign(design, 'edits' in change ? change.edits : []).cluster);
         const askedAgain = [...after.ofSurvival, ...after.ofTargets]
           .filter(({ kind, attribute }) => kind === question.kind && attribute === question.attribute)
           .flatMap(({ names }) => names.filter((name) => question.names.includes(name)));
-        expect(askedAgain).toEqual([]);
-        expect([after.survives, after.met]).toEqual([today.survives, today.met]);
+        expect(askedAgain, question.question).toEqual([]);
+        if (!(question.attribute in changing))
+          expect([after.survives, after.met], question.question).toEqual([today.survives, today.met]);
       }
     };
     fc.assert(fc.property(anyText, losesQuestion), { numRuns: propertyRuns(runs / 2) });
+  });
+});
+
+const examples = path.resolve(import.meta.dirname, '../../../examples');
+
+describe.each(readdirSync(examples).filter((file) => file.endsWith('.hacluster')))('%s', (file) => {
+  it.each(laws)('stays green in %s with the cautious values', (_name, staysGreen) => {
+    const text = fc.constant(readFileSync(path.join(examples, file), 'utf8'));
+    fc.assert(fc.property(text, fc.nat(99), staysGreen), { numRuns: 1 });
   });
 });

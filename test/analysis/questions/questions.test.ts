@@ -24,7 +24,7 @@ const slowTogether = guessingDesign({ appRto: '9m' });
 const unplaced = guessingDesign().replaceAll(/(\/24") {2}site = \w+/g, '$1');
 const shareWitness = guessingDesign({ witness: '//Files/Witness', disasterRto: '30m' });
 const desktop = guessingDesign({ web: 'generation = 2  guest_os = "Windows 11 Enterprise"' });
-const lateMail = tieredDesign({ gold: 'rto = 15m  disaster_rto = 620m  disaster_rpo = 1d' });
+const unlistedDomain = tieredDesign({ domain: '', gold: 'rto = 15m  disaster_rto = 620m  disaster_rpo = 1d' });
 
 describe('the open questions of targets', () => {
   // prettier-ignore
@@ -44,8 +44,8 @@ describe('the open questions of targets', () => {
     ['a file share witness without a site', shareWitness, ['witness_site C']],
     ['a guest that needs a TPM', desktop, ['virtual_tpm WEB']],
     ['subnets without a site', unplaced, ['site EastLAN,WestLAN']],
-    ['a virtual machine that is restored later', lateMail, ['domain_controllers C']],
-    ['restores that are all in time', tieredDesign(), []],
+    ['restores without a listed domain controller', unlistedDomain, ['domain_controllers C']],
+    ['restores without a domain', tieredDesign(), []],
   ])('%s', (_, text, expected) => {
     expect(answersOf(clusterOf(text)).ofTargets.map(({ attribute, names }) => `${attribute} ${names.join()}`)).toEqual(expected);
   });
@@ -53,10 +53,10 @@ describe('the open questions of targets', () => {
   // prettier-ignore
   it.each([
     [/^How long does WEB need to boot\? We counted 1 min\. With 3 min, WEB would be down for 7 min 41 s after the loss of E\. Its target is 7 min\.$/, slowBoot],
-    [/With 3 min, and with a cautious answer to the other question, APP would be down/, slowTogether],
+    [/With 3 min, and with a cautious answer for online_time, APP would be down/, slowTogether],
     [/We counted 2 GB\. With 3 GB, \w+ would stay down/, full],
     [/We counted the startup memory\. With 82 GB, \w+ would stay down/, growing],
-    [/^Which computers are your domain controllers\? If the domain had to wait for MAIL, Shop would be down for 10 h/, lateMail],
+    [/^Which computers are your domain controllers\? If the last one were lost with \w+, Shop could miss its target of 10 h/, unlistedDomain],
   ])('says %s', (expected, text) => {
     expect(answersOf(clusterOf(text)).ofTargets.map(describeQuestion)[0]).toMatch(expected);
   });
@@ -95,9 +95,9 @@ describe('an answer', () => {
     ['setValue', [''], /witness_site = Elsewhere[^]*\nsite Elsewhere\n/, shareWitness],
     ['setValue', ['shared'], /virtual_machine WEB \{.*virtual_tpm = shared/, desktop],
     ['keepValue', [], /memory_demand = 39321MB/, growing],
-    ['selectComputers', ['DB'], /domain_controllers = \[DB\]/, lateMail],
-    ['noDomain', [], /domain_controllers = \[\]/, lateMail],
-    ['domainElsewhere', [], /domain_controllers = \[DC1\][^]*\nserver DC1\n/, lateMail],
+    ['selectComputers', ['DB'], /domain_controllers = \[DB\]/, unlistedDomain],
+    ['noDomain', [], /domain_controllers = \[\]/, unlistedDomain],
+    ['domainElsewhere', [], /domain_controllers = \[DC1\][^]*\nserver DC1\n/, unlistedDomain],
     ['setSites', ['East', 'West'], /network WestLAN \{.*site = West/, unplaced],
     ['setSites', ['East', ''], /node W \{.*networks = \[WestLAN, Heartbeat\]/, unplaced],
     ['setSites', [], /node W \{.*networks = \[EastLAN, WestLAN, Heartbeat\]/, unplaced],
@@ -123,7 +123,7 @@ describe('an answer', () => {
   });
 
   it('adds no domain controller that would inherit a site', () => {
-    const design = designOf(`${lateMail}site Annex\ndefaults { server { site = Annex } }`);
+    const design = designOf(`${unlistedDomain}site Annex\ndefaults { server { site = Annex } }`);
     const question = { attribute: 'domain_controllers', kind: 'cluster', names: ['C'] };
     expect(answerEdits(design, { ...question, action: 'domainElsewhere', texts: [] })).toEqual({
       refused: expect.stringContaining('from defaults') as string,
@@ -208,7 +208,7 @@ function guestListener(stated: string): string {
   const site = (name: string, subnet: number): string => `site ${name}
     network ${name}LAN { subnet = "10.${subnet}.0.0/24"  site = ${name}  virtual_switches = ["${name}"] }
     node ${name}Host { site = ${name}  memory = 128GB }
-    group ${name}SQL { owner = ${name}Host  virtual_machine ${name}SQL { memory = 8GB  reconnect_time = 0s } }`;
+    group ${name}SQL { owner = ${name}Host  preferred_owners = [${name}Host]  auto_failback = true  anti_affinity_class_names = ["SQL"]  virtual_machine ${name}SQL { memory = 8GB  reconnect_time = 0s } }`;
   return `cluster C { version = "2022"  auto_balancer_mode = off  domain_controllers = []  quorum { witness = "hosts" } }
     network Heartbeat { role = cluster }
     ${site('East', 1)}
@@ -334,8 +334,8 @@ describe('a failover that needs the domain', () => {
 describe('a network name, which needs the domain', () => {
   const role = 'ip_address IP  network_name NAME { depends_on = IP }  generic_service Service { depends_on = NAME }';
   const sql = (rto: string): string => `tier T { rto = ${rto} }  group SQL { owner = A  tier = T  ${role} }`;
-  const machine = (name: string, node: string, values = 'boot_time = 1m'): string =>
-    `group ${name} { owner = ${node}  virtual_machine ${name} { memory = 4GB  ${values} } }`;
+  const machine = (name: string, node: string): string =>
+    `group ${name} { owner = ${node}  virtual_machine ${name} { memory = 4GB  boot_time = 1m } }`;
   const guests = `${machine('G1', 'A')}  ${machine('G2', 'B')}  ${machine('G3', 'C')}  tier T { rto = 2m }
     guest_cluster Guests { members = [G1, G2, G3]  group SQL { owner = G1  tier = T  ${role} } }`;
   // prettier-ignore
@@ -343,18 +343,14 @@ describe('a network name, which needs the domain', () => {
     ['no virtual machine', sql('2m'), false],
     ['a virtual machine on its node', sql('2m') + machine('DC', 'A'), true],
     ['a virtual machine on another node', sql('2m') + machine('DC', 'B'), false],
-    ['time to wait for a virtual machine', sql('10m') + machine('DC', 'A'), false],
-    ['a virtual machine that boots too long', sql('10m') + machine('Web', 'A') + machine('DC', 'A', 'boot_time = 8m'), true],
-    ['a virtual machine that fails over late', sql('10m') + machine('Web', 'A') + machine('DC', 'A').replace('{', '{ resiliency_period = 20m'), true],
     ['a virtual machine that is not clustered', `${sql('1h')}${machine('Web', 'A')} virtual_machine DC { host = A  memory = 4GB }`, true],
-    ['only the members of its guest cluster', guests, false],
-    ['a virtual machine beside a member of its guest cluster', guests + machine('DC', 'A'), true],
+    ['a guest cluster', guests, true],
   ])('with %s', (_, roles, isAsked) => {
     const text = `cluster C { version = "2022"  auto_balancer_mode = off }
       node A { memory = 64GB }  node B { memory = 64GB }  node C { memory = 64GB }  ${roles}`;
     const { met, ofTargets } = answersOf(clusterOf(text));
     expect(met).toContain('SQL component');
-    expect(ofTargets.map(({ attribute }) => attribute)).toEqual(isAsked ? ['domain_controllers'] : []);
+    expect(ofTargets.some(({ attribute }) => attribute === 'domain_controllers')).toBe(isAsked);
   });
 
   it.each(['G1, G2', 'G2, G1'])('takes the worst owner for the witness of the members %s', (members) => {
@@ -363,12 +359,6 @@ describe('a network name, which needs the domain', () => {
       guest_cluster Guests { members = [${members}]  quorum { witness = "//NAS/W" }  group App { tier = T  generic_service Service } }
       tier T { rto = 2m }`;
     expect(targetsVerdictOf(text).results.find(({ scope }) => scope === 'component')?.status).toBe('missed');
-  });
-
-  it('is one question, although two guesses raise it', async () => {
-    const text = `cluster C { version = "2022" }  defaults { node { memory = 64GB } }  node A  node B  node D
-      ${sql('1h')}  virtual_machine DC { host = A  memory = 4GB }`;
-    expect((await run(['targets', '-'], text)).stdout).toMatch(/\b1 (open )?question/);
   });
 
   it('asks about the loss of a site, even without a witness', () => {
@@ -468,7 +458,7 @@ describe('capacity for two nodes with a share as witness', () => {
     group DC { virtual_machine DC { memory = 4GB } }`;
 
   it.each([
-    ['', /Which computers are your domain controllers\?\n.*, DC would stay down after the loss of /],
+    ['', /Which computers are your domain controllers\?\n.* lost with A, DC would stay down\./],
     [
       'domain_controllers = [DC]',
       /With a further domain controller that does not fail with the others, 2 nodes would do\./,

@@ -31,7 +31,7 @@ describe('hacluster targets', () => {
       'noSpeed',
       1,
       'warning',
-      'Shop may miss its targets',
+      'Shop may miss its targets. 1 question is open',
       ['5d: Shop may miss the RTO of Gold. The design does not say how fast Nightly restores.'],
     ],
     [
@@ -46,7 +46,7 @@ describe('hacluster targets', () => {
     async (name, status, tone, headline, warnings) => {
       const text = tieredDesign(tiered[name]);
       const outcome = await run(['targets', '-'], text);
-      expect([outcome.status, outcome.stdout.split('.')[0]]).toEqual([status, headline]);
+      expect([outcome.status, outcome.stdout.slice(0, headline.length + 1)]).toEqual([status, `${headline}.`]);
       const { overview, sideBar } = runToEnd(simulateSingleFaults(designOf(text)));
       expect([overview.verdict?.title, sideBar[0]?.page, sideBar[0]?.tone]).toEqual([headline, 'targets', tone]);
       const report = (await run(['export', '-', '--to', 'markdown'], text)).stdout;

@@ -37,7 +37,9 @@ describe('the answers of Plan Capacity', () => {
   });
 
   it('proposes nodes for a mere list of virtual machines, and writes them', () => {
-    const { nodes } = new CapacityPlanner(designOf('cluster C\ngroup V { virtual_machine V { memory = 80GB } }'));
+    const { nodes } = new CapacityPlanner(
+      designOf('cluster C { domain_controllers = [] }\ngroup V { virtual_machine V { memory = 80GB } }'),
+    );
     expect(runToEnd(nodes.hosts({})).verdict).toMatchObject({
       state: 'online',
       title: expect.stringMatching(/^You need 2 nodes and a witness, with 96 GB/) as string,

@@ -8,7 +8,7 @@ const uri = 'file:///designs/shop.hacluster';
 let client: TestClient;
 beforeEach(async () => {
   client = await startClient();
-  client.open(uri, `${tieredDesign()}server Print\nserver DC01\n`);
+  client.open(uri, `${tieredDesign({ domain: '' })}server Print\nserver DC01\n`);
 });
 afterEach(() => client.stop());
 

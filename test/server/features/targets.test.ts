@@ -57,6 +57,7 @@ describe('the remedies of a missed target', () => {
       {
         gold: 'rto = 15m',
         roles: '',
+        domain: '',
         copies: 'storage SAN2 { kind = sas }',
         disk: 'replica SAN2 { mode = asynchronous  lag = 5m }',
       },
@@ -91,8 +92,8 @@ describe('the field of a missing fact', () => {
     ['noRepairTime', '8', 'Add a unit'],
   ] as const)('%s: %s gives %s', (name, typed, expected) => {
     const { view, act } = pageOf(tieredDesign(tiered[name]));
-    expect(view.fields).toHaveLength(1);
-    expect(act('setFact', view.fields[0]?.label ?? '', typed)).toContain(expected);
+    expect(view.facts).toHaveLength(1);
+    expect(act('setFact', view.facts[0]?.question ?? '', typed)).toContain(expected);
   });
 });
 
@@ -107,8 +108,8 @@ it.each([
 });
 
 it.each([
-  ['Box is in the backup', 'Nightly', 'protected_by = [Nightly] }\napplication Books'],
-  ['Data to restore for Box', '0 GB', 'data_size = 0'],
+  ['In which backup is Box?', 'Nightly', 'protected_by = [Nightly] }\napplication Books'],
+  ['How much data has to be restored for Box?', '0 GB', 'data_size = 0'],
 ])('a server that is lost with its rack has the field "%s"', (label, typed, expected) => {
   const { act } = pageOf(
     `${tieredDesign()}rack R { mttr = 1h }\nserver Box { rack = R  mttr = 1m }\napplication Books { needs = Box  tier = Gold }`,

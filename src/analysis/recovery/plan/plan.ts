@@ -5,7 +5,7 @@
 import { type Member, cachedByMember, needOfMember } from '../../../model/applications';
 import type { Cluster } from '../../../model/cluster';
 import { type DataHolder, dataHoldersOf, type Copy } from '../../../model/copies';
-import type { Server, VirtualMachine } from '../../../model/elements';
+import type { Server } from '../../../model/elements';
 import { elementsIn, type Need, allOf } from '../../../model/needs/needs';
 import { type Scope, reactionTimeOf } from '../../../model/tiers';
 import { isOffByDesign } from '../../../run/applications';
@@ -30,7 +30,6 @@ import {
 import { scopeOf, strictestTargets } from '../scope';
 import { type SimulatedRecovery, isDataOwner } from '../simulated';
 import { type Damage, findDamage } from './damage';
-import { machineBackLast, waitingFor } from './last-machine';
 import { findServingTimes, type Candidate, optionOfNeed, afterWaiting } from './times';
 import { type RestoreTurn, type Turns, findTurns, startReplicas, queueRestores } from './turns';
 import { domainNeedOf, waitsOf, quorumNeedOf } from './waits';
@@ -43,8 +42,6 @@ interface PlanOptions {
   readonly isDataIntact?: boolean;
   /** Per cent more data to restore. */
   readonly growth?: number;
-  /** Takes the virtual machine that is back last for the only domain controller, without changing the order. */
-  readonly waitsForLastMachine?: boolean;
 }
 
 export class RecoveryPlan {
@@ -57,15 +54,13 @@ export class RecoveryPlan {
   readonly memory: ReadonlyMap<Server, number>;
   /** If every domain controller is destroyed, or may be: when the first is back. */
   readonly domainBack: Figure | undefined;
-  /** The virtual machine that `waitsForLastMachine` has chosen. */
-  readonly lastMachine: VirtualMachine | undefined;
   readonly #cluster: Cluster;
   readonly #damage: ReadonlyMap<Member, Damage>;
   readonly #untested: ReadonlyMap<Service | undefined, MissingFact>;
 
   constructor(
     readonly simulated: SimulatedRecovery,
-    { scope, isDataIntact, growth = 0, waitsForLastMachine }: PlanOptions = {},
+    { scope, isDataIntact, growth = 0 }: PlanOptions = {},
   ) {
     const {
       simulator: { cluster },
@@ -139,11 +134,7 @@ export class RecoveryPlan {
     this.restores = backups.restored;
 
     // 4. When does each serve?
-    const times = timesWith(backups.ready);
-    this.lastMachine = waitsForLastMachine ? machineBackLast(cluster, times, targets) : undefined;
-    this.planned = this.lastMachine
-      ? findServingTimes(waitingFor(this.lastMachine, candidatesWith(backups.ready)), outside, targets)
-      : times;
+    this.planned = timesWith(backups.ready);
     this.of = cachedByMember(
       cluster,
       (member) => this.planned.get(member) ?? withMissing(this.#find(member), this.#missingOf(member)),

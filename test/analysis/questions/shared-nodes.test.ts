@@ -1,0 +1,114 @@
+import { describe, expect, it } from 'vitest';
+import { errorFindings } from '../../../src/checks/check';
+import type { Design } from '../../../src/model/design';
+import { designAssumptions } from '../../../src/presentation/assumptions';
+import { describeQuestion } from '../../../src/presentation/questions/verdict';
+import type { QuestionAnswer } from '../../../src/protocol/pages';
+import { answerEdits } from '../../../src/server/features/questions';
+import { run } from '../../cli/run';
+import { clusterOf, designOf, editedDesign } from '../../support/design';
+import { answersOf, capacityOf } from '../../support/questions';
+
+const vm = (name: string, role = '', machine = 'memory = 8GB'): string =>
+  `group ${name} { ${role}  virtual_machine ${name} { ${machine} } }\n`;
+
+function design(nodes: string, rest: string, settings = 'domain_controllers = []'): string {
+  return `cluster Lab { version = "2022"  auto_balancer_mode = off  ${settings}  quorum { witness = "account" } }
+${Array.from(nodes, (name) => `node ${name} { memory = 72GB  memory_reserve = 8GB }`).join('\n')}
+tier Top { rto = 2m }
+${rest}\n`;
+}
+
+const shop = (needs = 'W1 or W2'): string => `application Shop { needs = ${needs}  tier = Top }\n`;
+const apart = 'anti_affinity_class_names = ["X"]';
+const back = (node: string): string => `preferred_owners = [${node}]  auto_failback = true`;
+const pair = (first = '', second = first): string => vm('W1', `owner = A  ${first}`) + vm('W2', `owner = B  ${second}`);
+const trio = pair(apart) + vm('W3', `owner = C  ${apart}`);
+const guests = (members: string): string =>
+  `guest_cluster G { members = [${members}]  quorum { witness = "guests" }  group App { tier = Top  generic_service S } }`;
+
+function answered(before: Design, answer: QuestionAnswer): Design {
+  const change = answerEdits(before, answer);
+  if ('refused' in change) throw new Error(change.refused);
+  return editedDesign(before, change.edits);
+}
+
+describe('redundant virtual machines', () => {
+  // prettier-ignore
+  it.each([
+    ['without owners', design('ABC', vm('W1') + vm('W2') + shop()), 'W1,W2'],
+    ['with different owners', design('ABC', pair() + shop()), 'W1,W2'],
+    ['in a class', design('ABC', pair(apart) + shop()), ''],
+    ['in an affinity rule', design('ABC', `${pair() + shop()}affinity_rule R { kind = different_node  groups = [W1, W2] }`), ''],
+    ['in a class, on two nodes', design('AB', pair(apart) + shop()), 'W1,W2'],
+    ['in a class with more roles than remaining nodes', design('ABC', trio + shop()), 'W1,W2'],
+    ['in an enforced class', design('AB', pair(apart) + shop(), 'domain_controllers = []  cluster_enforced_anti_affinity = true'), ''],
+    ['in a class, with failback', design('AB', pair(`${apart}  ${back('A')}`, `${apart}  ${back('B')}`) + shop()), ''],
+    ['that fail back to one node', design('AB', pair(`${apart}  ${back('A')}`) + shop()), 'W1,W2'],
+    ['of which only two of three can meet', design('ABC', trio + shop('W1 or W2 or W3')), ''],
+    ['that are too large for one node', design('ABC', pair().replaceAll('8GB', '40GB') + shop()), ''],
+    ['with different possible owners', design('ABCD', vm('W1', '', 'memory = 8GB  possible_owners = [A, B]') + vm('W2', '', 'memory = 8GB  possible_owners = [C, D]') + shop()), ''],
+    ['of which one has no role', design('AB', `${vm('W1', 'owner = A') + shop()}virtual_machine W2 { host = B  memory = 8GB }`), 'W1'],
+    ['in alternatives of two each', design('AB', pair() + vm('D1', 'owner = A') + vm('D2', 'owner = B') + shop('(W1 and D1) or (W2 and D2)')), 'W1,D1,W2,D2'],
+    ['with time for a failover', design('AB', pair() + shop()).replace('2m', '1h'), ''],
+    ['in an NLB cluster', design('AB', `${pair() + shop('Farm')}nlb_cluster Farm { members = [W1, W2] }`), 'W1,W2'],
+    ['in a guest cluster', design('ABC', pair() + guests('W1, W2')), 'W1,W2'],
+    ['in a guest cluster with a member on each node', design('ABC', trio + guests('W1, W2, W3')), 'W1,W2,W3'],
+    ['beside others that nothing needs in time', design('ABC', `${pair() + vm('N1', 'owner = A') + vm('N2', 'owner = C') + shop()}nlb_cluster Farm { members = [N1, N2] }`), 'W1,W2'],
+  ])('%s', (_, text, asked) => {
+    const before = designOf(text);
+    const { met, ofTargets } = answersOf(before.cluster);
+    expect(met).not.toEqual([]);
+    expect(ofTargets.flatMap(({ names }) => names).join()).toBe(asked);
+    for (const question of ofTargets) {
+      const after = answered(before, { ...question, action: 'keepApart', texts: [] });
+      expect(errorFindings(after)).toEqual([]);
+      expect(answersOf(after.cluster)).toMatchObject({ met, ofTargets: [] });
+    }
+  });
+
+  it('are asked about in these words', () => {
+    expect(answersOf(clusterOf(design('AB', pair() + shop()))).ofTargets.map(describeQuestion)).toEqual([
+      'What keeps W1 and W2 on different nodes? A failover can leave them on one node. If it did, Shop would be down for 5 min 41 s after the loss of A. Its target is 2 min.',
+    ]);
+  });
+
+  it.each([
+    ['A', 'no outage of Shop', true],
+    ['B', 'no outage of Shop', true],
+    ['A', 'no outage of W2', false],
+    ['A', 'group W2 online on B', false],
+  ])('in a scenario that fails %s and expects %s', async (node, expectation, isAsked) => {
+    const text = design('ABC', `${pair() + shop()}scenario S {\n at 0s fail node ${node}\n expect ${expectation}\n}`);
+    const { status, stdout } = await run(['test', '-', '--format', 'json'], text);
+    expect([status, stdout.includes('anti_affinity_class_names')]).toEqual([0, isAsked]);
+  });
+
+  it('that are selected as domain controllers survive one failure after another', async () => {
+    const question = { attribute: 'domain_controllers', kind: 'cluster', names: ['Lab'] };
+    const after = answered(designOf(design('AB', pair(), '')), {
+      ...question,
+      action: 'selectComputers',
+      texts: ['W1', 'W2'],
+    });
+    expect(answersOf(after.cluster)).toMatchObject({ survives: true, ofSurvival: [] });
+    const scenario =
+      'scenario S {\n at 0s fail node A\n at 1h repair node A\n at 1d fail node B\n expect all services serving within 1h\n}';
+    expect((await run(['test', '-'], `${after.documents[0]?.text() ?? ''}${scenario}`)).status).toBe(0);
+  });
+
+  it('are asked about by capacity if it proposes too few nodes for their class', () => {
+    const { needed, questions } = capacityOf(clusterOf(design('ABC', pair(apart), 'domain_controllers = [W1, W2]')));
+    expect([needed.count, questions.map(({ attribute }) => attribute)]).toEqual([2, ['anti_affinity_class_names']]);
+  });
+});
+
+it.each([
+  ['', 24, true],
+  ['', 16, false],
+  ['owner = A', 24, false],
+])('five roles with “%s” and %i GB each depend on the chosen owners: %s', (owner, gb, isAssumed) => {
+  const roles = Array.from('12345', (number) => vm(`V${number}`, owner, `memory = ${gb}GB`));
+  const texts = designAssumptions(clusterOf(design('ABC', roles.join(''))), ['node'], 1).map(({ text }) => text);
+  expect(texts.some((text) => text.includes('holds for the owners that the simulation chose'))).toBe(isAssumed);
+});
