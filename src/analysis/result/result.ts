@@ -112,7 +112,10 @@ const startingForms = ['online group', 'online resource', 'start virtual_machine
 
 /** Checks whether a move is made during an outage after a failure that it, or a later move, ends. */
 function isMoveToRecover({ events, outages }: Run, move: TraceEvent): boolean {
-  return outages.some(({ began, ended }) => {
+  return outages.some(({ began, ended, waits }) => {
+    const why = waits.findLast(({ from_ms }) => from_ms < move.time_ms)?.why;
+    // What is starting needs no move. For what waits for others, their outages decide.
+    if (why === 'starting' || why === 'machine' || why === 'members') return false;
     const [first, last] = [actionBehind(events, began), actionBehind(events, ended)];
     const isMove = (action: TraceEvent | undefined): boolean => action !== undefined && formOf(action) === 'move group';
     return (began ?? 0) < move.id && move.id <= (last?.id ?? 0) && isMove(last) && !isMove(first);

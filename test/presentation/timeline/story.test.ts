@@ -206,6 +206,14 @@ describe('the rows of the time line', () => {
   });
 });
 
+describe('a role that is moved while the cluster restarts it', () => {
+  it('has not waited for an administrator', () => {
+    const run = runOf(lab, ['0s fail workload Orders', '10s move group SQL-01 to LAB-02']);
+    const row = runToEnd(timelineRows(lab, run)).find(({ name }) => name === 'SQL-01');
+    expect(row?.bars.map(({ state }) => state)).toEqual(['online', 'failed', 'pending', 'starting', 'online']);
+  });
+});
+
 const node = fc.constantFrom('LAB-01', 'LAB-02', 'LAB-03');
 const action = fc.oneof(
   fc
