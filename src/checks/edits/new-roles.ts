@@ -263,8 +263,11 @@ function serviceNeeds(group: Group): NewField {
 const resourceForms = {
   ip_address: {
     suffix: 'IP Address',
-    fields: ({ cluster, offered }) => {
-      const { address, network } = addressIn(clientNetworks(cluster, cluster.nodes.all)[0], offered);
+    fields: ({ cluster, offered }, group) => {
+      const owner = cluster.nodes.get(group.values.owner?.key);
+      const networks = clientNetworks(cluster, cluster.nodes.all);
+      const ofOwner = owner && networks.find((candidate) => isConnected(owner, candidate));
+      const { address, network } = addressIn(ofOwner ?? networks[0], offered);
       return [field('ip_address', 'address', address), field('ip_address', 'network', network)];
     },
   },

@@ -305,3 +305,14 @@ it.each([
   const design = designOf(head + nodes + storages + vm('Web', `owner = ${owner}`));
   expect(outcome(design, adding('virtual_machine', undefined, 'group Web'))).toContain(`${volume}\\VM-01`);
 });
+
+it.each([
+  ['A', 'Left'],
+  ['B', 'Right'],
+])('gives a role on %s an address in the network of that node', (owner, network) => {
+  const design = designOf(`${head}network Left\nnetwork Right
+node A { memory = 32GB  networks = [Left] }
+node B { memory = 32GB  networks = [Right] }
+group Job { owner = ${owner}  generic_service Run }`);
+  expect(outcome(design, adding('ip_address', undefined, 'group Job'))).toContain(`network = ${network}`);
+});
