@@ -96,11 +96,19 @@ function hasEqualHalves(cluster: Cluster, kind: LocationKind): boolean {
   return one?.nodes.length === other?.nodes.length;
 }
 
-/** Checks whether an answer is the nodes that the design has. It gives up nothing then, however the cluster would place the roles. */
-export function isAsToday(cluster: Cluster, count: number, { node, growth }: Requirements): boolean {
+/** Checks whether a request is for today's load on nodes like the largest of the design. */
+export function hasTodaysSizes(cluster: Cluster, { node, growth }: Requirements): boolean {
   const own = nodeSizeOf(cluster);
-  const isOwnSize = own.memory === node.memory && own.reserve === node.reserve && own.processors === node.processors;
-  return isOwnSize && growth === 0 && count === cluster.nodes.all.length;
+  return (
+    growth === 0 && own.memory === node.memory && own.reserve === node.reserve && own.processors === node.processors
+  );
+}
+
+/** Checks whether an answer is the nodes that the design has. It gives up nothing then, however the cluster would place the roles. */
+export function isAsToday(cluster: Cluster, count: number, requirements: Requirements): boolean {
+  const nodes = cluster.nodes.all;
+  const areEqual = nodes.every(({ values }) => values.memory === requirements.node.memory);
+  return count === nodes.length && areEqual && hasTodaysSizes(cluster, requirements);
 }
 
 /** Checks whether a node has the memory and cores of those in the design. Its reserve is only a setting. */

@@ -15,7 +15,7 @@ import { nodeSizeOf, withOneMoreNode } from './equal-nodes';
 import { hostsNeeded, type HostsNeeded, type SizingRequest } from './hosts-needed';
 import { createLimitFinder, type CapacityLimit } from './limit';
 import { keptTargets } from './lost-targets';
-import { isAsToday } from './node-counts';
+import { hasTodaysSizes } from './node-counts';
 import { resourceShortages, type ResourceShortage } from './resources';
 import { afterWorstLoss, nodeFailuresOf, toleranceOf } from './tolerance';
 import { demandTotalsOf } from './totals';
@@ -87,7 +87,7 @@ function* findCountAsPlaced(
   isEnough: boolean,
 ): Generator<Progress, number | undefined, undefined> {
   const { count = Infinity, shortage, node, totals } = needed;
-  const isOwnSize = isAsToday(cluster, cluster.nodes.all.length, needed);
+  const isOwnSize = hasTodaysSizes(cluster, needed);
   const fewer = cluster.nodes.all.length + (isEnough ? 0 : 1);
   if (!isOwnSize || shortage?.kind !== 'failure' || fewer >= count) return undefined;
   // A number that was skipped for equal sites or racks is not a matter of placement.

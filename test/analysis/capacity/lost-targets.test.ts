@@ -75,3 +75,19 @@ it.each([
   const { stdout } = await run(['export', '-', '--to', 'markdown'], text);
   expect(/With these nodes, a failover stops.*Add the storage adapters/.test(stdout)).toBe(isNamed);
 });
+
+it('checks the targets if as many equal nodes replace nodes of different sizes', () => {
+  // Only its smaller memory keeps Web from failing over to B, which is in another subnet.
+  const cluster = clusterOf(`cluster C { version = "2012R2"  quorum { witness = "//Files/Witness" } }
+site East
+site West
+network Left { site = East }
+network Right { site = West }
+node A { memory = 64GB  site = East }
+node B { memory = 32GB  site = West }
+node D { memory = 64GB  site = East }
+tier Top { rto = 10m  disaster_rto = 1d }
+group Web { owner = A  tier = Top  virtual_machine Web { memory = 8GB  reconnect_time = 20m } }`);
+  const { lostTargets } = runToEnd(hostsNeeded(cluster, sizingRequest(cluster)));
+  expect(distinct(lostTargets.map(({ holder }) => holder.name))).toEqual(['Web']);
+});
