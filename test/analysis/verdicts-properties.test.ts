@@ -21,6 +21,7 @@ import { verifyTolerance } from '../../src/analysis/tolerance/verify';
 import { checkDesign } from '../../src/checks/check';
 import { blocksSimulation } from '../../src/checks/codes';
 import { inputOfActions } from '../../src/cli/commands/common';
+import { requiredKinds } from '../../src/model/must-survive';
 import { clusterReport } from '../../src/presentation/report/content';
 import { formatAction } from '../../src/presentation/verdict';
 import type { Run } from '../../src/run/trace';
@@ -165,11 +166,16 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     const earlier = checkDesign(design);
     const later = runToEnd(simulationFindings(design, earlier));
     const problems = [...earlier, ...later].filter(({ severity }) => severity === 'error' || severity === 'warning');
-    if (tolerates(cluster.tolerates)) expect(later.filter((one) => problems.includes(one))).toEqual([]);
+    const survivesEach = (faults: readonly Fault[]): boolean =>
+      faults.length > 0 && faults.every((fault) => oracle.survives([fault]));
+    const isSufficient =
+      tolerates(cluster.tolerates) &&
+      (requiredKinds(cluster) ?? []).every((kind) => survivesEach(possibleFaults(cluster, [kind])));
+    if (isSufficient) expect(later.filter((one) => problems.includes(one))).toEqual([]);
     else expect(problems).not.toEqual([]);
 
     const report = clusterReport({ design: designOf(text), failures: runToEnd(reportedFailures(simulator)) });
-    expect(report.mark === 'red').toBe(!tolerates(cluster.tolerates));
+    expect(report.mark === 'red').toBe(!isSufficient);
     if (report.mark === 'green') expect(tolerates(1)).toBe(true);
     const isSaid = JSON.stringify(report.cover).includes('unless both are nodes');
     expect(isSaid).toBe(tolerates(2) && cluster.nodes.all.length > 2 && simulator.services.length > 0);

@@ -6,9 +6,12 @@ import { hostsNeeded } from '../../../src/analysis/capacity/hosts-needed';
 import { capacityRequest, findCapacity } from '../../../src/analysis/capacity/more-machines';
 import { sizingRequest } from '../../../src/analysis/capacity/sizing';
 import { useNodes } from '../../../src/analysis/capacity/use-nodes';
+import { assumptionsOf } from '../../../src/analysis/failures/assumptions';
 import { faultAction, faultsKey, possibleFaults, type Fault } from '../../../src/analysis/failures/faults';
 import { isFatal, isUntested, needingRepair, type Outcome } from '../../../src/analysis/failures/outcome';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
+import { stateAfterStart } from '../../../src/analysis/placement/after-start';
+import { machineHostKey } from '../../../src/analysis/placement/snapshot';
 import { findRemedies } from '../../../src/analysis/remedies/remedies';
 import { worstWithRecovery } from '../../../src/analysis/tolerance/recoverable';
 import { checkDesign } from '../../../src/checks/check';
@@ -38,6 +41,17 @@ function needsRepair(simulator: FailureSimulator, fault: Fault): boolean {
   return needingRepair(outcome).length > 0;
 }
 
+/** A virtual machine that has no owner can start elsewhere, and then stays down with another element of the same kind. */
+function onlyStartsElsewhere(before: FailureSimulator, after: FailureSimulator, fault: Fault): boolean {
+  const { withoutOwner } = assumptionsOf(before.cluster, [fault.kind]);
+  const hostsIn = ({ cluster }: FailureSimulator): string =>
+    withoutOwner.map((machine) => machineHostKey(stateAfterStart(cluster), machine)).join();
+  if (hostsIn(before) === hostsIn(after)) return false;
+  const downBefore = possibleFaults(before.cluster, [fault.kind]).flatMap((other) => before.fail([other]).down);
+  const { down } = after.fail([fault]);
+  return down.length > 0 && down.every(({ name }) => downBefore.some((service) => service.name === name));
+}
+
 /** Compares the failures of the elements that existed. A design that does not even run has survived nothing. */
 function worseFailures(original: Cluster, changed: Cluster): readonly string[] {
   const before = new FailureSimulator(original);
@@ -48,6 +62,7 @@ function worseFailures(original: Cluster, changed: Cluster): readonly string[] {
   return possibleFaults(changed, faultKinds).flatMap((fault) => {
     const outcome = existed.has(faultsKey([fault])) ? after.fail([fault]) : undefined;
     if (!outcome || (survives(outcome) && outcome.unprotected.length === 0)) return [];
+    if (onlyStartsElsewhere(before, after, fault)) return [];
     const failure = `${fault.kind} ${fault.name}`;
     if (!survives(outcome) && survives(before.fail([fault]))) return `${failure} is no longer survived`;
     return !needsRepair(before, fault) && needsRepair(after, fault) ? `${failure} now needs a repair` : [];

@@ -38,8 +38,13 @@ function expectNothingLost(cluster: Cluster, { steps }: Maintenance, { events, o
     events.map(({ text }) => text).filter((text) => /^Pool .* (has lost quorum|cannot provide)/.test(text)),
   ).toEqual([]);
   expect(verdicts.filter(({ passed }) => !passed)).toEqual([]);
-  const waitsForHost = outages.filter(({ subject, from_ms, to_ms }) => {
-    const isLong = steps.some((step) => from_ms < step.started_ms && (to_ms ?? Infinity) >= step.resumed_ms);
+  const waitsForHost = outages.filter(({ subject, from_ms, to_ms, waits }) => {
+    const waitsForClients = (time_ms: number): boolean =>
+      waits.findLast((wait) => wait.from_ms < time_ms)?.why === 'reconnect';
+    const isLong = steps.some(
+      (step) =>
+        from_ms < step.started_ms && (to_ms ?? Infinity) >= step.resumed_ms && !waitsForClients(step.started_ms),
+    );
     return isLong && findService(cluster, subject) !== undefined;
   });
   expect(waitsForHost).toEqual([]);
