@@ -110,13 +110,24 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
     service.kind.endsWith('cluster') && /^(offline|stop) /.test(text) && timesOf(text).length > 0;
   const host = service.machine?.values.host?.name;
   const isOutsideCluster = host !== undefined && end.get('node', host, 'state') !== 'up';
+  // The cluster does not fail a disk that it does not have.
+  const hasLostPath = (disk: string): boolean => {
+    const { clustered, storage } = cluster.disks.get(disk.toLowerCase())?.values ?? {};
+    return (
+      clustered === false &&
+      run.events.some(({ code, subject }) => code === 'paths_changed' && subject.name === storage?.name)
+    );
+  };
   const facts: readonly (readonly [RegExp, (found: string) => boolean])[] = [
     [/memory/, () => wasRejected('memory') || wasPreempted || couldNotStart || lacksFromTheStart || isShortAtEnd()],
     [/anti-affinity/, () => wasRejected('affinity') || lacksFromTheStart],
     [/failover threshold/, () => wasRejected('threshold')],
     [/^the cluster has lost quorum/, () => end.get('cluster', cluster.name, 'state') === 'stopped'],
     [/guest cluster has lost quorum/, () => end.get('guest_cluster', service.name, 'state') === 'stopped'],
-    [/^disk (\S+) is unavailable/, (disk) => end.get('disk', disk, 'state') === 'failed' || isOutsideCluster],
+    [
+      /^disk (\S+) is unavailable/,
+      (disk) => end.get('disk', disk, 'state') === 'failed' || isOutsideCluster || hasLostPath(disk),
+    ],
     [/its node is down/, () => end.get('node', host ?? '', 'state') === 'down'],
     [/nodes that could host it are (\w+)/, (state) => wasRejected(state) || lacksFromTheStart],
     [/was unmonitored/, () => run.events.some(({ changes }) => changes.some(({ after }) => after === 'unmonitored'))],
