@@ -101,9 +101,9 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
     return group ? nodes.some(({ key }) => (free.get(key) ?? 0) < groupMemoryMb(group)) : lacksFromTheStart;
   };
   const timesOf = (text: string) => run.input.actions.filter((one) => one.text === text).map(({ time_ms }) => time_ms);
+  const ownNames = [role, service.name, ...(service.group?.resources ?? []).map(({ name }) => name)];
   const orders = run.input.actions.filter(
-    ({ text }) =>
-      /^(offline|online|stop|start) /.test(text) && [role, service.name].some((name) => text.endsWith(`"${name}"`)),
+    ({ text }) => /^(offline|online|stop|start) /.test(text) && ownNames.some((name) => text.endsWith(`"${name}"`)),
   );
   const isLastOrder = (text: string): boolean => orders.at(-1)?.text === text;
   const isOrderForMember = (text: string): boolean =>

@@ -6,6 +6,7 @@ import { planMaintenance, type Maintenance } from '../../../src/analysis/mainten
 import { maintenanceScenario } from '../../../src/interchange/export/maintenance';
 import type { Cluster } from '../../../src/model/cluster';
 import { describeObstacles, groupInterruptions } from '../../../src/presentation/maintenance/sentences';
+import { memberOutagesIn } from '../../../src/run/applications';
 import { inputOfScenario, type TimedAction } from '../../../src/run/input';
 import type { Run } from '../../../src/run/trace';
 import { simulate } from '../../../src/simulation/simulate';
@@ -24,10 +25,17 @@ function totals(outages: readonly (readonly [Service | undefined, number])[]): R
   return sums;
 }
 
-function expectSameOutages(cluster: Cluster, { interrupted }: Maintenance, { outages }: Run): void {
+function expectSameOutages(cluster: Cluster, { interrupted }: Maintenance, run: Run): void {
+  // A virtual machine is interrupted until its workloads serve.
+  const outagesOf = (service: Service) =>
+    service.machine
+      ? memberOutagesIn(cluster, run)(service.machine)
+      : run.outages.filter(({ subject }) => findService(cluster, subject) === service);
   expect(totals(interrupted.map(({ service, ms, staysDown }) => [service, staysDown ? Infinity : ms]))).toEqual(
     totals(
-      outages.map(({ subject, from_ms, to_ms }) => [findService(cluster, subject), (to_ms ?? Infinity) - from_ms]),
+      servicesOf(cluster).flatMap((service) =>
+        outagesOf(service).map(({ from_ms, to_ms }) => [service, (to_ms ?? Infinity) - from_ms] as const),
+      ),
     ),
   );
 }
