@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { run } from '../../cli/run';
+import { targetsVerdictOf } from '../../support/targets';
 
 async function askedBy(command: string, text: string): Promise<readonly string[]> {
   const { stdout, status } = await run([...command.split(' '), '-', '--format', 'json'], text);
@@ -58,4 +59,13 @@ describe('a virtual machine with a copy', () => {
     );
     expect(await askedBy('targets', text)).toEqual(asked);
   });
+});
+
+it('a domain controller that waits for the repair of its node does not wait for itself', () => {
+  const text = design(
+    'node A { mttr = 8h }  node B { mttr = 8h  memory = 5GB }',
+    `tier T { rto = 1d }  ${vm('DC', 'owner = A  tier = T')}`,
+    'domain_controllers = [DC]  quorum { witness = "account" }',
+  );
+  expect(targetsVerdictOf(text).results.find(({ scope }) => scope === 'component')?.status).toBe('met');
 });

@@ -32,7 +32,7 @@ import { type SimulatedRecovery, isDataOwner } from '../simulated';
 import { type Damage, findDamage } from './damage';
 import { findServingTimes, type Candidate, optionOfNeed, afterWaiting } from './times';
 import { type RestoreTurn, type Turns, findTurns, startReplicas, queueRestores } from './turns';
-import { domainNeedOf, waitsOf, quorumNeedOf } from './waits';
+import { domainNeedOf, otherControllersOf, waitsOf, quorumNeedOf } from './waits';
 import { findRecoveryMethods } from './methods';
 
 interface PlanOptions {
@@ -158,7 +158,7 @@ export class RecoveryPlan {
   #needsOf(holder: DataHolder, way: 'repair' | Copy['kind']): Need<DataHolder> {
     const needs = waitsOf(this.#cluster, holder)[way];
     return way === 'repair' && this.simulated.waitsForDomain(holder)
-      ? allOf([needs, domainNeedOf(this.#cluster)])
+      ? allOf([needs, otherControllersOf(this.#cluster, holder)])
       : needs;
   }
 

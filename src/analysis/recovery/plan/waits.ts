@@ -52,6 +52,11 @@ function anyOf(of: readonly DataHolder[]): Need<DataHolder> {
 /** Any one domain controller; nothing if the design names none. */
 export const domainNeedOf = memoize((cluster: Cluster) => anyOf(domainControllersOf(cluster)));
 
+/** Any one domain controller but the service itself. */
+export function otherControllersOf(cluster: Cluster, holder: DataHolder): Need<DataHolder> {
+  return anyOf(domainControllersOf(cluster).filter((controller) => controller !== holder));
+}
+
 /** A majority of the votes of a guest cluster. A file share witness votes when its host is back. */
 export const quorumNeedOf = memoizePairs((cluster: Cluster, guest: GuestCluster): Need<DataHolder> => {
   const [model, members] = [guestModel(cluster, guest, () => true), membersOf(cluster, guest)];
