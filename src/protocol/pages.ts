@@ -58,7 +58,7 @@ export interface QuestionAnswer {
   readonly attribute: string;
   readonly kind: string;
   readonly names: readonly string[];
-  /** The value that was typed, the selected computers, the sites of new domain controllers, or a site for each network that is not in all. */
+  /** The value that was typed, the selected computers, the sites of new domain controllers, a site for each network that is not in all, or `failback`. */
   readonly texts: readonly string[];
 }
 

@@ -11,7 +11,8 @@ export type AnswerForm =
   | { readonly kind: 'choice'; readonly options: readonly { readonly label: string; readonly text: string }[] }
   /** `sites`: those of the nodes, if there are several. */
   | { readonly kind: 'computers'; readonly sites: readonly string[] }
-  | { readonly kind: 'apart' }
+  /** `withFailback`: the question is about other nodes than the design has, so a class may not be enough. */
+  | { readonly kind: 'apart'; readonly withFailback: boolean }
   | { readonly kind: 'sites'; readonly sites: readonly string[] };
 
 /** What lists show of any question. */

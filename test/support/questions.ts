@@ -79,20 +79,34 @@ export function answersOf(cluster: Cluster) {
     met: (targets?.results ?? [])
       .filter(({ status }) => status === 'met')
       .map(({ holder, scope }) => `${holder.name} ${scope}`),
-    ofSurvival: questionViews(cluster, runToEnd(verificationQuestions(cluster, verification))),
-    ofTargets: questionViews(cluster, runToEnd(targetQuestions(simulator, targets, []))),
+    get ofSurvival() {
+      return questionViews(cluster, runToEnd(verificationQuestions(cluster, verification)));
+    },
+    get ofTargets() {
+      return questionViews(cluster, runToEnd(targetQuestions(simulator, targets, [])));
+    },
   };
 }
 
 export function maintenanceOf(cluster: Cluster) {
   const request = { order: undefined, update_ms: 1_800_000 };
   const plan = runToEnd(planMaintenance(cluster, request));
-  return { plan, questions: questionViews(cluster, runToEnd(maintenanceQuestions(cluster, request, plan))) };
+  return {
+    plan,
+    get questions() {
+      return questionViews(cluster, runToEnd(maintenanceQuestions(cluster, request, plan)));
+    },
+  };
 }
 
 export function capacityOf(cluster: Cluster) {
   const { needed } = runToEnd(sizeCluster(cluster));
-  return { needed, questions: questionViews(cluster, runToEnd(capacityQuestions(cluster, needed))) };
+  return {
+    needed,
+    get questions() {
+      return questionViews(cluster, runToEnd(capacityQuestions(cluster, needed)));
+    },
+  };
 }
 
 /** A pool whose nodes are in these racks, one letter for each node. It has to survive the loss of a rack. */

@@ -105,10 +105,10 @@ function ComputersForm({ sites, answer }: FormProps<'computers'>): VNode {
   );
 }
 
-function ApartForm({ view, answer }: FormProps<'apart'>): VNode {
+function ApartForm({ withFailback, view, answer }: FormProps<'apart'>): VNode {
   return (
     <div class="question-form">
-      <Button primary title={view.advice} onClick={() => answer('keepApart')}>
+      <Button primary title={view.advice} onClick={() => answer('keepApart', ...(withFailback ? ['failback'] : []))}>
         Keep Them Apart
       </Button>
     </div>

@@ -69,7 +69,7 @@ interface SingleFailure {
   readonly settled_ms: number;
   /** The subjects that stay down until the repair. */
   readonly down: ReadonlySet<string>;
-  /** The same two without the steps. */
+  /** How the failure ends if no administrator acts. */
   readonly unattended: Pick<SingleFailure, 'settled_ms' | 'down'>;
   /** Whether it may take an alternative from an application. The survival proof only knows services. */
   readonly mayTakeAlternative: boolean;

@@ -157,7 +157,10 @@ function placedByOrder(cluster: Cluster, kinds: readonly FaultKind[]): readonly 
   const tied = cluster.virtualMachines.all.filter((one) => mayBeCutOff || tieOf(cluster, [one]));
   return distinct([...shareHosts.map(({ host }) => host), ...domainControllers, ...members, ...tied])
     .filter((one) => one.kind === 'virtual_machine')
-    .filter(({ group }) => group !== '' && cluster.groups.get(group)?.values.owner === undefined);
+    .filter(({ group }) => {
+      const values = cluster.groups.get(group)?.values;
+      return values !== undefined && (values.owner ?? values.preferred_owners?.[0]) === undefined;
+    });
 }
 
 function isClusteredMachine(element: NeededElement): boolean {

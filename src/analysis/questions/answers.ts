@@ -1,11 +1,11 @@
 /** The edits that write the answer to an open question into a design. */
-import { keepApart } from '../../checks/edits/keep-apart';
+import { keepApartEdits } from '../../checks/edits/keep-apart';
 import { addBlocks, addDefault, withValues } from '../../checks/edits/new-blocks';
 import { type FormEdit, removeAssumption } from '../../checks/edits/properties/attributes';
 import { readTyped } from '../../checks/edits/properties/typed-values';
 import { attributeIn } from '../../checks/edits/text';
 import { UnusedValues } from '../../checks/edits/unused-values';
-import { redundantSetOf, setsOfRoles } from '../../checks/queries/redundancy';
+import { redundantSetsOf, setsOfRoles } from '../../checks/queries/redundancy';
 import type { Edit } from '../../language/declaration';
 import { attributeSchema, blocks } from '../../language/schema/schema';
 import { bytesOf, writeDuration, writeSize } from '../../language/schema/units';
@@ -18,6 +18,7 @@ import { siteOf } from '../../model/sites';
 import { isAssumed } from '../../model/stated';
 import { groupBy, present } from '../../util/arrays';
 import { countedValue, type GuessedElement, type OpenGuess } from './guesses';
+import { placementRulesOf } from './placement-rules';
 
 function stateValue(element: GuessedElement, attribute: string, written: string): readonly Edit[] {
   return [...withValues(element, { [attribute]: written }), ...removeAssumption(element, attribute)];
@@ -98,13 +99,23 @@ export function listDomainControllers({ cluster }: Design, names: readonly strin
 /** Lists computers of the design, and keeps the virtual machines among them apart. */
 export function selectDomainControllers(design: Design, names: readonly string[]): readonly Edit[] {
   const { cluster } = design;
-  const machines = names.flatMap((name) => cluster.virtualMachines.get(name.toLowerCase()) ?? []);
-  const sets = machines.length > 1 ? [redundantSetOf(cluster, 'DC', machines)] : [];
-  return [...listDomainControllers(design, names), ...keepApart(cluster, sets)];
+  const controllers = names
+    .map((name) => name.toLowerCase())
+    .flatMap((key) => cluster.servers.get(key) ?? cluster.virtualMachines.get(key) ?? []);
+  const sets = redundantSetsOf(cluster, controllers).filter(({ alternatives }) =>
+    alternatives.flat().some(({ name }) => names.includes(name)),
+  );
+  const apart = sets.length > 0 ? keepApartEdits(cluster, sets, placementRulesOf(cluster)) : [];
+  return [...listDomainControllers(design, names), ...apart];
 }
 
-export function keepRolesApart({ cluster }: Design, names: readonly string[]): readonly Edit[] {
-  return keepApart(cluster, setsOfRoles(cluster, names), true);
+/** `withFailback`: also if the nodes of the design are enough for a class. */
+export function keepRolesApart({ cluster }: Design, names: readonly string[], withFailback: boolean): readonly Edit[] {
+  const rules = placementRulesOf(cluster);
+  return keepApartEdits(cluster, setsOfRoles(cluster, names), {
+    startOf: rules.startOf,
+    needsFailback: (set) => withFailback || rules.needsFailback(set),
+  });
 }
 
 /** Adds a server in each of the sites, and lists them. Without any, it adds one that no failure of a site takes down. */

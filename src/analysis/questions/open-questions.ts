@@ -17,7 +17,7 @@ export interface Answer {
   readonly judgesTimes: boolean;
   /** It comes from one run, in which only some elements fail, and can be repaired. */
   readonly isOneRun?: true;
-  /** Left out: any role can. */
+  /** Checks whether the answer takes a role to another site. By default, it may do so with any role. */
   readonly changesSite?: (role: Group) => boolean;
   /** Attributes whose values the user has given outside the design. */
   readonly given?: readonly string[];
@@ -45,7 +45,7 @@ function isLackOfMemory(consequence: Consequence): boolean {
 }
 
 /** Memory that suffices only in some placements is an assumption of the verdict. Keeping roles apart does not settle it. */
-function withoutPacking(trial: Trial): Trial {
+function ignoringMemoryOfPlacements(trial: Trial): Trial {
   return function* (open) {
     const consequence = yield* trial(open);
     return consequence && open.some(({ owners }) => owners) && isLackOfMemory(consequence) ? undefined : consequence;
@@ -75,7 +75,7 @@ function* withDecisiveParts(cluster: Cluster, question: GuessQuestion, answer: A
 
 export function* openQuestions(cluster: Cluster, answer: Answer): Work<readonly OpenQuestion[]> {
   const { judgesTimes, isOneRun, changesSite = () => true, given = [] } = answer;
-  const trials = answer.trials.map(withoutPacking);
+  const trials = answer.trials.map(ignoringMemoryOfPlacements);
   const all = openGuesses(cluster)
     .filter(({ guess }) => (judgesTimes || guess.about !== 'time') && !given.includes(guess.attribute))
     .map((open) => guessToTry(cluster, open, isOneRun));

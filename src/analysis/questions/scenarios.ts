@@ -1,13 +1,15 @@
 /** The open questions of a scenario that passes. */
-import type { ExpectTerm } from '../../language/tree';
 import { partsOfMember } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import type { Group } from '../../model/elements';
 import { siteOf } from '../../model/sites';
+import type { TimedExpectation } from '../../run/input';
 import { nodeOfOwner } from '../../run/subjects';
 import type { StateValue, Run } from '../../run/trace';
 import { simulateInSlices } from '../../simulation/simulate';
 import { mapProgress } from '../../util/slices';
+import { ownerIn } from '../placement/snapshot';
+import { simulatorOf } from '../result/result';
 import { untestedScenario } from '../result/untested';
 import { cautiousCluster } from './cautious-cluster';
 import { openQuestions } from './open-questions';
@@ -27,13 +29,29 @@ function rolesChangingSite(cluster: Cluster, { initial, events }: Run): Readonly
   return new Set(moves.map(({ subject }) => subject.name));
 }
 
-/** Checks whether an expectation says where something runs, or is about one of the roles that start on another node. */
-function reliesOnOwners(term: ExpectTerm | undefined, roles: readonly Group[]): boolean {
-  if (roles.length === 0 || !term || !('subject' in term)) return false;
-  if (term.kind === 'owned' || (term.kind === 'state' && term.on)) return true;
-  return roles
-    .flatMap((role) => [role, ...role.resources, ...partsOfMember(role)])
-    .some(({ key }) => key === term.subject.name.text.toLowerCase());
+/** Returns an expectation without what it says about a node; nothing if that is all that it says. */
+function onAnyNode(expectation: TimedExpectation): readonly TimedExpectation[] {
+  const { statement } = expectation;
+  const { term } = statement;
+  if (term?.kind === 'state')
+    return [{ ...expectation, statement: { ...statement, term: { ...term, on: undefined } } }];
+  return term?.kind === 'owned' ? [] : [expectation];
+}
+
+/**
+ * Returns the expectations that must also hold in a variant with other owners. A role that starts elsewhere there is hit by
+ * other faults, so only its final state counts.
+ */
+function expectationsWithOtherOwners({ input, initial }: Run, variant: Cluster): readonly TimedExpectation[] {
+  const start = simulatorOf(variant).atRest.run.initial;
+  const moved = variant.groups.all.filter((role) => ownerIn(start, role) !== ownerIn(initial, role));
+  const keys = new Set(
+    moved.flatMap((role) => [role, ...role.resources, ...partsOfMember(role)]).map(({ key }) => key),
+  );
+  return input.expectations.flatMap(onAnyNode).filter(({ statement: { term, time } }) => {
+    const isMoved = term && 'subject' in term && keys.has(term.subject.name.text.toLowerCase());
+    return !isMoved || (term.kind === 'state' && !time);
+  });
 }
 
 /** Runs the scenario again with cautious values. A scenario that fails or proves nothing has no questions. */
@@ -41,9 +59,11 @@ export function* scenarioQuestions(cluster: Cluster, run: Run): Work<readonly Op
   const { verdicts, input } = run;
   if (verdicts.length === 0 || verdicts.some(({ passed }) => !passed) || untestedScenario(cluster, run)) return [];
   const trial: Trial = function* (open) {
-    const placed = open.flatMap(({ owners }) => [...(owners?.keys() ?? [])]);
-    const expectations = input.expectations.filter(({ statement }) => !reliesOnOwners(statement.term, placed));
-    const slices = simulateInSlices(cautiousCluster(cluster, open), { ...input, expectations });
+    const variant = cautiousCluster(cluster, open);
+    const expectations = open.some(({ owners }) => owners)
+      ? expectationsWithOtherOwners(run, variant)
+      : input.expectations;
+    const slices = simulateInSlices(variant, { ...input, expectations });
     const cautious = yield* mapProgress(slices, () => ({ done: 0, total: 1 }));
     const verdict = cautious.verdicts.find(({ passed }) => !passed);
     return verdict && { kind: 'expectation', verdict };

@@ -2,15 +2,11 @@
 import { type Hosted, type RedundantSet, redundantSetsOf, rolesOf } from '../../checks/queries/redundancy';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group } from '../../model/elements';
-import { nodeMb } from '../../model/memory';
-import { affinityRulesOf, antiAffinityClassesOf, shouldRun } from '../../model/owners';
+import { shouldRun } from '../../model/owners';
 import { siteOf } from '../../model/sites';
-import { distinct, groupBy, sumBy, unique } from '../../util/arrays';
+import { distinct, groupBy, unique } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
-import { stateAtStart } from '../failures/simulator';
-import { createReach } from '../placement/reach';
-import { enforcedClasses, groupMemoryMb, ownerIn, unclusteredMb } from '../placement/snapshot';
-import { simulatorOf } from '../result/result';
+import { addedMb, type PlacementRules, placementRulesOf } from './placement-rules';
 
 /** Roles of one set that can be on one node. */
 export interface SharedNode {
@@ -22,75 +18,14 @@ export interface SharedNode {
 /** The node on which each of some roles starts. */
 export type Owners = ReadonlyMap<Group, ClusterNode>;
 
-/** Roles without an owner are placed after the others, so they make way. */
-const freeMemoryOf = memoize((cluster: Cluster) => {
-  const owned = groupBy(cluster.groups.all, ({ values }) => values.owner?.key);
-  const outsideMb = unclusteredMb(cluster);
-  return memoize(
-    (node: ClusterNode) => nodeMb(node) - outsideMb(node) - sumBy(owned.get(node.key) ?? [], groupMemoryMb),
-  );
-});
-
-function fitOn(cluster: Cluster, node: ClusterNode, roles: readonly Group[]): boolean {
-  const arriving = roles.filter(({ values }) => values.owner?.key !== node.key);
-  return sumBy(arriving, groupMemoryMb) <= freeMemoryOf(cluster)(node);
-}
-
-/** Says where the roles of a design can be once every node is back after a failure. */
-class PlacementRules {
-  readonly startOf: (role: Group) => string | undefined;
-  readonly #reachOf: ReturnType<typeof createReach>;
-  readonly #classesOf: (role: Group) => readonly string[];
-  readonly #enforcedOf: (role: Group) => readonly string[];
-  readonly #classes: ReadonlyMap<string, readonly string[]>;
-
-  constructor(readonly cluster: Cluster) {
-    const start = stateAtStart(simulatorOf(cluster).atRest.run);
-    const classesOf = antiAffinityClassesOf(cluster);
-    const rulesOf = affinityRulesOf(cluster);
-    this.startOf = (role) => ownerIn(start, role);
-    this.#reachOf = createReach(cluster, this.startOf);
-    this.#classesOf = (role) => [
-      ...classesOf(role),
-      ...rulesOf(role.key).flatMap(({ key, values }) => (values.kind === 'different_fault_domain' ? `\n${key}` : [])),
-    ];
-    this.#enforcedOf = enforcedClasses(cluster);
-    this.#classes = groupBy(cluster.groups.all.filter(shouldRun).flatMap(this.#classesOf), (name) => name);
-  }
-
-  #nodesOf(role: Group): readonly ClusterNode[] {
-    return this.#reachOf(role).withFiles.filter(({ values }) => values.state === 'up');
-  }
-
-  /** A role returns to its preferred owner. But without a class, the load balancer can take it to another role of its set. */
-  mayStayOn(role: Group, node: ClusterNode, set: RedundantSet): boolean {
-    const nodes = this.#nodesOf(role);
-    const { auto_failback, preferred_owners = [] } = role.values;
-    const returns =
-      auto_failback && (this.#classesOf(role).length > 0 || rolesOf(set.alternatives.flat()).length === 1);
-    const home = returns ? preferred_owners.find(({ key }) => nodes.some((own) => own.key === key)) : undefined;
-    return home ? home.key === node.key : nodes.includes(node);
-  }
-
-  /** A class spreads its roles evenly over the nodes that a failure leaves. */
-  mayJoin(role: Group, others: readonly Group[]): boolean {
-    const choices = [role, ...others].map((own) => this.#nodesOf(own).length).filter((count) => count > 1);
-    const nodesLeft = Math.min(...choices) - 1;
-    return this.#classesOf(role).every((name) => {
-      const rivals = others.filter((other) => this.#classesOf(other).includes(name)).length;
-      const share = (this.#classes.get(name)?.length ?? 0) / nodesLeft;
-      return rivals === 0 || (rivals < share && !this.#enforcedOf(role).includes(name));
-    });
-  }
-
-  startsOn({ role, nodes }: Hosted, node: ClusterNode): boolean {
-    return role ? this.startOf(role) === node.key : nodes.includes(node);
-  }
+function startsOn(rules: PlacementRules, { role, nodes }: Hosted, node: ClusterNode): boolean {
+  return role ? rules.startOf(role) === node : nodes.includes(node);
 }
 
 /** Puts a member of as many alternatives as possible on the node; undefined if that takes no more than are there now. */
 function shareNode(rules: PlacementRules, set: RedundantSet, node: ClusterNode): SharedNode | undefined {
-  const isThere = (member: Hosted): boolean => rules.startsOn(member, node);
+  const isThere = (member: Hosted): boolean =>
+    startsOn(rules, member, node) && (!member.role || rules.mayStayOn(member.role, node, set));
   const absent = set.alternatives.filter((members) => !members.some(isThere));
   const there = rolesOf(set.alternatives.flat().filter(isThere));
   const roles = [...there];
@@ -101,7 +36,7 @@ function shareNode(rules: PlacementRules, set: RedundantSet, node: ClusterNode):
         !roles.includes(candidate) &&
         rules.mayStayOn(candidate, node, set) &&
         rules.mayJoin(candidate, roles) &&
-        fitOn(rules.cluster, node, [...roles, candidate]),
+        addedMb(node, [...roles, candidate]) <= rules.freeMbOf(node),
     );
     if (role) roles.push(role);
   }
@@ -113,7 +48,7 @@ function shareNode(rules: PlacementRules, set: RedundantSet, node: ClusterNode):
 function nodesSharedBy(rules: PlacementRules, set: RedundantSet): readonly SharedNode[] {
   const members = set.alternatives.flat();
   const all = rules.cluster.nodes.all.flatMap((node) => shareNode(rules, set, node) ?? []);
-  const own = all.filter(({ node }) => members.some((member) => rules.startsOn(member, node)));
+  const own = all.filter(({ node }) => members.some((member) => startsOn(rules, member, node)));
   const larger = all.filter(({ roles }) => own.every((shared) => shared.roles.length < roles.length));
   return [...own, ...larger.sort((left, right) => right.roles.length - left.roles.length).slice(0, 1)];
 }
@@ -121,7 +56,7 @@ function nodesSharedBy(rules: PlacementRules, set: RedundantSet): readonly Share
 export const sharedNodesOf = memoize((cluster: Cluster): readonly SharedNode[] => {
   const sets = redundantSetsOf(cluster);
   if (sets.length === 0) return [];
-  const rules = new PlacementRules(cluster);
+  const rules = placementRulesOf(cluster);
   return sets.flatMap((set) => nodesSharedBy(rules, set));
 });
 
@@ -136,16 +71,29 @@ export function oneInEachLocation(cluster: Cluster, shared: readonly SharedNode[
   );
 }
 
+interface Placement {
+  readonly owners: Map<Group, ClusterNode>;
+  /** The memory that these roles add to each node, MB. */
+  readonly added: Map<ClusterNode, number>;
+}
+
 /** Combines the shared nodes into few placements, because each placement costs a whole trial. */
 export function placementsWith(cluster: Cluster, shared: readonly SharedNode[]): readonly Owners[] {
-  const placements: Map<Group, ClusterNode>[] = [];
+  const placements: Placement[] = [];
   for (const { node, roles } of shared) {
-    const hasSpace = (owners: Owners): boolean =>
-      roles.every((role) => (owners.get(role) ?? node) === node) &&
-      fitOn(cluster, node, distinct([...roles, ...[...owners.keys()].filter((role) => owners.get(role) === node)]));
-    const owners = placements.find(hasSpace) ?? new Map<Group, ClusterNode>();
-    if (owners.size === 0) placements.push(owners);
-    for (const role of roles) owners.set(role, node);
+    const usedMb = ({ owners, added }: Placement): number =>
+      (added.get(node) ?? 0) +
+      addedMb(
+        node,
+        roles.filter((role) => !owners.has(role)),
+      );
+    const hasSpace = (placement: Placement): boolean =>
+      roles.every((role) => (placement.owners.get(role) ?? node) === node) &&
+      usedMb(placement) <= placementRulesOf(cluster).freeMbOf(node);
+    const placement: Placement = placements.find(hasSpace) ?? { owners: new Map(), added: new Map() };
+    if (placement.owners.size === 0) placements.push(placement);
+    placement.added.set(node, usedMb(placement));
+    for (const role of roles) placement.owners.set(role, node);
   }
-  return placements;
+  return placements.map(({ owners }) => owners);
 }

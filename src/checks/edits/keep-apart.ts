@@ -7,8 +7,9 @@ import type { Edit, Fix } from '../../language/declaration';
 import { writeName, writeString } from '../../language/tokens';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group } from '../../model/elements';
-import { startingNode } from '../../model/owners';
-import { append, distinct, unique } from '../../util/arrays';
+import { machineMb, nodeMb } from '../../model/memory';
+import { startingMachines, startingNode } from '../../model/owners';
+import { append, distinct, sumBy, unique } from '../../util/arrays';
 import { formatList } from '../../util/text';
 import { hasSeparateParts, type Hosted, type RedundantSet, rolesOf } from '../queries/redundancy';
 import { antiAffinityClassesOf, classKeysOf } from './anti-affinity';
@@ -21,6 +22,12 @@ type Part = readonly Hosted[];
 interface AntiAffinityClass {
   readonly name: string;
   readonly roles: readonly Group[];
+}
+
+/** What only a simulated start of the cluster shows. */
+export interface SimulatedPlacement {
+  startOf(role: Group): ClusterNode | undefined;
+  needsFailback(set: RedundantSet): boolean;
 }
 
 function partsOf(set: RedundantSet): readonly Part[] {
@@ -49,19 +56,31 @@ function hasClass(role: Group, name: string): boolean {
   return classKeysOf(role).includes(name.toLowerCase());
 }
 
+function canRunOn({ role, nodes }: Hosted, node: ClusterNode): boolean {
+  const neededMb = role ? sumBy(startingMachines(role), machineMb) : 0;
+  return node.values.state === 'up' && neededMb <= nodeMb(node) && nodes.some(({ key }) => key === node.key);
+}
+
 /** A class does nothing about a virtual machine without a role. */
 function needsFailback(cluster: Cluster, set: RedundantSet): boolean {
   const parts = partsOf(set);
   const isEnforced = cluster.settings?.values.cluster_enforced_anti_affinity === true;
-  const hasTooFewNodes = ({ nodes }: Hosted): boolean =>
-    nodes.length > 1 && nodes.filter(({ values }) => values.state === 'up').length <= parts.length;
+  const hasTooFewNodes = (member: Hosted): boolean => {
+    const { length } = member.nodes.filter((node) => canRunOn(member, node));
+    return length > 1 && length - Math.max(1, cluster.tolerates) < parts.length;
+  };
   return parts.flat().some((member) => !member.role || (!isEnforced && hasTooFewNodes(member)));
 }
 
 /** Adds a node for the roles of each part to `owners`: the one that it starts on, unless another part has that. */
-function choosePreferredOwners(cluster: Cluster, parts: readonly Part[], owners: Map<Group, ClusterNode>): void {
+function choosePreferredOwners(
+  cluster: Cluster,
+  parts: readonly Part[],
+  owners: Map<Group, ClusterNode>,
+  simulated?: SimulatedPlacement,
+): void {
   const startOf = ({ role, nodes }: Hosted): ClusterNode | undefined =>
-    role && nodes.length > 1 ? (owners.get(role) ?? startingNode(cluster, role)) : nodes[0];
+    role && nodes.length > 1 ? (owners.get(role) ?? simulated?.startOf(role) ?? startingNode(cluster, role)) : nodes[0];
   const isFixed = ({ role, nodes }: Hosted): boolean => nodes.length === 1 || (role !== undefined && owners.has(role));
   const rankOf = (part: Part): number => Number(part.some(isFixed)) + Number(part.some(startOf));
   const taken: ClusterNode[] = [];
@@ -69,9 +88,7 @@ function choosePreferredOwners(cluster: Cluster, parts: readonly Part[], owners:
   for (const part of parts.toSorted((left, right) => rankOf(right) - rankOf(left))) {
     const starts = part.flatMap((member) => startOf(member) ?? []);
     const [node] = [...starts, ...cluster.nodes.all]
-      .filter(
-        ({ key, values }) => values.state === 'up' && part.every(({ nodes }) => nodes.some((own) => own.key === key)),
-      )
+      .filter((candidate) => part.every((member) => canRunOn(member, candidate)))
       .sort((left, right) => usesOf(left) - usesOf(right));
     if (!node) continue;
     taken.push(node);
@@ -99,8 +116,11 @@ function editsOfRole(role: Group, classes: readonly string[], owner: ClusterNode
   return withValues(role, { anti_affinity_class_names: `[${[...inherited, ...added].join(', ')}]`, ...failback });
 }
 
-/** `isClassTooWeak`: the roles are known to meet, so those that have their class already need failback. */
-export function keepApart(cluster: Cluster, sets: readonly RedundantSet[], isClassTooWeak = false): readonly Edit[] {
+export function keepApartEdits(
+  cluster: Cluster,
+  sets: readonly RedundantSet[],
+  simulated?: SimulatedPlacement,
+): readonly Edit[] {
   const classes = new Map<Group, string[]>();
   const owners = new Map<Group, ClusterNode>();
   for (const set of sets) {
@@ -108,8 +128,8 @@ export function keepApart(cluster: Cluster, sets: readonly RedundantSet[], isCla
       roles.filter((role) => !hasClass(role, name)).map((role) => ({ name, role })),
     );
     for (const { role, name } of lacking) append(classes, role, name);
-    if (needsFailback(cluster, set) || (isClassTooWeak && lacking.length === 0))
-      choosePreferredOwners(cluster, partsOf(set), owners);
+    if (needsFailback(cluster, set) || simulated?.needsFailback(set))
+      choosePreferredOwners(cluster, partsOf(set), owners, simulated);
   }
   return distinct([...classes.keys(), ...owners.keys()]).flatMap((role) =>
     editsOfRole(role, classes.get(role) ?? [], owners.get(role)),
@@ -127,5 +147,5 @@ function describeClasses(set: RedundantSet): string {
 export function keepApartFix(cluster: Cluster, set: RedundantSet): Fix {
   const failback = needsFailback(cluster, set) ? ', and let them fail back to different nodes' : '';
   // Not preferred: the roles fail over to other nodes, where they can take the memory that another one needs.
-  return { title: describeClasses(set) + failback, preferred: false, edits: keepApart(cluster, [set]) };
+  return { title: describeClasses(set) + failback, preferred: false, edits: keepApartEdits(cluster, [set]) };
 }

@@ -8,7 +8,7 @@ import type { Cluster } from '../../model/cluster';
 import { affinityRulesOf } from '../../model/owners';
 import { redundantSetOf } from '../queries/redundancy';
 import { releaseName } from '../queries/releases';
-import { keepApart } from './keep-apart';
+import { keepApartEdits } from './keep-apart';
 import { witnessShare } from './new-disks';
 import { attributesOf, field, textsIn, writeNames, type TemplateOf } from './templates';
 
@@ -40,7 +40,7 @@ export function machineClusterTemplate(keyword: 'guest_cluster' | 'nlb_cluster',
         );
         return {
           blocks: [{ keyword, label: name, attributes: attributesOf(keyword, values), blocks: inner }],
-          edits: keepApart(cluster, [redundantSetOf(cluster, name, machines)]),
+          edits: keepApartEdits(cluster, [redundantSetOf(cluster, name, machines)]),
         };
       },
     };

@@ -1,10 +1,11 @@
-/** The virtual machines and roles that stand in for each other, and so should not share a node. */
+/** The virtual machines and roles that should not share a node, because one is needed when another fails. */
 
 import { machineOfWorkload } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
-import type { Application, ClusterNode, Group, VirtualMachine } from '../../model/elements';
+import type { Application, ClusterNode, Group, GuestCluster, VirtualMachine } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
 import { domainControllersOf } from '../../model/needs/needs';
+import { providersOfWitness } from '../../model/needs/storage';
 import { possibleOwners } from '../../model/owners';
 import type { Dependency } from '../../model/values';
 import { distinct, present, unique } from '../../util/arrays';
@@ -88,18 +89,63 @@ export function setOfChoice(cluster: Cluster, { name }: Application, choice: Cho
   return { name: index === 0 ? name : `${name} ${index + 1}`, alternatives: alternativesOf(cluster, choice) };
 }
 
-/** Returns the domain controllers, the members of each guest or NLB cluster, and each `or` of the applications. */
-export function redundantSetsOf(cluster: Cluster): readonly RedundantSet[] {
+/** Returns the alternatives of a need, with those of each `or` and NLB cluster that is an alternative itself. */
+function nestedAlternatives(
+  cluster: Cluster,
+  need: Dependency | undefined,
+  seen: Set<Application>,
+): RedundantSet['alternatives'] {
+  if (need?.kind === 'or') return need.operands.flatMap((operand) => nestedAlternatives(cluster, operand, seen));
+  const member = need?.kind === 'resource' ? findMember(cluster, need.ref.key) : undefined;
+  if (member?.kind === 'nlb_cluster' || member?.kind === 'guest_cluster')
+    return redundantSetOf(cluster, member.name, membersOf(cluster, member)).alternatives;
+  if (member?.kind !== 'application') return [essentialMembers(cluster, need, new Set())];
+  return seen.has(member) || seen.size > maxMembers
+    ? []
+    : nestedAlternatives(cluster, member.values.needs, seen.add(member));
+}
+
+function setsOfApplication(cluster: Cluster, application: Application): readonly RedundantSet[] {
+  return choicesIn(application.values.needs).map((choice, index) => {
+    const set = setOfChoice(cluster, application, choice, index);
+    const alternatives = nestedAlternatives(cluster, choice, new Set());
+    const isNested = alternatives.length > choice.operands.length && alternatives.length <= maxMembers;
+    return isNested ? { ...set, alternatives } : set;
+  });
+}
+
+/** The failover of a guest cluster also needs the host of its witness, and the domain. */
+function setsOfGuest(
+  cluster: Cluster,
+  guest: GuestCluster,
+  domain: readonly VirtualMachine[],
+): readonly RedundantSet[] {
+  const members = membersOf(cluster, guest);
+  const hosts = providersOfWitness(cluster, guest.quorum).filter((host) => host.kind === 'virtual_machine');
+  const needed = distinct([...hosts, ...domain]).filter((machine) => !members.includes(machine));
+  return [members, ...needed.map((machine) => [...members, machine])].map((units) =>
+    redundantSetOf(cluster, guest.name, units),
+  );
+}
+
+/** Returns the sets that the only domain controller forms with each role whose network name needs it in a failover. */
+function setsWithController(cluster: Cluster, controller: VirtualMachine): readonly RedundantSet[] {
+  return cluster.groups.all
+    .filter(({ key, resources }) => key !== controller.group && resources.some(({ kind }) => kind === 'network_name'))
+    .map((role) => redundantSetOf(cluster, `${controller.name}-${role.name}`, [controller, role]));
+}
+
+/** Returns the sets of the domain, of each guest or NLB cluster, and of each `or` of the applications. */
+export function redundantSetsOf(cluster: Cluster, controllers = domainControllersOf(cluster)): readonly RedundantSet[] {
   const { guestClusters, nlbClusters, applications } = cluster;
-  const controllers = domainControllersOf(cluster).filter((controller) => controller.kind === 'virtual_machine');
+  const machines = controllers.filter((controller) => controller.kind === 'virtual_machine');
+  const onlyController = controllers.length === 1 ? machines : [];
   return [
-    redundantSetOf(cluster, 'DC', controllers),
-    ...[...guestClusters.all, ...nlbClusters.all].map((team) =>
-      redundantSetOf(cluster, team.name, membersOf(cluster, team)),
-    ),
-    ...applications.all.flatMap((application) =>
-      choicesIn(application.values.needs).map((choice, index) => setOfChoice(cluster, application, choice, index)),
-    ),
+    redundantSetOf(cluster, 'DC', machines),
+    ...onlyController.flatMap((controller) => setsWithController(cluster, controller)),
+    ...guestClusters.all.flatMap((guest) => setsOfGuest(cluster, guest, onlyController)),
+    ...nlbClusters.all.map((nlb) => redundantSetOf(cluster, nlb.name, membersOf(cluster, nlb))),
+    ...applications.all.flatMap((application) => setsOfApplication(cluster, application)),
   ].filter(({ alternatives }) => alternatives.length > 1);
 }
 

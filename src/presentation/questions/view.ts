@@ -1,6 +1,7 @@
 /** An open question in words, with the form for its answer. */
 import { formatFailed, formatServices } from '../../analysis/failures/wording';
 import { type Choice, countedValue, type GuessedValue, triedValue } from '../../analysis/questions/guesses';
+import { placementRulesOf } from '../../analysis/questions/placement-rules';
 import type {
   CautiousMiss,
   Consequence,
@@ -137,23 +138,34 @@ function domainDetails(cluster: Cluster, question: GuessQuestion): Details {
   };
 }
 
-function sharedNodeDetails(question: GuessQuestion): Details {
+function sharedNodeDetails(cluster: Cluster, question: GuessQuestion): Details {
+  const withFailback = question.triedOn !== undefined;
+  const sets = setsOfRoles(
+    cluster,
+    question.elements.map(({ name }) => name),
+  );
+  const needsFailback = withFailback || sets.some((set) => placementRulesOf(cluster).needsFailback(set));
   return {
     reason: `A failover can leave them on one node. If it did${describeTogether(question)}, ${describeConsequence(question.consequence)}`,
-    advice:
-      'Set anti_affinity_class_names in each group. If a failure leaves too few nodes to separate them, also set different preferred_owners and auto_failback = true.',
-    form: { kind: 'apart' },
+    advice: needsFailback
+      ? 'Each group needs different preferred_owners and auto_failback = true, beside a common class in anti_affinity_class_names.'
+      : 'Set a common class in anti_affinity_class_names of each group.',
+    form: { kind: 'apart', withFailback },
   };
 }
 
 /** Redundant roles are named set by set, together with the members that have no role. */
 function namesInQuestion(cluster: Cluster, { guess }: GuessQuestion, names: readonly string[]): string {
   if (guess.attribute !== 'anti_affinity_class_names') return formatSome(names);
-  const sets = distinct(
-    setsOfRoles(cluster, names).map(({ alternatives }) =>
-      formatSome(distinct(alternatives.flat().map(({ name }) => name))),
-    ),
-  );
+  const all = setsOfRoles(cluster, names)
+    .map(({ alternatives }) => distinct(alternatives.flat().map(({ name, role }) => role?.name ?? name)))
+    .sort((left, right) => right.length - left.length);
+  const named = new Set<string>();
+  const sets: string[] = [];
+  for (const members of all) {
+    if (members.some((name) => !named.has(name))) sets.push(formatSome(members));
+    for (const name of members) named.add(name);
+  }
   const [first = '', second] = sets;
   if (sets.length > 2) return `${first}, and ${sets.length - 1} more sets of redundant roles,`;
   return second === undefined ? first : `${first}, and also ${second},`;
@@ -162,7 +174,7 @@ function namesInQuestion(cluster: Cluster, { guess }: GuessQuestion, names: read
 function detailsOf(cluster: Cluster, question: GuessQuestion, kind: string): Details {
   const { attribute, choice } = question.guess;
   if (attribute === 'domain_controllers') return domainDetails(cluster, question);
-  if (attribute === 'anti_affinity_class_names') return sharedNodeDetails(question);
+  if (attribute === 'anti_affinity_class_names') return sharedNodeDetails(cluster, question);
   return choice ? choiceDetails(cluster, question, choice, kind) : valueDetails(cluster, question, kind);
 }
 
@@ -198,5 +210,7 @@ export function questionViews(cluster: Cluster, questions: readonly OpenQuestion
   const views = questions.map((question) =>
     question.kind === 'guess' ? guessView(cluster, question) : subnetView(cluster, question),
   );
-  return unique(views, ({ kind, attribute }) => `${kind} ${attribute}`);
+  return unique(views, ({ kind, attribute, form, question }) =>
+    form.kind === 'apart' ? question : `${kind} ${attribute}`,
+  );
 }

@@ -41,7 +41,7 @@ export function answerEdits(design: Design, answer: QuestionAnswer): FormEdit {
   const { action, attribute, kind, texts } = answer;
   if (action === 'setSites') return subnetEdits(design, answer);
   if (action === 'keepApart') {
-    const edits = keepRolesApart(design, answer.names);
+    const edits = keepRolesApart(design, answer.names, texts.includes('failback'));
     return edits.length > 0 ? { edits } : planOutdated;
   }
   const names = new Set(answer.names);

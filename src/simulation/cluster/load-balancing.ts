@@ -19,8 +19,8 @@ import type { GroupRun, NodeRun } from '../state/records';
 const { auto_balancer_mode, auto_balancer_level } = clusterBlocks.cluster.attributes;
 
 /** When hosts are balanced: never, after a node has joined, or also periodically. */
-function balancingMode({ cluster, structure }: Engine): 'off' | 'on_join' | 'always' {
-  if (!isAtLeast(cluster.version, balancing.since) || structure.machines.size === 0) return 'off';
+export function balancingMode(cluster: Cluster): 'off' | 'on_join' | 'always' {
+  if (!isAtLeast(cluster.version, balancing.since) || cluster.virtualMachines.all.length === 0) return 'off';
   return cluster.settings?.values.auto_balancer_mode ?? auto_balancer_mode.default;
 }
 
@@ -155,7 +155,7 @@ function recordFullHost(engine: Engine, host: Host, cause: number | null): numbe
 
 /** Balances the hosts after a node has joined, once the groups that waited for it are placed. */
 export function balanceAfterJoin(engine: Engine, cause: number): void {
-  if (balancingMode(engine) === 'off') return;
+  if (balancingMode(engine.cluster) === 'off') return;
   schedule(engine, 0, afterGroups(engine), () => {
     balanceHosts(engine, cause);
   });
@@ -163,7 +163,7 @@ export function balanceAfterJoin(engine: Engine, cause: number): void {
 
 /** Plans to balance the hosts periodically. This alone does not keep a run going while there is nothing to move. */
 export function balancePeriodically(engine: Engine): void {
-  if (balancingMode(engine) !== 'always') return;
+  if (balancingMode(engine.cluster) !== 'always') return;
   const rank = afterGroups(engine);
   const balance = (): void => {
     balanceHosts(engine, null);

@@ -14,7 +14,7 @@ import type { GroupList, OwnedGroups, WaitingStarts } from './collections';
 import type { Task } from './planning';
 
 export interface NodeRun extends Load {
-  /** That of a guest cluster's member is replaced when its host has other subnets. */
+  /** For a member of a guest cluster, the node is replaced when its host has other subnets. */
   node: ClusterNode;
   readonly subject: Subject;
   readonly subjectNumber: number;

@@ -59,8 +59,10 @@ describe('shortcuts agree with simulate wherever they decide', () => {
   it('faults that are proved to add no loss take down only what those of them that are not nodes take down alone', () => {
     let proved = 0;
     fc.assert(
-      fc.property(designs, picks, (text, picked) => {
-        const cluster = clusterOf(text);
+      fc.property(designs, picks, fc.boolean(), (text, picked, losesDomain) => {
+        const written = clusterOf(text);
+        const isTried = losesDomain && !written.settings?.values.domain_controllers;
+        const cluster = isTried ? { ...written, domainLoss: 'permanent' as const } : written;
         const oracle = new Oracle(cluster);
         const proofs = SurvivalProof.fromStarts(new FailureSimulator(cluster));
         const nodes = possibleFaults(cluster, ['node']);

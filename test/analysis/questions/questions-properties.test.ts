@@ -2,6 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { createLimitFinder } from '../../../src/analysis/capacity/limit';
+import { useNodes } from '../../../src/analysis/capacity/use-nodes';
 import { cautiousCluster, changesOf } from '../../../src/analysis/questions/cautious-cluster';
 import { openGuesses } from '../../../src/analysis/questions/guesses';
 import { guessToTry } from '../../../src/analysis/questions/open-questions';
@@ -9,6 +11,7 @@ import type { Cluster } from '../../../src/model/cluster';
 import type { AnyElement } from '../../../src/model/stated';
 import { answerEdits } from '../../../src/server/features/questions';
 import { present } from '../../../src/util/arrays';
+import { runToEnd } from '../../../src/util/slices';
 import { clusterOf, designOf, editedDesign } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
 import {
@@ -77,7 +80,11 @@ const laws = Object.entries({
     const design = designOf(text);
     const { needed, questions } = capacityOf(design.cluster);
     if (needed.count === undefined || questions.length > 0) return;
-    expect(capacityOf(withCautiousText(design, choice, false).cluster).needed.count).toBeLessThanOrEqual(needed.count);
+    const used = runToEnd(useNodes(design, needed));
+    if (!('design' in used)) return;
+    const { cluster } = withCautiousText(used.design, choice, false);
+    const findLimit = createLimitFinder({ failures: needed.failures, kinds: needed.kinds });
+    expect(runToEnd(findLimit(cluster))).toBeUndefined();
   },
 });
 

@@ -50,6 +50,13 @@ describe('redundant virtual machines', () => {
     ['with different possible owners', design('ABCD', vm('W1', '', 'memory = 8GB  possible_owners = [A, B]') + vm('W2', '', 'memory = 8GB  possible_owners = [C, D]') + shop()), ''],
     ['of which one has no role', design('AB', `${vm('W1', 'owner = A') + shop()}virtual_machine W2 { host = B  memory = 8GB }`), 'W1'],
     ['in alternatives of two each', design('AB', pair() + vm('D1', 'owner = A') + vm('D2', 'owner = B') + shop('(W1 and D1) or (W2 and D2)')), 'W1,D1,W2,D2'],
+    ['in a class, if the third node is full', design('ABC', pair(apart) + vm('Big', 'owner = C', 'memory = 60GB') + shop()), 'W1,W2'],
+    ['with failback and no load balancer', design('AB', pair(back('A'), back('B')) + shop()), ''],
+    ['that start on each other’s preferred owner', design('AB', pair(`${apart}  ${back('B')}`, `${apart}  ${back('A')}`) + shop()), ''],
+    ['in nested alternatives', design('ABCD', `${pair() + vm('W3', 'owner = C') + shop('Web or W3')}application Web { needs = W1 or W2 }`), 'W1,W2,W3'],
+    ['in a guest cluster whose witness is on a third one', design('ABC', pair(apart) + vm('FS', 'owner = C') + guests('W1, W2').replace('"guests"', '"//FS/W"  local_account = true')), 'W1,W2,FS'],
+    ['in a guest cluster whose witness needs a third one', design('ABC', pair(apart) + vm('DC', 'owner = C') + guests('W1, W2'), 'domain_controllers = [DC]'), 'W1,W2,DC'],
+    ['of which one is a name that needs the other', design('ABC', `${vm('DC', 'owner = C')}group F { owner = A  tier = Top  ip_address IP  network_name N { depends_on = IP } }`, 'domain_controllers = [DC]'), 'DC,F'],
     ['with time for a failover', design('AB', pair() + shop()).replace('2m', '1h'), ''],
     ['in an NLB cluster', design('AB', `${pair() + shop('Farm')}nlb_cluster Farm { members = [W1, W2] }`), 'W1,W2'],
     ['in a guest cluster', design('ABC', pair() + guests('W1, W2')), 'W1,W2'],
@@ -84,6 +91,18 @@ describe('redundant virtual machines', () => {
     expect([status, stdout.includes('anti_affinity_class_names')]).toEqual([0, isAsked]);
   });
 
+  it.each(['group W1 online on B', 'group W2 online'])(
+    'are asked about if they are the domain, and a scenario expects %s',
+    async (expectation) => {
+      const text = design(
+        'AB',
+        `${pair()}scenario S {\n at 0s fail node A\n expect ${expectation}\n}`,
+        'domain_controllers = [W1, W2]',
+      );
+      expect((await run(['test', '-'], text)).stdout).toContain('What keeps W1 and W2 on different nodes?');
+    },
+  );
+
   it('that are selected as domain controllers survive one failure after another', async () => {
     const question = { attribute: 'domain_controllers', kind: 'cluster', names: ['Lab'] };
     const after = answered(designOf(design('AB', pair(), '')), {
@@ -100,6 +119,7 @@ describe('redundant virtual machines', () => {
   it('are asked about by capacity if it proposes too few nodes for their class', () => {
     const { needed, questions } = capacityOf(clusterOf(design('ABC', pair(apart), 'domain_controllers = [W1, W2]')));
     expect([needed.count, questions.map(({ attribute }) => attribute)]).toEqual([2, ['anti_affinity_class_names']]);
+    expect(questions[0]?.form).toEqual({ kind: 'apart', withFailback: true });
   });
 });
 

@@ -1,0 +1,99 @@
+/** Where the roles of a design can be once every node is back after a failure. */
+import { type RedundantSet, rolesOf } from '../../checks/queries/redundancy';
+import type { Cluster } from '../../model/cluster';
+import type { ClusterNode, Group } from '../../model/elements';
+import { nodeMb } from '../../model/memory';
+import { affinityRulesOf, antiAffinityClassesOf, shouldRun } from '../../model/owners';
+import { balancingMode } from '../../simulation/cluster/load-balancing';
+import { append, groupBy, sumBy } from '../../util/arrays';
+import { memoize } from '../../util/memoize';
+import { stateAtStart } from '../failures/simulator';
+import { createReach } from '../placement/reach';
+import { enforcedClasses, groupMemoryMb, ownerIn, unclusteredMb } from '../placement/snapshot';
+import { simulatorOf } from '../result/result';
+
+export class PlacementRules {
+  readonly startOf: (role: Group) => ClusterNode | undefined;
+  /** The memory beside the roles that name a node as their owner. Other roles are placed later, so they make way. */
+  readonly freeMbOf: (node: ClusterNode) => number;
+  readonly #nodesOf: (role: Group) => readonly ClusterNode[];
+  readonly #classesOf: (role: Group) => readonly string[];
+  readonly #enforcedOf: (role: Group) => readonly string[];
+  readonly #rolesByClass = new Map<string, Group[]>();
+
+  constructor(readonly cluster: Cluster) {
+    const start = stateAtStart(simulatorOf(cluster).atRest.run);
+    this.startOf = memoize((role: Group) => cluster.nodes.get(ownerIn(start, role)));
+
+    const owned = groupBy(cluster.groups.all, ({ values }) => values.owner?.key);
+    const outsideMb = unclusteredMb(cluster);
+    this.freeMbOf = memoize(
+      (node: ClusterNode) => nodeMb(node) - outsideMb(node) - sumBy(owned.get(node.key) ?? [], groupMemoryMb),
+    );
+
+    const reachOf = createReach(cluster, (role) => ownerIn(start, role));
+    this.#nodesOf = memoize((role: Group) =>
+      reachOf(role).withFiles.filter(
+        (node) => node.values.state === 'up' && addedMb(node, [role]) <= this.freeMbOf(node),
+      ),
+    );
+
+    const classesOf = antiAffinityClassesOf(cluster);
+    const rulesOf = affinityRulesOf(cluster);
+    // Roles in different fault domains are on different nodes too. No declared class has a line break in its name.
+    this.#classesOf = memoize((role: Group) => [
+      ...classesOf(role),
+      ...rulesOf(role.key).flatMap(({ key, values }) => (values.kind === 'different_fault_domain' ? `\n${key}` : [])),
+    ]);
+    this.#enforcedOf = enforcedClasses(cluster);
+    for (const role of cluster.groups.all.filter(shouldRun))
+      for (const name of this.#classesOf(role)) append(this.#rolesByClass, name, role);
+  }
+
+  /** Returns the fewest nodes that the tolerated failures leave to one of some roles. One that cannot move does not count. */
+  #nodesLeftFor(roles: readonly Group[]): number {
+    const counts = roles.map((role) => this.#nodesOf(role).length).filter((count) => count > 1);
+    return Math.max(1, Math.min(...counts) - Math.max(1, this.cluster.tolerates));
+  }
+
+  /** A role fails back to its preferred owner. But without a class, the load balancer can take it to another role of its set. */
+  mayStayOn(role: Group, node: ClusterNode, set: RedundantSet): boolean {
+    const nodes = this.#nodesOf(role);
+    const { auto_failback, preferred_owners = [] } = role.values;
+    const isBalanced =
+      balancingMode(this.cluster) !== 'off' &&
+      this.#classesOf(role).length === 0 &&
+      rolesOf(set.alternatives.flat()).length > 1;
+    const home =
+      auto_failback && !isBalanced
+        ? preferred_owners.find(({ key }) => nodes.some((own) => own.key === key))
+        : undefined;
+    return home ? home.key === node.key : nodes.includes(node);
+  }
+
+  /** A class spreads its roles evenly over the nodes that are left. */
+  mayJoin(role: Group, others: readonly Group[]): boolean {
+    return this.#classesOf(role).every((name) => {
+      const rivals = others.filter((other) => this.#classesOf(other).includes(name));
+      if (rivals.length === 0) return true;
+      const share = (this.#rolesByClass.get(name)?.length ?? 0) / this.#nodesLeftFor([role, ...rivals]);
+      return rivals.length < share && !this.#enforcedOf(role).includes(name);
+    });
+  }
+
+  /** Checks whether the members of a set could meet even if their roles had a common class. */
+  needsFailback({ alternatives }: RedundantSet): boolean {
+    if (alternatives.flat().some(({ role }) => !role)) return true;
+    if (this.cluster.settings?.values.cluster_enforced_anti_affinity) return false;
+    const roles = rolesOf(alternatives.flat());
+    const rivals = roles.flatMap(this.#classesOf).flatMap((name) => this.#rolesByClass.get(name) ?? []);
+    return this.#nodesLeftFor(roles) < new Set([...roles, ...rivals]).size;
+  }
+}
+
+/** Returns the memory that some roles add to a node, beside those that name it as their owner. */
+export function addedMb(node: ClusterNode, roles: readonly Group[]): number {
+  return sumBy(roles, (role) => (role.values.owner?.key === node.key ? 0 : groupMemoryMb(role)));
+}
+
+export const placementRulesOf = memoize((cluster: Cluster) => new PlacementRules(cluster));
