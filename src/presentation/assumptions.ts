@@ -193,7 +193,7 @@ export function designAssumptions(
       'Set owner in each group.',
     ),
     ...about(
-      found.withoutOwner,
+      found.fitsOnlyAsPlaced ? [] : found.withoutOwner,
       (names, choose) =>
         `${names} ${choose('has', 'have')} no owner, so ${choose('it starts', 'they start')} where the simulation places ${choose('it', 'them')}.`,
       'Set owner.',

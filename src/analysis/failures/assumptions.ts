@@ -274,7 +274,7 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[], max
     withoutRack: hasRacks ? standing.filter(({ values }) => !values.rack) : [],
     undeclaredComputers: undeclaredComputers(cluster, kinds),
     fitsOnlyAsPlaced,
-    withoutOwner: losesNodes && !fitsOnlyAsPlaced ? placedByOrder(cluster, kinds) : [],
+    withoutOwner: losesNodes ? placedByOrder(cluster, kinds) : [],
     withoutFiles: hasStorage ? withoutFiles(cluster).flatMap(([one]) => (onlyPlaceOf(cluster, one) ? one : [])) : [],
     onLocalDrives: hasStorage ? databasesOnLocalDrives(cluster) : [],
     withoutSharedStorage: instancesWithoutStorage(cluster).map(([one]) => one),
