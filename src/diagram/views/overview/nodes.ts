@@ -58,6 +58,7 @@ export interface Folding {
   readonly secondLines?: boolean;
   readonly storage?: boolean;
   readonly unaffectedRoles?: boolean;
+  readonly unaffectedServers?: boolean;
   readonly affectedRoles?: boolean;
 }
 

@@ -42,6 +42,7 @@ const foldings: readonly Folding[] = [
   { networks: true, secondLines: true },
   { networks: true, secondLines: true, storage: true },
   { networks: true, secondLines: true, storage: true, unaffectedRoles: true },
+  { networks: true, secondLines: true, storage: true, unaffectedRoles: true, unaffectedServers: true },
 ];
 
 /** More networks share one bar. */
@@ -196,7 +197,7 @@ const maxDevices = 3;
  * Servers, and the switches and adapters that matter now: those that change in the run, have findings, or are selected.
  * The Network view shows all.
  */
-function deviceCards(input: ViewInput): readonly Card[] {
+function deviceCards(input: ViewInput, folding: Folding): readonly Card[] {
   const { cluster, source, statuses, findings, pinned } = input;
   const switches = cluster.switches.all.filter(({ key, name }) => {
     const id = ids.switch(name);
@@ -212,7 +213,11 @@ function deviceCards(input: ViewInput): readonly Card[] {
         detailColor: 'failed',
       };
     });
-  const servers = cluster.servers.all.filter((server) => !isOnlyDestination(cluster, server));
+  const servers = cluster.servers.all
+    .filter((server) => !isOnlyDestination(cluster, server))
+    .filter(
+      ({ key, name }) => !folding.unaffectedServers || pinned.has(ids.server(name)) || source.run?.changing.has(key),
+    );
   const cards = [...[...servers, ...switches].map((device) => deviceCard(device, input)), ...adapters];
   const keyOf = ({ kind, state }: Card): string => `${kind}/${state ?? ''}`;
   return mergeAlike(cards, input, { scope: 'devices', over: maxDevices, keyOf }).map(
@@ -257,7 +262,7 @@ function layOut(
     isTight ? 11 : 20,
   );
   const connected = stack([upper, storage.block], isTight ? 18 : 30);
-  const devices = cardGrid(deviceCards(input), width);
+  const devices = cardGrid(deviceCards(input, folding), width);
   const whole = stack(
     [
       devices,
