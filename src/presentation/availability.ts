@@ -20,7 +20,7 @@ import { distinct, groupBy, present, sumBy } from '../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber, formatSome, paragraph, withArticle } from '../util/text';
 import { assumed, assumptionLines, designAssumptions, skippedKinds, untestedFailures } from './assumptions';
 import { answer, markOfState, table, type Part, type Printout } from './printout';
-import { pageVerdictWithQuestions, questionLines } from './questions/verdict';
+import { questionLines } from './questions/verdict';
 import { formatFault } from './verdict';
 
 const { year_ms, mttr_ms } = availabilityAssumptions;
@@ -242,7 +242,7 @@ export function availabilityView(
       ? []
       : [...groupBy(subjects, ({ subject }) => subject.kind === 'application').values()].map(downtimeRows);
   return {
-    verdict: pageVerdictWithQuestions(availabilityVerdict(cluster, availability), questions),
+    verdict: availabilityVerdict(cluster, availability),
     questions,
     missing: subjects.length === 0 ? [] : missingRates(cluster, availability),
     rows: tables.flatMap((rows) => rows.slice(0, maxShown.rows)),

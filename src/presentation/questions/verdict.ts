@@ -1,4 +1,5 @@
 /** How open questions change a verdict, and how they follow it in a text. */
+import type { PageVerdictView } from '../../protocol/pages';
 import type { ListedQuestion } from '../../protocol/questions';
 import { present } from '../../util/arrays';
 import { formatCount, paragraph } from '../../util/text';
@@ -32,10 +33,7 @@ export function withQuestions(verdict: DesignVerdict, questions: readonly unknow
 }
 
 /** The same for a number of nodes or a plan, whose headline is too long for more. */
-export function pageVerdictWithQuestions<V extends { readonly state: string }>(
-  verdict: V,
-  questions: readonly unknown[],
-): V {
+export function pageVerdictWithQuestions(verdict: PageVerdictView, questions: readonly unknown[]): PageVerdictView {
   return questions.length > 0 && verdict.state === 'online' ? { ...verdict, state: 'pending' } : verdict;
 }
 
