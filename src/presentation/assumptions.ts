@@ -15,7 +15,7 @@ import { siteOf } from '../model/sites';
 import { isStated } from '../model/stated';
 import type { Assumption } from '../protocol/assumptions';
 import type { AssumptionFix } from '../protocol/pages';
-import { distinct, groupBy } from '../util/arrays';
+import { distinct, groupBy, unique } from '../util/arrays';
 import { formatCount, formatList, formatSome, paragraph } from '../util/text';
 import { details, listItems, section, variants, type Printout } from './printout';
 import { formatFault } from './verdict';
@@ -127,11 +127,21 @@ export function neededWithoutSite(cluster: Cluster): readonly Assumption[] {
   );
 }
 
+export function startingAsPlaced(withoutOwner: readonly Named[]): readonly Assumption[] {
+  return about(
+    withoutOwner,
+    (names, choose) =>
+      `${names} ${choose('has', 'have')} no owner, so ${choose('it starts', 'they start')} where the simulation places ${choose('it', 'them')}.`,
+    'Set owner.',
+  );
+}
+
 /** Lists what a verdict about some kinds of failures assumes in place of what the design leaves out. */
 export function designAssumptions(
   cluster: Cluster,
   kinds: readonly FaultKind[],
   maxFaults = Infinity,
+  withoutOwner: readonly Named[] = [],
 ): readonly Assumption[] {
   const found = assumptionsOf(cluster, kinds, maxFaults);
   const { sites, nodeWithoutVote } = found;
@@ -192,11 +202,8 @@ export function designAssumptions(
       () => 'Little memory is spare after a failure, so this holds for the owners that the simulation chose.',
       'Set owner in each group.',
     ),
-    ...about(
-      found.fitsOnlyAsPlaced ? [] : found.withoutOwner,
-      (names, choose) =>
-        `${names} ${choose('has', 'have')} no owner, so ${choose('it starts', 'they start')} where the simulation places ${choose('it', 'them')}.`,
-      'Set owner.',
+    ...startingAsPlaced(
+      found.fitsOnlyAsPlaced ? [] : unique([...found.withoutOwner, ...withoutOwner], ({ name }) => name),
     ),
     ...about(
       found.withoutFiles,

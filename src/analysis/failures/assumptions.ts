@@ -1,4 +1,5 @@
 /** What a verdict has to assume because the design leaves it out: where elements are and how they are connected, and who owns the witness. */
+import { redundantSetsOf, rolesOf } from '../../checks/queries/redundancy';
 import { switchesCarrying, switchesOfStorage } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import {
@@ -149,18 +150,23 @@ function undeclaredComputers(cluster: Cluster, kinds: readonly FaultKind[]): rea
   return unique(computers, (name) => name.toLowerCase());
 }
 
+/** Checks whether the simulation chooses the node on which a role starts. */
+export function lacksOwner(role: Group | undefined): boolean {
+  return role !== undefined && (role.values.owner ?? role.values.preferred_owners?.[0]) === undefined;
+}
+
 function placedByOrder(cluster: Cluster, kinds: readonly FaultKind[]): readonly VirtualMachine[] {
   const { shareHosts, domainControllers } = structureOf(cluster).infrastructure;
   const members = [...cluster.guestClusters.all, ...cluster.nlbClusters.all].flatMap((one) => membersOf(cluster, one));
   // Nothing migrates from a node that is cut off from the domain.
   const mayBeCutOff = domainControllers.length > 0 && kinds.some((kind) => canSplit[kind]);
   const tied = cluster.virtualMachines.all.filter((one) => mayBeCutOff || tieOf(cluster, [one]));
-  return distinct([...shareHosts.map(({ host }) => host), ...domainControllers, ...members, ...tied])
+  // Redundant roles are tried on one node, but not in one rack or site.
+  const sets = locationKinds.some((kind) => kinds.includes(kind)) ? redundantSetsOf(cluster) : [];
+  const redundant = sets.flatMap(({ alternatives }) => rolesOf(alternatives.flat())).flatMap(startingMachines);
+  return distinct([...shareHosts.map(({ host }) => host), ...domainControllers, ...members, ...tied, ...redundant])
     .filter((one) => one.kind === 'virtual_machine')
-    .filter(({ group }) => {
-      const values = cluster.groups.get(group)?.values;
-      return values !== undefined && (values.owner ?? values.preferred_owners?.[0]) === undefined;
-    });
+    .filter(({ group }) => lacksOwner(cluster.groups.get(group)));
 }
 
 function isClusteredMachine(element: NeededElement): boolean {

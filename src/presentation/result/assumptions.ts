@@ -1,10 +1,11 @@
 /** What the result of a run assumes. */
+import { sparedWithoutOwner } from '../../analysis/result/spared-roles';
 import type { Cluster } from '../../model/cluster';
 import { subnetChangeFinder } from '../../model/subnet-changes';
 import type { Run } from '../../run/trace';
 import { assumptionsIn, type RuleId } from '../../simulation/rules';
 import { append } from '../../util/arrays';
-import { designAssumptions, inOtherSubnet } from '../assumptions';
+import { designAssumptions, inOtherSubnet, startingAsPlaced } from '../assumptions';
 
 function movedToOtherSubnet(cluster: Cluster, run: Run): Cluster['virtualMachines']['all'] {
   const owners = new Map<string, unknown[]>();
@@ -28,10 +29,11 @@ export function assumedOfDesign(cluster: Cluster, run: Run): readonly string[] {
   );
   // The number of failures only matters if they take the domain together.
   const maxFaults = run.events.some(({ code }) => code === 'domain_lost') ? Infinity : 1;
+  const spared = sparedWithoutOwner(cluster, run);
   const assumptions =
     kinds.length > 0
-      ? designAssumptions(cluster, kinds, maxFaults)
-      : inOtherSubnet(cluster, movedToOtherSubnet(cluster, run));
+      ? designAssumptions(cluster, kinds, maxFaults, spared)
+      : [...inOtherSubnet(cluster, movedToOtherSubnet(cluster, run)), ...startingAsPlaced(spared)];
   return assumptions.map(({ text }) => text);
 }
 

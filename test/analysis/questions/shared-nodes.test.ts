@@ -132,3 +132,20 @@ it.each([
   const texts = designAssumptions(clusterOf(design('ABC', roles.join(''))), ['node'], 1).map(({ text }) => text);
   expect(texts.some((text) => text.includes('holds for the owners that the simulation chose'))).toBe(isAssumed);
 });
+
+describe('the node that the simulation has chosen', () => {
+  const racks = 'rack R  rack S  node A { rack = R }  node B { rack = S }  node C { rack = R }  node D { rack = S }\n';
+  const inRacks = design(
+    '',
+    `defaults { node { memory = 64GB } }  ${racks}${vm('W1', apart)}${vm('W2', apart)}${shop()}`,
+  );
+  const spares = 'scenario S {\n at 0s fail node A\n expect no outage of W2\n}';
+
+  it.each([
+    ['alternatives in racks', 'targets', inRacks, true],
+    ['a role that a scenario spares', 'test', design('ABC', vm('W1') + vm('W2') + spares), true],
+    ['such a role with an owner', 'test', design('ABC', pair() + spares), false],
+  ])('for %s', async (_, command, text, isNamed) => {
+    expect((await run([command, '-'], text)).stdout.includes('no owner, so')).toBe(isNamed);
+  });
+});
