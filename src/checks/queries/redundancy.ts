@@ -55,7 +55,7 @@ const maxMembers = 200;
 function alternativesOf(cluster: Cluster, { operands }: Choice): readonly (readonly Hosted[])[] {
   const all = operands.map((operand) => unique(essentialMembers(cluster, operand, new Set()), ({ name }) => name));
   if (all.flat().length > maxMembers) return [];
-  const isInAll = ({ name }: Hosted): boolean => all.every((members) => members.some((one) => one.name === name));
+  const isInAll = ({ name }: Hosted): boolean => all.every((members) => members.some((member) => member.name === name));
   return all.map((members) => members.filter((member) => !isInAll(member)));
 }
 
