@@ -66,6 +66,14 @@ function withStorages(cluster: Cluster, places: readonly Place[]): readonly Plac
   return distinct(places.flatMap((one) => [one, ...(one.kind === 'disk' ? storagesOf(cluster, one) : [])]));
 }
 
+/** Returns the disks of the file servers in the cluster, on whose shares virtual machines can have their files. */
+function disksOfFileServers({ groups, disks }: Cluster): readonly Disk[] {
+  return groups.all
+    .filter(({ resources }) => resources.some(({ kind }) => kind === 'file_server'))
+    .flatMap(({ resources }) => resources.filter(isDiskResource))
+    .flatMap(({ disk }) => present(disks.get(disk.key)));
+}
+
 /** Returns a function that finds the users whose files can be on some providers, given by {@link providerKey}. */
 export function possibleUsersFinder(cluster: Cluster): (providers: readonly string[]) => readonly User[] {
   const users = withoutFiles(cluster);
@@ -81,11 +89,14 @@ export function possibleUsersFinder(cluster: Cluster): (providers: readonly stri
     for (const key of keysOf(own.flatMap(({ disk }) => present(cluster.disks.get(disk.key)))))
       append(byOwnDisk, key, user);
   }
+  const behindShares = keysOf(disksOfFileServers(cluster));
+  const machines = unplaced.filter(([{ kind }]) => kind === 'virtual_machine');
   return (providers) => {
     // The simulation shows what the loss of the only place does.
     const isElsewhere = providers.some((key) => elsewhere.has(key)) && !(only && providers.includes(providerKey(only)));
     const ofAnyRole = isElsewhere ? users : providers.some((key) => anywhere.has(key)) ? unplaced : [];
-    return distinct([...ofAnyRole, ...providers.flatMap((key) => byOwnDisk.get(key) ?? [])]);
+    const onShares = providers.some((key) => behindShares.has(key)) ? machines : [];
+    return distinct([...ofAnyRole, ...onShares, ...providers.flatMap((key) => byOwnDisk.get(key) ?? [])]);
   };
 }
 
