@@ -153,6 +153,9 @@ export function designAssumptions(
   return [
     ...(warning ? [assumed(`Roles count as able to start despite this warning${more}: ${warning.message}`)] : []),
     ...inOtherSubnet(cluster, found.changingSubnet),
+    ...(found.removesByNumber
+      ? [assumed('If two nodes lose only each other, the one that is declared later counts as leaving the cluster.')]
+      : []),
     ...about(
       found.stretchedNetworks,
       (names, choose) =>

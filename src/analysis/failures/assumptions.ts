@@ -1,6 +1,6 @@
 /** What a verdict has to assume because the design leaves it out: where elements are and how they are connected, and who owns the witness. */
 import { redundantSetsOf, rolesOf } from '../../checks/queries/redundancy';
-import { switchesCarrying, switchesOfStorage } from '../../model/cabling';
+import { hasAdapters, switchesCarrying, switchesOfStorage } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import {
   type Disk,
@@ -15,6 +15,7 @@ import {
   type VirtualMachine,
 } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
+import { heartbeatNetworks } from '../../model/heartbeats';
 import { collectionOfKind, locationKinds, type FaultKind } from '../../model/kinds';
 import { failsWith } from '../../model/needs/failures';
 import {
@@ -109,6 +110,8 @@ export interface Assumptions {
   readonly takingDomain: readonly NeededElement[];
   /** The node that dynamic quorum takes the vote from only because it is declared last, if the faults can split the cluster. */
   readonly nodeWithoutVote: string | undefined;
+  /** Whether two nodes can lose each other while a third reaches both. Their order then decides which one leaves. */
+  readonly removesByNumber: boolean;
   /** Disks whose asynchronous replica takes over by itself. That counts as survived, although data may be lost. */
   readonly losingData: readonly Disk[];
   /** The site of a witness whose computer is not declared, so that no failure of a network there cuts it off. */
@@ -237,6 +240,14 @@ const canSplit: Readonly<Record<FaultKind, boolean>> = {
   link: true,
 };
 
+/** A node that loses a network keeps the nodes with which it shares another one. */
+function canLoseSomeContacts(cluster: Cluster, kinds: readonly FaultKind[]): boolean {
+  const nodes = cluster.nodes.all;
+  if (nodes.length < 3 || !hasAdapters(cluster) || !kinds.some((kind) => kind === 'adapter' || kind === 'switch'))
+    return false;
+  return distinct(nodes.map((node) => heartbeatNetworks(cluster, node).toSorted().join())).length > 1;
+}
+
 function nodeWithoutVote(cluster: Cluster, kinds: readonly FaultKind[]): string | undefined {
   const members = cluster.nodes.all.filter(({ values }) => values.state !== 'down').map(({ key }) => key);
   const { victim } = countVotes(cluster, quorumSetup(cluster), members, true);
@@ -290,6 +301,7 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[], max
     uncabledServers: hasSwitches ? servers.all.filter(({ values }) => !values.switch) : [],
     withoutSwitches: hasSwitches ? storages.all.filter((storage) => lacksSwitches(cluster, storage)) : [],
     nodeWithoutVote: nodeWithoutVote(cluster, kinds),
+    removesByNumber: canLoseSomeContacts(cluster, kinds),
     losingData: cluster.disks.all.filter(takesOverAsynchronously),
     siteOfUncabledWitness: siteOfUncabledWitness(cluster, kinds),
     takingDomain: takingDomain(cluster, kinds),

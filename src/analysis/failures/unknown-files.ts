@@ -127,3 +127,12 @@ export function unknownFiles(cluster: Cluster, kinds: readonly FaultKind[]): rea
     return { faults: [fault], ...filesGap(usersOf(failed)) };
   });
 }
+
+/** A file server of the cluster can stay down or out of reach after these faults, and may have files that are not named. */
+export function unknownShares(cluster: Cluster, kinds: readonly FaultKind[]): readonly UntestedFaults[] {
+  if (!cluster.resources.all.some(({ kind }) => kind === 'file_server')) return [];
+  const machines = withoutFiles(cluster).filter(
+    ([resource]) => resource.kind === 'virtual_machine' && !onlyPlaceOf(cluster, resource),
+  );
+  return possibleFaults(cluster, kinds).map((fault) => ({ faults: [fault], ...filesGap(machines) }));
+}

@@ -10,6 +10,7 @@ import { filePathsOf, providerKey } from '../../model/needs/storage';
 import {
   adaptersOn,
   carriesClients,
+  carriesHeartbeats,
   isConnected,
   networkNeededBy,
   networkOfAddress,
@@ -264,6 +265,17 @@ function joined<T extends Omit<UntestedFaults, 'faults'>>(all: readonly T[], key
   }));
 }
 
+/** An address that names no network may be in one that only some nodes have. These have to stay in contact with the others. */
+function networksToAddressNodes(cluster: Cluster): readonly PossibleNeed[] {
+  return addressNetworks(cluster, servicesOf(cluster)).flatMap((need) => {
+    const hasAddress = (node: ClusterNode): boolean => need.networks.some((network) => isConnected(node, network));
+    const joinsBoth = (network: Network): boolean =>
+      distinct(cluster.nodes.all.filter((node) => isConnected(node, network)).map(hasAddress)).length > 1;
+    const networks = cluster.networks.all.filter(carriesHeartbeats).filter(joinsBoth);
+    return networks.length > 0 ? { ...need, networks } : [];
+  });
+}
+
 /** An address that names no network may have no node left once those of one network have failed. */
 export function unknownAddressNodes(cluster: Cluster): readonly UntestedFaults[] {
   const sets = addressNetworks(cluster, servicesOf(cluster)).flatMap(({ networks, ...need }) => {
@@ -298,6 +310,7 @@ export function unknownNetworks(cluster: Cluster): readonly UntestedFaults[] {
   const finders = [
     storageNetworks,
     fileNetworks,
+    networksToAddressNodes,
     shareNetworks,
     clientNetworks,
     hostAddressNetworks,

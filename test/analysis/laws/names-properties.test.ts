@@ -66,8 +66,16 @@ it('reordering changes no verdict while memory is not short', () => {
       const { nodeWithoutVote, withoutOwner } = assumptionsOf(cluster, [kind]);
       return nodeWithoutVote === undefined && withoutOwner.length === 0;
     });
-    if (isByNumber) expect(fatalAmong(kinds, after)).toEqual(fatalAmong(kinds, before));
-    else expect(statesIn(after)).toEqual(statesIn(before));
+    // The numbers also decide a tie in a regroup. The verdict has to say so.
+    const isNamedTie = (name: string, kind: FaultKind): boolean =>
+      [before, after].some(({ failures }) => failures.get(name)?.removesNode) &&
+      assumptionsOf(cluster, [kind]).removesByNumber;
+    const withoutTies = (verdicts: Verdicts): Verdicts => ({
+      ...verdicts,
+      failures: new Map([...verdicts.failures].filter(([name, { kind }]) => !isNamedTie(name, kind))),
+    });
+    if (isByNumber) expect(fatalAmong(kinds, withoutTies(after))).toEqual(fatalAmong(kinds, withoutTies(before)));
+    else expect(statesIn(withoutTies(after))).toEqual(statesIn(withoutTies(before)));
   });
   fc.assert(property, { numRuns: propertyRuns(15) });
 });

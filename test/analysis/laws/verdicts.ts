@@ -17,6 +17,8 @@ export interface Verdict {
   readonly down: readonly string[];
   readonly notTested: readonly string[];
   readonly reasons: readonly string[];
+  /** Whether the cluster had to choose which of its running nodes to remove. */
+  readonly removesNode: boolean;
 }
 
 export interface Verdicts {
@@ -53,6 +55,11 @@ export function verdictsOn(
       isFatal: outcomes.some(({ down }) => down.length > 0),
       down: namesOf(outcomes.flatMap(allDown)),
       notTested: namesOf(outcomes.flatMap(({ notTested }) => notTested)),
+      removesNode: outcomes.some(({ run }) =>
+        run.events.some(({ details }) =>
+          ['regroup-keeps-who-hears-most', 'witness-race'].includes(details?.rule ?? ''),
+        ),
+      ),
       reasons: [...new Set(outcomes.flatMap(({ lost }) => lost.map(({ why }) => why)))].sort(),
     };
     return [[key, verdict] as const];

@@ -1,0 +1,15 @@
+import { expect, it } from 'vitest';
+import { possibleFaults } from '../../../src/analysis/failures/faults';
+import { untestedAmong } from '../../../src/analysis/failures/untested';
+import { clusterOf } from '../../support/design';
+
+it.each([
+  ['', ['address_network']],
+  ['network = East', []],
+])('with “%s” in an address, the loss of the only network between two subnets lacks %j', (network, gaps) => {
+  const cluster = clusterOf(`cluster C  network East  network West  network Sync { role = cluster }
+    node A { networks = [East, Sync] }  node B { networks = [West, Sync] }
+    group Role { owner = A  ip_address IP { ${network} } }`);
+  const faults = possibleFaults(cluster, ['network']).filter(({ name }) => name === 'Sync');
+  expect(untestedAmong(cluster, faults).map(({ missing }) => missing)).toEqual(gaps);
+});
