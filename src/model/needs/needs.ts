@@ -54,6 +54,12 @@ function someOf(of: readonly Need[], enough = 1): readonly Need[] {
   return of.length <= enough ? of : [{ kind: 'some', of, enough }];
 }
 
+function hasDirectCable(cluster: Cluster, storage: Elements.Storage): boolean {
+  return pathNetworksOf(storage).some((network) =>
+    adaptersOf(cluster).some((adapter) => !adapter.values.switch && carries(adapter, network)),
+  );
+}
+
 /** Returns the element with a name in the first namespace that has one. */
 function findNeeded(cluster: Cluster, kinds: readonly RefKind[], key: string): readonly NeededElement[] {
   for (const kind of kinds) {
@@ -127,7 +133,7 @@ const kinds: {
     reads: ['networks', 'switches'],
     needs: (cluster, storage) => [
       ...someOf(pathNetworksOf(storage).flatMap(({ key }) => cluster.networks.get(key) ?? none)),
-      ...someOf(switchesOfStorage(cluster, storage)),
+      ...someOf(hasDirectCable(cluster, storage) ? none : switchesOfStorage(cluster, storage)),
     ],
   },
   disk: { reads: ['storage'], needs: (cluster, disk) => someOf(storagesOf(cluster, disk)) },
