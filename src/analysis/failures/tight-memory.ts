@@ -27,7 +27,7 @@ function remainingNodes(
   ];
 }
 
-/** The largest role certainly finds a node if the spare memory cannot all lie in smaller gaps on the other nodes. */
+/** The largest role certainly finds a node if the spare memory cannot all be in smaller gaps on the other nodes. */
 export function isMemoryTight(cluster: Cluster, kinds: readonly FaultKind[], failures: number): boolean {
   const roles = cluster.groups.all;
   const neededMb = sumBy(roles, groupMemoryMb);
