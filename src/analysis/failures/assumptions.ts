@@ -1,5 +1,4 @@
 /** What a verdict has to assume because the design leaves it out: where elements are and how they are connected, and who owns the witness. */
-import { redundantSetsOf, rolesOf } from '../../checks/queries/redundancy';
 import { hasAdapters, switchesCarrying, switchesOfStorage } from '../../model/cabling';
 import type { Cluster } from '../../model/cluster';
 import {
@@ -164,10 +163,7 @@ function placedByOrder(cluster: Cluster, kinds: readonly FaultKind[]): readonly 
   // Nothing migrates from a node that is cut off from the domain.
   const mayBeCutOff = domainControllers.length > 0 && kinds.some((kind) => canSplit[kind]);
   const tied = cluster.virtualMachines.all.filter((one) => mayBeCutOff || tieOf(cluster, [one]));
-  // Redundant roles are tried on one node, but not in one rack or site.
-  const sets = locationKinds.some((kind) => kinds.includes(kind)) ? redundantSetsOf(cluster) : [];
-  const redundant = sets.flatMap(({ alternatives }) => rolesOf(alternatives.flat())).flatMap(startingMachines);
-  return distinct([...shareHosts.map(({ host }) => host), ...domainControllers, ...members, ...tied, ...redundant])
+  return distinct([...shareHosts.map(({ host }) => host), ...domainControllers, ...members, ...tied])
     .filter((one) => one.kind === 'virtual_machine')
     .filter(({ group }) => lacksOwner(cluster.groups.get(group)));
 }

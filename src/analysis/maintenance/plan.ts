@@ -238,7 +238,7 @@ function displacedIn({ groups }: Cluster, start: ClusterState, run: Run): Mainte
 }
 
 /** The run of a plan, before any second failure is tried. */
-interface MaintenanceRun extends Pick<
+export interface MaintenanceRun extends Pick<
   Maintenance,
   'isPossible' | 'orderedBy' | 'interrupted' | 'breakdowns' | 'refusedDrains'
 > {

@@ -18,7 +18,14 @@ import { distinct, groupBy, present } from '../../util/arrays';
 import { capitalised } from '../../util/text';
 import { missingSites } from '../failures/assumptions';
 import { initiallyRunningMachines } from '../failures/services';
-import { oneInEachLocation, type Owners, placementsWith, rolesOfSets, sharedNodesOf } from './shared-nodes';
+import {
+  colocationsAmong,
+  oneInEachLocation,
+  type Owners,
+  placementsWith,
+  rolesOfSets,
+  colocationsOf,
+} from './colocations';
 import { unplacedWitnessServers } from './witness-servers';
 
 export interface GuessedElement extends AnyElement {
@@ -224,17 +231,16 @@ export const guesses: readonly Guess[] = [
   guess({
     attribute: 'anti_affinity_class_names',
     about: 'survival',
-    elements: (cluster) => rolesOfSets(sharedNodesOf(cluster)),
+    elements: (cluster) => rolesOfSets(colocationsOf(cluster)),
     isGuessedIfStated: true,
     alternatives(cluster, roles, isOneRun) {
-      const asked = new Set(roles);
-      const shared = sharedNodesOf(cluster).filter((node) => node.roles.every((role) => asked.has(role)));
+      const shared = colocationsAmong(cluster, roles);
       const placements = placementsWith(cluster, isOneRun ? shared : oneInEachLocation(cluster, shared));
       // The other guesses have to be tried on the placement of the design too.
       return [{ isAsDesigned: true }, ...placements.map((owners) => ({ owners }))];
     },
-    parts: (cluster) => [...groupBy(sharedNodesOf(cluster), ({ set }) => set).values()].map(rolesOfSets),
-    question: (names) => `What keeps ${names} on different nodes?`,
+    parts: (cluster) => [...groupBy(colocationsOf(cluster), ({ set }) => set).values()].map(rolesOfSets),
+    question: (names) => `What keeps ${names} apart?`,
   }),
   guess({
     attribute: 'boot_time',

@@ -1,13 +1,37 @@
 /** The open questions of a maintenance plan that is possible. */
 import type { Cluster } from '../../model/cluster';
 import { distinct } from '../../util/arrays';
+import { mapProgress } from '../../util/slices';
 import { FailureSimulator } from '../failures/simulator';
+import { waitingFor } from '../maintenance/interruptions';
 import { missedRtosIn } from '../maintenance/missed-targets';
-import { type Maintenance, type MaintenanceRequest, simulateMaintenance } from '../maintenance/plan';
+import {
+  type Maintenance,
+  type MaintenanceRequest,
+  type MaintenanceRun,
+  simulateMaintenance,
+} from '../maintenance/plan';
+import { SecondFailures } from '../maintenance/second-failure';
 import { cautiousCluster } from './cautious-cluster';
 import { openQuestions } from './open-questions';
-import type { OpenQuestion } from './question';
+import type { Consequence, OpenQuestion } from './question';
 import type { Trial, Work } from './trials';
+
+/** Tries second failures on a variant, in the steps in which the plan survives them. */
+function* furtherRisk(
+  plan: Maintenance,
+  simulator: FailureSimulator,
+  { run, updates, breakdowns }: MaintenanceRun,
+): Work<Consequence | undefined> {
+  const secondFailures = new SecondFailures(simulator, run);
+  for (const [done, update] of updates.entries()) {
+    if (plan.steps.some(({ host, risk }) => host === update.host && risk)) continue;
+    const work = secondFailures.risksOf(update, waitingFor(update, simulator.cluster, run, updates, breakdowns));
+    const { risk } = yield* mapProgress(work, () => ({ done, total: updates.length }));
+    if (risk) return { kind: 'secondFailure', host: update.host, risk };
+  }
+  return undefined;
+}
 
 export function* maintenanceQuestions(
   cluster: Cluster,
@@ -18,7 +42,8 @@ export function* maintenanceQuestions(
   const trial: Trial = function* (open) {
     const cautious = cautiousCluster(cluster, open);
     const simulator = new FailureSimulator(cautious);
-    const { isPossible, run, interrupted } = yield* simulateMaintenance(cautious, request, simulator);
+    const variant = yield* simulateMaintenance(cautious, request, simulator);
+    const { isPossible, run, interrupted } = variant;
     if (!isPossible) return { kind: 'maintenance' };
     const missed = missedRtosIn(cautious, run, simulator.atRest.run).find(
       ({ name }) => !plan.missedRtos.some((today) => today.name === name),
@@ -28,7 +53,8 @@ export function* maintenanceQuestions(
     const further = interrupted.map(({ service }) => service).filter(({ position }) => !today.has(position));
     // Other owners change who is moved, and so who is interrupted.
     const isComparable = !open.some(({ owners }) => owners);
-    return isComparable && further.length > 0 ? { kind: 'interrupted', services: distinct(further) } : undefined;
+    if (isComparable && further.length > 0) return { kind: 'interrupted', services: distinct(further) };
+    return yield* furtherRisk(plan, simulator, variant);
   };
   return yield* openQuestions(cluster, { trials: [trial], judgesTimes: true, isOneRun: true });
 }

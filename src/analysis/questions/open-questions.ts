@@ -40,6 +40,7 @@ export function guessToTry(cluster: Cluster, open: OpenGuess, isOneRun = false):
 }
 
 function isLackOfMemory(consequence: Consequence): boolean {
+  if (consequence.kind === 'secondFailure') return consequence.risk.lost.every(({ why }) => why === 'memory');
   if (consequence.kind !== 'down') return consequence.kind === 'nodes';
   return consequence.outcome.lost.every(({ why }) => why === 'memory');
 }

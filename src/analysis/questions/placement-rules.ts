@@ -1,9 +1,11 @@
 /** Where the roles of a design can be once every node is back after a failure. */
-import { type RedundantSet, rolesOf } from '../../checks/queries/redundancy';
+import { type Hosted, type RedundantSet, rolesOf } from '../../checks/queries/redundancy';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group } from '../../model/elements';
+import { locationOfNode } from '../../model/locations';
 import { nodeMb } from '../../model/memory';
 import { affinityRulesOf, antiAffinityClassesOf, shouldRun } from '../../model/owners';
+import { faultDomainOf } from '../../model/sites';
 import { balancingMode } from '../../simulation/cluster/load-balancing';
 import { append, groupBy, sumBy } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
@@ -12,12 +14,28 @@ import { createReach } from '../placement/reach';
 import { enforcedClasses, groupMemoryMb, ownerIn, unclusteredMb } from '../placement/snapshot';
 import { simulatorOf } from '../result/result';
 
+/** Nodes that can fail together. */
+export interface FaultDomain {
+  readonly kind: 'node' | 'rack' | 'site';
+  readonly nodes: readonly ClusterNode[];
+}
+
+/** Returns the racks and then the sites that have several nodes. */
+const locationsOf = memoize((cluster: Cluster): readonly FaultDomain[] =>
+  (['rack', 'site'] as const).flatMap((kind) =>
+    [...groupBy(cluster.nodes.all, (node) => locationOfNode(cluster, node, kind)?.key)]
+      .filter(([key, nodes]) => key !== undefined && nodes.length > 1)
+      .map(([, nodes]) => ({ kind, nodes })),
+  ),
+);
+
 export class PlacementRules {
   readonly startOf: (role: Group) => ClusterNode | undefined;
   /** The memory beside the roles that name a node as their owner. Other roles are placed later, so they make way. */
   readonly freeMbOf: (node: ClusterNode) => number;
   readonly #nodesOf: (role: Group) => readonly ClusterNode[];
   readonly #classesOf: (role: Group) => readonly string[];
+  readonly #faultDomainRulesOf: (role: Group) => readonly string[];
   readonly #enforcedOf: (role: Group) => readonly string[];
   readonly #rolesByClass = new Map<string, Group[]>();
 
@@ -40,14 +58,41 @@ export class PlacementRules {
 
     const classesOf = antiAffinityClassesOf(cluster);
     const rulesOf = affinityRulesOf(cluster);
+    this.#faultDomainRulesOf = (role) =>
+      rulesOf(role.key).flatMap(({ key, values }) => (values.kind === 'different_fault_domain' ? key : []));
     // Roles in different fault domains are on different nodes too. No declared class has a line break in its name.
     this.#classesOf = memoize((role: Group) => [
       ...classesOf(role),
-      ...rulesOf(role.key).flatMap(({ key, values }) => (values.kind === 'different_fault_domain' ? `\n${key}` : [])),
+      ...this.#faultDomainRulesOf(role).map((key) => `\n${key}`),
     ]);
     this.#enforcedOf = enforcedClasses(cluster);
     for (const role of cluster.groups.all.filter(shouldRun))
       for (const name of this.#classesOf(role)) append(this.#rolesByClass, name, role);
+  }
+
+  startsOn({ role, nodes }: Hosted, node: ClusterNode): boolean {
+    return role ? this.startOf(role) === node : nodes.includes(node);
+  }
+
+  startsIn(member: Hosted, { nodes }: FaultDomain): boolean {
+    return nodes.some((node) => this.startsOn(member, node));
+  }
+
+  /** Returns the racks and sites in which some members of a set start, and to which another one can move. */
+  locationsOfSome({ alternatives }: RedundantSet): readonly FaultDomain[] {
+    const members = alternatives.flat();
+    return locationsOf(this.cluster).filter((location) => {
+      const outside = members.filter((member) => !this.startsIn(member, location));
+      const reachable = rolesOf(outside).flatMap(this.#nodesOf);
+      return outside.length < members.length && reachable.some((node) => location.nodes.includes(node));
+    });
+  }
+
+  /** Checks whether an affinity rule keeps a role out of a rack or site that has some others. */
+  isKeptOut(role: Group, { kind, nodes }: FaultDomain, others: readonly Group[]): boolean {
+    if (kind === 'node' || nodes.some((node) => faultDomainOf(this.cluster, node) === undefined)) return false;
+    const ofOthers = others.flatMap(this.#faultDomainRulesOf);
+    return this.#faultDomainRulesOf(role).some((rule) => ofOthers.includes(rule));
   }
 
   /** Returns the fewest nodes that the tolerated failures leave to one of some roles. One that cannot move does not count. */
@@ -82,8 +127,9 @@ export class PlacementRules {
   }
 
   /** Checks whether the members of a set could meet even if their roles had a common class. */
-  needsFailback({ alternatives }: RedundantSet): boolean {
-    if (alternatives.flat().some(({ role }) => !role)) return true;
+  needsFailback(set: RedundantSet): boolean {
+    const { alternatives } = set;
+    if (alternatives.flat().some(({ role }) => !role) || this.locationsOfSome(set).length > 0) return true;
     if (this.cluster.settings?.values.cluster_enforced_anti_affinity) return false;
     const roles = rolesOf(alternatives.flat());
     const rivals = roles.flatMap(this.#classesOf).flatMap((name) => this.#rolesByClass.get(name) ?? []);

@@ -5,6 +5,7 @@ import type { Fault } from '../failures/faults';
 import type { Outcome } from '../failures/outcome';
 import type { Service } from '../failures/services';
 import type { MissedRto } from '../maintenance/missed-targets';
+import type { SecondFailureRisk } from '../maintenance/second-failure';
 import type { RecoveryOption } from '../recovery/option';
 import type { FigureName } from '../targets/misses';
 import type { TargetResult } from '../targets/targets';
@@ -30,6 +31,8 @@ export type Consequence =
   | { readonly kind: 'maintenance'; readonly missed?: MissedRto }
   /** The maintenance plan interrupts further services. */
   | { readonly kind: 'interrupted'; readonly services: readonly Service[] }
+  /** While `host` is updated, the failure of another node is no longer survived. */
+  | { readonly kind: 'secondFailure'; readonly host: string; readonly risk: SecondFailureRisk }
   /** `count` nodes are too few. */
   | { readonly kind: 'nodes'; readonly count: number };
 

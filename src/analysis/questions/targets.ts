@@ -18,7 +18,7 @@ import { cautiousCluster } from './cautious-cluster';
 import type { OpenGuess } from './guesses';
 import { openQuestions } from './open-questions';
 import type { CautiousMiss, GuessQuestion, OpenQuestion, Consequence } from './question';
-import type { Owners } from './shared-nodes';
+import type { Owners } from './colocations';
 import type { Trial, Work } from './trials';
 
 /** A downtime is shown as met even if the result loses too much data. */

@@ -1,5 +1,6 @@
 /** An open question in words, with the form for its answer. */
 import { formatFailed, formatServices } from '../../analysis/failures/wording';
+import { colocationsAmong } from '../../analysis/questions/colocations';
 import { type Choice, countedValue, type GuessedValue, triedValue } from '../../analysis/questions/guesses';
 import { placementRulesOf } from '../../analysis/questions/placement-rules';
 import type {
@@ -37,6 +38,7 @@ function describeMiss({ result, figure, option }: CautiousMiss, when: string): s
 /** Names the elements after whose loss the answer breaks; empty if it is not about a loss. */
 function formatLost(consequence: Consequence): string {
   if (consequence.kind === 'missed') return formatFailed(consequence.misses[0].fault);
+  if (consequence.kind === 'secondFailure') return consequence.risk.host;
   return consequence.kind === 'down' ? formatList(consequence.outcome.faults.map(formatFailed)) : '';
 }
 
@@ -50,6 +52,10 @@ function describeConsequence(consequence: Consequence, when = ` after the loss o
     return missed
       ? `${missed.name} would be down for longer than its RTO of ${formatDuration(missed.rto_ms)}.`
       : 'this plan would have an outage.';
+  }
+  if (consequence.kind === 'secondFailure') {
+    const { host, risk } = consequence;
+    return `${formatServices(risk.down)} would stay down after a failure of ${risk.host} during the maintenance of ${host}.`;
   }
   if (consequence.kind === 'interrupted') return `${formatServices(consequence.services)} would be interrupted.`;
   if (consequence.kind === 'nodes') return `${formatCount(consequence.count, 'node')} would not be enough.`;
@@ -138,15 +144,19 @@ function domainDetails(cluster: Cluster, question: GuessQuestion): Details {
   };
 }
 
-function sharedNodeDetails(cluster: Cluster, question: GuessQuestion): Details {
+const inOneDomain = { node: 'on one node', rack: 'in one rack', site: 'in one site' } as const;
+
+function colocationDetails(cluster: Cluster, question: GuessQuestion): Details {
   const withFailback = question.triedOn !== undefined;
   const sets = setsOfRoles(
     cluster,
     question.elements.map(({ name }) => name),
   );
   const needsFailback = withFailback || sets.some((set) => placementRulesOf(cluster).needsFailback(set));
+  const kinds = colocationsAmong(cluster, question.elements).map(({ domain }) => domain.kind);
+  const places = distinct(withFailback ? (['node', ...kinds] as const) : kinds).map((kind) => inOneDomain[kind]);
   return {
-    reason: `A failover can leave them on one node. If it did${describeTogether(question)}, ${describeConsequence(question.consequence)}`,
+    reason: `A failover can leave them ${formatList(places, 'or')}. If it did${describeTogether(question)}, ${describeConsequence(question.consequence)}`,
     advice: needsFailback
       ? 'Each group needs different preferred_owners and auto_failback = true, beside a common class in anti_affinity_class_names.'
       : 'Set a common class in anti_affinity_class_names of each group.',
@@ -174,7 +184,7 @@ function namesInQuestion(cluster: Cluster, { guess }: GuessQuestion, names: read
 function detailsOf(cluster: Cluster, question: GuessQuestion, kind: string): Details {
   const { attribute, choice } = question.guess;
   if (attribute === 'domain_controllers') return domainDetails(cluster, question);
-  if (attribute === 'anti_affinity_class_names') return sharedNodeDetails(cluster, question);
+  if (attribute === 'anti_affinity_class_names') return colocationDetails(cluster, question);
   return choice ? choiceDetails(cluster, question, choice, kind) : valueDetails(cluster, question, kind);
 }
 

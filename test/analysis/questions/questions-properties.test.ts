@@ -69,7 +69,8 @@ const laws = Object.entries({
     const today = maintenanceOf(design.cluster);
     if (!today.plan.isPossible || today.questions.length > 0) return;
     const { plan } = maintenanceOf(withCautiousText(design, choice).cluster);
-    const harmOf = ({ missedRtos, interrupted }: typeof plan): string[] => [
+    const harmOf = ({ missedRtos, interrupted, steps }: typeof plan): string[] => [
+      ...steps.flatMap(({ host, risk }) => (risk ? `${host} has no reserve` : [])),
       ...missedRtos.map(({ name }) => `${name} is late`),
       ...interrupted.map(({ service }) => `${service.name} is interrupted`),
     ];

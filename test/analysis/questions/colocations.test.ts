@@ -7,7 +7,7 @@ import type { QuestionAnswer } from '../../../src/protocol/pages';
 import { answerEdits } from '../../../src/server/features/questions';
 import { run } from '../../cli/run';
 import { clusterOf, designOf, editedDesign } from '../../support/design';
-import { answersOf, capacityOf } from '../../support/questions';
+import { answersOf, capacityOf, maintenanceOf } from '../../support/questions';
 
 const vm = (name: string, role = '', machine = 'memory = 8GB'): string =>
   `group ${name} { ${role}  virtual_machine ${name} { ${machine} } }\n`;
@@ -26,6 +26,16 @@ const pair = (first = '', second = first): string => vm('W1', `owner = A  ${firs
 const trio = pair(apart) + vm('W3', `owner = C  ${apart}`);
 const guests = (members: string): string =>
   `guest_cluster G { members = [${members}]  quorum { witness = "guests" }  group App { tier = Top  generic_service S } }`;
+
+/** A and C are in one rack or site, and B and D in another. */
+function inTwo(kind: 'rack' | 'site', rest: string): string {
+  const nodes = Array.from(
+    'ABCD',
+    (name, index) => `node ${name} { memory = 72GB  memory_reserve = 8GB  ${kind} = L${index % 2} }`,
+  );
+  const text = [`${kind} L0`, `${kind} L1`, ...nodes, rest].join('\n');
+  return design('', text);
+}
 
 function answered(before: Design, answer: QuestionAnswer): Design {
   const change = answerEdits(before, answer);
@@ -74,9 +84,30 @@ describe('redundant virtual machines', () => {
     }
   });
 
+  // prettier-ignore
+  it.each([
+    ['rack', pair(), 'on one node'],
+    ['rack', pair(apart), 'in one rack'],
+    ['site', pair(apart), 'in one site'],
+    ['rack', pair(`${apart}  ${back('A')}`, `${apart}  ${back('B')}`), undefined],
+    ['rack', `${pair()}affinity_rule R { kind = different_fault_domain  groups = [W1, W2] }\n`, undefined],
+  ] as const)('each in a %s, as %j, can meet %s', async (kind, roles, place) => {
+    const text = inTwo(kind, `${roles + shop()}scenario S {\n at 0s fail ${kind} L0\n expect no outage of Shop\n}`);
+    const placeIn = async (tested: string) => {
+      const { status, stdout } = await run(['test', '-'], tested);
+      expect(status).toBe(0);
+      return /can leave them (.*?)\./.exec(stdout)?.[1];
+    };
+    expect(await placeIn(text)).toBe(place);
+    const question = { attribute: 'anti_affinity_class_names', kind: 'group', names: ['W1', 'W2'] };
+    if (place === undefined) return;
+    const after = answered(designOf(text), { ...question, action: 'keepApart', texts: [] });
+    expect(await placeIn(after.documents[0]?.text() ?? '')).toBeUndefined();
+  });
+
   it('are asked about in these words', () => {
     expect(answersOf(clusterOf(design('AB', pair() + shop()))).ofTargets.map(describeQuestion)).toEqual([
-      'What keeps W1 and W2 on different nodes? A failover can leave them on one node. If it did, Shop would be down for 5 min 41 s after the loss of A. Its target is 2 min.',
+      'What keeps W1 and W2 apart? A failover can leave them on one node. If it did, Shop would be down for 5 min 41 s after the loss of A. Its target is 2 min.',
     ]);
   });
 
@@ -99,7 +130,7 @@ describe('redundant virtual machines', () => {
         `${pair()}scenario S {\n at 0s fail node A\n expect ${expectation}\n}`,
         'domain_controllers = [W1, W2]',
       );
-      expect((await run(['test', '-'], text)).stdout).toContain('What keeps W1 and W2 on different nodes?');
+      expect((await run(['test', '-'], text)).stdout).toContain('What keeps W1 and W2 apart?');
     },
   );
 
@@ -134,18 +165,24 @@ it.each([
 });
 
 describe('the node that the simulation has chosen', () => {
-  const racks = 'rack R  rack S  node A { rack = R }  node B { rack = S }  node C { rack = R }  node D { rack = S }\n';
-  const inRacks = design(
-    '',
-    `defaults { node { memory = 64GB } }  ${racks}${vm('W1', apart)}${vm('W2', apart)}${shop()}`,
-  );
   const spares = 'scenario S {\n at 0s fail node A\n expect no outage of W2\n}';
 
   it.each([
-    ['alternatives in racks', 'targets', inRacks, true],
     ['a role that a scenario spares', 'test', design('ABC', vm('W1') + vm('W2') + spares), true],
     ['such a role with an owner', 'test', design('ABC', pair() + spares), false],
   ])('for %s', async (_, command, text, isNamed) => {
     expect((await run([command, '-'], text)).stdout.includes('no owner, so')).toBe(isNamed);
   });
+});
+
+it.each([
+  ['', 'memory_reserve'],
+  ['memory_reserve = 2GB', ''],
+])('maintenance that just survives a second failure, with “%s”, asks about “%s”', (reserve, asked) => {
+  const roles = Array.from('ABC', (node) => vm(`V${node}`, `owner = ${node}`, 'memory = 23GB'));
+  const { plan, questions } = maintenanceOf(
+    clusterOf(design('ABC', roles.join('')).replaceAll('memory_reserve = 8GB', reserve)),
+  );
+  expect(plan.steps.filter(({ risk }) => risk)).toEqual([]);
+  expect(questions.map(({ attribute }) => attribute).join()).toBe(asked);
 });
