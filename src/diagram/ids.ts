@@ -1,6 +1,6 @@
 /** The ids by which diagrams, the panel and the editor refer to elements: kind and name, as declared. */
 
-import type { Member } from '../model/applications';
+import { type Member, isResourceMember } from '../model/applications';
 import type { Cluster } from '../model/cluster';
 import {
   isConfiguration,
@@ -120,5 +120,6 @@ export function machineClusterId({ kind, name }: MachineCluster): string {
 
 /** Returns the id of something that an application can need. */
 export function memberId(member: Member): string {
+  if (isResourceMember(member)) return resourceId(member);
   return member.kind === 'virtual_machine' ? machineId(member) : `${member.kind}:${member.name}`;
 }

@@ -2,14 +2,30 @@
 import { append, distinct, present } from '../util/arrays';
 import { memoize } from '../util/memoize';
 import type { Cluster } from './cluster';
-import type { Application, Group, GuestCluster, NlbCluster, Server, VirtualMachine, Workload } from './elements';
-import { guestOf, membersOf } from './guest-clusters';
+import type {
+  Application,
+  Group,
+  GuestCluster,
+  NlbCluster,
+  Server,
+  VirtualMachine,
+  Workload,
+  Resource,
+} from './elements';
+import { guestOf, membersOf, findGroup } from './guest-clusters';
 import { allOf, elementsIn, type Need, needsOf } from './needs/needs';
 import { machinesOf, shouldRun } from './owners';
 import { dependencyKeys } from './values';
 
+/** A resource that an application needs without the rest of its role. */
+export type ResourceMember = Exclude<Resource, VirtualMachine>;
+
 /** What an application can need. */
-export type Member = VirtualMachine | Group | Workload | GuestCluster | NlbCluster | Server | Application;
+export type Member = Resource | Group | Workload | GuestCluster | NlbCluster | Server | Application;
+
+export function isResourceMember(member: Member): member is ResourceMember {
+  return member.kind !== 'virtual_machine' && 'group' in member;
+}
 
 interface ApplicationIndex {
   /** Each after those that it needs. */
@@ -59,6 +75,11 @@ export function needOfApplication(cluster: Cluster, application: Application): N
   return indexOf(cluster).needs.get(application) ?? neverMet;
 }
 
+/** Returns the resources that applications name. */
+export const neededResources = memoize((cluster: Cluster): readonly ResourceMember[] =>
+  elementsIn([...indexOf(cluster).needs.values()]).filter(isResourceMember),
+);
+
 /** Returns what has to serve for a member: a role stands for its virtual machines, and these include their workloads. */
 export function partsOfMember(member: Member): readonly Member[] {
   if (member.kind === 'virtual_machine') return [member, ...member.workloads];
@@ -74,6 +95,12 @@ export function machineOfWorkload(
   return virtualMachines.get(workloads.get(key)?.machine);
 }
 
+/** Returns the virtual machine of a workload, the role of a resource, or else the member itself. */
+export function unitOfMember(cluster: Cluster, member: Member): Exclude<Member, Workload | ResourceMember> | undefined {
+  if (isResourceMember(member)) return findGroup(cluster, member.group);
+  return member.kind === 'workload' ? machineOfWorkload(cluster, member) : member;
+}
+
 /** Returns the members of its guest cluster that can own a role. */
 export function machinesOfGuestRole(cluster: Cluster, role: Group): readonly VirtualMachine[] {
   const mayOwn = ({ key }: VirtualMachine): boolean =>
@@ -83,6 +110,7 @@ export function machinesOfGuestRole(cluster: Cluster, role: Group): readonly Vir
 
 /** Returns the other members that one consists of or runs in. */
 export function needOfMember(cluster: Cluster, member: Member): Need<Member> {
+  if (member.kind === 'workload' || isResourceMember(member)) return allOf(present(unitOfMember(cluster, member)));
   switch (member.kind) {
     case 'application':
       return needOfApplication(cluster, member);
@@ -97,8 +125,6 @@ export function needOfMember(cluster: Cluster, member: Member): Need<Member> {
       return member.guestCluster === undefined
         ? allOf(machinesOf(member))
         : { kind: 'some', of: machinesOfGuestRole(cluster, member), enough: 1 };
-    case 'workload':
-      return allOf(present(machineOfWorkload(cluster, member)));
     case 'virtual_machine':
     case 'server':
       return allOf([]);

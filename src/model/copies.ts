@@ -18,6 +18,7 @@ import {
   isVirtualMachine,
 } from './elements';
 import { allGroups, membersOf } from './guest-clusters';
+import { findMember } from './member-names';
 import { domainControllersOf } from './needs/needs';
 import { ownProviders, providersOfWitness } from './needs/storage';
 import { dependencyKeys } from './values';
@@ -34,11 +35,13 @@ export function isRoleWithData({ resources }: Group): boolean {
 
 /** A group of nothing but disks can be spare storage, unless the design protects or needs it. */
 function isInUse(cluster: Cluster, role: Group): boolean {
-  const { key, values } = role;
+  const { key, values, resources } = role;
+  const isOwnName = (name: string): boolean =>
+    name === key || resources.some((disk) => disk.key === name && findMember(cluster, name) === disk);
   return (
     isOtherRole(role) ||
     (values.tier ?? values.protected_by?.[0] ?? role.guestCluster) !== undefined ||
-    cluster.applications.all.some((application) => dependencyKeys(application.values.needs).includes(key)) ||
+    cluster.applications.all.some((application) => dependencyKeys(application.values.needs).some(isOwnName)) ||
     allGroups(cluster).some((other) => other.values.starts_after?.some((earlier) => earlier.key === key))
   );
 }

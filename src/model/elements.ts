@@ -200,6 +200,16 @@ export function attributeItemsOf({ block }: { readonly block: Block }, name: str
   return block.items.filter((item) => item.kind === 'attribute' && item.name.text === name);
 }
 
+/** Checks whether a resource is a name or an address by which clients reach its role. */
+export function isAccessPoint({ kind }: Resource): boolean {
+  return kind === 'ip_address' || kind === 'network_name';
+}
+
+/** Checks whether a resource is something that clients use: neither an access point nor a disk. */
+export function isService(resource: Resource): boolean {
+  return !isAccessPoint(resource) && !isDiskResource(resource);
+}
+
 /** Checks whether the group is a role without virtual machines, for example a file server. */
 export function isOtherRole({ resources }: Group): boolean {
   return !resources.some(isVirtualMachine) && !resources.every(isDiskResource);

@@ -2,18 +2,20 @@
 import {
   applicationsInOrder,
   cachedByMember,
-  machineOfWorkload,
   type Member,
   needOfApplication,
   partsOfMember,
+  isResourceMember,
+  type ResourceMember,
+  unitOfMember,
 } from '../model/applications';
 import type { Cluster } from '../model/cluster';
 import { dataOwnersOf } from '../model/copies';
-import { isOtherRole, type Server, type Application } from '../model/elements';
+import { isOtherRole, type Server, type Application, type Group } from '../model/elements';
 import { findGroup } from '../model/guest-clusters';
 import { collectionOfKind } from '../model/kinds';
 import { allOf, elementsIn, elementsLacking, isNeedMet, type Need } from '../model/needs/needs';
-import { shouldRun } from '../model/owners';
+import { shouldRun, startingMachines } from '../model/owners';
 import { distinct, groupBy, isSameList, ofEach } from '../util/arrays';
 import { memoize } from '../util/memoize';
 import { gapsOf, outagesOf, type RunRecord, shouldServe } from './outages';
@@ -23,7 +25,7 @@ import { type Outage, type Run, type Subject, subjectKey, subjectOf } from './tr
 import type { Wait } from './waits';
 
 /** Returns the member that a subject is, or the role of a resource; undefined for hardware of the cluster. */
-export function memberOfSubject(cluster: Cluster, subject: Subject): Member | undefined {
+export function memberOfSubject(cluster: Cluster, subject: Subject): Exclude<Member, ResourceMember> | undefined {
   const { kind, name } = machineSubject(cluster, subject) ?? subject;
   const key = name.toLowerCase();
   if (kind === 'group' || kind === 'resource')
@@ -33,11 +35,17 @@ export function memberOfSubject(cluster: Cluster, subject: Subject): Member | un
   return own && collectionOfKind(cluster, own).get(key);
 }
 
+/** Returns the subject under which a run has a member. */
+export function subjectOfMember(member: Member): Subject {
+  return subjectOf(isResourceMember(member) ? 'resource' : member.kind, member.name);
+}
+
 /** Checks whether the design has a member turned off. */
 export function isOffByDesign(cluster: Cluster, member: Member): boolean {
-  if (member.kind === 'group') return !shouldRun(member);
-  if (member.kind === 'workload') return !shouldServe(cluster, machineOfWorkload(cluster, member));
-  return member.kind === 'virtual_machine' && !shouldServe(cluster, member);
+  const unit = unitOfMember(cluster, member);
+  if (!unit) return true;
+  if (unit.kind === 'group') return !shouldRun(unit);
+  return unit.kind === 'virtual_machine' && !shouldServe(cluster, unit);
 }
 
 /** Returns the names of the applications that cannot serve because the design has members turned off. */
@@ -58,12 +66,28 @@ function isServerServing(state: ClusterState, { name }: Server, user?: Applicati
 }
 
 /** The role of a guest cluster is still recorded as online until the other members miss its owner. */
+function hasWorkingOwner(state: ClusterState, { name, guestCluster }: Group): boolean {
+  const owner = String(state.get('group', name, 'owner'));
+  return guestCluster === undefined || state.get('virtual_machine', owner, 'state') === 'serving';
+}
+
+/** Clients reach a resource by the names of its role and by one of its addresses, even if it does not depend on them. */
+function isResourceServing(cluster: Cluster, state: ClusterState, resource: ResourceMember): boolean {
+  const role = findGroup(cluster, resource.group);
+  const serves = (member: Member): boolean => isServing(cluster, state, subjectOfMember(member));
+  if (!role || !hasWorkingOwner(state, role) || !serves(resource)) return false;
+  // In a role with virtual machines, only their states say whether clients reach it.
+  if (!startingMachines(role).every(serves)) return false;
+  const names = role.resources.filter(({ kind }) => kind === 'network_name');
+  const addresses = role.resources.filter(({ kind }) => kind === 'ip_address');
+  return names.every(serves) && (addresses.length === 0 || addresses.some(serves));
+}
+
 function isPartServing(cluster: Cluster, state: ClusterState, part: Member): boolean {
   if (part.kind === 'server') return isServerServing(state, part);
+  if (isResourceMember(part)) return isResourceServing(cluster, state, part);
   if (part.kind !== 'group') return state.get(part.kind, part.name, 'state') === 'serving';
-  const owner = String(state.get('group', part.name, 'owner'));
-  const hasOwner = part.guestCluster === undefined || state.get('virtual_machine', owner, 'state') === 'serving';
-  return hasOwner && isServing(cluster, state, part);
+  return hasWorkingOwner(state, part) && isServing(cluster, state, part);
 }
 
 /** Returns a function that checks whether a member or application serves in a state. */
@@ -82,13 +106,16 @@ export function servingIn(cluster: Cluster, state: ClusterState): (member: Membe
 const unlistedPartsOf = memoize((cluster: Cluster): ReadonlyMap<string, Member> => {
   const needed = elementsIn(applicationsInOrder(cluster).map((application) => needOfApplication(cluster, application)));
   const isUnlisted = (part: Member): boolean =>
-    part.kind === 'server' || (part.kind === 'group' && !isOtherRole(part)) || isOffByDesign(cluster, part);
+    part.kind === 'server' ||
+    isResourceMember(part) ||
+    (part.kind === 'group' && !isOtherRole(part)) ||
+    isOffByDesign(cluster, part);
   const parts = [
     ...cluster.guestClusters.all.flatMap(({ groups }) => groups),
     ...dataOwnersOf(cluster).filter((owner) => owner.kind === 'group' && !isOtherRole(owner)),
     ...needed.flatMap(partsOfMember).filter(isUnlisted),
   ];
-  return new Map(parts.map((part) => [subjectKey(part), part]));
+  return new Map(parts.map((part) => [subjectKey(subjectOfMember(part)), part]));
 });
 
 /** Returns the step at which a need is lost or met, given that step for each member. */
@@ -148,12 +175,12 @@ function createFinder(cluster: Cluster, run: RunOutages, record?: RunRecord): Ou
   const listed = groupBy(run.outages, ({ subject }) => subjectKey(subject));
   const unlisted = unlistedPartsOf(cluster);
   const ofPart = (part: Member): readonly Outage[] => {
-    const key = subjectKey(part);
+    const key = subjectKey(subjectOfMember(part));
     if (unlisted.has(key)) return run.unlistedOutages.filter(({ subject }) => subjectKey(subject) === key);
     return listed.get(key) ?? none;
   };
   const find: OutagesOfMember = cachedByMember(cluster, (member) => {
-    const subject = subjectOf(member.kind, member.name);
+    const subject = subjectOfMember(member);
     if (member.kind === 'application') {
       if (!record) return listed.get(subjectKey(subject)) ?? none;
       const ofServer = memoize((server: Server) =>
@@ -186,8 +213,9 @@ export function allOutagesOf(run: RunRecord): RunOutages {
   let unlisted: readonly Outage[] | undefined;
   return {
     get unlistedOutages() {
-      const parts = unlistedPartsOf(cluster);
-      return (unlisted ??= gapsOf(run, [...parts.values()], (state, part) => isPartServing(cluster, state, part)));
+      if (unlisted) return unlisted;
+      const subjects = Array.from(unlistedPartsOf(cluster).values(), (part) => ({ ...subjectOfMember(part), part }));
+      return (unlisted = gapsOf(run, subjects, (state, { part }) => isPartServing(cluster, state, part)));
     },
     get outages() {
       if (outages) return outages;

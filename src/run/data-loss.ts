@@ -1,5 +1,5 @@
 /** Who may lose data in a run, and the verdict on `expect no data loss`. */
-import { cachedByMember, type Member, needOfMember } from '../model/applications';
+import { cachedByMember, type Member, needOfMember, isResourceMember } from '../model/applications';
 import type { Cluster } from '../model/cluster';
 import { type DataHolder, dataHoldersOf } from '../model/copies';
 import { allGroups } from '../model/guest-clusters';
@@ -40,7 +40,12 @@ function dataOwnersIn(cluster: Cluster, run: RunOutages): (member: Member) => re
   const find = cachedByMember(cluster, (member): readonly DataHolder[] => {
     const needed = elementsBackFirst(needOfMember(cluster, member), (other) => totalDuration(outagesOf(other)));
     const own =
-      member.kind === 'application' || member.kind === 'nlb_cluster' || member.kind === 'workload' ? [] : [member];
+      member.kind === 'application' ||
+      member.kind === 'nlb_cluster' ||
+      member.kind === 'workload' ||
+      isResourceMember(member)
+        ? []
+        : [member];
     return distinct([...own, ...ofEach(needed, find)]);
   });
   return find;

@@ -3,7 +3,7 @@
 import type { ExpectTerm, ExpectTime } from '../language/tree';
 import type { Cluster } from '../model/cluster';
 import { durationOf, formatRounded } from '../model/duration';
-import { isDiskResource } from '../model/elements';
+import { isDiskResource, isAccessPoint } from '../model/elements';
 import { findGroup } from '../model/guest-clusters';
 import { machinesOf } from '../model/owners';
 import { formatState } from '../util/text';
@@ -13,7 +13,6 @@ import { checkNoDataLoss } from './data-loss';
 import type { RunInput, TimedExpectation } from './input';
 import { observedState } from './observed';
 import { gapsOf, isAvailable, kindsWithOutages, outageReasons, outagesOf, type RunRecord } from './outages';
-import { isAccessPoint } from './partial-roles';
 import type { ClusterState } from './state';
 import {
   findSubject,

@@ -1,22 +1,12 @@
 /** What is down of a role or guest cluster that still runs in part. Verdicts count it as down; only the words differ. */
 
 import type { Cluster } from '../model/cluster';
-import { isDiskResource, isOtherRole, type Resource, type Group } from '../model/elements';
+import { isDiskResource, isOtherRole, type Resource, type Group, isAccessPoint, isService } from '../model/elements';
 import { findGroup, guestOf, membersOf } from '../model/guest-clusters';
 import { historyOf } from './history';
 import { observedState } from './observed';
 import { endState, type ClusterState } from './state';
 import { eventOf, subjectOf, type Run, type Subject } from './trace';
-
-/** Checks whether a resource is a name or an address by which clients reach its role. */
-export function isAccessPoint({ kind }: Resource): boolean {
-  return kind === 'ip_address' || kind === 'network_name';
-}
-
-/** Checks whether a resource is something that clients use: neither an access point nor a disk. */
-export function isService(resource: Resource): boolean {
-  return !isAccessPoint(resource) && !isDiskResource(resource);
-}
 
 /**
  * Returns the resources that a role has lost, if it still has its network names, an address and a service. Otherwise the

@@ -166,6 +166,7 @@ function textOf([design, choices]: readonly [Parameters, InfrastructureChoices |
   const poolVolume = storage.includes('direct') && hasNodesForVolume ? supported(design.poolVolume) : '';
   const processorKind = (at: number): string =>
     design.mixedProcessors && `${design.mixedProcessors} = ${at === 1 ? 'amd' : 'intel'}`;
+  const namesResources = design.application.includes('V3');
   const guestDisk = guest === 'storage' ? 'physical_disk GuestData' : '';
   const accessPoint = (name: string): string =>
     networks > 0
@@ -194,7 +195,9 @@ function textOf([design, choices]: readonly [Parameters, InfrastructureChoices |
     role &&
       `disk Data { storage = SAN  volume "S:" }
 group SQL { ${role}  physical_disk Data  ${accessPoint('Sql')}
-  resource Server { type = "SQL Server"  depends_on = Data ${networks > 0 ? 'and SqlName' : ''} } }`,
+  resource Server { type = "SQL Server"  depends_on = Data ${networks > 0 ? 'and SqlName' : ''} }
+  ${namesResources ? 'physical_disk Dumps  resource Agent { type = "SQL Server Agent"  depends_on = Server }' : ''} }`,
+    role && namesResources ? 'disk Dumps { storage = SAN  volume "R:" }' : '',
     guestDisk && 'storage Guests { kind = iscsi }\ndisk GuestData { storage = Guests  volume "T:" }',
     guest && machines.length > 1
       ? `guest_cluster GC { members = [V1, V2${machines.length > 6 ? ', V7' : ''}]  ${guestDisk ? 'storage = [Guests]' : supported(guest)}
@@ -203,7 +206,7 @@ group SQL { ${role}  physical_disk Data  ${accessPoint('Sql')}
     nlb && machines.length > 3 ? `nlb_cluster Web { members = [V3, V4]  ${nlb} }` : '',
     design.application && machines.length > 2
       ? `application Shop { needs = ${design.application} }
-application Office { needs = ${['Shop', role && 'SQL', guest && 'DB', nlb && machines.length > 3 && 'Web'].filter(Boolean).join(' and ')} }`
+application Office { needs = ${['Shop', role && (namesResources ? 'Server' : 'SQL'), guest && (namesResources ? 'Database' : 'DB'), nlb && machines.length > 3 && 'Web'].filter(Boolean).join(' and ')} }`
       : '',
     affinity && machines.length > 2 && machines.every(({ isClustered }) => isClustered)
       ? `affinity_rule Rule { kind = ${affinity}  groups = [V2, V3] }`

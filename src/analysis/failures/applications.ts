@@ -1,5 +1,5 @@
 /** What a run means for the applications of a design. */
-import { cachedByMember, machineOfWorkload, type Member, needOfMember } from '../../model/applications';
+import { cachedByMember, type Member, needOfMember, unitOfMember, neededResources } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import { guestOf } from '../../model/guest-clusters';
 import { elementsIn, isNeedMet } from '../../model/needs/needs';
@@ -13,13 +13,18 @@ import { findService, type Service, servicesOf } from './services';
 
 /** Returns the service that a member is or runs in; undefined for one that consists of several, and for a server. */
 export function serviceOfMember(cluster: Cluster, member: Member): Service | undefined {
-  const whole =
-    member.kind === 'workload'
-      ? machineOfWorkload(cluster, member)
-      : member.kind === 'group'
-        ? guestOf(cluster, member)
-        : member;
-  return findService(cluster, whole ?? member);
+  const unit = unitOfMember(cluster, member);
+  const guest = unit?.kind === 'group' ? guestOf(cluster, unit) : undefined;
+  return unit && findService(cluster, guest ?? unit);
+}
+
+/** Returns those of the services that are `down` in which a resource still serves an application at the end of a run. */
+export function servicesStillUsed(cluster: Cluster, run: Run, down: readonly Service[]): readonly Service[] {
+  if (down.length === 0) return [];
+  const used = neededResources(cluster)
+    .filter((resource) => memberOutagesIn(cluster, run)(resource).at(-1)?.to_ms !== null)
+    .map((resource) => serviceOfMember(cluster, resource));
+  return down.filter((service) => used.includes(service));
 }
 
 /** Returns a function that gives the total outage of a member in ms, without those that end in the same way at rest. */

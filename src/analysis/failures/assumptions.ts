@@ -12,6 +12,7 @@ import {
   type Storage,
   type Switch,
   type VirtualMachine,
+  isService,
 } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
 import { heartbeatNetworks } from '../../model/heartbeats';
@@ -36,7 +37,6 @@ import { siteLinks, type SiteLink } from '../../model/links';
 import { siteOf } from '../../model/sites';
 import { changingSubnet, unplacedSubnets } from '../../model/subnet-changes';
 import { tieOf } from '../../model/ties';
-import { isService } from '../../run/partial-roles';
 import { structureOf } from '../../simulation/structure/structure';
 import { distinct, ofEach, unique } from '../../util/arrays';
 import { elementsFailedBy, isAssumedMirrored, possibleFaults } from './faults';

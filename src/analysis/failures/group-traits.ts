@@ -2,6 +2,7 @@
  * The properties of a design and its groups that a proof of survival (proof.ts) needs. They do not depend on the
  * faults.
  */
+import { neededResources } from '../../model/applications';
 import { subjectKey } from '../../run/trace';
 import { append } from '../../util/arrays';
 import { clusterBlocks } from '../../language/schema/cluster';
@@ -16,7 +17,7 @@ import {
   type GuestCluster,
   type Storage,
 } from '../../model/elements';
-import { hostSubnetsOf, membersOf } from '../../model/guest-clusters';
+import { hostSubnetsOf, membersOf, findGroup } from '../../model/guest-clusters';
 import { isOnShare, providerKey, providersOfWitness, storageKeysOf } from '../../model/needs/storage';
 import { isConnected, networksFailingWith } from '../../model/networks';
 import { possibleOwners, reaches } from '../../model/owners';
@@ -57,6 +58,8 @@ export interface DesignTraits {
   readonly usersOf: ReadonlyMap<string, readonly GroupTraits[]>;
   /** The guest clusters that use a disk themselves, by its key. */
   readonly guestsOf: ReadonlyMap<string, readonly string[]>;
+  /** The disks of the roles in which an application names a resource. */
+  readonly disksBesideNeededResources: ReadonlySet<string>;
   /** Keys of the nodes with running virtual machines outside the cluster. */
   readonly withUnclustered: ReadonlySet<string>;
   /** Whether every node is on every network, each fails alone, and networks matter only for heartbeats and the witness. */
@@ -198,5 +201,18 @@ export function designTraits(cluster: Cluster, initial: ClusterState): DesignTra
     groups.set(group, traits);
     for (const disk of storageKeysOf(cluster, group)) append(usersOf, disk, traits);
   }
-  return { groups, usersOf, guestsOf, withUnclustered, hasUniformNetworks, areSpare: createSpareCheck(cluster) };
+  const disksBesideNeededResources = new Set(
+    neededResources(cluster)
+      .flatMap((resource) => findGroup(cluster, resource.group) ?? [])
+      .flatMap((role) => [...storageKeysOf(cluster, role)]),
+  );
+  return {
+    groups,
+    usersOf,
+    guestsOf,
+    disksBesideNeededResources,
+    withUnclustered,
+    hasUniformNetworks,
+    areSpare: createSpareCheck(cluster),
+  };
 }

@@ -1,7 +1,8 @@
 /** A service that stays down, with the last reason that the engine has recorded for it. */
 import type { Cluster } from '../../model/cluster';
+import { isService } from '../../model/elements';
 import { findGroup } from '../../model/guest-clusters';
-import { isService, lostResourcesOfPartialRole } from '../../run/partial-roles';
+import { lostResourcesOfPartialRole } from '../../run/partial-roles';
 import { downSubjectsOf } from '../../run/status/statuses';
 import { subjectKey, type Outage, type Run } from '../../run/trace';
 import { isTemporary, type Wait, type WaitReason } from '../../run/waits';

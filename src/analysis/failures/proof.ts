@@ -233,6 +233,9 @@ export class SurvivalProof {
     // Roles and guest clusters use networks in ways that votes and memory do not show.
     const usesNetworks = (): boolean => this.simulator.services.at(-1)?.kind !== 'virtual_machine';
     if (impacts.some(({ networks }) => networks.length > 0) && usesNetworks()) return false;
+    // A role that has lost a disk counts as down, but one of its resources can serve until the next fault.
+    for (const disk of this.traits.disksBesideNeededResources)
+      if (impacts.some(({ disks }) => disks.has(disk))) return false;
     // A guest cluster that runs with fewer members comes back when these do, unless it loses them at the same time as the others.
     const hitsDegraded = (one: FaultImpact, other: FaultImpact): boolean =>
       [...one.degrades].some((name) =>

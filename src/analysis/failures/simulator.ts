@@ -13,7 +13,7 @@ import { subjectKey } from '../../run/trace';
 import { timings } from '../../simulation/rules';
 import { simulate } from '../../simulation/simulate';
 import { distinct } from '../../util/arrays';
-import { applicationEffects, servicesLosingData } from './applications';
+import { applicationEffects, servicesLosingData, servicesStillUsed } from './applications';
 import {
   elementsFailedBy,
   faultAction,
@@ -236,7 +236,12 @@ export class FailureSimulator {
     const down = stopped.filter((service) => !unprotected.has(service));
     const mayLoseData = this.#mayHaveReplicas || actions.some(({ phrase }) => phrase.form === 'fail drive');
     let lost: readonly Loss[] | undefined;
-    const [open, usual] = [leftOpen(untested, down), this.#runAtRest];
+    const stillUsed = servicesStillUsed(cluster, run, down);
+    const open = leftOpen(
+      untested,
+      down.filter((service) => !stillUsed.includes(service)),
+    );
+    const usual = this.#runAtRest;
     let applications: Outcome['applications'] | undefined;
     let losingData: Outcome['losingData'] | undefined;
     let dataAtRisk: readonly string[] | undefined;
@@ -259,7 +264,8 @@ export class FailureSimulator {
       get applications() {
         return (applications ??= applicationEffects(cluster, run, usual, open.notTested));
       },
-      ...open,
+      untested: open.untested,
+      notTested: open.notTested.filter((service) => !stillUsed.includes(service)),
       run,
       get isClusterRunning() {
         return isRunning(cluster, run);

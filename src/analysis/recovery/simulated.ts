@@ -1,9 +1,9 @@
 /** The ways back that the engine simulates: by itself, with an administrator, and with the repair. They find all data intact. */
 import { type Member, applicationsByServer } from '../../model/applications';
-import { type DataOwner, isRoleWithData } from '../../model/copies';
+import { type DataOwner, isRoleWithData, type DataHolder } from '../../model/copies';
 import { DestroyedData } from '../../model/needs/data';
 import { reactionTimeOf } from '../../model/tiers';
-import { isOffByDesign } from '../../run/applications';
+import { isOffByDesign, subjectOfMember } from '../../run/applications';
 import { dataLossIn, failoversOf } from '../../run/data-loss';
 import { type Run, type Outage, subjectKey } from '../../run/trace';
 import type { WaitReason } from '../../run/waits';
@@ -131,7 +131,7 @@ export class SimulatedRecovery {
   neverRuns(member: Member): boolean {
     const { cluster, runsAtRest } = this.simulator;
     if (isOffByDesign(cluster, member)) return false;
-    const service = findService(cluster, member);
+    const service = findService(cluster, subjectOfMember(member));
     return this.#atRest(member) === Infinity || (service !== undefined && !runsAtRest(service));
   }
 
@@ -148,7 +148,7 @@ export class SimulatedRecovery {
     return failovers.reduce((most, { details }) => Math.max(most, details?.without_contact_ms ?? 0), 0);
   }
 
-  waitsForDomain(member: Member): boolean {
+  waitsForDomain(member: DataHolder): boolean {
     return this.#outages.get(subjectKey(member))?.at(-1)?.waits.at(-1)?.why === 'no_domain';
   }
 
@@ -174,7 +174,12 @@ export class SimulatedRecovery {
       downtime: { ms },
       dataLoss,
       parts: isAutomatic
-        ? partsOf(read, member, partsBeforeStart(this.#outages.get(subjectKey(waiting)) ?? []), 'start')
+        ? partsOf(
+            read,
+            member,
+            partsBeforeStart(this.#outages.get(subjectKey(subjectOfMember(waiting))) ?? []),
+            'start',
+          )
         : partsOf(read, member, [{ kind: 'reaction', ms: reactionTimeOf(cluster) }], 'steps'),
       actions: read.run.input.actions,
       waitsFor: waiting === member ? undefined : waiting,

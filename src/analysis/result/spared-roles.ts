@@ -1,9 +1,9 @@
 /** The roles that a scenario may only spare because of the node that the simulation has chosen for them. */
-import { findMember } from '../../checks/queries/applications';
 import { membersBehind } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import type { Group } from '../../model/elements';
 import { locationKinds } from '../../model/kinds';
+import { findMember } from '../../model/member-names';
 import { nameInSlot } from '../../run/input';
 import type { Run } from '../../run/trace';
 import { distinct, present } from '../../util/arrays';
@@ -11,9 +11,7 @@ import { lacksOwner } from '../failures/assumptions';
 import { findService } from '../failures/services';
 
 function rolesBehind(cluster: Cluster, name: string): readonly Group[] {
-  const key = name.toLowerCase();
-  const member = findMember(cluster, key) ?? cluster.groups.get(cluster.resources.get(key)?.group);
-  return present(member)
+  return present(findMember(cluster, name.toLowerCase()))
     .flatMap((own) => [...membersBehind(cluster, own)])
     .flatMap((part) => {
       if (part.kind === 'virtual_machine') return cluster.groups.get(part.group) ?? [];

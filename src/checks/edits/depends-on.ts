@@ -15,10 +15,11 @@ import {
 } from '../../model/elements';
 import { allGroups, findGroup } from '../../model/guest-clusters';
 import { collectionOfKind } from '../../model/kinds';
+import { findMember, memberKinds } from '../../model/member-names';
 import type { Dependency } from '../../model/values';
 import { unique } from '../../util/arrays';
-import { findMember, memberKinds } from '../queries/applications';
 import { dependencyTermsOf, waitsFor } from '../queries/dependencies';
+import { offeredResources, servingResourceOf } from '../queries/serving-resources';
 import type { DesignEdit } from './change-element';
 import { dependencyPlace, withParentheses, writeTerm } from './dependency';
 import { expandShortForm } from './short-form';
@@ -157,10 +158,15 @@ function needsApplication(cluster: Cluster, user: Application, needed: Applicati
 
 /** Returns the names that an application needs, right or wrong, and then the others that make no cycle. */
 export function possibleNeeds(cluster: Cluster, application: Application): readonly Pick<Member, 'key' | 'name'>[] {
+  const serving = allGroups(cluster).flatMap((role) => servingResourceOf(cluster, role) ?? []);
   const others = memberKinds
+    .filter((kind) => kind !== 'resource')
     .flatMap((kind): readonly Member[] => (kind === 'group' ? allGroups(cluster) : collectionOfKind(cluster, kind).all))
     .filter((member) => member.kind !== 'application' || !needsApplication(cluster, member, application));
-  return unique([...dependencyTermsOf(application.values.needs), ...others], ({ key }) => key);
+  return unique(
+    [...dependencyTermsOf(application.values.needs), ...serving, ...others, ...offeredResources(cluster)],
+    ({ key }) => key,
+  );
 }
 
 /** Like `setDependencies`, for the `needs` of an application. */

@@ -4,8 +4,9 @@ import { writeName } from '../../language/tokens';
 import type { Member } from '../../model/applications';
 import { dataOwnersOf } from '../../model/copies';
 import { findGroup } from '../../model/guest-clusters';
+import { findMember, memberKinds } from '../../model/member-names';
 import { distinct, present } from '../../util/arrays';
-import { findMember, memberKinds } from '../queries/applications';
+import { offeredResources, servingResourceOf } from '../queries/serving-resources';
 import { writeTerm } from './dependency';
 import { withValues } from './new-blocks';
 import { attributesOf, field, textsIn, type TemplateContext, type TemplateOf, writeNames } from './templates';
@@ -27,9 +28,20 @@ export function selectedMembers({ cluster, selected }: TemplateContext): readonl
   return distinct(members);
 }
 
+/** A role gives way to those of its services that are selected, or else to its serving resource. */
+function selectedNeeds(context: TemplateContext): readonly Member[] {
+  const { cluster, selected } = context;
+  const resources = offeredResources(cluster).filter(({ name }) => selected.includes(`resource:${name}`));
+  return selectedMembers(context).flatMap((member): readonly Member[] => {
+    if (member.kind !== 'group') return [member];
+    const own = resources.filter(({ group }) => group === member.key);
+    return own.length > 0 ? own : [servingResourceOf(cluster, member) ?? member];
+  });
+}
+
 export const applicationTemplate: TemplateOf = (context) => {
   const { cluster, offered } = context;
-  const terms = selectedMembers(context).map(({ name }) => writeTerm(name));
+  const terms = selectedNeeds(context).map(({ name }) => writeTerm(name));
   if (dataOwnersOf(cluster).length === 0) return { refused: 'Add a role first: an application consists of roles.' };
   return {
     name: offered.name('Application1'),

@@ -1,15 +1,15 @@
 /** The virtual machines and roles that should not share a node, because one is needed when another fails. */
 
-import { machineOfWorkload } from '../../model/applications';
+import { unitOfMember } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import type { Application, ClusterNode, Group, GuestCluster, VirtualMachine } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
+import { findMember } from '../../model/member-names';
 import { domainControllersOf } from '../../model/needs/needs';
 import { providersOfWitness } from '../../model/needs/storage';
 import { possibleOwners } from '../../model/owners';
 import type { Dependency } from '../../model/values';
 import { distinct, present, unique } from '../../util/arrays';
-import { findMember } from './applications';
 
 export type Choice = Exclude<Dependency, { readonly kind: 'resource' }>;
 
@@ -43,7 +43,7 @@ function essentialMembers(cluster: Cluster, need: Dependency | undefined, seen: 
     if (seen.has(member) || seen.size > maxMembers) return [];
     return essentialMembers(cluster, member.values.needs, seen.add(member));
   }
-  const unit = member?.kind === 'workload' ? machineOfWorkload(cluster, member) : member;
+  const unit = member && unitOfMember(cluster, member);
   if (!member || (unit?.kind !== 'virtual_machine' && unit?.kind !== 'group')) return [];
   return [{ ...hostedOf(cluster, unit), name: member.name }];
 }

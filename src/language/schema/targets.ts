@@ -56,9 +56,9 @@ export const targetBlocks = {
         type: 'dependency',
         need: 'all',
         to: 'virtual_machine',
-        orTo: ['group', 'workload', 'guest_cluster', 'nlb_cluster', 'server', 'application'],
+        orTo: ['group', 'workload', 'guest_cluster', 'nlb_cluster', 'server', 'application', 'resource'],
         required: true,
-        doc: 'What must be working for the application to work. Example: (WEB-01 or WEB-02) and SQL-01. You can name virtual machines, roles, workloads, guest clusters, NLB clusters, servers and other applications.',
+        doc: 'What must be working for the application to work. Example: (WEB-01 or WEB-02) and SQL-01. You can name virtual machines, roles, workloads, guest clusters, NLB clusters, servers, other applications, and single resources of a role.',
       },
       tier: {
         ...recoveryAttributes.tier,

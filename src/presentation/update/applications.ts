@@ -4,13 +4,13 @@ import { addToApplications, applicationNamesIn } from '../../checks/edits/applic
 import { removeNeeds } from '../../checks/edits/dependency';
 import type { FormEdit } from '../../checks/edits/properties/attributes';
 import { attributeIn } from '../../checks/edits/text';
-import { findMember } from '../../checks/queries/applications';
 import { dependencyTermsOf } from '../../checks/queries/dependencies';
 import { nameIn } from '../../interchange/import/inventory/targets';
 import { membersBehind } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
 import type { Application, VirtualMachine } from '../../model/elements';
+import { findMember } from '../../model/member-names';
 import { groupBy, unique } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
 

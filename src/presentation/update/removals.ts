@@ -16,7 +16,7 @@ export function removedBlocks({ cluster }: Design, machines: readonly VirtualMac
   const roles = distinct(machines.flatMap(({ group }) => present(cluster.groups.get(group)))).filter(({ resources }) =>
     resources.every((one) => gone.has(one) || isConfiguration(one) || isDiskResource(one)),
   );
-  for (const role of roles) gone.add(role);
+  for (const role of roles) for (const element of [role, ...role.resources]) gone.add(element);
   const single = machines
     .filter(({ group }) => !gone.has(cluster.groups.get(group)))
     .flatMap((machine) => [

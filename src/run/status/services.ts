@@ -9,6 +9,7 @@ import {
   needOfApplication,
   partsOfMember,
   type Member,
+  type ResourceMember,
 } from '../../model/applications';
 import {
   isConfiguration,
@@ -22,6 +23,8 @@ import {
   type Resource,
   type VirtualMachine,
   type Workload,
+  isAccessPoint,
+  isService,
 } from '../../model/elements';
 import { findGroup, guestOf, membersOf } from '../../model/guest-clusters';
 import { elementsLacking, isNeedMet } from '../../model/needs/needs';
@@ -30,10 +33,10 @@ import { isConnected, networkOfAddress } from '../../model/networks';
 import { machinesOf, shouldRun } from '../../model/owners';
 import { distinct, present } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
-import { isOffByDesign, servingIn } from '../applications';
+import { isOffByDesign, servingIn, subjectOfMember } from '../applications';
 import { countUpTo, historyOf } from '../history';
 import { observedState } from '../observed';
-import { isAccessPoint, resourcesLostBy, isService } from '../partial-roles';
+import { resourcesLostBy } from '../partial-roles';
 import { nodeOfOwner } from '../subjects';
 import { eventOf, subjectOf, type Outage, type Subject } from '../trace';
 import { isTemporary } from '../waits';
@@ -41,6 +44,8 @@ import type { InfrastructureStates } from './infrastructure';
 import { isUntestedAt, observedAt, stateFor, type Moment } from './moment';
 import { outageAt, unnoticedReason } from './outage-steps';
 import { isImpaired, isQueued, isWorking, serviceLevels, statusFor, type ShownState, type Status } from './states';
+
+type Service = Exclude<Member, ResourceMember>;
 
 const online = statusFor('online');
 const offline = statusFor('offline');
@@ -114,7 +119,7 @@ export class ServiceStatuses {
   lackingMembers(application: Application): readonly Member[] {
     if (!isImpaired(this.ofApplication(application))) return [];
     const serves = (member: Member): boolean =>
-      servingAt(this.#moment)(member) && !partsOfMember(member).some((part) => this.#outageOf(part));
+      servingAt(this.#moment)(member) && !partsOfMember(member).some((part) => this.#outageOf(subjectOfMember(part)));
     return distinct(elementsLacking(needOfApplication(this.#moment.cluster, application), serves));
   }
 
@@ -123,7 +128,7 @@ export class ServiceStatuses {
   }
 
   /** What runs in a virtual machine or in a guest cluster is not tested if that is not. */
-  #isUntested(member: Member): boolean {
+  #isUntested(member: Service): boolean {
     const { cluster, at } = this.#moment;
     if (!at?.untestedSince?.size) return false;
     if (isUntestedAt(this.#moment, member)) return true;
@@ -139,7 +144,7 @@ export class ServiceStatuses {
   }
 
   /** Without an outage, the observed state decides: outside a run, and among the events of one instant. */
-  #ofService(service: Member): Status {
+  #ofService(service: Service): Status {
     const { cluster, state, deviations, at } = this.#moment;
     if (!stateFor(service.name, state, deviations)) return isOffByDesign(cluster, service) ? offline : online;
     const outage = this.#outageOf(service);
@@ -151,7 +156,7 @@ export class ServiceStatuses {
     return this.#unavailable(observed === 'partial_online' ? 'down' : observed, outage);
   }
 
-  #observedInOutage(service: Member, outage: Outage): ShownState {
+  #observedInOutage(service: Service, outage: Outage): ShownState {
     const observed = observedAt(this.#moment, service);
     if (observed === 'down' && outage.reason === 'disk') return 'no_storage';
     if (observed !== 'unmonitored') return observed;

@@ -3,8 +3,9 @@
  * lack its client networks or a domain controller, or have an address that its clients do not know yet. A scale-out file
  * server serves while its group moves.
  */
+import { neededResources } from '../../model/applications';
 import { formatDuration } from '../../model/duration';
-import { isService } from '../../run/partial-roles';
+import { isService } from '../../model/elements';
 import { lacksDomain } from '../questions/domain';
 import { latestEventOf } from '../questions/groups';
 import {
@@ -73,9 +74,12 @@ function recordAccess(engine: Engine, group: GroupRun, reachable: boolean | null
   });
 }
 
-/** Checks whether a role is online, or has come to rest with some of its services. */
-function offersService({ state, resources }: GroupRun): boolean {
+/** Checks whether a role is online, has a resource online that an application names, or has come to rest with some of its services. */
+function offersService({ cluster }: Engine, { state, resources }: GroupRun): boolean {
   if (state === 'online') return true;
+  for (const { key } of neededResources(cluster.host ?? cluster))
+    for (const resource of resources)
+      if (resource.state === 'online' && resource.part.resource.key === key) return true;
   return state !== 'pending' && resources.some(({ part, state: own }) => own === 'online' && isService(part.resource));
 }
 
@@ -83,7 +87,7 @@ function offersService({ state, resources }: GroupRun): boolean {
 function reportProblem(engine: Engine, group: GroupRun, problem: Problem | undefined): void {
   const { reachable, problem: reported } = accessOf(engine, group);
   const { name } = group.subject;
-  const isOffered = offersService(group);
+  const isOffered = offersService(engine, group);
   // Only the wait for clients ends by itself, so a change to it or from it is a new problem.
   const isNew = reachable !== false || (problem?.reason === 'reconnect') !== (reported === 'reconnect');
   if (problem && isOffered && isNew)

@@ -5,6 +5,8 @@ import {
   cachedByMember,
   needOfMember,
   membersBehind,
+  isResourceMember,
+  unitOfMember,
 } from '../../model/applications';
 import type { Server, Application } from '../../model/elements';
 import { isNeedMet } from '../../model/needs/needs';
@@ -64,6 +66,7 @@ function applicationsInReach(
   const servesElsewhere = cachedByMember(cluster, (member): boolean => {
     if (member.kind === 'server') return !isApart(member);
     if (member.kind === 'group' || member.kind === 'virtual_machine') return serves(member) && !isApart(member);
+    if (isResourceMember(member)) return serves(member) && !present(unitOfMember(cluster, member)).some(isApart);
     return isNeedMet(needOfMember(cluster, member), servesElsewhere);
   });
   // An application can have the server through another one, which then counts as cut off too.

@@ -2,7 +2,7 @@
  * One plan for all services after a failure: how each gets back, when, and with which loss of data. Its four steps are
  * damage.ts, methods.ts, turns.ts and times.ts.
  */
-import { type Member, cachedByMember, needOfMember } from '../../../model/applications';
+import { type Member, cachedByMember, needOfMember, isResourceMember, unitOfMember } from '../../../model/applications';
 import type { Cluster } from '../../../model/cluster';
 import { type DataHolder, dataHoldersOf, type Copy } from '../../../model/copies';
 import type { Server } from '../../../model/elements';
@@ -179,7 +179,8 @@ export class RecoveryPlan {
 
   #missingOf(member: Member): MissingFact | undefined {
     const untested = this.#untested.size > 0 ? this.#untested.get(serviceOfMember(this.#cluster, member)) : undefined;
-    return this.#damage.get(member)?.missing ?? untested;
+    const role = isResourceMember(member) ? unitOfMember(this.#cluster, member) : undefined;
+    return this.#damage.get(role ?? member)?.missing ?? untested;
   }
 
   /** Returns the option of what needs no plan of its own: it is back as simulated, or with its members. */

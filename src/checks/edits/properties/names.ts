@@ -2,6 +2,7 @@
 
 import type { RefKind, Referring } from '../../../language/schema/types';
 import type { Block } from '../../../language/tree';
+import { neededResources } from '../../../model/applications';
 import { namespacesOfAttribute } from '../../../model/bind/report';
 import type { Cluster } from '../../../model/cluster';
 import { findGroup, membersOf, allGroups } from '../../../model/guest-clusters';
@@ -9,6 +10,7 @@ import { collectionOfKind } from '../../../model/kinds';
 import { nameInRole } from '../../../model/share-names';
 import { unique } from '../../../util/arrays';
 import { diskHomeOf, isWitness } from '../../queries/disks';
+import { offeredResources } from '../../queries/serving-resources';
 import { enclosingBlock, type FormAttribute, type FormBlock } from './blocks';
 
 interface Named {
@@ -40,6 +42,7 @@ function referableElements(
   isNeed: boolean,
 ): readonly Named[] {
   const all = namespacesOfAttribute(schema).flatMap((kind) => {
+    if (kind === 'resource' && schema.orTo) return [...offeredResources(cluster), ...neededResources(cluster)];
     const elements = kind === 'group' && schema.orTo ? allGroups(cluster) : elementsOf(cluster, kind, block);
     const hasItself = isNeed && (kind === 'resource' || kind === block?.keyword);
     return hasItself ? elements.filter((one) => one.block !== block?.own?.block) : elements;

@@ -2,12 +2,12 @@
 
 import type { Cluster } from '../../../model/cluster';
 import type { Application } from '../../../model/elements';
+import { findMember } from '../../../model/member-names';
 import type { Ref } from '../../../model/values';
 import { present } from '../../../util/arrays';
 import { formatSome } from '../../../util/text';
 import { removeNeeds } from '../../edits/dependency';
 import { attributeIn } from '../../edits/text';
-import { findMember } from '../../queries/applications';
 import { dependencyTermsOf } from '../../queries/dependencies';
 import { blockLabelOf } from '../../queries/syntax';
 import type { DesignRule, Found } from '../../rule';

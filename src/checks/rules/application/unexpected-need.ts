@@ -1,8 +1,9 @@
 /** The rule `application/unexpected-need`, explained in docs/rules/application/unexpected-need.md. */
 
-import { machineOfWorkload, type Member } from '../../../model/applications';
+import { type Member, unitOfMember } from '../../../model/applications';
 import type { Cluster } from '../../../model/cluster';
 import type { Application, Group } from '../../../model/elements';
+import { findMember } from '../../../model/member-names';
 import { machinesOf, shouldRun } from '../../../model/owners';
 import type { Dependency, Ref } from '../../../model/values';
 import { present } from '../../../util/arrays';
@@ -10,7 +11,6 @@ import { writeTerm } from '../../edits/dependency';
 import { replaceValue, setValueOf } from '../../edits/value-fixes';
 import type { Checked } from '../../facts/types';
 import { formatSomeNames } from '../../phrases';
-import { findMember } from '../../queries/applications';
 import { dependencyTermsOf, neededBy } from '../../queries/dependencies';
 import { redundantRolesOf } from '../../queries/peers';
 import { writtenValueOf } from '../../queries/syntax';
@@ -59,7 +59,7 @@ interface NamedMember {
 
 function namedMember(cluster: Cluster, ref: Ref): readonly NamedMember[] {
   return present(findMember(cluster, ref.key)).map((member) => {
-    const unit = member.kind === 'workload' ? machineOfWorkload(cluster, member) : member;
+    const unit = unitOfMember(cluster, member);
     const key = unit?.kind === 'virtual_machine' ? unit.group : unit?.kind === 'group' ? unit.key : undefined;
     return { ref, member, role: cluster.groups.get(key) };
   });

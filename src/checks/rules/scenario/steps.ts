@@ -8,6 +8,7 @@ import type { Cluster } from '../../../model/cluster';
 import { durationOf } from '../../../model/duration';
 import type { ClusterNode, Group, Scenario } from '../../../model/elements';
 import { collectionOfKind } from '../../../model/kinds';
+import { findMember } from '../../../model/member-names';
 import { shouldRun, startingMachines } from '../../../model/owners';
 import { siteOf } from '../../../model/sites';
 import { present } from '../../../util/arrays';
@@ -131,7 +132,8 @@ export function rolesNeededBy(cluster: Cluster, term: ExpectTerm): readonly Grou
   const keys = neededBy(cluster.applications.get(term.subject.name.text.toLowerCase())?.values.needs);
   return keys
     .slice(0, ruleThresholds.machinesOfferedEach)
-    .flatMap((key) => present(cluster.groups.get(cluster.virtualMachines.get(key)?.group ?? key)));
+    .flatMap((key) => present(findMember(cluster, key)))
+    .flatMap((member) => present(cluster.groups.get('group' in member ? member.group : member.key)));
 }
 
 /** Returns the role with a virtual machine that an expectation needs, and that loses its node in the first step. */

@@ -1,6 +1,6 @@
 /** The scene of the Dependencies view: groups, their resources and the dependencies between them. */
 
-import { needOfApplication, type Member } from '../../../model/applications';
+import { needOfApplication, type Member, isResourceMember } from '../../../model/applications';
 import type { Cluster } from '../../../model/cluster';
 import type { Group, Resource, VirtualMachine } from '../../../model/elements';
 import type { Need } from '../../../model/needs/needs';
@@ -124,7 +124,8 @@ function addApplications(cluster: Cluster, nodes: SceneNode[], edges: SceneEdge[
   const add = (need: Need<Member>, gate: string): string => {
     if (need.kind !== 'some') {
       const id = memberId(need);
-      nodes.push({ id, kind: need.kind, label: need.name, detail: kindNames[need.kind], ...plain });
+      if (!isResourceMember(need))
+        nodes.push({ id, kind: need.kind, label: need.name, detail: kindNames[need.kind], ...plain });
       return id;
     }
     const isAnd = need.enough === need.of.length;

@@ -18,7 +18,7 @@ export interface Undeclared {
   readonly needs: readonly DependencyNeed[];
 }
 
-export type DependencyElement = Member | Resource | Disk | Storage | Network | Undeclared;
+export type DependencyElement = Member | Disk | Storage | Network | Undeclared;
 
 /** Needs of which `enough` have to be met. */
 export interface Gate {

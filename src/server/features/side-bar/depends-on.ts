@@ -3,15 +3,16 @@
 import type { DesignEdit } from '../../../checks/edits/change-element';
 import { possibleNeeds, possibleProviders, setDependencies, setNeeds } from '../../../checks/edits/depends-on';
 import { possibleEarlierRoles, setStartOrder, supportsStartOrder } from '../../../checks/edits/start-order';
-import { findMember } from '../../../checks/queries/applications';
 import { neededBy } from '../../../checks/queries/dependencies';
 import { parseId, soleMachineOf } from '../../../diagram/ids';
 import { resourceTypeName } from '../../../diagram/labels';
 import { groupOfElement } from '../../../diagram/views/input';
+import { isResourceMember, unitOfMember } from '../../../model/applications';
 import type { Cluster } from '../../../model/cluster';
 import type { Application, Group, Resource } from '../../../model/elements';
 import { findGroup } from '../../../model/guest-clusters';
 import { labelOfKind } from '../../../model/kinds';
+import { findMember } from '../../../model/member-names';
 import { dependencyKeys, type Dependency } from '../../../model/values';
 import type { ChangeRefusal, ProviderChoice, ProviderList } from '../../../protocol/side-bar';
 
@@ -58,6 +59,7 @@ function listOfResource(cluster: Cluster, resource: Resource): ProviderList | Ch
 function listOfApplication(cluster: Cluster, application: Application): ProviderList | ChangeRefusal {
   const choices = expressionChoices(application.values.needs, possibleNeeds(cluster, application), (key) => {
     const member = findMember(cluster, key);
+    if (member && isResourceMember(member)) return `resource of ${unitOfMember(cluster, member)?.name ?? ''}`;
     return member ? labelOfKind(member.kind) : 'not declared';
   });
   if (choices.length === 0) return { refused: `The design has no role or server that ${application.name} can need.` };

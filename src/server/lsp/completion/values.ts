@@ -2,6 +2,7 @@
 
 import { CompletionItemKind } from 'vscode-languageserver';
 import { nameIndexOf, type DeclaredName } from '../../../checks/queries/names';
+import { offeredResources } from '../../../checks/queries/serving-resources';
 import { stateViewOf } from '../../../diagram/state-view';
 import { defaultIn } from '../../../language/reference/describe';
 import { quorumModels } from '../../../language/schema/cluster';
@@ -68,6 +69,10 @@ function siblings({ design, frames }: ValueContext): ReadonlySet<string> {
 
 function references(to: RefKind, question: ValueContext, attribute: string): readonly Proposal[] {
   const { design, typed, listed } = question;
+  if (to === 'resource' && attribute === 'needs') {
+    const offered = new Set(offeredResources(design.cluster).map(({ key }) => key));
+    return nameProposals(design, to, typed, listed, ({ key }) => offered.has(key));
+  }
   if (to === 'resource') {
     const near = siblings(question);
     const wanted = attribute === 'configuration' ? 'virtual_machine_configuration' : undefined;

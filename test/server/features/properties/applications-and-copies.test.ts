@@ -15,6 +15,9 @@ const withCopy = shop(allProtected + copy);
 // prettier-ignore
 it.each<[kind: string, selected: string[], texts: Record<string, string>, design: string, expected: string[]]>([
   ['application', ['resource:WEB1', 'resource:DB'], { name: 'DB' }, shop(''), ['application DB {\n  needs = WEB1 and DB\n}']],
+  ['application', ['group:Jobs'], {}, shop('group Jobs { generic_service Queue }'), ['needs = Queue']],
+  ['application', ['group:Jobs'], {}, shop('group Jobs { generic_service Queue  generic_service Mailer }'), ['needs = Jobs']],
+  ['application', ['resource:Mailer'], {}, shop('group Jobs { generic_service Queue  generic_service Mailer }'), ['needs = Mailer']],
   ['tier', [], { 'new.holders': 'DB' }, shop(''), ['group DB { tier = Tier1']],
   ['replication', [], { 'new.site': 'Branch', 'new.memory': '96' }, shop(''), ['\nsite Branch', 'server Standby {\n  site   = Branch\n  memory = 96GB\n}', 'group { protected_by = [Replication1] }']],
   ['backup', [], { 'new.destination': 'NAS', 'new.restore_speed': '200 MB/s' }, withCopy, ['restore_speed = 1600Mbps', 'group { protected_by = [Copy, Backup1] }']],
