@@ -39,8 +39,6 @@ export interface RemainingService {
   readonly name: string;
   /** The total time for which it was not online, such as during a failover of its role. */
   readonly outage_ms: number;
-  /** When it last came back; 0 if it kept running. */
-  readonly back_ms: number;
 }
 
 /** Returns the services that a role still runs if it ends partially online. Otherwise the list is empty. */
@@ -54,17 +52,16 @@ export function remainingServicesOf(cluster: Cluster, run: Run, role: Subject): 
   const services = group.resources.filter(isService);
   return services.flatMap(({ name }) => {
     const subject = subjectOf('resource', name);
-    let [outage_ms, back_ms] = [0, 0];
+    let outage_ms = 0;
     let down_ms: number | undefined;
     for (const step of [0, ...stepsOfRole, ...history.changesOf(subject)].sort((one, other) => one - other)) {
       const time_ms = eventOf(run.events, step)?.time_ms ?? 0;
       if (observedState(cluster, history.at(step), subject) !== 'online') down_ms ??= time_ms;
       else if (down_ms !== undefined) {
         outage_ms += time_ms - down_ms;
-        back_ms = time_ms;
         down_ms = undefined;
       }
     }
-    return down_ms === undefined ? { name, outage_ms, back_ms } : [];
+    return down_ms === undefined ? { name, outage_ms } : [];
   });
 }

@@ -62,9 +62,9 @@ describe('applications in a run', () => {
   });
 
   it.each([
-    ['at 0s fail node C', 'Records is down until SQL serves again. C loses power. SQL stops.'],
+    ['at 0s fail node C', 'Records is down without SQL. C loses power. SQL stops.'],
     ['at 0s fail disk Two', 'Records is down without SQL.'],
-    [labPause, 'Tests is down until Lab serves again.'],
+    [labPause, 'Tests is down without Lab.'],
     ['at 0s fail node C;at 20m repair node C', 'Records is back after 8 min 41 s: SQL was interrupted.'],
   ])('are in the phases: %s', (statements, text) => {
     const phases = describePhases(...runOf(withLab, statements));
@@ -84,7 +84,7 @@ describe('applications in a run', () => {
 
   it('do not wait for themselves', () => {
     const [first] = describePhases(...runOf(`${clinic}application Portal { needs = Records }`, 'at 0s fail node C'));
-    expect(first?.sentence).toContain('are down until SQL serves again.');
+    expect(first?.sentence).toContain('are down without SQL.');
   });
 
   it('are only not tested in the time line if they need what is not tested', () => {

@@ -16,7 +16,7 @@ interface PhasesProps {
 }
 
 /** Least width of a phase in the stepper, in px. */
-const phaseWidth = 76;
+const phaseWidth = 72;
 
 /** Phases in the list of a wide panel. */
 const maxListed = 8;

@@ -2,7 +2,7 @@
 
 import { describeState, formatApplications, namesLosingData } from '../../analysis/failures/wording';
 import type { Recovery } from '../../analysis/recovery/recovery';
-import { applicationsKeptRunning, awaitedMembers } from '../../analysis/result/applications';
+import { applicationsKeptRunning, membersLackingAt } from '../../analysis/result/applications';
 import { runResult } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
@@ -15,7 +15,7 @@ import { formatSome } from '../../util/text';
 import { fittingHeadline } from '../headline-length';
 import { describeBack, describeOutageReason } from './reasons';
 
-/** Returns `Shop is down until DB serves again.`; empty if no application is down after the step. */
+/** Returns `Shop is down without DB.`; empty if no application is down after the step. */
 export function describeApplicationsAt(cluster: Cluster, run: Run, step: number): string {
   const now_ms = eventOf(run.events, step)?.time_ms ?? 0;
   const open = run.outages
@@ -27,17 +27,9 @@ export function describeApplicationsAt(cluster: Cluster, run: Run, step: number)
   const down = `${formatApplications(open.map(({ subject }) => subject))} ${open.length === 1 ? 'is' : 'are'} down`;
   const named = new Set(open.map(({ subject }) => subject.name));
   // An application that another one needs is already named as down. A member can have the name of its application.
-  const causesAmong = (members: readonly string[]): readonly string[] => {
-    const causes = members.filter((name) => !named.has(name));
-    return distinct(causes.length > 0 ? causes : members);
-  };
-  const lacking = causesAmong(
-    open.flatMap(({ waits }) => waits.findLast(({ from_ms }) => from_ms <= now_ms)?.members ?? []),
-  );
-  const awaited = causesAmong(open.flatMap((outage) => awaitedMembers(cluster, run, outage)));
-  return open.every(({ to_ms }) => to_ms !== null) && awaited.every((name) => lacking.includes(name))
-    ? `${down} until ${formatSome(awaited)} ${awaited.length === 1 ? 'serves' : 'serve'} again.`
-    : `${down} without ${formatSome(lacking)}.`;
+  const lacking = distinct(open.flatMap((outage) => membersLackingAt(cluster, run, outage, step)));
+  const causes = lacking.filter((name) => !named.has(name));
+  return `${down} without ${formatSome(causes.length > 0 ? causes : lacking)}.`;
 }
 
 export interface ResultTexts {

@@ -109,7 +109,9 @@ function serviceEntries(input: TreeInput): readonly TreeEntry[] {
     const { id, state, detail } = serviceCard(service, input);
     const groups = service.kind === 'guest_cluster' ? service.groups : [];
     const roles = groups.map((group) => roleEntry(input, roleOf(group, input)));
-    return entryOf(plainRow(input, { id, kind: service.kind, name: service.name, state }, detail), roles);
+    // The detail of the card already says that roles are down.
+    const rowOf = state === 'roles_down' ? elementRow : plainRow;
+    return entryOf(rowOf(input, { id, kind: service.kind, name: service.name, state }, detail ?? ''), roles);
   });
 }
 

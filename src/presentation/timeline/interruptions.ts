@@ -1,7 +1,10 @@
 /** Sentences of a phase about guest clusters that lose quorum, and about paused virtual machines. */
 
+import { isAtLeast } from '../../language/schema/version';
+import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import type { Run, TraceEvent } from '../../run/trace';
+import { firstWithStorageResiliency } from '../../simulation/rules';
 import { countOf, formatSome } from '../../util/text';
 import { withVerb } from '../result/headline';
 
@@ -32,11 +35,13 @@ export function pausesAt({ events }: Run, step: number): readonly TraceEvent[] {
   return events.filter(({ id, time_ms, code }) => time_ms === now_ms && id <= step && code === 'paused');
 }
 
-/** Says that virtual machines are paused, and when the first is turned off if the run gets there. */
-export function describePauses({ events }: Run, pauses: readonly TraceEvent[]): string {
-  const ids = new Set<number | null>(pauses.map(({ id }) => id));
-  const end = events.find(({ cause, code }) => ids.has(cause) && code === 'turned_off');
-  const limit = end ? ` within ${formatRounded(end.time_ms - (pauses[0]?.time_ms ?? 0))}` : '';
+/** Says that virtual machines are paused, and how long all of them can wait. */
+export function describePauses(cluster: Cluster, pauses: readonly TraceEvent[]): string {
   const machines = pauses.map(({ subject }) => subject);
+  const timeouts = machines.flatMap(
+    ({ name }) => cluster.virtualMachines.get(name.toLowerCase())?.values.automatic_critical_error_action_timeout ?? [],
+  );
+  const hasLimit = timeouts.length > 0 && isAtLeast(cluster.version, firstWithStorageResiliency);
+  const limit = hasLimit ? ` within ${formatRounded(Math.min(...timeouts))}` : '';
   return `${withVerb(machines, 'is', 'are')} paused, and can resume if the storage returns${limit}.`;
 }

@@ -12,7 +12,7 @@ import { memoize } from '../../util/memoize';
 import { formatCount, formatSome, paragraph } from '../../util/text';
 import { fittingHeadline } from '../headline-length';
 import { describeApplicationsAt } from '../result/applications';
-import { phasesOf, phaseStop, type Phase } from './phases';
+import { isOwnerChange, phasesOf, phaseStop, type Phase } from './phases';
 
 /** Maximum number of stops after one action. The roles that are declared first get theirs. */
 const maxStops = 6;
@@ -91,8 +91,13 @@ function layersOfEpisode(cluster: Cluster, run: Run, phases: readonly [Phase, ..
   const starts = startsIn(cluster, run, episode).filter(({ event }) => event.id > (phasesOf(run)[0]?.stop ?? 0));
   if (starts.length === 0) return [];
   const byRole = groupBy(starts, ({ role }) => role);
+  // A phase tells a detection or a move before any layer that follows from it is shown.
+  const untold = phases.map(({ first, stop }) => {
+    const news = run.events.slice(first - 1, stop).find((event) => event.code === 'removed' || isOwnerChange(event));
+    return { from_ms: news?.time_ms ?? timeOf(stop), to_ms: timeOf(stop) };
+  });
   const stops = distinct(allGroups(cluster).flatMap((role) => timesOfLayers(byRole.get(role) ?? [])))
-    .filter((time_ms) => phases.every(({ stop }) => timeOf(stop) !== time_ms))
+    .filter((time_ms) => untold.every(({ from_ms, to_ms }) => time_ms < from_ms || to_ms < time_ms))
     .slice(0, maxStops)
     .map((time_ms) => countWhile(episode.last, (index) => timeOf(index + 1) <= time_ms))
     .sort((one, other) => one - other);

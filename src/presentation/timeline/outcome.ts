@@ -45,7 +45,7 @@ export function describeEnd(cluster: Cluster, run: Run): PhaseWords {
   return { label, state: statesOfMarks[mark], headline, sentence };
 }
 
-/** Describes the state after the event `last`, which another action follows, and the outages since the event `first`. */
+/** Describes the state after the event `last`, which is not the end of the run, and the outages since the event `first`. */
 export function describeOutcome(cluster: Cluster, run: Run, first: number, last: number): PhaseWords {
   const timeOf = (id: number): number => run.events[id - 1]?.time_ms ?? 0;
   const [start_ms, end_ms] = [first > 1 ? timeOf(first) : -1, timeOf(last)];
@@ -61,7 +61,7 @@ export function describeOutcome(cluster: Cluster, run: Run, first: number, last:
   const stillDown = down.length > 0 ? `${withVerb(down, 'is', 'are')} still down` : '';
   const isStopped = statusesAt(cluster, run, last).infrastructure.clusterState() === 'stopped';
   const stop = isStopped ? run.events.findLast((event) => event.id <= last && isClusterStop(event)) : undefined;
-  if (stop) return { ...describeStop(cluster, run, stop, stillDown), state: 'failed' };
+  if (stop) return { ...describeStop(cluster, run, stop, stillDown, last), state: 'failed' };
   const [caution] = cautionsIn(cluster, run, first, last);
   const isPartly = subjectsIn(cluster, outages).length > down.length;
   if (down.length > 0 || describeApplicationsAt(cluster, run, last) !== '')

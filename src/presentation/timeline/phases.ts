@@ -7,14 +7,19 @@ import { isRebalancing } from '../../analysis/result/moved';
 import type { RunPosition } from '../../protocol/timeline';
 import { countWhile } from '../../run/columns';
 import { isAvailable } from '../../run/outages';
-import type { Run, TraceEvent } from '../../run/trace';
+import { actionBehind, eventOf, type Run, type TraceEvent } from '../../run/trace';
 import type { RuleId } from '../../simulation/rules';
 import { memoize } from '../../util/memoize';
 
 /** In the order in which they follow an action. */
 const kinds = ['action', 'detected', 'waits', 'moves', 'outcome'] as const;
-/** `repairs`: a pool rebuilds a drive or repairs the data on a node. That can end in any of the other phases. */
-export type PhaseKind = (typeof kinds)[number] | 'repairs';
+type Stage = (typeof kinds)[number];
+
+/**
+ * `repairs`: a pool rebuilds a drive or repairs the data on a node. That can end in any of the other phases. `result`: the
+ * end of a run in which the load balancer moves roles after the outcome.
+ */
+export type PhaseKind = Stage | 'repairs' | 'result';
 
 /** A range of events, by their ids. */
 export interface Phase {
@@ -33,9 +38,6 @@ interface Range {
   readonly first: number;
   readonly last: number;
 }
-
-/** More phases than this are folded, as far as that loses no move and no outcome. */
-const maxPhases = 5;
 
 /** A shorter time without events is not a phase of its own. */
 const minWait_ms = 20_000;
@@ -62,6 +64,11 @@ export function isOwnerChange({ kind, changes }: TraceEvent): boolean {
   return kind === 'group' && changes.some(({ property, after }) => property === 'owner' && after !== null);
 }
 
+/** Whether an event chooses a node for a role, or gives the role to it. */
+export function isMove(event: TraceEvent): boolean {
+  return event.code === 'placed' || isOwnerChange(event);
+}
+
 /** Whether an event reports that the host cluster has lost quorum. */
 export function isClusterStop({ kind, subject, to }: TraceEvent): boolean {
   return kind === 'quorum' && subject.kind === 'cluster' && to === 'stopped';
@@ -80,7 +87,7 @@ const detectionRules: ReadonlySet<unknown> = new Set<RuleId>([
 ]);
 
 /** Returns the earliest phase that an event can belong to. */
-function earliestKind(event: TraceEvent, previous: TraceEvent | undefined, action_ms: number): (typeof kinds)[number] {
+function earliestKind(event: TraceEvent, previous: TraceEvent | undefined, action_ms: number): Stage {
   const { kind, to, time_ms } = event;
   if (kind === 'placement' || to === 'online_pending' || isOwnerChange(event)) return 'moves';
   if (time_ms <= action_ms) return 'action';
@@ -103,48 +110,85 @@ function outcomeStart(events: readonly TraceEvent[], isLast: boolean): number {
   return beforeEnd < 0 ? events.length : Math.min(beforeGuests, beforeEnd) + 1;
 }
 
-/** A move is shown once all roles have their new owners, while they are still starting. */
-function stopOfMove(events: readonly TraceEvent[]): number | undefined {
-  const time_ms = (events.findLast(isOwnerChange) ?? events[0])?.time_ms;
-  return events.findLast((event) => event.time_ms === time_ms)?.id;
+/** Whether an event only continues a start that an earlier action has caused. */
+function continuesEarlierStart({ events }: Run, episode: Range, { id, to, cause }: TraceEvent): boolean {
+  const isNextLayer = to === 'online_pending' && eventOf(events, cause ?? 0)?.to === 'online';
+  const isStarting = isNextLayer || to === 'online' || to === 'starting' || to === 'serving';
+  return episode.first > 1 && isStarting && (actionBehind(events, id)?.id ?? 0) < episode.first;
+}
+
+/** The events of a phase while they are collected. */
+interface Part {
+  readonly kind: Stage;
+  readonly events: TraceEvent[];
+}
+
+/** A move is shown once all roles have their new nodes, while they are still starting. */
+function phaseOfPart(run: Run, episode: Range, { kind, events }: Part): Phase {
+  const isShown = (event: TraceEvent): boolean =>
+    kind === 'moves' ? isMove(event) : kind === 'outcome' || !continuesEarlierStart(run, episode, event);
+  const shown = events.findLast(isShown) ?? events.find((event) => event.kind !== 'action');
+  const last = events.at(-1)?.id ?? episode.last;
+  const stop = events.findLast(({ time_ms }) => time_ms === shown?.time_ms)?.id ?? last;
+  return { kind, first: events[0]?.id ?? episode.first, last, stop, episode };
+}
+
+/**
+ * Whether an event begins a phase although the cluster had got further: another node is missed, a resiliency period ends,
+ * or the next move is made by another party. The parties are the hosts, the guests and the load balancer.
+ */
+function beginsAgain(run: Run, part: Part, event: TraceEvent, kind: Stage): boolean {
+  if (part.kind !== 'waits' && part.kind !== 'moves') return false;
+  if (event.code === 'removed') return event.time_ms !== part.events.at(-1)?.time_ms;
+  if (event.code === 'resiliency_ended') return kind === 'waits';
+  if (event.kind !== 'placement') return false;
+  const before = part.events.findLast((other) => other.kind === 'placement') ?? part.events[0];
+  if (!before || isRebalancing(run, before) !== isRebalancing(run, event)) return true;
+  const isOtherCluster = (before.subject.cluster === undefined) !== (event.subject.cluster === undefined);
+  const hasWaited = eventOf(run.events, event.cause ?? 0)?.code === 'resiliency_ended';
+  return before.time_ms < event.time_ms && (isOtherCluster || hasWaited);
 }
 
 const failingVerbs: ReadonlySet<unknown> = new Set(['fail', 'crash', 'isolate', 'disconnect']);
 
-function phasesOfEpisode(run: Run, episode: Range): readonly Phase[] {
-  const events = run.events.slice(episode.first - 1, episode.last);
+/** Divides the actions of an episode and the reactions to them. */
+function partsOf(run: Run, episode: Range, events: readonly TraceEvent[]): readonly Part[] {
   const action = events.findLast(({ kind }) => kind === 'action');
-  if (!action && episode.last < run.events.length) return [{ kind: 'action', ...episode, stop: episode.last, episode }];
-  // What the load balancer does afterwards is a part of the outcome.
-  const reactions = action ? events.slice(0, events.findLastIndex((event) => !isRebalancing(run, event)) + 1) : events;
-  const outcome = Math.max(
-    outcomeStart(reactions, episode.last === run.events.length),
-    action ? action.id - episode.first + 1 : 0,
-  );
-  const hostMove = events.find(({ kind, subject }) => kind === 'placement' && subject.cluster === undefined)?.id ?? 0;
-  const parts = kinds.map((): TraceEvent[] => []);
-  let rank = 0;
-  events.forEach((event, index) => {
-    const isReaction = event.id > (action?.id ?? 0);
-    const earliest = isReaction ? earliestKind(event, events[index - 1], action?.time_ms ?? 0) : 'action';
-    // A guest cluster fails over long before the cluster of its hosts does.
-    const kind =
-      earliest !== 'action' && event.subject.cluster !== undefined && event.id < hostMove ? 'detected' : earliest;
-    rank = Math.max(rank, kinds.indexOf(index >= outcome ? 'outcome' : kind));
-    parts[rank]?.push(event);
-  });
+  const outcome = outcomeStart(events, episode.last === run.events.length);
+  const kindOf = (event: TraceEvent, index: number): Stage => {
+    if (event.id <= (action?.id ?? 0)) return 'action';
+    if (index >= outcome) return 'outcome';
+    if (continuesEarlierStart(run, episode, event)) return 'action';
+    return earliestKind(event, events[index - 1], action?.time_ms ?? 0);
+  };
+  const parts: Part[] = [];
+  for (const [index, event] of events.entries()) {
+    const kind = kindOf(event, index);
+    const part = parts.at(-1);
+    const isNew = !part || kinds.indexOf(kind) > kinds.indexOf(part.kind) || beginsAgain(run, part, event, kind);
+    if (isNew) parts.push({ kind, events: [event] });
+    else part.events.push(event);
+  }
   // An action such as a move has no effect of its own: the next phase begins with it. A further failure keeps its phase.
   const isFurtherFailure = episode.first > 1 && failingVerbs.has(action?.action?.phrase.verb);
-  if (!isFurtherFailure && parts[0]?.every(({ kind }) => kind === 'action')) {
-    parts.find((part, index) => index > 0 && part.length > 0)?.unshift(...parts[0].splice(0));
-  }
-  const phases = kinds.flatMap((kind, index): readonly Phase[] => {
-    const part = parts[index] ?? [];
-    const [first, last] = [part[0]?.id, part.at(-1)?.id];
-    if (first === undefined || last === undefined) return [];
-    return [{ kind, first, last, stop: (kind === 'moves' ? stopOfMove(part) : undefined) ?? last, episode }];
-  });
-  return phases.length > 0 ? phases : [{ kind: 'action', ...episode, stop: episode.last, episode }];
+  const [own, next, ...later] = parts;
+  if (isFurtherFailure || !next || !own?.events.every(({ kind }) => kind === 'action')) return parts;
+  return [{ ...next, events: [...own.events, ...next.events] }, ...later];
+}
+
+function phasesOfEpisode(run: Run, episode: Range): readonly Phase[] {
+  const events = run.events.slice(episode.first - 1, episode.last);
+  const { last } = episode;
+  const isLast = last === run.events.length;
+  if (events.length === 0 || (!isLast && !events.some(({ kind }) => kind === 'action')))
+    return [{ kind: 'action', ...episode, stop: last, episode }];
+  const reactions = events.slice(0, events.findLastIndex((event) => !isRebalancing(run, event)) + 1);
+  // The last event of the run is left for its result.
+  const rebalancing = events.slice(reactions.length, isLast ? -1 : undefined);
+  if (!rebalancing.some(isMove)) return partsOf(run, episode, events).map((part) => phaseOfPart(run, episode, part));
+  const parts: readonly Part[] = [...partsOf(run, episode, reactions), { kind: 'moves', events: rebalancing }];
+  const phases = parts.map((part) => phaseOfPart(run, episode, part));
+  return isLast ? [...phases, { kind: 'result', first: last, last, stop: last, episode }] : phases;
 }
 
 function isEndOfRepair({ kind, code }: TraceEvent): boolean {
@@ -166,21 +210,6 @@ function splitAtRepairs(events: readonly TraceEvent[], phase: Phase): readonly P
   return [...before, repair, ...(repairEnd < last ? splitAtRepairs(events, after) : [])];
 }
 
-/** Adds the earliest phases of detection and waiting to the phase before them, until few enough are left. */
-function folded(phases: readonly Phase[]): readonly Phase[] {
-  const kept: Phase[] = [];
-  let excess = phases.length - maxPhases;
-  for (const phase of phases) {
-    const before = kept.at(-1);
-    const isMinor = (phase.kind === 'detected' || phase.kind === 'waits') && phase.last < phase.episode.last;
-    if (excess > 0 && isMinor && before?.episode === phase.episode && before.kind !== 'repairs') {
-      kept[kept.length - 1] = { ...before, last: phase.last };
-      excess -= 1;
-    } else kept.push(phase);
-  }
-  return kept;
-}
-
 const roundTimes_ms = [3_600_000, 600_000, 60_000, 10_000];
 
 /** Sets the stop of a wait to a round time near its middle, at which an action can still change how it ends. */
@@ -196,7 +225,7 @@ function withStopInWait({ events }: Run, phase: Phase): Phase {
 /** Returns the phases of a run: at least one. Each event is in exactly one, and the last stops at the end of the run. */
 export const phasesOf = memoize((run: Run): readonly Phase[] => {
   const ofEpisodes = episodesOf(run).flatMap((episode) => phasesOfEpisode(run, episode));
-  const all = folded(ofEpisodes.flatMap((phase) => splitAtRepairs(run.events, phase)));
+  const all = ofEpisodes.flatMap((phase) => splitAtRepairs(run.events, phase));
   return all.map((phase) =>
     phase.last === run.events.length ? { ...phase, stop: phase.last } : withStopInWait(run, phase),
   );

@@ -1,6 +1,6 @@
 /**
  * The rows of the time line: the applications, each device, node, replica, role and other service that a run affects, and
- * one for the rest. Many rows that end alike are merged.
+ * one for the rest. Many rows that are alike are merged.
  */
 
 import { runResult, untestedSteps, type RunResult } from '../../analysis/result/result';
@@ -38,6 +38,8 @@ interface Row extends Omit<TimelineRow, 'outage' | 'members'> {
   readonly members?: readonly Row[];
   readonly outage_ms: number | undefined;
   readonly isPartial?: boolean;
+  /** Whether some of the merged rows have a shorter outage. */
+  readonly isLongest?: boolean;
 }
 
 /** Whether a bar shows no outage. */
@@ -133,30 +135,43 @@ function quorumRow(cluster: Cluster, run: Run): Row {
   return { kind: 'quorum', name: 'Quorum', bars, outage_ms: undefined };
 }
 
-/**
- * Returns the bars of merged rows. Roles show the one that changed last, unless it is online while another is not. Nodes and
- * devices show the worst state, and say if only some have it.
- */
-function mergedBars(members: readonly Row[], slowest: Row): readonly TimelineBar[] {
-  const changes = members.flatMap((row) => row.bars.map((bar) => ({ row, bar })));
-  const current = new Map<Row, TimelineBar>();
-  const byState = new Map<string, Set<Row>>();
-  const hasOutages = slowest.outage_ms !== undefined;
-  const bars: TimelineBar[] = [];
-  for (const [step, some] of [...groupBy(changes, ({ bar }) => bar.step)].sort(([one], [other]) => one - other)) {
-    for (const { row, bar } of some) {
-      byState.get(current.get(row)?.state ?? '')?.delete(row);
-      byState.set(bar.state, (byState.get(bar.state) ?? new Set()).add(row));
-      current.set(row, bar);
+/** The rows that have the same bar at a step. */
+interface Share {
+  readonly reading: Reading;
+  readonly rows: Set<Row>;
+}
+
+/** Rows that differ show the worst state, and say who has it. While one of them works, they do not look down. */
+function commonReading(shares: readonly Share[]): Reading {
+  const states = shares.map(({ reading }) => reading.state);
+  const worst = worstState(states) ?? '';
+  const share = shares[states.indexOf(worst)];
+  const text = share?.reading.text ?? '';
+  if (!share || shares.length === 1) return { state: worst, text };
+  const [row, other] = share.rows;
+  return {
+    state: states.some((state) => stateLook(state)?.glyph === 'online') ? 'partial_online' : worst,
+    text: `${row && !other ? row.name : 'some'} ${text}`,
+  };
+}
+
+function mergedBars(members: readonly Row[]): readonly TimelineBar[] {
+  const changes = groupBy(
+    members.flatMap((row) => row.bars.map((bar) => ({ row, bar }))),
+    ({ bar }) => bar.step,
+  );
+  const shares = new Map<string, Share>();
+  const shareOf = new Map<Row, Share>();
+  return barsOf([...changes.keys()], (step) => {
+    for (const { row, bar } of changes.get(step) ?? []) {
+      const share = shares.get(bar.text) ?? { reading: bar, rows: new Set() };
+      shareOf.get(row)?.rows.delete(row);
+      share.rows.add(row);
+      shares.set(bar.text, share);
+      shareOf.set(row, share);
     }
-    const worst = worstState([...byState].flatMap(([state, rows]) => (rows.size > 0 ? state : [])));
-    const rows = byState.get(worst ?? '') ?? new Set<Row>();
-    const [row = slowest] = hasOutages && !isUp(current.get(slowest)) ? [] : rows;
-    const { state = '', text: word = '' } = current.get(row) ?? {};
-    const text = hasOutages || rows.size === members.length ? word : `${rows.size === 1 ? row.name : 'some'} ${word}`;
-    if (state !== bars.at(-1)?.state || text !== bars.at(-1)?.text) bars.push({ step, state, text });
-  }
-  return bars;
+    return commonReading([...shares.values()].filter(({ rows }) => rows.size > 0));
+  });
 }
 
 /** Returns one row for several. It names the one that changes last. */
@@ -167,9 +182,10 @@ function mergedRow(rows: readonly Row[]): Row {
   const longest = rows.reduce((max, { outage_ms = 0 }) => Math.max(max, outage_ms), 0);
   return {
     ...slowest,
-    bars: mergedBars(rows, slowest),
+    bars: mergedBars(rows),
     name: rows.length === 2 ? rows.map(({ name }) => name).join(', ') : shortListOf([slowest.name], 1, rows.length),
     outage_ms: slowest.outage_ms === undefined ? undefined : longest,
+    isLongest: rows.some(({ outage_ms = 0 }) => formatOutageTotal(outage_ms) !== formatOutageTotal(longest)),
     isPartial: rows.every(({ isPartial }) => isPartial),
   };
 }
@@ -180,21 +196,27 @@ function foldedRow(rows: readonly Row[]): Row {
   return { ...mergedRow(rows), members: [...rows.slice(0, maxMembers), ...others] };
 }
 
-/** If there are too many rows, merges those that end alike, except the `kept` ones. */
-function merged(rows: readonly Row[], max: number, kept: readonly string[] = []): readonly Row[] {
+/**
+ * If there are too many rows, merges those with the same bars, except the `kept` ones. If that leaves too many, it merges
+ * those that begin and end alike, or else those that end alike.
+ */
+function merged({ events }: Run, rows: readonly Row[], max: number, kept: readonly string[] = []): readonly Row[] {
   if (rows.length <= max) return rows;
-  const alike = groupBy(
-    rows.filter(({ name }) => !kept.includes(name)),
-    ({ bars, outage_ms, mayLoseData }) =>
-      `${bars.at(-1)?.state ?? ''} ${String(outage_ms === 0)} ${String(mayLoseData)}`,
-  );
+  const others = rows.filter(({ name }) => !kept.includes(name));
+  const alikeInFirst = (count: number) =>
+    groupBy(others, ({ bars, outage_ms, isPartial, mayLoseData }) => {
+      const first = bars.slice(0, count).map(({ step, text }) => [events[step - 1]?.time_ms, text]);
+      return [first, bars.at(-1)?.state, outage_ms === 0, outage_ms === Infinity, isPartial, mayLoseData].join();
+    });
+  const alike = [Infinity, 2].map(alikeInFirst).find(({ size }) => size <= max) ?? alikeInFirst(0);
   return [...rows.filter(({ name }) => kept.includes(name)), ...Array.from(alike.values(), foldedRow)];
 }
 
-function withOutage({ outage_ms, isPartial, members, ...own }: Row): TimelineRow {
+function withOutage({ outage_ms, isPartial, isLongest, members, ...own }: Row): TimelineRow {
   const row = { ...own, ...(members && { members: members.map(withOutage) }) };
   if (outage_ms === 0 && endsUntested(row)) return { ...row, outage: stateLook('not_tested').word };
-  return { ...row, outage: outage_ms === undefined ? '' : formatOutageTotal(outage_ms, isPartial) };
+  const total = outage_ms === undefined ? '' : formatOutageTotal(outage_ms, isPartial);
+  return { ...row, outage: isLongest ? `up to ${total}` : total };
 }
 
 /** Shows the outage that an administrator ends at a step as one bar. */
@@ -240,9 +262,10 @@ function applicationRows(
   const isDown = ({ name }: Row): boolean => outages.has(name);
   const others = rows.filter((row) => !isDown(row));
   return [
-    ...merged(rows.filter(isDown), maxRows.application),
-    ...merged(others.filter(endsUntested), 1),
+    ...merged(run, rows.filter(isDown), maxRows.application),
+    ...merged(run, others.filter(endsUntested), 1),
     ...merged(
+      run,
       others.filter((row) => !endsUntested(row)),
       1,
     ),
@@ -306,23 +329,26 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
     run.outages.flatMap(({ subject, waits }) => (subject.kind === 'application' ? (waits.at(-1)?.members ?? []) : [])),
   );
   const affected = [
-    ...merged(affectedRows('switch'), maxRows.device),
-    ...merged(affectedRows('adapter'), maxRows.device),
-    ...merged(affectedRows('server'), maxRows.device),
-    ...merged(nodes.filter(isAffected), maxRows.node),
+    ...merged(run, affectedRows('switch'), maxRows.device),
+    ...merged(run, affectedRows('adapter'), maxRows.device),
+    ...merged(run, affectedRows('server'), maxRows.device),
+    ...merged(run, nodes.filter(isAffected), maxRows.node),
     ...(quorum.bars.some(({ state }) => state === 'down') ? [quorum] : []),
-    ...merged(outdated, maxRows.replica),
+    ...merged(run, outdated, maxRows.replica),
     ...merged(
+      run,
       roles.filter((row) => isAffected(row) && !isInGuests(row)),
       maxRows.role,
       awaited.length <= maxRows.application ? awaited : [],
     ),
     ...merged(
+      run,
       roles.filter((row) => isAffected(row) && isInGuests(row)),
       maxRows.role,
     ),
     ...clusters.filter(isAffected),
     ...merged(
+      run,
       workloads.map(({ name }) => serviceRow('workload', name)),
       maxRows.workload,
     ),

@@ -6,19 +6,18 @@ import { isDriveAction } from '../../language/schema/actions';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import type { PhaseView } from '../../protocol/timeline';
-import { historyOf } from '../../run/history';
-import { remainingServicesOf } from '../../run/partial-roles';
 import { statusesAt, downSubjectsOf } from '../../run/status/statuses';
-import { formOf, subjectKey, subjectOf, type Outage, type Run, type TraceEvent } from '../../run/trace';
+import { eventOf, formOf, subjectKey, subjectOf, type Outage, type Run, type TraceEvent } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
-import { capitalised, countOf, formatList, formatSome, paragraph } from '../../util/text';
+import { countOf, formatList, formatSome, paragraph } from '../../util/text';
 import { describeApplicationsAt } from '../result/applications';
 import { withVerb } from '../result/headline';
 import { actionVerbs, describeAction, describeRefused, subjectName, verbOf } from './actions';
 import { describeGuestStops, describePauses, pausesAt } from './interruptions';
 import { describeEnd, describeOutcome, outagesBeginningIn, subjectsIn, type PhaseWords } from './outcome';
-import { isClusterStop, isNewPrimary, isOwnerChange, phasesOf, type Phase, type PhaseKind } from './phases';
+import { isClusterStop, isMove, isNewPrimary, phasesOf, type Phase, type PhaseKind } from './phases';
 import { describeDriveEffect, describeRepair } from './pools';
+import { describeDynamicQuorum, describeVotes } from './votes';
 
 /** Returns `HostA and HostB fail`, or lists actions of different kinds. */
 function describeAll(actions: readonly TraceEvent[], { refused }: RunResult): string {
@@ -58,10 +57,8 @@ interface Context {
   readonly cluster: Cluster;
   readonly run: Run;
   readonly phase: Phase;
-  /** The events from the beginning of the phase until the next action. */
-  readonly rest: readonly TraceEvent[];
+  /** The events of the phase up to its stop. A wait has none yet. */
   readonly events: readonly TraceEvent[];
-  readonly previous: Phase | undefined;
   /** Whether all actions of the run are at one time. */
   readonly isSingle: boolean;
 }
@@ -70,10 +67,10 @@ function timeOf(run: Run, id: number): number {
   return run.events[id - 1]?.time_ms ?? 0;
 }
 
-function waitBefore(run: Run, phase: Phase): string {
+function waitBefore(run: Run, id: number): string {
   // A resiliency period counts from its cause, whatever has happened since.
-  const cause = awaitedNode(run, phase.first) === undefined ? undefined : run.events[phase.first - 1]?.cause;
-  return formatRounded(timeOf(run, phase.first) - timeOf(run, cause ?? phase.first - 1));
+  const cause = awaitedNode(run, id) === undefined ? undefined : run.events[id - 1]?.cause;
+  return formatRounded(timeOf(run, id) - timeOf(run, cause ?? id - 1));
 }
 
 /** Returns the earlier outages of the virtual machines that an action stops while they start. */
@@ -100,7 +97,7 @@ function describeLosses(context: Context): string | undefined {
   if (pauses.length > 0) {
     const paused = new Set(pauses.map(({ subject }) => subjectKey(subject)));
     const others = stopped.filter((one) => !paused.has(subjectKey(one)));
-    return describePauses(run, pauses) + (others.length > 0 ? ` ${withVerb(others, 'stops', 'stop')}.` : '');
+    return describePauses(cluster, pauses) + (others.length > 0 ? ` ${withVerb(others, 'stops', 'stop')}.` : '');
   }
   if (stopped.length === 0) return undefined;
   const reasons = stopped.map((subject) => statuses.of(subject)?.reason);
@@ -129,10 +126,7 @@ function describeActionPhase(context: Context): PhaseWords {
   const { cluster, run, events, isSingle } = context;
   const actions = events.filter(({ kind }) => kind === 'action');
   const [action] = actions;
-  if (!action && events.some((event) => isRebalancing(run, event))) {
-    const sentence = `Before anything fails, ${describeOwners(newOwners(events), ['moves', 'move'])}.`;
-    return { label: 'Rebalances', state: 'pending', headline: 'The cluster rebalances its roles', sentence };
-  }
+  if (!action && events.some((event) => isRebalancing(run, event))) return describeRebalancing(events);
   if (!action) return { label: 'Start', state: 'pending', headline: 'The cluster starts', sentence: '' };
   const refused = runResult(cluster, run).refused.find((one) => actions.includes(one.action));
   if (refused && actions.length === 1)
@@ -163,27 +157,14 @@ function isHostMembership({ kind, subject }: TraceEvent): boolean {
 function describeDetection(context: Context): PhaseWords {
   const { events } = context;
   const removed = events.filter(isHostMembership).map(({ subject }) => subject.name);
-  const quorum = events.findLast(({ kind, subject }) => kind === 'quorum' && subject.kind === 'cluster');
-  const { votes, present } = (quorum?.to === 'stopped' ? undefined : quorum?.details) ?? {};
   const owners = events.filter(({ kind, node, to }) => kind === 'disk' && node !== undefined && to === undefined);
   const first = events.find(({ kind }) => kind !== 'action');
-  const after = historyOf(context.run).at(context.phase.stop);
-  const [votesNow, presentNow] = (['votes', 'present'] as const).map((one) =>
-    after.get('cluster', context.cluster.name, one),
-  );
-  const adjusted =
-    votesNow === votes ? '' : `; dynamic quorum then counts ${String(presentNow)} of ${String(votesNow)}`;
   const takeovers = [...groupBy(owners, ({ node = '' }) => node)].map(
     ([node, disks]) => `${node} takes ${formatList(disks.map(({ subject }) => subject.name))}`,
   );
-  const inGuests = newOwners(events);
   const parts = [
     removed.length === 0 && first ? `${first.text}.` : undefined,
-    typeof votes === 'number' && typeof present === 'number'
-      ? `Quorum holds with ${present} of ${countOf(votes, 'vote')}${adjusted}.`
-      : undefined,
     describeGuestStops(context.run, events),
-    inGuests.size > 0 ? `In the guests, ${describeOwners(inGuests, ['fails over', 'fail over'])}.` : undefined,
     owners.length > 0 && owners.length <= 2 ? `${formatList(takeovers)}.` : undefined,
     ...events
       .filter(isNewPrimary)
@@ -207,28 +188,26 @@ function awaitedNode({ events }: Run, id: number): string | undefined {
   return cause?.details?.resiliency_period_ms === undefined ? undefined : cause.subject.name;
 }
 
-function describeWait({ run, phase, events }: Context): PhaseWords {
+/** A wait is explained by the event that has begun it. */
+function describeWait({ run, phase }: Context): PhaseWords {
   const node = awaitedNode(run, phase.first);
-  const [event] = events;
-  if (event?.to === 'up' && (event.subject.kind === 'switch' || event.subject.kind === 'server'))
-    return {
-      label: 'Waits',
-      state: 'queued',
-      headline: `${event.subject.name} is starting`,
-      sentence: `Then: ${event.text}.`,
-    };
+  const end = eventOf(run.events, phase.first);
+  const cause = eventOf(run.events, end?.cause ?? 0);
+  const reason = cause && cause.kind !== 'action' ? `${cause.text}.` : '';
+  const isDevice = end?.to === 'up' && (end.subject.kind === 'switch' || end.subject.kind === 'server');
   return {
     label: 'Waits',
     state: 'queued',
-    headline: `The cluster waits for ${waitBefore(run, phase)}`,
-    sentence: node === undefined ? `Then: ${events[0]?.text ?? ''}.` : `${node} may only have lost its network.`,
+    headline: isDevice ? `${end.subject.name} is starting` : `The cluster waits for ${waitBefore(run, phase.first)}`,
+    sentence: node === undefined ? reason : `${node} may only have lost its network.`,
   };
 }
 
-/** Returns the last owner that some events give each role, by its name. */
+/** Returns the last node that some events give each role, by its name. */
 function newOwners(events: readonly TraceEvent[]): ReadonlyMap<string, string> {
-  const ownerIn = ({ changes }: TraceEvent) => String(changes.find(({ property }) => property === 'owner')?.after);
-  return new Map(events.filter(isOwnerChange).map((event) => [event.subject.name, ownerIn(event)]));
+  const ownerIn = ({ changes, node }: TraceEvent) =>
+    String(changes.find(({ property }) => property === 'owner')?.after ?? node);
+  return new Map(events.filter(isMove).map((event) => [event.subject.name, ownerIn(event)]));
 }
 
 function describeOwners(owners: ReadonlyMap<string, string>, verb: readonly [string, string]): string {
@@ -244,23 +223,15 @@ function describeOwners(owners: ReadonlyMap<string, string>, verb: readonly [str
   )} to ${where}`;
 }
 
-/** Says which roles fail over only when a resiliency period ends, after others have. */
-function describeLateMoves(run: Run, events: readonly TraceEvent[]): string | undefined {
-  const causedBy = ({ id }: TraceEvent) => events.filter(({ kind, cause }) => kind === 'placement' && cause === id);
-  const end = events.find((event) => awaitedNode(run, event.id) !== undefined && causedBy(event).length > 0);
-  if (!end || end.time_ms === events[0]?.time_ms) return undefined;
-  const late = formatSome(
-    causedBy(end).map(({ subject }) => subject.name),
-    2,
-  );
-  const wait = formatRounded(end.time_ms - timeOf(run, end.cause ?? 0));
-  return `For ${late}, the cluster first waits ${wait} in case ${awaitedNode(run, end.id) ?? ''} comes back.`;
+function describeRebalancing(events: readonly TraceEvent[]): PhaseWords {
+  const sentence = `${describeOwners(newOwners(events), ['moves', 'move'])}.`;
+  return { label: 'Rebalances', state: 'pending', headline: 'The cluster rebalances its roles', sentence };
 }
 
-function describeMoves({ run, events, rest, previous }: Context): PhaseWords {
-  const isBalancer = events.every((event) => isRebalancing(run, event));
-  const all = rest.filter((event) => isOwnerChange(event) && isRebalancing(run, event) === isBalancer);
-  const preempted = new Set(rest.filter(({ code }) => code === 'preempted').map(({ subject }) => subject.name));
+function describeMoves({ run, events }: Context): PhaseWords {
+  const all = events.filter(isMove);
+  if (all[0] && isRebalancing(run, all[0])) return describeRebalancing(all);
+  const preempted = new Set(events.filter(({ code }) => code === 'preempted').map(({ subject }) => subject.name));
   // The headline is about the roles of the host cluster that the action itself displaces.
   const direct = all.filter(({ subject }) => subject.cluster === undefined && !preempted.has(subject.name));
   const moves = direct.length > 0 ? direct : all;
@@ -272,17 +243,14 @@ function describeMoves({ run, events, rest, previous }: Context): PhaseWords {
   if (owners.size === 0) {
     const starting = events.filter(({ to }) => to === 'online_pending').map(({ subject }) => subject.name);
     const isRestart = starting.length > 0;
-    const ends = rest.filter(({ id, subject }) => id > (first?.id ?? 0) && starting.includes(subject.name));
-    const isInVain = ends.some(({ to }) => to === 'failed') && !ends.some(({ to }) => to === 'online');
     const roles = events
       .filter(({ kind, to }) => kind === 'group' && to === 'pending')
       .map(({ subject }) => subject.name);
-    const starts = isInVain ? 'tries to start' : 'starts';
     return {
-      label: isRestart ? capitalised(starts) : 'No failover',
+      label: isRestart ? 'Starts' : 'No failover',
       state: isRestart ? 'pending' : 'failed',
       headline: isRestart
-        ? `The cluster ${starts} ${formatSome([...new Set(roles.length > 0 ? roles : starting)], 2)}`
+        ? `The cluster starts ${formatSome([...new Set(roles.length > 0 ? roles : starting)], 2)}`
         : `No other node takes ${formatSome(unplaced, 2)}`,
       sentence: `${first?.text ?? ''}.`,
     };
@@ -291,23 +259,25 @@ function describeMoves({ run, events, rest, previous }: Context): PhaseWords {
     const trigger = placement?.trigger ?? details?.trigger;
     return trigger === 'node failure' || trigger === 'resource failure';
   });
-  const awaited = previous?.kind === 'waits' ? awaitedNode(run, previous.first) : undefined;
-  const failure = rest.find(({ kind, to }) => kind === 'resource' && to === 'failed');
+  const end = eventOf(run.events, decisions[0]?.cause ?? 0);
+  const awaited = end && awaitedNode(run, end.id);
+  const failure = events.find(({ kind, to }) => kind === 'resource' && to === 'failed');
   const usual = isFailover && !failure ? undefined : `${(failure ?? first)?.text ?? ''}.`;
   const firstOwners = new Map([...owners, ...newOwners(moves.toReversed())]);
   const later = [
     ...new Set([...owners].filter(([name, node]) => firstOwners.get(name) !== node).map(([, node]) => node)),
   ];
   const onward = later.length > 0 ? `, then on to ${formatSome(later, 2)}` : '';
-  const why = previous && awaited ? `${awaited} did not come back within ${waitBefore(run, previous)}.` : usual;
+  const why = end && awaited ? `${awaited} did not come back within ${waitBefore(run, end.id)}.` : usual;
   const sentences = [
-    unplaced.length > 0 ? `No other node takes ${formatSome(unplaced)}.` : (describeLateMoves(run, events) ?? why),
+    unplaced.length > 0 ? `No other node takes ${formatSome(unplaced)}.` : why,
     preempted.size > 0 ? `To free memory, the cluster preempts ${formatSome([...preempted])}.` : undefined,
     describeGuestStops(run, events),
     inGuests.size > 0 ? `In the guests, ${describeOwners(inGuests, ['fails over', 'fail over'])}.` : undefined,
   ];
+  const label = isFailover ? 'Fails over' : 'Moves';
   return {
-    label: isFailover ? 'Fails over' : 'Moves',
+    label: moves.every(({ subject }) => subject.cluster !== undefined) ? 'In guests' : label,
     state: 'pending',
     headline: describeOwners(firstOwners, isFailover ? ['fails over', 'fail over'] : ['moves', 'move']) + onward,
     sentence: sentences.filter((one) => one !== undefined).join(' '),
@@ -321,6 +291,7 @@ const describers: Readonly<Record<PhaseKind, (context: Context) => PhaseWords>> 
   moves: describeMoves,
   repairs: ({ cluster, run, phase }) => describeRepair(cluster, run, phase.first),
   outcome: ({ cluster, run, phase }) => describeOutcome(cluster, run, phase.episode.first, phase.last),
+  result: ({ cluster, run }) => ({ ...describeEnd(cluster, run), label: 'Result' }),
 };
 
 /** Returns the time at which the last outage has ended, up to a time. */
@@ -336,30 +307,26 @@ function labelOfPhase({ run, phase }: Context, { label }: PhaseWords): string {
   return wasBack ? 'Still available' : label;
 }
 
-/** Formats the time at which what the label says happens. What follows, such as a replica that catches up, does not delay it. */
-function formatTimeOfPhase({ cluster, run, phase, events, previous }: Context, label: string): string {
-  const [start_ms, stop_ms] = [timeOf(run, phase.first - 1), timeOf(run, phase.stop)];
+/** Returns the time at which what the label says begins to happen. */
+function timeOfLabel({ run, phase, events }: Context, label: string): number | undefined {
+  if (phase.kind === 'detected') return (events.find(isHostMembership) ?? events[0])?.time_ms;
+  if (phase.kind === 'moves') return events.find(isMove)?.time_ms;
+  if (label === 'Stops') return run.events.findLast((event) => event.id <= phase.stop && isClusterStop(event))?.time_ms;
+  return label === 'Available' ? lastReturn(run, timeOf(run, phase.stop)) : undefined;
+}
+
+/** Formats the time of the stop, with `by` if what the label says has begun earlier. A wait has its length instead. */
+function formatTimeOfPhase(context: Context, label: string): string {
+  const { run, phase } = context;
   if (phase.kind === 'repairs') return `until ${formatRounded(timeOf(run, phase.first))}`;
-  if (label === 'Detected') {
-    const detected = formatRounded(timeOf(run, events.find(isHostMembership)?.id ?? phase.first));
-    return detected === formatRounded(stop_ms) ? detected : `from ${detected}`;
-  }
-  if (label === 'Stays down') return 'at the end';
-  if (label === 'Partly back' && phase.last === run.events.length) {
-    const roles = runResult(cluster, run).down.flatMap(({ subject }) => downSubjectsOf(cluster, run, subject));
-    const last_ms = Math.max(
-      ...roles.flatMap((one) => remainingServicesOf(cluster, run, one)).map((one) => one.back_ms),
-    );
-    return last_ms > timeOf(run, previous?.stop ?? 0) ? formatRounded(last_ms) : 'at the end';
-  }
-  if (label === 'Stops') return formatRounded(events.findLast(isClusterStop)?.time_ms ?? stop_ms);
-  const first_ms = events.find(isOwnerChange)?.time_ms ?? stop_ms;
-  if (phase.kind === 'moves' && stop_ms - first_ms >= 10_000) return `from ${formatRounded(first_ms)}`;
-  if (label === 'Still available') return `at ${formatRounded(stop_ms)}`;
-  if (label !== 'Available') return formatRounded(stop_ms);
-  const time = formatRounded(Math.max(lastReturn(run, stop_ms), start_ms));
+  if (phase.waiting_ms !== undefined) return `for ${waitBefore(run, phase.first)}`;
+  if (phase.last === run.events.length && ['Stays down', 'Partly back', 'Result'].includes(label)) return 'at the end';
+  const stop_ms = timeOf(run, phase.stop);
+  const time = formatRounded(stop_ms);
+  if (formatRounded(timeOfLabel(context, label) ?? stop_ms) !== time) return `by ${time}`;
   // After a later action, this time differs from the length of the outage in the headline.
-  return run.input.actions.some(({ time_ms }) => time_ms > 0 && time_ms <= start_ms) ? `at ${time}` : time;
+  const isLater = run.input.actions.some(({ time_ms }) => time_ms > 0 && time_ms <= timeOf(run, phase.first - 1));
+  return label === 'Still available' || (label === 'Available' && isLater) ? `at ${time}` : time;
 }
 
 /** Returns the phases of a run in words. The last one is the result of the whole run. */
@@ -371,18 +338,19 @@ export function describePhases(
   const phases = phasesOf(run);
   const isSingle = phases[0]?.episode === phases.at(-1)?.episode;
   return phases.map((phase, index) => {
-    const { kind, first, last, stop, episode } = phase;
-    const [events, rest] = [run.events.slice(first - 1, last), run.events.slice(first - 1, episode.last)];
-    const context = { cluster, run, phase, events, rest, previous: phases[index - 1], isSingle };
+    const { kind, first, last, stop } = phase;
+    const context = { cluster, run, phase, events: run.events.slice(first - 1, stop), isSingle };
     const result = index === phases.length - 1 ? describeEnd(cluster, run) : undefined;
     // A last phase that is not an outcome keeps its label, such as that of its action.
     const own = result && kind === 'outcome' ? result : describers[kind](context);
     const label = labelOfPhase(context, own);
-    const when = kind === 'waits' ? `for ${waitBefore(run, phase)}` : formatTimeOfPhase(context, label);
+    const when = formatTimeOfPhase(context, label);
     const applications = namesApplications ? describeApplicationsAt(cluster, run, stop) : '';
-    const sentence = `${applications} ${own.sentence}`.trim();
+    const before = phases[index - 1]?.stop ?? 0;
+    const votes = (kind === 'detected' ? describeVotes : describeDynamicQuorum)(cluster, run, before, stop);
     return {
-      ...(result ?? { ...own, sentence }),
+      ...(result ?? own),
+      sentence: paragraph(result?.sentence ?? paragraph(applications, own.sentence), votes),
       label,
       when,
       first,

@@ -13,6 +13,7 @@ import { simulate } from '../../../src/simulation/simulate';
 import { databaseDesign } from '../recovery/designs';
 import { example } from './support';
 import { exampleText } from '../../diagram/examples';
+import { guestDesign } from '../../simulation/guests-support';
 import { actionOf, headOf, inputOf, machineGroup, runOf } from '../../simulation/support';
 import { clusterOf } from '../../support/design';
 
@@ -20,7 +21,8 @@ import { clusterOf } from '../../support/design';
 const lab = clusterOf(exampleText('three-node-lab').replace(/^application [^}]*\}/m, ''));
 const [twoNodes, campus] = [example('two-nodes-2008'), example('sixteen-hosts')];
 const unswitched = clusterOf(exampleText('two-nodes-2008').replace('virtual_switches = ["LAN"]', ''));
-const clusters = { lab, twoNodes, campus, unswitched };
+const guests = clusterOf(guestDesign({ version: '2022', hosts: [1, 2, 3] }));
+const clusters = { guests, lab, twoNodes, campus, unswitched };
 
 type Design = keyof typeof clusters;
 
@@ -36,7 +38,7 @@ describe('the phases of a run', () => {
       phases.map(({ label, when, headline, sentence }) => withoutTimes([label, when, headline, sentence].join(' | '))),
     ).toEqual([
       'Fails | … | LAB-02 fails | LAB-02 loses power. WEB-02 and BUILD-01 stop.',
-      'Detected | … | The heartbeats of LAB-02 are missed | Quorum holds with 2 of 3 votes. LAB-03 takes CSV2.',
+      'Detected | … | The heartbeats of LAB-02 are missed | LAB-03 takes CSV2. Quorum holds. Dynamic quorum moves a vote from LAB-02 to the witness: now 3 of 3.',
       'Waits | for … | The cluster waits for … | LAB-02 may only have lost its network.',
       'Fails over | … | WEB-02 fails over to LAB-03, BUILD-01 to LAB-01 | LAB-02 did not come back within ….',
       'Available | … | All roles are back after … | For … of that, the cluster waited in case LAB-02 came back. WEB-02 and BUILD-01 moved to LAB-03 and LAB-01.',
@@ -51,13 +53,15 @@ describe('the phases of a run', () => {
     ],
     [
       'group S { owner = HV-01  generic_service Print }',
-      'S and V fail over to HV-02',
-      'For V, the cluster first waits 4 min in case HV-01 comes back.',
+      'V fails over to HV-02',
+      'HV-01 did not come back within 4 min.',
     ],
   ])('%#: say what else happens in a failover', (more, headline, sentence) => {
     const machine = machineGroup({ name: 'V', group: 'owner = HV-01', memory: '24GB' });
     const pair = clusterOf([headOf({ version: '2022', nodes: 2 }), machine, more].join('\n'));
-    const phase = describePhases(pair, runOf(pair, ['0s fail node HV-01'])).find(({ label }) => label === 'Fails over');
+    const phase = describePhases(pair, runOf(pair, ['0s fail node HV-01'])).findLast(
+      ({ label }) => label === 'Fails over',
+    );
     expect([phase?.headline, phase?.sentence]).toEqual([headline, sentence]);
   });
 
@@ -74,7 +78,7 @@ describe('the phases of a run', () => {
     );
     const phases = describePhases(pair, runOf(pair, ['0s fail node HV-01']));
     expect(phases.slice(1, 4).map(({ label, when }) => `${label} ${when}`)).toEqual([
-      'Detected from 20 s',
+      'Detected by 26 s',
       'Waits for 4 min',
       'Fails over 4 min 20 s',
     ]);
@@ -96,8 +100,10 @@ describe('the phases of a run', () => {
     ['twoNodes', '0s fail resource VM1', 'Fails, Starts, Available', 'online', 'VM1 is back after …'],
     ['twoNodes', '0s fail disk LUN1', 'Fails, Detected, Fails over, Stays down', 'failed', 'VM1 stays down'],
     ['twoNodes', '0s fail workload "Order entry"', 'Fails', 'failed', 'Order entry stays down'],
-    ['twoNodes', '0s fail node HostA, 2m fail witness', 'HostA fails, Fails over, Available, Witness fails, Stops', 'failed', 'The cluster stopped: 1 of 3 votes, 2 needed'],
+    ['twoNodes', '0s fail node HostA, 2m fail witness', 'HostA fails, Detected, Fails over, Available, Witness fails, Stops', 'failed', 'The cluster stopped: 1 of 3 votes, 2 needed'],
     ['unswitched', '0s fail network LAN', 'Fails', 'warning', 'The design does not say what this failure does'],
+    ['lab', '0s fail node LAB-03', 'Fails, Detected, Waits, Fails over, Available, Rebalances, Result', 'online', 'All roles are back after …'],
+    ['guests', '0s fail node HV-01', 'Fails, Detected, In guests, Waits, Fails over, Available', 'online', 'All roles are back after …'],
     ['lab', '0s fail witness', 'Fails', 'online', 'No outage'],
     ['lab', '0s fail storage Array', 'Fails, Stays down', 'failed', '4 VMs stay down'],
     ['lab', '0s move group WEB-01 to LAB-03 live', 'Moves, No outage', 'online', 'No outage'],
@@ -138,7 +144,7 @@ describe('a fault that is added at the end of a run', () => {
     const input = inputOf(['0s fail node HostA']);
     const run = simulate(twoNodes, { ...input, actions: [...input.actions, added] });
     const labels = describePhases(twoNodes, run).map(({ label }) => label);
-    expect(labels).toEqual(['HostA fails', 'Fails over', 'Available', 'Witness fails', 'Stops']);
+    expect(labels).toEqual(['HostA fails', 'Detected', 'Fails over', 'Available', 'Witness fails', 'Stops']);
   });
 });
 
@@ -187,12 +193,13 @@ describe('the rows of the time line', () => {
     ).toEqual(expected);
   });
 
-  it('merge many that end alike', () => {
+  it('merge many that have the same bars', () => {
     const actions = campus.nodes.all.slice(0, 7).map(({ name }) => `0s fail node ${name}`);
     const rows = runToEnd(timelineRows(campus, runOf(campus, actions)));
     expect(rows.map(({ name, members }) => [name, members?.length])).toEqual([
       ['CAMPUS-07 and 6 more', 7],
-      ['CRM-DB and 6 more', 7],
+      ['INTRANET-01 and 5 more', 6],
+      ['CRM-DB', undefined],
       ['INTRANET-02 and 8 more', 9],
     ]);
   });
@@ -201,7 +208,7 @@ describe('the rows of the time line', () => {
     const nodes = campus.nodes.all.slice(0, 4).map(({ name }) => name);
     const actions = nodes.flatMap((name, at) => [`${2 * at}h fail node ${name}`, `${2 * at + 1}h repair node ${name}`]);
     const [row] = runToEnd(timelineRows(campus, runOf(campus, actions)));
-    const down = row?.bars.filter(({ state }) => state === 'down').map(({ text }) => text);
+    const down = row?.bars.filter(({ state }) => state === 'partial_online').map(({ text }) => text);
     expect([row?.name, down]).toEqual(['CAMPUS-04 and 3 more', nodes.map((name) => `${name} down`)]);
   });
 });

@@ -1,0 +1,47 @@
+/** Says how the votes of the cluster have changed from one step to another. */
+
+import type { Cluster } from '../../model/cluster';
+import { quorumSetup } from '../../model/quorum';
+import { historyOf } from '../../run/history';
+import { subjectOf, type Run, type Subject } from '../../run/trace';
+import { present } from '../../util/arrays';
+import { countOf, formatList, formatSome, paragraph } from '../../util/text';
+
+function formatVoters(voters: readonly Subject[]): string {
+  return formatSome(voters.map(({ kind, name }) => (kind === 'witness' ? 'the witness' : name)));
+}
+
+/** Names who has lost or gained a vote after the step `from`; empty if nobody has, or if the cluster has stopped. */
+export function describeDynamicQuorum(cluster: Cluster, run: Run, from: number, to: number): string {
+  const { dynamic, witness } = quorumSetup(cluster);
+  const before = historyOf(run).at(from);
+  const after = historyOf(run).at(to);
+  if (!dynamic || after.get('cluster', cluster.name, 'state') === 'stopped') return '';
+  const voters = [...cluster.nodes.all, ...present(witness).map((name) => subjectOf('witness', name))];
+  const gainOf = ({ kind, name }: Subject): number =>
+    Number(after.get(kind, name, 'votes')) - Number(before.get(kind, name, 'votes'));
+  const losers = voters.filter((voter) => gainOf(voter) < 0);
+  const winners = voters.filter((voter) => gainOf(voter) > 0);
+  const changes = [
+    ...(losers.length > 0 ? [`takes a vote from ${formatVoters(losers)}`] : []),
+    ...(winners.length > 0 ? [`gives a vote to ${formatVoters(winners)}`] : []),
+  ];
+  if (changes.length === 0) return '';
+  const count = (what: 'present' | 'votes'): number => Number(after.get('cluster', cluster.name, what));
+  const isMoved = losers.length === 1 && winners.length === 1;
+  const change = isMoved
+    ? `moves a vote from ${formatVoters(losers)} to ${formatVoters(winners)}`
+    : formatList(changes);
+  return `Dynamic quorum ${change}: now ${count('present')} of ${count('votes')}.`;
+}
+
+/** Says that the cluster has kept quorum after the step `from`, with the one count of votes that the step `to` shows. */
+export function describeVotes(cluster: Cluster, run: Run, from: number, to: number): string {
+  const events = run.events.slice(from, to);
+  const count = events.findLast(({ kind, subject }) => kind === 'quorum' && subject.kind === 'cluster');
+  const { votes = 0, present: voting = 0, needed = Infinity } = count?.details ?? {};
+  const holds = count?.to !== 'stopped' && needed <= voting && voting < votes;
+  const adjusted = describeDynamicQuorum(cluster, run, from, to);
+  if (adjusted !== '') return paragraph(holds && 'Quorum holds.', adjusted);
+  return holds ? `Quorum holds with ${voting} of ${countOf(votes, 'vote')}.` : '';
+}

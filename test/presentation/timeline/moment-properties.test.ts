@@ -1,0 +1,166 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { faultAction, possibleFaults } from '../../../src/analysis/failures/faults';
+import { isRebalancing } from '../../../src/analysis/result/moved';
+import { injectActions, inputOfFaults } from '../../../src/debug/actions';
+import { stateLook } from '../../../src/diagram/paint/states';
+import { formatRounded } from '../../../src/model/duration';
+import { faultKinds } from '../../../src/model/kinds';
+import { layerStop } from '../../../src/presentation/timeline/layers';
+import { isOwnerChange, waitingTimeAfter } from '../../../src/presentation/timeline/phases';
+import { runViewOf } from '../../../src/presentation/timeline/view';
+import type { RunPosition, TimelineRow } from '../../../src/protocol/timeline';
+import { historyOf } from '../../../src/run/history';
+import type { RunInput } from '../../../src/run/input';
+import { simulate } from '../../../src/simulation/simulate';
+import { anyDesign } from '../../analysis/any-design';
+import { exampleText } from '../../diagram/examples';
+import { guestDesign } from '../../simulation/guests-support';
+import { headOf, machineGroup, nodeName } from '../../simulation/support';
+import { clusterOf } from '../../support/design';
+import { propertyRuns } from '../../support/property-runs';
+import { identity, type Ran } from './support';
+
+const anyHosts = (minLength: number, maxLength: number) =>
+  fc.array(fc.integer({ min: 1, max: 3 }), { minLength, maxLength });
+
+const anyGuests = fc.record({ version: fc.constantFrom('2012', '2022'), hosts: anyHosts(3, 4) }).map((plan) => {
+  const group = 'owner = A  generic_service Agent { depends_on = Svc }';
+  return `${guestDesign({ ...plan, group })}\napplication Shop { needs = App }`;
+});
+
+/** Enough virtual machines for folded bars, and for the load balancer. */
+const anyFullHosts = anyHosts(12, 16).map((hosts) =>
+  [
+    headOf({ version: '2022', nodes: 4 }),
+    ...hosts.map(
+      (host, index) =>
+        `group M${index} { owner = ${nodeName(host)}  virtual_machine M${index} { memory = 4GB  boot_time = ${30 + 20 * (index % 4)}s } }`,
+    ),
+    machineGroup({ name: 'V', group: 'owner = HV-04' }),
+    'application Shop { needs = M0 and M1 and V }',
+  ].join('\n'),
+);
+
+const anyFault = fc.record({ isNode: fc.boolean(), index: fc.nat() });
+
+const anyCase = fc.record({
+  text: fc.oneof(anyDesign, anyGuests, anyFullHosts, fc.constantFrom('three-node-lab', 'guests').map(exampleText)),
+  faults: fc.tuple(anyFault, anyFault),
+  at: fc.nat(),
+});
+
+/** Returns what Next shows, from the first step to the result. */
+function stepsOf({ cluster, run, view }: Ran) {
+  const positions: RunPosition[] = [];
+  while (positions.at(-1)?.step !== run.events.length)
+    positions.push(layerStop(cluster, run, positions.at(-1) ?? { step: 0 }, 1));
+  return positions.map(({ step, isWaiting = false }) => {
+    const phase = view.phases.find((own) => own.stop === step && own.isWaiting === isWaiting);
+    const words = phase ?? view.layers.find(({ stop }) => stop === step);
+    const time_ms = (isWaiting ? waitingTimeAfter(run, step) : view.times[step - 1]) ?? 0;
+    return { step, isWaiting, phase, time_ms, words: `${words?.headline}. ${words?.sentence}` };
+  });
+}
+
+/** Checks a run with one fault, and the run in which a second fault is injected at one of its steps. */
+function forAnyRun(check: (ran: Ran, withOneFault: Ran) => void): void {
+  const property = fc.property(anyCase, ({ text, faults, at }) => {
+    const cluster = clusterOf(text);
+    const ranWith = (input: RunInput): Ran => {
+      const run = simulate(cluster, input);
+      return { cluster, run, view: runViewOf(cluster, run, identity) };
+    };
+    const actions = faults.map(({ isNode, index }) => {
+      const possible = possibleFaults(cluster, isNode ? ['node'] : faultKinds);
+      return possible.map((fault) => faultAction(fault, 0).text)[index % possible.length] ?? '';
+    });
+    const first = ranWith(inputOfFaults(actions.slice(0, 1)));
+    const steps = stepsOf(first);
+    const { input } = injectActions(cluster, first.run.input, actions.slice(1), steps[at % steps.length]?.time_ms ?? 0);
+    check(first, first);
+    check(ranWith(input), first);
+  });
+  fc.assert(property, { numRuns: propertyRuns(60) });
+}
+
+describe('in runs with one and with two faults', () => {
+  it('steps never go back in time', () => {
+    forAnyRun((ran) => {
+      const steps = stepsOf(ran);
+      const times = steps.map(({ time_ms }) => time_ms);
+      expect(times).toEqual(times.toSorted((left, right) => left - right));
+      for (const [index, { phase, words }] of steps.slice(0, -1).entries()) {
+        const shownBefore = phase ? ran.run.events.slice(phase.first - 1, steps[index - 1]?.step ?? 0) : [];
+        const toldLate = shownBefore.filter((event) => event.code === 'removed' || isOwnerChange(event));
+        expect(toldLate.length, words).toBe(0);
+      }
+    });
+  });
+
+  it('the time of a phase is that of its picture', () => {
+    forAnyRun((ran) => {
+      for (const { phase, isWaiting, step, time_ms, words } of stepsOf(ran)) {
+        if (!phase || isWaiting || (phase.when === 'at the end' && step === ran.run.events.length)) continue;
+        expect(phase.when.replace(/^(?:at|by) /, ''), words).toBe(formatRounded(time_ms));
+      }
+    });
+  });
+
+  it('no sentence before the result names a later event', () => {
+    forAnyRun((ran, withOneFault) => {
+      const texts = ran.run.events.map(({ text }) => text);
+      const lastAction = ran.run.events.findLast(({ kind }) => kind === 'action')?.id ?? 0;
+      const without = stepsOf(withOneFault).slice(0, -1);
+      for (const { step, isWaiting, phase, words } of stepsOf(ran).slice(0, -1)) {
+        const named = texts.slice(step).filter((text) => words.includes(text) && texts.indexOf(text) >= step);
+        expect(named, words).toEqual([]);
+        const same = without.find(
+          (other) => other.step === step && other.isWaiting === isWaiting && other.phase?.first === phase?.first,
+        );
+        if (same && step < lastAction) expect(words).toBe(same.words);
+      }
+    });
+  });
+
+  it('a folded bar is true of each of its rows', () => {
+    const barAt = ({ bars }: TimelineRow, step: number) => bars.findLast((bar) => bar.step <= step);
+    forAnyRun((ran) => {
+      const steps = stepsOf(ran);
+      for (const { members, ...row } of ran.view.rows) {
+        if (!members) continue;
+        const outages = new Set(members.map(({ outage }) => outage));
+        expect([...outages].map((outage) => (outages.size > 1 ? `up to ${outage}` : outage))).toContain(row.outage);
+        for (const { step } of steps) {
+          const bars = members.map((member) => ({ name: member.name, ...barAt(member, step) }));
+          const isAlike = new Set(bars.map(({ text }) => text)).size === 1;
+          const truths = bars.flatMap(({ name, text }) => (isAlike ? text : [`some ${text}`, `${name} ${text}`]));
+          expect(truths).toContain(barAt(row, step)?.text);
+          if (bars.some(({ state }) => state === 'online'))
+            expect(stateLook(barAt(row, step)?.state)?.glyph).toBe(isAlike ? 'online' : 'partial');
+        }
+      }
+    });
+  });
+
+  it('the last count of votes in a phase is that of its picture', () => {
+    forAnyRun((ran) => {
+      for (const { step, words } of stepsOf(ran)) {
+        const state = historyOf(ran.run).at(step);
+        const count = (what: 'present' | 'votes') => String(state.get('cluster', ran.cluster.name, what));
+        const said = [...words.matchAll(/(?:Quorum holds with|: now) (\d+ of \d+)/g)].at(-1)?.[1];
+        if (said) expect(said, words).toBe(`${count('present')} of ${count('votes')}`);
+      }
+    });
+  });
+
+  it('neither the failover of a guest cluster nor a rebalancing hides in another phase', () => {
+    forAnyRun(({ run, view }) => {
+      for (const event of run.events.filter(({ code }) => code === 'placed')) {
+        const label = view.phases.find(({ last }) => event.id <= last)?.label;
+        if (event.subject.cluster !== undefined) expect(['Detected', 'Waits']).not.toContain(label);
+        else if (isRebalancing(run, event)) expect(label).toBe('Rebalances');
+      }
+    });
+  });
+});
