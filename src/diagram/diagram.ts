@@ -70,6 +70,10 @@ export interface DiagramOptions {
    * Id of an element. It leaves its merged card. In Dependencies and Storage, what it needs is marked.
    */
   readonly selected?: string | undefined;
+  /** Ids of the elements that fail at the same time in the preview. They leave their merged cards. */
+  readonly previewed?: readonly string[] | undefined;
+  /** The inner width of the details of a preview, in px. The zoom does not apply to it. */
+  readonly detailsWidth?: number | undefined;
   /** Dependencies view: the id of an application or role to draw alone, with what it needs. */
   readonly show?: string | undefined;
   /** Every element gets a card of its own. */
@@ -140,6 +144,18 @@ export interface ShowChoice {
   readonly name: string;
 }
 
+/** The bar of an open preview. */
+export interface WhatIf {
+  /** Such as "What if CSV1 fails?" */
+  readonly question: string;
+  /** Why there is no answer; undefined if there is one. */
+  readonly note: string | undefined;
+  /** What *Step Through* simulates. Empty if that is not possible. */
+  readonly actions: readonly string[];
+  /** Each element that fails, and the id under which this view shows it. */
+  readonly elements: readonly { readonly id: string; readonly shown: string }[];
+}
+
 export interface Diagram {
   readonly view: ViewName;
   /** For screen readers, such as "Overview of LAB-CLUSTER". */
@@ -160,6 +176,7 @@ export interface Diagram {
   readonly shapes: readonly Shape[];
   /** The `element` of the selected shapes. A view may show a selected resource as its role. */
   readonly selected: string | undefined;
+  readonly whatIf?: WhatIf | undefined;
   /** The number of elements that match the search, including those that are still merged. */
   readonly matches: number;
   /** Dependencies view: the id of what is drawn alone, and what can be. */
@@ -174,7 +191,7 @@ export interface Diagram {
   readonly needs?: string | undefined;
   /** Storage view: the height in px of the row of nodes, which stays visible while the diagram scrolls. */
   readonly headerHeight?: number | undefined;
-  /** Dependencies and Storage: what the failure of the selected element affects, and why. */
+  /** What the previewed failure affects, and why. */
   readonly dependents:
     | {
         /** Such as "If CSV1 fails". */

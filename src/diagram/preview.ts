@@ -14,6 +14,8 @@ export interface Effect {
 }
 
 export interface FailurePreview extends Pick<Diagram, 'sentence' | 'dependents'> {
+  /** The actions of its run. */
+  readonly actions: readonly string[];
   /** By the id of the element. An element that keeps running, or only moves with its role, has none. */
   readonly effects: ReadonlyMap<string, Effect>;
 }

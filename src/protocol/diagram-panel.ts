@@ -62,6 +62,8 @@ export type FromPanel =
   | { readonly type: 'simulate'; readonly action: string }
   /** The same for the action that *Fail* in the menu of this element stands for. */
   | { readonly type: 'fail'; readonly id: string }
+  /** Start the simulation of a preview, with its `actions`. */
+  | { readonly type: 'stepThrough'; readonly actions: readonly string[] }
   /** Apply the quick fix with this title. */
   | { readonly type: 'fix'; readonly uri: string; readonly range: WireRange; readonly title: string }
   /** Open the documentation of a rule. */

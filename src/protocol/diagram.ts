@@ -57,7 +57,7 @@ export type DiagramResult =
   | { readonly kind: 'unknown' };
 
 /** The content of an exported file. SVG has fixed light colors; Mermaid and DOT merge nothing. */
-export interface DiagramTextParams extends Pick<DiagramOptions, 'view' | 'show' | 'unfolded'> {
+export interface DiagramTextParams extends Pick<DiagramOptions, 'view' | 'show' | 'unfolded' | 'previewed'> {
   readonly uri: string;
   readonly format: 'svg' | 'mermaid' | 'dot';
 }

@@ -56,7 +56,7 @@ function isOptionalText(value: unknown): value is string | undefined {
 
 function parseOptions(value: unknown): DiagramOptions | undefined {
   if (!isRecord(value)) return undefined;
-  const { width, height, unfolded = [], search, selected, show } = value;
+  const { width, height, unfolded = [], search, selected, previewed, detailsWidth, show } = value;
   const view = oneOf(views, value['view']);
   const isSized = isPosition(width) && (height === undefined || isPosition(height));
   const isValid =
@@ -65,8 +65,10 @@ function parseOptions(value: unknown): DiagramOptions | undefined {
     isStringList(unfolded) &&
     isOptionalText(search) &&
     isOptionalText(selected) &&
+    (previewed === undefined || isStringList(previewed)) &&
+    (detailsWidth === undefined || isPosition(detailsWidth)) &&
     isOptionalText(show);
-  return isValid ? { view, width, height, unfolded, search, selected, show } : undefined;
+  return isValid ? { view, width, height, unfolded, search, selected, previewed, detailsWidth, show } : undefined;
 }
 
 function isRange(value: unknown): value is WireRange {
@@ -111,6 +113,10 @@ export function parseFromPanel(value: unknown): FromPanel | undefined {
       return typeof id === 'string' ? { type, id } : undefined;
     case 'simulate':
       return typeof action === 'string' ? { type, action } : undefined;
+    case 'stepThrough': {
+      const { actions } = value;
+      return isStringList(actions) && actions.length > 0 ? { type, actions } : undefined;
+    }
     case 'fix': {
       const { range } = value;
       const isValid = typeof uri === 'string' && isRange(range) && typeof title === 'string';

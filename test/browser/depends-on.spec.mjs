@@ -36,9 +36,9 @@ describe('a resource in the Dependencies view', () => {
 
   it('says what its Fail button then shows', async () => {
     await shape(frame, 'resource:File Data').click();
-    await frame.locator('.sentence', { hasText: 'If File Data fails: Files stays down' }).waitFor();
+    await frame.locator('.what-if', { hasText: 'What if File Data fails?' }).waitFor();
     await screenshotsInThemes(window().page, 'selected failure');
-    await frame.getByRole('button', { name: 'Fail File Data' }).click();
+    await frame.getByRole('button', { name: 'Step Through' }).click();
     await goToPhase(frame, 'Stays down');
     await headline(frame, 'Files stays down');
     await endSimulation(frame);

@@ -2,9 +2,10 @@ import { describe, expect, it } from 'vitest';
 import type { Diagram, ViewName } from '../../src/diagram/diagram';
 import { panelInk } from '../../src/diagram/paint/theme';
 import type { Tree } from '../../src/diagram/paint/tree';
-import { elementToFail, failureOutcome } from '../../src/server/features/diagram/failure-outcome';
+import { failureOutcome } from '../../src/server/features/diagram/failure-outcome';
 import { runToEnd } from '../../src/util/slices';
 import { twoSubnets } from '../support/two-subnets';
+import { wrongCable } from './cabled-designs';
 import { clusterWith } from './designs';
 import { diagramOf, draw, shapeOf, sourceOf } from './draw';
 import { isTag } from './drawn-needs';
@@ -33,9 +34,8 @@ guest_cluster Guest { members = [VM]  group Share { physical_disk Home }  group 
 
 function select(text: string, view: ViewName, selected: string): Promise<Diagram> {
   const source = sourceOf(text);
-  const element = elementToFail(source.cluster, { view, selected });
-  const preview = element === undefined ? null : runToEnd(failureOutcome(source.cluster, element));
-  return draw(source, { view, selected }, preview ?? undefined);
+  const previewed = [selected];
+  return draw(source, { view, selected, previewed }, runToEnd(failureOutcome(source.cluster, previewed)) ?? undefined);
 }
 
 function childrenOf({ children }: Tree): readonly Tree[] {
@@ -67,6 +67,8 @@ describe('a selection', () => {
     ['storage', 'disk:CSV', 'VM', '', 'SAN'],
     ['storage', 'storage:SAN', 'CSV Data Log SQL VM', '', ''],
     ['storage', 'group:SQL', '', '', 'Data Log SAN'],
+    ['overview', 'node:A', '', 'SQL VM', ''],
+    ['overview', 'storage:SAN', 'CSV Data Log SQL VM', '', ''],
     ['storage', 'node:A', '', 'SQL VM', ''],
   ] as const)('in %s of %s paints “%s” red, “%s” amber and “%s” blue', async (view, selected, ...expected) => {
     const diagram = await select(office, view, selected);
@@ -93,6 +95,9 @@ describe('a selection', () => {
     ['dependencies', 'disk:Home', 'Guest', 'fails: partially online', withGuest],
     ['dependencies', 'disk:Home', 'Share', 'fails: stays down', withGuest],
     ['dependencies', 'disk:CSV3', '31 VMs', 'fails: stay down', shop],
+    ['overview', 'disk:CSV1', '10 VMs', 'stay down', clusterWith({ nodes: 2, machines: 20, volumes: 1 })],
+    ['network', 'switch:LAN1', 'NIC1', 'fails: stays down', wrongCable],
+    ['network', 'node:A', 'SQL', 'fails: back after', office],
     ['storage', 'node:HV1', '20 VMs', 'fails: 4 back after up to', clusterWith({ nodes: 5, machines: 20, volumes: 1 })],
     ['storage', 'disk:CSV1', 'HV1', '1 VM stays down', clusterWith({ nodes: 20, machines: 4, volumes: 2 })],
   ] as const)('in %s of %s says about %s: %s', async (view, selected, name, words, text) => {
@@ -111,7 +116,7 @@ describe('a selection', () => {
     { timeout: 120_000 },
     async (example) => {
       const text = exampleText(example);
-      for (const view of ['dependencies', 'storage'] as const) {
+      for (const view of ['overview', 'dependencies', 'storage', 'network'] as const) {
         const { shapes } = await diagramOf(text, { view });
         for (const selected of new Set(shapes.flatMap(({ element }) => element ?? [])))
           expect(fitProblems(await select(text, view, selected)), `${view} ${selected}`).toEqual([]);

@@ -41,7 +41,7 @@ describe('a role that has lost resources', () => {
     ['disk:Dump', 'Sales', 'partial', 'without Dump', twoSubnets],
     ['disk:Data', 'Share', 'down', '', guestWithRoles],
   ])('is named for the selection %s', (element, name, level, remark, text) => {
-    const outcome = runToEnd(failureOutcome(clusterOf(text), element));
+    const outcome = runToEnd(failureOutcome(clusterOf(text), [element]));
     expect(outcome?.sentence.lead).toContain(`: ${name} `);
     expect(outcome?.dependents?.groups).toMatchObject([{ level, listed: [{ name, remark }] }]);
   });
@@ -55,7 +55,7 @@ describe('the rest of a partially online role', () => {
     const phases = describePhases(...runOf(text, 'at 0s fail disk Dump'));
     expect(phases[0]?.sentence).toContain('Sales stops in part.');
     expect(phases.at(-1)).toMatchObject({ when, sentence: `Disk Dump is unavailable. ${interruption}`.trim() });
-    expect(runToEnd(failureOutcome(clusterOf(text), 'disk:Dump'))?.effects.has('resource:Engine')).toBe(false);
+    expect(runToEnd(failureOutcome(clusterOf(text), ['disk:Dump']))?.effects.has('resource:Engine')).toBe(false);
   });
 
   it.each([

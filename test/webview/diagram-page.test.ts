@@ -113,8 +113,8 @@ describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', (
       expect.arrayContaining(['WEB-02', 'SQL-01', 'BUILD-01']),
     );
     expect(await lastOf(page, 'select')).toEqual({ type: 'select', id: 'disk:CSV2' });
-    await button(page, 'Fail CSV2').click();
-    expect(await lastOf(page, 'fail')).toEqual({ type: 'fail', id: 'disk:CSV2' });
+    await button(page, 'Step Through').click();
+    expect(await lastOf(page, 'stepThrough')).toEqual({ type: 'stepThrough', actions: ['fail disk CSV2'] });
   });
 
   it('has all its tabs in the narrowest panel, also in a wide font', async () => {
@@ -133,7 +133,7 @@ describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', (
     expect(await focused(page)).toBe('resource:WEB-02');
     await page.keyboard.press('Enter');
     await page.locator('[data-id="resource:WEB-02"][aria-current="true"]').waitFor();
-    await page.getByText(/Owner: LAB-02/).waitFor();
+    await page.getByText('What if WEB-02 fails?').waitFor();
     expect(await focused(page)).toBe('resource:WEB-02');
     await page.keyboard.press('Control+Enter');
     expect(await lastOf(page, 'reveal')).toEqual({ type: 'reveal', id: 'resource:WEB-02' });
@@ -212,7 +212,7 @@ describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', (
     const name = '<img src=x onerror=alert(1)>';
     const page = await open(lab.replace('node "LAB-01"', `node "${name}" { memory = 64GB }\nnode "LAB-01"`));
     await shape(page, `node:${name}`).click({ position: { x: 20, y: 20 } });
-    await button(page, `Fail ${name}`).waitFor();
+    await page.getByText(`What if ${name} fails?`).waitFor();
     expect(await page.locator('img').count()).toBe(0);
   });
 

@@ -114,7 +114,7 @@ describe.skipIf(!hasBrowser)('zoom and scrolling (needs scripts/workbench)', () 
   ])('a click on "%s" shows "%s" above the details', async (clicked, shown) => {
     const page = await open(lab, large);
     await page.locator(shape(clicked)).click();
-    await page.locator('.selection .quiet').first().waitFor();
+    await page.locator('.selection .actions').first().waitFor();
     await expectInView(page, shape(shown));
   });
 
@@ -126,7 +126,7 @@ describe.skipIf(!hasBrowser)('zoom and scrolling (needs scripts/workbench)', () 
     await page.locator('.search input').fill('CSV1');
     await expectInView(page, shape('volume'));
     await page.keyboard.press('Enter');
-    await button(page, 'Fail volume').waitFor();
+    await page.locator(`${shape('volume')}[aria-current]`).waitFor();
     await expectInView(page, shape('volume'));
   });
 

@@ -6,12 +6,13 @@ import type { Diagram, Shape } from '../../src/diagram/diagram';
 import type { Tree } from '../../src/diagram/paint/tree';
 import { menuContext } from '../../src/protocol/element-menu';
 import { renderDrawing } from '../shared/drawing';
+import { useDoubleClick } from './double-click';
 import type { SendFromPanel } from './host';
 import { shapeAfterKey } from './navigation';
 import { DragFeedback, useRoleDrag } from './RoleDrag';
 import { changedShapes, isInHeader, leadsToPiece } from './scroll-targets';
 import { elementOfShape, type DiagramScrolling } from './scrolling';
-import type { PanelAction, PanelSelection } from './state';
+import type { PanelAction } from './state';
 
 const move_ms = 400;
 
@@ -38,17 +39,18 @@ function asButton(
   tree: Tree,
   shape: Shape,
   isTabStop: boolean,
-  selected: string | undefined,
+  { selected, whatIf }: Diagram,
   menu: string | undefined,
 ): Tree {
   const { accessibleName, toggle, element, state } = shape;
+  const isSelected = element === selected || whatIf?.elements.some(({ shown }) => shown === element) === true;
   const attributes = {
     ...tree.attributes,
     role: 'button',
     tabindex: isTabStop ? 0 : -1,
     'aria-label': accessibleName,
     'aria-expanded': toggle && String(toggle.unfolded),
-    'aria-current': element !== undefined && element === selected ? 'true' : undefined,
+    'aria-current': element !== undefined && isSelected ? 'true' : undefined,
     'data-state': state,
     'data-vscode-context': menu,
     class: shape.moveTargets && 'movable',
@@ -80,7 +82,8 @@ interface DrawingProps {
   /** 1 at a zoom of 100 %. */
   readonly scale: number;
   readonly scrolling: DiagramScrolling;
-  readonly selection: PanelSelection | undefined;
+  /** As the page knows it. The diagram may show it under another id. */
+  readonly selected: string | undefined;
   /** The step of the simulation that the diagram shows. */
   readonly step: number | undefined;
   readonly act: (action: PanelAction) => void;
@@ -88,7 +91,7 @@ interface DrawingProps {
 }
 
 /** Brings a new selection into view, and what a step has changed. Returns the reference for the element of the drawing. */
-function useScrolling({ diagram, scale, scrolling, selection, step }: DrawingProps): RefObject<HTMLDivElement | null> {
+function useScrolling({ diagram, scale, scrolling, selected, step }: DrawingProps): RefObject<HTMLDivElement | null> {
   const root = useRef<HTMLDivElement>(null);
   const last = useRef<Pick<DrawingProps, 'diagram' | 'step'>>(undefined);
   const hadFocus = document.hasFocus() && root.current?.contains(document.activeElement) === true;
@@ -99,7 +102,7 @@ function useScrolling({ diagram, scale, scrolling, selection, step }: DrawingPro
     const targets = () => {
       const element = diagram.selected;
       if (element !== undefined && element !== before?.diagram.selected)
-        return scrolling.isKept(selection?.id) ? undefined : [{ element }];
+        return scrolling.isKept(selected) ? undefined : [{ element }];
       if (step === before?.step) return undefined;
       // A step that is chosen in the events or the time line leaves these on the screen.
       return document.activeElement?.closest('.below-diagram') ? [] : changedShapes(diagram, before?.diagram);
@@ -114,7 +117,7 @@ function useScrolling({ diagram, scale, scrolling, selection, step }: DrawingPro
 /** The diagram, with its selection, context menus and dragging. Its header is an SVG element of its own, which stays on the screen. */
 export function Drawing(props: DrawingProps): VNode {
   const { uri, diagram, scale, scrolling, step, act, send } = props;
-  const { drawing, shapes, title, selected, width, headerHeight = 0 } = diagram;
+  const { drawing, shapes, title, width, headerHeight = 0 } = diagram;
   const isSimulating = step !== undefined;
   useMotion(diagram, step);
   const root = useScrolling(props);
@@ -133,7 +136,7 @@ export function Drawing(props: DrawingProps): VNode {
       const decoration = { ...child, attributes: { ...child.attributes, 'data-id': undefined, 'aria-hidden': 'true' } };
       const part = shape && isInHeader(diagram, shape) ? 'header' : 'body';
       parts[part].push(
-        renderDrawing(shape ? asButton(child, shape, shape === tabStop, selected, menuOf(shape)) : decoration),
+        renderDrawing(shape ? asButton(child, shape, shape === tabStop, diagram, menuOf(shape)) : decoration),
       );
       // The header covers the body, so it repeats the lines, marks and frames that reach into it.
       if (part === 'body' && (shape?.y ?? 0) < headerHeight) parts.header.push(renderDrawing(decoration));
@@ -143,26 +146,27 @@ export function Drawing(props: DrawingProps): VNode {
   const shapeOf = ({ target }: Event): Shape | undefined =>
     target instanceof Element ? byId.get(target.closest('[data-id]')?.getAttribute('data-id') ?? '') : undefined;
 
-  const activate = (shape: Shape | undefined): void => {
-    if (shape && leadsToPiece(shape)) {
+  const activate = (shape: Shape | undefined, keepsOthers = false): void => {
+    if (shape && leadsToPiece(shape) && !keepsOthers) {
       scrolling.show([{ element: shape.element }]);
       focusShape(scrolling.shapes()[0]);
     } else if (shape) scrolling.keep(shape);
     if (shape?.toggle) act({ type: 'toggle', id: shape.toggle.id });
     if (shape?.toggle && shape.element === undefined) return;
-    act({ type: 'select', id: shape?.element });
+    if (shape?.element !== undefined || !keepsOthers) act({ type: 'pick', id: shape?.element, keepsOthers });
   };
   const goToText = (shape: Shape | undefined): void => {
     if (shape?.element !== undefined) send({ type: 'reveal', id: shape.element });
   };
-  // The first click of a double click can move the shapes, so the second one may hit another.
-  const clicked = useRef<Shape | undefined>(undefined);
+  const noteClick = useDoubleClick((shape) => {
+    if (diagram.view === 'dependencies' && canShowAlone(shape)) act({ type: 'show', id: shape.element });
+    else goToText(shape);
+  });
   const onClick = (event: MouseEvent): void => {
-    const first = event.detail === 2 ? clicked.current : undefined;
-    clicked.current = shapeOf(event);
-    if (first?.element === undefined) activate(clicked.current);
-    else if (diagram.view === 'dependencies' && canShowAlone(first)) act({ type: 'show', id: first.element });
-    else goToText(first);
+    const shape = shapeOf(event);
+    const keepsOthers = event.ctrlKey || event.metaKey;
+    if (shape?.element !== undefined && !keepsOthers) noteClick(shape);
+    activate(shape, keepsOthers);
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const shape = shapeOf(event);
@@ -172,7 +176,7 @@ export function Drawing(props: DrawingProps): VNode {
       focusShape(next);
       scrolling.show([next]);
     } else if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) goToText(shape);
-    else if (event.key === 'Enter' || event.key === ' ') activate(shape);
+    else if (event.key === 'Enter' || event.key === ' ') activate(shape, event.shiftKey);
     else if (event.key === 'Escape') activate(undefined);
     else if (event.key === 'F10' && event.shiftKey) openMenu(shape);
     else return;

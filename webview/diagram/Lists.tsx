@@ -54,7 +54,7 @@ export function SingleFaultList({
 }): VNode | null {
   const { diagram, singleFaults, partialFaults, version = 0 } = state;
   const isCurrent = singleFaults !== undefined && singleFaults.version >= version;
-  const application = [state.selection?.id, diagram?.show?.shown].find((id) => id?.startsWith('application:'));
+  const application = [state.selected, diagram?.show?.shown].find((id) => id?.startsWith('application:'));
   const partial = isCurrent || application ? undefined : partialFaults;
   const shown: Partial<SingleFaultsView> = partial ?? singleFaults?.faults ?? {};
   const { notes = [], assumptions = [] } = shown;

@@ -21,8 +21,12 @@ import { Summary } from './Summary';
 import { DesignControls, SearchField, ViewTabs } from './Toolbar';
 import type { PanelHost, SendFromPanel } from './host';
 import { DiagramScrolling } from './scrolling';
-import { initialState, reducePanel, type PanelAction } from './state';
+import { hasDrawer, initialState, reducePanel, type PanelAction } from './state';
 import { useWheelZoom, zoomItems, type ZoomChange } from './zoom';
+
+/** In px: the details beside the diagram, and what their padding, border and scroll bar take. */
+const maxDetailsWidth = 552;
+const detailsInset = 32;
 
 function useWindowSize(): { readonly width: number; readonly height: number } {
   const read = () => ({ width: window.innerWidth, height: window.innerHeight });
@@ -116,19 +120,24 @@ function NoSwitches({ send }: { readonly send: SendFromPanel }): VNode {
 export function Panel({ host }: { readonly host: PanelHost }): VNode {
   const { send } = host;
   const [state, dispatch] = useReducer(reducePanel, host.saved, initialState);
+  const [scrolling] = useState(() => new DiagramScrolling());
   const act = (action: PanelAction): void => {
     dispatch(action);
-    if (action.type === 'select') send({ type: 'select', id: action.id ?? null });
+    if (action.type !== 'select' && action.type !== 'pick') return;
+    send({ type: 'select', id: reducePanel(state, action).selected ?? null });
+    if (action.type === 'select' && !scrolling.isKept(action.id)) scrolling.show([{ element: action.id }]);
   };
   const [error, resetError] = useErrorBoundary((thrown: unknown) => {
     send({ type: 'problem', message: thrown instanceof Error ? (thrown.stack ?? thrown.message) : String(thrown) });
   }) as readonly [unknown, () => void];
-  const { uri, view, unfolded, zoom, search, selection, diagram, run, problem, connection } = state;
+  const { uri, view, unfolded, zoom, search, selected, picked, diagram, run, problem, connection } = state;
   const size = useWindowSize();
   const layout = layoutOf(size);
-  const width = run ? layout.diagramWidth : size.width;
+  const detailsWidth = layout.isWide ? Math.min(maxDetailsWidth, Math.floor(size.width / 2)) : size.width;
+  const hasDetailsBeside = layout.isWide && hasDrawer(state);
+  const widthAtRest = hasDetailsBeside ? size.width - detailsWidth : size.width;
+  const width = run ? layout.diagramWidth : widthAtRest;
   const scale = zoom / 100;
-  const [scrolling] = useState(() => new DiagramScrolling());
   const onZoom = (change: ZoomChange): void => {
     scrolling.keepPlace();
     act({ type: 'zoom', change });
@@ -140,7 +149,9 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
     height: Math.floor(layout.diagramHeight / scale),
     unfolded,
     search,
-    selected: selection?.id,
+    selected,
+    previewed: run ? [] : picked,
+    detailsWidth: Math.max(0, detailsWidth - detailsInset),
     show: state.show,
   };
   useConnection(host, act);
@@ -166,7 +177,7 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
         diagram={diagram}
         scale={scale}
         scrolling={scrolling}
-        selection={selection}
+        selected={selected}
         step={run?.currentStep.step}
         act={act}
         send={send}
@@ -186,12 +197,12 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
         {failure}
         {run && <Headline run={run} send={send} />}
         <ShowControl state={state} act={act} />
-        {!run && <Summary state={state} send={send} />}
+        {!run && <Summary state={state} act={act} send={send} />}
       </>
     ),
     drawing,
     details: <SelectionDetails state={state} act={act} send={send} />,
-    hasDrawer: selection?.isPicked === true,
+    hasDrawer: hasDrawer(state),
   };
   return (
     <div
@@ -222,11 +233,18 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
       {run ? (
         <Simulation run={run} layout={layout} send={send} column={column} />
       ) : (
-        <DiagramColumn key={`${uri} ${diagram?.view ?? ''}`} {...column}>
-          {diagram && diagram.shapes.length > 0 && <SingleFaultList state={state} send={send} />}
-          {lacksSwitches && <NoSwitches send={send} />}
-          {state.findings && <FindingList findings={state.findings} view={view} send={send} />}
-        </DiagramColumn>
+        <div class="design">
+          <DiagramColumn
+            key={`${uri} ${diagram?.view ?? ''}`}
+            {...column}
+            details={!hasDetailsBeside && column.details}
+          >
+            {diagram && diagram.shapes.length > 0 && <SingleFaultList state={state} send={send} />}
+            {lacksSwitches && <NoSwitches send={send} />}
+            {state.findings && <FindingList findings={state.findings} view={view} send={send} />}
+          </DiagramColumn>
+          {hasDetailsBeside && column.details}
+        </div>
       )}
     </div>
   );

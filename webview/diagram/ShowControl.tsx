@@ -32,6 +32,7 @@ interface ShowControlProps {
 /** A run has little space, so there it only appears as the way back from one application or role. */
 export function ShowControl({ state: { diagram, run }, act }: ShowControlProps): VNode | null {
   const { shown, applications = [], roles = [] } = diagram?.show ?? {};
+  if (diagram?.whatIf) return null;
   if (shown === undefined && (run || applications.length + roles.length < 2)) return null;
   return (
     <label class={run ? 'show-control' : 'show-control beside'}>

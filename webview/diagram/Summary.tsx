@@ -1,10 +1,11 @@
-/** The text above a diagram: the verdict in the Overview, and one sentence in the other views. */
+/** The text above a diagram: the verdict in the Overview, one sentence in the other views, or the bar of a preview. */
 
 import type { VNode } from 'preact';
-import { LinkButton } from '../shared/controls';
+import type { WhatIf } from '../../src/diagram/diagram';
+import { Button, IconButton, LinkButton } from '../shared/controls';
 import { Icon, type IconName } from '../shared/icons';
 import type { SendFromPanel } from './host';
-import type { PanelState } from './state';
+import type { PanelAction, PanelState } from './state';
 import './summary.css';
 
 const marks: Readonly<Record<string, IconName>> = { online: 'present', pending: 'warning', failed: 'error' };
@@ -32,23 +33,58 @@ function Statement({ state: { diagram, singleFaults, version = 0 } }: { readonly
   );
 }
 
-/** A syntax error takes the place of the text, so that the diagram neither moves nor is covered. */
-export function Summary({ state, send }: { readonly state: PanelState; readonly send: SendFromPanel }): VNode {
-  const { uri, problem } = state;
+interface SummaryProps {
+  readonly state: PanelState;
+  readonly act: (action: PanelAction) => void;
+  readonly send: SendFromPanel;
+}
+
+function SyntaxNotice({ state: { uri, problem }, send }: SummaryProps): VNode | null {
+  if (problem?.type !== 'unreadable') return null;
+  return (
+    <p class="notice" role="status" title={problem.message}>
+      <Icon name="warning" />
+      <span>
+        <LinkButton onClick={() => send({ type: 'place', uri, line: problem.line })}>
+          {`Line ${problem.line + 1}`}
+        </LinkButton>
+        {' cannot be read, so the diagram may be outdated.'}
+      </span>
+    </p>
+  );
+}
+
+function WhatIfBar({
+  whatIf: { question, note, actions },
+  ...props
+}: SummaryProps & { readonly whatIf: WhatIf }): VNode {
+  const { state, act, send } = props;
+  const isReadable = state.problem?.type !== 'unreadable';
+  return (
+    <div class="what-if">
+      <div role="status">
+        <h1>{question}</h1>
+        {isReadable ? <p>{note}</p> : <SyntaxNotice {...props} />}
+      </div>
+      {isReadable && actions.length > 0 && (
+        <Button primary onClick={() => send({ type: 'stepThrough', actions })}>
+          Step Through
+        </Button>
+      )}
+      <IconButton title="Close the preview (Escape)" onClick={() => act({ type: 'pick', id: undefined })}>
+        <Icon name="close" />
+      </IconButton>
+    </div>
+  );
+}
+
+/** A preview or a syntax error takes the place of the text, so that the diagram neither moves nor is covered. */
+export function Summary(props: SummaryProps): VNode {
+  const whatIf = props.state.diagram?.whatIf;
   return (
     <div class="above-diagram">
-      {problem?.type === 'unreadable' && (
-        <p class="notice" role="status" title={problem.message}>
-          <Icon name="warning" />
-          <span>
-            <LinkButton onClick={() => send({ type: 'place', uri, line: problem.line })}>
-              {`Line ${problem.line + 1}`}
-            </LinkButton>
-            {' cannot be read, so the diagram may be outdated.'}
-          </span>
-        </p>
-      )}
-      <Statement state={state} />
+      {whatIf ? <WhatIfBar {...props} whatIf={whatIf} /> : <SyntaxNotice {...props} />}
+      <Statement state={props.state} />
     </div>
   );
 }

@@ -49,7 +49,7 @@ export function connectHost(): PanelHost {
   });
   return {
     send: (message) => {
-      if (['goToStep', 'session', 'simulate', 'fail'].includes(message.type))
+      if (['goToStep', 'session', 'simulate', 'fail', 'stepThrough'].includes(message.type))
         focused = document.hasFocus() ? document.activeElement : null;
       page.send({ about, message });
     },

@@ -24,18 +24,15 @@ export interface RunState {
   readonly recovery?: RecoveryView | null;
 }
 
-export interface PanelSelection {
-  readonly id: string;
-  /** Whether it was selected in the panel. Otherwise it follows the text or the side bar. */
-  readonly isPicked: boolean;
-}
-
 export interface PanelState extends SavedPageState {
   /** Counts the `design` messages. After each, the extension needs the options again. */
   readonly connection: number;
   /** undefined while the search field is closed. */
   readonly search?: string | undefined;
-  readonly selection?: PanelSelection | undefined;
+  /** Id of the highlighted element. It also follows the text and the side bar. */
+  readonly selected?: string | undefined;
+  /** Ids of the elements that were clicked in the diagram. Outside a run, their failure is previewed. */
+  readonly picked: readonly string[];
   /** Id of the application or role that the Dependencies view draws alone. */
   readonly show?: string | undefined;
   readonly version?: number;
@@ -50,6 +47,9 @@ export interface PanelState extends SavedPageState {
 
 export type PanelAction =
   | ToPanel
+  /** A click or Enter in the diagram. With `keepsOthers`, it adds the element or takes it out. Without `id`, it clears all. */
+  | { readonly type: 'pick'; readonly id: string | undefined; readonly keepsOthers?: boolean }
+  /** `select` only highlights an element, and brings it into view. */
   | { readonly type: 'select' | 'show'; readonly id: string | undefined }
   | { readonly type: 'zoom'; readonly change: ZoomChange }
   | { readonly type: 'toggleActions' }
@@ -57,17 +57,41 @@ export type PanelAction =
   | { readonly type: 'search'; readonly search: string | undefined };
 
 export function initialState(saved: SavedPageState | undefined): PanelState {
-  return { uri: '', view: 'overview', unfolded: [], zoom: 100, ...saved, connection: 0 };
+  return { uri: '', view: 'overview', unfolded: [], zoom: 100, ...saved, picked: [], connection: 0 };
 }
 
 function withDesign(state: PanelState, uri: string, view: ViewName): PanelState {
   const connection = state.connection + 1;
-  return uri === state.uri ? { ...state, view, connection } : { uri, view, unfolded: [], zoom: state.zoom, connection };
+  return uri === state.uri
+    ? { ...state, view, connection }
+    : { uri, view, unfolded: [], picked: [], zoom: state.zoom, connection };
 }
 
 /** Adds an answer about a run, unless another run is shown by now. */
 function withAnswer(state: PanelState, run: string, answer: Partial<RunState>): PanelState {
   return state.run?.currentStep.run === run ? { ...state, run: { ...state.run, ...answer } } : state;
+}
+
+const noSelection = { selected: undefined, picked: [] } as const;
+
+/** An open preview stays. */
+function withHighlight(state: PanelState, selected: string | undefined): PanelState {
+  if (selected === state.selected) return state;
+  return { ...state, selected, picked: state.diagram?.whatIf ? state.picked : [] };
+}
+
+function withPick(state: PanelState, id: string, keepsOthers = false): PanelState {
+  if (!keepsOthers || state.run) return { ...state, selected: id, picked: [id] };
+  // Another view may have picked the same card under another id.
+  const shownIds = new Map(state.diagram?.whatIf?.elements.map((element) => [element.id, element.shown]));
+  const others = state.picked.filter((other) => other !== id && shownIds.get(other) !== id);
+  const picked = others.length < state.picked.length ? others : [...others, id];
+  return { ...state, selected: picked.at(-1), picked };
+}
+
+/** Whether the details have a place of their own, which is always on the screen. */
+export function hasDrawer({ picked, selected = '', diagram }: PanelState): boolean {
+  return picked.includes(selected) || (picked.length > 0 && diagram?.whatIf !== undefined);
 }
 
 /** Returns the state after a message of the extension or an action of the user. */
@@ -77,13 +101,13 @@ export function reducePanel(state: PanelState, action: PanelAction): PanelState 
       return withDesign(state, action.uri, action.view ?? state.view);
     case 'view':
       return { ...state, view: action.view, show: undefined };
+    case 'pick':
+      return action.id === undefined ? { ...state, ...noSelection } : withPick(state, action.id, action.keepsOthers);
     case 'select':
-      return { ...state, selection: action.id === undefined ? undefined : { id: action.id, isPicked: true } };
-    case 'show':
-      return { ...state, view: 'dependencies', show: action.id, selection: undefined, search: undefined };
     case 'selected':
-      if (action.id === state.selection?.id) return state;
-      return { ...state, selection: action.id === null ? undefined : { id: action.id, isPicked: false } };
+      return withHighlight(state, action.id ?? undefined);
+    case 'show':
+      return { ...state, ...noSelection, view: 'dependencies', show: action.id, search: undefined };
     case 'toggle': {
       const others = state.unfolded.filter((id) => id !== action.id);
       return { ...state, unfolded: others.length < state.unfolded.length ? others : [...others, action.id] };
@@ -101,7 +125,7 @@ export function reducePanel(state: PanelState, action: PanelAction): PanelState 
       const isSameRun = currentStep?.run === state.run?.currentStep.run;
       const kept = { earlierView: state.run?.view ?? state.run?.earlierView, showsActions: state.run?.showsActions };
       const run = currentStep && { ...(isSameRun ? state.run : kept), currentStep };
-      return { ...state, version, diagram, run, problem: undefined, ...(!isSameRun && { selection: undefined }) };
+      return { ...state, version, diagram, run, problem: undefined, ...(!isSameRun && noSelection) };
     }
     case 'unreadable':
     case 'failed':

@@ -176,14 +176,18 @@ function paintBadge({ severity, count }: FindingCount, x: number): Tree {
 interface CardMarks {
   readonly findings: FindingCount | undefined;
   readonly isSelected: boolean;
+  readonly isPreviewed?: boolean;
   readonly isMatch: boolean;
 }
 
 /** Paints the box, text, state and badge of a card. */
-export function paintCard(card: PlacedCard, { findings, isSelected, isMatch }: CardMarks): readonly Tree[] {
+export function paintCard(
+  card: PlacedCard,
+  { findings, isSelected, isPreviewed, isMatch }: CardMarks,
+): readonly Tree[] {
   const { text, width, height } = card;
-  // Of its effect, the selected card only shows the glyph.
-  const colored = isSelected ? { ...card, effect: undefined } : card;
+  // Of its effect, the card that fails only shows the glyph.
+  const colored = isPreviewed ? { ...card, effect: undefined } : card;
   const parts = [...paintBox(colored)];
   if (text) {
     const head = { ...text, height: text.height - (text.list?.height ?? 0) };

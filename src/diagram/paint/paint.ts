@@ -43,7 +43,7 @@ export function paint(
   input: ViewInput,
   { title, width, height }: Pick<Diagram, 'title' | 'width' | 'height'>,
 ): Pick<Diagram, 'shapes' | 'drawing'> {
-  const { options, findings: counts, matches, selected } = input;
+  const { options, findings: counts, matches, selected, previewed } = input;
   const { isImage = false } = options;
   const forcible = forcibleElements(input);
   const repairable = repairableElements(input);
@@ -84,12 +84,13 @@ export function paint(
       ...box,
     });
     const isSelected = selected !== undefined && card.element === selected && elementsOf(card).length > 0;
+    const isPreviewed = previewed.has(card.element ?? '') && elementsOf(card).length > 0;
     const isPassedOver = Boolean(options.search) && !isMatch && card.style !== 'frame' && card.style !== 'outline';
     const opacity = card.emphasis === 'dimmed' || (isPassedOver && matches.size > 0) ? dimmedOpacity : undefined;
     // In a picture nothing unfolds, and no list explains the badge of a warning or note.
     const badge = isImage && findings?.severity !== 'error' ? undefined : findings;
     const painted = isImage ? { ...card, toggle: undefined } : card;
-    const parts = paintCard(painted, { findings: badge, isSelected, isMatch });
+    const parts = paintCard(painted, { findings: badge, isSelected: isSelected || isPreviewed, isPreviewed, isMatch });
     groups.push(element('g', { 'data-id': id, transform: `translate(${x} ${y})`, opacity }, parts, id));
   }
   const marks = element('g', { 'pointer-events': 'none', 'aria-hidden': 'true' }, canvas.marks, 'marks');

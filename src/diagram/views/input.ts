@@ -57,6 +57,8 @@ export interface ViewInput {
   readonly findings: ReadonlyMap<string, FindingCount>;
   /** The id under which this view shows the selected element. */
   readonly selected: string | undefined;
+  /** The same for the elements whose failure is previewed. */
+  readonly previewed: ReadonlySet<string>;
   readonly matches: ReadonlySet<string>;
   /** Ids that leave their merged cards. */
   readonly pinned: ReadonlySet<string>;
@@ -113,7 +115,7 @@ export function groupOfElement(cluster: Cluster, id: string): Group | undefined 
 }
 
 /** Returns the id under which a view shows an element that may have been selected in another view. */
-function shownId(cluster: Cluster, { view, show }: DiagramOptions, id: string): string {
+export function shownId(cluster: Cluster, { view, show }: DiagramOptions, id: string): string {
   const { kind, key } = parseId(id);
   const group = groupOfElement(cluster, id);
   const resource = view === 'storage' && kind === 'resource' ? cluster.resources.get(key) : undefined;
@@ -138,8 +140,13 @@ export function viewInputOf(source: DiagramSource, options: DiagramOptions): Vie
   const { cluster, state, deviations, run, findings = [] } = source;
   const { view } = options;
   const selected = options.selected === undefined ? undefined : shownId(cluster, options, options.selected);
+  const previewed = new Set(options.previewed?.map((id) => shownId(cluster, options, id)));
   const matches = matchesOf(cluster, options);
-  const pinned = new Set([...(selected === undefined ? [] : [selected]), ...[...matches].slice(0, maxPinned)]);
+  const pinned = new Set([
+    ...(selected === undefined ? [] : [selected]),
+    ...previewed,
+    ...[...matches].slice(0, maxPinned),
+  ]);
   const stateView = stateViewOf(cluster, state, deviations);
   const statuses = new Statuses(source);
   const { infrastructure } = statuses;
@@ -156,6 +163,7 @@ export function viewInputOf(source: DiagramSource, options: DiagramOptions): Vie
     initialView: run && stateViewOf(cluster, run.initial),
     findings: findingCounts(cluster, view, findings),
     selected,
+    previewed,
     matches,
     pinned,
     unfolded: new Set(options.unfolded),

@@ -1,28 +1,61 @@
-/** Shows the preview of a failure on cards. Dependencies and Storage share it. */
+/** Shows the preview of a failure on cards. */
 
+import type { LayoutBlock } from '../layout/blocks';
 import type { Card } from '../layout/card';
 import type { LegendItem } from '../layout/legend';
 import { effectLooks } from '../paint/effects';
 import { swatch } from '../paint/marks';
-import { affectsOnlySome, describeEffect, effectLevels, effectWords, type FailurePreview } from '../preview';
+import {
+  affectsOnlySome,
+  describeEffect,
+  effectLevels,
+  effectWords,
+  mergeEffects,
+  type FailurePreview,
+} from '../preview';
 import type { ViewInput } from './input';
+import { isOff, type Role } from './roles';
 
 export interface PreviewInput extends ViewInput {
-  /** undefined without a selection, in a run, and until the failure has been simulated. */
+  /** undefined without a preview, in a run, and until the failure has been simulated. */
   readonly preview: FailurePreview | undefined;
 }
 
 /** Gives a card its effect. Where color and glyph do not say everything, words replace its detail. */
 export function withEffect<T extends Card>(
   card: T,
-  { preview, selected }: PreviewInput,
+  { preview, previewed }: PreviewInput,
   effect = preview?.effects.get(card.element ?? card.id),
 ): T {
   if (!effect) return card;
   const { level, outage_ms } = effect;
   const needsWords = level === 'partial' || level === 'untested' || outage_ms !== undefined || affectsOnlySome(effect);
-  if (!needsWords || card.element === selected) return { ...card, effect };
+  if (!needsWords || previewed.has(card.element ?? '')) return { ...card, effect };
   return { ...card, effect, detail: describeEffect(effect), detailColor: effectLooks[level].color };
+}
+
+/** Gives the card of one or several roles on a node its effect. Roles that are off do not count. */
+export function withRoleEffect(card: Card, roles: readonly Role[], input: PreviewInput): Card {
+  const { preview } = input;
+  if (!preview) return card;
+  const running = roles.filter((role) => !isOff(role));
+  const marked = withEffect(card, input, mergeEffects(running.map(({ id }) => preview.effects.get(id))));
+  return marked.detail !== card.detail && card.detailPlace === 'behind' ? { ...marked, detailPlace: 'auto' } : marked;
+}
+
+/** Gives the color and the glyph of its effect to each card of a view that has none yet. */
+export function withEffectColors(block: LayoutBlock, { preview }: PreviewInput): LayoutBlock {
+  if (!preview) return block;
+  const effectOn = ({ element, members = [] }: Card) =>
+    element === undefined
+      ? mergeEffects(members.map(({ id }) => preview.effects.get(id)))
+      : preview.effects.get(element);
+  const place: LayoutBlock['place'] = (canvas, x, y) => {
+    block.place(canvas, x, y);
+    for (const [index, card] of canvas.cards.entries())
+      canvas.cards[index] = { ...card, effect: card.effect ?? effectOn(card) };
+  };
+  return { ...block, place };
 }
 
 /** Explains the colors of a selection. */

@@ -44,6 +44,7 @@ import { summarizeCabling } from './summary';
 import { nodesWithRoles } from '../overview/nodes';
 import { namesBehindCount, someNames, withImageNames } from '../image-names';
 import { rolesOf, stateDetail } from '../roles';
+import { withEffectColors, type PreviewInput } from '../selection';
 import { uncabledNetworksView } from './uncabled-networks';
 
 /** All sizes are in px. */
@@ -250,11 +251,8 @@ const legendItems: readonly (LegendItem & { readonly sign: LineStyle })[] = [
   { text: 'the fix', sign: 'proposed', isPlain: true },
 ];
 
-/** Builds the Network view. */
-export function networkView(given: ViewInput): View {
-  const input = withImageNames(given);
+function cablingView(input: PreviewInput, given: ViewInput): View {
   const { cluster, source, width } = input;
-  if (!hasCabling(cluster)) return uncabledNetworksView(input);
   const cabling: Cabling = {
     storageSwitches: storageSwitches(cluster),
     proposed: new Map(source.run ? [] : miscabledPathsOf(cluster).map(({ adapter, proposed }) => [adapter, proposed])),
@@ -285,4 +283,11 @@ export function networkView(given: ViewInput): View {
   const folds = unfolded.map((entry) => cardBlock({ ...mergedNodesCard(entry, input), style: 'plain' }, width));
   const signs = cabling.proposed.size > 0 ? legend(legendItems, width) : undefined;
   return { block: stack([...folds, rows, signs], 10), sentence: summarizeCabling(cluster) };
+}
+
+/** Builds the Network view. */
+export function networkView(given: PreviewInput): View {
+  const input = { ...given, ...withImageNames(given) };
+  const view = hasCabling(input.cluster) ? cablingView(input, given) : uncabledNetworksView(input);
+  return { ...view, block: withEffectColors(view.block, input) };
 }

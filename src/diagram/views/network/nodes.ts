@@ -16,6 +16,7 @@ import type { ViewInput } from '../input';
 import { roleEntries, secondariesOf, type NodeWithRoles } from '../overview/nodes';
 import { countedInImage, namesBehindCount } from '../image-names';
 import { isGhost, movableRoleCard, stateDetail } from '../roles';
+import { withRoleEffect, type PreviewInput } from '../selection';
 
 /** What the Network view derives from the cables: the storage switches, and the fixes of wrong cables. */
 export interface Cabling {
@@ -145,7 +146,7 @@ function adapterRows(cards: readonly Card[], width: number, side: Socket['side']
 }
 
 /** Returns the frame of one node, or of several that are merged. */
-export function nodeBox(entry: MergedEntry<NodeWithRoles>, cabling: Cabling, input: ViewInput): NodeBox {
+export function nodeBox(entry: MergedEntry<NodeWithRoles>, cabling: Cabling, input: PreviewInput): NodeBox {
   const { cluster } = input;
   const { id, members, toggle } = entry;
   const [{ name, node, state }] = members;
@@ -166,10 +167,13 @@ export function nodeBox(entry: MergedEntry<NodeWithRoles>, cabling: Cabling, inp
     adapters.map((adapter) => adapterCard(adapter, entry, cabling, input)),
   );
   const roles = members.flatMap((host) => host.roles).filter((role) => !isGhost(role));
+  const onOneLine = (card: Card): Card => ({ ...card, detailPlace: card.style === 'moved' ? 'auto' : 'behind' });
   const roleCards = [
-    ...roleEntries(roles, input, id, 1, {}).map((one) => countedInImage(movableRoleCard(one, input), input)),
-    ...secondariesOf(entry, input),
-  ].map((card): Card => ({ ...card, detailPlace: card.style === 'moved' ? 'auto' : 'behind' }));
+    ...roleEntries(roles, input, id, 1, {}).map((role) =>
+      withRoleEffect(onOneLine(countedInImage(movableRoleCard(role, input), input)), role.members, input),
+    ),
+    ...secondariesOf(entry, input).map(onOneLine),
+  ];
   const edgeWidth = (cards: readonly Card[]): number =>
     cards.length * (cardGap + Math.min(maxAdapterWidth, Math.max(0, ...cards.map(nameWidth)))) - cardGap;
   const names = Math.min(maxNameWidth, Math.max(...[title, ...roleCards].map(nameWidth)));

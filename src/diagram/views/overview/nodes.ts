@@ -28,6 +28,7 @@ import type { ViewInput } from '../input';
 import { linkedSites, type ShownLink } from './sites';
 import { quorumNotes, statusLine } from './status';
 import { hasReplicaLines, isAvailabilityGroupRole, isOnEveryNode, secondaryCards } from '../replicas';
+import { withRoleEffect, type PreviewInput } from '../selection';
 import { namesBehindCount } from '../image-names';
 import {
   changedFirst,
@@ -188,7 +189,7 @@ interface Part extends Terminal {
 export function nodeArea(
   hosts: readonly NodeWithRoles[],
   links: readonly ShownLink[],
-  input: ViewInput,
+  input: PreviewInput,
   folding: Folding,
 ): NodeArea {
   const { cluster, source } = input;
@@ -201,25 +202,24 @@ export function nodeArea(
   const shown = new Map<string, readonly MergedEntry<Role>[]>();
 
   const listLines = folding.secondLines === true || hosts.length > maxNodes.inRun ? 2 : source.run ? 4 : 8;
-  const cardsOf = (entries: readonly MergedEntry<Role>[], width: number): readonly Card[] =>
-    entries.map((entry) => {
-      const isFolded = (entry.members[0].isAffected ? folding.affectedRoles : folding.storage) === true;
-      const lines = isFolded || input.options.isImage === true ? 0 : listLines;
-      const card = isGhost(entry.members[0]) ? ghostCard(entry) : withListLines(movableRoleCard(entry, input), lines);
-      const isMachine = card.kind === 'virtual_machine';
-      if (card.kind === 'availability_group' && hasReplicaLines(input)) return primaryLine(card);
-      if (entry.members[0].problem !== undefined) return card;
-      if (folding.secondLines === true) return { ...card, detailPlace: 'behind' };
-      if (entry.toggle) return card;
-      // Cards of one width have one form, so that they line up across the nodes.
-      if (width < minOneLineWidth || !isMachine) {
-        const below: Card = { ...card, detailPlace: 'below' };
-        if (entry.members[0].from === undefined || naturalWidth(below) <= width || card.detailColor === 'failed')
-          return below;
-        return { ...below, detail: card.style === 'ghost' ? 'was here' : 'moved here', description: card.detail };
-      }
-      return { ...card, detailPlace: card.detailColor ? 'auto' : 'behind' };
-    });
+  const cardOf = (entry: MergedEntry<Role>, width: number): Card => {
+    const isFolded = (entry.members[0].isAffected ? folding.affectedRoles : folding.storage) === true;
+    const lines = isFolded || input.options.isImage === true ? 0 : listLines;
+    const card = isGhost(entry.members[0]) ? ghostCard(entry) : withListLines(movableRoleCard(entry, input), lines);
+    const isMachine = card.kind === 'virtual_machine';
+    if (card.kind === 'availability_group' && hasReplicaLines(input)) return primaryLine(card);
+    if (entry.members[0].problem !== undefined) return card;
+    if (folding.secondLines === true) return { ...card, detailPlace: 'behind' };
+    if (entry.toggle) return card;
+    // Cards of one width have one form, so that they line up across the nodes.
+    if (width < minOneLineWidth || !isMachine) {
+      const below: Card = { ...card, detailPlace: 'below' };
+      if (entry.members[0].from === undefined || naturalWidth(below) <= width || card.detailColor === 'failed')
+        return below;
+      return { ...below, detail: card.style === 'ghost' ? 'was here' : 'moved here', description: card.detail };
+    }
+    return { ...card, detailPlace: card.detailColor ? 'auto' : 'behind' };
+  };
 
   const nodePart = (entry: MergedEntry<NodeWithRoles>): Part => {
     const { id, members, toggle } = entry;
@@ -256,7 +256,7 @@ export function nodeArea(
       const columns = Math.min(fitting, columnsFor(count, inner, Math.min(maxNameWidth, widest), roleGap));
       const detailPlace = folding.secondLines === true ? 'behind' : 'below';
       const cards = [
-        ...cardsOf(entries, inner / columns),
+        ...entries.map((role) => withRoleEffect(cardOf(role, inner / columns), role.members, input)),
         ...secondaries.map((one): Card => ({ ...one, detailPlace })),
       ];
       const status = hasMachines || state !== 'up' ? statusLine(members, roles, inner, input) : undefined;

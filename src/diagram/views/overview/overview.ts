@@ -32,6 +32,7 @@ import { nodesWithRoles, nodeArea, roleEntries, type Folding, type NodeWithRoles
 import { linkCards, shownLinks } from './sites';
 import { serviceArea, storageArea } from './storage';
 import { isOnEveryNode } from '../replicas';
+import { withEffectColors, type PreviewInput } from '../selection';
 import { countedInImage, namesBehindCount, withImageNames } from '../image-names';
 import { movableRoleCard, roleNoun, rolesOf, stateDetail, type Role } from '../roles';
 
@@ -233,7 +234,7 @@ function deviceCards(input: ViewInput, folding: Folding): readonly Card[] {
 }
 
 function layOut(
-  input: ViewInput,
+  input: PreviewInput,
   roles: readonly Role[],
   hosts: readonly NodeWithRoles[],
   folding: Folding,
@@ -319,7 +320,7 @@ function summarize(
 }
 
 /** Returns a function that lays out the Overview with a folding. */
-function prepare(input: ViewInput) {
+function prepare(input: PreviewInput) {
   const roles = rolesOf(input);
   const hosts = nodesWithRoles(input, roles);
   return { roles, hosts, layOut: (folding: Folding) => layOut(input, roles, hosts, folding) };
@@ -338,7 +339,8 @@ function fit(input: ViewInput, now: ReturnType<typeof prepare>): LayoutBlock {
   if (now.hosts.length > maxNodesToFit) return now.layOut({ networks: true, secondLines: true, storage: true });
   // The end of the run has to fit too, so that most steps have the same layout.
   const end = source.at && { ...source.at, step: source.at.run.events.length };
-  const last = prepare(viewInputOf({ ...source, at: end, state: source.run.final, findings: [] }, options));
+  const atEnd = viewInputOf({ ...source, at: end, state: source.run.final, findings: [] }, options);
+  const last = prepare({ ...atEnd, preview: undefined });
   let lowest: { readonly block: LayoutBlock; readonly height: number } | undefined;
   for (const folding of foldings) {
     const block = now.layOut(folding);
@@ -352,8 +354,11 @@ function fit(input: ViewInput, now: ReturnType<typeof prepare>): LayoutBlock {
 }
 
 /** Builds the Overview. */
-export function overviewView(given: ViewInput): View {
-  const input = withImageNames(given);
+export function overviewView(given: PreviewInput): View {
+  const input = { ...given, ...withImageNames(given) };
   const now = prepare(input);
-  return { block: fit(input, now), sentence: { lead: summarize(now.roles, now.hosts, input), rest: '' } };
+  return {
+    block: withEffectColors(fit(input, now), input),
+    sentence: { lead: summarize(now.roles, now.hosts, input), rest: '' },
+  };
 }

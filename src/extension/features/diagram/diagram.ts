@@ -167,8 +167,15 @@ async function exportDiagram(panel: DiagramPanel, server: DesignServer): Promise
   });
   if (!choice) return;
   const { format, label, extension } = choice;
-  const { view, show, unfolded } = await panel.options();
-  const params = { view, show, unfolded, uri: uri.toString(), format: format === 'png' ? 'svg' : format } as const;
+  const { view, show, unfolded, previewed } = await panel.options();
+  const params = {
+    view,
+    show,
+    unfolded,
+    previewed,
+    uri: uri.toString(),
+    format: format === 'png' ? 'svg' : format,
+  } as const;
   const text = await server.request(diagramTextRequest, params);
   if (text === null) throw new UserError('The design is no longer open.');
   const bytes = format === 'png' ? await panel.rasterize(text) : new TextEncoder().encode(text);

@@ -156,6 +156,16 @@ export function createDiagramPanel(
         await vscode.commands.executeCommand(commands.simulateFailover, uri, [action], sessionNameOf(action));
         return;
       }
+      case 'stepThrough': {
+        const { actions } = message;
+        await vscode.commands.executeCommand(
+          commands.simulateFailover,
+          uri,
+          actions,
+          sessionNameOf(actions.join(', ')),
+        );
+        return;
+      }
       case 'goToStep':
         return runs.goToStep(run.session, message);
       case 'changeAction': {
@@ -270,7 +280,7 @@ function needsText(message: FromPanel): boolean {
 }
 
 function isStep(message: FromPanel): boolean {
-  return ['goToStep', 'session', 'simulate', 'fail'].includes(message.type);
+  return ['goToStep', 'session', 'simulate', 'fail', 'stepThrough'].includes(message.type);
 }
 
 /**

@@ -7,6 +7,7 @@ import { mermaidWarning, toDot, toMermaid } from '../../../diagram/formats/text'
 import type { LayoutEngine } from '../../../diagram/layout/engine';
 import { toSvgText } from '../../../diagram/paint/tree';
 import { drawImage } from '../../../diagram/image';
+import type { FailurePreview } from '../../../diagram/preview';
 import type { DiagramSource } from '../../../diagram/views/input';
 import type { Finding } from '../../../language/declaration';
 import { includesOf } from '../../../model/includes';
@@ -41,6 +42,7 @@ import { hasTextChanged } from '../simulation/simulated-text';
 import { SelectedFailures } from './selected-failures';
 import { shapeDetailsOf } from './shape-details';
 import { Starts } from './starts';
+import { elementsToFail, whatIfOf, type PreviewStatus } from './what-if';
 
 export interface Diagrams {
   draw(params: DiagramParams): Promise<DiagramResult>;
@@ -90,6 +92,17 @@ export function createDiagrams(
   const sourceOf = (uri: string, { design }: Analysis, findings: readonly Finding[]): DiagramSource =>
     runSourceOf(uri, findings) ?? starts.sourceOf(uri, design.cluster, findings);
 
+  const previewOf = (
+    uri: string,
+    analysis: Analysis,
+    previewed: readonly string[],
+  ): { readonly status: PreviewStatus; readonly preview?: FailurePreview } => {
+    if (previewed.length > 0 && simulationProblemOf(analysis)) return { status: 'blocked' };
+    const preview = failures.outcomeOf(uri, analysis.design.cluster, previewed);
+    if (preview) return { status: 'answered', preview };
+    return { status: preview === null ? 'refused' : 'simulating' };
+  };
+
   const draw = async (params: DiagramParams): Promise<DiagramResult> => {
     const { uri, anyway = false } = params;
     await workspace.ready(uri);
@@ -108,9 +121,10 @@ export function createDiagrams(
     const currentStep =
       running && stepOf(running, hasTextChanged(running.presentation.design.documents, analysis.design.documents));
     const source = sourceOf(uri, analysis, checking ? [] : analysis.findings);
-    const canPreview = params.selected !== undefined && !running && !checking && !simulationProblemOf(analysis);
-    const preview = failures.outcomeOf(uri, cluster, canPreview ? params : undefined);
-    const diagram = await drawDiagram(source, params, layout, preview);
+    const options = { ...params, previewed: running || checking ? [] : elementsToFail(cluster, params.previewed) };
+    const { status, preview } = previewOf(uri, analysis, options.previewed);
+    const drawn = await drawDiagram(source, options, layout, preview);
+    const diagram = { ...drawn, whatIf: whatIfOf(cluster, options, status, preview?.actions) };
     return { kind: 'diagram', version, diagram, currentStep };
   };
 

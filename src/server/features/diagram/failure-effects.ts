@@ -1,16 +1,20 @@
-/** Reads from the run of one failure what it does to each element of a diagram. */
+/** Reads from the run of a preview what it does to each element of a diagram. */
 
 import { runResult } from '../../../analysis/result/result';
 import { untestedSubjects } from '../../../analysis/result/statuses';
-import { ids, machineId, resourceId } from '../../../diagram/ids';
+import { anchorsOf } from '../../../diagram/anchors';
+import { deviceId, ids, machineId, parseId, resourceId } from '../../../diagram/ids';
 import { affectsOnlySome, mergeEffects, type Effect } from '../../../diagram/preview';
+import { subjectOfElement } from '../../../diagram/subjects';
 import { findElement } from '../../../diagram/views/dependencies/focus';
 import { dependencyGraphOf, type DependencyGraph } from '../../../diagram/views/dependencies/graph';
 import { isResource, leavesOf, type DependencyElement } from '../../../diagram/views/dependencies/needs';
 import { viewInputOf, type ViewInput } from '../../../diagram/views/input';
+import { adaptersOf } from '../../../model/cabling';
 import type { Cluster } from '../../../model/cluster';
 import { isVirtualMachine, type Group } from '../../../model/elements';
 import { allGroups } from '../../../model/guest-clusters';
+import { siteLinks } from '../../../model/links';
 import { machinesOf } from '../../../model/owners';
 import { sourceInRun } from '../../../presentation/diagram-source';
 import { kindsWithOutages, shouldServe, totalDuration } from '../../../run/outages';
@@ -59,8 +63,8 @@ function effectOnMachinesOf(group: Group, cluster: Cluster, effects: Effects): E
   return { level: worst.level, outage_ms: worst.outage_ms };
 }
 
-/** Returns the ids of `failed`, and of the resources of a role that need it, directly or not. */
-function dependentsIn(group: Group, failed: DependencyElement, graph: DependencyGraph): ReadonlySet<string> {
+/** Returns the ids of `failed`, and of the resources of a role that need them, directly or not. */
+function dependentsIn(group: Group, failed: readonly DependencyElement[], graph: DependencyGraph): ReadonlySet<string> {
   const users = new Map<string, string[]>();
   const reached = new Set<DependencyElement>(group.resources);
   // Both loops also visit what they add.
@@ -70,13 +74,19 @@ function dependentsIn(group: Group, failed: DependencyElement, graph: Dependency
       reached.add(need);
     }
   }
-  const dependents = new Set([graph.idOf(failed)]);
+  const dependents = new Set(failed.map((element) => graph.idOf(element)));
   for (const id of dependents) for (const user of users.get(id) ?? []) dependents.add(user);
   return dependents;
 }
 
-/** Adds the resources of a role that stay down, and those that come back and need the failed element. */
-function addResources(effects: Effects, group: Group, failedId: string, atStart: Statuses, atEnd: ViewInput): void {
+/** Adds the resources of a role that stay down, and those that come back and need a failed element. */
+function addResources(
+  effects: Effects,
+  group: Group,
+  failedIds: readonly string[],
+  atStart: Statuses,
+  atEnd: ViewInput,
+): void {
   const { cluster, source, initialView = atEnd.stateView } = atEnd;
   const restarted: string[] = [];
   for (const resource of group.resources) {
@@ -86,17 +96,43 @@ function addResources(effects: Effects, group: Group, failedId: string, atStart:
   }
   if (restarted.length === 0) return;
   const graph = dependencyGraphOf(cluster, initialView);
-  const failed = findElement({ cluster, graph }, failedId);
-  if (!failed) return;
+  const failed = failedIds.flatMap((id) => findElement({ cluster, graph }, id) ?? []);
   const dependents = dependentsIn(group, failed, graph);
   for (const id of restarted) if (dependents.has(id)) effects.set(id, { level: 'interrupted' });
 }
 
-/** Returns the effects by the ids of their elements. `failed` is the subject of the action. */
-export function* failureEffects(cluster: Cluster, run: Run, failed: Subject): Generator<unknown, Effects, undefined> {
+const infrastructureKinds: ReadonlySet<string> = new Set(['site', 'rack', 'node', 'switch', 'server', 'witness']);
+
+/** Returns the ids of the hardware that works at the start of a run, but not at its end. */
+function lostInfrastructure(cluster: Cluster, atStart: Statuses, atEnd: Statuses): readonly string[] {
+  const isLost = (subject: Subject | undefined): boolean =>
+    subject !== undefined &&
+    atEnd.of(subject)?.service === 'unavailable' &&
+    atStart.of(subject)?.service !== 'unavailable';
+  const others = anchorsOf(cluster, 'overview').filter(({ id }) => infrastructureKinds.has(parseId(id).kind));
+  const adapters = adaptersOf(cluster).filter(
+    (adapter) =>
+      atEnd.infrastructure.adapterState(adapter) !== 'up' && atStart.infrastructure.adapterState(adapter) === 'up',
+  );
+  return [
+    ...[...cluster.disks.all, ...cluster.storages.all].filter(isLost).map((element) => idOfSubject(cluster, element)),
+    ...others.map(({ id }) => id).filter((id) => isLost(subjectOfElement(cluster, id))),
+    ...siteLinks(cluster)
+      .filter(isLost)
+      .map(({ sites }) => ids.link(sites[0].name, sites[1].name)),
+    ...adapters.map((adapter) => deviceId(cluster, adapter)),
+  ];
+}
+
+/** Returns the effects by the ids of their elements. `failed` are the subjects of the actions. */
+export function* failureEffects(
+  cluster: Cluster,
+  run: Run,
+  failed: readonly Subject[],
+): Generator<unknown, Effects, undefined> {
   const atEnd = viewInputOf(sourceInRun(cluster, [], run), { view: 'dependencies', width: 0 });
   const atStart = statusesAt(cluster, run, 0);
-  const failedId = idOfSubject(cluster, failed);
+  const failedIds = failed.map((subject) => idOfSubject(cluster, subject));
   const effects = effectsOnServices(cluster, run);
   for (const [index, group] of allGroups(cluster).entries()) {
     if (index % groupsInSlice === 0) yield;
@@ -108,13 +144,13 @@ export function* failureEffects(cluster: Cluster, run: Run, failed: Subject): Ge
       : (effectOnMachinesOf(group, cluster, effects) ?? effects.get(id));
     if (effect) effects.set(id, effect);
     if (effect || group.resources.some(({ key }) => atEnd.source.run?.changing.has(key)))
-      addResources(effects, group, failedId, atStart, atEnd);
+      addResources(effects, group, failedIds, atStart, atEnd);
   }
-  for (const element of [...cluster.disks.all, ...cluster.storages.all])
-    if (atEnd.statuses.of(element)?.service === 'unavailable' && atStart.of(element)?.service !== 'unavailable')
-      effects.set(idOfSubject(cluster, element), staysDown);
+  for (const id of lostInfrastructure(cluster, atStart, atEnd.statuses)) effects.set(id, staysDown);
   if (!runResult(cluster, run).isClusterRunning) effects.set(ids.cluster(cluster.name), staysDown);
   // Only services and resources can come back without a repair.
-  if (failed.kind !== 'resource' && !kindsWithOutages.has(failed.kind)) effects.set(failedId, staysDown);
+  for (const subject of failed)
+    if (subject.kind !== 'resource' && !kindsWithOutages.has(subject.kind))
+      effects.set(idOfSubject(cluster, subject), staysDown);
   return effects;
 }

@@ -1,59 +1,48 @@
-/** What Dependencies and Storage say about their selection: the result of the run that *Fail* would start. */
+/** What a preview says: the result of the run that *Step Through* would start. */
 
 import { findRecoveryInSlices } from '../../../analysis/recovery/recovery';
 import { runResult } from '../../../analysis/result/result';
 import { inputOfFaults } from '../../../debug/actions';
-import type { DiagramOptions, ViewName } from '../../../diagram/diagram';
-import { parseId } from '../../../diagram/ids';
 import type { FailurePreview } from '../../../diagram/preview';
-import { viewInputOf } from '../../../diagram/views/input';
 import type { Cluster } from '../../../model/cluster';
 import { describeResult } from '../../../presentation/result/headline';
 import { describeAction } from '../../../presentation/timeline/actions';
-import { elementMenu } from '../../../protocol/element-menu';
 import { historyInSlices } from '../../../run/history';
-import { problemsOfInput } from '../../../run/input';
+import type { Run } from '../../../run/trace';
 import { simulateInSlices } from '../../../simulation/simulate';
-import { actionText } from '../side-bar/actions';
+import { formatList } from '../../../util/text';
 import { consequenceGroups } from './consequences';
 import { failureEffects } from './failure-effects';
+import { failureActions } from './what-if';
 
-export type DiagramSelection = Pick<DiagramOptions, 'view' | 'selected' | 'show'>;
-
-/** For each view with a preview: the kinds that can fail, but that it does not draw. */
-const notDrawn: Readonly<Partial<Record<ViewName, readonly string[]>>> = {
-  dependencies: ['node', 'site', 'rack', 'link', 'switch', 'adapter'],
-  storage: ['network', 'server', 'site', 'rack', 'link', 'switch', 'adapter'],
-};
-
-/** Returns the element that the button *Fail* of a selection fails; undefined if there is none, or the view has no preview. */
-export function elementToFail(cluster: Cluster, { view, selected, show }: DiagramSelection): string | undefined {
-  const hidden = notDrawn[view];
-  if (selected === undefined || !hidden) return undefined;
-  const element = viewInputOf({ cluster }, { view, width: 0, selected, show }).selected ?? selected;
-  const { kind } = parseId(element);
-  const canFail = !hidden.includes(kind) && elementMenu({ element, kind }, false).split(' ').includes('fail');
-  return canFail ? element : undefined;
+/** Leaves out the actions that are refused, such as the crash of a virtual machine whose node fails too. */
+function* simulateFailures(cluster: Cluster, actions: readonly string[]): Generator<unknown, Run | null, undefined> {
+  if (actions.length === 0) return null;
+  const run = yield* simulateInSlices(cluster, inputOfFaults(actions));
+  yield* historyInSlices(run);
+  const refused = new Set(runResult(cluster, run).refused.map(({ action }) => action.action?.text));
+  const accepted = run.input.actions.map(({ text }) => text).filter((text) => !refused.has(text));
+  return accepted.length < actions.length ? yield* simulateFailures(cluster, accepted) : run;
 }
 
-/** Simulates *Fail* in slices. Returns null if the element is not declared, or does not run. */
+/** Simulates in slices that some elements fail at the same time. Returns null if none of them can fail. */
 export function* failureOutcome(
   cluster: Cluster,
-  element: string,
+  elements: readonly string[],
 ): Generator<unknown, FailurePreview | null, undefined> {
-  const action = actionText(cluster, { element, action: 'fail' }, []);
-  if (action === undefined) return null;
-  const input = inputOfFaults([action]);
-  if (problemsOfInput(cluster, input).length > 0) return null;
-  const run = yield* simulateInSlices(cluster, input);
-  yield* historyInSlices(run);
-  const event = run.events.find(({ kind }) => kind === 'action');
-  if (!event || runResult(cluster, run).refused.length > 0) return null;
+  const run = yield* simulateFailures(cluster, failureActions(cluster, elements));
+  if (!run) return null;
+  const events = run.events.filter(({ kind }) => kind === 'action');
   yield;
   const { mark, headline, sentence } = describeResult(cluster, run, yield* findRecoveryInSlices(cluster, run));
-  const effects = yield* failureEffects(cluster, run, event.subject);
-  const condition = `If ${describeAction(event)}`;
+  const effects = yield* failureEffects(
+    cluster,
+    run,
+    events.map(({ subject }) => subject),
+  );
+  const condition = `If ${formatList(events.map(describeAction))}`;
   return {
+    actions: run.input.actions.map(({ text }) => text),
     sentence: { lead: `${condition}: ${headline}`, rest: '.' },
     effects,
     dependents: {

@@ -1,6 +1,6 @@
 /**
- * The outcome of the selected element of each design. The selection follows the text cursor, so in a large design its
- * failure is only simulated after a pause. Until then the diagram claims nothing.
+ * The outcome of the preview of each design. A large design is simulated in slices: at once after a click, and after a
+ * pause if it was edited. Until then the diagram claims nothing.
  */
 
 import type { FailurePreview } from '../../../diagram/preview';
@@ -8,66 +8,66 @@ import type { Cluster } from '../../../model/cluster';
 import { memoize } from '../../../util/memoize';
 import { runToEnd } from '../../../util/slices';
 import { inSlices } from '../../jobs/scheduling';
-import { elementToFail, failureOutcome, type DiagramSelection } from './failure-outcome';
+import { failureOutcome } from './failure-outcome';
 
-/** Time without an edit or another selection after which the failure is simulated, in ms. */
+/** Time without an edit after which the failure is simulated, in ms. */
 const pause_ms = 300;
 
 /** With more resources, the simulation would delay the diagram after a keystroke. */
 const maxResourcesAtOnce = 150;
 
-/** The outcomes that have been simulated, by their element. */
+/** The outcomes that have been simulated, by the key of their elements. */
 const outcomesOf = memoize<Cluster, Map<string, FailurePreview | null>>(() => new Map());
 
-interface PendingFailure {
+/** The preview that was last asked for. */
+interface WantedPreview {
   readonly cluster: Cluster;
-  readonly element: string;
-  readonly timer: ReturnType<typeof setTimeout>;
+  readonly key: string;
+  readonly timer?: ReturnType<typeof setTimeout>;
 }
 
 export class SelectedFailures {
-  readonly #pending = new Map<string, PendingFailure>();
+  readonly #wanted = new Map<string, WantedPreview>();
 
   constructor(
     private readonly onSimulated: (uri: string) => void,
     private readonly onError: (error: unknown) => void,
   ) {}
 
-  /** Returns what is known now. If more will be known, `onSimulated` is called then. */
-  outcomeOf(uri: string, cluster: Cluster, selection: DiagramSelection | undefined): FailurePreview | undefined {
-    const element = selection && elementToFail(cluster, selection);
-    const pending = this.#pending.get(uri);
-    if (pending?.cluster === cluster && pending.element === element) return undefined;
-    this.cancel(uri);
-    if (element === undefined) return undefined;
+  /** Returns null if there is no outcome, and undefined if it is not known yet. `onSimulated` is called when it is. */
+  outcomeOf(uri: string, cluster: Cluster, elements: readonly string[]): FailurePreview | null | undefined {
+    const key = JSON.stringify(elements);
     const outcomes = outcomesOf(cluster);
-    if (!outcomes.has(element)) {
-      const size = Math.max(cluster.resources.all.length, cluster.virtualMachines.all.length);
-      if (size > maxResourcesAtOnce) this.#simulateLater(uri, cluster, element);
-      else outcomes.set(element, runToEnd(failureOutcome(cluster, element)));
-    }
-    return outcomes.get(element) ?? undefined;
+    const last = this.#wanted.get(uri);
+    if (last?.cluster === cluster && last.key === key) return outcomes.get(key);
+    this.cancel(uri);
+    if (elements.length === 0) return null;
+    const size = Math.max(cluster.resources.all.length, cluster.virtualMachines.all.length);
+    if (size <= maxResourcesAtOnce && !outcomes.has(key))
+      outcomes.set(key, runToEnd(failureOutcome(cluster, elements)));
+    if (outcomes.has(key)) this.#wanted.set(uri, { cluster, key });
+    else this.#simulateAfter(last?.key === key ? pause_ms : 0, uri, { cluster, key }, elements);
+    return outcomes.get(key);
   }
 
   cancel(uri: string): void {
-    clearTimeout(this.#pending.get(uri)?.timer);
-    this.#pending.delete(uri);
+    clearTimeout(this.#wanted.get(uri)?.timer);
+    this.#wanted.delete(uri);
   }
 
   dispose(): void {
-    for (const uri of this.#pending.keys()) this.cancel(uri);
+    for (const uri of this.#wanted.keys()) this.cancel(uri);
   }
 
-  #simulateLater(uri: string, cluster: Cluster, element: string): void {
+  #simulateAfter(delay_ms: number, uri: string, { cluster, key }: WantedPreview, elements: readonly string[]): void {
     const simulate = async (): Promise<void> => {
-      const isWanted = (): boolean => this.#pending.get(uri)?.timer === timer;
-      const outcome = await inSlices(() => failureOutcome(cluster, element), isWanted);
+      const isWanted = (): boolean => this.#wanted.get(uri)?.timer === timer;
+      const outcome = await inSlices(() => failureOutcome(cluster, elements), isWanted);
       if (outcome === undefined) return;
-      outcomesOf(cluster).set(element, outcome);
-      this.#pending.delete(uri);
+      outcomesOf(cluster).set(key, outcome);
       this.onSimulated(uri);
     };
-    const timer = setTimeout(() => void simulate().catch(this.onError), pause_ms);
-    this.#pending.set(uri, { cluster, element, timer });
+    const timer = setTimeout(() => void simulate().catch(this.onError), delay_ms);
+    this.#wanted.set(uri, { cluster, key, timer });
   }
 }

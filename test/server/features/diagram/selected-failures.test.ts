@@ -5,7 +5,7 @@ import { diagramRequest, shapeDetailsRequest } from '../../../../src/protocol/di
 import { recoveryRequest } from '../../../../src/protocol/result';
 import { elementActionRequest } from '../../../../src/protocol/side-bar';
 import { runRequest } from '../../../../src/protocol/timeline';
-import { elementToFail, failureOutcome } from '../../../../src/server/features/diagram/failure-outcome';
+import { failureOutcome } from '../../../../src/server/features/diagram/failure-outcome';
 import { SelectedFailures } from '../../../../src/server/features/diagram/selected-failures';
 import { runToEnd } from '../../../../src/util/slices';
 import { clusterOf } from '../../../support/design';
@@ -37,8 +37,7 @@ application Shop { needs = VM }
 `;
 
 function outcomeOf(cluster: ReturnType<typeof clusterOf>, element: string) {
-  const failing = elementToFail(cluster, { view, selected: element });
-  return failing === undefined ? null : runToEnd(failureOutcome(cluster, failing));
+  return runToEnd(failureOutcome(cluster, [element]));
 }
 
 /** Starts the run of a menu item, goes to its end, and returns its id. */
@@ -82,6 +81,11 @@ describe('the failure of the selected element', () => {
     expect(lines).toEqual(expected);
   });
 
+  it('leaves out what another failure has stopped', () => {
+    const cluster = clusterOf(office.replaceAll(/\bA\b/g, '"Host A"'));
+    expect(runToEnd(failureOutcome(cluster, ['resource:VM', 'node:Host A']))?.actions).toEqual(['fail node "Host A"']);
+  });
+
   it('is that of a resource on its node', () => {
     expect(outcomeOf(clusterOf(office), 'resource:Engine')?.sentence.lead).toMatch(
       /^If Engine fails on A: SQL is back on B after /,
@@ -89,16 +93,28 @@ describe('the failure of the selected element', () => {
   });
 
   it.each([
-    ['dependencies', 'resource:Name', 'resource:Name'],
-    ['storage', 'resource:Name', 'group:SQL'],
-    ['storage', 'node:A', 'node:A'],
-    ['storage', 'network:East', undefined],
-    ['overview', 'disk:Log', undefined],
-  ] as const)('in %s is for %s that of %s', (shown, selected, element) => {
-    expect(elementToFail(clusterOf(office), { view: shown, selected })).toBe(element);
+    [[], undefined, undefined],
+    [['application:Shop', 'disk:Gone'], undefined, undefined],
+    [['node:A', 'application:Shop'], 'What if A fails?', 'back after'],
+    [['node:A', 'node:B'], 'What if A and B fail?', 'stays down'],
+    [['node:A', 'resource:VM'], 'What if A and VM fail?', 'back after'],
+    [['storage:SAN', 'disk:CSV'], 'What if SAN and CSV fail?', 'stays down'],
+  ])('with %j previewed asks “%s”', async (previewed, question, effect) => {
+    const client = await startClient();
+    client.open(uri, office);
+    const drawn = await client.request(diagramRequest, {
+      uri,
+      view: 'overview',
+      width: 540,
+      selected: 'disk:CSV',
+      previewed,
+    });
+    const diagram = drawn.kind === 'diagram' ? drawn.diagram : undefined;
+    const words = diagram?.shapes.find(({ id }) => id === 'resource:VM')?.accessibleName ?? '';
+    expect([diagram?.whatIf?.question, /back after|stays down/.exec(words)?.[0]]).toEqual([question, effect]);
   });
 
-  it.each(['application:Shop', 'node:A', 'disk:Gone', 'resource:Gone', 'absent:X'])('is unknown for %s', (element) => {
+  it.each(['application:Shop', 'disk:Gone', 'resource:Gone', 'absent:X'])('is unknown for %s', (element) => {
     expect(outcomeOf(clusterOf(office), element)).toBeNull();
   });
 
@@ -110,20 +126,25 @@ describe('the failure of the selected element', () => {
     const client = await startClient();
     client.open(uri, text);
     if (isRunning) await start(client, 'node:B');
-    const drawn = await client.request(diagramRequest, { uri, view, width: 540, selected: 'resource:Log' });
+    const drawn = await client.request(diagramRequest, { uri, view, width: 540, previewed: ['resource:Log'] });
     expect(drawn.kind === 'diagram' && drawn.diagram.sentence.lead === 'If Log fails: SQL stays down').toBe(isShown);
   });
 
-  it('is simulated later in a large design, and only for the last selection', async () => {
+  it('is simulated in a large design only for the last click, and only waits after an edit', async () => {
     const roles = Array.from({ length: 200 }, (_, n) => `group G${n} { owner = A  generic_service S${n} }\n`);
     const cluster = clusterOf(office + roles.join(''));
     const onSimulated = vi.fn();
     const failures = new SelectedFailures(onSimulated, vi.fn());
     for (const id of ['disk:CSV', 'disk:Log', 'disk:Log'])
-      expect(failures.outcomeOf(uri, cluster, { view, selected: id })).toBeUndefined();
+      expect(failures.outcomeOf(uri, cluster, [id])).toBeUndefined();
     await expect.poll(() => onSimulated.mock.calls, { timeout: 30_000 }).toEqual([[uri]]);
-    expect(failures.outcomeOf(uri, cluster, { view, selected: 'disk:Log' })).toEqual(outcomeOf(cluster, 'disk:Log'));
-    expect(failures.outcomeOf(uri, cluster, { view, selected: 'disk:CSV' })).toBeUndefined();
+    expect(failures.outcomeOf(uri, cluster, ['disk:Log'])).toEqual(outcomeOf(cluster, 'disk:Log'));
+    expect(failures.outcomeOf(uri, cluster, ['disk:CSV'])).toBeUndefined();
+    const timers = vi.spyOn(globalThis, 'setTimeout');
+    failures.outcomeOf(uri, cluster, ['node:A']);
+    failures.outcomeOf(uri, clusterOf(`${office}${roles.join('')}node C`), ['node:A']);
+    expect(timers.mock.calls.map(([, delay_ms]) => delay_ms)).toEqual([0, 300]);
+    timers.mockRestore();
     failures.dispose();
   });
 

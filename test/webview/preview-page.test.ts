@@ -1,0 +1,60 @@
+import { describe, expect, it } from 'vitest';
+import { accessibilityProblems, allThemes } from './accessibility';
+import { hasBrowser, type Page } from './harness/browser.mjs';
+import { exampleText, lastOf, send, unreadable, usePanels } from './panel-page';
+
+const lab = exampleText('three-node-lab');
+const title = { position: { x: 40, y: 12 } };
+
+const shape = (page: Page, id: string) => page.locator(`.drawing [data-id="${id}"]`);
+const question = (page: Page) => expect.poll(async () => (await page.locator('.what-if h1').allInnerTexts()).join());
+
+describe.skipIf(!hasBrowser)('a preview (needs scripts/workbench)', () => {
+  const open = usePanels();
+
+  it('is neither opened nor changed by the text cursor', async () => {
+    const page = await open(lab, { view: 'storage' });
+    for (const expected of ['', 'What if CSV1 fails?']) {
+      await send(page, { type: 'selected', id: 'disk:CSV2' });
+      await page.locator('[data-id="disk:CSV2"][aria-current]').waitFor();
+      await question(page).toBe(expected);
+      await shape(page, 'disk:CSV1').click(title);
+      await question(page).toBe('What if CSV1 fails?');
+    }
+    await page.getByRole('button', { name: 'Close the preview (Escape)' }).click();
+    await question(page).toBe('');
+  });
+
+  it('gains and loses elements with Ctrl+click and Shift+Enter', async () => {
+    const page = await open(lab);
+    await shape(page, 'node:LAB-01').click(title);
+    await page.keyboard.down('Control');
+    await shape(page, 'node:LAB-02').click(title);
+    await page.keyboard.up('Control');
+    await question(page).toBe('What if LAB-01 and LAB-02 fail?');
+    await page.getByRole('button', { name: 'Step Through', exact: true }).click();
+    expect((await lastOf(page, 'stepThrough'))?.actions).toEqual(['fail node LAB-01', 'fail node LAB-02']);
+    await shape(page, 'node:LAB-01').focus();
+    await page.keyboard.press('Shift+Enter');
+    await question(page).toBe('What if LAB-02 fails?');
+  });
+
+  it.each([
+    [540, { x: 0, height: 150 }],
+    [1200, { x: 648, height: 260 }],
+  ])('has its details in a low panel of %d px at %j', async (width, box) => {
+    const page = await open(lab, { size: [width, 300] });
+    await shape(page, 'storage:Array').click(title);
+    const content = page.locator('.preview .selection-body > *').first();
+    await content.evaluate((element) => (element as HTMLElement).style.setProperty('height', '500px'));
+    expect(await page.locator('.preview').boundingBox()).toMatchObject(box);
+    expect((await content.boundingBox())?.width).toBe((await lastOf(page, 'options'))?.options.detailsWidth);
+  });
+
+  it.each(allThemes)('is accessible in the %s theme', async (theme) => {
+    const page = await open(lab, { theme, size: [460, 600] });
+    await shape(page, 'node:LAB-01').click(title);
+    await question(page).toBe('What if LAB-01 fails?');
+    expect([await accessibilityProblems(page), await unreadable(page)]).toEqual([[], []]);
+  });
+});
