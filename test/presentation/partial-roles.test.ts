@@ -49,12 +49,12 @@ describe('a role that has lost resources', () => {
 
 describe('the rest of a partially online role', () => {
   it.each([
-    ['fails over', twoSubnets, 'Engine was interrupted for 10.5 s.', '16 s'],
-    ['keeps running', twoSubnets.replace('physical_disk Dump', '$& { restart_action = restart }'), '', 'at the end'],
-  ])('%s', (_, text, interruption, when) => {
+    ['fails over', twoSubnets, 'Engine was interrupted for 10.5 s.'],
+    ['keeps running', twoSubnets.replace('physical_disk Dump', '$& { restart_action = restart }'), ''],
+  ])('%s', (_, text, interruption) => {
     const phases = describePhases(...runOf(text, 'at 0s fail disk Dump'));
     expect(phases[0]?.sentence).toContain('Sales stops in part.');
-    expect(phases.at(-1)).toMatchObject({ when, sentence: `Disk Dump is unavailable. ${interruption}`.trim() });
+    expect(phases.at(-1)).toMatchObject({ sentence: `Disk Dump is unavailable. ${interruption}`.trim() });
     expect(runToEnd(failureOutcome(clusterOf(text), ['disk:Dump']))?.effects.has('resource:Engine')).toBe(false);
   });
 

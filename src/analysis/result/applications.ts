@@ -1,12 +1,11 @@
 /** The applications in the result of a run: what each waited for, and which ones kept running. */
 
-import { membersBehind, needOfApplication, type Member } from '../../model/applications';
+import { membersBehind, needOfApplication } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import type { Application } from '../../model/elements';
-import { elementsIn, elementsLacking } from '../../model/needs/needs';
+import { elementsIn } from '../../model/needs/needs';
 import { memberOutagesIn } from '../../run/applications';
-import { firstStepOfOutage } from '../../run/status/outage-steps';
-import { eventOf, type Outage, type Run } from '../../run/trace';
+import type { Outage, Run } from '../../run/trace';
 import { present } from '../../util/arrays';
 
 /** Returns the names of the members whose return ends the outage of an application, or that it lacks in the end. */
@@ -18,25 +17,6 @@ export function awaitedMembers(cluster: Cluster, run: Run, { subject, to_ms, wai
   );
   // A saved simulation has no outages of servers.
   return last.length > 0 ? last.map(({ name }) => name) : lacking;
-}
-
-/** Returns the names of the members that an application lacks at a step of its outage. */
-export function membersLackingAt(
-  cluster: Cluster,
-  run: Run,
-  { subject, waits }: Outage,
-  step: number,
-): readonly string[] {
-  const now_ms = eventOf(run.events, step)?.time_ms ?? 0;
-  // A wait is about the end of its instant, in which another failure can follow the step.
-  const recorded = waits.findLast(({ from_ms }) => from_ms <= now_ms)?.members ?? [];
-  const outagesOf = memberOutagesIn(cluster, run);
-  const works = (member: Member): boolean =>
-    !recorded.includes(member.name) ||
-    outagesOf(member).some((outage) => outage.from_ms === now_ms && firstStepOfOutage(run, outage) > step);
-  const application = cluster.applications.get(subject.name.toLowerCase());
-  const lacking = application ? elementsLacking(needOfApplication(cluster, application), works) : [];
-  return lacking.length > 0 ? lacking.map(({ name }) => name) : recorded;
 }
 
 /** Returns the applications that have no outage although a member has one. */

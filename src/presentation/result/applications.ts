@@ -2,14 +2,15 @@
 
 import { describeState, formatApplications, namesLosingData } from '../../analysis/failures/wording';
 import type { Recovery } from '../../analysis/recovery/recovery';
-import { applicationsKeptRunning, membersLackingAt } from '../../analysis/result/applications';
+import { applicationsKeptRunning } from '../../analysis/result/applications';
 import { runResult } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { applicationsOffByDesign } from '../../run/applications';
-import { isOfApplication } from '../../run/outages';
-import { firstStepOfOutage } from '../../run/status/outage-steps';
-import { eventOf, type Run } from '../../run/trace';
+import { outageAt } from '../../run/status/outage-steps';
+import { isImpaired } from '../../run/status/states';
+import { statusesAt } from '../../run/status/statuses';
+import type { Run } from '../../run/trace';
 import { distinct } from '../../util/arrays';
 import { formatSome } from '../../util/text';
 import { fittingHeadline } from '../headline-length';
@@ -17,17 +18,17 @@ import { describeBack, describeOutageReason } from './reasons';
 
 /** Returns `Shop is down without DB.`; empty if no application is down after the step. */
 export function describeApplicationsAt(cluster: Cluster, run: Run, step: number): string {
-  const now_ms = eventOf(run.events, step)?.time_ms ?? 0;
-  const open = run.outages
-    .filter(isOfApplication)
-    .filter(({ subject, began }) => began !== null || !applicationsOffByDesign(cluster).has(subject.name))
-    .filter(({ from_ms, ended }) => from_ms <= now_ms && step < (ended ?? Infinity))
-    .filter((outage) => firstStepOfOutage(run, outage) <= step);
+  const { services } = statusesAt(cluster, run, step);
+  const off = applicationsOffByDesign(cluster);
+  const open = cluster.applications.all
+    .filter((application) => isImpaired(services.ofApplication(application)))
+    .filter((application) => outageAt({ run, step }, application)?.began !== null || !off.has(application.name));
   if (open.length === 0) return '';
-  const down = `${formatApplications(open.map(({ subject }) => subject))} ${open.length === 1 ? 'is' : 'are'} down`;
-  const named = new Set(open.map(({ subject }) => subject.name));
+  const down = `${formatApplications(open)} ${open.length === 1 ? 'is' : 'are'} down`;
+  const named = new Set(open.map(({ name }) => name));
   // An application that another one needs is already named as down. A member can have the name of its application.
-  const lacking = distinct(open.flatMap((outage) => membersLackingAt(cluster, run, outage, step)));
+  const lacking = distinct(open.flatMap((application) => services.lackingMembers(application)).map(({ name }) => name));
+  if (lacking.length === 0) return `${down}.`;
   const causes = lacking.filter((name) => !named.has(name));
   return `${down} without ${formatSome(causes.length > 0 ? causes : lacking)}.`;
 }

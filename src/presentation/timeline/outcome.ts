@@ -73,7 +73,9 @@ export function describeOutcome(cluster: Cluster, run: Run, first: number, last:
     };
   const ofApplications = run.outages
     .filter(isOfApplication)
-    .filter(({ to_ms }) => to_ms !== null && start_ms < to_ms && to_ms <= end_ms);
+    .filter(({ from_ms, to_ms }) => from_ms < end_ms && start_ms < (to_ms ?? Infinity))
+    .filter(({ subject }) => statusesAt(cluster, run, last).of(subject)?.service !== 'unavailable')
+    .map((outage) => ({ ...outage, to_ms: Math.min(outage.to_ms ?? Infinity, end_ms) }));
   const leading = ofApplications.length > 0 ? ofApplications : outages;
   const [subjects, names] = [subjectsIn(cluster, leading), subjectsIn(cluster, outages).map(({ name }) => name)];
   const bySubject = [...groupBy(leading, ({ subject }) => subjectKey(subject)).values()];

@@ -19,6 +19,7 @@ import { firstStepOfOutage, outagesOfSubject } from '../../run/status/outage-ste
 import { declaredSubjects, holderOfReplica } from '../../run/subjects';
 import { subjectKey, subjectOf, type Run, type Subject } from '../../run/trace';
 import { present, distinct, groupBy } from '../../util/arrays';
+import { memoize } from '../../util/memoize';
 import { countOf, shortListOf } from '../../util/text';
 import { formatOutageTotal } from '../result/reasons';
 
@@ -67,11 +68,17 @@ function stepsOfOutages(run: Run, subject: Subject): readonly number[] {
   return outagesOfSubject(run, subject).flatMap((outage) => [firstStepOfOutage(run, outage), outage.ended ?? 0]);
 }
 
+/** An application can be back just before an action continues its outage. */
+const stepsAroundActions = memoize(({ events }: Run) =>
+  events.flatMap(({ kind, id }) => (kind === 'action' ? [id - 1, id] : [])),
+);
+
 /** Returns the steps at which the status of an element can change. */
 function stepsOf(cluster: Cluster, run: Run, { kind, name }: Subject): readonly number[] {
   const history = historyOf(run);
   const own = [...history.changesOf({ kind, name }), ...stepsOfOutages(run, { kind, name })];
   if (kind === 'node') return [...own, ...nodeStops(run).flatMap(({ node, step }) => (node === name ? step : []))];
+  if (kind === 'application') return [...own, ...stepsAroundActions(run)];
   const holder = kind === 'replica' ? holderOfReplica(cluster, name) : undefined;
   if (holder) return [...own, ...stepsOf(cluster, run, holder)];
   if (kind === 'workload' || kind === 'virtual_machine') {

@@ -111,17 +111,28 @@ export class ServiceStatuses {
   ofApplication(application: Application): Status {
     if (!this.#moment.at) return servingAt(this.#moment)(application) ? online : statusFor('down');
     const outage = this.#outageOf(application);
-    if (outage) return this.#unavailable('down', outage);
+    // A failure at the instant of its return continues its outage, but only from the step of that failure.
+    const { run, step } = this.#moment.at;
+    const isBack =
+      outage && eventOf(run.events, step + 1)?.kind === 'action' && this.#lacking(application).length === 0;
+    if (outage && !isBack) return this.#unavailable('down', outage);
     return this.#isUntested(application) ? notTested : online;
   }
 
   /** Returns the members for lack of which an application is down. */
   lackingMembers(application: Application): readonly Member[] {
-    if (!isImpaired(this.ofApplication(application))) return [];
-    const serves = (member: Member): boolean =>
-      servingAt(this.#moment)(member) && !partsOfMember(member).some((part) => this.#outageOf(subjectOfMember(part)));
-    return distinct(elementsLacking(needOfApplication(this.#moment.cluster, application), serves));
+    return isImpaired(this.ofApplication(application)) ? this.#lacking(application) : [];
   }
+
+  readonly #lacking = memoize((application: Application): readonly Member[] => {
+    const hasOutage = (part: Member): boolean =>
+      part.kind === 'application'
+        ? isImpaired(this.ofApplication(part))
+        : this.#outageOf(subjectOfMember(part)) !== undefined;
+    const serves = (member: Member): boolean =>
+      servingAt(this.#moment)(member) && !partsOfMember(member).some(hasOutage);
+    return distinct(elementsLacking(needOfApplication(this.#moment.cluster, application), serves));
+  });
 
   #outageOf(subject: Subject): Outage | undefined {
     return this.#moment.at && outageAt(this.#moment.at, subject);

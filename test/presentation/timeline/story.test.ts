@@ -136,6 +136,19 @@ describe('the phases of a run', () => {
 });
 
 describe('a fault that is added at the end of a run', () => {
+  it('does not keep an application down in the step before it', () => {
+    const shop = example('three-node-lab');
+    const { input, outages } = runOf(shop, ['0s fail node LAB-03']);
+    const back_ms = outages.find(({ subject }) => subject.name === 'Shop')?.to_ms;
+    const run = simulate(shop, {
+      ...input,
+      actions: [...input.actions, { ...actionOf(`${back_ms}ms fail node LAB-02`), apart: true }],
+    });
+    const { stop = 0, headline = '' } = describePhases(shop, run)[4] ?? {};
+    expect(withoutTimes(headline)).toBe('Shop is back after …');
+    expect(runToEnd(timelineRows(shop, run))[0]?.bars.findLast(({ step }) => step <= stop)?.state).toBe('online');
+  });
+
   it('leaves the phases before it as they were', () => {
     const added = {
       ...actionOf(`${runIn('twoNodes', '0s fail node HostA').end_ms}ms fail witness`),
