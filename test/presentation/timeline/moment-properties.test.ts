@@ -12,6 +12,7 @@ import { runViewOf } from '../../../src/presentation/timeline/view';
 import type { RunPosition, TimelineRow } from '../../../src/protocol/timeline';
 import { historyOf } from '../../../src/run/history';
 import type { RunInput } from '../../../src/run/input';
+import { firstStepOfOutage } from '../../../src/run/status/outage-steps';
 import { simulate } from '../../../src/simulation/simulate';
 import { anyDesign } from '../../analysis/any-design';
 import { exampleText } from '../../diagram/examples';
@@ -118,7 +119,11 @@ describe('in runs with one and with two faults', () => {
         const same = without.find(
           (other) => other.step === step && other.isWaiting === isWaiting && other.phase?.first === phase?.first,
         );
-        if (same && step < lastAction) expect(words).toBe(same.words);
+        // An outage is dated back when the cluster notices it, which the second fault can forestall.
+        const isUnnoticed = withOneFault.run.outages.some(
+          (outage) => firstStepOfOutage(withOneFault.run, outage) <= step && (outage.began ?? 0) >= lastAction,
+        );
+        if (same && step < lastAction && !isUnnoticed) expect(words).toBe(same.words);
       }
     });
   });
