@@ -83,7 +83,19 @@ export function registerFeatures(
   const changes = new ChangePreview();
   const properties = new PropertiesOpener();
   const memory = context.workspaceState;
-  const services = { extensionUri, version, log, server, designs, selection, history, changes, properties, memory };
+  const services = {
+    extensionUri,
+    version,
+    log,
+    server,
+    designs,
+    selection,
+    history,
+    changes,
+    properties,
+    stepKeys: { panel: undefined },
+    memory,
+  };
   context.subscriptions.push(log, server, designs, selection, history, changes, properties, warnOfReadOnlyEdits());
   context.subscriptions.push(...[...features, ...platformFeatures].map((register) => register(services)));
 

@@ -219,7 +219,7 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
         {run ? (
           <RunControls
             run={run}
-            byLayer={view === 'dependencies'}
+            viewName={view}
             zoomItems={zoomItems(zoom, onZoom)}
             onFind={onFind}
             onTitle={toggleActions}

@@ -2,6 +2,8 @@
 
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import type { ViewName } from '../../src/protocol/diagram-panel';
+import { stepActionsIn } from '../../src/protocol/step-actions';
 import type { SessionAction } from '../../src/protocol/timeline';
 import type { SendFromPanel } from '../diagram/host';
 import type { RunState } from '../diagram/state';
@@ -16,8 +18,7 @@ const phase_ms = 2500;
 interface RunControlsProps {
   readonly run: RunState;
   readonly zoomItems: readonly MenuItem[];
-  /** Whether the buttons also stop where a layer of resources has come online. */
-  readonly byLayer: boolean;
+  readonly viewName: ViewName;
   readonly onFind: () => void;
   /** Opens or closes the list of actions. */
   readonly onTitle: () => void;
@@ -25,14 +26,13 @@ interface RunControlsProps {
 }
 
 /** The right part of the row of controls during a simulation. */
-export function RunControls({ run, byLayer, zoomItems, onFind, onTitle, send }: RunControlsProps): VNode {
+export function RunControls({ run, viewName, zoomItems, onFind, onTitle, send }: RunControlsProps): VNode {
   const { currentStep, view, earlierView, showsActions = false } = run;
   const { step, steps, isWaiting } = currentStep;
   const title = (view ?? earlierView)?.title ?? '';
   const [isPlaying, setPlaying] = useState(false);
   const isOver = step >= steps;
-  const next = byLayer ? 'nextLayer' : 'nextPhase';
-  const unit = byLayer ? 'phase or layer of resources' : 'phase';
+  const { next, stepBack } = stepActionsIn(viewName);
   useEffect(() => {
     if (isOver) setPlaying(false);
     if (!isPlaying || isOver) return undefined;
@@ -80,16 +80,16 @@ export function RunControls({ run, byLayer, zoomItems, onFind, onTitle, send }: 
         ]}
       />
       <Button
-        title={`Previous ${unit}`}
+        title="Previous step (Ctrl+F10)"
         disabled={!isWaiting && step <= (view?.phases[0]?.stop ?? step)}
-        onClick={act(byLayer ? 'previousLayer' : 'previousPhase')}
+        onClick={act(stepBack)}
       >
         <span class="with-icon">
           <Icon name="left" size={14} />
           <span class="label">Back</span>
         </span>
       </Button>
-      <Button primary title={`Next ${unit}`} disabled={!view || isOver} onClick={act(next)}>
+      <Button primary title="Next step (F10)" disabled={!view || isOver} onClick={act(next)}>
         <span class="with-icon">
           Next
           <Icon name="right" size={14} />

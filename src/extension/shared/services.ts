@@ -8,6 +8,7 @@ import type { DesignServer } from './client';
 import type { EditHistory } from './history';
 import type { PropertiesOpener } from './properties';
 import type { ElementSelection } from './selection';
+import type { StepKeys } from './step-keys';
 
 /** Services for the features. */
 export interface Services {
@@ -21,6 +22,7 @@ export interface Services {
   readonly history: EditHistory;
   readonly changes: ChangePreview;
   readonly properties: PropertiesOpener;
+  readonly stepKeys: StepKeys;
   /** Data that is stored with the workspace when the window is closed. */
   readonly memory: vscode.Memento;
 }

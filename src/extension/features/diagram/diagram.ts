@@ -68,10 +68,12 @@ export const registerDiagram: Feature = (services) => {
       activity,
       closed: () => {
         panels.delete(panel);
+        services.stepKeys.panel = undefined;
         restore();
       },
     });
     panels.add(panel);
+    services.stepKeys.panel = panel;
     return panel;
   };
   /** Shows a design next to the editor without moving the focus. */

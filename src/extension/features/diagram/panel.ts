@@ -12,16 +12,16 @@ import { guard, UserError } from '../../shared/errors';
 import { designNameOfUri } from '../../shared/files';
 import { pageInPanel, fillPanel } from '../../shared/page-panel';
 import type { Services } from '../../shared/services';
+import type { SteppedPanel } from '../../shared/step-keys';
 import { toggleWholeWindow } from '../../shared/whole-window';
 import { performPanelAction, type ResultDocuments, type RunControl } from './actions';
 import { createPanelFeed, type PanelFeed } from './feed';
 
-export interface DiagramPanel extends Disposable {
+export interface DiagramPanel extends Disposable, SteppedPanel {
   readonly uri: vscode.Uri;
   readonly active: boolean;
   readonly visible: boolean;
   readonly feed: PanelFeed;
-  readonly view: ViewName;
   /** Shows another design. */
   follow(uri: vscode.Uri): void;
   /** Makes the panel visible without moving the focus, with a view if one is given. */
@@ -236,6 +236,7 @@ export function createDiagramPanel(
     get view() {
       return options?.view ?? first.view;
     },
+    keepFocus: () => keyboard.onKey(panel.active),
     follow: (uri) => {
       if (sameUri(uri, feed.uri)) return;
       feed.dispose();
@@ -271,6 +272,8 @@ export function createDiagramPanel(
 interface FocusKeeper extends Disposable {
   /** Call this for each message from the panel. */
   onMessage(message: FromPanel): void;
+  /** Call this for a step by a key or a command. */
+  onKey(isInPanel: boolean): void;
 }
 
 function needsText(message: FromPanel): boolean {
@@ -298,6 +301,9 @@ function createFocusKeeper(restoreFocus: () => void): FocusKeeper {
     }),
   ];
   return {
+    onKey: (isInPanel) => {
+      keeps = isInPanel;
+    },
     onMessage: (message) => {
       if (isStep(message)) keeps = true;
       else if (message.type === 'changeAction') keeps = false;

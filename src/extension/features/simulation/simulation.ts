@@ -7,6 +7,7 @@ import * as vscode from 'vscode';
 import { isRecord, isStringList } from '../../../protocol/parse';
 import { languageId } from '../../../protocol/server';
 import { actionsChangedEvent, clusterThread, stepNotification, type WhyAnswer } from '../../../protocol/simulation';
+import { stepActionsIn } from '../../../protocol/step-actions';
 import { capitalised } from '../../../util/text';
 import { createDisposables } from '../../shared/async';
 import type { DesignServer } from '../../shared/client';
@@ -44,7 +45,7 @@ type Command = (uri: vscode.Uri, ...given: readonly unknown[]) => Promise<void>;
 
 /** Registers the simulation commands and the debug type. */
 export const registerSimulation: Feature = (services) => {
-  const { designs, log, memory, server } = services;
+  const { designs, log, memory, server, stepKeys } = services;
   const disposables = createDisposables();
   const sessions = disposables.add(createSessions(server));
   const lastRun = createLastRun(memory, server, sessions);
@@ -55,7 +56,11 @@ export const registerSimulation: Feature = (services) => {
   const step =
     (request: 'next' | 'stepBack'): Command =>
     async (uri) => {
-      await requestFromSession(await sessions.pick(uri, undefined), request, { threadId: clusterThread });
+      const session = await sessions.pick(uri, undefined);
+      const movement =
+        session.configuration['stopAt'] === 'phase' ? stepActionsIn(stepKeys.panel?.view)[request] : request;
+      stepKeys.panel?.keepFocus();
+      await requestFromSession(session, movement, { threadId: clusterThread });
     };
   /** With a name, the actions that are given have their times. */
   const simulateFailover: Command = async (uri, given, name) => {
