@@ -176,8 +176,9 @@ export function repairResource(engine: Engine, resource: ResourceRun, cause: num
   const isWell = resource.brokenBy === undefined && !resource.brokenOn && resource.state !== 'failed';
   resource.brokenBy = undefined;
   resource.brokenOn = undefined;
+  resource.isKnownBroken = false;
   engine.outsideChanges += 1;
-  record(engine, {
+  const event = record(engine, {
     kind: 'resource',
     code: isWell ? 'refused' : 'repaired',
     subject: resource.subject,
@@ -186,6 +187,8 @@ export function repairResource(engine: Engine, resource: ResourceRun, cause: num
     text: `${resource.subject.name} ${isWell ? 'has not failed' : 'is repaired and can pass its health check again'}`,
     ...(isWell ? { details: { refused: true } } : {}),
   });
+  // Its group may preempt others again.
+  if (resource.group.queued) engine.retryWaitingAfter = event;
 }
 
 function refuseMachineOrder(engine: Engine, resource: ResourceRun, cause: number, why: string): void {

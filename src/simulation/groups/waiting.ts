@@ -9,7 +9,7 @@ import { formatList } from '../../util/text';
 import { newRivalOn, violatesAntiAffinity } from '../placement/affinity';
 import { couldEverHost, placeGroup, recordPlacement, type Placement } from '../placement/placement';
 import { bestNodeOf } from '../placement/policies';
-import { groupsStillLeaving, isPromised, placeOrPreempt } from '../placement/preemption';
+import { groupsStillLeaving, hasBrokenResource, mayPreempt, isPromised, placeOrPreempt } from '../placement/preemption';
 import { updateReservation } from '../placement/reservations';
 import { setUnplaced, whyUnplaced } from '../placement/unplaced';
 import {
@@ -238,6 +238,7 @@ function needsOnlyMemory(engine: Engine, group: GroupRun): boolean {
   return (
     !hasAffinityConflict &&
     !part.hasTies &&
+    !hasBrokenResource(group) &&
     part.antiAffinityClasses.length === 0 &&
     part.disks.length === 0 &&
     restrictedShares(engine, group).length === 0
@@ -253,7 +254,8 @@ function needsAtLeastAsMuch(engine: Engine, group: GroupRun, other: GroupRun): b
     needsOnlyMemory(engine, group) &&
     group.part.owners === other.part.owners &&
     group.part.priority <= other.part.priority &&
-    neededMb(group) >= neededMb(other)
+    neededMb(group) >= neededMb(other) &&
+    (mayPreempt(engine, other) || !mayPreempt(engine, group))
   );
 }
 

@@ -2,9 +2,10 @@
  * Preemption: which groups of lower priority give up their memory for another group. They need time to go offline;
  * meanwhile their memory is *promised*: reserved for the group that waits for them, and not available to others.
  */
-import { hasActiveResources, neededMb, usedMb, waitsForMemory } from '../questions/groups';
+import { hasActiveResources, neededMb, usedMb, waitsForMemory, withBlockedDependents } from '../questions/groups';
 import { avoidedNodes } from '../questions/networks';
 import { availableMb, freeMb, isUp, lowerPriorityMb, reservedMb, uncommittedMb } from '../questions/nodes';
+import { isBrokenOn } from '../questions/obstacles';
 import { lacksStorage } from '../questions/storage';
 import { preemptionBounds } from '../rules';
 import type { Engine } from '../state/engine';
@@ -62,6 +63,18 @@ export function mayPreempt(engine: Engine, group: GroupRun): boolean {
   return isHighEnough && !lacksStorage(engine, group);
 }
 
+export function hasBrokenResource({ resources }: GroupRun): boolean {
+  return resources.some(({ isKnownBroken }) => isKnownBroken);
+}
+
+/** Checks whether each virtual machine of the group is known to be broken on the node, or needs a resource that is. */
+function areMachinesBrokenOn(group: GroupRun, node: NodeRun): boolean {
+  if (!hasBrokenResource(group)) return false;
+  const broken = group.resources.filter((resource) => resource.isKnownBroken && isBrokenOn(resource, node));
+  const failing = withBlockedDependents(group.resources, broken);
+  return group.machines.every((machine) => failing.has(machine));
+}
+
 /**
  * Returns the groups to preempt for an amount of memory in MB, lowest priority first, then the largest; undefined if
  * that is not enough. Groups that need not leave are left out (rule `preempt-lowest-first`).
@@ -71,6 +84,7 @@ export function groupsToPreempt(group: GroupRun, node: NodeRun, needed: number):
   let missing = needed - availableMb(group, node);
   // Most nodes are excluded without visiting their groups.
   if (missing > lowerPriorityMb(node, bound)) return undefined;
+  if (missing > 0 && areMachinesBrokenOn(group, node)) return undefined;
   const taken: GroupRun[] = [];
   for (const one of preemptableGroups(node)) {
     if (missing <= 0 || one.part.priority >= bound) break;

@@ -285,7 +285,16 @@ const noResourceSet: ReadonlySet<ResourceRun> = new Set();
 /** Returns the failed resources of a group without restarts left, and those that cannot come online without them. */
 export function givenUpResources({ resources, hasGivenUpResources }: GroupRun): ReadonlySet<ResourceRun> {
   if (!hasGivenUpResources) return noResourceSet;
-  const gone = new Set(resources.filter(({ state, halted }) => state === 'failed' && halted === 'given_up'));
+  const givenUp = resources.filter(({ state, halted }) => state === 'failed' && halted === 'given_up');
+  return withBlockedDependents(resources, givenUp);
+}
+
+/** Returns some of the resources of a group, and those that cannot come online without them. */
+export function withBlockedDependents(
+  resources: readonly ResourceRun[],
+  missing: readonly ResourceRun[],
+): ReadonlySet<ResourceRun> {
+  const gone = new Set(missing);
   const isLeft = (one: ResourceRun): boolean => !gone.has(one);
   const queue = [...gone];
   for (let next = queue.shift(); next; next = queue.shift()) {

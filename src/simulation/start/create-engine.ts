@@ -187,6 +187,7 @@ function resourceRun(part: ResourcePart, group: GroupRun, state: ResourceState):
     seriesFailedOn: noNodes,
     failedSeries: 0,
     brokenBy: undefined,
+    isKnownBroken: false,
     brokenOn: undefined,
     stoppedBy: undefined,
     // The first test only saves reading the virtual machine.

@@ -323,6 +323,8 @@ export interface ResourceRun {
   failedSeries: number;
   /** The event since which it cannot come online until it is repaired. */
   brokenBy: number | undefined;
+  /** Whether it is broken, and neither its restarts nor a failover have helped. */
+  isKnownBroken: boolean;
   /** The same for single nodes. */
   brokenOn: Map<NodeRun, number> | undefined;
   /** A virtual machine with a saved state: it is restored, not booted. */
