@@ -232,16 +232,19 @@ describe('the result of a run', () => {
       const before = simulated(withScenario(text, actions));
       const run = simulate(design.cluster, before.run.input);
       const found = runToEnd(findRemedies({ ...design, findings: checkDesign(design) }, run));
-      const totalOf = ({ outages }: Run) =>
-        outages.reduce((sum, { from_ms, to_ms }) => sum + (to_ms ?? Infinity) - from_ms, 0);
+      const totalOf = (simulation: Simulated) =>
+        simulation.run.outages
+          .filter(({ subject }) => !staysOffByDesign(simulation, subject))
+          .reduce((sum, { from_ms, to_ms }) => sum + (to_ms ?? Infinity) - from_ms, 0);
       const stillDown = found.map((tested) => {
         const [changed = ''] = design.documents.map((document) => editedDocument(document, tested.remedy.edits).text());
         const after = simulated(changed);
         const { outcome } = remedyRow(tested);
         const { down, affected } = runResult(after.cluster, after.run);
         if (downIn(before).length > 0) expect(downIn(after).length).toBeLessThan(downIn(before).length);
-        else if (totalOf(run) > 0 && totalOf(run) < Infinity) expect(totalOf(after.run)).toBeLessThan(totalOf(run));
-        expect(/stays? down/.test(outcome)).toBe(totalOf(after.run) === Infinity);
+        else if (totalOf(before) > 0 && totalOf(before) < Infinity)
+          expect(totalOf(after)).toBeLessThan(totalOf(before));
+        expect(/stays? down/.test(outcome)).toBe(totalOf(after) === Infinity);
         const length = /back after (.+?)(?: of outages| instead|;|$)/.exec(outcome)?.[1];
         if (length !== undefined) expect(affected.map(({ outage_ms }) => formatRounded(outage_ms))).toContain(length);
         return down.length;
