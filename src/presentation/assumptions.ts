@@ -209,6 +209,12 @@ export function designAssumptions(
       found.fitsOnlyAsPlaced ? [] : unique([...found.withoutOwner, ...withoutOwner], ({ name }) => name),
     ),
     ...about(
+      found.withUnsuitableHosts,
+      (names, choose) =>
+        `Some nodes lack a network or storage of ${names}, so this holds for the nodes that the simulation chose for ${choose('its', 'their')} members.`,
+      'Set possible_owners in each member.',
+    ),
+    ...about(
       found.withoutFiles,
       (names, choose) =>
         `${names} ${choose('names no files, so it counts', 'name no files, so they count')} as on ${sharedPlacesOf(cluster).only?.name ?? ''}.`,

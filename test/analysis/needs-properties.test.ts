@@ -115,9 +115,12 @@ describe('the description of needs', () => {
     const property = fc.property(pairs, ([text, shuffled]) => {
       const simulators = [text, shuffled.join('\n')].map((one) => new FailureSimulator(clusterOf(one)));
       for (const kind of faultKinds) {
-        const [one, other] = simulators.map((simulator) =>
-          possibleFaults(simulator.cluster, [kind]).every((fault) => simulator.fail([fault]).down.length === 0),
-        );
+        const [one, other] = simulators.map((simulator) => {
+          const named = assumptionsOf(simulator.cluster, [kind]).withUnsuitableHosts.map(({ name }) => name);
+          return possibleFaults(simulator.cluster, [kind]).every((fault) =>
+            simulator.fail([fault]).down.every(({ name }) => named.includes(name)),
+          );
+        });
         const isNamed = simulators.every(({ cluster }) => {
           if (kind === 'link' && evenlyDividedLinks(cluster).length > 0) return true;
           const { dependingOnWitnessOwner, nodeWithoutVote, withoutOwner } = assumptionsOf(cluster, [kind]);

@@ -4,6 +4,7 @@ import type { Cluster } from '../../model/cluster';
 import {
   type Disk,
   type Group,
+  type GuestCluster,
   isConfiguration,
   isVirtualMachine,
   type Network,
@@ -44,6 +45,7 @@ import { initiallyRunningMachines } from './services';
 import { isMemoryTight } from './tight-memory';
 import { databasesOnLocalDrives, instancesWithoutStorage } from './unknown-databases';
 import { withoutFiles } from './unknown-files';
+import { guestsWithUnsuitableHosts } from './unsuitable-hosts';
 
 /** Elements that name no site in a cluster with several, so that no failure of a site takes them down. */
 interface MissingSites {
@@ -85,6 +87,8 @@ export interface Assumptions {
   readonly undeclaredComputers: readonly string[];
   /** Virtual machines that others need or that may be unable to leave their node, and whose node the order of the file decides. */
   readonly withoutOwner: readonly VirtualMachine[];
+  /** Guest clusters that only work on some of the nodes to which their members can fail over. */
+  readonly withUnsuitableHosts: readonly GuestCluster[];
   /** Whether roles have no owner, and might not all fit after a failure if they had other nodes. */
   readonly fitsOnlyAsPlaced: boolean;
   /** Virtual machines and SQL Server instances that name no files, and so count as in the only place for them. */
@@ -288,6 +292,7 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[], max
     undeclaredComputers: undeclaredComputers(cluster, kinds),
     fitsOnlyAsPlaced,
     withoutOwner: losesNodes ? placedByOrder(cluster, kinds) : [],
+    withUnsuitableHosts: losesNodes ? guestsWithUnsuitableHosts(cluster) : [],
     withoutFiles: hasStorage ? withoutFiles(cluster).flatMap(([one]) => (onlyPlaceOf(cluster, one) ? one : [])) : [],
     onLocalDrives: hasStorage ? databasesOnLocalDrives(cluster) : [],
     withoutSharedStorage: instancesWithoutStorage(cluster).map(([one]) => one),

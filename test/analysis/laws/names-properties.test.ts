@@ -70,9 +70,19 @@ it('reordering changes no verdict while memory is not short', () => {
     const isNamedTie = (name: string, kind: FaultKind): boolean =>
       [before, after].some(({ failures }) => failures.get(name)?.removesNode) &&
       assumptionsOf(cluster, [kind]).removesByNumber;
+    // The same goes for a guest cluster that only works on some hosts.
+    const isNamedGuest = (name: string, kind: FaultKind): boolean => {
+      const [first = [], second = []] = [before, after].map(({ failures }) => failures.get(name)?.down);
+      const differing = [...first, ...second].filter((service) => first.includes(service) !== second.includes(service));
+      const isNamed = (service: string): boolean =>
+        assumptionsOf(cluster, [kind]).withUnsuitableHosts.some((guest) => guest.name === service);
+      return differing.length > 0 && differing.every(isNamed);
+    };
     const withoutTies = (verdicts: Verdicts): Verdicts => ({
       ...verdicts,
-      failures: new Map([...verdicts.failures].filter(([name, { kind }]) => !isNamedTie(name, kind))),
+      failures: new Map(
+        [...verdicts.failures].filter(([name, { kind }]) => !isNamedTie(name, kind) && !isNamedGuest(name, kind)),
+      ),
     });
     if (isByNumber) expect(fatalAmong(kinds, withoutTies(after))).toEqual(fatalAmong(kinds, withoutTies(before)));
     else expect(statesIn(withoutTies(after))).toEqual(statesIn(withoutTies(before)));
