@@ -54,7 +54,7 @@ export default tseslint.config(
       'src/diagram/views/**',
       'src/presentation/{side-bar,timeline}/**',
       'src/presentation/{diagram-source,inline-state}.ts',
-      'src/server/features/{branch,inline-state}.ts',
+      'src/server/features/inline-state.ts',
       'src/server/features/diagram/**',
     ],
     plugins: { status: statusPlugin },

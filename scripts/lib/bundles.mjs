@@ -67,5 +67,4 @@ export const bundles = [
     ...browser,
     format: 'iife',
   },
-  { entryPoints: ['webview/branch/main.ts'], outfile: 'dist/webview/branch.js', ...browser, format: 'iife' },
 ];

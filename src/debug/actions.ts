@@ -9,7 +9,7 @@ import type { AtStatement, NumberValue } from '../language/tree';
 import type { Cluster } from '../model/cluster';
 import { durationOf, formatDuration } from '../model/duration';
 import type { Scenario } from '../model/elements';
-import { readActionTime } from '../presentation/timeline/actions';
+import { actionsAfter, readActionTime } from '../presentation/timeline/actions';
 import type { LaunchActions } from '../protocol/simulation';
 import type { ActionChange } from '../protocol/timeline';
 import {
@@ -180,6 +180,17 @@ export function injectActions(cluster: Cluster, input: RunInput, written: readon
   if (!action) throw new DebugUserError('Enter an action, such as “fail node HostB”.');
   refuseProblems(cluster, inputOfActions(added));
   return { action, input: withInjected(cluster, input, [...input.actions, ...added]) };
+}
+
+/** Returns the input of a run with only the actions that have happened at a step. */
+export function withoutLaterActions(cluster: Cluster, run: Run, step: number): RunInput {
+  const { input } = run;
+  const later = actionsAfter(run, step);
+  const kept = input.actions.filter((action) => !later.includes(action));
+  const keepsScenario = later.every(({ apart }) => apart);
+  return keepsScenario
+    ? withInjected(cluster, input, kept)
+    : { ...inputOfActions(kept, input.until_ms), seed: input.seed };
 }
 
 /** Adds actions with their times. The run continues to its end, without the expectations of its scenario. */

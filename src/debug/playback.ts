@@ -153,8 +153,8 @@ export interface PausedStep {
 export interface SessionHost {
   /** Returns the current version of the design at a URI or path; undefined if it is not open. */
   open(program: string): SimulatedDesign | undefined;
-  /** Returns the run and position of another session; undefined if there is no such session. */
-  playbackOf(session: string): Playback | undefined;
+  /** Makes this session the branch of another, and returns its run and position; undefined if there is no such session. */
+  branchFrom(session: string): Playback | undefined;
   /** Returns the run of a saved trace, to be shown with a design; undefined if the trace was not opened. */
   savedRun?(trace: string, design: SimulatedDesign): Run | undefined;
   /** Runs a function later, after other pending requests. */

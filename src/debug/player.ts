@@ -19,6 +19,7 @@ import {
   launchActionsOf,
   refuseInvalid,
   refuseProblems,
+  withoutLaterActions,
 } from './actions';
 import {
   createBreakpoints,
@@ -54,6 +55,8 @@ export interface Player {
   show(): void;
   /** Adds actions at the current time and goes to the first consequence of the last. The answer describes the consequences. */
   inject(actions: readonly string[], done: RunCallback<string>): void;
+  /** Like `inject`, but the actions take the place of those after the current step. There can be none. */
+  replaceLater(actions: readonly string[], done: RunCallback<unknown>): void;
   /** Adds actions with their times, which can be before the current one, and goes to the first. */
   append(actions: readonly string[], done: RunCallback<void>): void;
   /** Gives an action another time or removes it, and goes to the end of the new run. */
@@ -181,6 +184,19 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
     send(actionsChanged(launchActionsOf(design.cluster, next.input)));
     pauseAt(playback, { ...stopInfoAt(playback, undefined), reason });
   };
+  const injectInto = (before: RunInput, written: readonly string[], done: RunCallback<string>): void => {
+    const { recording, settings, step, time_ms, isWaiting } = requireLoaded().playback;
+    const { action, input } = injectActions(recording.design.cluster, before, written, time_ms);
+    simulateWith(input, done, (next) => {
+      const own = injectedEvent(next, action);
+      if (own?.time_ms === time_ms) {
+        const first = firstConsequence(next, own);
+        replaceRun(next, step, settings.stopAt === 'phase' ? phaseStop(next, { step: first - 1 }, 1) : { step: first });
+      } else replaceRun(next, step, { step, isWaiting });
+      const said = own ? describeConsequences(next, own) : 'The run ends before that.';
+      return settings.trace === undefined ? said : `${said}\n${savedRunEnds}`;
+    });
+  };
 
   return {
     get current() {
@@ -242,21 +258,14 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
     },
     show,
     inject: (written, done) => {
-      const { recording, settings, step, time_ms, isWaiting } = requireLoaded().playback;
-      const { action, input } = injectActions(recording.design.cluster, recording.run.input, written, time_ms);
-      simulateWith(input, done, (next) => {
-        const own = injectedEvent(next, action);
-        if (own?.time_ms === time_ms) {
-          const first = firstConsequence(next, own);
-          replaceRun(
-            next,
-            step,
-            settings.stopAt === 'phase' ? phaseStop(next, { step: first - 1 }, 1) : { step: first },
-          );
-        } else replaceRun(next, step, { step, isWaiting });
-        const said = own ? describeConsequences(next, own) : 'The run ends before that.';
-        return settings.trace === undefined ? said : `${said}\n${savedRunEnds}`;
-      });
+      injectInto(requireLoaded().playback.recording.run.input, written, done);
+    },
+    replaceLater: (written, done) => {
+      const { recording, step, isWaiting } = requireLoaded().playback;
+      const input = withoutLaterActions(recording.design.cluster, recording.run, step);
+      if (written.length > 0) return injectInto(input, written, done);
+      if (input.actions.length === 0) throw new DebugUserError('A run needs at least one action.');
+      simulateWith(input, done, (next) => replaceRun(next, Math.min(step, next.events.length), { step, isWaiting }));
     },
     append: (written, done) => {
       const { design, run } = requireLoaded().playback.recording;

@@ -101,7 +101,7 @@ function ofTrace(host: SessionHost, design: SimulatedDesign, trace: string): Rec
 
 /** Returns the run and position of another session, to continue from there independently. */
 function ofBranch(host: SessionHost, settings: LaunchSettings, session: string): Launched {
-  const other = host.playbackOf(session);
+  const other = host.branchFrom(session);
   if (!other) throw new DebugUserError('The simulation to branch from has ended. Start a new simulation.');
   const { scenario, faults, injected, until, trace } = other.settings;
   const startAt = settings.startAt ?? other.step;

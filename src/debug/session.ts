@@ -15,7 +15,14 @@ const defect = 'The simulation stopped because of an internal error. For details
 const closing: ReadonlySet<string> = new Set(['disconnect', 'terminate']);
 
 /** Custom requests whose errors the extension shows. VS Code would show them a second time. */
-const reportedByExtension: ReadonlySet<string> = new Set(['inject', 'append', 'changeAction', 'runAgain', 'repeat']);
+const reportedByExtension: ReadonlySet<string> = new Set([
+  'inject',
+  'replaceLater',
+  'append',
+  'changeAction',
+  'runAgain',
+  'repeat',
+]);
 
 /** The button next to the error message. Without it, VS Code offers to open launch.json, where the error is not. */
 const showProblems = { url: 'command:workbench.actions.view.problems', urlLabel: 'Show Problems' } as const;
@@ -132,7 +139,7 @@ export class SimulationSession extends DebugSession {
     });
   }
 
-  private end(): void {
+  end(): void {
     if (this.ended) return;
     this.player.cancel();
     this.ended = true;

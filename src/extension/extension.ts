@@ -2,7 +2,6 @@
 
 import { targetsPlan } from './features/targets';
 import * as vscode from 'vscode';
-import { registerBranch } from './features/branch';
 import { capacityPlan } from './features/capacity';
 import { registerCollector } from './features/collector';
 import { registerDiagram } from './features/diagram/diagram';
@@ -55,7 +54,6 @@ const features: readonly Feature[] = [
     capacity: planPage(capacityPlan),
     maintenance: planPage(maintenancePlan),
   }),
-  registerBranch,
   registerReports,
   registerInterchange,
   registerCollector,

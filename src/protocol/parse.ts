@@ -25,6 +25,7 @@ const sessionActions: readonly SessionAction[] = [
   'stop',
   'injectFault',
   'branchHere',
+  'switchRun',
 ];
 
 /** Checks whether a value is an object. */

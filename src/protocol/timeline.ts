@@ -7,6 +7,7 @@
 import { RequestType } from 'vscode-jsonrpc';
 import type { ShapeKind } from '../diagram/diagram';
 import type { Assumption } from '../simulation/rules';
+import type { BranchView } from './branch';
 import type { RunParams, CandidateRow, ExpectationRow } from './common';
 import type { RecoveryView, ResultView, RemedyRow } from './result';
 
@@ -120,6 +121,8 @@ export interface RunView {
   readonly rows: readonly TimelineRow[];
   /** Pairs of times. Nothing happens between them for so long that the time line omits the interval. */
   readonly folds: readonly number[];
+  /** Only if the run is a branch, or has one. */
+  readonly branch?: BranchView | undefined;
 }
 
 /** One row of the list of events. */
@@ -221,7 +224,8 @@ export type SessionAction =
   | 'runAgain'
   | 'stop'
   | 'injectFault'
-  | 'branchHere';
+  | 'branchHere'
+  | 'switchRun';
 
 /** Messages from a panel that shows a run. */
 export type RunFromPanel =

@@ -97,8 +97,7 @@ describe('a paused run', () => {
     await pick(page, 'Virtual machines');
     await pick(page, 'VM2 crashes');
     await page.keyboard.press('Enter');
-    await page.locator('.tab.active', { hasText: /Side by Side: .*VM1/ }).waitFor();
-    await panel(page).getByText('That is the result of the branch, with “crash virtual_machine VM2”').waitFor();
+    await panel(page).locator('.comparison', { hasText: 'VM2 crashes' }).waitFor();
   });
 });
 

@@ -38,7 +38,7 @@ function serveSession(): Server {
         },
         declarationAt: (_, line) => document.spotAt({ line, character: Number.MAX_SAFE_INTEGER }),
       }),
-      playbackOf: () => undefined,
+      branchFrom: () => undefined,
       defer: (work) => {
         setImmediate(work);
       },

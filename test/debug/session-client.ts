@@ -125,7 +125,7 @@ export function sessionOver(
   let version = 0;
   const session = new SimulationSession({
     open: (program) => (isSameFile(program, uri) ? designOf(textNow(), (version += 1), blockingErrors) : undefined),
-    playbackOf: (other) => others[other]?.(),
+    branchFrom: (other) => others[other]?.(),
     savedRun: () => saved,
     defer: (work) => {
       if (postponed) postponed.push(work);

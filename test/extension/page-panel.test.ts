@@ -33,7 +33,7 @@ beforeEach(() => {
 
 describe('a page panel', () => {
   const open = (): PagePanel<PageMessage> =>
-    new PagePanel(services, { bundle: 'branch', title: 'Page', panel: besideEditor('type') });
+    new PagePanel(services, { bundle: 'planning', title: 'Page', panel: besideEditor('type') });
 
   it('sends nothing while the page is not loaded, and its state and replay each time it has loaded', () => {
     const page = open();

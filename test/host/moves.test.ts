@@ -1,6 +1,5 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { branchPanelType } from '../../src/protocol/branch';
 import { planningPanelType } from '../../src/protocol/pages';
 import { twoNodes } from '../server/two-nodes-2008';
 import { closeAll, showFile } from './support/designs';
@@ -40,7 +39,7 @@ describe('a branch', () => {
     await closeAll();
   });
 
-  it('is shown side by side with the original run, until it is closed', async () => {
+  it('ends together with the original run when their design is closed', async () => {
     const design = (await showFile('branch.hacluster', twoNodes)).document.uri;
     const run = await simulate(design, { faults: ['0s fail node HostA'], name: 'Fail HostA' });
     let branch: vscode.DebugSession | undefined;
@@ -50,18 +49,13 @@ describe('a branch', () => {
     await vscode.commands.executeCommand('hacluster.branchHere', design, run.session.id, []);
     const other = await until('the branch', () => branch);
     started.dispose();
-    await until('the actions in the tab', () => tabsOf(branchPanelType)[0]?.label === 'Side by Side: HostA fails');
     await until('the branch to stand', () =>
       other.customRequest('evaluate', { expression: 'HostB.state' }).then(
         () => true,
         () => false,
       ),
     );
-    await other.customRequest('inject', { action: 'fail node HostB' });
-    await vscode.debug.stopDebugging(other);
-    await until('the end of the branch', () => activeSession()?.id !== other.id);
-    assert.equal(tabsOf(branchPanelType).length, 1);
-    await vscode.window.tabGroups.close(tabsOf(branchPanelType));
-    await until('no tab', () => tabsOf(branchPanelType).length === 0);
+    await vscode.commands.executeCommand('workbench.action.closeAllEditors');
+    await until('the end of both', () => activeSession() === undefined);
   });
 });

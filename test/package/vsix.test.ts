@@ -58,7 +58,6 @@ describe('the VSIX', () => {
     'dist/elk.js',
     'dist/webview/panel.js',
     'dist/webview/planning.js',
-    'dist/webview/branch.js',
     'dist/webview/properties.js',
     'dist/webview/machine-table.js',
     'media/Get-HaClusterDesign.ps1',

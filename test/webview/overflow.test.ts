@@ -6,7 +6,8 @@ import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { faultKinds } from '../../src/model/kinds';
 import { availabilityView } from '../../src/presentation/availability';
 import { emptyMoveTable, moveRowsInSlices } from '../../src/presentation/moves';
-import { differenceRequest } from '../../src/protocol/branch';
+import { compareRuns } from '../../src/presentation/timeline/branch';
+import { runViewOf } from '../../src/presentation/timeline/view';
 import { compareRequest, noChoices, reviewImportRequest, type ChosenFile } from '../../src/protocol/interchange';
 import { planningViews, type PlanningView } from '../../src/protocol/pages';
 import { formRequest } from '../../src/protocol/properties';
@@ -15,12 +16,13 @@ import { CapacityPlanner } from '../../src/server/features/capacity';
 import { MaintenancePlanner } from '../../src/server/features/maintenance';
 import { runToEnd } from '../../src/util/slices';
 import { startClient, type TestClient } from '../server/client';
+import { runOf } from '../simulation/support';
 import { designOf } from '../support/design';
 import { tiered, tieredDesign, type TieredOptions } from '../support/tiered-design';
 import { singleFaultTable } from '../support/tolerance';
 import { hasBrowser, launch, type Browser, type Page } from './harness/browser.mjs';
 import { serve } from './harness/serve.mjs';
-import { exampleText, usePanels } from './panel-page';
+import { exampleText, send, usePanels } from './panel-page';
 import { screenshot } from './screenshot';
 import { layoutProblems, useWideFont } from './wide-font';
 
@@ -55,16 +57,6 @@ function targets(options: TieredOptions): readonly object[] {
 function moves(): readonly object[] {
   const rows = [...moveRowsInSlices(cluster)].map((row) => ({ ...row, type: 'tried', id: 1, state: 'done' }));
   return [{ type: 'table', table: emptyMoveTable(cluster, 1) }, ...rows];
-}
-
-async function branch(client: TestClient): Promise<object> {
-  for (const [session, faults] of Object.entries({ own: [failure], other: [failure, '1m fail node LAB-02'] })) {
-    for (const [seq, command] of ['initialize', 'launch', 'configurationDone'].entries())
-      client.debug(session, { seq, type: 'request', command, arguments: { program: uri, faults } });
-    await expect.poll(() => client.stepNotifications.at(-1)?.session).toBe(session);
-  }
-  const difference = await client.request(differenceRequest, { session: 'own', other: 'other', lead: 'other' });
-  return { type: 'difference', names: { own: 'A run', other: 'Its branch' }, difference };
 }
 
 async function review(client: TestClient): Promise<object> {
@@ -136,6 +128,15 @@ describe.skipIf(!hasBrowser)('a page of 540 px in a wide font (needs scripts/wor
     await page.getByText('Continue to Breakpoint or End').click();
     return page;
   };
+  const branch = async (): Promise<Page> => {
+    const page = await panel(text, { faults: [failure] });
+    const own = { design, run: runOf(cluster, [failure]) };
+    const other = { design, run: runOf(cluster, [failure, '1m fail node LAB-02']) };
+    const view = runViewOf(cluster, own.run, { run: 'session', session: 'session' });
+    await send(page, { type: 'run', run: { ...view, branch: { ...compareRuns(own, other), shown: 'own' } } });
+    await page.getByRole('button', { name: 'outages differ' }).click();
+    return page;
+  };
 
   /** What shows that the page is complete, and how it is opened. The type asks for every planning view. */
   type Row = readonly [selector: string, open: () => Promise<Page>];
@@ -159,7 +160,7 @@ describe.skipIf(!hasBrowser)('a page of 540 px in a wide font (needs scripts/wor
     capacity: ['.answer', () => planning('capacity', capacity())],
     maintenance: ['.answer', () => planning('maintenance', planned(new MaintenancePlanner(design).view({})))],
     moves: ['.grid td', () => planning('moves', moves())],
-    branch: ['.outages', () => answered('branch', branch)],
+    branch: ['.different-outages', branch],
     import: ['.answer', () => answered('interchange', review, 'import')],
     compare: ['.answer', () => answered('interchange', comparison)],
     update: ['.box', () => answered('interchange', update, 'update')],

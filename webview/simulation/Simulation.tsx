@@ -10,6 +10,7 @@ import type { RunState } from '../diagram/state';
 import { LinkButton } from '../shared/controls';
 import { StateGlyph } from '../shared/drawing';
 import { Icon } from '../shared/icons';
+import { Comparison, RunSwitch } from './Branch';
 import { AllEvents } from './Events';
 import { PhaseExplanation, PhaseList, Stepper } from './Phases';
 import { Recovery } from './Recovery';
@@ -52,8 +53,10 @@ export function Headline({ run, send }: { readonly run: RunState; readonly send:
   const reached = phase?.stop === step ? phase : layer && { ...layer, state: 'pending' };
   const words = (step === steps ? run.recovery?.plan : undefined) ?? reached;
   const position = `Event ${step} of ${steps}, at ${formatDuration(time_ms)}`;
+  const branch = (run.view ?? run.earlierView)?.branch;
   return (
     <>
+      {branch && <RunSwitch branch={branch} send={send} />}
       {outdated && (
         <p class="notice" role="status">
           <Icon name="warning" />
@@ -124,6 +127,7 @@ export function Simulation({ run, layout, send, column }: SimulationProps): VNod
       onlyAffected={isCompact && !isWide && !isResult}
     />
   );
+  const branch = (view ?? run.earlierView)?.branch;
   const hasDetailsBeside = isWide && column.hasDrawer;
   return (
     <div class="simulation">
@@ -132,6 +136,7 @@ export function Simulation({ run, layout, send, column }: SimulationProps): VNod
         details={!hasDetailsBeside && column.details}
         stepper={position && !isWide && <Stepper {...position} width={diagramWidth} />}
       >
+        {branch && <Comparison branch={branch} time_ms={currentStep.time_ms} />}
         {position && !isWide && (
           <>
             {explanation}

@@ -108,6 +108,14 @@ export function replHandlers(context: RequestContext): Handlers {
       inject: ({ action, actions = [action] }, reply) => {
         inject(context, isStringList(actions) ? actions : [], reply, (text) => ({ text }));
       },
+      replaceLater: ({ actions }, reply) => {
+        player.replaceLater(isStringList(actions) ? actions : [], (answer) => {
+          reply(() => {
+            answer();
+            return {};
+          });
+        });
+      },
       changeAction: ({ id, time }, reply) => {
         if (typeof id !== 'string' || (time !== null && typeof time !== 'string'))
           throw new DebugUserError('“id” must be an action, and “time” a time or null.');

@@ -1,6 +1,7 @@
 /** Dispatches debug requests, and handles those that start, end or move a session. */
 
 import type { DebugProtocol } from '@vscode/debugprotocol';
+import { actionRows } from '../../presentation/timeline/actions';
 import { isRecord } from '../../protocol/parse';
 import { clusterThread } from '../../protocol/simulation';
 import type { RunPosition } from '../../protocol/timeline';
@@ -172,6 +173,10 @@ function steppingHandlers({ player }: RequestContext): Handlers {
       gotoTargets: (fields) => ({ body: { targets: targetsAt(player.playing(), fields) } }),
       goto: (fields) => going({ step: numberArgument(fields, 'targetId') }),
       goToStep: (fields) => going({ step: stepIn(fields), isWaiting: fields['isWaiting'] === true }),
+      laterActions: () => {
+        const { recording, step } = player.playing();
+        return { body: { actions: actionRows(recording.run, step).map(({ text, time }) => `“${text}” at ${time}`) } };
+      },
       show: () => ({
         then: () => {
           player.show();

@@ -36,6 +36,11 @@ export function mayKeepTextClosed({ configuration }: vscode.DebugSession): boole
   return configuration[closedTextMark] === true;
 }
 
+/** Ends sessions. One of them may be gone by then, because a run and its branch end together. */
+export async function endSessions(sessions: readonly vscode.DebugSession[]): Promise<void> {
+  await Promise.allSettled(sessions.map((session) => vscode.debug.stopDebugging(session)));
+}
+
 /** Sends a request to a session. Throws a UserError with the message of the session if it fails. */
 export async function requestFromSession(
   session: vscode.DebugSession,

@@ -33,7 +33,7 @@ export function pageFolder(extensionUri: vscode.Uri): vscode.Uri {
 const emptyStyle = "'sha256-47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU='";
 
 /** The scripts in dist/webview. */
-export type PageBundle = 'panel' | 'planning' | 'branch' | 'interchange' | 'properties' | 'machine-table';
+export type PageBundle = 'panel' | 'planning' | 'interchange' | 'properties' | 'machine-table';
 
 /**
  * Returns the HTML of a page. `bundle` is its only script, which is allowed by a nonce. The page can only load files

@@ -4,7 +4,7 @@ import { readTyped, type TypedValue } from '../../checks/edits/properties/typed-
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import type { ActionRow } from '../../protocol/timeline';
-import { inOrderOfTime, isLastingResourceFault, nameInSlot, writeAction } from '../../run/input';
+import { inOrderOfTime, isLastingResourceFault, nameInSlot, writeAction, type TimedAction } from '../../run/input';
 import { formOf, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import { capitalised } from '../../util/text';
 
@@ -61,10 +61,17 @@ export function describeRefused({ text }: TraceEvent): string {
   return `“${text}” is refused`;
 }
 
-/** Lists all actions of a run, also those after its end. */
-export function actionRows({ input, events }: Run): readonly ActionRow[] {
+/** Returns the actions that have not happened at a step, in order. */
+export function actionsAfter({ input, events }: Run, step: number): readonly TimedAction[] {
+  const performed = new Set(events.slice(0, step).map(({ action }) => action));
+  return inOrderOfTime(input.actions).filter((action) => !performed.has(action));
+}
+
+/** Lists the actions of a run after a step, also those after its end. */
+export function actionRows(run: Run, step = 0): readonly ActionRow[] {
+  const { events } = run;
   const performed = new Map(events.filter(({ action }) => action).map((event) => [event.action, event]));
-  return inOrderOfTime(input.actions).map((action) => {
+  return actionsAfter(run, step).map((action) => {
     const event = performed.get(action);
     // The short wording leaves out further names, such as the target of a move.
     const isSimple =

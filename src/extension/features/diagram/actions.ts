@@ -1,6 +1,7 @@
 /** Carries out the actions of the panel: going to the text, editing it, opening documents and controlling a simulation. */
 
 import * as vscode from 'vscode';
+import { otherRunRequest } from '../../../protocol/branch';
 import type { FromPanel } from '../../../protocol/diagram-panel';
 import {
   addScenarioRequest,
@@ -15,8 +16,8 @@ import { clusterThread } from '../../../protocol/simulation';
 import type { ActionChange, RunPosition, SessionAction } from '../../../protocol/timeline';
 import type { Disposable } from '../../shared/async';
 import { commands } from '../../shared/commands';
-import { requestFromSession } from '../../shared/debugging';
-import { revealLine, revealRange, toEditorRange, editorOf } from '../../shared/designs';
+import { endSessions, mayKeepTextClosed, requestFromSession } from '../../shared/debugging';
+import { filesInTabs, filterByDesign, revealLine, revealRange, toEditorRange, editorOf } from '../../shared/designs';
 import { errorMessageOf, UserError } from '../../shared/errors';
 import type { EditHistory } from '../../shared/history';
 import { applyQuickFix } from '../../shared/quick-fixes';
@@ -132,7 +133,8 @@ export interface RunControl extends Disposable {
   repeat(session: string | undefined): Promise<void>;
   /** Whether a session shows a saved trace. */
   isSaved(session: string | undefined): boolean;
-  isBranch(session: string): boolean;
+  /** Ends the simulations that the extension has started, if neither a tab nor a panel has their design any more. */
+  endWithoutDesign(): Promise<void>;
   /** Adds an action at the current time of a session. */
   inject(session: string | undefined, action: string): Promise<void>;
   /** Adds actions with their times to a session, and goes to the first. */
@@ -140,7 +142,7 @@ export interface RunControl extends Disposable {
 }
 
 /** Starts to track the running sessions. */
-export function createRunControl(): RunControl {
+export function createRunControl({ server, designs }: Pick<Services, 'server' | 'designs'>): RunControl {
   const sessions = new Map<string, vscode.DebugSession>();
   const wanted = new Map<string, RunPosition>();
   let lastChange = Promise.resolve<string | undefined>(undefined);
@@ -198,6 +200,11 @@ export function createRunControl(): RunControl {
         case 'stop':
           await vscode.debug.stopDebugging(session);
           return;
+        case 'switchRun': {
+          const other = await server.request(otherRunRequest, { session: session.id });
+          await requestFromSession(sessionOf(other?.session), 'goToStep', { ...other });
+          return;
+        }
         case 'injectFault':
           await vscode.commands.executeCommand(commands.injectFault, uri, session.id);
           return;
@@ -208,7 +215,13 @@ export function createRunControl(): RunControl {
     repeat: async (id) => {
       await requestFromSession(sessionOf(id), 'repeat');
     },
-    isBranch: (id) => sessions.get(id)?.configuration['branchOf'] !== undefined,
+    endWithoutDesign: async () => {
+      const open = [...filesInTabs(), ...designs.inPanels()];
+      for (const session of [...sessions.values()].filter(mayKeepTextClosed)) {
+        const program = vscode.Uri.parse(String(session.configuration['program']));
+        if ((await filterByDesign(server, program, open, String)).length === 0) await endSessions([session]);
+      }
+    },
     isSaved: (id) => sessionOf(id).configuration['trace'] !== undefined,
     inject: async (id, action) => {
       await requestFromSession(sessionOf(id), 'inject', { action });

@@ -54,12 +54,13 @@ async function offerRunAgain(session: vscode.DebugSession, panel: DiagramPanel |
 export const registerDiagram: Feature = (services) => {
   const { designs, extensionUri, log, selection, server } = services;
   const disposables = createDisposables();
-  const runs = disposables.add(createRunControl());
+  const runs = disposables.add(createRunControl(services));
   const results = createResultDocuments(services);
   const panels = new Set<DiagramPanel>();
   const activity = designs.follow(panels);
   const current = (): DiagramPanel | undefined => [...panels][0];
   const restore = (): void => void guard(log, 'restore the window', restoreWindow);
+  const endClosedRuns = (): void => void guard(log, 'end the simulation', () => runs.endWithoutDesign());
 
   const adopt = (webview: vscode.WebviewPanel, state: SavedPanelState): DiagramPanel => {
     const panel = createDiagramPanel(services, webview, state, {
@@ -69,6 +70,7 @@ export const registerDiagram: Feature = (services) => {
       closed: () => {
         panels.delete(panel);
         services.stepKeys.panel = undefined;
+        endClosedRuns();
         restore();
       },
     });
@@ -124,6 +126,9 @@ export const registerDiagram: Feature = (services) => {
     vscode.window.tabGroups.onDidChangeTabGroups(() => {
       if (!hasWholeWindow()) restore();
     }),
+    vscode.window.tabGroups.onDidChangeTabs(({ closed }) => {
+      if (closed.length > 0) endClosedRuns();
+    }),
     designs.onSaved(({ from, to }) => {
       if (feedOf(from)) current()?.follow(to);
     }),
@@ -145,9 +150,7 @@ export const registerDiagram: Feature = (services) => {
     server.on(startSimulatedNotification, ({ uri }) => feedOf(vscode.Uri.parse(uri))?.draw()),
     server.on(stepNotification, ({ uri, session, currentStep }) => {
       const design = vscode.Uri.parse(uri);
-      // The diagram would cover the comparison that a branch opens.
-      if (currentStep && !sessions.has(session) && !runs.isBranch(session))
-        show(design, keepsView(current()) ? undefined : 'overview');
+      if (currentStep && !sessions.has(session)) show(design, keepsView(current()) ? undefined : 'overview');
       if (currentStep) sessions.add(session);
       else sessions.delete(session);
       // The panel may show another file of the same design. The server knows whether the run belongs to it.

@@ -14,7 +14,7 @@ import {
 } from '../../../protocol/simulation';
 import type { Disposable } from '../../shared/async';
 import type { DesignServer } from '../../shared/client';
-import { mayKeepTextClosed, requestFromSession, startSimulation } from '../../shared/debugging';
+import { endSessions, mayKeepTextClosed, requestFromSession, startSimulation } from '../../shared/debugging';
 import { filterByDesign, isTextVisible } from '../../shared/designs';
 import { guard, UserError } from '../../shared/errors';
 import type { Services } from '../../shared/services';
@@ -244,7 +244,7 @@ export function createSessions(server: DesignServer): Sessions {
       // One at a time, because sessions of the same file would hide those of the other files of the design.
       for (const session of [...sessions.values()].filter((one) => one.configuration[fromCommand] === true))
         own.push(...(await filterByDesign(server, uri, [session], programOf)));
-      for (const earlier of own.slice(0, -1)) await vscode.debug.stopDebugging(earlier);
+      await endSessions(own.slice(0, -1));
     },
     pick: async (uri, id) => found(typeof id === 'string' ? sessions.get(id) : await of(uri)),
     in: (id) => found(sessions.get(id)),

@@ -18,7 +18,7 @@ import { pickFaults, askForTimes } from './pick';
 
 /** The attributes of a launch configuration that determine what is simulated. */
 export type SimulationAttributes = Partial<Pick<LaunchSettings, 'scenario' | 'faults' | 'branchOf'>> & {
-  /** The actions that only the branch has. */
+  /** The actions that the branch has instead of the later ones. */
   readonly differences?: readonly string[];
 };
 

@@ -1,6 +1,7 @@
 /** The quick picks in which the user chooses faults, scenarios and moves. */
 
 import * as vscode from 'vscode';
+import { isRecord, isStringList } from '../../../protocol/parse';
 import {
   movesRequest,
   moveTargetsRequest,
@@ -9,7 +10,9 @@ import {
   type MovableGroup,
   type MoveTarget,
 } from '../../../protocol/simulation';
+import { formatSome } from '../../../util/text';
 import type { DesignServer } from '../../shared/client';
+import { requestFromSession } from '../../shared/debugging';
 import { UserError } from '../../shared/errors';
 import { faultSections } from './fault-sections';
 
@@ -180,15 +183,19 @@ export function pickInjected(
   return pickActions(uri, server, words, { session });
 }
 
-/** Asks the user for the actions that only the branch of a session has. There can be none. */
-export function pickDifference(
+/** Asks the user for the actions that replace the later ones in the branch of a session. There can be none. */
+export async function pickDifference(
   uri: vscode.Uri,
   server: DesignServer,
-  session: string,
+  session: vscode.DebugSession,
 ): Promise<readonly string[] | undefined> {
-  const words = { title: 'Branch Here', placeHolder: 'What happens differently in the branch?' };
-  const nothing = { label: 'Nothing yet', description: 'change the actions of the branch later' };
-  return pickActions(uri, server, words, { session }, [nothing]);
+  const answer = await requestFromSession(session, 'laterActions');
+  const later = isRecord(answer) && isStringList(answer['actions']) ? formatSome(answer['actions'], 2) : '';
+  const words = later
+    ? { title: `Branch Here: instead of ${later}`, placeHolder: 'What happens instead?' }
+    : { title: 'Branch Here: after the last action', placeHolder: 'What else happens in the branch?' };
+  const nothing = { label: 'Nothing', description: 'the branch has no further action' };
+  return pickActions(uri, server, words, { session: session.id }, [nothing]);
 }
 
 /** Asks the user for a scenario and returns its name, or undefined if the user cancels. */

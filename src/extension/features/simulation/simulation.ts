@@ -88,8 +88,9 @@ export const registerSimulation: Feature = (services) => {
     if (actions.length > 0) await requestFromSession(session, 'inject', { actions });
   };
   const branchHere: Command = async (uri, id, given) => {
-    const { id: branchOf, name } = await sessions.pick(uri, id);
-    const differences = isStringList(given) ? given : await pickDifference(uri, server, branchOf);
+    const original = await sessions.pick(uri, id);
+    const { id: branchOf, name } = original;
+    const differences = isStringList(given) ? given : await pickDifference(uri, server, original);
     if (differences) await start(uri, `${name}, a branch`, { branchOf, differences });
   };
   /** The actions that a branch gets at its first stop, by its session. */
@@ -98,8 +99,10 @@ export const registerSimulation: Feature = (services) => {
     server.on(stepNotification, ({ session, currentStep }) => {
       const actions = pending.get(session);
       pending.delete(session);
-      if (currentStep && actions?.length)
-        void guard(log, 'change the branch', () => requestFromSession(sessions.in(session), 'inject', { actions }));
+      if (currentStep && actions)
+        void guard(log, 'change the branch', () =>
+          requestFromSession(sessions.in(session), 'replaceLater', { actions }),
+        );
     }),
   );
 

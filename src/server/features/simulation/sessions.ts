@@ -38,6 +38,8 @@ export interface Simulations {
   presentationOf(uri: string): RunningSimulation | undefined;
   /** Returns the simulation of a session; undefined if it has ended. */
   presentationIn(session: string): RunningSimulation | undefined;
+  /** Returns the original and the branch, if a session is one of them. They end together. */
+  pairOf(session: string): readonly RunningSimulation[];
   /** Whether a session currently shows this run. */
   isShown(run: Run): boolean;
   dispose(): void;
@@ -121,6 +123,14 @@ export function createSimulations(
 ): Simulations {
   const sessions = new Map<string, SimulationSession>();
   const running = new Map<string, RunningSimulation>();
+  /** The ids of an original and its branch, by each of them. */
+  const pairs = new Map<string, readonly [own: string, other: string]>();
+
+  const endPartnerOf = (session: string): void => {
+    const pair = pairs.get(session) ?? [];
+    for (const id of pair) pairs.delete(id);
+    for (const id of pair) if (id !== session) sessions.get(id)?.end();
+  };
 
   const present = (session: string, presentation: PausedStep | undefined): void => {
     const before = running.get(session);
@@ -131,6 +141,7 @@ export function createSimulations(
       client.currentStep({ uri: presentation.design.uri, session, currentStep: stepOf(moved) });
     } else if (before) {
       client.currentStep({ uri: before.presentation.design.uri, session, currentStep: null });
+      endPartnerOf(session);
     }
   };
 
@@ -140,7 +151,13 @@ export function createSimulations(
         const open = workspace.get(program);
         return open && simulatedDesign(workspace, open);
       },
-      playbackOf: (other) => sessions.get(other)?.playback,
+      branchFrom: (original) => {
+        const playback = sessions.get(original)?.playback;
+        if (!playback) return undefined;
+        endPartnerOf(original);
+        for (const session of [original, id]) pairs.set(session, [original, id]);
+        return playback;
+      },
       savedRun,
       defer: (work) => {
         setTimeout(work);
@@ -187,6 +204,7 @@ export function createSimulations(
     presentationOf: (uri) =>
       [...running.values()].reverse().find(({ presentation }) => isSameDesign(workspace, presentation.design.uri, uri)),
     presentationIn: (session) => running.get(session),
+    pairOf: (session) => pairs.get(session)?.flatMap((id) => running.get(id) ?? []) ?? [],
     isShown: (run) => [...running.values()].some(({ presentation }) => presentation.run === run),
     dispose: () => {
       for (const session of sessions.values()) session.dispose();

@@ -16,6 +16,7 @@ import type {
 } from '../../../protocol/timeline';
 import type { Run } from '../../../run/trace';
 import { inSlices } from '../../jobs/scheduling';
+import { branchViewOf } from '../branch';
 import type { RunningSimulation, Simulations } from './sessions';
 
 /** Maximum number of events in one page. */
@@ -51,7 +52,7 @@ export function createTimelineService(simulations: Simulations): TimelineService
       if (!running) return null;
       const { run, session, presentation } = running;
       const timeline = await timelineOf(presentation);
-      return timeline ? { run, session, ...timeline } : null;
+      return timeline ? { run, session, ...timeline, branch: branchViewOf(simulations, session) } : null;
     },
     events: async (params) => {
       const running = shown(params);

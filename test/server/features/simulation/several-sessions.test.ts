@@ -3,7 +3,8 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createDocument } from '../../../../src/language/document';
 import { readDesign } from '../../../../src/model/design';
-import { differenceRequest, type DifferenceResult } from '../../../../src/protocol/branch';
+import { otherRunRequest } from '../../../../src/protocol/branch';
+import { runRequest } from '../../../../src/protocol/timeline';
 import { diagramRequest } from '../../../../src/protocol/diagram';
 import { isRecord } from '../../../../src/protocol/parse';
 import { faultsRequest, moveTargetsRequest, movesRequest, textChangedEvent } from '../../../../src/protocol/simulation';
@@ -54,69 +55,69 @@ function sent(session: string): unknown[] {
     .map(({ message }) => (isRecord(message) ? (message['command'] ?? message['event']) : undefined));
 }
 
-describe('two sessions of one design', () => {
-  const compare = (lead: 'own' | 'other'): Promise<DifferenceResult> =>
-    client.request(differenceRequest, { session: 'one', other: 'two', lead });
+describe('a branch', () => {
+  const currentStep = () => client.stepNotifications.at(-1)?.currentStep;
+  const shown = () => client.request(runRequest, { uri, run: currentStep()?.run ?? '' });
+  const branch = async (launch: object, actions: readonly string[]): Promise<void> => {
+    await begin('one', { faults: ['0s fail node HostA'], stopAt: 'phase', ...launch });
+    await begin('two', { branchOf: 'one', stopAt: 'phase' });
+    await move('two', 'replaceLater', { actions });
+  };
 
-  it('are independent, and are compared at the time of the leading one', async () => {
-    await begin('one', { faults: ['0s fail node HostA'], stopOnEntry: true });
-    await begin('two', { branchOf: 'one' });
-    expect(await compare('own')).toMatchObject({
-      rows: [],
-      same: 4,
-      fork: null,
-      own: { pausedAt: 0 },
-      other: { pausedAt: 0 },
-    });
-    await move('two', 'inject', { action: 'crash virtual_machine VM1' });
-    await move('two', 'continue');
-    const atEnd = await compare('other');
-    expect(atEnd?.other).toMatchObject({ pausedAt: atEnd?.other.comparedStep.steps });
-    expect(atEnd?.own).toMatchObject({
-      pausedAt: 0,
-      comparedStep: { step: atEnd?.own.comparedStep.steps },
-    });
-    const atStart = await compare('own');
-    expect(atStart).toMatchObject({ time_ms: 0, rows: [], same: 4, other: { comparedStep: { step: 0 } } });
-    client.endDebug('two');
-    expect(await compare('own')).toBeNull();
+  it.each([
+    [{}, ['fail node HostB'], ['HostA fails', 'HostB fails']],
+    [{ injected: ['0s fail witness'] }, ['fail node HostB'], ['HostA fails', 'HostB fails']],
+    [{ faults: ['0s fail node HostA', '9m fail witness'] }, ['fail node HostB'], ['HostA fails', 'HostB fails']],
+    [{ injected: ['9m fail witness'] }, [], ['HostA fails']],
+    [{ stopOnEntry: true }, ['fail node HostB'], ['HostB fails']],
+  ])('of %j replaces the later actions by %j', async (launch, actions, expected) => {
+    await branch(launch, actions);
+    expect((await shown())?.actions.map(({ text }) => text)).toEqual(expected);
   });
 
-  it('show differences in elements, key numbers and outages after an action in one of them', async () => {
-    await begin('one', { faults: ['0s fail node HostA'] });
-    await move('one', 'continue');
-    await begin('two', { branchOf: 'one', startAt: 3 });
-    await move('two', 'inject', { action: 'fail node HostB' });
-    await move('two', 'continue');
-    const found = await compare('other');
-    expect(found?.rows).toEqual([
-      { kind: 'node', name: 'HostB', own: { state: 'up', text: 'up' }, other: { state: 'down', text: 'down' } },
-      ...['VM1'].map((name) => ({
-        kind: 'group',
-        name,
-        own: { state: 'online', text: 'online on HostB' },
-        other: { state: 'down', text: 'down on HostB' },
-      })),
-    ]);
-    expect(found?.actions).toMatchObject([{ run: 'other', text: 'fail node HostB' }]);
-    expect(found?.fork?.step).toBeGreaterThanOrEqual(3);
-    expect(found?.metrics.find(({ label }) => label === 'Stays down')).toMatchObject({
-      own: 'none',
-      other: 'VM1 and VM2',
-    });
-    expect(found?.outages.map(({ name, other }) => [name, other.total]).toSorted()).toEqual([
-      ['VM1', 'stays down'],
-      ['VM2', 'stays down'],
-    ]);
+  it('has the same comparison as its original', async () => {
+    await branch({}, ['fail node HostB']);
+    const found = (await shown())?.branch;
+    expect(found?.metrics).toContainEqual({ label: 'Only here', own: 'none', other: 'HostB fails at 0 s' });
+    expect(found?.metrics).toContainEqual({ label: 'Stays down', own: 'none', other: 'VM1 and VM2' });
+    expect(found?.outages.map(({ other }) => other.total)).toEqual(['stays down', 'stays down']);
+    await move('one', 'show');
+    expect([found?.shown, (await shown())?.branch]).toEqual(['other', { ...found, shown: 'own' }]);
   });
 
-  it('say since when a service is down if it stays down in both', async () => {
-    await begin('one', { faults: ['0s fail node HostA', '0s fail node HostB'] });
-    await begin('two', { faults: ['10m fail node HostA', '10m fail node HostB'] });
-    expect((await compare('own'))?.outages.map(({ own, other }) => [own.total, other.total])).toEqual([
-      ['down from 0 s', 'down from 10 min'],
-      ['down from 0 s', 'down from 10 min'],
-    ]);
+  it('says since when a service is down if it stays down in both', async () => {
+    await branch({ injected: ['10m fail node HostB'] }, ['20m fail node HostB']);
+    expect((await shown())?.branch?.outages[0]).toMatchObject({
+      own: { total: 'down from 10 min' },
+      other: { total: 'down from 20 min' },
+    });
+  });
+
+  it.each([
+    ['previousPhase', 'HostA fails'],
+    ['show', 'Witness fails'],
+    ['continue', 'Stops'],
+  ])('after %s switches to “%s” in its original', async (command, label) => {
+    await branch({ injected: ['0s fail witness'] }, ['fail network Heartbeat']);
+    await move('two', command);
+    const other = await client.request(otherRunRequest, { session: 'two' });
+    await move(other?.session ?? '', 'goToStep', { ...other });
+    expect((await shown())?.phases.find(({ stop }) => stop === currentStep()?.step)?.label).toBe(label);
+  });
+
+  it.each([
+    ['one', 'two'],
+    ['two', 'one'],
+  ])('ends with its original: %s ends %s', async (ended, other) => {
+    await branch({}, []);
+    client.endDebug(ended);
+    await expect.poll(() => sent(other)).toContain('terminated');
+  });
+
+  it('takes the place of an earlier one', async () => {
+    await branch({}, []);
+    await begin('three', { branchOf: 'one' });
+    expect(['one', 'two', 'three'].filter((session) => sent(session).includes('terminated'))).toEqual(['two']);
   });
 });
 

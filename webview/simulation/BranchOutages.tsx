@@ -9,7 +9,7 @@ import { axisOf, shrinkAxis, type Axis } from '../shared/axis';
 import { useViewport } from '../shared/measure';
 import { ticksOf } from '../shared/ticks';
 
-const sizes = { head: 32, row: 32, bar: 12, least: 3 } as const;
+const sizes = { head: 32, row: 24, bar: 12, least: 3 } as const;
 
 const pending = panelInk('pending');
 const failed = panelInk('failed');
@@ -97,17 +97,18 @@ function times(outages: readonly ComparedOutage[], end_ms: number): readonly num
   const all = outages.flatMap(({ own, other }) =>
     [...own.bars, ...other.bars].flatMap(({ from_ms, to_ms }) => [from_ms, to_ms ?? end_ms]),
   );
-  return [0, ...all, end_ms].toSorted((one, other) => one - other);
+  return [0, ...all, end_ms].toSorted((left, right) => left - right);
 }
 
 interface OutagesProps {
   readonly difference: RunDifference;
+  readonly time_ms: number;
   readonly names: { readonly own: string; readonly other: string };
 }
 
 /** The outages that differ between the runs, on the same time axis. */
-export function Outages({ difference, names }: OutagesProps): VNode {
-  const { outages, unlistedOutages, end_ms, time_ms } = difference;
+export function BranchOutages({ difference, time_ms, names }: OutagesProps): VNode {
+  const { outages, unlistedOutages, end_ms } = difference;
   const box = useRef<HTMLDivElement>(null);
   const { width } = useViewport(box);
   const axis = useMemo(
@@ -116,7 +117,7 @@ export function Outages({ difference, names }: OutagesProps): VNode {
   );
   const side = (of: ComparedOutage['own']): VNode => (
     <>
-      <td class="bars">
+      <td class="periods">
         <Bars bars={of.bars} axis={axis} now={time_ms} />
       </td>
       <td class="total">{of.total}</td>
@@ -124,32 +125,32 @@ export function Outages({ difference, names }: OutagesProps): VNode {
   );
   return (
     <>
-      <table class="sides outages">
+      <table class="different-outages">
         <colgroup>
           <col class="what" />
-          <col class="bars" />
+          <col class="periods" />
           <col class="total" />
-          <col class="bars" />
+          <col class="periods" />
           <col class="total" />
         </colgroup>
         <thead>
           <tr>
             <th scope="col">VM or service</th>
-            <th scope="col" class="bars">
+            <th scope="col" class="periods">
               <span class="unseen">{`When, ${names.own}`}</span>
               <div ref={box}>
                 <AxisHead axis={axis} width={width} patterns />
               </div>
             </th>
             <th scope="col" class="total">
-              Outage
+              {names.own}
             </th>
-            <th scope="col" class="bars">
+            <th scope="col" class="periods">
               <span class="unseen">{`When, ${names.other}`}</span>
               <AxisHead axis={axis} width={width} patterns={false} />
             </th>
             <th scope="col" class="total">
-              Outage
+              {names.other}
             </th>
           </tr>
         </thead>
