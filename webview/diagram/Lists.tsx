@@ -25,6 +25,12 @@ function isHarmless({ outcome, mayLoseData }: SingleFaultRow): boolean {
   return outcome === 'keepsRunning' && !mayLoseData;
 }
 
+/** A failover is what most users want to see first, and a small window only has room for a few rows. */
+function withNodeFirst(rows: readonly SingleFaultRow[]): readonly SingleFaultRow[] {
+  const node = rows.find(({ faults }) => faults[0]?.kind === 'node');
+  return node ? [node, ...rows.filter((row) => row !== node)] : rows;
+}
+
 function FaultItem({ row, send }: { readonly row: SingleFaultRow; readonly send: SendFromPanel }): VNode {
   const { label, faults, outcome, text, detail, action, needsAdministrator, mayLoseData } = row;
   return (
@@ -72,7 +78,7 @@ export function SingleFaultList({
         If it fails <span>{isCurrent ? hint : 'simulating…'}</span>
       </h2>
       <ul class={isOutdated ? 'rows outdated' : 'rows'}>
-        {rows.filter((row) => !isFolded || !isHarmless(row)).map(item)}
+        {withNodeFirst(rows.filter((row) => !isFolded || !isHarmless(row))).map(item)}
         {isFolded && (
           <li>
             <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>

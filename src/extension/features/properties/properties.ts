@@ -25,6 +25,7 @@ import { PageChannel, pageOptions } from '../../shared/page-panel';
 import type { FormOpening } from '../../shared/properties';
 import type { SelectedElement } from '../../shared/selection';
 import type { Feature, Services } from '../../shared/services';
+import { hidePropertiesDuringRuns, setPropertiesHidden } from './during-runs';
 import { parseFromPropertiesPage } from './messages';
 
 const viewId = 'hacluster.properties';
@@ -65,6 +66,7 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
     };
     const listeners = [
       vscode.window.registerWebviewViewProvider(viewId, this, { webviewOptions: { retainContextWhenHidden: true } }),
+      ...hidePropertiesDuringRuns(services),
       selection.onDidChange((selected) => this.#followSelection(selected)),
       properties.onDidOpen((opening) => guard(services.log, 'open the form', () => this.#open(opening))),
       vscode.window.onDidChangeActiveTextEditor(followDesign),
@@ -146,6 +148,7 @@ class PropertiesView extends PageChannel<ToPropertiesPage> implements vscode.Web
   }
 
   async #open(opening: FormOpening): Promise<void> {
+    await setPropertiesHidden(false);
     await vscode.commands.executeCommand(`${viewId}.focus`);
     if (opening.type === 'new') {
       const { uri, kind } = opening;
