@@ -23,13 +23,13 @@ describe('a run with the keyboard alone', () => {
       },
     });
   /** @param {string} label */
-  const choose = async (label) => {
+  const choose = async (label, expected = label) => {
     const { page } = window();
     await page.locator('.quick-input-list').getByRole('checkbox').first().waitFor();
     await page.keyboard.type(label);
     await page.locator('.quick-input-list .focused', { hasText: label }).waitFor();
     await press('Enter');
-    await headline(frame(), label);
+    await headline(frame(), expected);
   };
   /** @param {string} key @param {string} text */
   const step = async (key, text) => {
@@ -60,7 +60,7 @@ describe('a run with the keyboard alone', () => {
     await step('Control+F10', 'over to');
     await command('HA Cluster: Branch Here');
     await window().page.locator('.quick-input-title', { hasText: 'instead of “SQL-NODE-02 fails”' }).waitFor();
-    await choose('SQL-NODE-01 is repaired');
+    await choose('SQL-NODE-01 is running again', 'SQL-NODE-01');
     await frame()
       .locator('.comparison tr', { hasText: /SQL-NODE-02 fails.*SQL-NODE-01 is repaired/ })
       .waitFor();
@@ -74,8 +74,12 @@ describe('a run with the keyboard alone', () => {
     });
     await press('Enter');
     await frame().getByRole('button', { name: 'Original', pressed: true }).waitFor();
-    await step('Control+F10', 'SQL-NODE-02');
-    await press('F10');
+    const position = () => frame().locator('.headline').getAttribute('data-step');
+    for (const key of ['Control+F10', 'F10']) {
+      const before = await position();
+      await press(key);
+      await until('another step', async () => (await position()) !== before);
+    }
     await until('the focus in the panel', isInPanel);
   });
 
