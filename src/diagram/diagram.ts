@@ -118,6 +118,8 @@ export interface Shape extends Box {
   readonly isMatch: boolean;
   /** For a role that can be dragged: the ids of the nodes that can take it. */
   readonly moveTargets: readonly string[] | undefined;
+  /** For such a role: the name of its node. */
+  readonly owner?: string | undefined;
   /** For a role in Storage: the keys of the locations whose files this card stands for. */
   readonly locations?: readonly string[] | undefined;
   /** For a disk in Storage: the id of the role that it belongs to. */
@@ -142,6 +144,13 @@ export interface ConsequenceGroup {
 export interface ShowChoice {
   readonly id: string;
   readonly name: string;
+}
+
+/** A line, for the highlight of the cards that it connects. */
+export interface Connection {
+  /** The data of an SVG path. */
+  readonly path: string;
+  readonly ends: readonly Pick<Box, 'x' | 'y'>[];
 }
 
 /** The bar of an open preview. */
@@ -174,6 +183,7 @@ export interface Diagram {
   readonly drawing: Tree;
   /** In reading order, frames before their contents. Empty if the design has nothing to draw. */
   readonly shapes: readonly Shape[];
+  readonly connections?: readonly Connection[] | undefined;
   /** The `element` of the selected shapes. A view may show a selected resource as its role. */
   readonly selected: string | undefined;
   readonly whatIf?: WhatIf | undefined;

@@ -28,13 +28,15 @@ export type ToPanel =
   | { readonly type: 'unreadable'; readonly line: number; readonly message: string }
   /** The diagram could not be drawn. */
   | { readonly type: 'failed'; readonly message: string }
-  /** This element was selected in the text or the side bar. null: none. */
-  | { readonly type: 'selected'; readonly id: string | null }
+  /** This element was selected in the text or the side bar. null: none. With `formerId`, it was just renamed. */
+  | { readonly type: 'selected'; readonly id: string | null; readonly formerId?: string | undefined }
   | { readonly type: 'details'; readonly id: string; readonly details: ShapeDetailsResult }
   | { readonly type: 'findings'; readonly findings: FindingsView }
   /** The outcomes of single faults in this version of the document. */
   | ({ readonly type: 'partialFaults' } & PartialFaults)
   | { readonly type: 'singleFaults'; readonly version: number; readonly faults: SingleFaultsView }
+  /** Answer to `copyPicture`. */
+  | { readonly type: 'picture'; readonly svg: string }
   /** Asks the page to convert an image for the export, because only the page has a canvas. */
   | { readonly type: 'rasterize'; readonly svg: string };
 
@@ -75,6 +77,12 @@ export type FromPanel =
   | { readonly type: 'retry' }
   /** Give the panel the whole window, or take that back. */
   | { readonly type: 'wholeWindow' }
+  /** Take the whole window back, if the panel has it. */
+  | { readonly type: 'restoreWindow' }
+  /** The keys for these items of the menu. `others` are selected too. */
+  | { readonly type: 'rename' | 'delete'; readonly id: string; readonly others: readonly string[] }
+  /** The page asks for the picture of its view, and then says whether the clipboard took it. */
+  | { readonly type: 'copyPicture' | 'copied' | 'notCopied' }
   /** An error occurred in the page. It is written to the log. */
   | { readonly type: 'problem'; readonly message: string }
   /** Answer to `rasterize`. null: the image could not be created. */

@@ -85,6 +85,10 @@ export function parseFromPanel(value: unknown): FromPanel | undefined {
   switch (type) {
     case 'ready':
     case 'wholeWindow':
+    case 'restoreWindow':
+    case 'copyPicture':
+    case 'copied':
+    case 'notCopied':
     case 'retry':
     case 'result':
     case 'recovery':
@@ -107,6 +111,11 @@ export function parseFromPanel(value: unknown): FromPanel | undefined {
     case 'drop': {
       const { node } = value;
       return typeof id === 'string' && typeof node === 'string' ? { type, id, node } : undefined;
+    }
+    case 'rename':
+    case 'delete': {
+      const { others } = value;
+      return typeof id === 'string' && isStringList(others) ? { type, id, others } : undefined;
     }
     case 'reveal':
     case 'why':

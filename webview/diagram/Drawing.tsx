@@ -4,12 +4,14 @@ import type { RefObject, VNode } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Diagram, Shape } from '../../src/diagram/diagram';
 import type { Tree } from '../../src/diagram/paint/tree';
-import { menuContext } from '../../src/protocol/element-menu';
+import { elementMenu, menuContext } from '../../src/protocol/element-menu';
 import { renderDrawing } from '../shared/drawing';
 import { useDoubleClick } from './double-click';
+import { Highlight } from './Highlight';
 import type { SendFromPanel } from './host';
 import { shapeAfterKey } from './navigation';
-import { DragFeedback, useRoleDrag } from './RoleDrag';
+import { scrollByDrag } from './pointer-drag';
+import { canDrag, DragFeedback, useRoleDrag } from './RoleDrag';
 import { changedShapes, isInHeader, leadsToPiece } from './scroll-targets';
 import { elementOfShape, type DiagramScrolling } from './scrolling';
 import type { PanelAction } from './state';
@@ -121,13 +123,16 @@ export function Drawing(props: DrawingProps): VNode {
   const isSimulating = step !== undefined;
   useMotion(diagram, step);
   const root = useScrolling(props);
-  const [drag, press] = useRoleDrag(diagram, isSimulating, send);
+  const [drag, press] = useRoleDrag(diagram, isSimulating, scrolling, send);
   const menuOf = ({ element, kind, state, findings, canForce, canRepair }: Shape): string | undefined =>
     element === undefined
       ? undefined
       : menuContext(uri, { element, kind, state, findings, canForce, canRepair }, isSimulating);
   const [focused, setFocused] = useState<string>();
   const byId = useMemo(() => new Map(shapes.map((shape) => [shape.id, shape])), [shapes]);
+  const [hoveredId, setHoveredId] = useState<string>();
+  const hovered = drag ? undefined : byId.get(hoveredId ?? '');
+  const highlight = (): VNode | undefined => hovered && <Highlight diagram={diagram} shape={hovered} />;
   const tabStop = byId.get(focused ?? '') ?? shapes[0];
   const { header, body } = useMemo(() => {
     const parts: Record<'header' | 'body', VNode[]> = { header: [], body: [] };
@@ -168,16 +173,40 @@ export function Drawing(props: DrawingProps): VNode {
     if (shape?.element !== undefined && !keepsOthers) noteClick(shape);
     activate(shape, keepsOthers);
   };
+  const edit = (type: 'rename' | 'delete', shape: Shape): void => {
+    const { element } = shape;
+    if (
+      element === undefined ||
+      !elementMenu({ ...shape, element }, isSimulating)
+        .split(' ')
+        .includes(type)
+    )
+      return;
+    // Only what is seen to be selected is deleted.
+    const marked = diagram.whatIf?.elements.map(({ id }) => id) ?? [];
+    const others = type === 'delete' && marked.includes(element) ? marked.filter((id) => id !== element) : [];
+    send({ type, id: element, others });
+  };
+  const onPointerDown = (event: PointerEvent): void => {
+    const shape = shapeOf(event);
+    if (event.button !== 0 || !root.current) return;
+    // Ctrl+C would copy text that is still selected.
+    getSelection()?.removeAllRanges();
+    if (shape && canDrag(shape, isSimulating)) press(event, root.current, shape);
+    else scrollByDrag(event, root.current);
+  };
   const onKeyDown = (event: KeyboardEvent): void => {
     const shape = shapeOf(event);
     if (!shape || event.altKey) return;
     const next = shapeAfterKey(shapes, shape, event.key);
     if (next) {
       focusShape(next);
+      setHoveredId(next.id);
       scrolling.show([next]);
     } else if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) goToText(shape);
     else if (event.key === 'Enter' || event.key === ' ') activate(shape, event.shiftKey);
-    else if (event.key === 'Escape') activate(undefined);
+    else if (event.key === 'F2') edit('rename', shape);
+    else if (event.key === 'Delete' || (event.key === 'Backspace' && event.metaKey)) edit('delete', shape);
     else if (event.key === 'F10' && event.shiftKey) openMenu(shape);
     else return;
     event.preventDefault();
@@ -201,7 +230,11 @@ export function Drawing(props: DrawingProps): VNode {
       role="group"
       aria-label={title}
       onClick={onClick}
-      onPointerDown={(event) => press(event, shapeOf(event))}
+      title={hovered?.accessibleName}
+      onPointerDown={onPointerDown}
+      onPointerMove={(event) => setHoveredId(shapeOf(event)?.id)}
+      onPointerLeave={() => setHoveredId(undefined)}
+      onFocusOut={() => setHoveredId(undefined)}
       onContextMenu={onContextMenu}
       onKeyDown={onKeyDown}
       onKeyUp={(event) => setFocused(shapeOf(event)?.id)}
@@ -209,12 +242,18 @@ export function Drawing(props: DrawingProps): VNode {
       {headerHeight > 0 && (
         <svg class="header" {...svgAttributes(headerHeight)}>
           {header}
+          {highlight()}
         </svg>
       )}
       <svg key="body" {...svgAttributes(diagram.height)}>
         {body}
-        {drag && <DragFeedback diagram={diagram} drag={drag} isSimulating={isSimulating} />}
+        {highlight()}
       </svg>
+      {drag && (
+        <svg class="drag-layer" {...svgAttributes(diagram.height)}>
+          <DragFeedback diagram={diagram} drag={drag} isSimulating={isSimulating} />
+        </svg>
+      )}
     </div>
   );
 }

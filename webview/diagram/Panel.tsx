@@ -2,13 +2,11 @@
 
 import type { VNode } from 'preact';
 import { useEffect, useErrorBoundary, useLayoutEffect, useReducer, useState } from 'preact/hooks';
-import { pngScale } from '../../src/diagram/formats/pixels';
 import type { DiagramOptions } from '../../src/protocol/diagram';
-import type { ToPanel } from '../../src/protocol/diagram-panel';
 import { menuContext } from '../../src/protocol/element-menu';
 import { Button, LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
-import { isShortcut } from '../shared/keys';
+import type { MenuItem } from '../shared/Menu';
 import { RunActions } from '../simulation/RunActions';
 import { RunControls } from '../simulation/RunControls';
 import { Headline, layoutOf, Simulation } from '../simulation/Simulation';
@@ -20,6 +18,8 @@ import { ShowControl } from './ShowControl';
 import { Summary } from './Summary';
 import { DesignControls, SearchField, ViewTabs } from './Toolbar';
 import type { PanelHost, SendFromPanel } from './host';
+import { usePanelKeys } from './panel-keys';
+import { usePictures } from './pictures';
 import { DiagramScrolling } from './scrolling';
 import { hasDrawer, initialState, reducePanel, type PanelAction } from './state';
 import { useWheelZoom, zoomItems, type ZoomChange } from './zoom';
@@ -39,27 +39,10 @@ function useWindowSize(): { readonly width: number; readonly height: number } {
   return size;
 }
 
-async function sendPng(svg: string, send: SendFromPanel): Promise<void> {
-  try {
-    send({ type: 'png', bytes: await svgToPng(svg) });
-  } catch (error) {
-    send({ type: 'problem', message: String(error) });
-    send({ type: 'png', bytes: null });
-  }
-}
-
 function useConnection(host: PanelHost, act: (action: PanelAction) => void): void {
   useLayoutEffect(() => {
-    host.listen((message: ToPanel) => {
-      if (message.type === 'rasterize') void sendPng(message.svg, host.send);
-      else act(message);
-    });
+    host.listen(act);
     host.send({ type: 'ready' });
-    window.addEventListener('keydown', (event) => {
-      if (!isShortcut(event, 'f')) return;
-      event.preventDefault();
-      act({ type: 'search', search: '' });
-    });
   }, [host]);
 }
 
@@ -154,6 +137,8 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
     detailsWidth: Math.max(0, detailsWidth - detailsInset),
     show: state.show,
   };
+  const copyPicture = usePictures(host);
+  usePanelKeys(state, act, send, copyPicture);
   useConnection(host, act);
   useLayoutEffect(() => {
     if (connection === 0) return;
@@ -189,6 +174,7 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
   const onView = (next: typeof view): void => act({ type: 'view', view: next });
   const toggleActions = (): void => act({ type: 'toggleActions' });
   const onFind = (): void => act({ type: 'search', search: '' });
+  const viewItems: readonly MenuItem[] = [...zoomItems(zoom, onZoom), ['Copy Picture', copyPicture]];
   const column: ColumnParts = {
     width,
     drawingWidth: Math.floor((diagram?.width ?? 0) * scale),
@@ -220,13 +206,13 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
           <RunControls
             run={run}
             viewName={view}
-            zoomItems={zoomItems(zoom, onZoom)}
+            viewItems={viewItems}
             onFind={onFind}
             onTitle={toggleActions}
             send={send}
           />
         ) : (
-          <DesignControls zoomItems={zoomItems(zoom, onZoom)} onFind={onFind} send={send} />
+          <DesignControls viewItems={viewItems} onFind={onFind} send={send} />
         )}
       </header>
       {run?.showsActions && <RunActions run={run} onClose={toggleActions} send={send} />}
@@ -248,21 +234,4 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
       )}
     </div>
   );
-}
-
-/** Converts an exported SVG file to PNG, because only the page has a canvas. Rejects if the browser cannot draw it. */
-async function svgToPng(svg: string): Promise<Uint8Array> {
-  const image = new Image();
-  image.src = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));
-  try {
-    await image.decode();
-    const { naturalWidth: width, naturalHeight: height } = image;
-    const scale = pngScale({ width, height });
-    const canvas = new OffscreenCanvas(Math.round(width * scale), Math.round(height * scale));
-    canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height);
-    const blob = await canvas.convertToBlob({ type: 'image/png' });
-    return new Uint8Array(await blob.arrayBuffer());
-  } finally {
-    URL.revokeObjectURL(image.src);
-  }
 }

@@ -1,11 +1,14 @@
 /** Dragging a role to another node or, in Storage, a virtual machine to another disk: the state of the drag, and its feedback. */
 
 import type { VNode } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import type { Box, Diagram, Shape } from '../../src/diagram/diagram';
 import { ids } from '../../src/diagram/ids';
 import { textWidth } from '../../src/diagram/paint/text';
 import type { SendFromPanel } from './host';
+import { trackDrag } from './pointer-drag';
+import { isInHeader } from './scroll-targets';
+import type { DiagramScrolling } from './scrolling';
 import './drag.css';
 
 interface Point {
@@ -16,23 +19,13 @@ interface Point {
 /** Points are in px from the top left corner of the diagram. */
 export interface RoleDrag {
   readonly role: Shape;
-  readonly start: Point;
   readonly pointer: Point;
+  /** Where the header is, which stays on the screen while the diagram scrolls. */
+  readonly headerTop: number;
 }
-
-/** A shorter movement, in px, is a click. */
-const dragThreshold = 5;
 
 function contains({ x, y, width, height }: Box, point: Point): boolean {
   return point.x >= x && point.x <= x + width && point.y >= y && point.y <= y + height;
-}
-
-function isTarget({ view }: Diagram, { kind, id }: Shape): boolean {
-  return view === 'storage' ? id.startsWith(ids.disk('')) && !id.includes('>') : kind === 'node';
-}
-
-function targetAt(diagram: Diagram, point: Point): Shape | undefined {
-  return diagram.shapes.find((shape) => isTarget(diagram, shape) && contains(shape, point));
 }
 
 function accepts(target: Shape, role: Shape): boolean {
@@ -45,75 +38,87 @@ function accepts(target: Shape, role: Shape): boolean {
 }
 
 /** A simulation cannot move files. */
-function canDrag({ view }: Diagram, { kind, locations, element, moveTargets }: Shape, isSimulating: boolean): boolean {
-  return view === 'storage'
-    ? kind === 'virtual_machine' && element !== undefined && locations !== undefined && !isSimulating
-    : moveTargets !== undefined;
+function canMoveFiles({ kind, locations, element }: Shape, isSimulating: boolean): boolean {
+  return kind === 'virtual_machine' && element !== undefined && locations !== undefined && !isSimulating;
 }
 
-/** Returns the current drag, and the function that starts one when a pointer is pressed on a shape. Escape cancels a drag. */
+export function canDrag(shape: Shape, isSimulating: boolean): boolean {
+  return shape.moveTargets !== undefined || canMoveFiles(shape, isSimulating);
+}
+
+/** Returns the nodes, and the disks that can take the files. Those that cover others come first. */
+function targetsOf(diagram: Diagram, { role, headerTop }: RoleDrag, isSimulating: boolean): readonly Shape[] {
+  const { shapes, headerHeight = 0 } = diagram;
+  const nodes = role.moveTargets ? shapes.filter(({ kind }) => kind === 'node') : [];
+  const isDisk = ({ id }: Shape): boolean => id.startsWith(ids.disk('')) && !id.includes('>');
+  const disks = canMoveFiles(role, isSimulating) ? shapes.filter((shape) => isDisk(shape) && accepts(shape, role)) : [];
+  const inHeader = nodes
+    .filter((node) => isInHeader(diagram, node))
+    .map((node) => ({ ...node, y: node.y + headerTop }));
+  const belowHeader = [...disks, ...nodes].map((shape) => {
+    const y = Math.max(shape.y, headerTop + headerHeight);
+    return { ...shape, y, height: shape.y + shape.height - y };
+  });
+  return [...inHeader, ...belowHeader.filter(({ height }) => height > 0)];
+}
+
+/** Returns the current drag, and the function that starts one when a pointer is pressed on a role. */
 export function useRoleDrag(
   diagram: Diagram,
   isSimulating: boolean,
+  scrolling: DiagramScrolling,
   send: SendFromPanel,
-): readonly [drag: RoleDrag | undefined, press: (event: PointerEvent, shape: Shape | undefined) => void] {
+): readonly [drag: RoleDrag | undefined, press: (event: PointerEvent, drawing: Element, role: Shape) => void] {
   const [drag, setDrag] = useState<RoleDrag>();
-  const latest = useRef({ diagram, send });
-  latest.current = { diagram, send };
-  const listeners = useRef<AbortController>(null);
-  useEffect(() => () => listeners.current?.abort(), []);
+  const latest = useRef(diagram);
+  latest.current = diagram;
 
-  const press = (down: PointerEvent, role: Shape | undefined): void => {
-    const svg = down.currentTarget;
-    if (!role || !canDrag(diagram, role, isSimulating) || down.button !== 0 || !(svg instanceof Element)) return;
-    const pointOf = ({ clientX, clientY }: PointerEvent): Point => {
-      const { left, top, width } = svg.getBoundingClientRect();
-      const zoom = width / latest.current.diagram.width;
-      return { x: (clientX - left) / zoom, y: (clientY - top) / zoom };
+  const drop = (dropped: RoleDrag): void => {
+    const { role, pointer } = dropped;
+    const target = targetsOf(latest.current, dropped, isSimulating).find((shape) => contains(shape, pointer));
+    const id = role.element;
+    if (!target || !accepts(target, role) || id === undefined) return;
+    scrolling.stayFor(id);
+    if (target.kind === 'node') send({ type: 'drop', id, node: target.name });
+    else send({ type: 'dropOnDisk', id, disk: target.name, from: role.locations ?? [] });
+  };
+  const press = (down: PointerEvent, drawing: Element, role: Shape): void => {
+    const dragAt = ({ clientX, clientY }: PointerEvent): RoleDrag => {
+      const { left, top, width } = drawing.getBoundingClientRect();
+      const header = drawing.querySelector('.header')?.getBoundingClientRect().top ?? top;
+      const zoom = width / latest.current.width;
+      return {
+        role,
+        pointer: { x: (clientX - left) / zoom, y: (clientY - top) / zoom },
+        headerTop: (header - top) / zoom,
+      };
     };
-    const start = pointOf(down);
-    let isDragging = false;
-    listeners.current?.abort();
-    const controller = (listeners.current = new AbortController());
-    const { signal } = controller;
-    const end = (): void => {
-      controller.abort();
-      setDrag(undefined);
-    };
-    const onMove = (event: PointerEvent): void => {
-      const pointer = pointOf(event);
-      isDragging ||= Math.hypot(pointer.x - start.x, pointer.y - start.y) >= dragThreshold;
-      if (!isDragging) return;
-      // The capture also reports a release outside the panel.
-      svg.setPointerCapture(event.pointerId);
-      setDrag({ role, start, pointer });
-    };
-    const onUp = (event: PointerEvent): void => {
-      end();
-      const target = isDragging ? targetAt(latest.current.diagram, pointOf(event)) : undefined;
-      if (!target || !accepts(target, role) || role.element === undefined) return;
-      const [id, { kind, name }] = [role.element, target];
-      latest.current.send(
-        kind === 'node'
-          ? { type: 'drop', id, node: name }
-          : { type: 'dropOnDisk', id, disk: name, from: role.locations ?? [] },
-      );
-    };
-    window.addEventListener('pointermove', onMove, { signal });
-    window.addEventListener('pointerup', onUp, { signal });
-    window.addEventListener('pointercancel', end, { signal });
-    window.addEventListener('keydown', ({ key }) => key === 'Escape' && end(), { signal });
+    trackDrag(down, drawing, {
+      onMove: (event) => setDrag(dragAt(event)),
+      onEnd: (event) => {
+        setDrag(undefined);
+        if (event) drop(dragAt(event));
+      },
+    });
   };
   return [drag, press];
 }
 
+function describeTargets(role: Shape, isSimulating: boolean): string {
+  const hasNodes = (role.moveTargets ?? []).length > 0;
+  if (!canMoveFiles(role, isSimulating)) return hasNodes ? 'Drop it on another node' : 'No other node can take it';
+  return hasNodes ? 'Drop it on another node, or a shared or free disk' : 'Drop it on a shared or free disk';
+}
+
 /** Says what a release of the pointer would do. */
-function describeDrop({ role, start }: RoleDrag, node: Shape | undefined, isSimulating: boolean): string {
-  if (role.moveTargets?.length === 0) return 'No other node can take it';
-  if (!node || contains(node, start)) return 'Drop it on another node';
-  if (node.element === undefined) return 'Unfold these nodes first';
-  if (accepts(node, role)) return isSimulating ? `Move to ${node.name}` : `Make ${node.name} the owner`;
-  return node.state === 'up' ? `${node.name} is not a possible owner` : `${node.name} is ${node.state ?? 'down'}`;
+function describeDrop(role: Shape, target: Shape | undefined, isSimulating: boolean): string {
+  if (!target) return describeTargets(role, isSimulating);
+  const { kind, name, element, state = 'up' } = target;
+  if (kind !== 'node') return `Move its files to ${name}`;
+  if (name === role.owner) return describeTargets(role, isSimulating);
+  if (element === undefined) return 'Unfold these nodes first';
+  if (accepts(target, role)) return isSimulating ? `Move to ${name}` : `Make ${name} the owner`;
+  return state === 'up' ? `${name} is not a possible owner` : `${name} is ${state}`;
 }
 
 interface DragFeedbackProps {
@@ -125,10 +130,9 @@ interface DragFeedbackProps {
 /** Outlines the nodes or disks that can take the role, and draws a card at the pointer. */
 export function DragFeedback({ diagram, drag, isSimulating }: DragFeedbackProps): VNode {
   const { role, pointer } = drag;
-  const hovered = targetAt(diagram, pointer);
-  const onDisk =
-    hovered && accepts(hovered, role) ? `Move its files to ${hovered.name}` : 'Drop it on a shared or free disk';
-  const hint = diagram.view === 'storage' ? onDisk : describeDrop(drag, hovered, isSimulating);
+  const targets = targetsOf(diagram, drag, isSimulating);
+  const hovered = targets.find((shape) => contains(shape, pointer));
+  const hint = describeDrop(role, hovered, isSimulating);
   const width = 20 + Math.max(textWidth(role.name, { size: 12, bold: true }), textWidth(hint, { size: 11 }));
   const height = 40;
   const x = Math.max(2, Math.min(diagram.width - width - 2, pointer.x + 8));
@@ -137,8 +141,8 @@ export function DragFeedback({ diagram, drag, isSimulating }: DragFeedbackProps)
   return (
     <g class="drag" aria-hidden="true">
       <rect class="origin" {...boxOf(role)} />
-      {diagram.shapes
-        .filter((shape) => isTarget(diagram, shape) && accepts(shape, role))
+      {targets
+        .filter((shape) => accepts(shape, role))
         .map((node) => (
           <rect key={node.id} class={node === hovered ? 'target hovered' : 'target'} {...boxOf(node)} />
         ))}

@@ -72,7 +72,6 @@ export function SearchField({ search, diagram, scrolling, act }: SearchFieldProp
   }, [first]);
   const close = (): void => act({ type: 'search', search: undefined });
   const onKeyDown = ({ key, shiftKey }: KeyboardEvent): void => {
-    if (key === 'Escape') close();
     const next = (shiftKey ? Math.max(0, position) - 1 + matches.length : position + 1) % matches.length;
     const shape = key === 'Enter' ? matches[next] : undefined;
     if (!shape) return;
@@ -111,13 +110,13 @@ export function WholeWindowButton({ send }: { readonly send: SendFromPanel }): V
 }
 
 interface DesignControlsProps {
-  readonly zoomItems: readonly MenuItem[];
+  readonly viewItems: readonly MenuItem[];
   readonly onFind: () => void;
   readonly send: SendFromPanel;
 }
 
 /** The right part of the row of controls outside a simulation. */
-export function DesignControls({ zoomItems, onFind, send }: DesignControlsProps): VNode {
+export function DesignControls({ viewItems, onFind, send }: DesignControlsProps): VNode {
   return (
     <>
       <IconButton title="Find (Ctrl+F)" onClick={onFind}>
@@ -126,7 +125,7 @@ export function DesignControls({ zoomItems, onFind, send }: DesignControlsProps)
       <WholeWindowButton send={send} />
       <Menu
         items={[
-          ...zoomItems,
+          ...viewItems,
           ['Export Diagram…', () => send({ type: 'command', command: 'exportPicture' })],
           ['New Design…', () => send({ type: 'command', command: 'newDesign' })],
         ]}

@@ -23,6 +23,8 @@ export class DiagramScrolling {
   private targets: readonly Target[] = [];
   /** Where a kept shape was on the screen, in px from the top. */
   private keptAt: number | undefined;
+  /** The element whose selection does not scroll. */
+  private dropped: string | undefined;
   /** The last position that was set here. Any other comes from the user. */
   private position = '';
 
@@ -59,12 +61,14 @@ export class DiagramScrolling {
   show(targets: readonly Target[]): void {
     this.targets = targets;
     this.keptAt = undefined;
+    this.dropped = undefined;
     this.scroll();
   }
 
   /** Keeps a shape at its height on the screen when the layout changes. */
   keep(shape: Shape): void {
     this.targets = [shape];
+    this.dropped = undefined;
     this.keptAt = this.topOf(shape);
     this.notePosition();
   }
@@ -78,7 +82,15 @@ export class DiagramScrolling {
     if (first && this.targets.length === 0) this.keep(first);
   }
 
+  /** Keeps the scroll position when an element is selected because it was dropped. */
+  stayFor(element: string): void {
+    this.show([]);
+    this.dropped = element;
+    this.notePosition();
+  }
+
   isKept(element: string | undefined): boolean {
+    if (element !== undefined && element === this.dropped) return true;
     return this.keptAt !== undefined && this.targets[0]?.element === element;
   }
 

@@ -80,6 +80,19 @@ function withHighlight(state: PanelState, selected: string | undefined): PanelSt
   return { ...state, selected, picked: state.diagram?.whatIf ? state.picked : [] };
 }
 
+function withRenamed(state: PanelState, formerId: string, id: string): PanelState {
+  const renamed = (other: string): string => (other === formerId ? id : other);
+  // The id of what unfolds contains that of its node, disk or role.
+  const unfolded = new Set([...state.unfolded, ...state.unfolded.map((toggle) => toggle.replace(formerId, () => id))]);
+  return {
+    ...state,
+    selected: id,
+    picked: state.picked.map(renamed),
+    show: state.show && renamed(state.show),
+    unfolded: [...unfolded],
+  };
+}
+
 function withPick(state: PanelState, id: string, keepsOthers = false): PanelState {
   if (!keepsOthers || state.run) return { ...state, selected: id, picked: [id] };
   // Another view may have picked the same card under another id.
@@ -104,7 +117,9 @@ export function reducePanel(state: PanelState, action: PanelAction): PanelState 
     case 'pick':
       return action.id === undefined ? { ...state, ...noSelection } : withPick(state, action.id, action.keepsOthers);
     case 'select':
+      return withHighlight(state, action.id);
     case 'selected':
+      if (action.id !== null && action.formerId !== undefined) return withRenamed(state, action.formerId, action.id);
       return withHighlight(state, action.id ?? undefined);
     case 'show':
       return { ...state, ...noSelection, view: 'dependencies', show: action.id, search: undefined };
@@ -151,6 +166,7 @@ export function reducePanel(state: PanelState, action: PanelAction): PanelState 
     case 'recovery':
       return withAnswer(state, action.run, { recovery: action.recovery });
     case 'keyboard':
+    case 'picture':
     case 'rasterize':
       return state;
   }

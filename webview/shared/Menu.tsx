@@ -28,7 +28,10 @@ export function Menu({ items, title = 'More actions', icon = 'more' }: MenuProps
     root.current?.querySelector('button')?.focus();
   };
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.key === 'Escape') close();
+    if (event.key === 'Escape' && isOpen) {
+      event.preventDefault();
+      close();
+    }
     const by = directions[event.key];
     if (by === undefined) return;
     const all = entries();

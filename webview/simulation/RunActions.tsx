@@ -130,8 +130,9 @@ export function RunActions({ run, onClose, send }: RunActionsProps): VNode {
     if (focused instanceof HTMLElement && focused.isConnected) focused.focus();
     else focusField(Math.min(focusedRow, actions.length - 1));
   }, [actions]);
-  const onKeyDown = ({ key }: KeyboardEvent): void => {
-    if (key !== 'Escape') return;
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key !== 'Escape') return;
+    event.preventDefault();
     document.querySelector<HTMLElement>('.run-title')?.focus();
     onClose();
   };

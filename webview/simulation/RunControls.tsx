@@ -17,7 +17,7 @@ const phase_ms = 2500;
 
 interface RunControlsProps {
   readonly run: RunState;
-  readonly zoomItems: readonly MenuItem[];
+  readonly viewItems: readonly MenuItem[];
   readonly viewName: ViewName;
   readonly onFind: () => void;
   /** Opens or closes the list of actions. */
@@ -26,7 +26,7 @@ interface RunControlsProps {
 }
 
 /** The right part of the row of controls during a simulation. */
-export function RunControls({ run, viewName, zoomItems, onFind, onTitle, send }: RunControlsProps): VNode {
+export function RunControls({ run, viewName, viewItems, onFind, onTitle, send }: RunControlsProps): VNode {
   const { currentStep, view, earlierView, showsActions = false } = run;
   const { step, steps, isWaiting } = currentStep;
   const title = (view ?? earlierView)?.title ?? '';
@@ -75,7 +75,7 @@ export function RunControls({ run, viewName, zoomItems, onFind, onTitle, send }:
           ['Run Again', act('runAgain')],
           ['Branch Here', act('branchHere')],
           ['Find', onFind],
-          ...zoomItems,
+          ...viewItems,
           ['Export Diagram…', () => send({ type: 'command', command: 'exportPicture' })],
         ]}
       />

@@ -42,6 +42,8 @@ export type LineStyle =
 /** A line through points, with stretches that are horizontal or vertical. */
 export interface Line {
   readonly points: Point[];
+  /** For a part of a line that passes behind cards: the ends of the whole line. */
+  readonly wholeEnds?: readonly Point[];
   readonly style: LineStyle;
   readonly start?: 'dot' | undefined;
   readonly end?: 'arrow' | undefined;

@@ -67,6 +67,7 @@ export interface Card {
   readonly bold?: boolean | undefined;
   readonly toggle?: Shape['toggle'];
   readonly moveTargets?: Shape['moveTargets'];
+  readonly owner?: Shape['owner'];
   readonly locations?: Shape['locations'];
   readonly roleId?: Shape['roleId'];
   readonly emphasis?: 'marked' | 'dimmed' | 'warned' | undefined;

@@ -1,5 +1,6 @@
 /** Paints the lines of a diagram: orthogonal with round corners or, for cables, curved. */
 
+import type { Connection } from '../diagram';
 import type { Line, LineStyle, Point } from '../layout/blocks';
 import { panelInk as ink, type ColorRole } from './theme';
 import { element, type Tree } from './tree';
@@ -89,6 +90,11 @@ export function paintLine({ points, style, start, end, emphasis, isCurved = fals
     ...(start === 'dot' ? [element('circle', { cx: first.x, cy: first.y, r: 2.5, fill: color })] : []),
     ...(end === 'arrow' ? [element('path', { d: head, fill: color, opacity })] : []),
   ];
+}
+
+export function connectionOf({ points, wholeEnds, isCurved = false }: Line): Connection {
+  const path = isCurved ? curveOf(points) : pathOf(cornersOf(points));
+  return { path, ends: wholeEnds ?? [...points.slice(0, 1), ...points.slice(-1)] };
 }
 
 /** The port of a switch around a point. That of a proposed cable is empty. */

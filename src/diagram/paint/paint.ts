@@ -10,7 +10,7 @@ import { repairableElements } from '../views/repairs';
 import { kindNames } from '../labels';
 import { describeEffect } from '../preview';
 import { isFormer, paintCard } from './cards';
-import { dimmedOpacity, paintLines } from './lines';
+import { connectionOf, dimmedOpacity, paintLines } from './lines';
 import { stateLook } from './states';
 import { fonts, lightTheme, panelInk, colorRoles, type Theme } from './theme';
 import { element, type Tree } from './tree';
@@ -42,7 +42,7 @@ export function paint(
   canvas: Canvas,
   input: ViewInput,
   { title, width, height }: Pick<Diagram, 'title' | 'width' | 'height'>,
-): Pick<Diagram, 'shapes' | 'drawing'> {
+): Pick<Diagram, 'shapes' | 'connections' | 'drawing'> {
   const { options, findings: counts, matches, selected, previewed } = input;
   const { isImage = false } = options;
   const forcible = forcibleElements(input);
@@ -79,6 +79,7 @@ export function paint(
       canRepair: repairable.has(card.element ?? ''),
       isMatch,
       moveTargets: card.moveTargets,
+      owner: card.owner,
       locations: card.locations,
       roleId: card.roleId,
       ...box,
@@ -95,7 +96,11 @@ export function paint(
   }
   const marks = element('g', { 'pointer-events': 'none', 'aria-hidden': 'true' }, canvas.marks, 'marks');
   const root = { width, height, viewBox: `0 0 ${width} ${height}`, 'font-family': fonts.panel, 'aria-label': title };
-  return { shapes, drawing: element('svg', root, [...groups, marks, paintLines(canvas.lines)]) };
+  return {
+    shapes,
+    connections: canvas.lines.map(connectionOf),
+    drawing: element('svg', root, [...groups, marks, paintLines(canvas.lines)]),
+  };
 }
 
 function withColors(tree: Tree | string, colors: ReadonlyMap<unknown, string>): Tree | string {

@@ -284,10 +284,10 @@ export function roleCard({ id, members, toggle }: MergedEntry<Role>, cluster: Cl
 export function movableRoleCard(entry: MergedEntry<Role>, { cluster, source, nodeState }: ViewInput): Card {
   const card = roleCard(entry, cluster);
   const [{ info, node: owner }] = entry.members;
-  if (entry.toggle || !info.group) return card;
+  if (entry.toggle || !info.group || info.group.guestCluster !== undefined) return card;
   const others = possibleOwners(cluster, info.group).filter(({ name }) => name !== owner);
   const targets = source.run ? others.filter((node) => nodeState(node) === 'up') : others;
-  return { ...card, moveTargets: targets.map(({ name }) => ids.node(name)) };
+  return { ...card, owner, moveTargets: targets.map(({ name }) => ids.node(name)) };
 }
 
 /** Returns the placeholder of a role on the node that it has left. */

@@ -34,6 +34,8 @@ export const commands = {
   moveTo: 'hacluster.moveTo',
   addSwitches: 'hacluster.addSwitches',
   changeOwner: 'hacluster.changeOwner',
+  rename: 'hacluster.rename',
+  delete: 'hacluster.delete',
   moveToVolume: 'hacluster.moveToVolume',
   undo: 'hacluster.undo',
   save: 'hacluster.save',

@@ -9,6 +9,7 @@ import { isSameFile } from '../../util/file-key';
 import type { Disposable } from './async';
 import type { DesignServer } from './client';
 import { UserError } from './errors';
+import { hasWholeWindow, restoreWindow } from './whole-window';
 
 /** A panel that shows a design. */
 interface DesignPanel {
@@ -71,9 +72,13 @@ export function isTextVisible(): boolean {
 
 /**
  * Shows a range of a document in its editor. If there is none, opens the first column, so that a panel next to it
- * remains visible.
+ * remains visible. An editor behind a maximized panel has no size, and would scroll to its end.
  */
 export async function revealRange(uri: vscode.Uri, range: vscode.Range, preserveFocus = false): Promise<void> {
+  if (hasWholeWindow()) {
+    if (preserveFocus) return;
+    await restoreWindow();
+  }
   const column = editorOf(uri)?.viewColumn ?? vscode.ViewColumn.One;
   const editor = await vscode.window.showTextDocument(uri, { viewColumn: column, preview: false, preserveFocus });
   editor.selection = new vscode.Selection(range.start, range.start);

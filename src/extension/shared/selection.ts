@@ -12,6 +12,8 @@ export interface SelectedElement {
   /** The first of them, for places that show only one. */
   readonly element: string | undefined;
   readonly origin: SelectionOrigin;
+  /** The id that the element had, if it was just renamed. */
+  readonly formerId?: string | undefined;
 }
 
 export class ElementSelection {
@@ -25,9 +27,14 @@ export class ElementSelection {
   }
 
   /** Selecting the same element again also notifies the listeners, because they may have scrolled away from it. */
-  select(uri: vscode.Uri, selected: string | readonly string[] | undefined, origin: SelectionOrigin): void {
+  select(
+    uri: vscode.Uri,
+    selected: string | readonly string[] | undefined,
+    origin: SelectionOrigin,
+    formerId?: string,
+  ): void {
     const elements = [selected ?? []].flat();
-    this.#current = { uri, elements, element: elements[0], origin };
+    this.#current = { uri, elements, element: elements[0], origin, formerId };
     this.#changed.fire(this.#current);
   }
 

@@ -30,7 +30,7 @@ import {
   addressAmong,
   changedFirst,
   isRoleAffected,
-  roleCard,
+  movableRoleCard,
   roleKey,
   rolesOf,
   stateDetail,
@@ -109,7 +109,7 @@ function roleCards(scope: string, isDown: boolean, roles: readonly Role[], input
   const keep = (role: Role): boolean => areNamed && role.isAffected;
   const rule = { scope: `roles:${scope}`, over: maxCards, keyOf: roleKey, keep };
   return mergeAlike(changedFirst(roles, isRoleAffected), input, rule).map((entry) => {
-    const own = countedInImage(roleCard(entry, input.cluster), input);
+    const own = countedInImage(movableRoleCard(entry, input), input);
     const card = isDown && own.state === 'online' ? { ...own, state: undefined } : own;
     const address = entry.toggle ? undefined : entry.members[0].address;
     if (card.detailColor === 'accent-text')

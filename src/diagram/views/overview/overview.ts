@@ -122,12 +122,13 @@ function drawNetworkLinks(
       if (!style) continue;
       const x = centerOf(box) + Math.round((index - (bars.length - 1) / 2) * step);
       const below = barBoxes.slice(index);
+      const wholeEnds = [...below.slice(0, 1), box].map(({ y }) => ({ x, y }));
       for (const [count, bar] of below.entries()) {
         const points = [
           { x, y: bar.y + bar.height - 1 },
           { x, y: (below[count + 1] ?? box).y - 1 },
         ];
-        canvas.lines.push({ points, style, start: count === 0 ? 'dot' : undefined });
+        canvas.lines.push({ points, wholeEnds, style, start: count === 0 ? 'dot' : undefined });
       }
     }
   }

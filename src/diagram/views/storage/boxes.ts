@@ -16,7 +16,7 @@ import { panelInk as ink, type ColorRole } from '../../paint/theme';
 import { element } from '../../paint/tree';
 import { countDisks, elementCard, type OwnedDisk } from '../elements';
 import { countedInImage, someNames } from '../image-names';
-import { isOff, roleCard, roleNoun, stateDetail } from '../roles';
+import { isOff, movableRoleCard, roleNoun, stateDetail } from '../roles';
 import { withEffect } from '../selection';
 import {
   contentList,
@@ -189,7 +189,7 @@ function boxRows(group: DiskGroup, width: number, fullWidth: number, input: Stor
   return { rows: stack(rows, 0), files, paths };
 }
 
-function headingOf(group: DiskGroup, { cluster, source }: StorageInput): Card {
+function headingOf(group: DiskGroup, input: StorageInput): Card {
   const { id, role, from } = group;
   const common = { style: from === undefined ? 'heading' : 'moved', bold: true } as const;
   if (!role) {
@@ -203,8 +203,8 @@ function headingOf(group: DiskGroup, { cluster, source }: StorageInput): Card {
       detailColor: 'accent-text',
     };
   }
-  const card = roleCard({ id: `${id}>${role.id}`, members: [role], toggle: undefined }, cluster);
-  const state = !source.run && card.state === 'online' ? undefined : card.state;
+  const card = movableRoleCard({ id: `${id}>${role.id}`, members: [role], toggle: undefined }, input);
+  const state = !input.source.run && card.state === 'online' ? undefined : card.state;
   const locations = group.disks.map(({ disk }) => disk.key);
   return { ...card, ...common, state, locations, detail: card.detailColor && card.detail };
 }

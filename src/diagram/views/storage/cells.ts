@@ -26,7 +26,7 @@ import {
   ghostCard,
   ghostOf,
   isOff,
-  roleCard,
+  movableRoleCard,
   roleKey,
   roleNoun,
   type Role,
@@ -136,7 +136,7 @@ function roleCards(
     keep: (role) => areNamed && role.isAffected,
   });
   return entries.map((entry) => {
-    const card = countedInImage(roleCard(entry, input.cluster), input);
+    const card = countedInImage(movableRoleCard(entry, input), input);
     const id = entry.toggle ? card.id : `${row.id}>${card.id}`;
     const detail =
       entry.toggle || card.detailColor ? card.detail : describeSpace(entry.members[0].info, row.keys, input.cluster);

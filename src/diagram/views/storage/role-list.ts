@@ -7,7 +7,7 @@ import { cardBlock, cardGap, cardGrid, stack, type LayoutBlock } from '../../lay
 import { withListLines, type Card } from '../../layout/card';
 import { ruledHeading } from '../../layout/heading';
 import { countedInImage } from '../image-names';
-import { changedFirst, roleCard, roleKey, type Role } from '../roles';
+import { changedFirst, movableRoleCard, roleKey, type Role } from '../roles';
 import type { StorageRow } from './cells';
 import { describeSpace } from './contents';
 import type { StorageInput } from './ownership';
@@ -30,7 +30,7 @@ export function listedRoles(row: StorageRow, isUnfolded: boolean, input: Storage
 }
 
 function listedCard(entry: Entry, row: StorageRow, namesNode: boolean, input: StorageInput): Card {
-  const card = countedInImage(roleCard(entry, input.cluster), input);
+  const card = countedInImage(movableRoleCard(entry, input), input);
   if (entry.toggle)
     return markRoleCard(withListLines(card, input.source.run || row.disks.length > 1 ? 1 : 4), entry.members, input);
   const [{ info, from }] = entry.members;

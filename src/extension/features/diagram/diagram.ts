@@ -1,16 +1,15 @@
 /** Registers the diagram panel. There is one, and it follows the design in front, its cursor and its simulation. */
 
 import * as vscode from 'vscode';
-import { designChangedNotification, diagramTextRequest, startSimulatedNotification } from '../../../protocol/diagram';
+import { designChangedNotification, startSimulatedNotification } from '../../../protocol/diagram';
 import { panelType, type SavedPanelState, type ViewName } from '../../../protocol/diagram-panel';
 import { isElementTarget, parseSavedPanelState } from '../../../protocol/parse';
 import { stepNotification, textChangedEvent } from '../../../protocol/simulation';
 import { createDisposables } from '../../shared/async';
-import type { DesignServer } from '../../shared/client';
 import { commands, registerCommand, type CommandId } from '../../shared/commands';
 import { requestFromSession } from '../../shared/debugging';
 import { isDesign, sameUri } from '../../shared/designs';
-import { guard, UserError } from '../../shared/errors';
+import { guard } from '../../shared/errors';
 import { columnOfPages, pageOptions } from '../../shared/page-panel';
 import type { Feature } from '../../shared/services';
 import { hasWholeWindow, restoreWindow } from '../../shared/whole-window';
@@ -109,7 +108,7 @@ export const registerDiagram: Feature = (services) => {
       }),
     ),
     registerCommand(log, commands.exportPicture, 'export the diagram', (given) =>
-      exportDiagram(show(designs.pick(given)), server),
+      exportDiagram(show(designs.pick(given))),
     ),
     vscode.window.registerWebviewPanelSerializer(panelType, {
       deserializeWebviewPanel: (webview, saved: unknown) => {
@@ -164,7 +163,7 @@ export const registerDiagram: Feature = (services) => {
 };
 
 /** Asks the user for a format and a location, by default next to the design, and saves the view of the panel. */
-async function exportDiagram(panel: DiagramPanel, server: DesignServer): Promise<void> {
+async function exportDiagram(panel: DiagramPanel): Promise<void> {
   const { uri } = panel;
   const choice = await vscode.window.showQuickPick(exportFormats, {
     placeHolder: 'Select an image format',
@@ -172,23 +171,13 @@ async function exportDiagram(panel: DiagramPanel, server: DesignServer): Promise
   });
   if (!choice) return;
   const { format, label, extension } = choice;
-  const { view, show, unfolded, previewed } = await panel.options();
-  const params = {
-    view,
-    show,
-    unfolded,
-    previewed,
-    uri: uri.toString(),
-    format: format === 'png' ? 'svg' : format,
-  } as const;
-  const text = await server.request(diagramTextRequest, params);
-  if (text === null) throw new UserError('The design is no longer open.');
+  const text = await panel.picture(format === 'png' ? 'svg' : format);
   const bytes = format === 'png' ? await panel.rasterize(text) : new TextEncoder().encode(text);
   const name = uri.path.slice(uri.path.lastIndexOf('/') + 1).replace(/\.hacluster$/, '');
   const beside =
     uri.scheme === 'untitled' ? vscode.workspace.workspaceFolders?.[0]?.uri : vscode.Uri.joinPath(uri, '..');
   const target = await vscode.window.showSaveDialog({
-    ...(beside && { defaultUri: vscode.Uri.joinPath(beside, `${name} ${view}.${extension}`) }),
+    ...(beside && { defaultUri: vscode.Uri.joinPath(beside, `${name} ${panel.view}.${extension}`) }),
     filters: { [`${label} image`]: [extension] },
   });
   if (target) await writeWhole(vscode.workspace.fs, target, bytes);

@@ -1,7 +1,7 @@
 /** The diagram panel: a webview that shows one design at a time, and acts on the messages of its page. */
 
 import * as vscode from 'vscode';
-import type { DiagramOptions } from '../../../protocol/diagram';
+import { diagramTextRequest, type DiagramOptions, type DiagramTextParams } from '../../../protocol/diagram';
 import type { ShownVersion, FromPanel, SavedPanelState, ToPanel, ViewName } from '../../../protocol/diagram-panel';
 import { parsePosted } from '../../../protocol/parse';
 import { elementActionRequest } from '../../../protocol/side-bar';
@@ -13,7 +13,7 @@ import { designNameOfUri } from '../../shared/files';
 import { pageInPanel, fillPanel } from '../../shared/page-panel';
 import type { Services } from '../../shared/services';
 import type { SteppedPanel } from '../../shared/step-keys';
-import { toggleWholeWindow } from '../../shared/whole-window';
+import { restoreWindow, toggleWholeWindow } from '../../shared/whole-window';
 import { performPanelAction, type ResultDocuments, type RunControl } from './actions';
 import { createPanelFeed, type PanelFeed } from './feed';
 
@@ -26,8 +26,8 @@ export interface DiagramPanel extends Disposable, SteppedPanel {
   follow(uri: vscode.Uri): void;
   /** Makes the panel visible without moving the focus, with a view if one is given. */
   reveal(view: ViewName | undefined): void;
-  /** Resolves to the options of the page, once it is loaded. */
-  options(): Promise<DiagramOptions>;
+  /** Resolves to what the page shows as the text of a file, once it is loaded. */
+  picture(format: DiagramTextParams['format']): Promise<string>;
   /** Converts an SVG file to a PNG file. */
   rasterize(svg: string): Promise<Uint8Array>;
 }
@@ -40,6 +40,9 @@ interface PanelOwner {
   readonly activity: () => void;
   readonly closed: () => void;
 }
+
+/** How long the status bar says that the picture was copied, in ms. */
+const statusTime_ms = 4000;
 
 function titleOf(uri: vscode.Uri): string {
   return `Diagram: ${designNameOfUri(uri)}`;
@@ -89,13 +92,29 @@ export function createDiagramPanel(
 
   const postSelection = (): void => {
     const { current } = selection;
-    if (current && sameUri(current.uri, feed.uri)) page.post({ type: 'selected', id: current.element ?? null });
+    if (current && sameUri(current.uri, feed.uri))
+      page.post({ type: 'selected', id: current.element ?? null, formerId: current.formerId });
   };
   page.add(
     selection.onDidChange(({ origin }) => {
       if (origin !== 'diagram') postSelection();
     }),
   );
+
+  const picture: DiagramPanel['picture'] = async (format) => {
+    const { view, show, unfolded, previewed } =
+      page.loaded && options ? options : await new Promise<DiagramOptions>((resolve) => (onOptions = resolve));
+    const text = await server.request(diagramTextRequest, {
+      uri: feed.uri.toString(),
+      format,
+      view,
+      show,
+      unfolded,
+      previewed,
+    });
+    if (text === null) throw new UserError('The design is no longer open.');
+    return text;
+  };
 
   const act = async (message: FromPanel): Promise<void> => {
     const { uri, run } = feed;
@@ -133,6 +152,22 @@ export function createDiagramPanel(
       }
       case 'wholeWindow':
         return toggleWholeWindow(panel);
+      case 'restoreWindow':
+        return restoreWindow();
+      case 'rename':
+      case 'delete': {
+        const { type, id, others } = message;
+        await vscode.commands.executeCommand(commands[type], { uri: uri.toString(), element: id, others });
+        return;
+      }
+      case 'copyPicture':
+        page.post({ type: 'picture', svg: await picture('svg') });
+        return;
+      case 'copied':
+        vscode.window.setStatusBarMessage('Copied the picture.', statusTime_ms);
+        return;
+      case 'notCopied':
+        throw new UserError('The picture could not be copied. Save it with Export Diagram.');
       case 'retry':
         await server.start();
         feed.draw();
@@ -252,8 +287,7 @@ export function createDiagramPanel(
       if (page.loaded) page.post({ type: 'view', view });
       else wantedView = view;
     },
-    options: () =>
-      page.loaded && options ? Promise.resolve(options) : new Promise((resolve) => (onOptions = resolve)),
+    picture,
     rasterize: async (svg) => {
       const bytes = await new Promise<Uint8Array | null>((resolve) => {
         onPng = resolve;
@@ -279,7 +313,7 @@ interface FocusKeeper extends Disposable {
 function needsText(message: FromPanel): boolean {
   return message.type === 'session'
     ? message.action === 'runAgain'
-    : ['applyRemedy', 'addScenario'].includes(message.type);
+    : ['applyRemedy', 'addScenario', 'copyPicture'].includes(message.type);
 }
 
 function isStep(message: FromPanel): boolean {

@@ -7,7 +7,6 @@ import { guard } from '../../shared/errors';
 import { editorOf, isDesign, revealRange, sameUri, toEditorRange } from '../../shared/designs';
 import { latestOnly } from '../../shared/async';
 import type { Services } from '../../shared/services';
-import { hasWholeWindow } from '../../shared/whole-window';
 
 /** Returns where an element is declared; undefined if it is not. */
 export async function locateElement(
@@ -47,7 +46,7 @@ export function connectTextSelection({ log, selection, server }: Services, view:
   /** Scrolls an editor that is visible, but opens none. */
   const reveal = async (uri: vscode.Uri, id: string): Promise<void> => {
     const location = await locateElement(server, uri, id);
-    if (!location || !editorOf(location.uri) || hasWholeWindow() || selection.current?.element !== id) return;
+    if (!location || !editorOf(location.uri) || selection.current?.element !== id) return;
     revealed = location;
     await revealRange(location.uri, location.range, true);
   };

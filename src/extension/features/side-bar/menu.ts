@@ -22,6 +22,7 @@ import { editorOf, isTextVisible, revealLine, revealRange } from '../../shared/d
 import { UserError } from '../../shared/errors';
 import { applyQuickFix, quickFixesAt } from '../../shared/quick-fixes';
 import type { Services } from '../../shared/services';
+import { hasWholeWindow } from '../../shared/whole-window';
 import type { SideBarTree } from './tree';
 
 function accepted<T extends object>(answer: T | ChangeRefusal): T {
@@ -79,24 +80,21 @@ class ElementCommands {
     return accepted(await this.services.server.request(designChangeRequest, { ...this.target, change }));
   }
 
-  /**
-   * Edits the text in one step. It opens no editor. After a change in a diagram, a visible one gets the keyboard, so that
-   * Undo takes the edit back.
-   */
-  async #apply({ files, summary, elements }: PlannedChange): Promise<void> {
+  /** Edits the text in one step. The focus and the layout of the window stay as they are. */
+  async #apply({ files, summary, elements }: PlannedChange, formerId?: string): Promise<void> {
     const { history, selection } = this.services;
     const before = [this.target.element, ...this.menu.others].filter((element) => element !== '');
     if (!(await history.apply(files, () => selection.select(this.#uri, before, 'command')))) {
       throw new UserError(outdatedText);
     }
     vscode.window.setStatusBarMessage(summary.replaceAll('$(', '\\$('), summaryTime_ms);
-    selection.select(this.#uri, elements, 'command');
+    selection.select(this.#uri, elements, 'command', formerId);
+    if (hasWholeWindow()) return;
     const [first] = files;
     const editor = first && editorOf(vscode.Uri.parse(first.uri));
     const line = first?.edits[0]?.range.start.line ?? 0;
     // Moving the cursor would select the element before the edit.
     editor?.revealRange(new vscode.Range(line, 0, line + 1, 0), vscode.TextEditorRevealType.InCenterIfOutsideViewport);
-    if (editor && !this.menu.isInTree) await vscode.window.showTextDocument(editor.document, editor.viewColumn);
   }
 
   async change(change: DesignChange): Promise<void> {
@@ -129,7 +127,7 @@ class ElementCommands {
       .filter(({ severity }) => severity === vscode.DiagnosticSeverity.Error)
       .sort((one, other) => distanceOf(one) - distanceOf(other));
     if (!error) throw new UserError('The error is in another file. See the Problems view.');
-    if (isTextVisible()) await revealRange(file, error.range);
+    if (isTextVisible() && !hasWholeWindow()) await revealRange(file, error.range);
     const fixes = (await quickFixesAt(file, error.range)).map(({ title }) => ({ label: title }));
     if (fixes.length === 0) throw new UserError(error.message);
     const fix = await pick(fixes, { title: error.message, placeHolder: 'Select a fix' });
@@ -212,7 +210,7 @@ class ElementCommands {
     const name = (await vscode.window.showInputBox({ title: `Rename ${value}`, value, ignoreFocusOut: true }))?.trim();
     if (name === undefined || name === value) return;
     const planned = await this.#plan({ kind: 'rename', name });
-    if (planned.folder === undefined) return this.#apply(planned);
+    if (planned.folder === undefined) return this.#apply(planned, this.target.element);
     const chosen = await pick(
       [
         { label: 'Rename the folder too', detail: `${planned.folder}, in all paths of the design`, withFolder: true },
@@ -224,7 +222,8 @@ class ElementCommands {
       ],
       { title: `Rename ${value} to ${name}`, placeHolder: 'Its folder has the old name' },
     );
-    if (chosen) await this.change({ kind: 'rename', name, withFolder: chosen.withFolder });
+    if (chosen)
+      await this.#apply(await this.#plan({ kind: 'rename', name, withFolder: chosen.withFolder }), this.target.element);
   }
 
   async showIn(command: string): Promise<void> {
