@@ -4,6 +4,7 @@ import { answerMore, answerSizing } from '../../../src/analysis/capacity/answers
 import type { NodeSize } from '../../../src/analysis/capacity/equal-nodes';
 import { extraMachines, type ExtraOwners } from '../../../src/analysis/capacity/extra-machines';
 import { smallestHostMb } from '../../../src/analysis/capacity/hosts-needed';
+import { type MissingSetting, withSettings } from '../../../src/analysis/capacity/missing-settings';
 import type { Tolerance } from '../../../src/analysis/capacity/tolerance';
 import { isLoadKnown } from '../../../src/analysis/capacity/uncounted';
 import { possibleFaults } from '../../../src/analysis/failures/faults';
@@ -41,8 +42,8 @@ function passesVerify(cluster: Cluster, { failures, kinds }: Tolerance): boolean
 }
 
 /** Expects that `verify` passes, and that plain runs survive each single failure, at once and hours later. */
-function expectSurvival(text: string, tolerance: Tolerance): void {
-  const cluster = clusterOf(text);
+function expectSurvival(text: string, tolerance: Tolerance, corrections?: readonly MissingSetting[]): void {
+  const cluster = withSettings(clusterOf(text), corrections);
   expect(passesVerify(cluster, tolerance), text).toBe(true);
   const oracle = new Oracle(cluster);
   expect(
@@ -122,7 +123,7 @@ describe('capacity', () => {
         )) {
           const built = withEqualNodes(text, hosts.count ?? 0, { ...hosts.node, memory: memoryMb * sizeUnits.MB });
           if (built === undefined) continue;
-          expectSurvival(built, hosts);
+          expectSurvival(built, hosts, hosts.corrections);
           seen.built += 1;
         }
 
