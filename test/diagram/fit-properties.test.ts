@@ -6,6 +6,7 @@ import type { DiagramSource } from '../../src/diagram/views/input';
 import { allGroups } from '../../src/model/guest-clusters';
 import { observedState } from '../../src/run/observed';
 import { clusterOf } from '../support/design';
+import { hasFixedCases } from '../support/property-runs';
 import {
   availabilityGroup,
   manyAdapters,
@@ -79,14 +80,14 @@ async function problemsOf(source: DiagramSource, view: Diagram['view'], width: n
 }
 
 describe('nothing is too wide, overlaps, is shortened or is too small', () => {
-  it.each(all)('in %s', async (_, text) => {
+  it.runIf(hasFixedCases).each(all)('in %s', async (_, text) => {
     const source = sourceOf(text);
     for (const view of allViews)
       for (const width of widths)
         expect(await problemsOf(source, view, width, text.length > large ? 1 : 4)).toEqual([]);
   });
 
-  it.each(all)('in %s after its first node has failed', async (_, text) => {
+  it.runIf(hasFixedCases).each(all)('in %s after its first node has failed', async (_, text) => {
     const source = stepsOf(text, [`0s fail node "${clusterOf(text).nodes.all[0]?.name ?? ''}"`]).at(-1);
     if (!source) throw new Error('The run has no steps.');
     for (const view of allViews)
@@ -94,7 +95,7 @@ describe('nothing is too wide, overlaps, is shortened or is too small', () => {
         expect(await problemsOf(source, view, width, text.length > large ? 0 : 2)).toEqual([]);
   });
 
-  it.each(all.filter(([, text]) => text.length < large && /^site [^]*^site /m.test(text)))(
+  it.runIf(hasFixedCases).each(all.filter(([, text]) => text.length < large && /^site [^]*^site /m.test(text)))(
     'in %s after the loss of a site, of the link, and of quorum',
     async (_, text) => {
       const [one = '', other = ''] = clusterOf(text).sites.all.map(({ name }) => `site "${name}"`);
@@ -179,7 +180,7 @@ function outOfView(diagram: Diagram, { cluster, state, run }: DiagramSource, vis
 describe('during a simulation of up to four nodes', () => {
   const small = all.filter(([name, text]) => (text.match(/^node /gm)?.length ?? 0) <= 4 && !name.includes(longName));
 
-  it.each(small)('every node and every affected role of %s is in view', async (_, text) => {
+  it.runIf(hasFixedCases).each(small)('every node and every affected role of %s is in view', async (_, text) => {
     for (const actions of runsOf(text)) {
       const steps = stepsOf(text, actions);
       const stride = Math.ceil(steps.length / 8);

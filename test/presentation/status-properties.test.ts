@@ -105,7 +105,7 @@ async function compareWithRuns(text: string) {
 }
 
 describe('at every phase of every single failure, all displays agree with the outages and with what is not tested', () => {
-  it.each(examples)('in the example %s', async (name) => {
+  it.runIf(hasFixedCases).each(examples)('in the example %s', async (name) => {
     const { contradictions } = await compareWithRuns(exampleText(name));
     expect(contradictions).toEqual([]);
   });
