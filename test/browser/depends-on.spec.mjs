@@ -1,4 +1,4 @@
-// Depends On… in the menus of a resource, and the outcome of a selection beside that of its Fail button.
+// Depends On… in the menus of a resource, and the run of its preview.
 import { listed } from './driver/commands.mjs';
 import { endSimulation, goToPhase, headline, shape, showDiagram } from './driver/diagram.mjs';
 import { line, openFile } from './driver/editor.mjs';
@@ -34,11 +34,11 @@ describe('a resource in the Dependencies view', () => {
 
   it('gets one from the menu of its row', () => tickDisk(treeRow(window().page, 'FS01')));
 
-  it('says what its Fail button then shows', async () => {
+  it('has a preview that Step Through runs', async () => {
     await shape(frame, 'resource:File Data').click();
     await frame.locator('.what-if', { hasText: 'What if File Data fails?' }).waitFor();
     await screenshotsInThemes(window().page, 'selected failure');
-    await frame.getByRole('button', { name: 'Step Through' }).click();
+    await frame.getByRole('button', { name: 'Step Through', exact: true }).click();
     await goToPhase(frame, 'Stays down');
     await headline(frame, 'Files stays down');
     await endSimulation(frame);

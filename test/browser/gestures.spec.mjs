@@ -55,15 +55,15 @@ describe('a maximized diagram', () => {
     await page.keyboard.press('Delete');
     await role.waitFor({ state: 'detached' });
     await page.keyboard.press('Control+z');
-    await asks('BUILD-01');
+    await role.and(frame.locator('[aria-current]')).waitFor();
     assert.ok((await width()) > 1300);
   });
 
   it('copies its picture with Ctrl+C', async () => {
     const { page } = window();
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     await page.keyboard.press('Control+c');
     await page.locator('.statusbar', { hasText: 'Copied the picture.' }).waitFor();
-    await page.context().grantPermissions(['clipboard-read']);
     assert.deepEqual(await page.evaluate(async () => (await navigator.clipboard.read())[0].types), ['image/png']);
   });
 

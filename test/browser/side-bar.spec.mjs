@@ -55,6 +55,7 @@ describe('the side bar, with the mouse', () => {
     await shape(panel(page), 'resource:VM-02').click();
     await treeRow(page, 'VM-02').and(page.locator('.selected')).waitFor();
     await line(page, 'virtual_machine VM-02').waitFor();
+    await panel(page).getByRole('button', { name: 'Close the preview' }).click();
   });
 
   it('scrolls the text to the row that is selected', async () => {

@@ -97,6 +97,7 @@ describe('a selection', () => {
     ['dependencies', 'disk:CSV3', '31 VMs', 'fails: stay down', shop],
     ['overview', 'disk:CSV1', '10 VMs', 'stay down', clusterWith({ nodes: 2, machines: 20, volumes: 1 })],
     ['network', 'switch:LAN1', 'NIC1', 'fails: stays down', wrongCable],
+    ['network', 'node:H1', 'Files', 'fails: stays down', wrongCable],
     ['network', 'node:A', 'SQL', 'fails: back after', office],
     ['storage', 'node:HV1', '20 VMs', 'fails: 4 back after up to', clusterWith({ nodes: 5, machines: 20, volumes: 1 })],
     ['storage', 'disk:CSV1', 'HV1', '1 VM stays down', clusterWith({ nodes: 20, machines: 4, volumes: 2 })],

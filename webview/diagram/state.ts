@@ -77,7 +77,8 @@ const noSelection = { selected: undefined, picked: [] } as const;
 /** An open preview stays. */
 function withHighlight(state: PanelState, selected: string | undefined): PanelState {
   if (selected === state.selected) return state;
-  return { ...state, selected, picked: state.diagram?.whatIf ? state.picked : [] };
+  const next = { ...state, selected };
+  return hasDrawer(next) ? next : { ...next, picked: [] };
 }
 
 function withRenamed(state: PanelState, formerId: string, id: string): PanelState {

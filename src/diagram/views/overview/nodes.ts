@@ -23,6 +23,7 @@ import { nameWidth, naturalWidth, withListLines, wordWidth, type Card } from '..
 import { moveArrows, type MoveEnd } from '../../layout/moves';
 import { label } from '../../paint/marks';
 import { worstState } from '../../paint/states';
+import { mergeEffects } from '../../preview';
 import { elementCard } from '../elements';
 import type { ViewInput } from '../input';
 import { linkedSites, type ShownLink } from './sites';
@@ -119,9 +120,11 @@ export function nodesWithRoles({ cluster, nodeState }: ViewInput, roles: readonl
 }
 
 /** Returns the cards of the secondary replicas and scale-out file servers on the nodes of a card. */
-export function secondariesOf({ id, members }: MergedEntry<NodeWithRoles>, input: ViewInput): readonly Card[] {
+export function secondariesOf({ id, members }: MergedEntry<NodeWithRoles>, input: PreviewInput): readonly Card[] {
   const nodes = members.map(({ node }) => node);
-  return secondaryCards(nodes, members[0].spreadRoles, id, input);
+  // They are lost with their node, even if their role keeps running.
+  const effect = mergeEffects(members.map((host) => input.preview?.effects.get(host.id)));
+  return secondaryCards(nodes, members[0].spreadRoles, id, input).map((card) => ({ ...card, effect }));
 }
 
 function mergeNodes(
