@@ -125,6 +125,21 @@ describe('the Dependencies view', () => {
     expect(shapeOf(diagram, options.selected).element).toBe(diagram.selected);
   });
 
+  it.each([
+    ['VM1 and Logon', 'VM2 or VM3', 1],
+    ['VM1 and VM2 and Logon', 'VM2 or VM3', 1],
+    ['Logon and (VM1 or VM2) and (VM2 or VM3) and (VM3 or VM4) and (VM4 or VM1)', '(VM1 or VM3) and (VM2 or VM4)', 2],
+  ])('an application alone that needs %s, with Logon as %s, has %i cards for Logon', async (shop, logon, count) => {
+    const text = `${clusterWith({ nodes: 2, machines: 4, volumes: 1 })}
+application Shop { needs = ${shop} }
+application Logon { needs = ${logon} }`;
+    const diagram = await diagramOf(text, { view, show: 'application:Shop' });
+    const cards = diagram.shapes.filter(({ name }) => name === 'Logon');
+    expect(cards).toHaveLength(count);
+    expect(cards.map((card) => formatNeed(needsReader(diagram)(card).lines))).toContain(logon);
+    expect(fitProblems(diagram)).toEqual([]);
+  });
+
   it('shows the findings of its resources on a folded role', async () => {
     const diagram = await diagramOf(`group G { ip_address A { depends_on = Nope } }\n${luns(25)}`, { view });
     expect(shapeOf(diagram, 'group:G').findings?.severity).toBe('error');

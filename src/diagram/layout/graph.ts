@@ -1,7 +1,8 @@
 /** Lays out a graph of boxes for a width. A layer never wraps, because siblings would then look like a chain. */
 
-import { cardBlock, type LayoutBlock, type Line, type Point } from './blocks';
+import { cardBlock, type LayoutBlock, type Line } from './blocks';
 import { naturalWidth, type Card } from './card';
+import { countCrossings } from './crossings';
 import { layerGap, type GraphLayout, type LayoutEngine, type LayoutGraph } from './engine';
 import { allOfThese, boxBlock, widthOfBox, type CardBox } from './tagged-card';
 
@@ -92,7 +93,11 @@ async function arrange(
 }
 
 /** Returns the first arrangement that fits into `width` px, or else the narrowest. */
-export async function graphBlock(graph: BoxGraph, width: number, engine: LayoutEngine): Promise<LayoutBlock> {
+export async function graphBlock(
+  graph: BoxGraph,
+  width: number,
+  engine: LayoutEngine,
+): Promise<LayoutBlock & GraphLayout> {
   const [first, ...others] = arrangements;
   let best = await arrange(graph, first, engine);
   for (const arrangement of others) {
@@ -103,15 +108,13 @@ export async function graphBlock(graph: BoxGraph, width: number, engine: LayoutE
   return best;
 }
 
-function countCrossings(routes: readonly (readonly Point[])[]): number {
-  const stretches = routes.flatMap((points) => points.slice(1).map((to, index) => ({ from: points[index] ?? to, to })));
-  const isBetween = (value: number, one: number, other: number): boolean => (value - one) * (value - other) < 0;
-  const crossings = new Set<string>();
-  for (const across of stretches)
-    for (const down of stretches)
-      if (isBetween(down.to.x, across.from.x, across.to.x) && isBetween(across.to.y, down.from.y, down.to.y))
-        crossings.add(`${down.to.x} ${across.to.y}`);
-  return crossings.size;
+function isReadable(layout: GraphLayout, width: number): boolean {
+  return layout.width <= width && countCrossings(layout.routes) <= 1;
+}
+
+/** Checks whether the result of {@link graphBlock} fits the width, and has at most one crossing. */
+export async function isGraphReadable(graph: BoxGraph, width: number, engine: LayoutEngine): Promise<boolean> {
+  return isReadable(await graphBlock(graph, width, engine), width);
 }
 
 /** Lays out a graph from top to bottom; undefined if that is too wide, or has more than one crossing. */
@@ -121,5 +124,5 @@ export async function simpleGraphBlock(
   engine: LayoutEngine,
 ): Promise<LayoutBlock | undefined> {
   const block = await arrange(graph, arrangements[0], engine);
-  return block.width <= width && countCrossings(block.routes) <= 1 ? block : undefined;
+  return isReadable(block, width) ? block : undefined;
 }

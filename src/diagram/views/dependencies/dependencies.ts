@@ -21,7 +21,7 @@ import {
 } from '../../layout/blocks';
 import { layOutText, nameWidth } from '../../layout/card';
 import type { LayoutEngine } from '../../layout/engine';
-import { graphBlock, simpleGraphBlock } from '../../layout/graph';
+import { graphBlock, simpleGraphBlock, isGraphReadable } from '../../layout/graph';
 import { ruledHeading } from '../../layout/heading';
 import { legend, type LegendItem } from '../../layout/legend';
 import { tagBlocks, taggedCardBlock, widthOfBox, type TaggedCard } from '../../layout/tagged-card';
@@ -37,6 +37,7 @@ import {
   smallDesignSections,
   type Piece,
   type PieceSection,
+  connectedPiece,
 } from './pieces';
 import { DependencyRows, directNeedsOf, maxDescribed, maxRows } from './rows';
 import type { View } from '../input';
@@ -93,6 +94,12 @@ class DependencyLayout {
       if (!graph || !(await simpleGraphBlock(graph, this.input.width, this.engine))) return false;
     }
     return true;
+  }
+
+  /** Whether a piece fits the width in some direction, with at most one crossing. */
+  async isReadable(piece: Piece): Promise<boolean> {
+    const graph = this.#rows.graph(piece, maxPieceSize);
+    return graph !== undefined && (await isGraphReadable(graph, this.input.width, this.engine));
   }
 
   async sections(all: readonly PieceSection[]): Promise<LayoutBlock> {
@@ -254,6 +261,12 @@ async function wholeDesign(input: DependencyInput, layout: DependencyLayout): Pr
   return stack([first, layout.othersLine(isUnfolded), others], gap);
 }
 
+async function alone(shown: DependencyElement, input: DependencyInput, layout: DependencyLayout): Promise<LayoutBlock> {
+  const connected = connectedPiece(shown, input);
+  const fits = connected !== undefined && (await layout.isReadable(connected));
+  return layout.sections(aloneSections(shown, input, fits ? connected : undefined));
+}
+
 /** Builds the Dependencies view. */
 export async function dependenciesView(common: PreviewInput, engine: LayoutEngine): Promise<View> {
   const input = dependencyInputOf(common);
@@ -261,7 +274,7 @@ export async function dependenciesView(common: PreviewInput, engine: LayoutEngin
   // A search looks everywhere.
   const shown = matches.size > 0 ? undefined : showable(findElement(input, options.show), input);
   const layout = new DependencyLayout(input, engine);
-  const pieces = await (shown ? layout.sections(aloneSections(shown, input)) : wholeDesign(input, layout));
+  const pieces = await (shown ? alone(shown, input, layout) : wholeDesign(input, layout));
   // The details of an application have its needs as they are written.
   const needs = selectedElement && selectedElement.kind !== 'application' ? directNeedsOf(selectedElement, input) : [];
   return {

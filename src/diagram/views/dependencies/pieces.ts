@@ -313,8 +313,36 @@ export function runSections(input: DependencyInput): readonly PieceSection[] {
   );
 }
 
-/** Returns one application or role, below it the pieces of its members, and the applications and clusters that it is in. */
-export function aloneSections(shown: DependencyElement, input: DependencyInput): readonly PieceSection[] {
+/** Returns one piece for an application and all applications that it needs; undefined if it needs none. */
+export function connectedPiece(shown: DependencyElement, input: DependencyInput): Piece | undefined {
+  const elements = new Set([shown]);
+  // The loop also visits what it adds.
+  for (const element of elements)
+    if (element.kind === 'application') for (const member of membersOf(element, input)) elements.add(member);
+  if ([...elements].every((element) => element === shown || element.kind !== 'application')) return undefined;
+  return pieceWith(shown, [...elements], (element) =>
+    element.kind === 'application' ? input.graph.needsOf(element) : needsOfCard(element, input),
+  );
+}
+
+function alonePiece(shown: DependencyElement, input: DependencyInput): Piece {
+  const { graph } = input;
+  const group = graph.groupOf(shown);
+  if (group) return rolePiece(group, input, true);
+  if (hasMembers(shown)) return pieceOf(shown, input);
+  const volumes = leavesOf(graph.needsOf(shown)).filter((need) => graph.volumes.has(need));
+  return pieceWith(shown, [...workloadsOf(shown, input), shown, ...volumes], (element) => graph.needsOf(element));
+}
+
+/**
+ * Returns one application or role, below it the pieces of its members, and the applications and clusters that it is in.
+ * `connected` takes the place of the pieces of all applications.
+ */
+export function aloneSections(
+  shown: DependencyElement,
+  input: DependencyInput,
+  connected?: Piece,
+): readonly PieceSection[] {
   const { cluster, graph } = input;
   const group = graph.groupOf(shown);
   const subjects = new Set([group ?? shown]);
@@ -325,20 +353,9 @@ export function aloneSections(shown: DependencyElement, input: DependencyInput):
       ...(subject.kind === 'guest_cluster' && !group ? subject.groups : []),
     ])
       for (const next of present(hasMembers(need) ? need : frameOf(need, input))) subjects.add(next);
-  const first = group
-    ? rolePiece(group, input, true)
-    : hasMembers(shown)
-      ? pieceOf(shown, input)
-      : pieceWith(
-          shown,
-          [
-            ...workloadsOf(shown, input),
-            shown,
-            ...leavesOf(graph.needsOf(shown)).filter((need) => graph.volumes.has(need)),
-          ],
-          (one) => graph.needsOf(one),
-        );
-  const below = sectionOf('What it needs', [...subjects].slice(1), subjects.size <= maxOpen, input);
+  const first = connected ?? alonePiece(shown, input);
+  const others = [...subjects].slice(1).filter(({ kind }) => !connected || kind !== 'application');
+  const below = sectionOf('What it needs', others, others.length < maxOpen, input);
   const isInside = (member: DependencyElement): boolean =>
     member === shown || (group !== undefined && graph.groupOf(member) === group);
   const users = [...cluster.applications.all, ...machineClustersOf(cluster)].filter((user) =>

@@ -213,8 +213,8 @@ export class DependencyRows {
         own,
         isShown,
       );
-    const isReference =
-      subject !== undefined && element !== subject && (hasMembers(element) || frameOf(element, input) !== undefined);
+    const hasOwnPiece = hasMembers(element) ? own.length === 0 : frameOf(element, input) !== undefined;
+    const isReference = subject !== undefined && element !== subject && hasOwnPiece;
     return {
       ...this.#withTags(dependencyCard(element, input), element, own, isShown),
       isReference,
