@@ -25,6 +25,8 @@ import {
   describeWitnessVote,
   formatVolumePaths,
   type DiskContent,
+  describeLun,
+  fillBar,
 } from './contents';
 import { nameOrCount, type DiskGroup, type StorageInput } from './ownership';
 import { describeDegraded, describeResiliency } from './pools';
@@ -38,6 +40,8 @@ const minWideBox = 200;
 /** Names wrap in a narrower box, so in a run its rows have no second lines. */
 const minDetailedBox = 140;
 const lineHeight = 14;
+/** The space on both sides of a disk's bar together. */
+const barInset = 52;
 /** More disks of a box are merged. */
 const maxRows = 16;
 
@@ -74,7 +78,7 @@ function diskCard(owned: OwnedDisk, contents: readonly DiskContent[], isMounted:
   const paths = formatVolumePaths(disk);
   return {
     ...elementCard(id, isPassthrough ? 'passthrough' : kind, name, state),
-    detail: joinDetails(isPassthrough ? 'pass-through' : paths, describeSize(disk, contents)),
+    detail: joinDetails(isPassthrough ? 'pass-through' : paths, describeLun(disk), describeSize(disk, contents)),
     ...(stateLook(state).glyph === 'failed' && state !== 'down' && stateDetail(state)),
     description: joinDetails(isMounted ? 'mount point' : undefined, owner && `owner ${owner}`),
     style: 'row',
@@ -109,7 +113,13 @@ function notesOf(owned: OwnedDisk, { role }: DiskGroup, hasPaths: boolean, input
 }
 
 /** The link to the files follows the detail if it fits there. Notes come last. */
-function boxRow(card: Card, link: Card | undefined, notes: readonly Note[], width: number): LayoutBlock {
+function boxRow(
+  card: Card,
+  link: Card | undefined,
+  notes: readonly Note[],
+  bar: LayoutBlock | undefined,
+  width: number,
+): LayoutBlock {
   const text = layOutText(card, width, -3);
   const last = text.lines.at(-1);
   const linkWidth = link ? naturalWidth(link) : 0;
@@ -120,12 +130,14 @@ function boxRow(card: Card, link: Card | undefined, notes: readonly Note[], widt
   const marks = notes
     .flatMap(([note, color]) => wrapText(note, width - text.x - 2, detailStyle).map((line): Note => [line, color]))
     .map(([line, color], index) => label(line, text.x, baseline + (index + 1) * lineHeight, { color }));
-  const height = text.height + (linkLines + marks.length) * lineHeight;
+  const bottom = text.height + (linkLines + marks.length) * lineHeight;
+  const height = bottom + (bar?.height ?? 0);
   const description = joinDetails(card.description, ...notes.map(([note]) => note));
   // The box has the color of its state, so only a disk that is the cause has a color of its own.
   const style = card.detailColor ? 'row' : 'plain';
   const place: LayoutBlock['place'] = (canvas, x, y) => {
     canvas.cards.push({ ...card, description, style, x, y, width, height, text, marks });
+    bar?.place(canvas, x + text.x, y + bottom - 2);
     if (link)
       cardBlock(link, linkWidth).place(canvas, x + (isBehind ? width - 24 - linkWidth : text.x - 6), y + baseline - 15);
   };
@@ -178,10 +190,17 @@ function boxRows(group: DiskGroup, width: number, fullWidth: number, input: Stor
     }
     // In a run, a narrow box saves the line that the link would take.
     const hasLink = isUnfolded || !input.source.run || width >= minWideBox || input.pinned.has(id);
+    const bar = fillBar(disk, contents, width - indent - barInset, input);
     return row(
       [
         space(indent, 0),
-        boxRow(card, hasLink ? link : undefined, notesOf(first, group, paths === undefined, input), width - indent),
+        boxRow(
+          card,
+          hasLink ? link : undefined,
+          notesOf(first, group, paths === undefined, input),
+          bar,
+          width - indent,
+        ),
       ],
       0,
     );

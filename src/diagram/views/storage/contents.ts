@@ -1,11 +1,13 @@
 /** The contents of a disk in the Storage view: the roles that use it, and the files that unfold under it. */
 
 import type { Cluster } from '../../../model/cluster';
+import { sharedVhdsOf } from '../../../model/copies';
 import { folderOf, isConfiguration, isVirtualMachine, type Disk, type VirtualMachine } from '../../../model/elements';
 import { disksUsedBy } from '../../../model/needs/storage';
 import { hostVolumeOf } from '../../../model/paths';
 import { unqualifiedName } from '../../../model/share-names';
-import { formatCount } from '../../../util/text';
+import { distinct, sumBy } from '../../../util/arrays';
+import { formatCount, formatSome } from '../../../util/text';
 import {
   distinctLocations,
   inTreeOrder,
@@ -19,9 +21,9 @@ import {
 import { mergeAlike } from '../../filter/merge';
 import { uniqueById, ids, volumeId } from '../../ids';
 import { joinDetails, formatBytes, formatUsage } from '../../labels';
-import { cardBlock, row, space, stack, type LayoutBlock } from '../../layout/blocks';
+import { cardBlock, row, space, stack, type LayoutBlock, markBlock } from '../../layout/blocks';
 import type { Card } from '../../layout/card';
-import { stroke } from '../../paint/marks';
+import { stroke, memoryBar } from '../../paint/marks';
 import { votesOf } from '../elements';
 import type { ViewInput } from '../input';
 import type { Role, RoleInfo } from '../roles';
@@ -40,15 +42,29 @@ export function locationsOf(cluster: Cluster, { group, machines }: RoleInfo): re
   return distinctLocations(found);
 }
 
-/** Returns the size of the virtual hard disks that a role has in some locations; undefined unless all state one. */
+function withoutFolder(path: string): string {
+  return path.split(/[\\/]/).at(-1) ?? path;
+}
+
+function isShared(cluster: Cluster, machine: VirtualMachine, file: LocatedFile): boolean {
+  return sharedVhdsOf(cluster, machine).some(({ path }) => ids.file(path.text) === ids.file(file.path));
+}
+
+/** Returns the size of a role's own virtual hard disks in some locations, if all state one, and what it shares there. */
 export function describeSpace({ machines }: RoleInfo, keys: readonly string[], cluster: Cluster): string | undefined {
-  const files = machines
-    .flatMap((machine) => locatedFilesOf(cluster, machine))
-    .filter(
-      ({ role, location }) => role !== 'configuration' && role !== 'parent' && keys.includes(locationKey(location)),
-    );
-  if (files.length === 0 || files.some(({ size }) => size === undefined)) return undefined;
-  return formatBytes(files.reduce((sum, { size = 0 }) => sum + size, 0));
+  const own: LocatedFile[] = [];
+  const shared = new Set<string>();
+  for (const machine of machines) {
+    for (const file of locatedFilesOf(cluster, machine)) {
+      if (file.role === 'configuration' || file.role === 'parent' || !keys.includes(locationKey(file.location)))
+        continue;
+      if (isShared(cluster, machine, file)) shared.add(ids.file(file.path));
+      else own.push(file);
+    }
+  }
+  const isKnown = own.length > 0 && own.every(({ size }) => size !== undefined);
+  const space = isKnown ? formatBytes(sumBy(own, ({ size = 0 }) => size)) : undefined;
+  return shared.size > 0 ? joinDetails(space, `shares ${formatCount(shared.size, 'disk')}`) : space;
 }
 
 /** A line of the list that unfolds under a disk. `depth` counts the parents of a differencing disk. */
@@ -57,6 +73,8 @@ export interface DiskContent extends Card {
   readonly isFile: boolean;
   /** Declared size in bytes. */
   readonly bytes: number;
+  /** Whether several virtual machines attach it, as they do with a VHD Set. */
+  readonly hasSeveralUsers?: boolean;
 }
 
 function plainContent(id: string, kind: Card['kind'], name: string, detail: string): DiskContent {
@@ -64,27 +82,40 @@ function plainContent(id: string, kind: Card['kind'], name: string, detail: stri
 }
 
 function fileContents(machines: readonly VirtualMachine[], key: string, cluster: Cluster): readonly DiskContent[] {
-  const files = new Map<string, LocatedFile & { readonly machine: string }>();
+  const files = new Map<string, LocatedFile & { readonly users: readonly string[] }>();
   for (const machine of machines) {
     for (const file of locatedFilesOf(cluster, machine)) {
       if (locationKey(file.location) !== key) continue;
       const id = ids.file(file.path);
-      if (file.role !== 'parent' || !files.has(id)) files.set(id, { ...file, machine: machine.name });
+      const known = files.get(id);
+      if (known && file.role === 'parent') continue;
+      if (known && isShared(cluster, machine, file)) {
+        const larger = (file.size ?? 0) > (known.size ?? 0) ? file : known;
+        files.set(id, { ...larger, users: distinct([...known.users, machine.name]) });
+      } else files.set(id, { ...file, users: [machine.name] });
     }
   }
   const ordered = inTreeOrder([...files.values()], ({ parent }) =>
     parent === undefined ? undefined : files.get(ids.file(parent)),
   );
-  return ordered.map(({ file: { path, role, size: bytes, machine, parent }, depth }) => {
+  return ordered.map(({ file: { path, role, size: bytes, users, parent }, depth }) => {
     const kind = role === 'configuration' || role === 'differencing' ? role : 'vhd';
     const what =
       role === 'configuration'
-        ? `configuration of ${machine}`
+        ? `configuration of ${formatSome(users)}`
         : depth === 0 && parent !== undefined
           ? `differencing, parent ${parent}`
           : role;
-    const detail = joinDetails(what, bytes === undefined ? undefined : formatBytes(bytes));
-    return { ...plainContent(ids.file(path), kind, path, detail), depth, isFile: true, bytes: bytes ?? 0 };
+    const size = bytes === undefined ? undefined : formatBytes(bytes);
+    const hasSeveralUsers = users.length > 1;
+    const detail = hasSeveralUsers ? joinDetails(size, `shared by ${formatSome(users)}`) : joinDetails(what, size);
+    return {
+      ...plainContent(ids.file(path), kind, path, detail),
+      depth,
+      isFile: true,
+      bytes: bytes ?? 0,
+      hasSeveralUsers,
+    };
   });
 }
 
@@ -157,6 +188,39 @@ export function describeWitnessVote(input: ViewInput): string {
 export function describeSize({ values: { size } }: Disk, contents: readonly DiskContent[]): string | undefined {
   const used = contents.reduce((sum, { bytes }) => sum + bytes, 0);
   return size === undefined ? undefined : used > 0 ? formatUsage(used, size) : formatBytes(size);
+}
+
+/** A disk that is named after its LUN does not repeat it. */
+export function describeLun({ key, values: { lun } }: Disk): string | undefined {
+  return lun === undefined || key === `lun${lun}` ? undefined : `LUN ${lun}`;
+}
+
+/** In px. */
+const fillBarSize = { maxWidth: 160, height: 7 } as const;
+
+/** Returns a bar for the share of a disk that its files take, if the design states their sizes. A run has no space for it. */
+export function fillBar(
+  { values: { size } }: Disk,
+  contents: readonly DiskContent[],
+  available: number,
+  { source }: ViewInput,
+): LayoutBlock | undefined {
+  const used = sumBy(contents, ({ bytes }) => bytes);
+  const lacksSize = contents.some(({ kind, bytes }) => kind === 'vhd' && bytes === 0);
+  if (source.run || !size || used === 0 || lacksSize) return undefined;
+  const width = Math.min(available, fillBarSize.maxWidth);
+  // Dynamic disks may add up to more than their volume. The checks say whether that is a problem.
+  return markBlock(width, fillBarSize.height, (x, y) => memoryBar(x, y, width, Math.min(1, used / size), 0));
+}
+
+/** More shared disks are only named in the list of files. */
+const maxSharedNamed = 3;
+
+/** Returns a line for each virtual hard disk with several users. */
+export function describeSharedFiles(contents: readonly DiskContent[]): readonly string[] {
+  const shared = contents.filter(({ hasSeveralUsers }) => hasSeveralUsers);
+  if (shared.length > maxSharedNamed) return [formatCount(shared.length, 'shared disk')];
+  return shared.map(({ name, detail }) => joinDetails(withoutFolder(name), detail));
 }
 
 /** Returns the link that unfolds the contents of a disk. A picture has none. */

@@ -1,5 +1,6 @@
 /** The rows of the Storage view, which go across all nodes: Cluster Shared Volumes, shares, and what is outside the cluster. */
 
+import { present } from '../../../util/arrays';
 import { formatCount } from '../../../util/text';
 import { locationKey } from '../../files';
 import { mergeAlike, type MergedEntry } from '../../filter/merge';
@@ -20,6 +21,9 @@ import {
   describeWitnessVote,
   formatVolumePaths,
   type DiskContent,
+  describeLun,
+  describeSharedFiles,
+  fillBar,
 } from './contents';
 import type { StorageInput } from './ownership';
 import { describeDegraded, describeResiliency } from './pools';
@@ -52,6 +56,7 @@ function describeDisk(owned: OwnedDisk, contents: readonly DiskContent[], matrix
     namesOwner(owned, matrix) ? [owner && `owner ${owner}`, guest && `in ${guest.name}`].join(' ').trim() : paths,
     namesOwner(owned, matrix) ? from && `from ${from}` : undefined,
     describeResiliency(owned, input),
+    describeLun(disk),
     describeSize(disk, contents),
     kind === 'witness' ? describeWitnessVote(input) : undefined,
     disk.values.clustered || guest ? undefined : 'not clustered',
@@ -86,10 +91,16 @@ function rowBlock(
   const place = columns?.hasNames === false ? 'detail' : 'description';
   const titled = { ...title, bold: true, [place]: joinDetails(title[place], describePaths(row, input)) };
   const degraded = row.disks[0] && describeDegraded(row.disks[0], input);
-  const card = markStorageCard({ ...titled, description: joinDetails(titled.description, degraded) }, input);
+  const shared = isUnfolded ? [] : describeSharedFiles(contents);
+  const card = markStorageCard({ ...titled, description: joinDetails(titled.description, degraded, ...shared) }, input);
   const text = layOutText(card, width, linkWidth);
-  const note = textBlock(degraded ?? '', 'text', width - noteIndent);
-  const cellsTop = text.height + (degraded === undefined ? 0 : note.height + 2);
+  const bar = row.disks[0] && fillBar(row.disks[0].disk, contents, width - 2 * text.x, input);
+  const notes = stack(
+    [...present(degraded), ...shared].map((note) => textBlock(note, 'text', width - noteIndent)),
+    0,
+  );
+  const notesTop = text.height + (bar?.height ?? 0);
+  const cellsTop = notesTop + (notes.height > 0 ? notes.height + 2 : 0);
   const isHead = title.toggle?.unfolded === true || (row.storage === undefined && row.users.length === 0);
   const cells = isHead ? undefined : columns ? matrixCells(row, columns, input) : listedCells(row, width, input);
   const inner = width - 2 * matrixInset;
@@ -104,7 +115,8 @@ function rowBlock(
       canvas.cards.push({ ...card, x, y, width, height, text, marks: [] });
       if (link)
         cardBlock(link, linkWidth).place(canvas, x + width - 23 - linkWidth, y + Math.round(text.height / 2) - 11);
-      if (degraded !== undefined) note.place(canvas, x + noteIndent, y + text.height - 4);
+      bar?.place(canvas, x + text.x, y + text.height - 3);
+      notes.place(canvas, x + noteIndent, y + notesTop - 4);
       cells?.place(canvas, x, y + cellsTop);
       if (below.height === 0) return;
       canvas.marks.push(stroke(`M${x + 1} ${y + cellsBottom - 0.5}h${width - 2}`, 'line'));

@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest';
+import { toSvgText } from '../../src/diagram/paint/tree';
+import { diagramOf, shapeOf } from './draw';
+import { fitProblems } from './fit';
+
+const design = `cluster C { version = "2022" }
+defaults { node { memory = 64GB }  virtual_machine { memory = 4GB } }
+node A
+node B
+storage SAN
+disk CSV { storage = SAN  lun = 0  size = 800GB  shared_volume = true  volume "C:/ClusterStorage/V" }
+disk Own { storage = SAN  lun = 7  volume "S:" }
+group Files { owner = A  physical_disk Own }
+group G1 { owner = A  virtual_machine G1 {
+  vhd "C:/ClusterStorage/V/g1.vhdx" { size = 100GB }
+  vhd "C:/ClusterStorage/V/data.vhds" { size = 300GB } } }
+group G2 { owner = B  virtual_machine G2 { vhd "C:/ClusterStorage/V/data.vhds" } }`;
+
+it.each([
+  ['disk:CSV', 'LUN 0 · 400 of 800 GB'],
+  ['disk:CSV', 'data.vhds · 300 GB · shared by G1 and G2'],
+  ['disk:CSV>resource:G1', '100 GB · shares 1 disk'],
+  ['disk:Own', 'LUN 7'],
+])('in Storage, %s says "%s"', async (id, words) => {
+  const diagram = await diagramOf(design, { view: 'storage' });
+  expect(shapeOf(diagram, id).accessibleName).toContain(words);
+  expect(fitProblems(diagram)).toEqual([]);
+});
+
+it.each([
+  ['is half full', design, [160, 80]],
+  ['is too small', design.replace('800GB', '200GB'), [160, 160]],
+  ['has no size', design.replace('size = 800GB', ''), []],
+  ['has a file without a size', design.replace('size = 100GB', ''), []],
+])('the bar of a disk that %s', async (_, text, widths) => {
+  const { drawing } = await diagramOf(text, { view: 'storage' });
+  const bars = toSvgText(drawing).matchAll(/width="(\d+)" height="4" rx="2"/g);
+  expect(Array.from(bars, ([, width]) => Number(width))).toEqual(widths);
+});
