@@ -118,7 +118,7 @@ function addFormat(program: Command, onCall: OnCall): void {
     );
 }
 
-interface SimulateOptions extends Pick<SimulateCall, 'format'> {
+interface SimulateOptions extends Pick<SimulateCall, 'format' | 'output'> {
   readonly scenario?: string;
   readonly at?: readonly string[];
   readonly until?: number;
@@ -130,13 +130,14 @@ function addSimulate(program: Command, onCall: OnCall): void {
     .command('simulate')
     .description('simulate a scenario or actions, and print the result and what led to it')
     .argument(...fileArgument)
-    .addOption(formatOption(['text', 'json']))
+    .addOption(formatOption(['text', 'json', 'html']))
+    .option('-o, --output <file>', 'write to a file instead of standard output')
     .option('--scenario <name>', 'name of a scenario in the design')
     .option('--at <action>', 'action with its time, for example "0s fail node HostA"; can be repeated', parseList)
     .option('--until <time>', 'simulated time at which the run ends, for example 2h', parseDuration)
     .option('--seed <number>', 'only accepted for older scripts; it does not change the result', wholeNumber)
-    .action((file: string, { format, scenario, at = [], until, seed }: SimulateOptions) => {
-      onCall({ command: 'simulate', file, format, scenario, at, until, seed });
+    .action((file: string, { format, scenario, at = [], until, seed, output }: SimulateOptions) => {
+      onCall({ command: 'simulate', file, format, scenario, at, until, seed, output });
     });
 }
 

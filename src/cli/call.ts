@@ -39,7 +39,8 @@ export interface FormatCall {
 export interface SimulateCall {
   readonly command: 'simulate';
   readonly file: string;
-  readonly format: 'text' | 'json';
+  readonly format: 'text' | 'json' | 'html';
+  readonly output: string | undefined;
   readonly scenario: string | undefined;
   /** Actions with their times: `0s fail node HostA`. */
   readonly at: readonly string[];

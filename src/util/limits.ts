@@ -24,7 +24,13 @@ export const traceLimits: SizeLimit = {
 };
 
 /** With more nodes or services, a report leaves out what takes minutes. A table with more rows is collapsed. */
-export const reportLimits = { nodes: 16, services: 1000, rows: 1000 } as const;
+export const reportLimits = {
+  /** Phases of a run that are drawn. */
+  phases: 50,
+  nodes: 16,
+  services: 1000,
+  rows: 1000,
+} as const;
 
 /** Returns the limit for a file that the editor reads. */
 export function sizeLimitOf(uri: string): SizeLimit {

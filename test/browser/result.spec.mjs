@@ -66,6 +66,6 @@ describe('the result of a run', () => {
     await page.locator('.quick-input-widget input.input').waitFor();
     await page.keyboard.press('Enter');
     const file = path.join(folder, 'node-in-reserve-result.html');
-    await until('the report', () => existsSync(file) && readFileSync(file, 'utf8').includes('Outages</h2>'));
+    await until('the report', () => existsSync(file) && /Phase 1 of.*Outages<\/h2>/s.test(readFileSync(file, 'utf8')));
   });
 });

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { textWidth } from '../../src/diagram/paint/text';
 import { omittedIntervals } from '../../src/presentation/timeline/view';
-import { axisOf, shrinkAxis } from '../../webview/shared/axis';
-import { ticksOf, formatTick } from '../../webview/shared/ticks';
+import { axisOf, shrinkAxis } from '../../src/diagram/timeline/axis';
+import { ticksOf, formatTick } from '../../src/diagram/timeline/ticks';
 import { example, ran } from '../presentation/timeline/support';
 
 const { view } = ran(example('two-nodes-2008'), 'HostA loses power');

@@ -5,9 +5,9 @@ import { useMemo, useRef } from 'preact/hooks';
 import { panelInk } from '../../src/diagram/paint/theme';
 import type { ComparedBar, ComparedOutage, RunDifference } from '../../src/protocol/branch';
 import { formatDuration } from '../../src/diagram/labels';
-import { axisOf, shrinkAxis, type Axis } from '../shared/axis';
+import { axisOf, shrinkAxis, type Axis } from '../../src/diagram/timeline/axis';
 import { useViewport } from '../shared/measure';
-import { ticksOf } from '../shared/ticks';
+import { ticksOf } from '../../src/diagram/timeline/ticks';
 
 const sizes = { head: 32, row: 24, bar: 12, least: 3 } as const;
 

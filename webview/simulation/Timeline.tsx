@@ -3,72 +3,37 @@
 import type { VNode } from 'preact';
 import { useMemo, useRef, useState } from 'preact/hooks';
 import type { ShapeKind } from '../../src/diagram/diagram';
-import { formatDuration } from '../../src/diagram/labels';
-import { stateLook } from '../../src/diagram/paint/states';
-import { textWidth } from '../../src/diagram/paint/text';
+import { placeBars, placeScale } from '../../src/diagram/timeline/bars';
 import type { RunView, TimelineRow } from '../../src/protocol/timeline';
 import { KindIcon } from '../shared/drawing';
-import { axisOf, shrinkAxis, type Axis } from '../shared/axis';
+import { axisOf, shrinkAxis, type Axis } from '../../src/diagram/timeline/axis';
 import { Icon } from '../shared/icons';
 import { useViewport } from '../shared/measure';
-import { ticksOf } from '../shared/ticks';
-
-const font = { size: 11 } as const;
-
-/** In px: the narrowest bar, so that a short outage is seen, and the space around a text. */
-const sizes = { bar: 3, padding: 14 } as const;
 
 function iconOf({ kind }: TimelineRow): ShapeKind {
   return kind === 'quorum' ? 'witness' : kind === 'rest' ? 'group' : kind;
 }
 
-/** Bars without duration are left out, and so are those that begin where a narrow one is drawn already. */
 function barsOf({ bars }: TimelineRow, { times }: RunView, axis: Axis): readonly VNode[] {
-  const timeOf = (step: number): number => times[step - 1] ?? 0;
-  let drawn = 0;
-  return bars.flatMap(({ step, state, text }, index) => {
-    const next = bars[index + 1];
-    if (next && timeOf(next.step) === timeOf(step)) return [];
-    const start = axis.xOf(timeOf(step));
-    const end = next ? axis.xOf(timeOf(next.step)) : axis.width;
-    if (next && end <= drawn && (state === 'online' || start < drawn - sizes.bar)) return [];
-    const left = Math.min(drawn, axis.width - sizes.bar);
-    const width = Math.max(sizes.bar, end - left);
-    drawn = left + width;
-    const look = state === 'starting' ? state : (stateLook(state)?.glyph ?? 'offline');
-    return (
-      <span
-        key={step}
-        class={`bar ${look}`}
-        style={{ left: `${left}px`, width: `${width - 1}px` }}
-        title={`${text} from ${formatDuration(timeOf(step))}`}
-      >
-        {textWidth(text, font) + sizes.padding <= width && <span>{text}</span>}
-      </span>
-    );
-  });
+  return placeBars(bars, times, axis).map(({ step, left, width, text, look, title }) => (
+    <span key={step} class={`bar ${look}`} style={{ left: `${left}px`, width: `${width}px` }} title={title}>
+      {text !== '' && <span>{text}</span>}
+    </span>
+  ));
 }
 
 function Scale({ axis, now }: { readonly axis: Axis; readonly now: number | undefined }): VNode {
-  const label = now === undefined ? '' : formatDuration(now);
-  const width = textWidth(label, { ...font, bold: true }) + sizes.padding;
-  const left = Math.max(0, Math.min(axis.width - width, axis.xOf(now ?? 0) - width / 2));
-  const ticks = ticksOf(axis).flatMap(({ x, word, opens }) => {
-    const own = textWidth(word, font);
-    const start = opens ? x : x - own / 2;
-    const isCovered = now !== undefined && start < left + width + 4 && start + own > left - 4;
-    return isCovered || start + own > axis.width ? [] : [{ start, word }];
-  });
+  const { ticks, marker } = placeScale(axis, now);
   return (
     <>
-      {ticks.map(({ start, word }) => (
-        <span key={start} style={{ left: `${start}px` }}>
-          {word}
+      {ticks.map(({ left, text }) => (
+        <span key={left} style={{ left: `${left}px` }}>
+          {text}
         </span>
       ))}
-      {now !== undefined && (
-        <b class="now" style={{ left: `${left}px`, width: `${width}px` }}>
-          {label}
+      {marker && (
+        <b class="now" style={{ left: `${marker.left}px`, width: `${marker.width}px` }}>
+          {marker.text}
         </b>
       )}
     </>

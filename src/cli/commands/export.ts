@@ -22,7 +22,7 @@ function errorsBeforeExport(checked: LoadedDesign): readonly Diagnostic[] {
 
 const simulating = 'failures simulated';
 
-function originOn(today: string): string {
+export function originOn(today: string): string {
   return `Made with HA Cluster Designer ${version} on ${today}.`;
 }
 

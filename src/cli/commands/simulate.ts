@@ -1,4 +1,4 @@
-/** `hacluster simulate`: prints one run as text or as JSON. */
+/** `hacluster simulate`: prints one run as text, JSON or HTML. */
 
 import { findRecovery, type Recovery } from '../../analysis/recovery/recovery';
 import { runResult } from '../../analysis/result/result';
@@ -17,8 +17,16 @@ import type { Run } from '../../run/trace';
 import { simulate as run } from '../../simulation/simulate';
 import { runToEnd } from '../../util/slices';
 import { printedOutcome, formatJson, UsageError, type CommandOutcome, type SimulateCall } from '../call';
-import { readSource, readToRun } from '../io/read';
-import { inputOfActions, inputOfName, notRunOutcome, questionJson, refuseProblems, withDesignErrors } from './common';
+import { readSource, readToRun, refuseInputAsOutput } from '../io/read';
+import {
+  inputOfActions,
+  inputOfName,
+  notRunOutcome,
+  questionJson,
+  refuseProblems,
+  withDesignErrors,
+  withOutputFile,
+} from './common';
 
 const usage = 'Use --scenario NAME or --at "0s fail node NAME"';
 
@@ -36,25 +44,34 @@ function refused(call: SimulateCall, name: string, input: RunInput, errors: read
   return notRunOutcome('text', name, errors);
 }
 
-export function simulateCommand(call: SimulateCall, stdin: Uint8Array): CommandOutcome {
-  const { scenario, at, format, until, seed, file } = call;
+export async function simulateCommand(call: SimulateCall, stdin: Uint8Array): Promise<CommandOutcome> {
+  const { scenario, at, format, until, seed, file, output } = call;
   if (scenario === undefined && at.length === 0)
     throw new UsageError(`simulate needs a scenario or an action. ${usage}.`);
   if (scenario !== undefined && at.length > 0)
     throw new UsageError(`--scenario and --at cannot be combined. ${usage}.`);
   const { design, errors } = readToRun(readSource(file, stdin));
   const { cluster, documents } = design;
+  refuseInputAsOutput(
+    output,
+    documents.map((document) => document.file),
+  );
   const input = inputOf(call, cluster);
   if (errors.length > 0) return refused(call, documents[0]?.file ?? file, input, errors);
   refuseProblems(cluster, input, file);
   const result = run(cluster, { ...input, seed: seed ?? input.seed, until_ms: until });
   const isSuccess = result.verdicts.every(({ passed }) => passed);
   const questions = runToEnd(scenarioQuestionViews(cluster, result));
+  if (format === 'html') {
+    const { runHtml } = await import('./simulate-report');
+    const stderr = withDesignErrors(questionLines(questions), design);
+    return withOutputFile({ ...printedOutcome(await runHtml(design, result), isSuccess), stderr }, output);
+  }
   const text =
     format === 'json'
       ? runJson(cluster, result, questions, locatorOf(documents))
       : withDesignErrors([...runText(cluster, result, file), ...questionLines(questions)], design);
-  return printedOutcome(text, isSuccess);
+  return withOutputFile(printedOutcome(text, isSuccess), output);
 }
 
 function recoveryJson(cluster: Cluster, recovery: Recovery): object {

@@ -2,12 +2,15 @@
 import { element as h, escapeXml, toSvgText, type Tree } from '../../diagram/paint/tree';
 import { plainMarkdown as plain } from '../../model/markdown';
 import type { Instruction } from '../../protocol/result';
-import { unique } from '../../util/arrays';
+import { unique, present } from '../../util/arrays';
 import { reportLimits } from '../../util/limits';
 import { capitalised, formatNumber } from '../../util/text';
 import type { ReportDocument, ReportFigure, ReportSection, ReportTable } from './document';
 import type { ReportDiagrams } from './diagrams';
-import { reportStyle } from './style';
+import type { ReportPhases } from './phases';
+import { phasesTitle, phasesTree } from './render-phases';
+import { stepperHash, stepperScript } from './stepper';
+import { reportStyle, phasesStyle } from './style';
 
 function withoutEmptyColumns(table: ReportTable): ReportTable {
   const kept = [...table.head.keys()].filter((column) => table.rows.some((row) => row[column]));
@@ -135,15 +138,24 @@ function contentsTree(chapters: readonly ReportSection[]): Tree {
 }
 
 /**
- * Writes a report as one HTML page without scripts and links to other files. `origin` says what
+ * Writes a report as one HTML page that loads nothing. Only `phases` bring a script. `origin` says what
  * the report was made of and when.
  */
-export function htmlReport(report: ReportDocument, diagrams: ReportDiagrams, origin: string): string {
+export function htmlReport(
+  report: ReportDocument,
+  diagrams: ReportDiagrams,
+  origin: string,
+  phases?: ReportPhases,
+): string {
   const { kind, name, subtitle, cover, mark, verdict, sentences, figures = [], sections } = report;
   const [sentence = '', ...list] = sentences;
+  const titles = [...present(phases && phasesTitle), ...sections.map(({ title }) => title)];
+  const firstSection = phases ? 2 : 1;
+  const scriptPolicy = phases ? `; script-src '${stepperHash}'` : '';
+  const script = phases ? `<script>${stepperScript}</script>` : '';
   const body = h('div', { class: 'layout' }, [
     h('nav', { 'aria-label': 'Contents' }, [
-      ...sections.map(({ title }, index) => h('a', { href: `#s${index + 1}` }, [title])),
+      ...titles.map((title, index) => h('a', { href: `#s${index + 1}` }, [title])),
       '',
     ]),
     h('main', {}, [
@@ -162,7 +174,8 @@ export function htmlReport(report: ReportDocument, diagrams: ReportDiagrams, ori
             contentsTree(sections),
           ]
         : []),
-      ...sections.map((section, index) => sectionTree(section, [index + 1], diagrams)),
+      ...present(phases).map(phasesTree),
+      ...sections.map((section, index) => sectionTree(section, [firstSection + index], diagrams)),
       h('footer', {}, [origin]),
     ]),
   ]);
@@ -172,11 +185,11 @@ export function htmlReport(report: ReportDocument, diagrams: ReportDiagrams, ori
     '<head>',
     '<meta charset="utf-8">',
     '<meta name="viewport" content="width=device-width">',
-    `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">`,
+    `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'${scriptPolicy}">`,
     `<title>${escapeXml(name)}: ${kind}</title>`,
-    `<style>${reportStyle}</style>`,
+    `<style>${reportStyle}${phases ? phasesStyle : ''}</style>`,
     '</head>',
-    `<body>${toSvgText(body)}</body>`,
+    `<body>${toSvgText(body)}${script}</body>`,
     '</html>',
     '',
   ].join('\n');

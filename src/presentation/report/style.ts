@@ -127,3 +127,35 @@ ul { margin: 0 0 12px; padding-left: 18px; font-size: 12px; line-height: 18px; }
   * { print-color-adjust: exact; }
 }
 `;
+
+/** For the phases of a run. Only a screen hides those that are not current. */
+export const phasesStyle = `
+.stepper { display: none; position: sticky; top: 0; z-index: 1; gap: 8px; padding: 8px 0; background: var(--page); }
+.stepper :is(button, select) { min-width: 72px; padding: 4px 12px; border: 1px solid var(--muted); border-radius: 4px; background: var(--page); color: inherit; font: inherit; cursor: pointer; }
+.stepper button + button { border-color: var(--accent); background: var(--accent); color: var(--page); }
+.stepper button[aria-disabled="true"] { opacity: 0.4; cursor: default; }
+.stepper [role="status"] { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
+.phase { margin: 8px 0 28px; break-inside: avoid; }
+.phase > .lead, .phase h3 { margin: 0 0 2px; }
+.timeline { overflow-x: auto; font-size: 11px; line-height: 14px; break-inside: avoid; }
+.timeline > div { display: grid; grid-template-columns: 130px minmax(440px, 1fr) 100px; gap: 8px; align-items: center; min-height: 22px; }
+.timeline > :first-child { color: var(--muted); }
+.bars { position: relative; align-self: stretch; white-space: nowrap; }
+.bars > * { position: absolute; top: calc(50% - 8px); height: 16px; }
+.bar { --ink: var(--warning); overflow: hidden; border: 1px solid var(--ink); border-radius: 3px; background: color-mix(in srgb, var(--ink) 16%, var(--page)); text-indent: 5px; }
+.bar.online { --ink: var(--good); }
+.bar.failed { --ink: var(--bad); }
+.bar:is(.paused, .queued) { --ink: var(--accent); }
+.bar:is(.offline, .untested) { --ink: var(--muted); border-style: dashed; background: none; }
+.bar:not(.online, .offline, .untested) { background-image: repeating-linear-gradient(-45deg, color-mix(in srgb, var(--ink) 20%, transparent) 0 2px, transparent 2px 6px); }
+.now { border-radius: 4px; background: var(--accent); color: var(--page); font-weight: 600; line-height: 16px; text-align: center; }
+.fold { width: 5px; border-inline: 1px solid var(--muted); background: var(--page); transform: skewX(-15deg); }
+.playhead { top: 0; height: 100%; margin-left: -1px; border-left: 2px solid var(--accent); }
+@media print {
+  .phase svg { max-height: 220mm; }
+}
+@media screen {
+  .stepping .stepper { display: flex; }
+  .stepping .phase:not(.current) { display: none; }
+}
+`;

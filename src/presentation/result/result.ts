@@ -27,6 +27,7 @@ import {
   type ReportSection,
   type ReportTable,
 } from '../report/document';
+import type { ReportPhases } from '../report/phases';
 import { htmlReport, markdownReport } from '../report/render';
 import { candidateRows, expectationsAt } from '../timeline/event-details';
 import { describeRun } from '../timeline/story';
@@ -231,6 +232,7 @@ export function resultReport(
   remedies: readonly RemedyRow[],
   { format, origin }: ReportOptions,
   recovery?: RecoveryView | null,
+  phases?: ReportPhases,
 ): string {
   const { mark, notes, ...words } = describeResult(cluster, run);
   const { headline, sentence } = recovery?.plan ?? words;
@@ -244,5 +246,11 @@ export function resultReport(
     figures: figuresOf(run, runResult(cluster, run)),
     sections: [...(recovery ? [recoverySection(recovery)] : []), ...sectionsOf(cluster, run, remedies)],
   };
-  return format === 'markdown' ? markdownReport(report, origin) : htmlReport(report, {}, origin);
+  if (format === 'markdown') return markdownReport(report, origin);
+  // The words of the result depend on its recovery.
+  const drawn =
+    phases?.drawn.map((phase) =>
+      recovery?.plan && phase.stop === run.events.length ? { ...phase, headline, sentence } : phase,
+    ) ?? [];
+  return htmlReport(report, {}, origin, phases && drawn.length > 0 ? { ...phases, drawn } : undefined);
 }

@@ -3,12 +3,16 @@
 import { findMissingFacts } from '../../analysis/remedies/missing-facts';
 import { findRemedies, type TestedRemedy } from '../../analysis/remedies/remedies';
 import { addScenario, scenarioStatements } from '../../analysis/result/scenario';
+import type { LayoutEngine } from '../../diagram/layout/engine';
 import type { Edit, Place } from '../../language/declaration';
 import type { Document } from '../../language/document';
+import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
+import { drawPhases, type ReportPhases } from '../../presentation/report/phases';
 import { recoveryView } from '../../presentation/result/recovery';
 import { remedyRow, resultView, resultReport } from '../../presentation/result/result';
 import { describeActions } from '../../presentation/timeline/story';
+import { timelineInSlices } from '../../presentation/timeline/view';
 import type { ExpectationRow, RunParams } from '../../protocol/common';
 import {
   addScenarioRequest,
@@ -35,7 +39,6 @@ import type { Run } from '../../run/trace';
 import { inSlices } from '../jobs/scheduling';
 import { changedFiles, placedEdits, plannedFiles } from '../lsp/edits';
 import type { ServerContext } from '../requests';
-import type { Workspace } from '../workspace/workspace';
 import type { RunningSimulation, Simulations } from './simulation/sessions';
 import { withSimulated } from './simulation/simulated-text';
 import { createRunComputation } from './simulation/timeline';
@@ -53,8 +56,17 @@ export interface Results {
 
 const changedSince = 'The design has changed since this run started. Select Run Again first.';
 
+/** Other requests are answered meanwhile. A report is finished even if its run ends. */
+async function phasesOf(cluster: Cluster, run: Run, layout: LayoutEngine): Promise<ReportPhases | undefined> {
+  const timeline = await inSlices(
+    () => timelineInSlices(cluster, run),
+    () => true,
+  );
+  return timeline && drawPhases(cluster, run, timeline, layout, () => new Promise((resolve) => setTimeout(resolve)));
+}
+
 /** Creates the service for the running simulations. Suggestions are computed once for each run. */
-function createResults(workspace: Workspace, simulations: Simulations): Results {
+function createResults({ workspace, layout }: ServerContext, simulations: Simulations): Results {
   const known = new WeakMap<Run, Promise<readonly TestedRemedy[] | undefined>>();
   const shown = ({ uri, run }: RunParams): RunningSimulation | undefined => {
     const running = simulations.presentationOf(uri);
@@ -132,7 +144,8 @@ function createResults(workspace: Workspace, simulations: Simulations): Results 
       const recovery = await recoveryOf(running.presentation);
       const found = await remediesOf(running);
       const { design, run } = running.presentation;
-      return resultReport(design.cluster, run, found?.map(remedyRow) ?? [], params, recovery);
+      const phases = params.format === 'html' ? await phasesOf(design.cluster, run, layout) : undefined;
+      return resultReport(design.cluster, run, found?.map(remedyRow) ?? [], params, recovery, phases);
     },
     recovery: async (params) => {
       const running = shown(params);
@@ -153,8 +166,9 @@ function createResults(workspace: Workspace, simulations: Simulations): Results 
   };
 }
 
-export function serveResult({ requests, workspace }: ServerContext, simulations: Simulations): void {
-  const results = createResults(workspace, simulations);
+export function serveResult(context: ServerContext, simulations: Simulations): void {
+  const { requests } = context;
+  const results = createResults(context, simulations);
   requests.handle(resultRequest, 'The result of the run', (params) => results.result(params));
   requests.handle(recoveryRequest, 'The steps to recover', (params) => results.recovery(params));
   requests.handle(remediesRequest, 'The remedies', (params) => results.remedies(params));

@@ -54,6 +54,7 @@ export interface Page {
   exposeFunction(name: string, work: (given: unknown) => void): Promise<void>;
   isClosed(): boolean;
   goto(address: string): Promise<unknown>;
+  emulateMedia(options: { readonly media?: 'print'; readonly colorScheme?: 'light' | 'dark' }): Promise<void>;
   reload(): Promise<unknown>;
   close(): Promise<void>;
   evaluate<T>(work: () => T | Promise<T>): Promise<T>;
@@ -71,6 +72,7 @@ export interface Page {
 export interface Browser {
   newPage(options: {
     readonly viewport: { readonly width: number; readonly height: number };
+    readonly javaScriptEnabled?: boolean;
     readonly reducedMotion?: 'reduce' | 'no-preference';
   }): Promise<Page>;
   close(): Promise<void>;

@@ -106,9 +106,9 @@ export function axisOf(
   const sections = sectionsOf(times, folds, end_ms);
   const least = sections.map(({ from_ms, to_ms }) => (to_ms > from_ms ? sizes.section : sizes.end));
   const weights = sections.map(({ instants }) => (instants.length > 1 ? Math.sqrt(instants.length - 1) : sizes.quiet));
-  const fixed = least.reduce((sum, one) => sum + one, 0) + (sections.length - 1) * sizes.fold + sizes.after;
+  const fixed = least.reduce((sum, part) => sum + part, 0) + (sections.length - 1) * sizes.fold + sizes.after;
   const free = Math.max(0, available - fixed);
-  const total = weights.reduce((sum, one) => sum + one, 0);
+  const total = weights.reduce((sum, part) => sum + part, 0);
   const parts: AxisPart[] = [];
   let left = 0;
   sections.forEach((section, index) => {

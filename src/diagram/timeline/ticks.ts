@@ -1,7 +1,7 @@
 /** The labels of a time axis. */
 
-import { textWidth } from '../../src/diagram/paint/text';
-import { formatDuration } from '../../src/diagram/labels';
+import { textWidth } from '../paint/text';
+import { formatDuration } from '../labels';
 import type { Axis, AxisPart } from './axis';
 
 const second = 1000;
@@ -37,7 +37,7 @@ export function formatTick(ms: number): string {
 
 function placesIn({ from_ms, to_ms, left, right }: AxisPart): readonly number[] {
   const fitting = Math.max(1, Math.floor((right - left) / least.tick));
-  const distance = distances.find((one) => (to_ms - from_ms) / one <= fitting) ?? day;
+  const distance = distances.find((ms) => (to_ms - from_ms) / ms <= fitting) ?? day;
   const first = Math.floor(from_ms / distance) + 1;
   const count = Math.floor(to_ms / distance) - first + 1;
   return Array.from({ length: Math.max(0, count) }, (_, index) => (first + index) * distance);

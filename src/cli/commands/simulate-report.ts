@@ -1,0 +1,21 @@
+/** `hacluster simulate --format html`: the page that *Save Report…* writes in the editor. */
+
+import { findRemedies } from '../../analysis/remedies/remedies';
+import { inlineLayout } from '../../diagram/layout/engine';
+import type { Design } from '../../model/design';
+import { drawPhases } from '../../presentation/report/phases';
+import { recoveryView } from '../../presentation/result/recovery';
+import { remedyRow, resultReport } from '../../presentation/result/result';
+import { timelineInSlices } from '../../presentation/timeline/view';
+import type { Run } from '../../run/trace';
+import { runToEnd } from '../../util/slices';
+import { originOn } from './export';
+
+export async function runHtml(design: Design, run: Run): Promise<string> {
+  const { cluster } = design;
+  const remedies = runToEnd(findRemedies(design, run)).map(remedyRow);
+  const recovery = runToEnd(recoveryView(cluster, run));
+  const phases = await drawPhases(cluster, run, runToEnd(timelineInSlices(cluster, run)), inlineLayout());
+  const origin = originOn(new Date().toISOString().slice(0, 10));
+  return resultReport(cluster, run, remedies, { format: 'html', origin }, recovery, phases);
+}
