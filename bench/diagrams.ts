@@ -12,9 +12,11 @@ import { createDocument, type Document } from '../src/language/document';
 import { createDesignReader } from '../src/model/design';
 import { historyOf } from '../src/run/history';
 import { sourceInRun } from '../src/presentation/diagram-source';
-import { inlineLayout } from '../src/diagram/layout/engine';
+import { inlineLayout, type LayoutEngine } from '../src/diagram/layout/engine';
+import { failureOutcome } from '../src/server/features/diagram/failure-outcome';
 import { Starts } from '../src/server/features/diagram/starts';
 import { simulate } from '../src/simulation/simulate';
+import { runToEnd } from '../src/util/slices';
 import { generateDesign } from './generate';
 import { figureOf, undisturbed, type Figure } from './measure';
 
@@ -24,7 +26,7 @@ const warmups = 4;
 const runs = 20;
 
 /** In ms. */
-const aims = { keystroke: 100, withError: 150, step: 50 } as const;
+const aims = { keystroke: 100, withError: 150, step: 50, click: 300 } as const;
 
 /** Number of places to type at, spread over the whole file. */
 const keystrokes = 60;
@@ -51,6 +53,29 @@ function withApplications(text: string): string {
     return `application Application${index + 1} { needs = ${names.slice(0, 2).join(' and ')} and (${names.slice(2).join(' or ')}) }\n`;
   });
   return `${text}\n${applications.join('')}`;
+}
+
+/** Clicks a different node or disk each time, so that no result is cached. */
+async function measureClicks(source: DiagramSource, layout: LayoutEngine): Promise<Figure> {
+  const { cluster } = source;
+  const volumes = cluster.disks.all.filter(({ values }) => values.shared_volume);
+  const times: number[] = [];
+  for (const { kind, name } of [...cluster.nodes.all.slice(0, 4), ...volumes.slice(0, 4)]) {
+    const previewed = [`${kind}:${name}`];
+    const { ms } = await undisturbed(async () => {
+      const preview = runToEnd(failureOutcome(cluster, previewed)) ?? undefined;
+      const diagram = await drawDiagram(source, { view: 'storage', ...panel, previewed }, layout, preview);
+      if (!diagram.impact?.picture) throw new Error(`The failure of ${name} has no impact graph.`);
+      return JSON.stringify(diagram).length;
+    });
+    times.push(ms);
+  }
+  return figureOf(
+    'click to impact graph',
+    'ms',
+    times,
+    cluster.virtualMachines.all.length <= 300 ? aims.click : undefined,
+  );
 }
 
 async function measureDesign(nodes: number, machines: number): Promise<readonly Figure[]> {
@@ -107,6 +132,7 @@ async function measureDesign(nodes: number, machines: number): Promise<readonly 
     return sourceInRun(cluster, findings, failover, { step, state: history.at(step) });
   };
   for (const view of views) figures.push(...(await measure('step to diagram', view, aims.step, atStep)));
+  figures.push(await measureClicks(starts.sourceOf(document.file, cluster, findings), layout));
 
   // As if it were opened with the error, so that there is a role to draw that cannot start.
   starts.forget(document.file);

@@ -102,6 +102,11 @@ const windows = {
 const panels = {
   'docs/images/dependencies': (page) => diagram(page, 'sql-and-file-server', 'dependencies'),
   'docs/images/storage': (page) => diagram(page, 'luns-and-mount-points', 'storage'),
+  'docs/images/impact': async (page) => {
+    const frame = await diagram(page, 'three-node-lab', 'storage');
+    await frame.locator('[data-id="disk:CSV2"]').click({ position: { x: 40, y: 12 } });
+    await frame.locator('.impact-picture').waitFor();
+  },
   'docs/images/network': (page) => diagram(page, 'two-switches', 'network'),
   'docs/images/result': async (page) => {
     await diagram(page, 'three-node-lab', 'overview');

@@ -107,7 +107,7 @@ export interface GraphCall {
   readonly command: 'graph';
   readonly file: string;
   readonly format: 'json' | 'svg' | 'png' | 'mermaid' | 'dot';
-  readonly view: ViewName | 'placement';
+  readonly view: ViewName | 'impact' | 'placement';
   /** Width of an image in px. */
   readonly width: number;
   /** Whether an image has a card for each element, so that nothing is merged. */

@@ -7,7 +7,14 @@ import { wholeNumber } from './option-values';
 
 type GraphFormat = GraphCall['format'];
 
-const graphViews: readonly GraphCall['view'][] = ['overview', 'dependencies', 'storage', 'network', 'placement'];
+const graphViews: readonly GraphCall['view'][] = [
+  'overview',
+  'dependencies',
+  'storage',
+  'network',
+  'impact',
+  'placement',
+];
 
 /** In px. */
 const imageWidths = { min: 320, max: 8000 } as const;
@@ -31,7 +38,7 @@ export function formatOfFile(name: string | undefined): GraphFormat {
 }
 
 export function viewOption(): Option {
-  return new Option('--view <view>', 'diagram to draw; placement is the same as overview')
+  return new Option('--view <view>', 'diagram to draw; impact needs --after; placement is the same as overview')
     .choices(graphViews)
     .default('overview');
 }

@@ -129,15 +129,26 @@ export interface Shape extends Box {
 /** What the failure of the selected element does to an element. `partial`: a part of it stays down. */
 export type EffectLevel = 'down' | 'partial' | 'untested' | 'interrupted';
 
-/** Elements of one kind that the failure of the selected element affects alike. */
-export interface ConsequenceGroup {
-  /** undefined if they are down before the failure. */
-  readonly level: EffectLevel | undefined;
-  /** Such as "11 VMs stay down". */
-  readonly title: string;
-  readonly count: number;
-  /** The first of them. A remark, such as "data may be lost", can be empty. */
-  readonly listed: readonly { readonly element: string; readonly name: string; readonly remark: string }[];
+/** A sentence below the impact graph. */
+export interface ImpactNote {
+  readonly mark: 'green' | 'amber' | 'red';
+  readonly text: string;
+}
+
+/** A drawing with its shapes. */
+export type Picture = Pick<Diagram, 'title' | 'width' | 'height' | 'drawing' | 'shapes'>;
+
+export interface ImpactPicture extends Picture {
+  /** Each box: the id of its shape, what it and its lines say, and the ids of the shapes in it. */
+  readonly items: readonly { readonly id: string; readonly text: string; readonly shapeIds: readonly string[] }[];
+}
+
+/** What a failure stops, and why. */
+export interface ImpactDiagram {
+  readonly headline: string;
+  /** undefined if nothing stops but what has failed. */
+  readonly picture: ImpactPicture | undefined;
+  readonly notes: readonly ImpactNote[];
 }
 
 /** An application or role that can be drawn alone. */
@@ -201,13 +212,6 @@ export interface Diagram {
   readonly needs?: string | undefined;
   /** Storage view: the height in px of the row of nodes, which stays visible while the diagram scrolls. */
   readonly headerHeight?: number | undefined;
-  /** What the previewed failure affects, and why. */
-  readonly dependents:
-    | {
-        /** Such as "If CSV1 fails". */
-        readonly condition: string;
-        readonly groups: readonly ConsequenceGroup[];
-        readonly reason: string | undefined;
-      }
-    | undefined;
+  /** undefined without a preview. */
+  readonly impact: ImpactDiagram | undefined;
 }

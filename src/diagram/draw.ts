@@ -6,6 +6,7 @@ import type { LayoutEngine } from './layout/engine';
 import { paint } from './paint/paint';
 import type { FailurePreview } from './preview';
 import { dependenciesView } from './views/dependencies/dependencies';
+import { drawImpact } from './views/impact/impact';
 import { margins, viewInputOf, type DiagramSource, type View } from './views/input';
 import { networkView } from './views/network/network';
 import { overviewView } from './views/overview/overview';
@@ -24,7 +25,7 @@ const views: Readonly<
 /** No view can be laid out narrower, in px. */
 const minWidth = 280;
 
-/** Draws a view of a design. `engine` is only used by the Dependencies view. */
+/** Draws a view of a design. `engine` is only used by the Dependencies view and the impact graph. */
 export async function drawDiagram(
   source: DiagramSource,
   wanted: DiagramOptions,
@@ -47,7 +48,14 @@ export async function drawDiagram(
     ...whole,
     ...details,
     sentence: preview?.sentence ?? sentence,
-    dependents: preview?.dependents,
+    impact:
+      preview &&
+      (await drawImpact(
+        source.cluster,
+        preview.impact,
+        { ...options, width: Math.max(minWidth - 2 * margins.side, options.detailsWidth ?? input.width) },
+        engine,
+      )),
     selected: input.selected,
     matches: input.matches.size,
     ...paint(canvas, input, whole),

@@ -3,6 +3,7 @@
 import { formatRounded } from '../model/duration';
 import { formatCount, formatNumber } from '../util/text';
 import type { Diagram, EffectLevel } from './diagram';
+import type { ImpactGraph } from './views/impact/graph';
 
 /** What a failure does to one element, or to the elements of a merged card. */
 export interface Effect {
@@ -13,7 +14,8 @@ export interface Effect {
   readonly share?: { readonly count: number; readonly total: number } | undefined;
 }
 
-export interface FailurePreview extends Pick<Diagram, 'sentence' | 'dependents'> {
+export interface FailurePreview extends Pick<Diagram, 'sentence'> {
+  readonly impact: ImpactGraph;
   /** The actions of its run. */
   readonly actions: readonly string[];
   /** By the id of the element. An element that keeps running, or only moves with its role, has none. */

@@ -1,11 +1,11 @@
 /** The heights that the shapes and lines of a diagram take, for page breaks and scrolling. */
 
-import type { Box, Diagram } from './diagram';
+import type { Box, Picture } from './diagram';
 
 /** In px from the top. */
 export type VerticalSpan = readonly [top: number, bottom: number];
 
-export function spansOf({ shapes, drawing }: Diagram): readonly VerticalSpan[] {
+export function spansOf({ shapes, drawing }: Picture): readonly VerticalSpan[] {
   const lines = drawing.children.flatMap((child) =>
     typeof child !== 'string' && child.key === 'lines' ? child.children : [],
   );
@@ -21,7 +21,7 @@ export function spansOf({ shapes, drawing }: Diagram): readonly VerticalSpan[] {
 const maxGap = 2;
 
 /** Returns the row of pieces that contains a shape: from the last gap above it to the first gap below. */
-export function rowAround(diagram: Diagram, { y }: Box): VerticalSpan {
+export function rowAround(diagram: Picture, { y }: Box): VerticalSpan {
   let [top, bottom] = [0, -Infinity];
   for (const [from, to] of spansOf(diagram).toSorted(([one], [other]) => one - other)) {
     const followsGap = from > bottom + maxGap;

@@ -1,6 +1,6 @@
 /** Finds what is wrong with the geometry of a diagram. It reads the SVG tree, as a browser does. */
 
-import type { Box, Diagram, Shape } from '../../src/diagram/diagram';
+import type { Box, Diagram, Picture, Shape } from '../../src/diagram/diagram';
 import { textWidth } from '../../src/diagram/paint/text';
 import type { Tree } from '../../src/diagram/paint/tree';
 import { contains } from './draw';
@@ -45,7 +45,7 @@ function textsIn(tree: Tree, left = 0, top = 0, shape?: string, isUpright = fals
 }
 
 /** Returns the straight stretches of all lines. */
-function stretchesIn(drawing: Tree): readonly Box[] {
+export function stretchesIn(drawing: Tree): readonly Box[] {
   const paths = elementsIn(drawing)
     .filter(({ key }) => key === 'lines')
     .flatMap(elementsIn);
@@ -88,7 +88,13 @@ function isInside(box: Box, { x, y, width, height }: Box): boolean {
   return box.x >= x && box.y >= y && box.x + box.width <= x + width + 0.01 && box.y + box.height <= y + height;
 }
 
-export function fitProblems({ view, drawing, shapes, width, height }: Diagram): readonly string[] {
+export function fitProblems({
+  view,
+  drawing,
+  shapes,
+  width,
+  height,
+}: Picture & Pick<Diagram, 'view'>): readonly string[] {
   const whole = { x: 0, y: 0, width, height };
   const texts = textsIn(drawing);
   const stretches = stretchesIn(drawing);

@@ -43,7 +43,7 @@ describe('a role that has lost resources', () => {
   ])('is named for the selection %s', (element, name, level, remark, text) => {
     const outcome = runToEnd(failureOutcome(clusterOf(text), [element]));
     expect(outcome?.sentence.lead).toContain(`: ${name} `);
-    expect(outcome?.dependents?.groups).toMatchObject([{ level, listed: [{ name, remark }] }]);
+    expect(outcome?.impact.nodes.find((node) => node.name === name)).toMatchObject({ effect: { level }, remark });
   });
 });
 

@@ -25,6 +25,17 @@ describe.skipIf(!hasBrowser)('a preview (needs scripts/workbench)', () => {
     await question(page).toBe('');
   });
 
+  it('has a graph that is also a list, unfolds, and shows its cards in the diagram', async () => {
+    const page = await open(lab, { view: 'storage' });
+    await shape(page, 'disk:CSV2').click(title);
+    await page.locator('.impact li:has-text("Shop: stays down, because of SQL-01.") span').waitFor();
+    await page.locator('.impact [aria-label$="more VMs"]').click();
+    await page.locator('.impact [aria-label="BUILD-01"]').focus();
+    await page.keyboard.press('Enter');
+    await page.locator('.drawing [data-id="resource:BUILD-01"][aria-current]').waitFor();
+    await question(page).toBe('What if CSV2 fails?');
+  });
+
   it('gains and loses elements with Ctrl+click and Shift+Enter', async () => {
     const page = await open(lab);
     await shape(page, 'node:LAB-01').click(title);

@@ -5,9 +5,9 @@ import type { Shape } from '../../src/diagram/diagram';
 import { elementMenu } from '../../src/protocol/element-menu';
 import { Button, IconButton, LinkButton } from '../shared/controls';
 import { Icon } from '../shared/icons';
-import { Consequences } from './Consequences';
 import { canShowAlone } from './Drawing';
 import type { SendFromPanel } from './host';
+import { Impact } from './Impact';
 import { FindingItem } from './Lists';
 import { ownShape } from './scroll-targets';
 import { hasDrawer, type PanelAction, type PanelState } from './state';
@@ -111,7 +111,7 @@ function PreviewDetails({ shape, ...props }: SelectionProps & { readonly shape: 
   return (
     <section class="selection picked preview" aria-label={diagram?.whatIf?.question}>
       <div class="selection-body">
-        {diagram?.dependents && <Consequences consequences={diagram.dependents} act={props.act} />}
+        {diagram?.impact && <Impact impact={diagram.impact} act={props.act} />}
         {shape && (
           <>
             <div class="actions">

@@ -1,23 +1,28 @@
 /** `hacluster graph`: writes a diagram as an image or as data. */
 
 import { declaredPlaces } from '../../diagram/anchors';
-import type { ViewName } from '../../diagram/diagram';
 import { pngScale, drawingSize } from '../../diagram/formats/pixels';
+import { impactScene } from '../../diagram/formats/scene/impact';
+import type { Scene } from '../../diagram/formats/scene/scene';
+import { withStatuses } from '../../diagram/formats/scene/statuses';
 import { mermaidWarning, sceneToJson, toDot, toMermaid } from '../../diagram/formats/text';
 import { ids, machineId } from '../../diagram/ids';
 import { inlineLayout } from '../../diagram/layout/engine';
 import { toSvgText } from '../../diagram/paint/tree';
-import { drawImage } from '../../diagram/image';
+import { drawImage, drawImpactImage, type DiagramImage } from '../../diagram/image';
 import type { DiagramSource } from '../../diagram/views/input';
 import { locatorOf, type Diagnostic } from '../../interchange/diagnostics';
 import type { Range } from '../../language/span';
 import type { Design } from '../../model/design';
 import { allGroups, findGroup } from '../../model/guest-clusters';
 import { sceneOf, sourceAtStart, sourceInRun } from '../../presentation/diagram-source';
+import { previewOfRun } from '../../presentation/impact/preview';
 import { runCaption } from '../../presentation/timeline/caption';
 import type { RunInput } from '../../run/input';
+import { Statuses } from '../../run/status/statuses';
 import type { Run } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
+import { runToEnd } from '../../util/slices';
 import { formatSome } from '../../util/text';
 import { printedOutcome, formatJson, UsageError, type CommandOutcome, type GraphCall } from '../call';
 import { checkSource, errorsBeforeRun, readSource, refuseInputAsOutput } from '../io/read';
@@ -58,11 +63,6 @@ function atScale(scale: number): string {
   return `The diagram is too large for a PNG file and is drawn at ${share} % of its size. Use --format svg for the full size.`;
 }
 
-/** `placement` is the name that the Overview had in earlier releases. */
-function viewOf({ view }: GraphCall): ViewName {
-  return view === 'placement' ? 'overview' : view;
-}
-
 /** Returns the id of what `--show` names. Of equal names, the application comes first: it is drawn with its roles. */
 function shownId({ cluster }: DiagramSource, { show }: GraphCall): string | undefined {
   if (show === undefined) return undefined;
@@ -75,10 +75,36 @@ function shownId({ cluster }: DiagramSource, { show }: GraphCall): string | unde
   );
 }
 
-async function drawImageFile(source: DiagramSource, call: GraphCall, run: Run | undefined): Promise<Drawn> {
-  const options = { view: viewOf(call), width: call.width, unmerged: call.cards, show: shownId(source, call) };
-  const caption = run && runCaption(source.cluster, run);
-  const { image } = await drawImage(source, { ...options, caption }, inlineLayout());
+/** A view in the two forms from which all formats are written. */
+interface Drawable {
+  image(): Promise<DiagramImage>;
+  scene(): Scene;
+}
+
+const needsAction = '--view impact needs a failure. Add --after "0s fail disk CSV1", for example.';
+
+function drawableOf(source: DiagramSource, call: GraphCall, run: Run | undefined): Drawable {
+  const { cluster } = source;
+  const options = { width: call.width, unmerged: call.cards };
+  if (call.view === 'impact') {
+    if (!run) throw new UsageError(needsAction);
+    const { impact } = runToEnd(previewOfRun(cluster, run));
+    return {
+      image: () => drawImpactImage(cluster, impact, options, inlineLayout()),
+      scene: () => withStatuses(impactScene(impact), cluster, new Statuses(source)),
+    };
+  }
+  // Scripts can still call the Overview `placement`.
+  const view = call.view === 'placement' ? 'overview' : call.view;
+  const show = shownId(source, call);
+  return {
+    image: () =>
+      drawImage(source, { ...options, view, show, caption: run && runCaption(cluster, run) }, inlineLayout()),
+    scene: () => sceneOf(source, view),
+  };
+}
+
+async function imageFile({ image }: DiagramImage, call: GraphCall): Promise<Drawn> {
   const svg = toSvgText(image);
   if (call.format !== 'png') return { content: `${svg}\n` };
   const { hasUnknownLetters, toPng } = await import('../png');
@@ -87,10 +113,10 @@ async function drawImageFile(source: DiagramSource, call: GraphCall, run: Run | 
   return { content: await toPng(svg, scale), notes };
 }
 
-async function draw(design: Design, call: GraphCall, source: DiagramSource, run: Run | undefined): Promise<Drawn> {
+async function draw(design: Design, call: GraphCall, drawable: Drawable): Promise<Drawn> {
   const { format } = call;
-  if (format === 'svg' || format === 'png') return drawImageFile(source, call, run);
-  const scene = sceneOf(source, viewOf(call));
+  if (format === 'svg' || format === 'png') return imageFile(await drawable.image(), call);
+  const scene = drawable.scene();
   switch (format) {
     case 'json':
       return { content: formatJson(sceneToJson(scene, call.view, rangesOf(design))) };
@@ -130,7 +156,7 @@ export async function graphCommand(call: GraphCall, stdin: Uint8Array): Promise<
   const { cluster } = design;
   const run = input && simulate(cluster, input);
   const shown = run ? sourceInRun(cluster, findings, run) : sourceAtStart(cluster, findings);
-  const { content, notes = [] } = await draw(design, call, shown, run);
+  const { content, notes = [] } = await draw(design, call, drawableOf(shown, call, run));
   const stderr = notes.map((note) => `hacluster: ${note}\n`).join('');
   if (call.output === undefined) return { ...printedOutcome(String(content), true), stderr };
   const bytes = typeof content === 'string' ? new TextEncoder().encode(content) : content;

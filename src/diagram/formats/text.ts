@@ -86,6 +86,7 @@ export function toDot(scene: Scene): string {
     const style = missing ? ' [style=dotted, color=red, label="missing"]' : (styles[kind] ?? '');
     return [`  ${ends[0] ?? ''} -> ${ends[1] ?? ''}${style};`];
   });
+  if (scene.notes) nodes.push(`  notes [label=${dotString(scene.notes.join(' '))}, shape=plaintext];`);
   return [`digraph ${dotString(scene.title)} {`, '  rankdir=LR;', ...nodes, ...edges, '}', ''].join('\n');
 }
 
@@ -108,6 +109,7 @@ function words(node: SceneNode): string {
 
 const arrows: Readonly<Record<SceneEdge['kind'], string>> = {
   depends_on: '-->',
+  caused_by: '-->',
   owns: '-->',
   holds: '-->',
   stores: '-->',
@@ -167,6 +169,7 @@ export function toMermaid(scene: Scene): string {
     const color = colorOf(node);
     return color ? `  style ${names.get(node.id) ?? ''} stroke:${color}` : [];
   });
+  if (scene.notes) nodes.push(`  notes[${mermaidString(scene.notes.join(' '))}]`);
   return ['flowchart LR', ...nodes, ...edges, ...marks, ''].join('\n');
 }
 
@@ -198,6 +201,7 @@ interface SceneJson {
   readonly view: string;
   readonly nodes: readonly SceneJsonNode[];
   readonly edges: readonly SceneJsonEdge[];
+  readonly notes?: readonly string[];
 }
 
 /**
@@ -232,5 +236,5 @@ export function sceneToJson(scene: Scene, view: string, locate: (id: string) => 
       const range = locate(id) ?? null;
       return { id, kind, label, detail, parent, state, service: status?.service ?? null, range };
     });
-  return { version: 1, view, nodes, edges: withoutGates(scene) };
+  return { version: 1, view, nodes, edges: withoutGates(scene), ...(scene.notes && { notes: scene.notes }) };
 }

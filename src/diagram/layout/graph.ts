@@ -13,8 +13,8 @@ export interface GraphArrow extends Pick<Line, 'style' | 'emphasis'> {
 }
 
 export interface BoxGraph extends Pick<LayoutGraph, 'hasSourcesFirst'> {
-  /** A plain card is a gate. */
-  readonly nodes: readonly (CardBox | Card)[];
+  /** A plain card is a gate. A function lays out its own block, up to a width. */
+  readonly nodes: readonly (CardBox | Card | ((maxWidth: number) => LayoutBlock))[];
   readonly arrows: readonly GraphArrow[];
 }
 
@@ -63,6 +63,7 @@ async function arrange(
   engine: LayoutEngine,
 ) {
   const blocks = nodes.map((node, index) => {
+    if (typeof node === 'function') return node(maxBoxWidth);
     if (!('rows' in node)) return cardBlock(node, Math.max(36, naturalWidth(node)));
     // A line at the side of a box would seem to belong to one row.
     const hasSideLine = direction === 'RIGHT' && arrows.some(({ from, to }) => from === index || to === index);

@@ -2,7 +2,7 @@
 
 import { countOf } from '../../util/text';
 import { addFindings } from '../anchors';
-import type { Diagram, FindingCount, Shape } from '../diagram';
+import type { Diagram, FindingCount, Picture, Shape } from '../diagram';
 import type { Canvas, PlacedCard } from '../layout/blocks';
 import { forcibleElements } from '../views/forcing';
 import type { ViewInput } from '../views/input';
@@ -115,7 +115,7 @@ function withColors(tree: Tree | string, colors: ReadonlyMap<unknown, string>): 
 }
 
 /** Returns the diagram as an image that stands alone: in the colors of a theme, with a title for each shape. */
-export function imageOf({ drawing, shapes, title, width, height }: Diagram, theme: Theme = lightTheme): Tree {
+export function imageOf({ drawing, shapes, title, width, height }: Picture, theme: Theme = lightTheme): Tree {
   const colors = new Map(colorRoles.map((role) => [panelInk(role), theme[role]]));
   const names = new Map(shapes.map(({ id, accessibleName: name }) => [id, name]));
   const titled = drawing.children.map((child) => {

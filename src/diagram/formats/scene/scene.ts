@@ -31,7 +31,7 @@ export interface SceneEdge {
   readonly id: string;
   readonly from: string;
   readonly to: string;
-  readonly kind: 'depends_on' | 'owns' | 'holds' | 'stores' | 'parent_of' | 'reaches' | 'joins' | 'cable';
+  readonly kind: 'depends_on' | 'owns' | 'holds' | 'stores' | 'parent_of' | 'reaches' | 'joins' | 'cable' | 'caused_by';
   /** The path or dependency should exist, but does not. */
   readonly missing?: true;
 }
@@ -43,8 +43,10 @@ export interface SceneGraph {
 }
 
 export interface Scene extends SceneGraph {
-  readonly view: ViewName;
+  readonly view: ViewName | 'impact';
   readonly title: string;
+  /** Sentences that belong to the graph, such as what is not tested. */
+  readonly notes?: readonly string[];
 }
 
 /** Ids of the containers for everything that no node owns. */

@@ -140,7 +140,9 @@ export function createDiagrams(
       if (format === 'svg') {
         const shown = simulations.presentationOf(uri)?.presentation;
         const caption = shown && runCaption(source.cluster, shown.run, shown);
-        return toSvgText((await drawImage(source, { ...params, caption }, layout)).image);
+        const previewed = shown ? [] : elementsToFail(source.cluster, params.previewed);
+        const preview = previewed.length > 0 ? previewOf(uri, analysis, previewed).preview : undefined;
+        return toSvgText((await drawImage(source, { ...params, caption, previewed, preview }, layout)).image);
       }
       const scene = sceneOf(source, view);
       return format === 'mermaid' ? toMermaid(scene) : toDot(scene);

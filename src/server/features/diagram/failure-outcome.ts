@@ -1,18 +1,13 @@
 /** What a preview says: the result of the run that *Step Through* would start. */
 
-import { findRecoveryInSlices } from '../../../analysis/recovery/recovery';
 import { runResult } from '../../../analysis/result/result';
 import { inputOfFaults } from '../../../debug/actions';
 import type { FailurePreview } from '../../../diagram/preview';
 import type { Cluster } from '../../../model/cluster';
-import { describeResult } from '../../../presentation/result/headline';
-import { describeAction } from '../../../presentation/timeline/actions';
+import { previewOfRun } from '../../../presentation/impact/preview';
 import { historyInSlices } from '../../../run/history';
 import type { Run } from '../../../run/trace';
 import { simulateInSlices } from '../../../simulation/simulate';
-import { formatList } from '../../../util/text';
-import { consequenceGroups } from './consequences';
-import { failureEffects } from './failure-effects';
 import { failureActions } from './what-if';
 
 /** Leaves out the actions that are refused, such as the crash of a virtual machine whose node fails too. */
@@ -31,24 +26,5 @@ export function* failureOutcome(
   elements: readonly string[],
 ): Generator<unknown, FailurePreview | null, undefined> {
   const run = yield* simulateFailures(cluster, failureActions(cluster, elements));
-  if (!run) return null;
-  const events = run.events.filter(({ kind }) => kind === 'action');
-  yield;
-  const { mark, headline, sentence } = describeResult(cluster, run, yield* findRecoveryInSlices(cluster, run));
-  const effects = yield* failureEffects(
-    cluster,
-    run,
-    events.map(({ subject }) => subject),
-  );
-  const condition = `If ${formatList(events.map(describeAction))}`;
-  return {
-    actions: run.input.actions.map(({ text }) => text),
-    sentence: { lead: `${condition}: ${headline}`, rest: '.' },
-    effects,
-    dependents: {
-      condition,
-      groups: consequenceGroups(cluster, run, effects),
-      reason: mark === 'green' ? undefined : sentence,
-    },
-  };
+  return run && (yield* previewOfRun(cluster, run));
 }

@@ -57,28 +57,15 @@ async function start(client: TestClient, element: string, item: 'fail' | 'failOn
 
 describe('the failure of the selected element', () => {
   it.each([
-    ['resource:Log', ['1 role stays down: SQL'], office],
-    ['disk:Log', ['1 role stays down: SQL'], office],
+    ['resource:Log', ['SQL: down'], office],
+    ['disk:Log', ['SQL: down'], office],
     ['resource:IP2', [], office],
-    ['resource:IP1', ['1 role is back after 6.5 s: SQL'], office],
-    ['disk:CSV', ['1 application stays down: Shop', '1 VM stays down: VM'], office],
-    ['network:East', ['1 role stays down: SQL', '1 application is not tested: Shop', '1 VM is not tested: VM'], office],
-    [
-      'disk:Log',
-      [
-        '1 role stays down: SQL',
-        '1 application is down before the failure: Shop',
-        '1 VM is down before the failure: VM',
-      ],
-      office.replace('4GB', '400GB'),
-    ],
-    ['disk:Dump', ['1 role is partially online: Sales without Dump'], twoSubnets],
+    ['resource:IP1', ['SQL: interrupted'], office],
+    ['disk:CSV', ['VM: down'], office],
+    ['disk:Dump', ['Sales: partial'], twoSubnets],
   ])('%s: %j', (element, expected, text) => {
-    const groups = outcomeOf(clusterOf(text), element)?.dependents?.groups;
-    const lines = groups?.map(
-      ({ title, listed }) => `${title}: ${listed.map(({ name, remark }) => `${name} ${remark}`.trim()).join()}`,
-    );
-    expect(lines).toEqual(expected);
+    const services = outcomeOf(clusterOf(text), element)?.impact.nodes.filter(({ part }) => part === 'service');
+    expect(services?.map(({ name, effect }) => `${name}: ${effect.level}`)).toEqual(expected);
   });
 
   it('leaves out what another failure has stopped', () => {

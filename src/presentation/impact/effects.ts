@@ -1,37 +1,32 @@
 /** Reads from the run of a preview what it does to each element of a diagram. */
 
-import { runResult } from '../../../analysis/result/result';
-import { untestedSubjects } from '../../../analysis/result/statuses';
-import { anchorsOf } from '../../../diagram/anchors';
-import { deviceId, ids, machineId, parseId, resourceId } from '../../../diagram/ids';
-import { affectsOnlySome, mergeEffects, type Effect } from '../../../diagram/preview';
-import { subjectOfElement } from '../../../diagram/subjects';
-import { findElement } from '../../../diagram/views/dependencies/focus';
-import { dependencyGraphOf, type DependencyGraph } from '../../../diagram/views/dependencies/graph';
-import { isResource, leavesOf, type DependencyElement } from '../../../diagram/views/dependencies/needs';
-import { viewInputOf, type ViewInput } from '../../../diagram/views/input';
-import { adaptersOf } from '../../../model/cabling';
-import type { Cluster } from '../../../model/cluster';
-import { isVirtualMachine, type Group } from '../../../model/elements';
-import { allGroups } from '../../../model/guest-clusters';
-import { siteLinks } from '../../../model/links';
-import { machinesOf } from '../../../model/owners';
-import { sourceInRun } from '../../../presentation/diagram-source';
-import { kindsWithOutages, shouldServe, totalDuration } from '../../../run/outages';
-import { isImpaired } from '../../../run/status/states';
-import { statusesAt, type Statuses } from '../../../run/status/statuses';
-import type { Run, Subject } from '../../../run/trace';
-import { append, groupBy } from '../../../util/arrays';
+import { runResult } from '../../analysis/result/result';
+import { untestedSubjects } from '../../analysis/result/statuses';
+import { anchorsOf } from '../../diagram/anchors';
+import { deviceId, ids, machineId, parseId, resourceId } from '../../diagram/ids';
+import { affectsOnlySome, mergeEffects, type Effect } from '../../diagram/preview';
+import { idOfSubject, subjectOfElement } from '../../diagram/subjects';
+import { findElement } from '../../diagram/views/dependencies/focus';
+import { dependencyGraphOf, type DependencyGraph } from '../../diagram/views/dependencies/graph';
+import { isResource, leavesOf, type DependencyElement } from '../../diagram/views/dependencies/needs';
+import { viewInputOf, type ViewInput } from '../../diagram/views/input';
+import { adaptersOf } from '../../model/cabling';
+import type { Cluster } from '../../model/cluster';
+import { isVirtualMachine, type Group } from '../../model/elements';
+import { allGroups } from '../../model/guest-clusters';
+import { siteLinks } from '../../model/links';
+import { machinesOf } from '../../model/owners';
+import { sourceInRun } from '../diagram-source';
+import { kindsWithOutages, shouldServe, totalDuration } from '../../run/outages';
+import { isImpaired } from '../../run/status/states';
+import { statusesAt, type Statuses } from '../../run/status/statuses';
+import type { Run, Subject } from '../../run/trace';
+import { append, groupBy } from '../../util/arrays';
 
 type Effects = Map<string, Effect>;
 
 const staysDown: Effect = { level: 'down' };
 const groupsInSlice = 500;
-
-export function idOfSubject(cluster: Cluster, { kind, name }: Subject): string {
-  const machine = kind === 'virtual_machine' ? cluster.virtualMachines.get(name.toLowerCase()) : undefined;
-  return machine ? machineId(machine) : `${kind}:${name}`;
-}
 
 function effectOfOutage(cluster: Cluster, run: Run, subject: Subject, outage_ms: number): Effect {
   if (outage_ms < Infinity) return { level: 'interrupted', outage_ms };
@@ -98,7 +93,7 @@ function addResources(
   const graph = dependencyGraphOf(cluster, initialView);
   const failed = failedIds.flatMap((id) => findElement({ cluster, graph }, id) ?? []);
   const dependents = dependentsIn(group, failed, graph);
-  for (const id of restarted) if (dependents.has(id)) effects.set(id, { level: 'interrupted' });
+  for (const id of restarted) if (dependents.has(id) && !effects.has(id)) effects.set(id, { level: 'interrupted' });
 }
 
 const infrastructureKinds: ReadonlySet<string> = new Set(['site', 'rack', 'node', 'switch', 'server', 'witness']);
@@ -119,7 +114,7 @@ function lostInfrastructure(cluster: Cluster, atStart: Statuses, atEnd: Statuses
     ...others.map(({ id }) => id).filter((id) => isLost(subjectOfElement(cluster, id))),
     ...siteLinks(cluster)
       .filter(isLost)
-      .map(({ sites }) => ids.link(sites[0].name, sites[1].name)),
+      .map((link) => idOfSubject(cluster, link)),
     ...adapters.map((adapter) => deviceId(cluster, adapter)),
   ];
 }
@@ -150,7 +145,7 @@ export function* failureEffects(
   if (!runResult(cluster, run).isClusterRunning) effects.set(ids.cluster(cluster.name), staysDown);
   // Only services and resources can come back without a repair.
   for (const subject of failed)
-    if (subject.kind !== 'resource' && !kindsWithOutages.has(subject.kind))
+    if (subject.kind !== 'resource' && subject.kind !== 'group' && !kindsWithOutages.has(subject.kind))
       effects.set(idOfSubject(cluster, subject), staysDown);
   return effects;
 }

@@ -1,0 +1,38 @@
+/** The preview of a run: its effect on each card, and its impact graph. */
+
+import { impactOf } from '../../analysis/impact/impact';
+import { findRecoveryInSlices } from '../../analysis/recovery/recovery';
+import type { FailurePreview } from '../../diagram/preview';
+import type { Cluster } from '../../model/cluster';
+import type { Run } from '../../run/trace';
+import { formatSome } from '../../util/text';
+import { describeResult } from '../result/headline';
+import { describeAction } from '../timeline/actions';
+import { failureEffects } from './effects';
+import { impactNodes } from './nodes';
+import { impactNotes, whyNothingStops } from './notes';
+
+export function* previewOfRun(cluster: Cluster, run: Run): Generator<unknown, FailurePreview, undefined> {
+  const actions = run.events.filter(({ kind }) => kind === 'action');
+  const { mark, headline, sentence } = describeResult(cluster, run, yield* findRecoveryInSlices(cluster, run));
+  const effects = yield* failureEffects(
+    cluster,
+    run,
+    actions.map(({ subject }) => subject),
+  );
+  const elements = impactOf(cluster, run);
+  yield;
+  const nodes = impactNodes(cluster, run, elements, effects);
+  const hasOutage = elements.some((element) => element.hasOutage);
+  const faults = elements.flatMap(({ action }) => action?.subject ?? []);
+  const withoutOutage = (): string =>
+    mark === 'green' && faults.length > 0 ? whyNothingStops(cluster, run, faults) : sentence;
+  const notes = hasOutage ? impactNotes(cluster, run) : [{ mark, text: withoutOutage() }];
+  const title = `If ${formatSome(actions.map(describeAction))}`;
+  return {
+    actions: run.input.actions.map(({ text }) => text),
+    sentence: { lead: `${title}: ${headline}`, rest: '.' },
+    effects,
+    impact: { title, headline: `${headline}.`, nodes, notes },
+  };
+}
