@@ -80,7 +80,8 @@ export type FromPanel =
   /** Take the whole window back, if the panel has it. */
   | { readonly type: 'restoreWindow' }
   /** The keys for these items of the menu. `others` are selected too. */
-  | { readonly type: 'rename' | 'delete'; readonly id: string; readonly others: readonly string[] }
+  | { readonly type: 'rename'; readonly id: string; readonly others: readonly string[] }
+  | { readonly type: 'delete'; readonly id: string; readonly others: readonly string[] }
   /** The page asks for the picture of its view, and then says whether the clipboard took it. */
   | { readonly type: 'copyPicture' | 'copied' | 'notCopied' }
   /** An error occurred in the page. It is written to the log. */
