@@ -10,7 +10,7 @@ import type { PanelAction } from './state';
 
 type Act = (action: PanelAction) => void;
 
-const icons = { green: 'check', amber: 'warning', red: 'error' } as const;
+const icons = { green: 'present', amber: 'warning', red: 'error' } as const;
 
 /** The panel finds the cards of the diagram by `data-id`, so these cards must not have it. */
 function asPicture(drawing: Tree): Tree {

@@ -127,6 +127,8 @@ it.runIf(hasDesigns).each(['plant', 'fci', 'inner'])(
     for (const { kind, name } of [...cluster.nodes.all, ...cluster.disks.all]) {
       const picture = await pictureOf(cluster, impactAfter(cluster, atOnce(`${kind} ${name}`)).graph);
       expect(picture?.width, name).toBe(name === 'Quorum' ? undefined : detailsWidth);
+      const applications = picture?.items.map(({ shapeIds }) => shapeIds.filter((id) => id.startsWith('application:')));
+      expect(applications?.filter(({ length }) => length > 1) ?? [], name).toEqual([]);
       if (picture) expect(crossingsIn(picture), name).toBeLessThanOrEqual(1);
     }
   },

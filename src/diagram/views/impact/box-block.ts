@@ -11,7 +11,7 @@ import type { ImpactBox } from './boxes';
 import { resultOf } from './rows';
 
 /** Space left and right of the result and the tags. */
-const indent = { left: 29, right: 6 } as const;
+const indent = { left: 29, narrow: 8, right: 6 } as const;
 const inset = 3;
 /** Rows are this much lower than other cards, so that five layers fit into the details. */
 const rowTrim = 5;
@@ -68,13 +68,16 @@ export function impactBoxBlock(box: ImpactBox, rows: readonly Card[], maxWidth: 
     rows.map((row) => rowBlock(row, width)),
     0,
   );
-  const lines = texts.flatMap((text) => wrapText(text, width - margin, detailStyle));
+  // In a narrow box, the result begins below the icon.
+  const left = widths.some((own) => own > width) ? indent.narrow : indent.left;
+  const available = width - left - indent.right;
+  const lines = texts.flatMap((text) => wrapText(text, available, detailStyle));
   const { color } = effectLooks[effect.level];
-  const words = markBlock(width - margin, lines.length * lineHeight, (x, y) =>
+  const words = markBlock(available, lines.length * lineHeight, (x, y) =>
     lines.map((line, index) => label(line, x, y + 11 + index * lineHeight, { color })),
   );
-  const tagBlocks = tags.map((tag) => cardBlock(tag, Math.min(width - margin, naturalWidth(tag))));
-  const below = stack([words, flow(tagBlocks, width - margin, 4, 2)], 2);
+  const tagBlocks = tags.map((tag) => cardBlock(tag, Math.min(available, naturalWidth(tag))));
+  const below = stack([words, flow(tagBlocks, available, 4, 2)], 2);
   const height = names.height + below.height + 2 * inset + 1;
 
   const frame: Card = { id: frameIdOf(box), kind: 'lane', name: result, effect };
@@ -82,7 +85,7 @@ export function impactBoxBlock(box: ImpactBox, rows: readonly Card[], maxWidth: 
     const marks = part === 'failed' ? [ring(width, height)] : [];
     canvas.cards.push({ ...frame, x, y, width, height, text: undefined, marks });
     names.place(canvas, x, y + inset);
-    below.place(canvas, x + indent.left, y + inset + names.height);
+    below.place(canvas, x + left, y + inset + names.height);
   };
   return { width, height, place };
 }

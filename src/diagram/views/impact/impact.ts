@@ -21,6 +21,8 @@ const maxBoxesWithStorage = 12;
 /** With more boxes or crossings, the graph only has a box for each kind of element. */
 const maxBoxes = 26;
 const maxCrossings = 6;
+/** A graph that is too wide is scaled down this far before it loses detail. */
+const minScale = 0.8;
 
 /** Space for the ring around what has failed, in px. */
 const border = 3;
@@ -50,7 +52,7 @@ async function chooseBoxes(
   }
   const boxes = impactBoxes(nodes, 'withoutStorage');
   const layout = boxes.length <= maxBoxes && (await graphBlock(boxGraphOf(boxes, folded), width, engine));
-  return layout && layout.width <= width && countCrossings(layout.routes) <= maxCrossings
+  return layout && minScale * layout.width <= width && countCrossings(layout.routes) <= maxCrossings
     ? boxes
     : impactBoxes(nodes, 'coarse');
 }
