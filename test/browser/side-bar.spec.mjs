@@ -99,6 +99,7 @@ describe('the side bar, with the mouse', () => {
     await clickMenuItem(page, 'Fail');
     await headline(frame, 'HV-01');
     await treeRow(page, 'HV-01', 'down').waitFor();
+    await page.locator('.sidebar .pane-header', { hasText: 'Properties' }).waitFor({ state: 'detached' });
     await screenshot(page, 'side bar failure');
     const current = frame.locator('.phases .current');
     for (let phase = await current.innerText(); !phase.includes('Available');) {

@@ -59,6 +59,13 @@ describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', (
     expect(await unreadable(page)).toEqual([]);
   });
 
+  it('has the failure of a node in view in a window of 1280 x 720', async () => {
+    const page = await open(lab, { size: [460, 620] });
+    const row = page.locator('.single-faults li:has-text("LAB-03")');
+    await row.waitFor();
+    expect(await row.evaluateAll(([item]) => item?.getBoundingClientRect().bottom)).toBeLessThan(620);
+  });
+
   it('shows the first rows of If it fails while the others are simulated', async () => {
     const page = await open(lab);
     const rows = page.locator('.single-faults .rows:not(.outdated) li');

@@ -1,7 +1,7 @@
 /** Describes the last phase after an action: the result of the run, or the state before the next action. */
 
 import { formatApplications } from '../../analysis/failures/wording';
-import type { Mark } from '../../analysis/result/result';
+import { untestedSteps, type Mark } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
 import type { PhaseView } from '../../protocol/timeline';
 import { isOfApplication } from '../../run/outages';
@@ -69,6 +69,13 @@ export function describeOutcome(cluster: Cluster, run: Run, first: number, last:
       label: isPartly ? 'Partly back' : 'Down',
       state: 'failed',
       headline: stillDown || 'Every role is running',
+      sentence: caution?.text ?? '',
+    };
+  if ([...untestedSteps(run, cluster).values()].some((step) => step <= last))
+    return {
+      label: 'Not tested',
+      state: 'warning',
+      headline: 'The design does not say whether everything runs',
       sentence: caution?.text ?? '',
     };
   const ofApplications = run.outages

@@ -15,7 +15,7 @@ import { withVerb } from '../result/headline';
 import { actionVerbs, describeAction, describeRefused, subjectName, verbOf } from './actions';
 import { describeGuestStops, describePauses, pausesAt } from './interruptions';
 import { describeEnd, describeOutcome, outagesBeginningIn, subjectsIn, type PhaseWords } from './outcome';
-import { isClusterStop, isMove, isNewPrimary, phasesOf, type Phase, type PhaseKind } from './phases';
+import { isClusterStop, isMove, isNewPrimary, isOwnerChange, phasesOf, type Phase, type PhaseKind } from './phases';
 import { describeDriveEffect, describeRepair } from './pools';
 import { describeDynamicQuorum, describeVotes } from './votes';
 
@@ -310,7 +310,7 @@ function labelOfPhase({ run, phase }: Context, { label }: PhaseWords): string {
 /** Returns the time at which what the label says begins to happen. */
 function timeOfLabel({ run, phase, events }: Context, label: string): number | undefined {
   if (phase.kind === 'detected') return (events.find(isHostMembership) ?? events[0])?.time_ms;
-  if (phase.kind === 'moves') return events.find(isMove)?.time_ms;
+  if (phase.kind === 'moves') return events.find(isOwnerChange)?.time_ms;
   if (label === 'Stops') return run.events.findLast((event) => event.id <= phase.stop && isClusterStop(event))?.time_ms;
   return label === 'Available' ? lastReturn(run, timeOf(run, phase.stop)) : undefined;
 }

@@ -33,7 +33,7 @@ export function* timelineInSlices(
   const { events, end_ms } = run;
   const phases = describePhases(cluster, run).map((phase) => ({
     ...phase,
-    decisions: decisionsIn(cluster, run, events.slice(phase.first - 1, phase.last)),
+    decisions: decisionsIn(cluster, run, events.slice(phase.first - 1, phase.stop)),
   }));
   yield;
   const rows = yield* timelineRows(cluster, run);

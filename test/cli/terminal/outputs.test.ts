@@ -44,16 +44,16 @@ describe('a terminal of 80 columns shows', () => {
         machine. SQL-01 moved to LAB-02.
 
       What happens:
-                   0 s  LAB-03 fails. LAB-03 loses power. SQL-01 stops.
-                  20 s  The heartbeats of LAB-03 are missed. Quorum holds. Dynamic
-                        quorum moves a vote from LAB-03 to the witness: now 3 of 3.
-             for 4 min  The cluster waits for 4 min. LAB-03 may only have lost its
-                        network.
-            4 min 20 s  SQL-01 fails over to LAB-02. LAB-03 did not come back within
-                        4 min.
-            6 min 31 s  Shop is back after 6 min 31 s. SQL-01 was interrupted.
-        by 33 min 17 s  The cluster rebalances its roles. BUILD-01 moves to LAB-01.
-            at the end  Shop is back after 6 min 31 s.
+                0 s  LAB-03 fails. LAB-03 loses power. SQL-01 stops.
+               20 s  The heartbeats of LAB-03 are missed. Quorum holds. Dynamic
+                     quorum moves a vote from LAB-03 to the witness: now 3 of 3.
+          for 4 min  The cluster waits for 4 min. LAB-03 may only have lost its
+                     network.
+         4 min 20 s  SQL-01 fails over to LAB-02. LAB-03 did not come back within
+                     4 min.
+         6 min 31 s  Shop is back after 6 min 31 s. SQL-01 was interrupted.
+        33 min 17 s  The cluster rebalances its roles. BUILD-01 moves to LAB-01.
+         at the end  Shop is back after 6 min 31 s.
 
       Add --verbose for 26 events, outages and 4 assumptions.
       "

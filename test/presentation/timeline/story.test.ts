@@ -104,6 +104,7 @@ describe('the phases of a run', () => {
     ['unswitched', '0s fail network LAN', 'Fails', 'warning', 'The design does not say what this failure does'],
     ['lab', '0s fail node LAB-03', 'Fails, Detected, Waits, Fails over, Available, Rebalances, Result', 'online', 'All roles are back after …'],
     ['guests', '0s fail node HV-01', 'Fails, Detected, In guests, Waits, Fails over, Available', 'online', 'All roles are back after …'],
+    ['unswitched', '0s fail network LAN, 0s fail resource VM1, 1h fail witness', '2 actions, Starts, Not tested, Witness fails', 'warning', 'The design does not say what this failure does'],
     ['lab', '0s fail witness', 'Fails', 'online', 'No outage'],
     ['lab', '0s fail storage Array', 'Fails, Stays down', 'failed', '4 VMs stay down'],
     ['lab', '0s move group WEB-01 to LAB-03 live', 'Moves, No outage', 'online', 'No outage'],
