@@ -110,7 +110,9 @@ const panels = {
   'docs/images/network': (page) => diagram(page, 'two-switches', 'network'),
   'docs/images/result': async (page) => {
     await diagram(page, 'three-node-lab', 'overview');
-    await (await fail(page, 'LAB-03', 'Result')).locator('.remedies[aria-busy="false"]').waitFor();
+    const frame = await fail(page, 'LAB-03', 'Available');
+    await goToPhase(frame, 'Result');
+    await frame.locator('.remedies[aria-busy="false"]').waitFor();
   },
   'docs/images/sites': (page) => diagram(page, 'sql-two-sites', 'overview'),
   'docs/images/recovery': async (page) => {

@@ -21,6 +21,7 @@ describe('the recovery from a lost site', () => {
     await frame.getByRole('button', { name: 'Step Through Recovery' }).click();
     await frame.locator('.headline', { hasText: 'Quorum is forced' }).waitFor();
     await screenshot(page, 'recovery first step');
+    await goToPhase(frame, 'forced to fail over');
     await goToPhase(frame, 'Moves');
     await goToPhase(frame, 'Available');
     await frame.locator('.headline', { hasText: ' to react' }).waitFor();

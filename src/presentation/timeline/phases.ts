@@ -98,12 +98,14 @@ function earliestKind(event: TraceEvent, previous: TraceEvent | undefined, actio
 
 /**
  * Returns the position at which the outcome begins: the loss of quorum, the guests that have booted, or the last instant.
- * There is none if another action follows before anything is available again.
+ * There is none if an action or a rebalancing follows before anything is available again.
  */
 function outcomeStart(events: readonly TraceEvent[], isLast: boolean): number {
   const quorum = events.findLastIndex(({ kind, subject }) => kind === 'quorum' && subject.kind === 'cluster');
   if (events[quorum] && isClusterStop(events[quorum])) return quorum;
-  if (!isLast && !isAvailable(events.at(-1)?.to ?? null)) return events.length;
+  // A member that has booted rejoins its guest cluster in the same instant.
+  const hasBooted = events.findLast(({ to }) => to === 'serving')?.time_ms === events.at(-1)?.time_ms;
+  if (!isLast && !hasBooted && !isAvailable(events.at(-1)?.to ?? null)) return events.length;
   const beforeGuests = events.findLastIndex(({ kind, to }) => kind !== 'workload' || to !== 'serving');
   const end_ms = events.at(-1)?.time_ms;
   const beforeEnd = events.findLastIndex(({ time_ms }) => time_ms !== end_ms);
@@ -154,7 +156,7 @@ const failingVerbs: ReadonlySet<unknown> = new Set(['fail', 'crash', 'isolate', 
 /** Divides the actions of an episode and the reactions to them. */
 function partsOf(run: Run, episode: Range, events: readonly TraceEvent[]): readonly Part[] {
   const action = events.findLast(({ kind }) => kind === 'action');
-  const outcome = outcomeStart(events, episode.last === run.events.length);
+  const outcome = outcomeStart(events, events.at(-1)?.id === run.events.length);
   const kindOf = (event: TraceEvent, index: number): Stage => {
     if (event.id <= (action?.id ?? 0)) return 'action';
     if (index >= outcome) return 'outcome';

@@ -3,7 +3,8 @@
 import type { Cluster } from '../../model/cluster';
 import { quorumSetup } from '../../model/quorum';
 import { historyOf } from '../../run/history';
-import { subjectOf, type Run, type Subject } from '../../run/trace';
+import { statusesAt } from '../../run/status/statuses';
+import { formOf, subjectOf, type Run, type Subject } from '../../run/trace';
 import { present } from '../../util/arrays';
 import { countOf, formatList, formatSome, paragraph } from '../../util/text';
 
@@ -16,7 +17,10 @@ export function describeDynamicQuorum(cluster: Cluster, run: Run, from: number, 
   const { dynamic, witness } = quorumSetup(cluster);
   const before = historyOf(run).at(from);
   const after = historyOf(run).at(to);
-  if (!dynamic || after.get('cluster', cluster.name, 'state') === 'stopped') return '';
+  // Forced quorum gives votes by rules of its own.
+  const state = statusesAt(cluster, run, to).infrastructure.clusterState();
+  const isForced = run.events.slice(from, to).some((event) => formOf(event) === 'force quorum');
+  if (!dynamic || isForced || state === 'forced' || state === 'stopped') return '';
   const voters = [...cluster.nodes.all, ...present(witness).map((name) => subjectOf('witness', name))];
   const gainOf = ({ kind, name }: Subject): number =>
     Number(after.get(kind, name, 'votes')) - Number(before.get(kind, name, 'votes'));

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { faultAction, possibleFaults } from '../../../src/analysis/failures/faults';
 import { isRebalancing } from '../../../src/analysis/result/moved';
 import { injectActions, inputOfFaults } from '../../../src/debug/actions';
@@ -64,8 +64,83 @@ function stepsOf({ cluster, run, view }: Ran) {
   });
 }
 
-/** Checks a run with one fault, and the run in which a second fault is injected at one of its steps. */
-function forAnyRun(check: (ran: Ran, withOneFault: Ran) => void): void {
+const barAt = ({ bars }: TimelineRow, step: number) => bars.findLast((bar) => bar.step <= step);
+
+const laws: Readonly<Record<string, (ran: Ran, withOneFault: Ran) => void>> = {
+  'steps never go back in time': (ran) => {
+    const steps = stepsOf(ran);
+    const times = steps.map(({ time_ms }) => time_ms);
+    expect(times).toEqual(times.toSorted((left, right) => left - right));
+    for (const [index, { phase, words }] of steps.slice(0, -1).entries()) {
+      const shownBefore = phase ? ran.run.events.slice(phase.first - 1, steps[index - 1]?.step ?? 0) : [];
+      const toldLate = shownBefore.filter((event) => event.code === 'removed' || isOwnerChange(event));
+      expect(toldLate.length, words).toBe(0);
+    }
+  },
+
+  'the time of a phase is that of its picture': (ran) => {
+    for (const { phase, isWaiting, step, time_ms, words } of stepsOf(ran)) {
+      if (!phase || isWaiting || (phase.when === 'at the end' && step === ran.run.events.length)) continue;
+      expect(phase.when.replace(/^(?:at|by) /, ''), words).toBe(formatRounded(time_ms));
+    }
+  },
+
+  'no sentence before the result names a later event': (ran, withOneFault) => {
+    const texts = ran.run.events.map(({ text }) => text);
+    const lastAction = ran.run.events.findLast(({ kind }) => kind === 'action')?.id ?? 0;
+    const without = stepsOf(withOneFault).slice(0, -1);
+    for (const { step, isWaiting, phase, words } of stepsOf(ran).slice(0, -1)) {
+      const named = texts.slice(step).filter((text) => words.includes(text) && texts.indexOf(text) >= step);
+      expect(named, words).toEqual([]);
+      const same = without.find(
+        (other) => other.step === step && other.isWaiting === isWaiting && other.phase?.first === phase?.first,
+      );
+      // The engine dates an outage back to the start of its stall, so a fault during a stall changes the earlier outages.
+      const isUnnoticed = [ran, withOneFault].some(({ run }) =>
+        [...run.outages, ...run.unlistedOutages].some(
+          (outage) => firstStepOfOutage(run, outage) <= step && (outage.began ?? 0) >= lastAction,
+        ),
+      );
+      if (same && step < lastAction && !isUnnoticed) expect(words).toBe(same.words);
+    }
+  },
+
+  'a folded bar is true of each of its rows': (ran) => {
+    const steps = stepsOf(ran);
+    for (const { members, ...row } of ran.view.rows) {
+      if (!members) continue;
+      const outages = new Set(members.map(({ outage }) => outage));
+      expect([...outages].map((outage) => (outages.size > 1 ? `up to ${outage}` : outage))).toContain(row.outage);
+      for (const { step } of steps) {
+        const bars = members.map((member) => ({ name: member.name, ...barAt(member, step) }));
+        const isAlike = new Set(bars.map(({ text }) => text)).size === 1;
+        const truths = bars.flatMap(({ name, text }) => (isAlike ? text : [`some ${text}`, `${name} ${text}`]));
+        expect(truths).toContain(barAt(row, step)?.text);
+        if (bars.some(({ state }) => state === 'online'))
+          expect(stateLook(barAt(row, step)?.state)?.glyph).toBe(isAlike ? 'online' : 'partial');
+      }
+    }
+  },
+
+  'the last count of votes in a phase is that of its picture': (ran) => {
+    for (const { step, words } of stepsOf(ran)) {
+      const state = historyOf(ran.run).at(step);
+      const count = (what: 'present' | 'votes') => String(state.get('cluster', ran.cluster.name, what));
+      const said = [...words.matchAll(/(?:Quorum holds with|: now) (\d+ of \d+)/g)].at(-1)?.[1];
+      if (said) expect(said, words).toBe(`${count('present')} of ${count('votes')}`);
+    }
+  },
+
+  'neither the failover of a guest cluster nor a rebalancing hides in another phase': ({ run, view }) => {
+    for (const event of run.events.filter(({ code }) => code === 'placed')) {
+      const label = view.phases.find(({ last }) => event.id <= last)?.label;
+      if (event.subject.cluster !== undefined) expect(['Detected', 'Waits']).not.toContain(label);
+      else if (isRebalancing(run, event)) expect(label).toBe('Rebalances');
+    }
+  },
+};
+
+it('each step shows one moment, also if a second fault is injected at any step', () => {
   const property = fc.property(anyCase, ({ text, faults, at }) => {
     const cluster = clusterOf(text);
     const ranWith = (input: RunInput): Ran => {
@@ -79,93 +154,7 @@ function forAnyRun(check: (ran: Ran, withOneFault: Ran) => void): void {
     const first = ranWith(inputOfFaults(actions.slice(0, 1)));
     const steps = stepsOf(first);
     const { input } = injectActions(cluster, first.run.input, actions.slice(1), steps[at % steps.length]?.time_ms ?? 0);
-    check(first, first);
-    check(ranWith(input), first);
+    for (const ran of [first, ranWith(input)]) for (const check of Object.values(laws)) check(ran, first);
   });
-  fc.assert(property, { numRuns: propertyRuns(60) });
-}
-
-describe('in runs with one and with two faults', () => {
-  it('steps never go back in time', () => {
-    forAnyRun((ran) => {
-      const steps = stepsOf(ran);
-      const times = steps.map(({ time_ms }) => time_ms);
-      expect(times).toEqual(times.toSorted((left, right) => left - right));
-      for (const [index, { phase, words }] of steps.slice(0, -1).entries()) {
-        const shownBefore = phase ? ran.run.events.slice(phase.first - 1, steps[index - 1]?.step ?? 0) : [];
-        const toldLate = shownBefore.filter((event) => event.code === 'removed' || isOwnerChange(event));
-        expect(toldLate.length, words).toBe(0);
-      }
-    });
-  });
-
-  it('the time of a phase is that of its picture', () => {
-    forAnyRun((ran) => {
-      for (const { phase, isWaiting, step, time_ms, words } of stepsOf(ran)) {
-        if (!phase || isWaiting || (phase.when === 'at the end' && step === ran.run.events.length)) continue;
-        expect(phase.when.replace(/^(?:at|by) /, ''), words).toBe(formatRounded(time_ms));
-      }
-    });
-  });
-
-  it('no sentence before the result names a later event', () => {
-    forAnyRun((ran, withOneFault) => {
-      const texts = ran.run.events.map(({ text }) => text);
-      const lastAction = ran.run.events.findLast(({ kind }) => kind === 'action')?.id ?? 0;
-      const without = stepsOf(withOneFault).slice(0, -1);
-      for (const { step, isWaiting, phase, words } of stepsOf(ran).slice(0, -1)) {
-        const named = texts.slice(step).filter((text) => words.includes(text) && texts.indexOf(text) >= step);
-        expect(named, words).toEqual([]);
-        const same = without.find(
-          (other) => other.step === step && other.isWaiting === isWaiting && other.phase?.first === phase?.first,
-        );
-        // An outage is dated back when the cluster notices it, which the second fault can forestall.
-        const isUnnoticed = withOneFault.run.outages.some(
-          (outage) => firstStepOfOutage(withOneFault.run, outage) <= step && (outage.began ?? 0) >= lastAction,
-        );
-        if (same && step < lastAction && !isUnnoticed) expect(words).toBe(same.words);
-      }
-    });
-  });
-
-  it('a folded bar is true of each of its rows', () => {
-    const barAt = ({ bars }: TimelineRow, step: number) => bars.findLast((bar) => bar.step <= step);
-    forAnyRun((ran) => {
-      const steps = stepsOf(ran);
-      for (const { members, ...row } of ran.view.rows) {
-        if (!members) continue;
-        const outages = new Set(members.map(({ outage }) => outage));
-        expect([...outages].map((outage) => (outages.size > 1 ? `up to ${outage}` : outage))).toContain(row.outage);
-        for (const { step } of steps) {
-          const bars = members.map((member) => ({ name: member.name, ...barAt(member, step) }));
-          const isAlike = new Set(bars.map(({ text }) => text)).size === 1;
-          const truths = bars.flatMap(({ name, text }) => (isAlike ? text : [`some ${text}`, `${name} ${text}`]));
-          expect(truths).toContain(barAt(row, step)?.text);
-          if (bars.some(({ state }) => state === 'online'))
-            expect(stateLook(barAt(row, step)?.state)?.glyph).toBe(isAlike ? 'online' : 'partial');
-        }
-      }
-    });
-  });
-
-  it('the last count of votes in a phase is that of its picture', () => {
-    forAnyRun((ran) => {
-      for (const { step, words } of stepsOf(ran)) {
-        const state = historyOf(ran.run).at(step);
-        const count = (what: 'present' | 'votes') => String(state.get('cluster', ran.cluster.name, what));
-        const said = [...words.matchAll(/(?:Quorum holds with|: now) (\d+ of \d+)/g)].at(-1)?.[1];
-        if (said) expect(said, words).toBe(`${count('present')} of ${count('votes')}`);
-      }
-    });
-  });
-
-  it('neither the failover of a guest cluster nor a rebalancing hides in another phase', () => {
-    forAnyRun(({ run, view }) => {
-      for (const event of run.events.filter(({ code }) => code === 'placed')) {
-        const label = view.phases.find(({ last }) => event.id <= last)?.label;
-        if (event.subject.cluster !== undefined) expect(['Detected', 'Waits']).not.toContain(label);
-        else if (isRebalancing(run, event)) expect(label).toBe('Rebalances');
-      }
-    });
-  });
+  fc.assert(property, { numRuns: propertyRuns(100) });
 });

@@ -72,6 +72,12 @@ describe('the phases of a run', () => {
     expect(describePhases(sql, run).at(-1)?.when).toBe(`at ${formatRounded(run.events.at(-1)?.time_ms ?? 0)}`);
   });
 
+  it('do not ascribe the votes of forced quorum to dynamic quorum', () => {
+    const sql = example('sql-two-sites');
+    const phases = describePhases(sql, runOf(sql, ['0s fail site London', '20m force quorum on node DR']));
+    expect(phases.map(({ sentence }) => sentence).join()).not.toContain('Dynamic quorum');
+  });
+
   it('count the wait for the witness as part of the detection', () => {
     const pair = clusterOf(
       `${headOf({ version: '2022', nodes: 2 })}\n${machineGroup({ name: 'V', group: 'owner = HV-01' })}`,
@@ -306,6 +312,7 @@ describe('the load balancer', () => {
 
   it.each([
     ['0s fail node HV-03', /^Fails .*, Fails over 4 min 20 s: V fails over to HV-02, Available 5 min 4\d s: V is back/],
+    ['0s fail node HV-02', /^Fails .*, Detected 20 s: .*, Rebalances .*, Result at the end: No outage$/],
     ['1h fail node HV-03', /^Rebalances .*: The cluster rebalances its roles, HV-03 fails 1 h: HV-03 fails, /],
   ])('is no part of the failover after “%s”', (action, expected) => {
     const run = runOf(cluster, [action]);
