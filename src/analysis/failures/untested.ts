@@ -61,6 +61,8 @@ function dependentsFinder(cluster: Cluster): (services: readonly Service[]) => r
     const found = new Set(services);
     // The loop also visits what it adds.
     for (const service of found) {
+      // Any virtual machine can be the domain controller that the design does not list.
+      if (cluster.domainLoss && service.machine) return all;
       const nested = nestedOf(service);
       const parts = [service.machine, service.group, ...(nested?.kind === 'guest_cluster' ? nested.groups : [])];
       for (const part of parts) for (const user of usersOf.get(part) ?? []) found.add(user);

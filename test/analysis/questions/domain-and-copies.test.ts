@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { run } from '../../cli/run';
+import { clusterOf } from '../../support/design';
+import { answersOf } from '../../support/questions';
 import { targetsVerdictOf } from '../../support/targets';
 
 async function askedBy(command: string, text: string): Promise<readonly string[]> {
@@ -68,4 +70,15 @@ it('a domain controller that waits for the repair of its node does not wait for 
     'domain_controllers = [DC]  quorum { witness = "account" }',
   );
   expect(targetsVerdictOf(text).results.find(({ scope }) => scope === 'component')?.status).toBe('met');
+});
+
+it('a virtual machine that names no files may be the domain controller, and be lost with any volume', () => {
+  const text = design(
+    'node A  node B  node C',
+    `storage Other { kind = sas }  disk Second { storage = Other  shared_volume = true  volume "C:/ClusterStorage/W" }
+    tier T { disaster_rto = 1h }  group Agent { tier = T  generic_service Service }
+    group V { virtual_machine V { memory = 4GB } }`,
+  );
+  const { met, ofTargets } = answersOf(clusterOf(text));
+  expect([met, ofTargets.map(({ attribute }) => attribute)]).toEqual([['Agent disaster'], ['domain_controllers']]);
 });
