@@ -7,7 +7,7 @@ import { nodeMb } from '../../model/memory';
 import { affinityRulesOf, antiAffinityClassesOf, shouldRun } from '../../model/owners';
 import { faultDomainOf } from '../../model/sites';
 import { balancingMode } from '../../simulation/cluster/load-balancing';
-import { append, groupBy, sumBy } from '../../util/arrays';
+import { append, distinct, groupBy, sumBy } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
 import { stateAtStart } from '../failures/simulator';
 import { createReach } from '../placement/reach';
@@ -88,11 +88,13 @@ export class PlacementRules {
     });
   }
 
-  /** Checks whether an affinity rule keeps a role out of a rack or site that has some others. */
+  /** Checks whether an affinity rule keeps a role out of a rack or site that has some others, even after one fault domain was lost. */
   isKeptOut(role: Group, { kind, nodes }: FaultDomain, others: readonly Group[]): boolean {
     if (kind === 'node' || nodes.some((node) => faultDomainOf(this.cluster, node) === undefined)) return false;
     const ofOthers = others.flatMap(this.#faultDomainRulesOf);
-    return this.#faultDomainRulesOf(role).some((rule) => ofOthers.includes(rule));
+    if (!this.#faultDomainRulesOf(role).some((rule) => ofOthers.includes(rule))) return false;
+    const domains = distinct(this.#nodesOf(role).map((node) => faultDomainOf(this.cluster, node)));
+    return domains.length > 2;
   }
 
   /** Returns the fewest nodes that the tolerated failures leave to one of some roles. One that cannot move does not count. */
