@@ -1,6 +1,6 @@
 /** Places the bars and the labels of a time line on its axis, for the panel and for a saved report. Sizes are in px. */
 
-import { formatDuration } from '../labels';
+import { formatDuration, formatRounded } from '../labels';
 import { stateLook } from '../paint/states';
 import { textWidth } from '../paint/text';
 import type { Axis } from './axis';
@@ -57,7 +57,7 @@ export function placeScale(
   axis: Axis,
   now_ms: number | undefined,
 ): { readonly ticks: readonly PlacedText[]; readonly marker: PlacedText | undefined } {
-  const text = formatDuration(now_ms ?? 0);
+  const text = formatRounded(now_ms ?? 0);
   const width = textWidth(text, { ...font, bold: true }) + sizes.padding;
   const left = Math.max(0, Math.min(axis.width - width, axis.xOf(now_ms ?? 0) - width / 2));
   const ticks = ticksOf(axis).flatMap(({ x, word, opens }) => {
