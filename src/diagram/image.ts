@@ -10,9 +10,8 @@ import { imageOf } from './paint/paint';
 import { wrapText, type TextStyle } from './paint/text';
 import { fonts, lightTheme, type ColorRole } from './paint/theme';
 import { element, type Tree } from './paint/tree';
-import type { FailurePreview } from './preview';
+import type { FailurePreview, ImpactGraph } from './preview';
 import { spansOf, type VerticalSpan } from './spans';
-import type { ImpactGraph } from './views/impact/graph';
 import { drawImpact } from './views/impact/impact';
 import { margins, type DiagramSource } from './views/input';
 

@@ -2,8 +2,7 @@
 
 import { formatRounded } from '../model/duration';
 import { formatCount, formatNumber } from '../util/text';
-import type { Diagram, EffectLevel } from './diagram';
-import type { ImpactGraph } from './views/impact/graph';
+import type { Diagram, EffectLevel, ImpactNote, ShapeKind } from './diagram';
 
 /** What a failure does to one element, or to the elements of a merged card. */
 export interface Effect {
@@ -12,6 +11,31 @@ export interface Effect {
   readonly outage_ms?: number | undefined;
   /** For a merged card: how many of its elements have this level. */
   readonly share?: { readonly count: number; readonly total: number } | undefined;
+}
+
+export interface ImpactNode {
+  /** Its id in the other views. */
+  readonly id: string;
+  readonly kind: ShapeKind;
+  readonly name: string;
+  /** A `step` and a `storage` stand between an outage and what has failed. */
+  readonly part: 'application' | 'service' | 'step' | 'storage' | 'failed';
+  readonly effect: Effect;
+  /** Takes the place of the words for the effect, such as "fails". */
+  readonly result: string | undefined;
+  /** Such as "may lose data". It can be empty. */
+  readonly remark: string;
+  readonly causes: readonly ImpactNode[];
+}
+
+/** The impact graph before it has boxes and positions. */
+export interface ImpactGraph {
+  /** Such as "If CSV1 fails". */
+  readonly title: string;
+  readonly headline: string;
+  /** Each comes after its causes. */
+  readonly nodes: readonly ImpactNode[];
+  readonly notes: readonly ImpactNote[];
 }
 
 export interface FailurePreview extends Pick<Diagram, 'sentence'> {

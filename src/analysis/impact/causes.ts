@@ -5,7 +5,7 @@ import type { Application, Group, GuestCluster, VirtualMachine } from '../../mod
 import { allGroups, findGroup, guestOf } from '../../model/guest-clusters';
 import { domainControllersOf, elementsIn } from '../../model/needs/needs';
 import { ownProviders, providersOfWitness, type StorageUser } from '../../model/needs/storage';
-import { machinesOf } from '../../model/owners';
+import { machinesOf, possibleOwners } from '../../model/owners';
 import { isPool } from '../../model/pools';
 import { storagesOf } from '../../model/replicas';
 import { memberOfSubject, subjectOfMember } from '../../run/applications';
@@ -68,16 +68,16 @@ export class Causes {
     if (subject.kind === 'domain' || subject.kind === 'application') return [];
     if (subject.kind === 'cluster') {
       const stop = losses.stepInto(subject, 'stopped') ?? Infinity;
-      const others = losses.actions.filter(
-        (action) => action.id <= stop && kindsForQuorum.includes(action.subject.kind),
-      );
+      const others = losses.actions.filter((action) => action.id <= stop && this.#canCostVotes(action.subject));
       return [...behind(stop), ...losses.nodesUntil(stop), ...others.map((action) => action.subject)];
     }
     const outages = losses.outagesOf(subject);
     if (outages.length > 0)
       return outages.flatMap(({ began, ended, waits }) => {
-        const lacksNode = waits.some(({ why }) => why === 'preempted' || isPlacementReason(why));
-        return [...behind(began), ...(lacksNode ? losses.nodesUntil(ended ?? Infinity) : [])];
+        const nodes = losses.nodesUntil(ended ?? Infinity);
+        if (waits.some(({ why }) => why === 'preempted' || why === 'memory')) return [...behind(began), ...nodes];
+        const lacksNode = waits.some(({ why }) => isPlacementReason(why));
+        return [...behind(began), ...(lacksNode ? this.#possibleOwnersAmong(nodes, subject) : [])];
       });
     const step = losses.stepInto(subject, 'failed', 'down');
     return [...behind(step), ...(this.#isInPool(subject) ? losses.nodesUntil(step ?? 0) : [])];
@@ -110,6 +110,19 @@ export class Causes {
 
   #lostAmong(subjects: readonly Subject[]): readonly Subject[] {
     return subjects.filter((subject) => this.losses.isLost(subject));
+  }
+
+  #canCostVotes({ kind, name }: Subject): boolean {
+    const network = kind === 'network' ? this.losses.cluster.networks.get(name.toLowerCase()) : undefined;
+    return kindsForQuorum.includes(kind) && network?.values.role !== 'none';
+  }
+
+  #possibleOwnersAmong(lost: readonly Subject[], subject: Subject): readonly Subject[] {
+    const { cluster } = this.losses;
+    const member = memberOfSubject(cluster, subject);
+    const role = cluster.groups.get(member?.kind === 'virtual_machine' ? member.group : member?.key);
+    const owners = present(role).flatMap((own) => possibleOwners(cluster, own));
+    return lost.filter(({ kind, name }) => kind !== 'node' || owners.some((owner) => owner.name === name));
   }
 
   #isInPool({ kind, name }: Subject): boolean {

@@ -10,13 +10,15 @@ import { Losses } from './losses';
 
 export interface ImpactElement {
   readonly subject: Cause;
-  /** Set for what has failed. It has no causes. */
+  /** Set for what has failed. */
   readonly action: TraceEvent | undefined;
   readonly hasOutage: boolean;
   readonly causes: readonly ImpactElement[];
   /** The actions that it leads to. */
   readonly origins: ReadonlySet<TraceEvent>;
 }
+
+const infrastructureKinds: readonly Cause['kind'][] = ['disk', 'storage', 'network', 'cluster'];
 
 /** Longer chains of causes are not followed, because they can be too long for recursion. */
 const maxDepth = 100;
@@ -38,13 +40,20 @@ export function impactOf(cluster: Cluster, run: Run): readonly ImpactElement[] {
     return distinct(causes.length > 0 ? causes : failed.flatMap(visit));
   }
 
+  /** A service that has failed itself can also lack what another fault has taken. */
+  function furtherCausesOf(subject: Cause): readonly ImpactElement[] {
+    if (failed.every((other) => subjectKey(other) === subjectKey(subject))) return [];
+    const steps = finder.stepsOf(subject).filter(({ kind }) => infrastructureKinds.includes(kind));
+    return distinct(steps.flatMap(visit));
+  }
+
   /** Returns nothing for an element that would close a cycle. */
   function visit(subject: Cause): readonly ImpactElement[] {
     const key = subjectKey(subject);
     if (elements.has(key) || visiting.has(key)) return present(elements.get(key));
     const action = subject.kind === 'domain' ? undefined : losses.actionOn(subject);
     visiting.add(key);
-    const causes = action ? [] : causesOf(subject);
+    const causes = action ? furtherCausesOf(subject) : causesOf(subject);
     visiting.delete(key);
     const hasOutage = subject.kind !== 'domain' && losses.outagesOf(subject).length > 0;
     const origins = new Set([...present(action), ...causes.flatMap((cause) => [...cause.origins])]);

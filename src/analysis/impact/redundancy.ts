@@ -34,6 +34,9 @@ export function keptRunningIn(cluster: Cluster, run: Run): readonly KeptRunning[
       const lost = distinct(elementsIn([need])).filter((member) =>
         outagesOf(member).some(({ began }) => began !== null),
       );
-      return lost.length > 0 ? { name: holder.name, lost, remaining: distinct(remainingIn(need, works)) } : [];
+      // Alternatives that are down one after the other were never missing together.
+      return lost.length > 0 && isNeedMet(need, works)
+        ? { name: holder.name, lost, remaining: distinct(remainingIn(need, works)) }
+        : [];
     });
 }

@@ -29,8 +29,8 @@ function colorOf({ status }: SceneNode): string | undefined {
 }
 
 /** The detail of an element. That of a colored element begins with its state, unless it says so already. */
-function detailOf({ status, state, detail }: SceneNode): string {
-  if (!status || !colors[status.service]) return detail;
+function detailOf({ status, state, detail, hasResult }: SceneNode): string {
+  if (hasResult === true || !status || !colors[status.service]) return detail;
   const { word } = stateLook(status.state);
   if (detail === state) return word;
   return detail.includes(word) ? detail : joinDetails(word, detail);

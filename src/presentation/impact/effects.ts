@@ -102,6 +102,7 @@ const infrastructureKinds: ReadonlySet<string> = new Set(['site', 'rack', 'node'
 function lostInfrastructure(cluster: Cluster, atStart: Statuses, atEnd: Statuses): readonly string[] {
   const isLost = (subject: Subject | undefined): boolean =>
     subject !== undefined &&
+    atEnd.of(subject)?.state !== 'no_quorum' &&
     atEnd.of(subject)?.service === 'unavailable' &&
     atStart.of(subject)?.service !== 'unavailable';
   const others = anchorsOf(cluster, 'overview').filter(({ id }) => infrastructureKinds.has(parseId(id).kind));

@@ -4,9 +4,8 @@ import type { ImpactElement } from '../../analysis/impact/impact';
 import { runResult } from '../../analysis/result/result';
 import type { ShapeKind } from '../../diagram/diagram';
 import { resourceKinds } from '../../diagram/labels';
-import { describeEffect, type Effect } from '../../diagram/preview';
+import { describeEffect, type Effect, type ImpactNode } from '../../diagram/preview';
 import { idOfSubject } from '../../diagram/subjects';
-import type { ImpactNode } from '../../diagram/views/impact/graph';
 import type { Cluster } from '../../model/cluster';
 import { findGroup } from '../../model/guest-clusters';
 import { memberOutagesIn } from '../../run/applications';
@@ -71,7 +70,7 @@ export function impactNodes(
     return { id: 'domain:', kind: 'server', name: 'Domain', effect, result: 'no controller', remark: '' };
   }
 
-  function nodeOf(subject: Subject, { action, hasOutage }: ImpactElement): Omit<ImpactNode, 'part' | 'causes'> {
+  function nodeOf(subject: Subject, { action, hasOutage, causes }: ImpactElement): Omit<ImpactNode, 'part' | 'causes'> {
     const id = idOfSubject(cluster, subject);
     const own = effects.get(id) ?? interrupted;
     const longer = withWorkloads(cluster, run, subject, own);
@@ -83,6 +82,7 @@ export function impactNodes(
     const remarks = [
       action && hasOutage && describeEffect(effect),
       longer && 'with workloads',
+      subject.kind === 'resource' && causes.some((cause) => cause.subject.kind === 'group') && 'stops with its role',
       effect.level === 'interrupted' && describeGuestFailover(cluster, run, subject),
       lost.length > 0 && `without ${formatSome(lost, 2)}`,
       losesGuestQuorum && 'loses quorum',

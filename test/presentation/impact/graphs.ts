@@ -3,7 +3,7 @@ import { inputOfActions } from '../../../src/cli/commands/common';
 import type { ImpactPicture } from '../../../src/diagram/diagram';
 import { countCrossings } from '../../../src/diagram/layout/crossings';
 import { inlineLayout } from '../../../src/diagram/layout/engine';
-import type { ImpactGraph } from '../../../src/diagram/views/impact/graph';
+import type { ImpactGraph } from '../../../src/diagram/preview';
 import { drawImpact } from '../../../src/diagram/views/impact/impact';
 import type { Cluster } from '../../../src/model/cluster';
 import { previewOfRun } from '../../../src/presentation/impact/preview';

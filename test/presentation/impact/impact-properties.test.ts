@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { faultAction, possibleFaults } from '../../../src/analysis/failures/faults';
 import { servicesOf } from '../../../src/analysis/failures/services';
 import { idOfSubject } from '../../../src/diagram/subjects';
-import type { ImpactNode } from '../../../src/diagram/views/impact/graph';
+import type { ImpactNode } from '../../../src/diagram/preview';
 import type { Cluster } from '../../../src/model/cluster';
 import { faultKinds } from '../../../src/model/kinds';
 import { sumBy } from '../../../src/util/arrays';

@@ -46,6 +46,9 @@ describe('the impact graph', () => {
     ['node A', 'DC>A Domain>DC W2>Domain', design(vm('DC') + vm('W2', 'B'), 'domain_controllers = [DC]  quorum { witness = "//F/W" }')],
     ['disk Log', 'Engine>Log SQL>Engine Books>SQL', design(sql + app('Books', 'SQL'))],
     ['disk Log', 'Engine>Log SQL>Engine Books>Engine', design(sql + app('Books', 'Engine'))],
+    ['resource Engine, disk Log', 'Engine>Log SQL>Engine', design(sql)],
+    ['node A, node C', 'W1>A', design(`node C  node D  node E\n${vm('W1', 'A', 'V1', 'memory = 1GB  possible_owners = [A]')}`)],
+    ['network Bak, node A, disk Q', 'Lab>Q,A W2>Lab', design(`network Bak { role = none }\n${vm('W2', 'B')}`)],
     ['disk Dump', 'SQL>Dump Engine>SQL Books>Engine', design(sql + app('Books', 'Engine'))],
     ['node A', 'W1>A G>W1 Orders>G Shop>Orders', design(guest + app('Shop', 'Orders'))],
     ['resource S permanently', 'Orders>S G>Orders', design(guest)],
@@ -68,6 +71,12 @@ describe('the impact graph', () => {
   ])('after the failure of %s has the %s note “%s”', (failures, mark, start, rest) => {
     const { notes } = impactAfter(clusterOf(design(rest)), atOnce(failures)).graph;
     expect(notes.map((note) => [note.mark, note.text.slice(0, start.length)])).toEqual([[mark, start]]);
+  });
+
+  it('does not say that an application runs without alternatives that are down one after the other', () => {
+    const cluster = clusterOf(design(pair + app('Shop', 'W1 or W2')));
+    const { graph } = impactAfter(cluster, ['0s crash virtual_machine W1', '1h fail disk V2']);
+    expect(graph.notes).toEqual([]);
   });
 
   const ten = times(10, (index) => vm(`M${index}`));

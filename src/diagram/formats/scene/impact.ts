@@ -1,7 +1,7 @@
 /** The impact graph as a scene. Each edge leads from what suffers to its cause. */
 
 import { joinDetails } from '../../labels';
-import type { ImpactGraph } from '../../views/impact/graph';
+import type { ImpactGraph } from '../../preview';
 import { resultOf } from '../../views/impact/rows';
 import type { Scene } from './scene';
 
@@ -15,6 +15,7 @@ export function impactScene({ title, headline, nodes, notes }: ImpactGraph): Sce
       kind: node.kind,
       label: node.name,
       detail: joinDetails(resultOf([node]), node.remark),
+      hasResult: true,
       parent: undefined,
       state: undefined,
     })),

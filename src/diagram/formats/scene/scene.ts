@@ -21,6 +21,8 @@ export interface SceneNode {
   readonly kind: ShapeKind;
   readonly label: string;
   readonly detail: string;
+  /** The detail says how the element ends, so no state is put before it. */
+  readonly hasResult?: true;
   readonly parent: string | undefined;
   /** The state of the cluster, which only JSON has. */
   readonly state: string | undefined;

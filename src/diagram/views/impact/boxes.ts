@@ -1,7 +1,7 @@
 /** Puts the elements of an impact graph that end alike into boxes. */
 
 import { append, distinct } from '../../../util/arrays';
-import type { ImpactNode } from './graph';
+import type { ImpactNode } from '../../preview';
 
 export interface ImpactBox {
   /** It stays the same during edits, so that the box stays unfolded. */

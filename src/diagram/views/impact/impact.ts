@@ -10,7 +10,7 @@ import { paint } from '../../paint/paint';
 import { viewInputOf } from '../input';
 import { frameIdOf, impactBoxBlock, tagsOf } from './box-block';
 import { impactBoxes, type ImpactBox } from './boxes';
-import type { ImpactGraph } from './graph';
+import type { ImpactGraph } from '../../preview';
 import { describeBox, rowsOf, type RowOptions } from './rows';
 
 /** `width` has no margins. */

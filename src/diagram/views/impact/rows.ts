@@ -5,9 +5,8 @@ import { formatCount, formatNumber, formatSome } from '../../../util/text';
 import type { ShapeKind } from '../../diagram';
 import { kindNames } from '../../labels';
 import type { Card } from '../../layout/card';
-import { describeEffect, mergeEffects } from '../../preview';
+import { describeEffect, mergeEffects, type ImpactNode } from '../../preview';
 import type { ImpactBox } from './boxes';
-import type { ImpactNode } from './graph';
 
 export interface RowOptions {
   readonly hasApplications: boolean;

@@ -33,12 +33,13 @@ import {
   type ShapeDetailsResult,
 } from '../../../protocol/diagram';
 import { stackTraceOf, type Log } from '../../errors';
-import { newestFor } from '../../jobs/scheduling';
+import { inSlices, newestFor } from '../../jobs/scheduling';
 import type { ServerContext } from '../../requests';
 import { fileNameOf } from '../../../util/file-key';
 import { simulationProblemOf, type Analysis, type OpenDesign, type Workspace } from '../../workspace/workspace';
 import { stepOf, type Simulations } from '../simulation/sessions';
 import { hasTextChanged } from '../simulation/simulated-text';
+import { failureOutcome } from './failure-outcome';
 import { SelectedFailures } from './selected-failures';
 import { shapeDetailsOf } from './shape-details';
 import { Starts } from './starts';
@@ -141,7 +142,13 @@ export function createDiagrams(
         const shown = simulations.presentationOf(uri)?.presentation;
         const caption = shown && runCaption(source.cluster, shown.run, shown);
         const previewed = shown ? [] : elementsToFail(source.cluster, params.previewed);
-        const preview = previewed.length > 0 ? previewOf(uri, analysis, previewed).preview : undefined;
+        const preview =
+          previewed.length > 0 && !simulationProblemOf(analysis)
+            ? ((await inSlices(
+                () => failureOutcome(source.cluster, previewed),
+                () => true,
+              )) ?? undefined)
+            : undefined;
         return toSvgText((await drawImage(source, { ...params, caption, previewed, preview }, layout)).image);
       }
       const scene = sceneOf(source, view);

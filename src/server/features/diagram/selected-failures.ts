@@ -16,6 +16,9 @@ const pause_ms = 300;
 /** With more resources, the simulation would delay the diagram after a keystroke. */
 const maxResourcesAtOnce = 150;
 
+/** Each can hold thousands of elements. */
+const maxOutcomes = 20;
+
 /** The outcomes that have been simulated, by the key of their elements. */
 const outcomesOf = memoize<Cluster, Map<string, FailurePreview | null>>(() => new Map());
 
@@ -42,6 +45,7 @@ export class SelectedFailures {
     if (last?.cluster === cluster && last.key === key) return outcomes.get(key);
     this.cancel(uri);
     if (elements.length === 0) return null;
+    if (outcomes.size >= maxOutcomes) outcomes.clear();
     const size = Math.max(cluster.resources.all.length, cluster.virtualMachines.all.length);
     if (size <= maxResourcesAtOnce && !outcomes.has(key))
       outcomes.set(key, runToEnd(failureOutcome(cluster, elements)));
