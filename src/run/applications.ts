@@ -170,14 +170,15 @@ export type RunOutages = Pick<Run, 'outages' | 'unlistedOutages'>;
 
 const none: readonly Outage[] = [];
 
+const outagesByKey = memoize((outages: readonly Outage[]) => groupBy(outages, ({ subject }) => subjectKey(subject)));
+
 /** `record` is only needed while the outages of applications are not listed yet. */
 function createFinder(cluster: Cluster, run: RunOutages, record?: RunRecord): OutagesOfMember {
-  const listed = groupBy(run.outages, ({ subject }) => subjectKey(subject));
+  const listed = run.outages;
   const unlisted = unlistedPartsOf(cluster);
   const ofPart = (part: Member): readonly Outage[] => {
     const key = subjectKey(subjectOfMember(part));
-    if (unlisted.has(key)) return run.unlistedOutages.filter(({ subject }) => subjectKey(subject) === key);
-    return listed.get(key) ?? none;
+    return outagesByKey(unlisted.has(key) ? run.unlistedOutages : listed).get(key) ?? none;
   };
   const find: OutagesOfMember = cachedByMember(cluster, (member) => {
     const subject = subjectOfMember(member);

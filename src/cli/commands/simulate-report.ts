@@ -1,6 +1,7 @@
 /** `hacluster simulate --format html`: the page that *Save Report…* writes in the editor. */
 
-import { findRemedies } from '../../analysis/remedies/remedies';
+import { findSuggestions } from '../../analysis/remedies/suggestions';
+import { checkDesign } from '../../checks/check';
 import { inlineLayout } from '../../diagram/layout/engine';
 import type { Design } from '../../model/design';
 import { drawPhases } from '../../presentation/report/phases';
@@ -13,7 +14,7 @@ import { originOn } from './export';
 
 export async function runHtml(design: Design, run: Run): Promise<string> {
   const { cluster } = design;
-  const remedies = runToEnd(findRemedies(design, run)).map(remedyRow);
+  const remedies = runToEnd(findSuggestions({ ...design, findings: checkDesign(design) }, run)).map(remedyRow);
   const recovery = runToEnd(recoveryView(cluster, run));
   const phases = await drawPhases(cluster, run, runToEnd(timelineInSlices(cluster, run)), inlineLayout());
   const origin = originOn(new Date().toISOString().slice(0, 10));

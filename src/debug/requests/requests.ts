@@ -175,7 +175,8 @@ function steppingHandlers({ player }: RequestContext): Handlers {
       goToStep: (fields) => going({ step: stepIn(fields), isWaiting: fields['isWaiting'] === true }),
       laterActions: () => {
         const { recording, step } = player.playing();
-        return { body: { actions: actionRows(recording.run, step).map(({ text, time }) => `“${text}” at ${time}`) } };
+        const actions = actionRows(recording.run, step).map(({ text, time }) => `“${text}” at ${time}`);
+        return { body: { actions, areAll: actions.length === recording.run.input.actions.length } };
       },
       show: () => ({
         then: () => {

@@ -33,6 +33,16 @@ export function describeApplicationsAt(cluster: Cluster, run: Run, step: number)
   return `${down} without ${formatSome(causes.length > 0 ? causes : lacking)}.`;
 }
 
+/** Returns `Shop is back.` for the applications whose outage has ended after one step, and up to another. */
+export function describeApplicationsBack(cluster: Cluster, run: Run, before: number, step: number): string {
+  const back = cluster.applications.all.filter(
+    (application) =>
+      outageAt({ run, step: before }, application) &&
+      !isImpaired(statusesAt(cluster, run, step).services.ofApplication(application)),
+  );
+  return back.length > 0 ? `${formatApplications(back)} ${back.length === 1 ? 'is' : 'are'} back.` : '';
+}
+
 export interface ResultTexts {
   /** One or two words, for the last phase. */
   readonly label: string;

@@ -10,7 +10,7 @@ import { statusesAt, downSubjectsOf } from '../../run/status/statuses';
 import { eventOf, formOf, subjectKey, subjectOf, type Outage, type Run, type TraceEvent } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { countOf, formatList, formatSome, paragraph } from '../../util/text';
-import { describeApplicationsAt } from '../result/applications';
+import { describeApplicationsAt, describeApplicationsBack } from '../result/applications';
 import { withVerb } from '../result/headline';
 import { actionVerbs, describeAction, describeRefused, subjectName, verbOf } from './actions';
 import { describeGuestStops, describePauses, pausesAt } from './interruptions';
@@ -347,10 +347,11 @@ export function describePhases(
     const when = formatTimeOfPhase(context, label);
     const applications = namesApplications ? describeApplicationsAt(cluster, run, stop) : '';
     const before = phases[index - 1]?.stop ?? 0;
+    const back = namesApplications && kind !== 'outcome' && describeApplicationsBack(cluster, run, before, stop);
     const votes = (kind === 'detected' ? describeVotes : describeDynamicQuorum)(cluster, run, before, stop);
     return {
       ...(result ?? own),
-      sentence: paragraph(result?.sentence ?? paragraph(applications, own.sentence), votes),
+      sentence: paragraph(result?.sentence ?? paragraph(back, applications, own.sentence), votes),
       label,
       when,
       first,

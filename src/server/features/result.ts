@@ -1,7 +1,7 @@
 /** Answers the requests about the result of a run: outages, recovery, remedies and report. */
 
-import { findMissingFacts } from '../../analysis/remedies/missing-facts';
-import { findRemedies, type TestedRemedy } from '../../analysis/remedies/remedies';
+import type { TestedRemedy } from '../../analysis/remedies/remedies';
+import { findSuggestions } from '../../analysis/remedies/suggestions';
 import { addScenario, scenarioStatements } from '../../analysis/result/scenario';
 import type { LayoutEngine } from '../../diagram/layout/engine';
 import type { Edit, Place } from '../../language/declaration';
@@ -78,12 +78,7 @@ function createResults({ workspace, layout }: ServerContext, simulations: Simula
   }: RunningSimulation): Promise<readonly TestedRemedy[] | undefined> => {
     const { run, design } = presentation;
     const isWanted = (): boolean => simulations.presentationIn(session)?.presentation.run === run;
-    const { documents, cluster } = design;
-    function* findAll() {
-      const facts = yield* findMissingFacts({ documents, cluster, bound: cluster.bound }, run);
-      return [...facts, ...(yield* findRemedies(design, run))];
-    }
-    const work = known.get(run) ?? inSlices(findAll, isWanted);
+    const work = known.get(run) ?? inSlices(() => findSuggestions(design, run), isWanted);
     known.set(run, work);
     const found = await work;
     // The work was canceled. The next request starts it again.

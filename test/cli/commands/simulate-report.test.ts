@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { stepperHash, stepperScript } from '../../../src/presentation/report/stepper';
+import { exampleText } from '../../diagram/examples';
 import { put, run, soundDesign, temporaryFolder } from '../run';
 
 const design = put(temporaryFolder(), 'design.hacluster', `${soundDesign}\nscenario Nothing { }`);
@@ -25,4 +26,10 @@ it('reports a run in which nothing happens', async () => {
 it('does not write over the design', async () => {
   const { status, stderr } = await simulate('--scenario', 'Nothing', '-o', design);
   expect([status, stderr]).toEqual([2, expect.stringContaining('this command reads it')]);
+});
+
+it('reports a run in which a role stays down', async () => {
+  const lab = put(temporaryFolder(), 'lab.hacluster', exampleText('three-node-lab'));
+  const { status, stdout } = await run(['simulate', lab, '--format', 'html', '--at', '0s fail disk CSV2']);
+  expect([status, stdout.includes('Shop stays down')]).toEqual([0, true]);
 });

@@ -195,7 +195,8 @@ export async function pickDifference(
     ? { title: `Branch Here: instead of ${later}`, placeHolder: 'What happens instead?' }
     : { title: 'Branch Here: after the last action', placeHolder: 'What else happens in the branch?' };
   const nothing = { label: 'Nothing', description: 'the branch has no further action' };
-  return pickActions(uri, server, words, { session: session.id }, [nothing]);
+  const needsAction = isRecord(answer) && answer['areAll'] === true;
+  return pickActions(uri, server, words, { session: session.id }, needsAction ? [] : [nothing]);
 }
 
 /** Asks the user for a scenario and returns its name, or undefined if the user cancels. */
