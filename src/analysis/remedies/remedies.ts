@@ -24,7 +24,7 @@ import {
 } from './settings';
 
 /** The files of a design, and its findings. */
-interface CheckedDesign {
+export interface CheckedDesign {
   readonly documents: readonly Document[];
   readonly cluster: Cluster;
   readonly findings: readonly Finding[];

@@ -2,8 +2,7 @@
 import type { Run } from '../../run/trace';
 import type { Progress } from '../progress';
 import { findMissingFacts } from './missing-facts';
-import { findRemedies, type TestedRemedy } from './remedies';
-import type { CheckedDesign } from './remedies';
+import { findRemedies, type CheckedDesign, type TestedRemedy } from './remedies';
 
 export function* findSuggestions(
   design: CheckedDesign,
