@@ -89,7 +89,7 @@ describe('a selection', () => {
   });
 
   it.each([
-    ['dependencies', 'resource:IP1', 'SQL', 'on A · back after 8.5 s', office],
+    ['dependencies', 'resource:IP1', 'SQL', 'back after 8.5 s', office],
     ['dependencies', 'network:East', 'VM', 'fails: not tested', office],
     ['dependencies', 'disk:Dump', 'Sales', 'fails: partially online', twoSubnets],
     ['dependencies', 'disk:Home', 'Guest', 'fails: partially online', withGuest],

@@ -222,7 +222,7 @@ describe('the result of a run', () => {
     [
       resilient,
       'at 0s fail node HV-01; at 10m fail node HV-02',
-      { VM1: 'was unmonitored, then moved to HV-03 (the longest of 2 outages)' },
+      { VM1: 'was unmonitored, then moved to HV-03 (in the longest of 2 outages)' },
     ],
     [
       preempting,

@@ -6,6 +6,7 @@ import { isOtherRole } from '../../model/elements';
 import { subjectKey, type Run, type TraceEvent } from '../../run/trace';
 import { distinct, present } from '../../util/arrays';
 import { Causes, domain, type Cause } from './causes';
+import { createFaultFinder } from './faults';
 import { Losses } from './losses';
 
 export interface ImpactElement {
@@ -24,9 +25,10 @@ const infrastructureKinds: readonly Cause['kind'][] = ['disk', 'storage', 'netwo
 const maxDepth = 100;
 
 /** Returns the elements of the graph, each after its causes. */
-export function impactOf(cluster: Cluster, run: Run): readonly ImpactElement[] {
+export function* impactOf(cluster: Cluster, run: Run): Generator<unknown, readonly ImpactElement[], undefined> {
   const losses = new Losses(cluster, run);
   const finder = new Causes(losses);
+  const faultsBehind = yield* createFaultFinder(losses);
   const failed = losses.actions.map((action) => losses.subjectOf(action));
   const elements = new Map<string, ImpactElement>();
   const visiting = new Set<string>();
@@ -35,7 +37,8 @@ export function impactOf(cluster: Cluster, run: Run): readonly ImpactElement[] {
     const steps = visiting.size > maxDepth ? [] : finder.stepsOf(subject).flatMap(visit);
     const isReached = ({ action }: ImpactElement): boolean =>
       steps.some(({ origins }) => action && origins.has(action));
-    const direct = finder.actionsOf(subject).flatMap(visit);
+    const direct =
+      subject.kind === 'domain' || subject.kind === 'application' ? [] : faultsBehind(subject).flatMap(visit);
     const causes = [...steps, ...direct.filter((element) => !isReached(element))];
     return distinct(causes.length > 0 ? causes : failed.flatMap(visit));
   }

@@ -1,8 +1,9 @@
 /** What the actions of a run have taken away: their own subjects, the services with an outage, and failed storage. */
 
 import type { Cluster } from '../../model/cluster';
-import { locationKinds } from '../../model/kinds';
 import { historyOf } from '../../run/history';
+import { totalDuration } from '../../run/outages';
+import { statusesAt } from '../../run/status/statuses';
 import { machineSubject } from '../../run/subjects';
 import { actionBehind, subjectKey, type Outage, type Run, type Subject, type TraceEvent } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
@@ -10,13 +11,19 @@ import { runResult } from '../result/result';
 
 const faultVerbs: ReadonlySet<unknown> = new Set(['fail', 'crash', 'isolate', 'disconnect', 'partition']);
 
-const kindsWithNodes: ReadonlySet<string> = new Set(['node', 'link', ...locationKinds]);
+const lostStates: Readonly<Partial<Record<Subject['kind'], string>>> = {
+  disk: 'failed',
+  storage: 'failed',
+  server: 'down',
+  cluster: 'stopped',
+};
 
 export class Losses {
   /** The faults, and any other action that has begun an outage. */
   readonly actions: readonly TraceEvent[];
   readonly #outages: ReadonlyMap<string, readonly Outage[]>;
   readonly #actionsBySubject: ReadonlyMap<string, readonly TraceEvent[]>;
+  readonly #steps = new Map<string, number | undefined>();
   readonly #performed: readonly TraceEvent[];
 
   constructor(
@@ -53,31 +60,46 @@ export class Losses {
     return this.#actionsBySubject.get(subjectKey(subject))?.[0];
   }
 
-  /** Returns the subjects of the actions that have taken nodes away up to a step. */
-  nodesUntil(step: number): readonly Subject[] {
-    return this.actions
-      .filter(({ id, subject }) => id <= step && kindsWithNodes.has(subject.kind))
-      .map(({ subject }) => subject);
-  }
-
   /** Leaves out the outages that began before the first action. */
   outagesOf(subject: Subject): readonly Outage[] {
     const first = this.#performed[0]?.id ?? Infinity;
     return this.#outages.get(subjectKey(subject))?.filter(({ began }) => (began ?? 0) >= first) ?? [];
   }
 
-  /** Returns the first step at which a subject enters one of some states. */
-  stepInto(subject: Subject, ...states: readonly string[]): number | undefined {
+  /** Returns the step at which something without outages is first lost: storage, a server, or the quorum of the cluster. */
+  stepOfLoss(subject: Subject): number | undefined {
+    const key = subjectKey(subject);
+    if (!this.#steps.has(key)) this.#steps.set(key, this.#firstFailure(subject) ?? this.#firstWithoutPath(subject));
+    return this.#steps.get(key);
+  }
+
+  #firstFailure(subject: Subject): number | undefined {
     const history = historyOf(this.run);
+    const lost = lostStates[subject.kind];
+    if (lost === undefined) return undefined;
     return history
       .changesOf(subject, 'state')
-      .find((step) => states.includes(String(history.at(step).get(subject.kind, subject.name, 'state'))));
+      .find((step) => history.at(step).get(subject.kind, subject.name, 'state') === lost);
+  }
+
+  /** A storage that no node reaches records no state of its own. */
+  #firstWithoutPath(subject: Subject): number | undefined {
+    if (subject.kind !== 'storage') return undefined;
+    const { cluster, run } = this;
+    const disks = cluster.disks.all.filter(({ values }) => values.storage?.key === subject.name.toLowerCase());
+    const step = disks.map((disk) => this.stepOfLoss(disk)).find((own) => own !== undefined);
+    return step !== undefined && statusesAt(cluster, run, step).of(subject)?.state === 'unreachable' ? step : undefined;
   }
 
   isLost(subject: Subject): boolean {
-    if (this.actionOn(subject) || this.outagesOf(subject).length > 0) return true;
     return (
-      ['disk', 'storage', 'server'].includes(subject.kind) && this.stepInto(subject, 'failed', 'down') !== undefined
+      this.actionOn(subject) !== undefined ||
+      this.outagesOf(subject).length > 0 ||
+      this.stepOfLoss(subject) !== undefined
     );
+  }
+
+  staysDown(subject: Subject): boolean {
+    return totalDuration(this.outagesOf(subject)) === Infinity;
   }
 }

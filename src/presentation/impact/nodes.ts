@@ -33,7 +33,7 @@ function partOf({ subject, action, hasOutage }: ImpactElement): ImpactNode['part
   if (action) return 'failed';
   if (subject.kind === 'application') return 'application';
   if (hasOutage) return 'service';
-  return subject.kind === 'disk' || subject.kind === 'storage' ? 'storage' : 'step';
+  return subject.kind === 'disk' ? 'disk' : 'step';
 }
 
 /** Returns when the workloads of a virtual machine serve, if that is after the machine. */
@@ -50,6 +50,14 @@ function describeGuestFailover(cluster: Cluster, run: Run, { kind, name }: Subje
   const ended = outagesOfSubject(run, { kind, name }).at(-1)?.ended ?? 0;
   const owner = historyOf(run).at(ended).get(kind, name, 'owner');
   return typeof owner === 'string' && owner !== run.initial.get(kind, name, 'owner') ? `on ${owner}` : undefined;
+}
+
+/** Says what happens to something without outages of its own, where its effect does not. */
+function describeStep(run: Run, subject: Subject, { level }: Effect): string | undefined {
+  if (subject.kind === 'cluster') return 'loses quorum';
+  if (subject.kind === 'storage' && historyOf(run).changesOf(subject, 'state').length === 0) return 'no path';
+  // An address can stay offline after its role has moved to another subnet.
+  return subject.kind === 'resource' && level === 'interrupted' ? 'goes offline' : undefined;
 }
 
 /** `effects` are those of the other views, by id. */
@@ -88,8 +96,8 @@ export function impactNodes(
       losesGuestQuorum && 'loses quorum',
       losingData.has(subjectKey(subject)) && 'may lose data',
     ];
-    const ofCluster = subject.kind === 'cluster' ? 'loses quorum' : undefined;
-    const result = action ? (verbOf(action)?.[0] ?? action.text) : ofCluster;
+    const ofStep = hasOutage ? undefined : describeStep(run, subject, effect);
+    const result = action ? (verbOf(action)?.[0] ?? action.text) : ofStep;
     return {
       id,
       kind: shapeKindOf(cluster, subject),

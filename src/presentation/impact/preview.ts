@@ -20,7 +20,7 @@ export function* previewOfRun(cluster: Cluster, run: Run): Generator<unknown, Fa
     run,
     actions.map(({ subject }) => subject),
   );
-  const elements = impactOf(cluster, run);
+  const elements = yield* impactOf(cluster, run);
   yield;
   const nodes = impactNodes(cluster, run, elements, effects);
   const hasOutage = elements.some((element) => element.hasOutage);

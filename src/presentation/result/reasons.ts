@@ -80,7 +80,7 @@ function howItEnded(reason: Reason<'interrupted'>): string {
 
 /** Returns a clause for what stays down, such as `no node has enough free memory`; otherwise what follows its name, such as `moved to HV-02`. */
 export function describeOutageReason(run: Run, { service, outages }: Affected, reason: OutageReason): string {
-  const count = outages.length > 1 ? ` (the longest of ${outages.length} outages)` : '';
+  const count = outages.length > 1 ? ` (in the longest of ${outages.length} outages)` : '';
   switch (reason.kind) {
     case 'down':
       return whyDown(run, [reason]);

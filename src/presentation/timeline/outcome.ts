@@ -58,12 +58,15 @@ export function describeOutcome(cluster: Cluster, run: Run, first: number, last:
     cluster,
     outages.filter(({ to_ms }) => to_ms === null || to_ms > end_ms),
   );
-  const stillDown = down.length > 0 ? `${withVerb(down, 'is', 'are')} still down` : '';
-  const isStopped = statusesAt(cluster, run, last).infrastructure.clusterState() === 'stopped';
+  const statuses = statusesAt(cluster, run, last);
+  const runsInPart = down.every((subject) => statuses.of(subject)?.service === 'partial');
+  const state = runsInPart ? 'only partially online' : 'still down';
+  const stillDown = down.length > 0 ? `${withVerb(down, 'is', 'are')} ${state}` : '';
+  const isStopped = statuses.infrastructure.clusterState() === 'stopped';
   const stop = isStopped ? run.events.findLast((event) => event.id <= last && isClusterStop(event)) : undefined;
   if (stop) return { ...describeStop(cluster, run, stop, stillDown, last), state: 'failed' };
   const [caution] = cautionsIn(cluster, run, first, last);
-  const isPartly = subjectsIn(cluster, outages).length > down.length;
+  const isPartly = (down.length > 0 && runsInPart) || subjectsIn(cluster, outages).length > down.length;
   if (down.length > 0 || describeApplicationsAt(cluster, run, last) !== '')
     return {
       label: isPartly ? 'Partly back' : 'Down',

@@ -49,11 +49,11 @@ async function expectDrawnOrCounted(cluster: Cluster, actions: readonly string[]
   const picture = await pictureOf(cluster, graph);
   expect(picture === undefined).toBe(graph.nodes.every(({ part }) => part === 'failed'));
   if (!picture) return;
-  const storages = new Set(graph.nodes.filter(({ part }) => part === 'storage').map(({ id }) => id));
-  const named = picture.shapes.filter(({ element, isReference }) => element && !isReference && !storages.has(element));
-  const counts = picture.shapes.filter(({ id, toggle }) => toggle && !storages.has(id.replace('impact:', '')));
+  const disks = new Set(graph.nodes.filter(({ part }) => part === 'disk').map(({ id }) => id));
+  const named = picture.shapes.filter(({ element, isReference }) => element && !isReference && !disks.has(element));
+  const counts = picture.shapes.filter(({ id, toggle }) => toggle && !disks.has(id.replace('impact:', '')));
   expect(named.length + sumBy(counts, ({ name }) => Number(name.replaceAll(/\D/g, '')))).toBe(
-    graph.nodes.length - storages.size,
+    graph.nodes.length - disks.size,
   );
   expect(fitProblems({ ...picture, view: 'dependencies' }), actions.join()).toEqual([]);
 }

@@ -49,6 +49,7 @@ describe('the impact graph', () => {
     ['resource Engine, disk Log', 'Engine>Log SQL>Engine', design(sql)],
     ['node A, node C', 'W1>A', design(`node C  node D  node E\n${vm('W1', 'A', 'V1', 'memory = 1GB  possible_owners = [A]')}`)],
     ['network Bak, node A, disk Q', 'Lab>Q,A W2>Lab', design(`network Bak { role = none }\n${vm('W2', 'B')}`)],
+    ['network I1, network I2', 'SAN>I1,I2 V1>SAN W1>V1', design(`network I1 { role = none }  network I2 { role = none }\n${vm('W1')}`).replace('fibre_channel', 'iscsi  networks = [I1, I2]')],
     ['disk Dump', 'SQL>Dump Engine>SQL Books>Engine', design(sql + app('Books', 'Engine'))],
     ['node A', 'W1>A G>W1 Orders>G Shop>Orders', design(guest + app('Shop', 'Orders'))],
     ['resource S permanently', 'Orders>S G>Orders', design(guest)],

@@ -137,10 +137,9 @@ export class DependencyRows {
   frame(group: Group, piece: Piece): TaggedCard {
     const needs = this.input.graph.needsOf(group).filter(({ kind }) => kind === 'guest_cluster');
     const card = this.#withTags(frameCard(group, this.input), group, needs);
-    const { effect, usualDetail } = card;
+    const { effect } = card;
     if (!effect) return this.#isUnaffected(piece) ? dimmed(card) : card;
-    const detail = joinDetails(usualDetail, describeEffect(effect));
-    return { ...card, detail, detailColor: effectLooks[effect.level].color };
+    return { ...card, detail: describeEffect(effect), detailColor: effectLooks[effect.level].color };
   }
 
   /** Returns the elements of a piece as single cards, for a piece that is too large for lines. */

@@ -8,7 +8,7 @@ import { textWidth, wrapText } from '../../paint/text';
 import { panelInk } from '../../paint/theme';
 import { element, type Tree } from '../../paint/tree';
 import type { ImpactBox } from './boxes';
-import { resultOf } from './rows';
+import { remarkOf, resultOf } from './rows';
 
 /** Space left and right of the result and the tags. */
 const indent = { left: 29, narrow: 8, right: 6 } as const;
@@ -49,9 +49,9 @@ export function frameIdOf({ id }: ImpactBox): string {
 }
 
 export function impactBoxBlock(box: ImpactBox, rows: readonly Card[], maxWidth: number): LayoutBlock {
-  const [{ effect, remark, part }] = box.nodes;
+  const [{ effect, part }] = box.nodes;
   const result = resultOf(box.nodes);
-  const texts = [result, remark].filter((text) => text !== '');
+  const texts = [result, remarkOf(box.nodes)].filter((text) => text !== '');
   const tags = tagsOf(box);
   const margin = indent.left + indent.right;
   const widths = [

@@ -14,8 +14,11 @@ export interface ImpactBox {
   readonly tags: readonly ImpactNode[];
 }
 
-/** `coarse` has one box for each kind of element and result. Its lines hold for some of the elements of a box. */
-export type Detail = 'full' | 'withoutStorage' | 'coarse';
+/**
+ * `reduced` leaves out the disks of a lost storage, and has one box for all that fails. `coarse` also has one box for each
+ * kind of element and result. A line between such boxes holds for some of their elements.
+ */
+export type Detail = 'full' | 'reduced' | 'coarse';
 
 /** More applications share a box for each result. */
 const maxApplications = 8;
@@ -30,7 +33,7 @@ function tagsOf(node: ImpactNode): readonly ImpactNode[] {
 
 /** Returns the boxes, each after those that it causes. */
 export function impactBoxes(nodes: readonly ImpactNode[], detail: Detail): readonly ImpactBox[] {
-  const isShown = ({ part }: ImpactNode): boolean => detail === 'full' || part !== 'storage';
+  const isShown = ({ part }: ImpactNode): boolean => detail === 'full' || part !== 'disk';
   const linesOf = (node: ImpactNode): readonly ImpactNode[] => {
     const tags = tagsOf(node);
     const causes = node.causes.filter((cause) => !tags.includes(cause));
@@ -38,12 +41,15 @@ export function impactBoxes(nodes: readonly ImpactNode[], detail: Detail): reado
   };
   const mergesApplications = detail === 'coarse' || nodes.filter(isApplication).length > maxApplications;
   const idsOf = (items: readonly { readonly id: string }[]): readonly string[] => items.map(({ id }) => id).sort();
+  const targetOf = ({ id, part }: ImpactNode): string => (part === 'failed' && detail !== 'full' ? part : id);
   const keyOf = (node: ImpactNode, users: readonly ImpactBox[]): unknown => {
     const { id, part, kind, effect, result, remark } = node;
     const ending = [part, effect.level, result, remark];
-    if (part === 'failed' || (part === 'application' && !mergesApplications)) return id;
-    if (part === 'application') return ending;
-    return detail === 'coarse' ? [ending, kind, users.length > 0] : [ending, idsOf(users), idsOf(linesOf(node))];
+    if (part === 'failed') return targetOf(node);
+    if (part === 'application') return mergesApplications ? ending : id;
+    return detail === 'coarse'
+      ? [ending, kind, users.length > 0]
+      : [ending, idsOf(users), distinct(linesOf(node).map(targetOf)).toSorted()];
   };
 
   const boxes = new Map<string, ImpactBox>();

@@ -16,8 +16,8 @@ import { describeBox, rowsOf, type RowOptions } from './rows';
 /** `width` has no margins. */
 export type ImpactOptions = Pick<DiagramOptions, 'width' | 'unfolded' | 'unmerged' | 'isImage'>;
 
-/** With more boxes, the disks of a failed storage are left out. */
-const maxBoxesWithStorage = 12;
+/** With more boxes, the graph is reduced. */
+const maxFullBoxes = 12;
 /** With more boxes or crossings, the graph only has a box for each kind of element. */
 const maxBoxes = 26;
 const maxCrossings = 6;
@@ -27,14 +27,32 @@ const minScale = 0.8;
 /** Space for the ring around what has failed, in px. */
 const border = 3;
 
-function boxGraphOf(boxes: readonly ImpactBox[], options: RowOptions): BoxGraph {
+/** In px. */
+const narrowBoxWidth = 116;
+
+interface Choice {
+  readonly boxes: readonly ImpactBox[];
+  readonly boxWidth?: number;
+}
+
+function boxGraphOf({ boxes, boxWidth = Infinity }: Choice, options: RowOptions): BoxGraph {
   return {
-    nodes: boxes.map((box) => (maxWidth: number) => impactBoxBlock(box, rowsOf(box, options), maxWidth)),
+    nodes: boxes.map(
+      (box) => (maxWidth: number) => impactBoxBlock(box, rowsOf(box, options), Math.min(maxWidth, boxWidth)),
+    ),
     arrows: boxes.flatMap(({ causes }, from) =>
       Array.from(causes, (cause) => ({ from, to: boxes.indexOf(cause), style: 'enforced' as const })),
     ),
     hasSourcesFirst: false,
   };
+}
+
+function isConnected(boxes: readonly ImpactBox[]): boolean {
+  const reached = new Set(boxes.slice(0, 1));
+  // The loop also visits what it adds.
+  for (const box of reached)
+    for (const other of boxes) if (box.causes.has(other) || other.causes.has(box)) reached.add(other);
+  return reached.size === boxes.length;
 }
 
 /** Unfolding a box never changes the choice. */
@@ -43,18 +61,17 @@ async function chooseBoxes(
   options: RowOptions,
   width: number,
   engine: LayoutEngine,
-): Promise<readonly ImpactBox[]> {
+): Promise<Choice> {
   const folded = { ...options, unfolded: new Set<string>() };
-  if (nodes.some(({ part }) => part === 'storage')) {
-    const full = impactBoxes(nodes, 'full');
-    if (full.length <= maxBoxesWithStorage && (await simpleGraphBlock(boxGraphOf(full, folded), width, engine)))
-      return full;
+  const full = impactBoxes(nodes, 'full');
+  const isSmall = full.length <= maxFullBoxes && isConnected(full);
+  if (isSmall && (await simpleGraphBlock(boxGraphOf({ boxes: full }, folded), width, engine))) return { boxes: full };
+  const boxes = impactBoxes(nodes, 'reduced');
+  for (const choice of boxes.length <= maxBoxes ? [{ boxes }, { boxes, boxWidth: narrowBoxWidth }] : []) {
+    const layout = await graphBlock(boxGraphOf(choice, folded), width, engine);
+    if (minScale * layout.width <= width && countCrossings(layout.routes) <= maxCrossings) return choice;
   }
-  const boxes = impactBoxes(nodes, 'withoutStorage');
-  const layout = boxes.length <= maxBoxes && (await graphBlock(boxGraphOf(boxes, folded), width, engine));
-  return layout && minScale * layout.width <= width && countCrossings(layout.routes) <= maxCrossings
-    ? boxes
-    : impactBoxes(nodes, 'coarse');
+  return { boxes: impactBoxes(nodes, 'coarse') };
 }
 
 /** There is no picture if nothing stops but what has failed. */
@@ -72,13 +89,13 @@ export async function drawImpact(
     unmerged: options.unmerged === true,
   };
   const available = Math.floor(options.width) - 2 * border;
-  const boxes = await chooseBoxes(graph, rowOptions, available, engine);
-  const block = await graphBlock(boxGraphOf(boxes, rowOptions), available, engine);
+  const choice = await chooseBoxes(graph, rowOptions, available, engine);
+  const block = await graphBlock(boxGraphOf(choice, rowOptions), available, engine);
   const size = { title, width: Math.max(available, block.width) + 2 * border, height: block.height + 2 * border };
   const canvas: Canvas = { cards: [], lines: [], marks: [] };
   centered(block, size.width).place(canvas, 0, border);
   const input = viewInputOf({ cluster }, { view: 'dependencies', width: size.width, isImage: options.isImage });
-  const items = boxes.map((box) => ({
+  const items = choice.boxes.map((box) => ({
     id: frameIdOf(box),
     text: describeBox(box),
     shapeIds: [...rowsOf(box, rowOptions), ...tagsOf(box)].map(({ id }) => id),

@@ -25,7 +25,7 @@ function nounOf({ nodes }: ImpactBox): string {
 }
 
 function namedCount({ nodes, isCause }: ImpactBox, { hasApplications }: RowOptions): number {
-  if (isCause || nodes[0].part === 'application')
+  if (isCause || nodes[0].part !== 'service')
     return nodes.length > maxNamed.ofCause ? maxNamed.ofCause - 1 : nodes.length;
   if (!hasApplications) return Math.min(nodes.length, maxNamed.withoutApplications);
   return nodes.length === 1 ? 1 : 0;
@@ -58,10 +58,17 @@ export function rowsOf(box: ImpactBox, options: RowOptions): readonly Card[] {
 
 /** Returns a text such as "stay down", "back after 12 s" or "fails". */
 export function resultOf(nodes: ImpactBox['nodes']): string {
-  const [{ result, effect }] = nodes;
+  const [{ result, effect, part }] = nodes;
+  if (part === 'failed' && nodes.length > 1) return 'fail';
   const effects = nodes.map((node) => node.effect);
   const isSameTime = effect.outage_ms !== undefined && distinct(effects.map(describeEffect)).length === 1;
   return result ?? describeEffect(isSameTime ? effect : (mergeEffects(effects) ?? effect));
+}
+
+/** Elements that fail together can have different remarks. */
+export function remarkOf(nodes: ImpactBox['nodes']): string {
+  const [{ remark }] = nodes;
+  return nodes.every((node) => node.remark === remark) ? remark : '';
 }
 
 /** Returns a box and its lines in words, for screen readers. */
@@ -72,6 +79,6 @@ export function describeBox({ nodes, causes, tags }: ImpactBox): string {
       maxNamed.ofCause,
     );
   const all = [...[...causes].flatMap((cause) => cause.nodes), ...tags];
-  const parts = [resultOf(nodes), nodes[0].remark, all.length > 0 ? `because of ${namesOf(all)}` : ''];
+  const parts = [resultOf(nodes), remarkOf(nodes), all.length > 0 ? `because of ${namesOf(all)}` : ''];
   return `${namesOf(nodes)}: ${parts.filter((part) => part !== '').join(', ')}.`;
 }
