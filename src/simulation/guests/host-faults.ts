@@ -383,7 +383,7 @@ export function followHostPaths(host: Engine, guest: GuestRun): void {
  * Returns the last event after `since` in which a virtual machine of the guest cluster moved to another host, or
  * `since`. Called only after such a change, so the event is recent.
  */
-function lastMoveAfter(host: Engine, { members }: GuestRun, since: number): number {
+export function lastMoveAfter(host: Engine, { members }: Pick<GuestRun, 'members'>, since: number): number {
   const groups = members.map(({ machine }) => host.resources.get(machine.machine.key)?.group.subject.name);
   const { log } = host.recorder;
   for (let id = log.length; id > since; id -= 1) {

@@ -7,6 +7,7 @@ import { hostOf, takesGroups } from '../questions/nodes';
 import { stopDependents, terminate } from '../resources/resource';
 import { record, type Engine, type GuestRun } from '../state/engine';
 import type { GroupRun } from '../state/records';
+import { lastMoveAfter } from './host-faults';
 
 /** Stops the addresses that others replace on the owner of a role, and lets these start. */
 function changeAddresses(engine: Engine, group: GroupRun, cause: number): void {
@@ -22,7 +23,8 @@ function changeAddresses(engine: Engine, group: GroupRun, cause: number): void {
 export function followHostSubnets(host: Engine, { engine, guest, members }: GuestRun): void {
   const { links } = engine.faults;
   for (const network of engine.structure.infrastructure.hostSubnets)
-    for (const { node, machine } of members) {
+    for (const member of members) {
+      const { node, machine } = member;
       const on = hostOf(host, machine);
       if (!on) continue;
       const link = linkKey(node.node.key, network.key);
@@ -32,11 +34,12 @@ export function followHostSubnets(host: Engine, { engine, guest, members }: Gues
       node.node = { ...node.node, remoteNetworks: isLost ? [...others, network.key] : others };
       if (isLost) links.add(link);
       else links.delete(link);
+      const lastEvent = host.resources.get(machine.machine.key)?.lastEvent ?? machine.lastEvent;
       const event = record(engine, {
         kind: 'network',
         code: 'networks_changed',
         subject: subjectOf('cluster', guest.name),
-        cause: host.resources.get(machine.machine.key)?.lastEvent ?? machine.lastEvent,
+        cause: lastMoveAfter(host, { members: [member] }, lastEvent ?? 0),
         text: `${node.subject.name} runs on ${on.subject.name}, which ${isLost ? 'lacks' : 'has'} network ${network.name}`,
       });
       for (const group of node.groups) changeAddresses(engine, group, event);
