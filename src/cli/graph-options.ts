@@ -38,7 +38,7 @@ export function formatOfFile(name: string | undefined): GraphFormat {
 }
 
 export function viewOption(): Option {
-  return new Option('--view <view>', 'diagram to draw; impact needs --after; placement is the same as overview')
+  return new Option('--view <view>', 'diagram to draw; placement is the same as overview')
     .choices(graphViews)
     .default('overview');
 }
