@@ -183,7 +183,7 @@ function createFinder(cluster: Cluster, run: RunOutages, record?: RunRecord): Ou
   const find: OutagesOfMember = cachedByMember(cluster, (member) => {
     const subject = subjectOfMember(member);
     if (member.kind === 'application') {
-      if (!record) return listed.get(subjectKey(subject)) ?? none;
+      if (!record) return outagesByKey(listed).get(subjectKey(subject)) ?? none;
       const ofServer = memoize((server: Server) =>
         gapsOf(record, [server], (state) => isServerServing(state, server, member)),
       );
