@@ -96,7 +96,12 @@ const properties: Readonly<Record<string, (cluster: Cluster, run: Run, lines: re
     // Virtual machines may have lost their memory to others, and with them the domain its controllers.
     const hasDomain = cluster.settings?.values.domain_controllers?.some(({ key }) => key === 'files') ?? true;
     const downAnyway = downAtEnd(runOf(cluster, recovery(cluster)));
-    const down = downAtEnd(run).filter((name) => ['Sales', 'Shares'].includes(name) && !downAnyway.includes(name));
+    // A resource that needs longer than its timeout fails at every start, and no repair changes that.
+    const startingInTime = ['sales', 'shares']
+      .flatMap((key) => cluster.groups.get(key) ?? [])
+      .filter(({ resources }) => resources.every(({ values }) => values.online_time <= values.pending_timeout))
+      .map(({ name }) => name);
+    const down = downAtEnd(run).filter((name) => startingInTime.includes(name) && !downAnyway.includes(name));
     expect(hasDomain ? down : [], readable(run).join('\n')).toEqual([]);
   },
 };
