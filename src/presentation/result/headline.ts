@@ -106,8 +106,9 @@ export function describeStop(cluster: Cluster, run: Run, stop: TraceEvent, down:
   const lacksDomain = run.events.some(
     ({ id, kind, details }) => id > stop.id && id <= last && kind === 'node' && domainRules.has(details?.rule),
   );
+  const wouldSuffice = !isCounted || present + missing.length >= needed;
   const sentences = [
-    missing.length > 0
+    missing.length > 0 && wouldSuffice
       ? `Without the ${missing.length === 1 ? 'vote' : 'votes'} of ${formatSome(missing)}, it has no quorum`
       : 'The nodes cannot communicate, and no partition has enough votes',
     ...(lacksDomain ? ['It cannot form again without a domain controller'] : []),

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { inputOfActions } from '../../../src/cli/commands/common';
 import { viewInputOf } from '../../../src/diagram/views/input';
 import { rolesOf } from '../../../src/diagram/views/roles';
 import { formatRounded } from '../../../src/model/duration';
@@ -130,6 +131,14 @@ describe('the phases of a run', () => {
     ['0s fail storage SAN1', 'VM1: disk LUN1 is unavailable.'],
   ])('say why roles stay down after “%s”', (actions, sentence) => {
     expect(describePhases(twoNodes, runIn('twoNodes', actions)).at(-1)?.sentence).toContain(sentence);
+  });
+
+  it('do not blame a witness whose vote would not have been enough', () => {
+    const cluster = clusterOf(
+      'cluster C { quorum { witness = "//F/W" } }  network LAN  node A  node B  node D  node E',
+    );
+    const run = simulate(cluster, inputOfActions(['0s fail witness', '0s fail network LAN'], '--at'));
+    expect(describePhases(cluster, run).at(-1)?.sentence).toContain('no partition has enough votes');
   });
 
   it.each([
