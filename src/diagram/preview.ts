@@ -18,7 +18,7 @@ export interface ImpactNode {
   readonly id: string;
   readonly kind: ShapeKind;
   readonly name: string;
-  /** A `step` and a `disk` stand between an outage and what has failed. */
+  /** A `step` and a `disk` are between an outage and what has failed. */
   readonly part: 'application' | 'service' | 'step' | 'disk' | 'failed';
   readonly effect: Effect;
   /** Takes the place of the words for the effect, such as "fails". */

@@ -83,7 +83,7 @@ describe('the table of virtual machines', () => {
   it('previews a pasted sheet that adds a virtual machine, and applies it in one step', async () => {
     const { page } = window();
     const moved = design.replaceAll('V1\\', 'V2\\');
-    await openFile(page, name);
+    await focusEditor(page, name);
     await runCommand(page, 'HA Cluster: Show Table of Virtual Machines');
     await cell(0, 0).click();
     await page.evaluate(() => navigator.clipboard.writeText('VM\tRAM\r\nweb1\t2\r\nWEB2\t16\r\nNEW\t4\r\n'));

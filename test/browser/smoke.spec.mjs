@@ -66,6 +66,8 @@ describe('the workbench', () => {
     await headline(frame, 'HostA fails');
     await shape(frame, 'node:HostA', 'down').waitFor();
     await frame.getByRole('button', { name: 'Next' }).click();
+    await headline(frame, 'The heartbeats of HostA are missed');
+    await frame.getByRole('button', { name: 'Next' }).click();
     await headline(frame, 'VM1 and VM2 fail over to HostB');
     await frame.getByRole('button', { name: 'Next' }).click();
     await shape(frame, 'resource:VM1', 'online').waitFor();

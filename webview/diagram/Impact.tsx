@@ -1,4 +1,4 @@
-/** The impact graph of a preview. A list of buttons lies over the picture, for mouse, keyboard and screen reader. */
+/** The impact graph of a preview. A list of buttons covers the picture, for mouse, keyboard and screen reader. */
 
 import type { VNode } from 'preact';
 import type { Box, ImpactDiagram, ImpactPicture, Shape } from '../../src/diagram/diagram';

@@ -25,7 +25,7 @@ function isHarmless({ outcome, mayLoseData }: SingleFaultRow): boolean {
   return outcome === 'keepsRunning' && !mayLoseData;
 }
 
-/** A failover is what most users want to see first, and a small window only has room for a few rows. */
+/** A failover is what most users want to see first, and a small window only has space for a few rows. */
 function withNodeFirst(rows: readonly SingleFaultRow[]): readonly SingleFaultRow[] {
   const node = rows.find(({ faults }) => faults[0]?.kind === 'node');
   return node ? [node, ...rows.filter((row) => row !== node)] : rows;

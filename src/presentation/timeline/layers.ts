@@ -91,7 +91,7 @@ function layersOfEpisode(cluster: Cluster, run: Run, phases: readonly [Phase, ..
   const starts = startsIn(cluster, run, episode).filter(({ event }) => event.id > (phasesOf(run)[0]?.stop ?? 0));
   if (starts.length === 0) return [];
   const byRole = groupBy(starts, ({ role }) => role);
-  // A phase tells a detection or a move before any layer that follows from it is shown.
+  // A phase reports a detection or a move before any layer that follows from it is shown.
   const untold = phases.map(({ first, stop }) => {
     const news = run.events.slice(first - 1, stop).find((event) => event.code === 'removed' || isOwnerChange(event));
     return { from_ms: news?.time_ms ?? timeOf(stop), to_ms: timeOf(stop) };

@@ -322,7 +322,7 @@ function isStep(message: FromPanel): boolean {
 
 /**
  * Calls `restoreFocus` when the debugger shows the line of a step that the panel has requested. By default, the editor then
- * takes the focus, so that the next key would not reach the panel. This ends when the user clicks into the editor.
+ * takes the focus, so that the next key would not reach the panel. This ends when the user moves the text cursor.
  */
 function createFocusKeeper(restoreFocus: () => void): FocusKeeper {
   let keeps = false;
@@ -331,12 +331,14 @@ function createFocusKeeper(restoreFocus: () => void): FocusKeeper {
       if (keeps && item instanceof vscode.DebugStackFrame) restoreFocus();
     }),
     vscode.window.onDidChangeTextEditorSelection(({ kind }) => {
-      if (kind === vscode.TextEditorSelectionChangeKind.Mouse) keeps = false;
+      const { Keyboard, Mouse } = vscode.TextEditorSelectionChangeKind;
+      if (kind === Mouse || kind === Keyboard) keeps = false;
     }),
   ];
   return {
     onKey: (isInPanel) => {
-      keeps = isInPanel;
+      // A quick second key can come while the editor still has the focus from the last step.
+      keeps ||= isInPanel;
     },
     onMessage: (message) => {
       if (isStep(message)) keeps = true;
