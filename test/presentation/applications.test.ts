@@ -13,6 +13,7 @@ import { savedTrace } from '../../src/interchange/hatrace/write';
 import { resultToJson } from '../../src/interchange/run-json';
 import { maintenanceText } from '../../src/presentation/maintenance/text';
 import { simulateSingleFaults } from '../../src/presentation/overview';
+import { describeApplicationsAt } from '../../src/presentation/result/applications';
 import { describeResult } from '../../src/presentation/result/headline';
 import { timelineRows } from '../../src/presentation/timeline/rows';
 import { describePhases } from '../../src/presentation/timeline/story';
@@ -202,4 +203,14 @@ application Archive { needs = Old }`);
       /\nRecords is interrupted for .+\. Tests keeps running\. 1 virtual machine is/,
     );
   });
+});
+
+it('an application is back with its resource until a failure at the same instant', () => {
+  const design = `cluster C { quorum { witness = "cloud" } }  node A  node B
+group G { owner = A  generic_service S }
+application Shop { needs = S }`;
+  const back_ms = runOf(design, 'at 0s fail node A')[1].outages[0]?.to_ms ?? 0;
+  const [cluster, run] = runOf(design, `at 0s fail node A;at ${back_ms}ms fail node B`);
+  const second = run.events.findLast(({ kind }) => kind === 'action')?.id ?? 0;
+  expect(describeApplicationsAt(cluster, run, second - 1)).toBe('');
 });

@@ -111,10 +111,7 @@ export class ServiceStatuses {
   ofApplication(application: Application): Status {
     if (!this.#moment.at) return servingAt(this.#moment)(application) ? online : statusFor('down');
     const outage = this.#outageOf(application);
-    // A failure at the instant of its return continues its outage, but only from the step of that failure.
-    const { run, step } = this.#moment.at;
-    const isBack =
-      outage && eventOf(run.events, step + 1)?.kind === 'action' && this.#lacking(application).length === 0;
+    const isBack = outage && this.#mayHaveEnded(outage) && this.#lacking(application).length === 0;
     if (outage && !isBack) return this.#unavailable('down', outage);
     return this.#isUntested(application) ? notTested : online;
   }
@@ -128,11 +125,17 @@ export class ServiceStatuses {
     const hasOutage = (part: Member): boolean =>
       part.kind === 'application'
         ? isImpaired(this.ofApplication(part))
-        : this.#outageOf(subjectOfMember(part)) !== undefined;
+        : present(this.#outageOf(subjectOfMember(part))).some((outage) => !this.#mayHaveEnded(outage));
     const serves = (member: Member): boolean =>
       servingAt(this.#moment)(member) && !partsOfMember(member).some(hasOutage);
     return distinct(elementsLacking(needOfApplication(this.#moment.cluster, application), serves));
   });
+
+  /** A failure at the instant of a return continues the outage, but only from the step of that failure. */
+  #mayHaveEnded({ began }: Outage): boolean {
+    const { at } = this.#moment;
+    return at !== undefined && (began ?? 0) <= at.step && eventOf(at.run.events, at.step + 1)?.kind === 'action';
+  }
 
   #outageOf(subject: Subject): Outage | undefined {
     return this.#moment.at && outageAt(this.#moment.at, subject);
