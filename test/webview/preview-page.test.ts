@@ -32,7 +32,7 @@ describe.skipIf(!hasBrowser)('a preview (needs scripts/workbench)', () => {
     await page.locator('.impact [aria-label$="more VMs"]').click();
     await page.locator('.impact [aria-label="BUILD-01"]').focus();
     await page.keyboard.press('Enter');
-    await page.locator('.drawing [data-id="resource:BUILD-01"][aria-current]').waitFor();
+    await page.locator('.drawing [data-id$="resource:BUILD-01"][aria-current]').waitFor();
     await question(page).toBe('What if CSV2 fails?');
   });
 
