@@ -55,12 +55,11 @@ function withApplications(text: string): string {
   return `${text}\n${applications.join('')}`;
 }
 
-/** Clicks a different node or disk each time, so that no result is cached. */
+/** Clicks a different node each time, so that no result is cached. */
 async function measureClicks(source: DiagramSource, layout: LayoutEngine): Promise<Figure> {
   const { cluster } = source;
-  const volumes = cluster.disks.all.filter(({ values }) => values.shared_volume);
   const times: number[] = [];
-  for (const { kind, name } of [...cluster.nodes.all.slice(0, 4), ...volumes.slice(0, 4)]) {
+  for (const { kind, name } of cluster.nodes.all.slice(0, 4)) {
     const previewed = [`${kind}:${name}`];
     const { ms } = await undisturbed(async () => {
       const preview = runToEnd(failureOutcome(cluster, previewed)) ?? undefined;

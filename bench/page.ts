@@ -21,7 +21,7 @@ const usualHeadlines: Headlines = [
   ['capacity page, hosts', '_Plan Capacity_ in two sites, until it says what you need'],
   ['capacity page, alternatives', '_Plan Capacity_ in two sites, until all alternatives'],
   ['300 VMs: keystroke to diagram, dependencies', 'keystroke, until Dependencies is drawn'],
-  ['300 VMs: click to impact graph', 'click on a node or disk, until its impact graph is drawn'],
+  ['300 VMs: click to impact graph', 'click on a node, until its impact graph is drawn'],
 ];
 
 const largeHeadlines: Headlines = [
@@ -40,7 +40,7 @@ const largeHeadlines: Headlines = [
     'keystroke with an error to diagram, overview',
     'keystroke in a design that breaks a rule, until the Overview is drawn',
   ],
-  ['click to impact graph', 'click on a node or disk, until the server has drawn its impact graph'],
+  ['click to impact graph', 'click on a node, until the server has drawn its impact graph'],
   ['table of failures, first rows', '_Verify Failure Tolerance_ in two sites, until the first rows'],
   ['list of single faults, first rows', '_If it fails_ in two sites, until the first rows'],
   ['list of single faults', '_If it fails_ in two sites, until all rows'],
