@@ -364,6 +364,8 @@ function describeUnreported(
 export interface RunLimit {
   readonly kind: 'events' | 'time';
   readonly time_ms: number;
+  /** Set if every action has happened. Checks an expectation in the run without the limit. */
+  readonly passesWithoutLimit?: (expectation: TimedExpectation) => boolean;
 }
 
 /** Checks whether an expectation asks about nothing later than a time at which the run is told to end. */
@@ -394,7 +396,9 @@ export function checkExpectations(
 ): ExpectationVerdict {
   const { statement, text, place, since_ms } = expectation;
   const found = statement.term && checkTerm(run, statement.term, expectation, input, limit !== undefined);
-  const judgement = found && limit ? withinLimit(found, expectation, input, limit) : found;
+  const isAboutWholeRun = statement.time === undefined || statement.time.kind === 'always';
+  const isConfirmed = found?.passed === true && isAboutWholeRun && limit?.passesWithoutLimit?.(expectation) === true;
+  const judgement = found && limit && !isConfirmed ? withinLimit(found, expectation, input, limit) : found;
   const unknown: Judgement = { passed: false, detail: 'the design has no such element', settled_ms: since_ms };
   const note = judgement?.passed
     ? (describeUnreported(run, expectation) ?? describeUncounted(run, expectation, input))

@@ -89,9 +89,18 @@ export function continuesAfterEnd(cluster: Cluster, input: RunInput, events: num
 
 function limitOf({ cluster, now, recorder }: Engine, input: RunInput, bounded: boolean): RunLimit | undefined {
   if (bounded) return { kind: 'events', time_ms: now };
-  return continuesAfterEnd(cluster, input, recorder.log.length)
-    ? { kind: 'time', time_ms: input.until_ms ?? now }
-    : undefined;
+  if (!continuesAfterEnd(cluster, input, recorder.log.length)) return undefined;
+  const time_ms = input.until_ms ?? now;
+  if (input.actions.some((action) => action.time_ms > time_ms)) return { kind: 'time', time_ms };
+  let whole: Run | undefined;
+  return {
+    kind: 'time',
+    time_ms,
+    passesWithoutLimit: (expectation) => {
+      whole ??= simulate(cluster, { ...input, until_ms: undefined });
+      return whole.verdicts[input.expectations.indexOf(expectation)]?.passed === true;
+    },
+  };
 }
 
 /** Ends a run, and returns its result. */

@@ -61,6 +61,8 @@ it.each([
   ['FS serving at 61m', { until_ms: hour + 60_000 }, true],
   ['FS serving on B within 10m', { until_ms: hour + 60_000 }, true],
   ['cluster running always', { until_ms: 2 * hour }, true],
+  ['node B up always', { until_ms: hour + 60_000 }, true],
+  ['node B up always', { until_ms: 1000 }, 'time'],
 ])('an expectation that is open at a limit fails and names it: %s | %j | %s', (expectation, limit, expected) => {
   const [cluster, { input }] = runOf(design, `at 1h fail node A; expect ${expectation}`);
   const { verdicts } = simulate(cluster, { ...input, ...limit });
