@@ -19,7 +19,7 @@ import { Summary } from './Summary';
 import { DesignControls, SearchField, ViewTabs } from './Toolbar';
 import type { PanelHost, SendFromPanel } from './host';
 import { usePanelKeys } from './panel-keys';
-import { usePictures } from './pictures';
+import { useImages } from './images';
 import { DiagramScrolling } from './scrolling';
 import { hasDrawer, initialState, reducePanel, type PanelAction } from './state';
 import { useWheelZoom, zoomItems, type ZoomChange } from './zoom';
@@ -137,7 +137,7 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
     detailsWidth: Math.max(0, detailsWidth - detailsInset),
     show: state.show,
   };
-  const copyPicture = usePictures(host);
+  const copyPicture = useImages(host);
   usePanelKeys(state, act, send, copyPicture);
   useConnection(host, act);
   useLayoutEffect(() => {

@@ -41,7 +41,7 @@ async function copyPng(svg: Promise<string>, send: SendFromPanel): Promise<void>
 }
 
 /** Converts the pictures that the extension sends. Returns the function for *Copy Picture*. */
-export function usePictures({ listen, send }: PanelHost): () => void {
+export function useImages({ listen, send }: PanelHost): () => void {
   const onPicture = useRef<(svg: string) => void>(undefined);
   useLayoutEffect(() => {
     listen((message) => {
