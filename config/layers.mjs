@@ -9,6 +9,7 @@ const core = [...engine, 'src/diagram', 'src/interchange', 'src/protocol', 'src/
  */
 export const layers = {
   'src/util': { layers: [] },
+  'src/templates': { layers: [] },
   'src/language': { layers: ['src/util'] },
   'src/model': { layers: ['src/util', 'src/language'] },
   'src/checks': { layers: base },
@@ -29,7 +30,7 @@ export const layers = {
     packages: ['vscode-languageserver', '@vscode/debugprotocol', 'diff', 'node:'],
   },
   'src/cli': {
-    layers: [...core, 'src/io'],
+    layers: [...core, 'src/io', 'src/templates'],
     packages: [
       'commander',
       'picocolors',
@@ -45,7 +46,7 @@ export const layers = {
     ],
   },
   'src/extension': {
-    layers: ['src/util', 'src/protocol', 'src/io'],
+    layers: ['src/util', 'src/protocol', 'src/io', 'src/templates'],
     packages: ['vscode', 'vscode-languageclient', '@vscode/debugprotocol'],
   },
   webview: {
@@ -81,6 +82,7 @@ export const simulationLayers = [
 /** Layers that are pure: no Node, no DOM, no clock, no randomness. */
 export const pureLayers = [
   'src/util',
+  'src/templates',
   'src/language',
   'src/model',
   'src/checks',

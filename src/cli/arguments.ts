@@ -1,6 +1,7 @@
 /** The arguments and options of every command, with their help texts. */
 import { Option, type Command } from 'commander';
 import { faultKinds } from '../model/kinds';
+import { exampleNames } from '../templates/choices';
 import type {
   AvailabilityCall,
   Call,
@@ -8,7 +9,6 @@ import type {
   CheckCall,
   CompareCall,
   CutSetsCall,
-  ExportCall,
   FixCall,
   FormatCall,
   GraphCall,
@@ -20,17 +20,10 @@ import type {
   VerifyCall,
 } from './call';
 import { withCapacityOptions } from './capacity-options';
+import { addExport } from './export-options';
 import { formatOfFile, graphFormatOption, viewOption, widthOption } from './graph-options';
 import { addImport } from './import-options';
-import {
-  parseDuration,
-  formatOption,
-  parseFaultKinds,
-  parseList,
-  parseNames,
-  parsePercentage,
-  wholeNumber,
-} from './option-values';
+import { parseDuration, formatOption, parseFaultKinds, parseList, parseNames, wholeNumber } from './option-values';
 
 type OnCall = (call: Call) => void;
 
@@ -42,6 +35,17 @@ const fileArgument = ['<file>', 'design file; - reads standard input'] as const;
 
 function orCurrentFolder(paths: readonly string[]): readonly string[] {
   return paths.length > 0 ? paths : ['.'];
+}
+
+function addNew(program: Command, onCall: OnCall): void {
+  program
+    .command('new')
+    .description('create a design: a small Hyper-V cluster, or an example')
+    .argument('<file>', 'file to create, such as lab.hacluster; an existing file is never overwritten')
+    .addOption(new Option('--example <name>', 'copy an example').choices(exampleNames))
+    .action((output: string, { example }: { example?: string }) => {
+      onCall({ command: 'new', output, example });
+    });
 }
 
 function addCheck(program: Command, onCall: OnCall): void {
@@ -309,29 +313,6 @@ function addGraph(program: Command, onCall: OnCall): void {
     );
 }
 
-function addExport(program: Command, onCall: OnCall): void {
-  program
-    .command('export')
-    .description('write a PowerShell script that builds the cluster, the design as data, a report or a runbook')
-    .argument(...fileArgument)
-    .addOption(
-      new Option('--to <format>', 'output format')
-        .choices(['json', 'powershell', 'markdown', 'html', 'runbook', 'csv'])
-        .makeOptionMandatory(),
-    )
-    .option('-o, --output <file>', 'write to a file instead of standard output')
-    .option(
-      '--growth <percent>',
-      'markdown, html: size the cluster for this growth (default: growth in the design)',
-      parsePercentage,
-    )
-    .action((file: string, { to, output, growth }: Omit<ExportCall, 'command' | 'file'>, command: Command) => {
-      if (growth !== undefined && to !== 'markdown' && to !== 'html')
-        command.error('error: --growth is for reports: use --to markdown or html');
-      onCall({ command: 'export', file, to, output, growth });
-    });
-}
-
 function addCompare(program: Command, onCall: OnCall): void {
   program
     .command('compare')
@@ -359,6 +340,7 @@ function addSchema(program: Command, onCall: OnCall): void {
 /** Declares all commands. `onCall` receives the call of the one that the arguments select. */
 export function addCommands(program: Command, onCall: OnCall): void {
   for (const add of [
+    addNew,
     addCheck,
     addExplain,
     addFix,

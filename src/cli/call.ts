@@ -226,7 +226,15 @@ export interface ExplainCall {
   readonly code: string;
 }
 
+export interface NewCall {
+  readonly command: 'new';
+  readonly output: string;
+  /** The name of an example; undefined: a small cluster. */
+  readonly example: string | undefined;
+}
+
 export type Call =
+  | NewCall
   | ExplainCall
   | SchemaCall
   | CheckCall

@@ -18,6 +18,8 @@ import { layOutOutcome } from './terminal/outcome';
 /** Loads only the command that is called, so that the program starts quickly. */
 async function dispatch(call: Call, stdin: Uint8Array, onProgress: OnProgress): Promise<CommandOutcome> {
   switch (call.command) {
+    case 'new':
+      return (await import('./commands/new')).newCommand(call);
     case 'schema':
       return (await import('./commands/schema')).schemaCommand(call);
     case 'check':

@@ -4,6 +4,7 @@ import { InvalidArgumentError, Option, type Command } from 'commander';
 import { newStorageKinds, type NewStorageKind } from '../interchange/import/new-storage';
 import { diskCommaMeanings } from '../util/disk-commas';
 import type { ImportCall } from './call';
+import { packageFile } from './io/package-files';
 import { formatOption, hostCount, parseList, parseSize, wholeNumber } from './option-values';
 
 interface ImportOptions extends Pick<
@@ -28,6 +29,15 @@ function parseStorageKind(text: string): NewStorageKind {
     : newStorageKinds.find((known) => known === word);
   if (!kind) throw new InvalidArgumentError(`Expected pool or one of: ${newStorageKinds.join(', ')}.`);
   return kind;
+}
+
+function describeCollector(): string {
+  return [
+    '',
+    'To import a real cluster, run this collector script on one of its nodes,',
+    'and import the .json file that it writes:',
+    `  ${packageFile('media/Get-HaClusterDesign.ps1')}`,
+  ].join('\n');
 }
 
 export function addImport(program: Command, onCall: (call: ImportCall) => void): void {
@@ -71,6 +81,7 @@ export function addImport(program: Command, onCall: (call: ImportCall) => void):
     .option('--since <path>', 'the earlier inventory, so that an update keeps your edits; can be repeated', parseList)
     .option('--write', 'with --into: apply the changes, except removals, smaller sizes and weaker tiers')
     .option('--all', 'with --into: also select removals, smaller sizes and weaker tiers')
+    .addHelpText('after', describeCollector)
     .action(
       (
         files: string[],

@@ -70,7 +70,7 @@ function watchOutput(): void {
 
 /** Commands that run without a worker thread for small files: starting one would take a fifth of their time. */
 const quick = {
-  commands: new Set<Call['command']>(['check', 'explain', 'fix', 'format', 'schema']),
+  commands: new Set<Call['command']>(['check', 'explain', 'fix', 'format', 'new', 'schema']),
   bytes: 100_000,
 } as const;
 

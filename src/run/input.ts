@@ -175,7 +175,7 @@ function unknownPart(cluster: Cluster, phrase: ActionPhrase): string | undefined
 }
 
 /** Returns the names in an action that are not declared. The nodes of a guest cluster are its members: its groups move between them. */
-function unknownNames(cluster: Cluster, phrase: ActionPhrase): readonly string[] {
+export function unknownNames(cluster: Cluster, phrase: ActionPhrase): readonly string[] {
   const part = unknownPart(cluster, phrase);
   if (part !== undefined) return [part];
   const guest =

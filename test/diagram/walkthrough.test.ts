@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { imageOf } from '../../src/diagram/paint/paint';
 import { lightTheme, type Theme } from '../../src/diagram/paint/theme';
 import { toSvgText } from '../../src/diagram/paint/tree';
-import { defaultAnswers } from '../../src/extension/features/new-design/choices';
-import { newDesignText } from '../../src/extension/features/new-design/design-text';
+import { defaultAnswers } from '../../src/templates/choices';
+import { newDesignText } from '../../src/templates/design-text';
 import { diagramOf, draw, stepsOf } from './draw';
 
 const background = 'var(--vscode-editor-background)';

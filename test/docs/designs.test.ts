@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { defaultAnswers } from '../../src/extension/features/new-design/choices';
-import { newDesignText } from '../../src/extension/features/new-design/design-text';
+import { defaultAnswers } from '../../src/templates/choices';
+import { newDesignText } from '../../src/templates/design-text';
 import { put, run, temporaryFolder } from '../cli/run';
 
 const root = path.resolve(import.meta.dirname, '../..');

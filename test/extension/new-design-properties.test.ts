@@ -22,8 +22,8 @@ import {
   witnessChoices,
   type NewDesignAnswers,
   type Release,
-} from '../../src/extension/features/new-design/choices';
-import { newDesignText } from '../../src/extension/features/new-design/design-text';
+} from '../../src/templates/choices';
+import { newDesignText } from '../../src/templates/design-text';
 import { format } from '../../src/language/format/format';
 import { readDesign } from '../../src/model/design';
 import { faultKinds } from '../../src/model/kinds';

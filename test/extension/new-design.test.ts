@@ -12,8 +12,8 @@ import {
   readShare,
   releases,
   reserveGb,
-} from '../../src/extension/features/new-design/choices';
-import { newDesignText } from '../../src/extension/features/new-design/design-text';
+} from '../../src/templates/choices';
+import { newDesignText } from '../../src/templates/design-text';
 import { versions } from '../../src/language/schema/version';
 import { recommendedReserve } from '../../src/model/memory';
 import { profileFor } from '../../src/model/profile';

@@ -8,6 +8,7 @@ import { copyTree, removeTree } from '../../scripts/lib/file-tree.mjs';
 import { isInstalled } from '../../scripts/lib/install.mjs';
 import { findOnPath } from '../../scripts/lib/which.mjs';
 import { verdictOverMcp } from '../support/mcp';
+import { deadLinks } from './dead-links';
 
 const root = path.resolve(__dirname, '../..');
 const windows = process.platform === 'win32';
@@ -90,8 +91,7 @@ describe('the npm package', () => {
   });
 
   it('holds the built command and pages, no sources', () => {
-    const forDeveloping =
-      /^(?:src|webview|test|scripts|config|bench|examples|media\/(?!Get-HaClusterDesign\.ps1$)|docs\/decisions)/;
+    const forDeveloping = /^(?:src|webview|test|scripts|config|bench|examples\/expected|media\/(?:icons|walkthrough))/;
     expect(files).toEqual(
       expect.arrayContaining([
         'dist/cli.js',
@@ -104,12 +104,18 @@ describe('the npm package', () => {
     expect(files.filter((file) => forDeveloping.test(file))).toEqual([]);
   });
 
+  it('holds every file that one of its pages links to', () => {
+    expect(deadLinks(files)).toEqual([]);
+  });
+
   it(
     'installs a working command and MCP server from a tarball',
     async () => {
       expect(versionInstalledFrom('from-tarball', tarball)).toBe(version);
       const program = path.join(scratch, 'from-tarball/node_modules/ha-cluster-designer/dist/cli.js');
       expect(await verdictOverMcp(program, scratch)).toMatch(/^Lab survives any one node/);
+      run(process.execPath, [program, 'new', 'copy.hacluster', '--example', 'three-node-lab'], scratch);
+      expect(run(process.execPath, [program, 'verify', 'copy.hacluster'], scratch)).toMatch(/^LAB-CLUSTER survives/);
     },
     limit,
   );

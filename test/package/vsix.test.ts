@@ -8,6 +8,7 @@ import { writeVsix } from '../../scripts/lib/vsix.mjs';
 import { knownCodes, rulePageFile } from '../../src/checks/codes';
 import { temporaryFolder } from '../cli/run';
 import { verdictOverMcp } from '../support/mcp';
+import { deadLinks } from './dead-links';
 
 const root = path.resolve(__dirname, '../..');
 const vsce = path.join(path.dirname(createRequire(import.meta.url).resolve('@vscode/vsce/package.json')), 'vsce');
@@ -37,12 +38,6 @@ const packed = execFileSync(process.execPath, [vsce, 'ls', '--no-dependencies', 
 })
   .split('\n')
   .filter((line) => line !== '');
-
-/** Returns the files that a page links to, as paths from the top of the project. */
-function linkedFiles(page: string): readonly string[] {
-  const links = readFileSync(path.join(root, page), 'utf8').matchAll(/\]\(([\w./-]+)[#)]/g);
-  return [...links].map(([, file = '']) => path.posix.join(path.posix.dirname(page), file));
-}
 
 describe('the VSIX', () => {
   it('holds what package.json names, and package.json names the extension itself', () => {
@@ -104,11 +99,7 @@ describe('the VSIX', () => {
   });
 
   it('holds every file that one of its pages links to', () => {
-    const linked = packed
-      .filter((file) => file.endsWith('.md'))
-      .flatMap((page) => linkedFiles(page).map((file) => ({ page, file })));
-    expect(linked.length).toBeGreaterThan(100);
-    expect(linked.filter(({ file }) => !packed.includes(file))).toEqual([]);
+    expect(deadLinks(packed)).toEqual([]);
   });
 
   it('has an icon of 128 px or more', () => {

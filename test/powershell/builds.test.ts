@@ -13,8 +13,8 @@ import {
   storageChoices,
   witnessChoices,
   type NewDesignAnswers,
-} from '../../src/extension/features/new-design/choices';
-import { newDesignText } from '../../src/extension/features/new-design/design-text';
+} from '../../src/templates/choices';
+import { newDesignText } from '../../src/templates/design-text';
 import { buildScript } from '../../src/interchange/export/powershell/script';
 import { isAtLeast } from '../../src/language/schema/version';
 import { isShare } from '../../src/model/shares';

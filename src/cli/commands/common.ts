@@ -17,7 +17,7 @@ import type { Design } from '../../model/design';
 import { durationOf } from '../../model/duration';
 import type { ClusterNode } from '../../model/elements';
 import { describeErrors, describeWhyUntested } from '../../presentation/assumptions';
-import { answer, withSummary, type Printout } from '../../presentation/printout';
+import { answer, quoteArgument, withSummary, type Printout } from '../../presentation/printout';
 import { describeQuestion } from '../../presentation/questions/verdict';
 import type { QuestionView } from '../../protocol/questions';
 import { inputOfScenario, problemsOfInput, type RunInput, type TimedAction } from '../../run/input';
@@ -28,6 +28,7 @@ import { formatList, nearest } from '../../util/text';
 import { printedOutcome, formatJson, UsageError, type CommandOutcome, type OnProgress } from '../call';
 import { layOut } from '../terminal/layout';
 import { diagnosticLines } from './diagnostics';
+import { exampleAction } from './example-action';
 
 /** Reads an action after `--at` or `--after`; its default time is 0s. Throws `UsageError`. */
 function readAction(text: string, option: string): TimedAction {
@@ -35,7 +36,7 @@ function readAction(text: string, option: string): TimedAction {
   const [problem] = problems;
   if (problem) throw new UsageError(`${option} "${text}" is not a valid action: ${problem.message}`);
   const { action, time } = statement;
-  if (!action) throw new UsageError(`${option} "${text}" contains no action. Write it as "0s fail node NAME".`);
+  if (!action) throw new UsageError(`${option} "${text}" contains no action.`);
   const time_ms = (time && durationOf(time)) ?? 0;
   return { time_ms, phrase: action, text: text.slice(action.span.start, action.span.end), place: undefined };
 }
@@ -66,6 +67,25 @@ export function inputOfName(cluster: Cluster, name: string, file: string): RunIn
 export function refuseProblems(cluster: Cluster, input: RunInput, file: string): void {
   const [problem] = problemsOfInput(cluster, input);
   if (problem) throw new UsageError(`${file} cannot be simulated: ${problem.message}`);
+}
+
+/** Creates a run from actions on the command line that the design accepts. Throws `UsageError` with an example. */
+export function checkedInputOfActions(
+  cluster: Cluster,
+  texts: readonly string[],
+  option: string,
+  file: string,
+): RunInput {
+  for (const text of texts) {
+    try {
+      refuseProblems(cluster, inputOfActions([text], option), file);
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      const example = quoteArgument(exampleAction(cluster, text));
+      throw new UsageError(`${error.message} Example: ${option} ${example}`, { cause: error });
+    }
+  }
+  return inputOfActions(texts, option);
 }
 
 /** Wraps text from the command line like a word of a design. */

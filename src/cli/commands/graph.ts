@@ -26,15 +26,13 @@ import { runToEnd } from '../../util/slices';
 import { formatSome } from '../../util/text';
 import { printedOutcome, formatJson, UsageError, type CommandOutcome, type GraphCall } from '../call';
 import { checkSource, errorsBeforeRun, readSource, refuseInputAsOutput } from '../io/read';
-import { inputOfActions, refuseProblems } from './common';
+import { checkedInputOfActions } from './common';
 import { diagnosticLines } from './diagnostics';
 
 /** Returns the run that `--after` describes; undefined without that option. */
 function inputOf({ after, file }: GraphCall, { cluster }: Design): RunInput | undefined {
   if (after.length === 0) return undefined;
-  const input = inputOfActions(after, '--after');
-  refuseProblems(cluster, input, file);
-  return input;
+  return checkedInputOfActions(cluster, after, '--after', file);
 }
 
 function rangesOf({ cluster, documents }: Design): (id: string) => Range | undefined {

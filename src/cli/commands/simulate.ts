@@ -19,7 +19,7 @@ import { runToEnd } from '../../util/slices';
 import { printedOutcome, formatJson, UsageError, type CommandOutcome, type SimulateCall } from '../call';
 import { readSource, readToRun, refuseInputAsOutput } from '../io/read';
 import {
-  inputOfActions,
+  checkedInputOfActions,
   inputOfName,
   notRunOutcome,
   questionJson,
@@ -33,9 +33,7 @@ const usage = 'Use --scenario NAME or --at "0s fail node NAME"';
 /** Returns the scenario or the actions of the call, after checking their names against the design. */
 function inputOf({ scenario, at, file }: SimulateCall, cluster: Cluster): RunInput {
   if (scenario !== undefined) return inputOfName(cluster, scenario, file);
-  const input = inputOfActions(at, '--at');
-  refuseProblems(cluster, input, file);
-  return input;
+  return checkedInputOfActions(cluster, at, '--at', file);
 }
 
 function refused(call: SimulateCall, name: string, input: RunInput, errors: readonly Diagnostic[]): CommandOutcome {

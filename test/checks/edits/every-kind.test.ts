@@ -12,8 +12,8 @@ import {
 import type { DesignEdit } from '../../../src/checks/edits/change-element';
 import { deleteElements } from '../../../src/checks/edits/delete-element';
 import { duplicateElements } from '../../../src/checks/edits/duplicate-element';
-import { defaultAnswers } from '../../../src/extension/features/new-design/choices';
-import { newDesignText } from '../../../src/extension/features/new-design/design-text';
+import { defaultAnswers } from '../../../src/templates/choices';
+import { newDesignText } from '../../../src/templates/design-text';
 import { createDocument } from '../../../src/language/document';
 import { blocks, blockSchema, topKeywords } from '../../../src/language/schema/schema';
 import { dataOwnersOf } from '../../../src/model/copies';

@@ -54,6 +54,7 @@ describe('hacluster export', () => {
 
   it.each([
     ['an unknown format', ['--to', 'pdf'], /--to <format>/],
+    ['an unknown extension', ['-o', path.join(folder, 'report.pdf')], /--to <format>.*\.ps1, \.html/],
     ['no format', [], /--to <format>/],
     ['its own input as output', ['--to', 'json', '-o', design], /this command reads it/],
   ])('refuses %s', async (_, args, message) => {
@@ -68,4 +69,17 @@ it('a saved runbook has the line ends of Windows', async () => {
   const { stdout } = await run(['export', design, '--to', 'runbook']);
   await run(['export', design, '--to', 'runbook', '-o', runbook]);
   expect(readFileSync(runbook, 'utf8')).toBe(stdout.replaceAll('\n', '\r\n'));
+});
+
+it.each([
+  ['build.PS1', [], /^\uFEFF# Builds/],
+  ['report.html', [], /^<!doctype html>/i],
+  ['report.md', ['--growth', '10'], /^# (?!.*runbook)/],
+  ['table.csv', [], /^\uFEFFName,/],
+  ['data.json', [], /^\{"version":1/],
+  ['steps.md', ['--to', 'runbook'], /^# C: runbook/],
+])('the export to %s %j has the right format', async (name, options, start) => {
+  const file = path.join(folder, name);
+  await run(['export', design, '-o', file, ...options]);
+  expect(readFileSync(file, 'utf8')).toMatch(start);
 });

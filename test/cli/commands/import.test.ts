@@ -152,3 +152,7 @@ describe('hacluster import', () => {
     expect(stderr).toMatch(message);
   });
 });
+
+it('the help of import says where the collector script is', async () => {
+  expect((await run(['import', '--help'])).stdout).toContain(path.resolve('media/Get-HaClusterDesign.ps1'));
+});

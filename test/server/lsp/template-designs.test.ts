@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runResult } from '../../../src/analysis/result/result';
-import { defaultAnswers } from '../../../src/extension/features/new-design/choices';
-import { newDesignText } from '../../../src/extension/features/new-design/design-text';
+import { defaultAnswers } from '../../../src/templates/choices';
+import { newDesignText } from '../../../src/templates/design-text';
 import { faultChoices } from '../../../src/server/features/simulation/faults';
 import { clusterOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';

@@ -5,8 +5,8 @@ import { commands, registerCommand } from '../../shared/commands';
 import { guard } from '../../shared/errors';
 import { createDesign, fileNamesIn, pickFolder, showDesign } from '../../shared/open-design';
 import type { Feature } from '../../shared/services';
-import { exampleNames } from './choices';
-import { newDesignText } from './design-text';
+import { exampleNames } from '../../../templates/choices';
+import { newDesignText } from '../../../templates/design-text';
 import { askForDesign } from './questions';
 
 async function newDesign(): Promise<void> {

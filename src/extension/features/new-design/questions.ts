@@ -30,7 +30,7 @@ import {
   type Protection,
   type StorageKind,
   type ParsedAnswer,
-} from './choices';
+} from '../../../templates/choices';
 
 /** A row of the list. Without `answer` it explains why the typed text is not valid. */
 interface Choice extends vscode.QuickPickItem {
