@@ -2,6 +2,7 @@
  * The properties of a design and its groups that a proof of survival (proof.ts) needs. They do not depend on the
  * faults.
  */
+import { addressProblemOf } from '../../model/address-problems';
 import { enforcedClasses } from '../../model/affinity';
 import { neededResources } from '../../model/applications';
 import { subjectKey } from '../../run/trace';
@@ -16,6 +17,7 @@ import {
   type ClusterNode,
   type Group,
   type GuestCluster,
+  type Resource,
   type Storage,
 } from '../../model/elements';
 import { hostSubnetsOf, membersOf, findGroup } from '../../model/guest-clusters';
@@ -24,10 +26,11 @@ import { isConnected, networksFailingWith } from '../../model/networks';
 import { possibleOwners, reaches } from '../../model/owners';
 import { isPool } from '../../model/pools';
 import { quorumSetup, witnessNeedsDomain } from '../../model/quorum';
+import { pendingLimitOf } from '../../model/timeouts';
 import type { ClusterState } from '../../run/state';
 import { balancing, firstWithoutDomainAccount, firstWithStorageResiliency, isNever } from '../../simulation/rules';
 import type { DeviceElement } from '../../simulation/state/infrastructure';
-import type { GroupPart, ResourcePart } from '../../simulation/structure/groups';
+import type { GroupPart } from '../../simulation/structure/groups';
 import { structureOf } from '../../simulation/structure/structure';
 import { disksWithForeignFiles, ungroupedDisksInUse } from '../placement/disks';
 import { createReach } from '../placement/reach';
@@ -102,6 +105,10 @@ function hasNetworkName({ resources }: Group): boolean {
   return resources.some(({ kind }) => kind === 'network_name');
 }
 
+function canComeOnline(cluster: Cluster, resource: Resource): boolean {
+  return addressProblemOf(cluster, resource) === undefined && resource.values.online_time <= pendingLimitOf(resource);
+}
+
 function recoversWithItsMembers(cluster: Cluster, guest: GuestCluster): boolean {
   const { groups, quorum } = guest;
   const needsDomain = groups.some(hasNetworkName) || (quorum !== undefined && witnessNeedsDomain(cluster, quorum));
@@ -110,7 +117,9 @@ function recoversWithItsMembers(cluster: Cluster, guest: GuestCluster): boolean 
     (needsDomain || !isAtLeast(guest.values.version ?? cluster.version, firstWithoutDomainAccount))
   )
     return false;
-  return quorum?.values.model !== 'disk_only' && groups.every(isPlacedAgain) && !canLoseSubnet(cluster, guest);
+  const startsAgain = (group: Group): boolean =>
+    isPlacedAgain(group) && group.resources.every((resource) => canComeOnline(cluster, resource));
+  return quorum?.values.model !== 'disk_only' && groups.every(startsAgain) && !canLoseSubnet(cluster, guest);
 }
 
 function areNetworksUniform(cluster: Cluster): boolean {
@@ -127,10 +136,8 @@ function areNetworksUniform(cluster: Cluster): boolean {
 }
 
 /** Checks whether the resources of a group come online on every node that has their memory and their files. */
-function startsAnywhere({ group, parts, machines }: GroupPart, hasUniformNetworks: boolean): boolean {
-  const canStart = ({ offlineOn, addressProblem, onlineTime, pendingLimit }: ResourcePart): boolean =>
-    offlineOn.size === 0 && addressProblem === undefined && onlineTime <= pendingLimit;
-  if (!parts.every(canStart)) return false;
+function startsAnywhere(cluster: Cluster, { group, parts, machines }: GroupPart, hasUniformNetworks: boolean): boolean {
+  if (!parts.every(({ offlineOn, resource }) => offlineOn.size === 0 && canComeOnline(cluster, resource))) return false;
   if (group.resources.every((one) => isVirtualMachine(one) || isConfiguration(one) || isDiskResource(one))) return true;
   // The addresses and names of a role need networks and domain controllers.
   return machines.length === 0 && hasUniformNetworks;
@@ -143,7 +150,7 @@ function isPortable(cluster: Cluster, part: GroupPart, hasUniformNetworks: boole
     cluster.settings?.values.resiliency_default_period ??
     clusterBlocks.cluster.attributes.resiliency_default_period.default;
   return (
-    startsAnywhere(part, hasUniformNetworks) &&
+    startsAnywhere(cluster, part, hasUniformNetworks) &&
     machines.every(({ startsOnline }) => startsOnline) &&
     whyUnprotected(cluster, group) === undefined &&
     isPlacedAgain(group) &&

@@ -127,3 +127,16 @@ describe('the failure of a node with a role', () => {
     expect(proof?.addsNoLoss(possibleFaults(cluster, ['node']).slice(0, 1))).toBe(isProved);
   });
 });
+
+describe('the failure of a node with a member of a guest cluster', () => {
+  it.each([
+    ['online_time = 2m', true],
+    ['online_time = 2m  pending_timeout = 1m', false],
+  ])('with %s in the guest cluster is proved: %s', (settings, isProved) => {
+    const cluster = clusterOf(`${designWithRole(address, ['', ''], '')}
+group Member { owner = H1  virtual_machine Member { memory = 1GB } }
+guest_cluster Inner { members = [Member, VM]  group App { generic_service Service { ${settings} } } }`);
+    const [proof] = SurvivalProof.fromStarts(new FailureSimulator(cluster)) ?? [];
+    expect(proof?.addsNoLoss(possibleFaults(cluster, ['node']).slice(0, 1))).toBe(isProved);
+  });
+});
