@@ -258,7 +258,7 @@ export interface Run {
   /** The state after the last event; undefined for a saved run, where `endState` computes it from the events. */
   readonly final: ClusterState | undefined;
   readonly outages: readonly Outage[];
-  /** Those of the roles of guest clusters, and of members such as servers and resources. Empty in a saved run. */
+  /** Those of the roles of guest clusters, and of members such as servers and resources. */
   readonly unlistedOutages: readonly Outage[];
   readonly choices: readonly Choice[];
   readonly verdicts: readonly ExpectationVerdict[];

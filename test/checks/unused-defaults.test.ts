@@ -4,11 +4,20 @@ import { run } from '../cli/run';
 import { clusterOf } from '../support/design';
 
 const iscsi = 'storage S { kind = iscsi }';
+const pool = 'storage P { kind = storage_spaces_direct }';
 
 it.each([
   ['storage', 'repair_time = 5d', iscsi, true],
-  ['storage', 'repair_time = 5d', `${iscsi}\nstorage P { kind = storage_spaces_direct }`, false],
+  ['storage', 'repair_time = 5d', `${iscsi}\n${pool}`, false],
   ['storage', 'repair_time = 5d', '', false],
+  ['storage', 'path_timeout = 1m', pool, true],
+  ['storage', 'path_timeout = 1m', iscsi, false],
+  ['disk', 'thin = true', `${iscsi}\ndisk D { storage = S }`, true],
+  ['disk', 'thin = false', `${iscsi}\ndisk D { storage = S }`, false],
+  ['disk', 'thin = true', `${iscsi}\ndisk D { storage = S  thin = false }\ndisk E { storage = S }`, true],
+  ['disk', 'thin = true', `${iscsi}\n${pool}\ndisk D { storage = S }\ndisk E { storage = P }`, false],
+  ['group', 'resiliency_period = 1m', 'group G', true],
+  ['group', 'resiliency_period = 1m', 'group G\ngroup H { virtual_machine H { memory = 1GB } }', false],
   ['group', 'failback_window_start = 22', 'group G', true],
   ['group', 'failback_window_start = 22', 'group G\ngroup H { auto_failback = true }', false],
 ])('the default %s { %s } with %j is ignored: %s', async (kind, setting, blocks, isIgnored) => {

@@ -13,6 +13,8 @@ import { inputOfScenario } from '../../src/run/input';
 import { candidatesOf } from '../../src/run/placements';
 import type { Run } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
+import { exampleText } from '../diagram/examples';
+import { runOf } from '../support/result';
 import { createTimeline } from '../support/timeline';
 
 const examples = path.resolve(import.meta.dirname, '../../examples');
@@ -65,6 +67,16 @@ describe('a saved trace', () => {
     expect(replayed.outages).toEqual(run.outages);
     expect(replayed.input.actions).toEqual(run.input.actions);
     expect(replayed.events.map(candidatesOf)).toEqual(run.events.map(candidatesOf));
+  });
+
+  it.each([
+    ['this release, without simulating', {}, false],
+    ['an earlier release', { unlisted_outages: undefined }, true],
+  ])('has the outages of guest roles in a file of %s', (_, lacking: object, canSimulate) => {
+    const [cluster, run] = runOf(exampleText('guests'), 'at 0s fail node HV-01');
+    const trace = reread({ ...savedTrace(cluster, run, ''), ...lacking });
+    expect(run.unlistedOutages.map(({ subject }) => subject.kind)).toContain('group');
+    expect(replayedRun(trace, cluster, canSimulate).unlistedOutages).toEqual(run.unlistedOutages);
   });
 
   it('has one event on each line, and lists the files of its design', () => {

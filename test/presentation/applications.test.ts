@@ -29,6 +29,7 @@ import { singleFaultTable, tableOutcomes } from '../support/tolerance';
 
 const withLab = `${clinic}application Tests { needs = Lab }`;
 const withOff = `${clinic}${roleWithMachine('Spare', 'owner = A', 'One', 'state = off')}\napplication Old { needs = Spare }`;
+const withWeb = `${clinic}${roleWithMachine('IIS', 'owner = C', 'One')}\napplication Web { needs = IIS }`;
 const automatic = harbor.replace('lag = 7m', 'failover_mode = automatic');
 const bothCrash = 'at 0s crash virtual_machine FE1;at 40s crash virtual_machine FE2';
 const labPause = 'at 0s fail server Lab;at 10m repair server Lab';
@@ -39,6 +40,8 @@ describe('applications in a run', () => {
     ['at 0s fail node C', clinic, 'green', 'Records is back after 8 min 41 s', 'It waited for SQL.'],
     ['at 0s fail node A', clinic, 'green', 'Records keeps running', 'FE1 is back after 5 min 41 s.'],
     ['at 0s fail node C', withOff, 'green', 'Records is back after 8 min 41 s', 'It waited for SQL.'],
+    ['at 0s fail node C', `${clinic}application Web { needs = SQL }`, 'green', 'Records and Web are back after 8 min 41 s', 'waited for SQL.'],
+    ['at 0s fail node C', withWeb, 'green', 'Records and Web are back after outages of up to 8 min 41 s', 'Records waited for SQL.'],
     [bothCrash, clinic, 'green', 'Records is back after 40.5 s', 'It waited for FE1.'],
     ['at 0s fail server Lab', clinic, 'green', 'No outage', 'Every role kept running.'],
     ['at 0s fail server Lab', withLab, 'red', 'Tests stays down', 'It lacks Lab.'],

@@ -68,6 +68,12 @@ describe('the runbook', () => {
       replicaDesign().replace('node S1 { site = South', 'node S1 { memory = 4GB  site = South'),
       /## Storage NorthSAN fails\n[^#]*N1 and S1 are Up[^#]*### 1\. (?!Check)/,
     ],
+    [
+      'does not take a lost array for a lost site that has the same steps',
+      replicaDesign(),
+      /## Site North.*storage NorthSAN[^#]*### 1\. .* cut off\s+Skip this if N1 is Up\.(?![^]*stays away)/,
+    ],
+    ['always asks whether a lost site is cut off', databaseDesign(), /is only cut off\s+From the other nodes/],
     ['says that nothing was run', databaseDesign(), /come from Microsoft’s documentation and were not run/],
     ['lists its sections if it has several', bothWays, /\n- Site North.*\n- Site South/],
     ['warns against needless forced quorum', replicaDesign(), /S1 is Up in the cluster: then do not force quorum/],

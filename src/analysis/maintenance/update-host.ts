@@ -5,7 +5,7 @@ import type { Cluster } from '../../model/cluster';
 import { isOtherRole, type ClusterNode, type Group } from '../../model/elements';
 import { machinesOf } from '../../model/owners';
 import { hasAvailabilityGroup, storagesOf } from '../../model/replicas';
-import { hasDevices } from '../../model/ties';
+import { effectiveOfflineAction } from '../../model/ties';
 import { hasLiveMigration } from '../../model/workgroup';
 import type { TimedAction } from '../../run/input';
 import { candidatesOf } from '../../run/placements';
@@ -20,7 +20,7 @@ import type { MemoryMove } from './memory-moves';
 export interface MaintenanceMove {
   readonly machine: string;
   readonly to: string;
-  /** `saved`: it is saved, moved and restored, and out of service meanwhile. `restarted`: it is shut down instead, because of a device. */
+  /** `saved`: it is saved, moved and restored, and out of service meanwhile. `restarted`: it is shut down or turned off instead. */
   readonly mode: 'live' | 'saved' | 'restarted';
   readonly ms: number;
 }
@@ -182,7 +182,7 @@ function movesOf(
     const isStarting = !isOnline(state, machine);
     if (isStarting && state.get('group', group.name, 'state') !== 'pending') return [];
     const ms = isStarting ? 0 : offline.get(machine);
-    const stops = element && hasDevices(element) ? 'restarted' : 'saved';
+    const stops = element && effectiveOfflineAction(element) !== 'save' ? 'restarted' : 'saved';
     const to = ownerOf(state, group);
     return [{ machine, to, mode: ms === undefined ? 'live' : stops, ms: ms ?? live.get(group.name) ?? 0 }];
   });

@@ -5,6 +5,7 @@ import type { Group } from '../../model/elements';
 import { allGroups } from '../../model/guest-clusters';
 import { machinesOf } from '../../model/owners';
 import { historyOf } from '../../run/history';
+import { endState } from '../../run/state';
 import { firstStepOfOutage, outagesOfSubject } from '../../run/status/outage-steps';
 import { causesOf, eventOf, subjectOf, type Run, type TraceEvent } from '../../run/trace';
 import type { RuleId } from '../../simulation/rules';
@@ -31,10 +32,11 @@ function stepOfLoss(run: Run, role: Group): number {
 
 /**
  * Returns the roles that got another owner after the first action, other than by the load balancer. The attempts to
- * start a role that stays down are not moves.
+ * start a role that stays down are not moves, and a move to a node that is down at the end has not lasted.
  */
 export function movedRoles(cluster: Cluster, run: Run): readonly MovedRole[] {
   const history = historyOf(run);
+  const final = endState(run);
   const start = (run.events.find(({ kind }) => kind === 'action')?.id ?? 1) - 1;
   return allGroups(cluster).flatMap((role) => {
     const end = stepOfLoss(run, role);
@@ -46,6 +48,7 @@ export function movedRoles(cluster: Cluster, run: Run): readonly MovedRole[] {
     const [first, ...later] = [steps[0] - 1, ...steps].map((step) => history.at(step).get('group', role.name, 'owner'));
     const owner = later.at(-1);
     const hasMoved = first !== null && later.some((one) => one !== null && one !== first);
-    return hasMoved && typeof owner === 'string' ? { role, owner, hasReturned: owner === first } : [];
+    if (!hasMoved || typeof owner !== 'string' || final.get('node', owner, 'state') === 'down') return [];
+    return { role, owner, hasReturned: owner === first };
   });
 }

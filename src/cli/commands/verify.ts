@@ -142,9 +142,17 @@ function outcomeOf(text: string | Printout, verified: Verified, call: VerifyCall
 
 const designAdvice = 'State it in the design of the cluster, and add --design FILE.';
 
+/** Counts no failure as survived. The counterexamples stay. */
+function asInconclusive(verified: Verified): Verified {
+  const { verification } = verified;
+  const inconclusive = verification.inconclusive + verification.survived;
+  return { ...verified, verification: { ...verification, survived: 0, tolerates: 0, inconclusive } };
+}
+
 function verifyCollected(collected: CollectedCluster, call: VerifyCall, onProgress: OnProgress): CommandOutcome {
   const { cluster, design, health, collectedAt = null, withoutMemory } = collected;
-  const verified = withoutMemory.length === 0 ? verify(cluster, call, onProgress) : undefined;
+  const simulated = withoutMemory.length === 0 ? verify(cluster, call, onProgress) : undefined;
+  const verified = simulated && health.essentialUnknown.length > 0 ? asInconclusive(simulated) : simulated;
   const questions = (verified?.questions ?? []).map((view) => (design ? view : { ...view, advice: designAdvice }));
   const { state, title, detail } = collectedVerdict(collected, verified?.verification, questions);
   const assumptions = [

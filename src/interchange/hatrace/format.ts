@@ -22,6 +22,8 @@ export interface SavedTrace {
   readonly actions: readonly SavedAction[];
   readonly events: readonly SavedEvent[];
   readonly outages: readonly SavedOutage[];
+  /** From 0.9.0 on. */
+  readonly unlisted_outages?: readonly SavedOutage[];
   /** From 0.5.0 on. */
   readonly choices?: readonly Choice[];
   readonly expectations: readonly SavedVerdict[];

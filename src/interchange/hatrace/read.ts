@@ -296,6 +296,7 @@ const trace = object<SavedTrace>({
   actions: list(object<SavedAction>({ time_ms: time, text, apart: optional(exactly(true)) })),
   events,
   outages: list(outage),
+  unlisted_outages: optional(list(outage)),
   choices: optional(
     list(object<Choice>({ rule: exactly('witness-owner', 'vote-highest-number'), node: text, rival: optional(text) })),
   ),

@@ -3,6 +3,7 @@
 import type { Place } from '../../language/declaration';
 import { parseAction } from '../../language/parser/parse';
 import type { Cluster } from '../../model/cluster';
+import type { RunOutages } from '../../run/applications';
 import { sharedSteps } from '../../run/history';
 import { inOrderOfTime, inputOfScenario, isSameAction, type RunInput, type TimedAction } from '../../run/input';
 import { emptyState, overlay, type ClusterState } from '../../run/state';
@@ -10,7 +11,7 @@ import type { Outage, Run, TraceEvent } from '../../run/trace';
 import { simulate } from '../../simulation/simulate';
 import { startRun } from '../../simulation/start/run';
 import { codeOfEarlierEvent, completeEarlierOutage } from './earlier-releases';
-import type { SavedAction, SavedTrace } from './format';
+import type { SavedAction, SavedOutage, SavedTrace } from './format';
 import { savedFiles } from './write';
 
 /** Checks whether the texts of the design differ from those of the trace. */
@@ -57,14 +58,19 @@ function eventsOf({ events }: SavedTrace, actions: readonly TimedAction[]): read
   }));
 }
 
-function outagesOf(trace: SavedTrace, cluster: Cluster, run: Run, canSimulate: boolean): readonly Outage[] {
-  const isEarlier = trace.outages.some(({ waits }) => !waits);
+/** What the file of an earlier release lacks is taken from a new run, if that has the same events. */
+function outagesOf(trace: SavedTrace, cluster: Cluster, run: Run, canSimulate: boolean): RunOutages {
+  const isEarlier = !trace.unlisted_outages || trace.outages.some(({ waits }) => !waits);
   const again = isEarlier && canSimulate ? simulate(cluster, run.input) : undefined;
-  const known = again && sharedSteps(run, again) === run.events.length ? again.outages : [];
-  return trace.outages.map((outage) => {
+  const same = again && sharedSteps(run, again) === run.events.length ? again : undefined;
+  const complete = (outage: SavedOutage): Outage => {
     const { began = null, ended = null, waits } = outage;
-    return waits ? { ...outage, began, ended, waits } : completeEarlierOutage(outage, run.events, known);
-  });
+    return waits ? { ...outage, began, ended, waits } : completeEarlierOutage(outage, run.events, same?.outages ?? []);
+  };
+  return {
+    outages: trace.outages.map(complete),
+    unlistedOutages: trace.unlisted_outages?.map(complete) ?? same?.unlistedOutages ?? [],
+  };
 }
 
 /**
@@ -103,5 +109,5 @@ export function replayedRun(trace: SavedTrace, cluster: Cluster, canSimulate: bo
     waiting: trace.waiting,
     bounded: trace.bounded,
   };
-  return { ...run, outages: outagesOf(trace, cluster, run, canSimulate) };
+  return { ...run, ...outagesOf(trace, cluster, run, canSimulate) };
 }

@@ -45,6 +45,7 @@ export function savedTrace(cluster: Cluster, run: Run, madeBy: string): SavedTra
     actions: actions.map(({ time_ms, text, apart }) => ({ time_ms, text, ...(apart && { apart }) })),
     events: run.events.map(savedEvent),
     outages: run.outages,
+    unlisted_outages: run.unlistedOutages,
     choices: run.choices,
     expectations: run.verdicts.map(({ text, passed, detail, settled_ms }) => ({ text, passed, detail, settled_ms })),
     end_ms: run.end_ms,

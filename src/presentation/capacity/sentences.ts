@@ -87,10 +87,14 @@ export function formatLoss(loss: Remaining['loss'], failures: number): string | 
   return failures === 0 ? undefined : failures === 1 ? 'a node' : `${failures} nodes`;
 }
 
-/** Says that a design does not survive, as a part of a sentence; `describeLimit` says why. */
+/**
+ * Says that a design does not survive, as a part of a sentence; `describeLimit` says why. It names no node, because the
+ * search ends at the first one that is not survived.
+ */
 export function describeFailure(limit: CapacityLimit): string {
   if (limit.after.length === 0) return 'the design does not run even without a failure';
-  return `the design does not survive the loss of ${formatLost(limit)}`;
+  const nodes = limit.after.every(({ kind }) => kind === 'node') ? formatLoss('node', limit.after.length) : undefined;
+  return `the design does not survive the loss of ${nodes ?? formatLost(limit)}`;
 }
 
 /** Says which service stays down after which loss, and why. */

@@ -39,13 +39,15 @@ function describeShortage(
 
 /** Returns the ways out of an outage, as sentences without a period; none for a possible plan. */
 export function describeAdvice(plan: Maintenance): readonly string[] {
-  const { isPossible, steps, breakdowns, refusedDrains, downAtRest } = plan;
+  const { isPossible, steps, breakdowns, refusedDrains, downAtRest, interrupted } = plan;
   if (isPossible) return [];
   const breaks = (kind: string): boolean => breakdowns.some((one) => one.kind === kind);
   // A breakdown keeps everything from moving.
   const working = steps.filter(({ host }) => !breakdowns.some((one) => one.host === host));
+  // What a drain leaves behind can still move live at the shutdown.
+  const withOutage = new Set(interrupted.map(({ service }) => service.name));
   const staying = working.flatMap(({ stuck, stuckRoles, shortage }) =>
-    [...stuck, ...stuckRoles].filter((name) => !shortage?.machines.includes(name)),
+    [...stuck, ...stuckRoles].filter((name) => withOutage.has(name) && !shortage?.machines.includes(name)),
   );
   const keptApart = distinct(working.flatMap((step) => step.keptApart));
   const advice = [

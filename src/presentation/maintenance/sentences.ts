@@ -128,7 +128,7 @@ const explanations: Readonly<Record<InterruptionReason, string>> = {
 };
 
 function describePriority(priority: string): string {
-  return `With priority = ${priority}, a drain saves, moves and restores a virtual machine. With priority = medium, it moves live.`;
+  return `With priority = ${priority}, a drain takes a virtual machine offline to move it. With priority = medium, it moves live.`;
 }
 
 /** Checks whether a drain saves a virtual machine only because of its priority. */
@@ -167,7 +167,7 @@ function explanationOf(cluster: Cluster, alike: readonly [PlannedOutage, ...Plan
   if (staysDown) return `The outage does not end: ${reasonFor(alike, staysDown)}.`;
   if (why === 'stuck') return describeStuck(cluster, service, alike);
   if (why === 'saved' && lacksDomainForLiveMigration(cluster))
-    return 'Without a domain, live migration needs Windows Server 2025. A virtual machine is saved, moved and restored.';
+    return 'Without a domain, live migration needs Windows Server 2025. A virtual machine goes offline to move.';
   if (why === 'saved' && !cluster.profile.drains)
     return 'This release cannot drain a node: roles that do not move live go offline, move, and come online again.';
   if (!isSavedForPriority(cluster, interruption)) return explanations[why];

@@ -104,13 +104,13 @@ function unsentWrites({ cluster, divergedDisks }: Situation, forced: readonly Ta
 }
 
 function untilRepair(situation: Situation, { quorum, missing, failovers, forced }: Taken): FollowUp {
-  const { cluster, absent, returning, running } = situation;
+  const { cluster, absent, returning, running, mayRun } = situation;
   const runs = ({ to }: Takeover): boolean => isRunning(situation, to);
   const serving = situation.primaries.filter(({ now }) => isRunning(situation, now));
   const automatic = changesOf(serving.filter(({ group }) => !failovers.some(({ name }) => name === group.name)));
   const away = siteOrNodes(
     cluster,
-    cluster.nodes.all.filter(({ key }) => absent.has(key)).map(({ name }) => name),
+    cluster.nodes.all.filter(({ key, name }) => absent.has(key) && !mayRun.includes(name)).map(({ name }) => name),
   );
   return {
     title: away.length > 0 ? commentText(`While ${namesWithVerb(away, 'stays', 'stay')} away`) : 'After the recovery',

@@ -169,7 +169,7 @@ function withChecks(
 
 /** Returns the check that the other side is down, and not only out of reach; none if there is no other side. */
 function stopInstructions(
-  { cluster, restored, running }: Situation,
+  { cluster, restored, running, mayRun }: Situation,
   steps: readonly Intervention[],
 ): readonly Instruction[] {
   const nodes = distinct(
@@ -192,7 +192,10 @@ function stopInstructions(
   return [
     instruction({
       title: `Check whether ${there} is only cut off`,
-      text: 'From the other nodes, that looks like a failure: ask someone there. Repairing the connection loses no data.',
+      text: paragraph(
+        nodes.every((node) => mayRun.includes(node)) && `Skip this if ${namesWithVerb(nodes, 'is', 'are')} Up.`,
+        'From the other nodes, that looks like a failure: ask someone there. Repairing the connection loses no data.',
+      ),
       ...(tests.length > 0 && inPowerShell(`a client in the network of ${there}`, tests)),
       expect: `it is not only cut off, or you cannot wait. Never continue if ${serves}.`,
     }),

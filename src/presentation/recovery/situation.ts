@@ -23,7 +23,9 @@ export interface Situation {
   readonly restored: readonly Service[];
   /** The nodes that are members of the cluster. */
   readonly running: readonly string[];
-  /** The keys of the other nodes, and of the members of guest clusters that do not run. */
+  /** Of merged situations, the nodes that are members in at least one. */
+  readonly mayRun: readonly string[];
+  /** The keys of the nodes that are not `running`, and of the members of guest clusters that do not run. */
   readonly absent: ReadonlySet<string>;
   /** The keys of the nodes that the way back brings in: those that are absent or, once all are back, those that have been. */
   readonly returning: ReadonlySet<string>;
@@ -59,6 +61,7 @@ export function situationAfter(cluster: Cluster, run: Run, restored: readonly Se
     cluster,
     restored,
     running: running.map(({ name }) => name),
+    mayRun: running.map(({ name }) => name),
     absent,
     returning: absent.size > 0 ? absent : new Set(removed),
     isWitnessLost: witness !== undefined && end.get('witness', witness, 'state') === 'failed',
@@ -89,6 +92,7 @@ export function mergeSituations(one: Situation, other: Situation): Situation {
     cluster: one.cluster,
     restored: distinct([...one.restored, ...other.restored]),
     running: one.running.filter((name) => other.running.includes(name)),
+    mayRun: distinct([...one.mayRun, ...other.mayRun]),
     absent: new Set([...one.absent, ...other.absent]),
     returning: new Set([...one.returning, ...other.returning]),
     isWitnessLost: one.isWitnessLost || other.isWitnessLost,

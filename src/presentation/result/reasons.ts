@@ -161,7 +161,7 @@ export function describeInterrupted(services: readonly RemainingService[]): stri
 export function describeBack(
   names: readonly string[],
   bySubject: readonly (readonly Outage[])[],
-  several = 'All roles',
+  several?: string,
   node?: string,
 ): string {
   const [only, other] = names;
@@ -169,11 +169,15 @@ export function describeBack(
   if (only === undefined) return 'No outage';
   const length = formatRounded(totalDuration(longest));
   const back =
-    describeState('interrupted', other === undefined ? only : several, names.length) + (node ? ` on ${node}` : '');
+    describeState('interrupted', other === undefined ? only : (several ?? 'All roles'), names.length) +
+    (node ? ` on ${node}` : '');
   if (longest.length > 1) return `${back} after ${length} of outages in total`;
   const first_ms = bySubject.flat().reduce((first, { from_ms }) => Math.min(first, from_ms), Infinity);
   const last_ms = bySubject.flat().reduce((last, { to_ms }) => Math.max(last, to_ms ?? 0), 0);
-  return `${back} after ${formatRounded(last_ms - first_ms) === length ? '' : 'outages of up to '}${length}`;
+  // A time after names reads as the time of each.
+  const holdsForEach = several === undefined || bySubject.every((own) => formatRounded(totalDuration(own)) === length);
+  const isExact = holdsForEach && formatRounded(last_ms - first_ms) === length;
+  return `${back} after ${isExact ? '' : 'outages of up to '}${length}`;
 }
 
 /** Says for how long the cluster waited for an isolated node, if that is most of an outage. */

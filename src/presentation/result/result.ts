@@ -3,6 +3,7 @@
 import { isAnyApplicationDown } from '../../analysis/failures/outcome';
 import {
   describeApplications,
+  describeState,
   formatServiceCount,
   formatServiceNames,
   serviceNoun,
@@ -38,8 +39,10 @@ import { describeOutageRow, describeOutageReason, formatOutageTotal } from './re
 /** Maximum number of outages in a report. The rest is only counted. */
 const maxRows = 200;
 
-/** Kinds of events that show that the cluster reacts to a failure. */
-const reactions: ReadonlySet<TraceEvent['kind']> = new Set(['membership', 'quorum', 'placement']);
+/** Whether an event shows that the cluster has noticed a failure. */
+function isReaction({ kind, to }: TraceEvent): boolean {
+  return kind === 'membership' || kind === 'quorum' || kind === 'placement' || (kind === 'resource' && to === 'failed');
+}
 
 /** The time from the action before the longest outage to the first reaction to it. Guest clusters have heartbeats of their own. */
 function reactionFigure({ events }: Run, { affected: [longest] }: RunResult): ReportFigure {
@@ -48,9 +51,7 @@ function reactionFigure({ events }: Run, { affected: [longest] }: RunResult): Re
   const from_ms = longest?.outages[0]?.from_ms ?? -1;
   const action = actions.findLast(({ time_ms }) => time_ms <= from_ms) ?? actions[0];
   if (!action) return { value: '–', label, why: 'The scenario has no action.' };
-  const all = events.filter(
-    (event) => reactions.has(event.kind) && causesOf(events, event).at(-1)?.time_ms === action.time_ms,
-  );
+  const all = events.filter((event) => isReaction(event) && causesOf(events, event).at(-1)?.time_ms === action.time_ms);
   const ofHost = all.filter(({ subject }) => subject.cluster === undefined && !subject.kind.endsWith('_cluster'));
   // A witness that fails with some nodes is missed at once, and they only by their heartbeats.
   const first = ofHost.find(({ kind }) => kind === 'membership') ?? ofHost[0] ?? all[0];
@@ -62,7 +63,13 @@ function figuresOf(run: Run, result: RunResult): readonly ReportFigure[] {
   const { services, affected, down, reasonOf } = result;
   const [longest] = affected;
   const servicesIn = (some: readonly Affected[]) => some.flatMap(({ service }) => service ?? []);
-  const [withOutage, stopped] = [servicesIn(affected), servicesIn(down)];
+  const withOutage = servicesIn(affected);
+  const stopped = servicesIn(down.filter(({ isPartial }) => !isPartial));
+  const partial = servicesIn(down.filter(({ isPartial }) => isPartial));
+  const atEnd = paragraph(
+    stopped.length > 0 && `${formatServiceNames(stopped)}.`,
+    partial.length > 0 && `${describeState('partial', formatServiceNames(partial), partial.length)}.`,
+  );
   const noun = serviceNoun(services, 'VM');
   return [
     {
@@ -81,7 +88,7 @@ function figuresOf(run: Run, result: RunResult): readonly ReportFigure[] {
     {
       value: formatNumber(stopped.length),
       label: `${noun}${stopped.length === 1 ? '' : 's'} down at the end`,
-      why: stopped.length > 0 ? `${formatServiceNames(stopped)}.` : `Every ${noun} that should run is running.`,
+      why: atEnd || `Every ${noun} that should run is running.`,
     },
   ];
 }

@@ -140,7 +140,7 @@ describe('hacluster capacity', () => {
       'how many are needed as the cluster places the groups',
       smallDesign(3, ['24', '24', '40']),
       [],
-      /^You need 4 nodes of 64 GB\.\nYou have 3 nodes, and the design does not survive the loss of H3\. You can .*\n\n.*\nWhy not 3\? After the loss of a node/m,
+      /^You need 4 nodes of 64 GB\.\nYou have 3 nodes, and the design does not survive the loss of a node\. You can .*\n\n.*\nWhy not 3\? After the loss of a node/m,
     ],
     [
       'that the nodes are only enough with these owners',
@@ -161,7 +161,7 @@ ${['N', 'S'].map((site) => `site ${site}\nnode ${site}1 { memory = 128GB  site =
 disk C1 { storage = NS  shared_volume = true  volume "C:\\ClusterStorage\\V1"  replica SS { mode = asynchronous } }
 group E { owner = N1  virtual_machine E { memory = 16GB  vhd "C:\\ClusterStorage\\V1\\e.vhdx" } }`,
       [],
-      /the loss of N1\.\n\nWhy not 2 in all\? After the loss of N1, .* Both sites get the same number of nodes\./,
+      /the loss of a node\.\n\nWhy not 2 in all\? After the loss of N1, .* Both sites get the same number of nodes\./,
     ],
     [
       'that one more node is not enough with these owners either',

@@ -168,6 +168,26 @@ describe('hacluster maintenance', () => {
       ['Saving'],
     ],
     [
+      'a restart for one that is shut down to move',
+      smallDesign(
+        2,
+        [],
+        'group V { owner = H1  priority = low  virtual_machine V { memory = 4GB  offline_action = shut_down } }',
+      ),
+      0,
+      ['V (restarted) to H2'],
+      ['saved', 'saves'],
+    ],
+    [
+      'no outage for those that move live at the shutdown',
+      smallDesign(2, ['4@H1', '4@H1', '4@H1', '4@H1'])
+        .replace('owner = H1', '$&  priority = low')
+        .replace('quorum', 'domain_controllers = [V1]  $&'),
+      1,
+      ['V4 to H2 at the shutdown'],
+      ['Announce'],
+    ],
+    [
       'a move at the shutdown that ends after the restart',
       high(smallDesign(2, ['56@H1', '30@H2'], 'node H3 { memory = 40GB  processor_generation = "New" }'))
         .replaceAll('64GB', '64GB  processor_generation = "Old"')

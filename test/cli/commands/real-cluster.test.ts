@@ -124,6 +124,7 @@ describe('a cluster some time after it was built', () => {
 
   // prettier-ignore
   it.each<readonly [string, Name, Json, string, string]>([
+    ['verify', 'pair', lostIscsi, 'Checked 0 of 2 ', '2 survived'],
     ['verify', 'pair', stopped(0), 'but virtual machine SQL does not run', 'missing'],
     ['verify', 'pair', { 'Groups.length': 1, 'VMs.length': 1, 'Resources.length': 3 }, 'but virtual machine Web is missing', 'does not run'],
     ['verify', 'pair', { ...unreached(1, 'Down'), ...stopped(1) }, 'Checked 1 ', '1 survived'],

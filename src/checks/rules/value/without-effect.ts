@@ -179,29 +179,35 @@ function markedElementsIn(bound: BoundDeclaration): readonly Valued[] {
   ];
 }
 
-/** Finds the defaults of a file that every block of their kind cancels. */
+/** Finds the defaults of a file that are canceled in every block that inherits them. */
 export function canceledDefaults(
   cluster: Cluster,
   file: readonly [BoundDeclaration, ...BoundDeclaration[]],
 ): readonly Found[] {
   if (file.some(({ declaration, findings }) => hasSyntaxErrors(declaration) || findings.length > 0)) return [];
-  return [...file[0].defaults.blocks].flatMap(([kind, defaults]) =>
-    (marked.get(kind) ?? []).flatMap(({ attributes, applies, reason }) => {
-      if (!attributes.some((name) => attributeIn(defaults.block, name))) return [];
-      const elements = file.flatMap(markedElementsIn).filter((element) => element.kind === kind);
-      const [first] = elements;
-      if (!first) return [];
-      return canceled(
-        cluster,
-        { ...first, ...defaults },
-        {
-          attributes,
-          applies: () => elements.every((element) => applies(element, cluster)),
-          reason: `${reason} in any ${kind} of this file`,
-        },
-      );
-    }),
-  );
+  return [...file[0].defaults.blocks].flatMap(([kind, defaults]) => {
+    const find = <T extends Valued>(
+      elementsOf: (bound: BoundDeclaration) => readonly T[],
+      conditions: readonly Condition<T>[],
+    ): readonly Found[] =>
+      conditions.flatMap(({ attributes, applies, reason }) => {
+        const written = attributes.filter((name) => attributeIn(defaults.block, name));
+        if (written.length === 0) return [];
+        const inheriting = file
+          .flatMap((bound) => elementsOf(bound))
+          .filter((element) => element.kind === kind && written.some((name) => !attributeIn(element.block, name)));
+        const [first] = inheriting;
+        if (!first) return [];
+        const inAll = { attributes, reason, applies: () => inheriting.every((element) => applies(element, cluster)) };
+        return canceled(cluster, { ...first, ...defaults }, inAll, ` in any ${kind} of this file`);
+      });
+    return [
+      ...find(markedElementsIn, marked.get(kind) ?? []),
+      ...find((bound) => elementsIn(bound, 'storage'), ofStorage),
+      ...find((bound) => elementsIn(bound, 'disk'), ofDisk),
+      ...find(allGroupsIn, ofRole),
+    ];
+  });
 }
 
 /** `false` asks for no effect, so it is not reported. */
@@ -209,6 +215,7 @@ function canceled<T extends Valued>(
   cluster: Cluster,
   element: T,
   { attributes, applies, reason, remedy }: Condition<T>,
+  where = '',
 ): readonly Found[] {
   const written = ofEach(attributes, (name) =>
     element.values[name] === false ? [] : present(attributeIn(element.block, name)),
@@ -218,7 +225,7 @@ function canceled<T extends Valued>(
   const names = written.map(({ name }) => name.text);
   return [
     {
-      message: `${formatList(names)} ${names.length > 1 ? 'have' : 'has'} no effect: ${reason}.`,
+      message: `${formatList(names)} ${names.length > 1 ? 'have' : 'has'} no effect${where}: ${reason}.`,
       place: { declaration: element.declaration, span: first.span },
       ignored: first.span,
       fixes: [...(remedy ? [setValueOf(element, ...remedy)] : []), ...removeValues(element, names)],
