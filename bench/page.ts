@@ -53,9 +53,6 @@ const format = (value: number): string =>
 
 const seconds = (ms: number): string => `${(ms / 1000).toFixed(ms < 1000 ? 2 : 1)} s`;
 
-/** Sets the text of a figure in bold if it misses its aim. */
-const marked = (text: string, { median, bar = Infinity }: Figure): string => (median > bar ? `**${text}**` : text);
-
 /** A row of a table. It has no `cells` if it was not measured. */
 interface Row {
   readonly label: string;
@@ -66,9 +63,8 @@ function headlineRows(headlines: Headlines, figures: readonly Figure[]): readonl
   return headlines.map(([name, label]) => {
     const figure = figures.find((one) => one.name === name);
     if (!figure) return { label, cells: [] };
-    const { median, p95, runs, bar } = figure;
-    const aim = bar === undefined ? '' : `at most ${format(bar)} ms`;
-    return { label, cells: [marked(`${format(median)} ms`, figure), runs > 1 ? `${format(p95)} ms` : 'one run', aim] };
+    const { median, p95, runs } = figure;
+    return { label, cells: [`${format(median)} ms`, runs > 1 ? `${format(p95)} ms` : 'one run'] };
   });
 }
 
@@ -79,16 +75,14 @@ function figuresOf(label: string, figures: readonly Figure[]): readonly Figure[]
 function commandRow(label: string, columns: readonly string[], figures: readonly Figure[]): Row {
   const own = columns.flatMap((column) => figures.find(({ name }) => name === `${label}: ${column}`) ?? []);
   const textOf = ({ unit, median }: Figure): string => (unit === 'MB' ? `${format(median)} MB` : seconds(median));
-  return { label, cells: own.map((figure) => marked(textOf(figure), figure)) };
+  return { label, cells: own.map(textOf) };
 }
 
 function questionRow(label: string, figures: readonly Figure[]): Row {
   const cells = questionCommands.flatMap((command) => {
     const tried = figures.find(({ name }) => name === `${label}: ${command}`);
     const stated = figures.find(({ name }) => name === `${label}: ${command}, all stated`);
-    return tried && stated
-      ? marked(`${seconds(tried.median)} (${(tried.median / stated.median).toFixed(1)} ×)`, tried)
-      : [];
+    return tried && stated ? `${seconds(tried.median)} (${(tried.median / stated.median).toFixed(1)} ×)` : [];
   });
   return { label, cells };
 }
@@ -118,17 +112,17 @@ export function pageOf({ nodes, machines, machine }: Setting, figures: readonly 
       labels.map((label) => commandRow(label, [...commands, 'peak memory'], figures)),
     );
   const editorTable = (headlines: Headlines): string =>
-    table(['in the editor', 'median', '95th percentile', 'aim'], headlineRows(headlines, figures));
+    table(['in the editor', 'median', '95th percentile'], headlineRows(headlines, figures));
   const losses = comparedLosses.map((loss) => lossRow(lossLabel(loss), figures));
   return [
     '# Speed',
-    `This page shows how long you wait for an answer. It was measured on ${machine.processors} shared processors with Node.js ${machine.node}. Only compare rows that name the same processor. **A figure in bold misses its aim.**`,
+    `This page shows how long you wait for an answer. It was measured on ${machine.processors} shared processors with Node.js ${machine.node}. Only compare rows that name the same processor.`,
     '## 60 and 600 virtual machines',
     'Each time is the processor time of a whole command with its default options: the median of three runs for 60 virtual machines, and one run for 600. `export --to html` writes the report, which includes availability, capacity and maintenance.',
     commandTable(usualDesigns.map(designLabel), measuredCommands),
     'In two sites, `capacity` simulates the loss of each site and of each storage for every number of nodes that it tries, together with the steps of an administrator. `capacity --no-alternatives` skips the other sizes of nodes. In the editor, the main answer comes first. These times are for a plain design with 300 virtual machines:',
     editorTable(usualHeadlines),
-    'To find [open questions](open-questions.md), an answer is calculated again with cautious values. These plain designs have 300 virtual machines with dynamic memory, and state none of the guessed values. The figure in parentheses compares the time with that of a design that states them all. The aim is at most 2 ×. `check` runs no such trials.',
+    'To find [open questions](open-questions.md), an answer is calculated again with cautious values. These plain designs have 300 virtual machines with dynamic memory, and state none of the guessed values. The figure in parentheses compares the time with that of a design that states them all. `check` runs no such trials.',
     table(
       ['design', ...questionCommands.map((command) => `\`${command}\``)],
       Object.keys(questionDesigns).map((label) => questionRow(label, figures)),
