@@ -29,12 +29,21 @@ describe('the design of docs/first-design.md', () => {
     expect(design).toContain(part);
   });
 
-  it.each<readonly [string, string, string, RegExp]>([
-    ['a virtual machine that is too large', 'memory     = 4GB', 'memory     = 60GB', /:40:\d+: error: .*\[capacity\//],
-    ['an expectation that is too strict', 'within 10m', 'within 4m', /expected all services serving within 4m/],
-  ])('reports %s', async (name, before, after, output) => {
-    const file = put(folder, `${name}.hacluster`, design.replace(before, after));
-    const outcomes = [await run(['check', file]), await run(['test', file])];
-    expect(outcomes.map(({ stdout }) => stdout).join('')).toMatch(output);
+  it('reports a virtual machine that is too large', async () => {
+    const file = put(folder, 'large.hacluster', design.replace('memory     = 4GB', 'memory     = 60GB'));
+    expect((await run(['check', file])).stdout).toMatch(/:40:\d+: error: .*\[capacity\//);
+  });
+});
+
+describe('the scenario of docs/scenarios.md', () => {
+  const design = readFileSync(path.join(root, 'examples/three-node-lab.hacluster'), 'utf8');
+
+  it.each(designsIn('docs/scenarios.md'))('is in the example: %s', (scenario) => {
+    expect(design.replace(/^ *#.*\n/gm, '')).toContain(scenario);
+  });
+
+  it('fails with an expectation that is too strict', async () => {
+    const file = put(folder, 'strict.hacluster', design.replace('within 7m', 'within 6m'));
+    expect((await run(['test', file])).stdout).toContain('expected Orders serving within 6m');
   });
 });

@@ -22,6 +22,14 @@ function anchorsOf(page: string): ReadonlySet<string> {
   );
 }
 
+/** Whether a relative link in a file leads to no file or no heading. */
+function isBroken(target: string, file: string): boolean {
+  if (/^[a-z]+:/.test(target)) return false;
+  const [name = '', anchor] = target.split('#');
+  const other = name === '' ? file : path.resolve(path.dirname(file), decodeURIComponent(name));
+  return !existsSync(other) || (anchor !== undefined && !anchorsOf(other).has(anchor));
+}
+
 /** Returns the broken relative links of a page. */
 function brokenLinks(page: string): readonly string[] {
   const file = path.join(root, page);
@@ -29,12 +37,7 @@ function brokenLinks(page: string): readonly string[] {
   const targets = [...text.matchAll(/\]\((?:<([^>]+)>|([^)\s]+))\)/g)].map(
     ([, quoted, plain]) => quoted ?? plain ?? '',
   );
-  return targets.filter((target) => {
-    if (/^[a-z]+:/.test(target)) return false;
-    const [name = '', anchor] = target.split('#');
-    const other = name === '' ? file : path.resolve(path.dirname(file), decodeURIComponent(name));
-    return !existsSync(other) || (anchor !== undefined && !anchorsOf(other).has(anchor));
-  });
+  return targets.filter((target) => isBroken(target, file));
 }
 
 describe('links in Markdown pages', () => {
@@ -44,6 +47,18 @@ describe('links in Markdown pages', () => {
 
   it.each(pages)('%s', (page) => {
     expect(brokenLinks(page)).toEqual([]);
+  });
+});
+
+describe('pages named in the product', () => {
+  it('exist, with their headings', () => {
+    const sources = projectFiles().filter((file) =>
+      /^(?:src|webview|media|examples|package)\b.*\.(?:tsx?|json|ps1|hacluster)$/.test(file),
+    );
+    const link = /(?<=(?<![\w/-])docs\/|page(?::| =) ')[\w/-]+\.md(?:#[\w-]+)?|(?<![\w/-])[a-z-]+\.md#[\w-]+/g;
+    const targets = sources.flatMap((file) => readFileSync(path.join(root, file), 'utf8').match(link) ?? []);
+    expect(targets).toEqual(expect.arrayContaining(['limits.md', 'language.md#switch']));
+    expect(targets.filter((target) => isBroken(target, path.join(root, 'docs/README.md')))).toEqual([]);
   });
 });
 

@@ -2,39 +2,33 @@
  * Runs every `$ hacluster` sample of the manual, and compares what it prints in a terminal that is wide enough for
  * every line. `…` in a sample stands for any text.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { beforeEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { changedFile, clusters } from '../cli/commands/real-cluster';
 import { put, runInTerminal, temporaryFolder } from '../cli/run';
 import { collected, importCollected, machineResources } from '../interchange/import/collected';
 
 const root = path.resolve(import.meta.dirname, '../..');
 const read = (...file: readonly string[]): string => readFileSync(path.join(root, ...file), 'utf8');
-const folder = temporaryFolder();
+const scratch = temporaryFolder();
 
-const lab = read('examples', 'three-node-lab.hacluster');
+/** Returns the first block of a language on a page. */
+function blockOn(page: string, language: string): string {
+  return new RegExp(`^\`\`\`${language}\\n([^]*?)^\`\`\``, 'm').exec(read(page))?.[1] ?? '';
+}
 
-/** The files that samples name beside the examples, as the manual describes them. */
+/** The files that samples do not create themselves, as the manual describes them. */
 const files = {
-  'hv.hacluster': /^```hacluster\n([^]*?)^```/m.exec(read('README.md'))?.[1] ?? '',
-  'lab.hacluster': lab,
-  'unrated.hacluster': lab.replace(/^ {2}storage \{ mtbf.*\n/m, ''),
-  'smaller.hacluster': lab.replaceAll('= 64GB', '= 32GB'),
-  'vms.csv': /^```csv\n([^]*?)^```/m.exec(read('docs', 'import.md'))?.[1] ?? '',
-  'april.csv': [
-    'VM,Memory GB,vCPU,Storage GB',
-    ...['WEB-01,16,4,60', 'WEB-02,4,4,60', 'WEB-03,8,4,60', 'SQL-01,24,8,700'],
-  ].join('\n'),
+  'hv.hacluster': blockOn('README.md', 'hacluster'),
+  'tight.hacluster': read('examples', 'small-business.hacluster').replace(/\brto *= 15m/, 'rto = 6m'),
+  'smaller.hacluster': read('examples', 'three-node-lab.hacluster').replaceAll('= 64GB', '= 32GB'),
+  'vms.csv': blockOn('docs/import.md', 'csv'),
+  'april.csv': blockOn('docs/update.md', 'csv'),
   'prod.hacluster': importCollected(collected()).text,
   'today.json': changedFile(clusters.pair.file, { 'Resources.0.State': 'Failed' }),
   'collected.json': JSON.stringify(collected({ Resources: machineResources('SQL', { PossibleOwners: ['HV01'] }) })),
 };
-for (const name of readdirSync(path.join(root, 'examples'))) put(folder, name, read('examples', name));
-// A sample can change these files.
-beforeEach(() => {
-  for (const [name, content] of Object.entries(files)) put(folder, name, content);
-});
 
 interface Command {
   readonly line: string;
@@ -53,7 +47,7 @@ const samples = ['README.md', ...readdirSync(path.join(root, 'docs')).map((page)
     }),
   );
 
-function argumentsOf(line: string): readonly string[] {
+function argumentsOf(line: string, folder: string): readonly string[] {
   return [...line.matchAll(/"([^"]*)"|(\S+)/g)]
     .map(([, quoted, plain]) => quoted ?? plain ?? '')
     .map((word) => (/^[\w-]+\.[a-z]\w+$/.test(word) ? path.join(folder, word) : word));
@@ -70,8 +64,10 @@ describe('the samples of the manual', () => {
   });
 
   it.each(samples)('%s', async (_, commands) => {
+    const folder = mkdtempSync(path.join(scratch, 'sample-'));
+    for (const [name, content] of Object.entries(files)) put(folder, name, content);
     for (const { line, output } of commands) {
-      const { status, stdout, stderr } = await runInTerminal(argumentsOf(line), 2000);
+      const { status, stdout, stderr } = await runInTerminal(argumentsOf(line, folder), 2000);
       expect(status, stderr).toBeLessThan(2);
       const printed = (stdout || stderr).replaceAll(folder + path.sep, '');
       if (output !== '') expect(printed, printed).toMatch(patternOf(output));

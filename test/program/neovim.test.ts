@@ -59,7 +59,7 @@ it('Neovim, set up as the manual says, shows what hacluster check finds', async 
   const program = await bundleProgram(folder);
   mkdirSync(path.join(folder, 'parts'));
   for (const [name, text] of Object.entries(files)) writeFileSync(path.join(folder, name), text);
-  const setup = /```lua\n([^]*?)```/.exec(readFileSync('docs/editor.md', 'utf8'))?.[1] ?? '';
+  const setup = /```lua\n([^]*?)```/.exec(readFileSync('docs/editor-reference.md', 'utf8'))?.[1] ?? '';
   const command = [process.execPath, program, 'lsp'].map((part) => JSON.stringify(part)).join(', ');
   writeFileSync(path.join(folder, 'init.lua'), setup.replace("'hacluster', 'lsp'", command));
   writeFileSync(path.join(folder, 'show.lua'), script);

@@ -139,7 +139,7 @@ const inAnySite: Pick<Guess, 'about' | 'alternatives'> & { readonly choice: Choi
   },
 };
 
-/** To add a guess, add a row here, and one to the table in docs/open-questions.md. */
+/** To add a guess, add a row here, and one to the table in docs/simulation.md#cautious-values. */
 export const guesses: readonly Guess[] = [
   guess({
     attribute: 'memory_reserve',

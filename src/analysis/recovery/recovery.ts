@@ -1,5 +1,5 @@
 /**
- * Finds the steps by which an administrator brings back what stays down, by simulating them (docs/stepping.md). Each step
+ * Finds the steps by which an administrator brings back what stays down, by simulating them (docs/recovery-rules.md). Each step
  * is chosen among the orders that the cluster accepts at that time, and is only kept if it helps.
  */
 import type { Cluster } from '../../model/cluster';

@@ -1,5 +1,5 @@
 /**
- * The result of a run (docs/stepping.md): its mark, its outages, and what keeps it from being green. Every screen,
+ * The result of a run (docs/simulation.md#marks): its mark, its outages, and what keeps it from being green. Every screen,
  * command and report shows this result and adds no judgement of its own.
  */
 

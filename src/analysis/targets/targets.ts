@@ -1,4 +1,4 @@
-/** Holds everything that has a tier to its recovery targets, for each single failure (docs/targets.md). */
+/** Holds everything that has a tier to its recovery targets, for each single failure (docs/recovery-rules.md). */
 import { startWarnings } from '../../checks/start-warnings';
 import { type Member, membersBehind } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';

@@ -212,9 +212,11 @@ If several elements have the same name, write the kind before NAME. The kinds ar
 
 TIME says when the result must hold. If you leave it out, the result is checked at the end of the run.
 
-- \`within DURATION\`: at the latest this long after the \`at\` line above the expectation.
+- \`within DURATION\`: at the latest this long after the \`at\` line above the expectation. The result must then hold until this time is over, or until the next action.
 - \`at TIME\`: at this time, counted from the start.
 - \`always\`: from the \`at\` line above the expectation until the end.
+
+A role that is paused or cut off from its clients counts as \`online\` with \`at\`, as in Failover Cluster Manager. With \`within\`, it does not count as online.
 
 Actions:
 `;

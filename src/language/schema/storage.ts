@@ -155,7 +155,6 @@ export const storageBlocks = {
         since: '2016',
         onlyIf: onlyIf.pool,
         doc: 'Storage Spaces Direct: time to rebuild the data of a failed drive. It begins at once if the pool has the space of a drive free, and otherwise when the drive is replaced. The default is a guess.',
-        source: sources.planVolumes,
       },
       rack_aware: {
         label: 'Rack-aware',
