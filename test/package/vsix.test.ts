@@ -63,7 +63,7 @@ describe('the VSIX', () => {
 
   it.each([
     ...[readme, 'CHANGELOG.md', 'LICENSE', 'THIRD-PARTY-NOTICES.md'],
-    ...['docs/first-design.md', 'docs/editor.md', 'docs/language.md', 'docs/simulation.md'],
+    ...['docs/README.md', 'docs/first-design.md', 'docs/editor.md', 'docs/language.md', 'docs/simulation.md'],
   ])('holds %s', (file) => {
     expect(packed).toContain(file);
   });
