@@ -63,9 +63,9 @@ describe('the effect of an action inside a guest cluster', () => {
 
   it('stops when a guest shuts down whose vote it needs', () => {
     const lines = ['0s stop virtual_machine A', '1m stop virtual_machine B'];
-    expect(endOf(old, lines, 80_000)).toEqual(['online', 'B', 'serving']);
+    expect(endOf(old, lines, 80_000)).toEqual(['offline', 'B', 'stopped']);
     expect(endOf(old, lines)).toEqual(['offline', 'B', 'stopped']);
-    expect(textsOf(runOf(clusterOf(old), lines))).toContain('FC: B has shut down');
+    expect(textsOf(runOf(clusterOf(old), lines))).toContain('FC: B shuts down');
   });
 
   it('refuses a move to a node that is not a member', () => {

@@ -217,10 +217,14 @@ const startMember: Follow = ({ engine }, member, cause) => {
 
 /**
  * Shuts down the guest in order: its node hands over its vote and its groups, if the cluster keeps quorum without it.
+ * Otherwise they stop with the other services of the guest.
  */
-const stopMember: Follow = ({ engine }, { node }, cause) => {
-  if (!isUp(node) || node.stopping || hasPendingMembershipChange(engine) || wouldBreakQuorum(engine, node)) return;
-  stopNode(engine, node, cause);
+const stopMember: Follow = (guest, member, cause) => {
+  const { engine } = guest;
+  const { node } = member;
+  if (!isUp(node) || node.stopping || hasPendingMembershipChange(engine)) return;
+  if (wouldBreakQuorum(engine, node)) goesDownAs('shuts down')(guest, member, cause);
+  else stopNode(engine, node, cause);
 };
 
 /** What happens to the node in each condition of its guest. */
