@@ -138,7 +138,11 @@ function clientNetworks(cluster: Cluster): readonly PossibleNeed[] {
   const machines = servicesOf(cluster).flatMap((service) => {
     const { machine } = service;
     if (!machine) return [];
-    const [known, named] = [networksBySwitch(cluster, machine), machine.values.virtual_switches ?? []];
+    // Its declared owner has the switch, even if the design only places it on networks of other nodes.
+    const owner = cluster.nodes.get((service.group?.values.owner ?? machine.values.host)?.key);
+    const isOnOwner = (network: Network): boolean => !owner || isConnected(owner, network);
+    const known = networksBySwitch(cluster, machine).filter((ofSwitch) => ofSwitch.some(isOnOwner));
+    const named = machine.values.virtual_switches ?? [];
     if (known.length >= Math.max(1, named.length)) return [];
     return { service, hasNone: known.length === 0, hasUnplaced: named.length > 0 || !hasClientSwitch };
   });

@@ -13,3 +13,17 @@ it.each([
   const faults = possibleFaults(cluster, ['network']).filter(({ name }) => name === 'Sync');
   expect(untestedAmong(cluster, faults).map(({ missing }) => missing)).toEqual(gaps);
 });
+
+it.each([
+  ['A', []],
+  ['B', ['virtual_switches']],
+])(
+  'a virtual machine on %s, whose switch is only placed in the network of A, lacks %j for the other',
+  (owner, gaps) => {
+    const cluster = clusterOf(`cluster C  network East { virtual_switches = [External] }  network West
+    network Sync { role = cluster }  node A { networks = [East, Sync] }  node B { networks = [West, Sync] }
+    group VM { owner = ${owner}  virtual_machine VM { virtual_switches = [External] } }`);
+    const faults = possibleFaults(cluster, ['network']).filter(({ name }) => name === 'West');
+    expect(untestedAmong(cluster, faults).map(({ missing }) => missing)).toEqual(gaps);
+  },
+);
