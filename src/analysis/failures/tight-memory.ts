@@ -3,8 +3,9 @@ import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
 import { type FaultKind, locationKinds } from '../../model/kinds';
 import { nodeMb } from '../../model/memory';
+import { unclusteredMb } from '../../model/unclustered';
 import { sumBy } from '../../util/arrays';
-import { groupMemoryMb, unclusteredMb } from '../placement/snapshot';
+import { groupMemoryMb } from '../placement/snapshot';
 import { elementsFailedBy, possibleFaults } from './faults';
 
 /** Returns the nodes that remain after the loss of the largest ones, and after that of each site or rack. */

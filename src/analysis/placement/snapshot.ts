@@ -6,6 +6,7 @@ import { machineMb, nodeMb } from '../../model/memory';
 import { storageKeysOf } from '../../model/needs/storage';
 import { startingMachines } from '../../model/owners';
 import { devicesOf, freeDevices, hasTies } from '../../model/ties';
+import { unclusteredMachines, unclusteredMb } from '../../model/unclustered';
 import type { ClusterState } from '../../run/state';
 import { elementsFailedBy, type Fault } from '../failures/faults';
 import { whyUnprotected } from '../failures/services';
@@ -37,16 +38,6 @@ export function groupMemoryMb(group: Group): number {
 export function ownerIn(state: ClusterState, { name }: Group): string | undefined {
   const owner = state.get('group', name, 'owner');
   return typeof owner === 'string' ? owner.toLowerCase() : undefined;
-}
-
-function unclusteredMachines({ virtualMachines }: Cluster): readonly VirtualMachine[] {
-  return virtualMachines.all.filter(({ group, values }) => group === '' && values.state === 'running');
-}
-
-/** Returns the memory that running virtual machines outside the cluster take on a node, MB. */
-export function unclusteredMb(cluster: Cluster): (node: ClusterNode) => number {
-  const outside = unclusteredMachines(cluster);
-  return ({ key }) => outside.reduce((sum, one) => sum + (one.values.host?.key === key ? machineMb(one) : 0), 0);
 }
 
 /** Returns the placement in a state of a run. A group counts on its owner even while it waits there for memory. */

@@ -7,12 +7,13 @@ import { locationOfNode } from '../../model/locations';
 import { nodeMb } from '../../model/memory';
 import { shouldRun } from '../../model/owners';
 import { faultDomainOf, hasFaultDomains } from '../../model/sites';
+import { unclusteredMb } from '../../model/unclustered';
 import { balancingMode } from '../../simulation/cluster/load-balancing';
 import { append, distinct, groupBy, sumBy } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
 import { stateAtStart } from '../failures/simulator';
 import { createReach } from '../placement/reach';
-import { groupMemoryMb, ownerIn, unclusteredMb } from '../placement/snapshot';
+import { groupMemoryMb, ownerIn } from '../placement/snapshot';
 import { simulatorOf } from '../result/result';
 
 /** Nodes that can fail together. */

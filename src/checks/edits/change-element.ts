@@ -6,6 +6,7 @@ import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group, VirtualMachine } from '../../model/elements';
 import { nodeMb } from '../../model/memory';
 import { startingNode } from '../../model/owners';
+import { unclusteredMb } from '../../model/unclustered';
 import { groupMbAtStart } from '../queries/load';
 import { setAttribute } from './text';
 
@@ -29,9 +30,10 @@ export function nodesByFreeMemory(cluster: Cluster): { readonly node: ClusterNod
     const key = startingNode(cluster, group)?.key;
     usedMb.set(key, (usedMb.get(key) ?? 0) + groupMbAtStart(group));
   }
+  const outsideMb = unclusteredMb(cluster);
   return cluster.nodes.all
     .filter(({ values }) => values.state === 'up')
-    .map((node) => ({ node, freeMb: nodeMb(node) - (usedMb.get(node.key) ?? 0) }))
+    .map((node) => ({ node, freeMb: nodeMb(node) - outsideMb(node) - (usedMb.get(node.key) ?? 0) }))
     .sort((one, other) => other.freeMb - one.freeMb);
 }
 

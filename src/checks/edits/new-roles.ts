@@ -274,9 +274,9 @@ const resourceForms = {
   network_name: {
     suffix: 'Name',
     fields: (_, group) => {
-      const address = nameIn(group, 'ip_address');
-      if (address === undefined) return { refused: 'A network name needs an IP address. Add that to the role first.' };
-      return [field('network_name', 'depends_on', needs([address]))];
+      const addresses = group.resources.filter(({ kind }) => kind === 'ip_address').map(({ name }) => name);
+      if (addresses.length === 0) return { refused: 'A network name needs an IP address. Add that to the role first.' };
+      return [field('network_name', 'depends_on', needs(addresses, 'or'))];
     },
   },
   file_server: { suffix: 'File Server', fields: (_, group) => [serviceNeeds(group)] },

@@ -210,6 +210,24 @@ group G { generic_service S { depends_on = D } }
     expect(problemsIn(designOf(text))).toEqual([]);
   });
 
+  it('with a virtual machine outside the cluster that fills its node', () => {
+    const text = 'cluster C { }\nnode A { memory = 32GB }\nvirtual_machine V { host = A  memory = 20GB }\n';
+    expect(problemsIn(designOf(text))).toEqual([]);
+  });
+
+  it('with a role whose owner lacks the network of its first address', () => {
+    const text = `cluster C { }
+network East { role = cluster_and_client }
+network West { role = cluster_and_client }
+network Heartbeat { role = cluster }
+node A { memory = 64GB  networks = [East, Heartbeat] }
+node B { memory = 64GB  networks = [West, Heartbeat] }
+group G { owner = B  ip_address InEast { network = East }  ip_address InWest { network = West }
+  network_name Name { depends_on = InEast or InWest } }
+`;
+    expect(problemsIn(designOf(text))).toEqual([]);
+  });
+
   it('in random designs', () => {
     const property = fc.property(anyDesign, (text) => {
       expect(problemsIn(designOf(text))).toEqual([]);
