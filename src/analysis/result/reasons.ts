@@ -44,6 +44,13 @@ function isDisrupting({ action, subject }: TraceEvent): boolean {
   return ['fail', 'crash', 'isolate', 'disconnect', 'partition', ...verbs].includes(verb);
 }
 
+/** Checks whether an action moves a role that the cluster was already starting or moving. Nothing waited for such an action. */
+export function movesPendingRole(run: Run, action: TraceEvent): boolean {
+  if (formOf(action) !== 'move group') return false;
+  const before = historyOf(run).at(action.id - 1);
+  return before.get('group', action.subject.name, 'state') === 'pending';
+}
+
 function retryBehind({ events }: Run, { from_ms, ended }: Outage) {
   const end = eventOf(events, ended ?? 0);
   const restart = (end ? causesOf(events, end) : []).find(
@@ -75,7 +82,7 @@ function howItEnded(run: Run, service: Service | undefined, outage: Outage): Out
     waitFor,
     // A reason with names is that of a resource on the node of its role.
     rejection: waits.flatMap(({ why, names }) => (isPlacementReason(why) && !names ? why : [])).at(-1),
-    awaitedAction: action && !retry && !isDisrupting(action) ? action : undefined,
+    awaitedAction: action && !retry && !isDisrupting(action) && !movesPendingRole(run, action) ? action : undefined,
     retry,
     laterFailure: laterActionBehind(waitFor('guest_quorum')?.event),
     movedTo: newOwnerOf(run, service, outage),

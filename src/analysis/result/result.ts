@@ -32,7 +32,7 @@ import type { Service } from '../failures/services';
 import { FailureSimulator, nodesLostIn } from '../failures/simulator';
 import { untestedAmong } from '../failures/untested';
 import { awaitedMembers } from './applications';
-import { endsOutageOfFailure, outageReason, type OutageReason } from './reasons';
+import { endsOutageOfFailure, movesPendingRole, outageReason, type OutageReason } from './reasons';
 
 /**
  * `red`: something stays down. `amber`: everything runs, but not from the start, or data may be lost, an administrator
@@ -126,7 +126,7 @@ function isMoveToRecover({ events, outages }: Run, move: TraceEvent): boolean {
 function isRecoveryStep(run: Run, action: TraceEvent): boolean {
   const form = formOf(action);
   if (form === 'force quorum' || form === 'force failover') return true;
-  if (form === 'move group') return isMoveToRecover(run, action);
+  if (form === 'move group') return !movesPendingRole(run, action) && isMoveToRecover(run, action);
   if (form !== 'start node') return startingForms.includes(form) && endsOutageOfFailure(run, action);
   return historyOf(run).at(action.id).get('node', action.subject.name, 'state') === 'quarantined';
 }

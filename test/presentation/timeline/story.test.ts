@@ -263,6 +263,12 @@ const anyRun = fc
   .array(fc.tuple(fc.constantFrom(0, 5, 10, 250, 260, 600, 7200), action), { maxLength: 6 })
   .map((list) => list.sort(([one], [other]) => one - other).map(([at, what]) => `${at}s ${what}`));
 
+it('a role that is moved while it fails over has not waited for an administrator', () => {
+  const run = runOf(lab, ['0s isolate node LAB-03', '260s move group SQL-01 to LAB-01']);
+  const texts = runToEnd(timelineRows(lab, run)).flatMap(({ bars }) => bars.map(({ text }) => text));
+  expect(texts).not.toContain('waits for an administrator');
+});
+
 describe('in any run', () => {
   it('the phases contain each event once, and stepping visits them all in both directions', () => {
     fc.assert(
