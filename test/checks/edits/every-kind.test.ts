@@ -9,7 +9,7 @@ import {
   usualElement,
   type NewElementPlace,
 } from '../../../src/checks/edits/add-elements';
-import type { DesignEdit } from '../../../src/checks/edits/change-element';
+import { nodesByFreeMemory, type DesignEdit } from '../../../src/checks/edits/change-element';
 import { deleteElements } from '../../../src/checks/edits/delete-element';
 import { duplicateElements } from '../../../src/checks/edits/duplicate-element';
 import { defaultAnswers } from '../../../src/templates/choices';
@@ -18,8 +18,9 @@ import { createDocument } from '../../../src/language/document';
 import { blocks, blockSchema, topKeywords } from '../../../src/language/schema/schema';
 import { dataOwnersOf } from '../../../src/model/copies';
 import { readDesign, type Design } from '../../../src/model/design';
+import { machineOverheadMb, mbPerGb } from '../../../src/model/memory';
 import { allAdditions } from '../../../src/protocol/additions';
-import { unique } from '../../../src/util/arrays';
+import { present, unique } from '../../../src/util/arrays';
 import { anyDesign } from '../../analysis/any-design';
 import { designOf, editedDesign } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
@@ -78,22 +79,34 @@ function placesIn(design: Design): readonly NewElementPlace[] {
 const expectedRefusals =
   /\bfirst\b|already has|needs? (Windows|at least)|needed by|supports at most|too little space|can have only|free for a copy|direct cable|one Storage Spaces|has an adapter|of a guest/i;
 
+/** The smallest virtual machine that is offered has 1 GB. It is added even if its node is full. */
+function hasRoomForMachine({ cluster }: Design, { parent }: NewElementPlace): boolean {
+  const owner = cluster.groups.get(parent?.block.label?.text.toLowerCase())?.values.owner;
+  return nodesByFreeMemory(cluster).some(
+    ({ node, freeMb }) => (!owner || node.key === owner.key) && freeMb >= mbPerGb + machineOverheadMb,
+  );
+}
+
 /** Returns what is wrong with the edits of a design. Only those that need something else first may be refused. */
 function problemsIn(design: Design): readonly string[] {
   const before = errorsOf(design);
   const problems: string[] = [];
-  const run = (edit: DesignEdit, isDeletion = false): void => {
+  const run = (edit: DesignEdit, isDeletion = false, expectedCode?: string): void => {
     if ('refused' in edit) {
       if (!expectedRefusals.test(edit.refused)) problems.push(edit.refused);
       return;
     }
-    const { after, errors } = apply(design, edit, before);
+    const { after, errors } = apply(design, edit, [...before, ...present(expectedCode)]);
     // A deletion may well leave too little memory or too few nodes, but never a name or path that leads nowhere.
     const wrong = isDeletion ? errors.filter((one) => /^language\/|unknown/.test(one)) : errors;
     problems.push(...wrong.map((error) => `${edit.summary} ${error}`));
     if (!isDeletion) expect(commentsOf(after), edit.summary).toEqual(commentsOf(design));
   };
-  for (const place of placesIn(design)) run(addElements(design, place));
+  for (const place of placesIn(design)) {
+    const edit = addElements(design, place);
+    const isFull = place.kind === 'virtual_machine' && !hasRoomForMachine(design, place);
+    run(edit, false, isFull ? 'capacity/node-overcommitted' : undefined);
+  }
   const all = blocksOf(design).filter(({ block }) => !ofTheFile.includes(block.keyword.text));
   const shapeOf = ({ block }: (typeof all)[number]) => [
     block.keyword.text,
