@@ -90,7 +90,10 @@ export function checkNoDataLoss(run: RunRecord, subject: Subject | undefined) {
   const destroyed = new DestroyedData(cluster, faults, run.missingCopies);
   const stateOf = replicaStatesAfter(log.all());
   const problems: readonly (readonly [(owner: DataHolder) => boolean, (names: string) => string])[] = [
-    [(owner) => destroyed.includes(owner), (names) => `nothing that is left in the cluster holds the data of ${names}`],
+    [
+      (owner) => destroyed.includes(owner),
+      (names) => `the storage of ${names} is still down, and the cluster has no other copy`,
+    ],
     [
       (owner) => failoversOf(cluster, owner, failovers).length + destroyed.laggingReplicasOf(owner, stateOf).length > 0,
       (names) => `${names} may lose data`,

@@ -286,8 +286,9 @@ function describeHalves({ count, shortage, built }: HostsNeeded): string | undef
 export function whyNotFewer({ needed, countAsPlaced }: Sizing): PlanReason | undefined {
   const { shortage, count, growth } = needed;
   if (!shortage) return undefined;
+  const tooFew = count === undefined ? `even ${countOf(shortage.count, 'node')}` : shortage.count;
   return {
-    question: `Why not ${count === undefined ? 'even ' : ''}${shortage.count}${formatInAll(needed)}${growth > 0 ? ' with growth' : ''}${countAsPlaced === undefined ? '' : ', if the cluster places the roles'}?`,
+    question: `Why not ${tooFew}${formatInAll(needed)}${growth > 0 ? ' with growth' : ''}${countAsPlaced === undefined ? '' : ', if the cluster places the roles'}?`,
     text: paragraph(describeShortage(shortage, needed), describeNested(needed), describeHalves(needed)),
   };
 }

@@ -230,7 +230,7 @@ group E { owner = N1  virtual_machine E { memory = 16GB  vhd "C:\\ClusterStorage
         .replace('ratio = 2', 'ratio = 4')
         .replace('4TB  resiliency = three', '25TB  resiliency = nested_two'),
       ['--growth', '100'],
-      /^Why not even 2 with growth\? With 2 nodes of 24 drives, pool POOL has 92 TB beside its reserve, but .* need 100 TB\. V is a nested_two_way_mirror, which allows only two nodes\.$/m,
+      /^Why not even 2 nodes with growth\? With 2 nodes of 24 drives, pool POOL has 92 TB beside its reserve, but .* need 100 TB\. V is a nested_two_way_mirror, which allows only two nodes\.$/m,
     ],
     [
       'grown storage without an error of rounding',
