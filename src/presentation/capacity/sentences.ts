@@ -38,7 +38,7 @@ import { isStated } from '../../model/stated';
 import { hasDevices } from '../../model/ties';
 import type { PlanReason } from '../../protocol/pages';
 import { present } from '../../util/arrays';
-import { formatCount, formatList, formatNumber, formatSome, paragraph } from '../../util/text';
+import { countOf, formatCount, formatList, formatNumber, formatSome, paragraph } from '../../util/text';
 import { describeUnprotected } from '../verdict';
 
 /** The term for a virtual machine: in full on the command line, `VM` on pages. */
