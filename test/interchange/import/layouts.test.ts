@@ -60,6 +60,7 @@ describe('a cell with several numbers', () => {
     ['Disk / A,8,1.5 TB / B,8,"1,5 TB"', '1536 1536'],
     ['OS GB,Data GB / A,8,50,80+600', '50+80+600'],
     ['Disk GB / A,8,"80; 1,200"', '80+1200'],
+    ['Disk GB / A,8,"40\n100"', '40+100'],
     ['Disk GB,Disks / A,8,"1,200",2 / B,8,100,1', '1200 100'],
     ['Storage GB,Datastore / A,8,"1,200","ds1,ds2"', '1200'],
     ['Disk GB,Owner / A,8,"1,200","Doe, Jo"', '1200'],

@@ -19,8 +19,8 @@ const singleValue = /^\d\d?\/\d\d?\/(?:19|20)\d\d$|^\d\d?,\d\d?\s*T[A-Z]*$/i;
 
 /** A number as it is written with each decimal sign. India has groups of two digits. */
 const formats: Readonly<Record<DecimalSign, RegExp>> = {
-  '.': /^(?:\d+|\d{1,3}(?:[,'’\s]\d{3})+|\d\d?(?:,\d\d)+,\d{3})(?:\.\d+)?\s*[A-Z%]*$/i,
-  ',': /^(?:\d+|\d{1,3}(?:[.'’\s]\d{3})+)(?:,\d+)?\s*[A-Z%]*$/i,
+  '.': /^(?:\d+|\d{1,3}(?:[,'’\p{Zs}]\d{3})+|\d\d?(?:,\d\d)+,\d{3})(?:\.\d+)?\s*[A-Z%]*$/iu,
+  ',': /^(?:\d+|\d{1,3}(?:[.'’\p{Zs}]\d{3})+)(?:,\d+)?\s*[A-Z%]*$/iu,
 };
 
 const isNumber = (text: string): boolean => formats['.'].test(text) || formats[','].test(text);
