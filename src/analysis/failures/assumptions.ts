@@ -36,7 +36,7 @@ import { takesOverAsynchronously } from '../../model/replicas';
 import { providersOfShare } from '../../model/shares';
 import { siteLinks, type SiteLink } from '../../model/links';
 import { siteOf } from '../../model/sites';
-import { changingSubnet, unplacedSubnets } from '../../model/subnet-changes';
+import { changingSubnet } from '../../model/subnet-changes';
 import { tieOf } from '../../model/ties';
 import { structureOf } from '../../simulation/structure/structure';
 import { distinct, ofEach, unique } from '../../util/arrays';
@@ -196,11 +196,10 @@ function canLoseDomain(cluster: Cluster, kinds: readonly FaultKind[], maxFaults:
     .some((failed) => !areNeedsMet(cluster, needs, (one) => one === failed || isClusteredMachine(one)));
 }
 
-/** Leaves out those that an open question asks about. */
 function stretchedNetworks(cluster: Cluster): readonly Network[] {
   const networks = cluster.networks.all.filter(carriesClients);
   if (networks.every(({ values }) => !values.site)) return [];
-  return networks.filter((network) => !isPlaced(cluster, network) && !unplacedSubnets(cluster).includes(network));
+  return networks.filter((network) => !isPlaced(cluster, network));
 }
 
 function hasFurtherService({ resources }: Group): boolean {

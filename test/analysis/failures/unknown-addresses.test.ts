@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { assumptionsOf } from '../../../src/analysis/failures/assumptions';
 import { possibleFaults } from '../../../src/analysis/failures/faults';
 import { untestedAmong } from '../../../src/analysis/failures/untested';
 import { clusterOf } from '../../support/design';
@@ -27,3 +28,9 @@ it.each([
     expect(untestedAmong(cluster, faults).map(({ missing }) => missing)).toEqual(gaps);
   },
 );
+
+it('names a network without a site if only one site has a network of its own', () => {
+  const cluster = clusterOf(`cluster C  site East  site West  network LAN  network Far { site = West }
+    node A { site = East }  node B { site = West }`);
+  expect(assumptionsOf(cluster, ['site']).stretchedNetworks.map(({ name }) => name)).toEqual(['LAN']);
+});
