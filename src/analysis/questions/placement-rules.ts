@@ -71,6 +71,10 @@ export class PlacementRules {
       for (const name of this.#classesOf(role)) append(this.#rolesByClass, name, role);
   }
 
+  fitsOn(role: Group, node: ClusterNode): boolean {
+    return this.#nodesOf(role).some(({ key }) => key === node.key);
+  }
+
   startsOn({ role, nodes }: Hosted, node: ClusterNode): boolean {
     return role ? this.startOf(role) === node : nodes.includes(node);
   }

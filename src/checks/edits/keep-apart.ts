@@ -27,6 +27,8 @@ interface AntiAffinityClass {
 /** What only a simulated start of the cluster shows. */
 export interface SimulatedPlacement {
   startOf(role: Group): ClusterNode | undefined;
+  /** Whether a role can run on a node beside the roles that name it as their owner. */
+  fitsOn(role: Group, node: ClusterNode): boolean;
   needsFailback(set: RedundantSet): boolean;
 }
 
@@ -82,14 +84,18 @@ function choosePreferredOwners(
   const startOf = ({ role, nodes }: Hosted): ClusterNode | undefined =>
     role && nodes.length > 1 ? (owners.get(role) ?? simulated?.startOf(role) ?? startingNode(cluster, role)) : nodes[0];
   const isFixed = ({ role, nodes }: Hosted): boolean => nodes.length === 1 || (role !== undefined && owners.has(role));
-  const rankOf = (part: Part): number => Number(part.some(isFixed)) + Number(part.some(startOf));
+  const fitsOn = (part: Part, node: ClusterNode): boolean =>
+    !simulated || rolesOf(part).every((role) => simulated.fitsOn(role, node));
+  const hasNoChoice = (part: Part): boolean =>
+    part.some(isFixed) || cluster.nodes.all.filter((node) => fitsOn(part, node)).length === 1;
+  const rankOf = (part: Part): number => Number(hasNoChoice(part)) + Number(part.some(startOf));
   const taken: ClusterNode[] = [];
   const usesOf = ({ key }: ClusterNode): number => taken.filter((node) => node.key === key).length;
   for (const part of parts.toSorted((left, right) => rankOf(right) - rankOf(left))) {
     const starts = part.flatMap((member) => startOf(member) ?? []);
     const [node] = [...starts, ...cluster.nodes.all]
       .filter((candidate) => part.every((member) => canRunOn(member, candidate)))
-      .sort((left, right) => usesOf(left) - usesOf(right));
+      .sort((left, right) => Number(fitsOn(part, right)) - Number(fitsOn(part, left)) || usesOf(left) - usesOf(right));
     if (!node) continue;
     taken.push(node);
     for (const role of rolesOf(part.filter((member) => !isFixed(member)))) owners.set(role, node);
