@@ -123,7 +123,10 @@ describe('the description of needs', () => {
         });
         const isNamed = simulators.every(({ cluster }) => {
           if (kind === 'link' && evenlyDividedLinks(cluster).length > 0) return true;
-          const { dependingOnWitnessOwner, nodeWithoutVote, withoutOwner } = assumptionsOf(cluster, [kind]);
+          const { dependingOnWitnessOwner, nodeWithoutVote, withoutOwner, removesByNumber } = assumptionsOf(cluster, [
+            kind,
+          ]);
+          if (removesByNumber) return true;
           return dependingOnWitnessOwner.length > 0 || nodeWithoutVote !== undefined || withoutOwner.length > 0;
         });
         if (!isNamed) expect([kind, one]).toEqual([kind, other]);

@@ -204,8 +204,11 @@ describe('the result of a run', () => {
       const said = /(?:^|\. )([^.]+?) stays? down/.exec(ofServices)?.[1] ?? '';
       const saidPartial = /([^.,]+) (?:is|are) only partially online/.exec(`${headline}. ${sentence}`)?.[1] ?? '';
       const namesLike = (subject: Subject): readonly string[] =>
-        (lostResourcesOfPartialRole(cluster, run, subject).length > 0 ? saidPartial : said).trim().split(/ ?\b(?:and|but) /);
-      if (down.length > 2) expect(parseInt(said)).toBe(down.length);
+        (lostResourcesOfPartialRole(cluster, run, subject).length > 0 ? saidPartial : said)
+          .trim()
+          .split(/ ?\b(?:and|but) /);
+      const countIn = (who: string): number => parseInt(who) || who.split(' and ').filter(Boolean).length;
+      if (down.length > 2) expect(countIn(said) + countIn(saidPartial.replace(/^ (?:and|but) /, ''))).toBe(down.length);
       else if (!said.includes('workload'))
         for (const subject of down.flatMap((service) => downSubjectsOf(cluster, run, service)))
           expect(namesLike(subject)).toContain(subject.name);

@@ -175,7 +175,7 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
     else expect(problems).not.toEqual([]);
 
     const report = clusterReport({ design: designOf(text), failures: runToEnd(reportedFailures(simulator)) });
-    expect(report.mark === 'red').toBe(!isSufficient);
+    expect(report.mark === 'red').toBe(!isSufficient && simulator.services.length > 0);
     if (report.mark === 'green') expect(tolerates(1)).toBe(true);
     const isSaid = JSON.stringify(report.cover).includes('unless both are nodes');
     expect(isSaid).toBe(tolerates(2) && cluster.nodes.all.length > 2 && simulator.services.length > 0);

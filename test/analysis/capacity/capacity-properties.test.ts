@@ -17,6 +17,7 @@ import { layOut } from '../../../src/cli/terminal/layout';
 import { sizeUnits, writeSize } from '../../../src/language/schema/units';
 import type { Cluster } from '../../../src/model/cluster';
 import { readDesign } from '../../../src/model/design';
+import { requiredKinds } from '../../../src/model/must-survive';
 import { withoutDevices } from '../../../src/model/ties';
 import { capacityText } from '../../../src/presentation/capacity/text';
 import type { TimedAction } from '../../../src/run/input';
@@ -107,7 +108,9 @@ describe('capacity', () => {
           `${text}\n${extraMachines(cluster, owners, request).join('')}`;
         const unplaced = (length: number): ExtraOwners => Array.from({ length }, () => undefined);
 
-        expect(now.survives).toBe(passesVerify(cluster, { failures, kinds: ['node'] }));
+        expect(now.survives).toBe(
+          passesVerify(cluster, { failures, kinds: ['node', ...(requiredKinds(cluster) ?? [])] }),
+        );
         if (now.limit && !now.limit.today)
           expect(staysDown(clusterOf(extended(now.tooMany)), now.limit.actions)).toContain(now.limit.service.name);
         if (now.survives && isLoadKnown(cluster)) {

@@ -101,7 +101,10 @@ const laws: Readonly<Record<string, (ran: Ran, withOneFault: Ran) => void>> = {
           (outage) => firstStepOfOutage(run, outage) <= step && (outage.began ?? 0) >= lastAction,
         ),
       );
-      if (same && step < lastAction && !isUnnoticed) expect(words).toBe(same.words);
+      // A layer names what has come online since the stop before it.
+      const stopBefore = (own: Ran) => stepsOf(own).findLast((other) => other.step < step)?.step;
+      const hasSameStart = phase !== undefined || stopBefore(ran) === stopBefore(withOneFault);
+      if (same && hasSameStart && step < lastAction && !isUnnoticed) expect(words).toBe(same.words);
     }
   },
 
