@@ -7,6 +7,7 @@ import { useNodes } from '../../../src/analysis/capacity/use-nodes';
 import { cautiousCluster, changesOf } from '../../../src/analysis/questions/cautious-cluster';
 import { openGuesses } from '../../../src/analysis/questions/guesses';
 import { guessToTry } from '../../../src/analysis/questions/open-questions';
+import { type RedundantSet, setsOfRoles } from '../../../src/checks/queries/redundancy';
 import type { Cluster } from '../../../src/model/cluster';
 import type { AnyElement } from '../../../src/model/stated';
 import { hasLiveMigration } from '../../../src/model/workgroup';
@@ -150,6 +151,11 @@ describe.each([
       const design = designOf(text);
       const today = answersOf(design.cluster);
       for (const question of [...today.ofSurvival, ...today.ofTargets]) {
+        // No setting keeps roles apart on too few nodes.
+        const nodes = design.cluster.nodes.all.filter(({ values }) => values.state === 'up');
+        const hasTooFewNodes = (set: RedundantSet): boolean => set.alternatives.length > nodes.length;
+        if (question.form.kind === 'apart' && setsOfRoles(design.cluster, question.names).some(hasTooFewNodes))
+          continue;
         const texts = present(asCounted[question.attribute] ?? changing[question.attribute]);
         const change = answerEdits(design, { ...question, action: actions[question.form.kind], texts });
         const { cluster } = editedDesign(design, 'edits' in change ? change.edits : []);
