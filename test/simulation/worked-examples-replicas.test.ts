@@ -149,10 +149,14 @@ const databases: readonly Case[] = [
     design: manual,
     actions: ['0s drain node DB1', '1m move group Sales to DR'],
     outages: {},
-    events: [
-      '0s, drain_failed, node DB1',
-      '60s, refused, group Sales, reason no_replica: DR needs mode = synchronous in the design',
-    ],
+    events: ['0s, drain_failed, node DB1', '60s, refused, group Sales, reason no_replica: DR is asynchronous'],
+  },
+  {
+    says: 'a refused failback from an asynchronous replica points to the runbook',
+    design: manual,
+    actions: ['0s fail node DB1', '5m force failover of AG to DR', '10m repair node DB1', '1h move group Sales to DB1'],
+    outages: { Sales: [[0, 313]] },
+    events: ['3600s, refused, group Sales: DR is asynchronous (for a planned failback, see “The way back”'],
   },
   {
     says: 'a guest cluster follows the same rule',

@@ -77,8 +77,10 @@ export function whyNotPrimary(
   if (mode === 'forced' || !primary) return undefined;
   for (const replica of [primary, next]) {
     const { name, settings } = replica;
-    if (mode === 'planned' && !settings.isSynchronous)
-      return `the replica on ${name} needs mode = synchronous in the design`;
+    if (mode === 'planned' && !settings.isSynchronous) {
+      const failback = replica === primary ? ' (for a planned failback, see “The way back” in the runbook)' : '';
+      return `the replica on ${name} is asynchronous${failback}`;
+    }
     if (mode === 'planned' || (settings.isSynchronous && settings.isAutomatic)) continue;
     const who = replica === primary ? 'the primary' : `the replica on ${name}`;
     return `${who} ${settings.isSynchronous ? 'only fails over manually' : 'is asynchronous'}`;
