@@ -194,10 +194,10 @@ function stopInstructions(
       title: `Check whether ${there} is only cut off`,
       text: paragraph(
         nodes.every((node) => mayRun.includes(node)) && `Skip this if ${namesWithVerb(nodes, 'is', 'are')} Up.`,
-        'From the other nodes, that looks like a failure: ask someone there. Repairing the connection loses no data.',
+        'From the other nodes, a lost connection looks like a failure: ask someone there. Repairing the connection loses no data.',
       ),
       ...(tests.length > 0 && inPowerShell(`a client in the network of ${there}`, tests)),
-      expect: `it is not only cut off, or you cannot wait. Never continue if ${serves}.`,
+      expect: `it is really down. Otherwise, continue only if you cannot wait. Never continue if ${serves}.`,
     }),
   ];
 }

@@ -134,7 +134,7 @@ describe('the instructions of a recovery', () => {
       'the repair of a link before a failover from a side that serves nothing',
       withWitness.replace('owner = DB1', 'owner = DR'),
       '0s disconnect site London from site Leeds',
-      /Leeds is only cut off\n.*Repairing the connection loses no data\.\n +Expect: it is not only cut off[^]*FORCE/,
+      /Leeds is only cut off\n.*Repairing the connection loses no data\.\n +Expect: it is really down[^]*FORCE/,
     ],
     [
       'the witness set again after the repair',
