@@ -89,7 +89,7 @@ export function* recoveryView(cluster: Cluster, run: Run): Generator<undefined, 
   const copies = copyEstimates(cluster, uses);
   const hasReplicas = uses.some(({ option }) => option.method === 'replication' && option.downtime.ms < Infinity);
   const repairs = paragraph(
-    hasReplicas && 'Fail over to the replicas without waiting for the repair.',
+    hasReplicas && 'Fail over to the replicas if the repair would take too long.',
     describeWhatIsLeft(cluster, run, recovery, needed),
     describeNoCopy(membersWithoutCopy(uses)),
   );

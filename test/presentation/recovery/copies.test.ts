@@ -34,7 +34,12 @@ describe('the result of a run', () => {
       array,
       /FILES is .*1 d to repair, 3 h 50 min to restore.*\s+PRINT is .*4 h 7 min to restore/,
     ],
-    ['replicas before the repair', office, array, /Fail over to the replicas without waiting for the repair\. Repair/],
+    [
+      'replicas before the repair',
+      office,
+      array,
+      /Fail over to the replicas if the repair would take too long\. Repair/,
+    ],
     ['no speed', office.replace('restore_speed = 500Mbps', ''), array, /at least 1 d .*how fast Nightly/],
     ['no repair time', office.replace('mttr = 1d', ''), array, /FILES is back after at least 4 h.*repair of Array/],
     ['a small server', office.replace('64GB', '40GB'), array, /Restore backup [^]*ERP is back[^]*FILES is back/],
