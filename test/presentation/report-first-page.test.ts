@@ -130,6 +130,11 @@ describe('the first page of the report', () => {
       '6 cores, 1.7 TB for replicas |',
     ],
     [
+      'cores for replicas as for new nodes',
+      withReplicas.replaceAll('memory = 16GB', '$&  processors = 4'),
+      'for VMs, 3 cores,',
+    ],
+    [
       'the link, the logs and the place of the witness',
       replicatedDesign.replace(/cluster Metro \{/, '$& quorum { witness = "\\\\FS\\W" } '),
       /plus a log volume[^]*\| Link between North and South \|[^]*\| The witness \|.* In a third place/,

@@ -5,7 +5,7 @@ import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { perCoreOf } from '../../analysis/capacity/new-nodes';
 import { licensedCores } from '../../analysis/capacity/purchase';
 import { neededPools } from '../../analysis/capacity/resources';
-import { withUpgradeChosen, type ExplainedSizing } from '../../analysis/capacity/sizing';
+import { sizingRequest, withUpgradeChosen, type ExplainedSizing } from '../../analysis/capacity/sizing';
 import { grow } from '../../analysis/capacity/storage';
 import { withGrownMemory } from '../../analysis/capacity/totals';
 import { missingSites } from '../../analysis/failures/assumptions';
@@ -241,11 +241,12 @@ function fullSizeOf(machine: VirtualMachine): number {
   return disks > 0 ? disks + savedMemoryOf(machine) : 0;
 }
 
-/** Replicas get as many cores as they would on a node, and the largest needs a logical processor for each of its own. */
-function coresFor(replicas: readonly VirtualMachine[], needed: HostsNeeded): number {
+/** Replicas get as many cores as they would on a new node, and the largest needs a logical processor for each of its own. */
+function coresFor(cluster: Cluster, replicas: readonly VirtualMachine[], needed: HostsNeeded): number {
   const counts = replicas.map(({ values }) => values.processors);
   const largest = counts.reduce((most, count) => Math.max(most, count), 0);
-  const forAll = grow(sum(counts), needed.growth) / perCoreOf(needed);
+  const newNode = sizingRequest(cluster, { cores: 1, perCore: needed.perCore, isNew: true });
+  const forAll = grow(sum(counts), needed.growth) / perCoreOf(newNode);
   return Math.ceil(Math.max(forAll, coresOf({ processors: largest, cores: undefined }) ?? 0));
 }
 
@@ -262,7 +263,7 @@ function copyItems(cluster: Cluster, needed: HostsNeeded | undefined): readonly 
         copy.kind === 'replication' && holder.kind === 'virtual_machine' ? holder : [],
       ),
     );
-    const cores = needed ? coresFor(replicas, needed) : 0;
+    const cores = needed ? coresFor(cluster, replicas, needed) : 0;
     const gb = Math.ceil(Number((memory / sizeUnits.GB).toFixed(1)));
     const space = [...groupBy(all, ({ copy }) => copy.kind)].map(([kind, some]) => {
       const items = unique(
