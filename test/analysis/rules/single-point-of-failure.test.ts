@@ -227,6 +227,14 @@ describe('the single points of failure in a report', () => {
 });
 
 it.each([
+  [['A', 'A', 'B', 'B'], 'if it fails and B keeps quorum, VM1'],
+  [['A', 'A', 'B', 'B', 'B'], 'if it fails, VM1'],
+])('the finding on a link names the site with quorum only in a tie: %j', (sites, expected) => {
+  const points = pointsOf(designOf(placed('site', sites, { storage: 'site = A' })));
+  expect(points.find(({ message }) => message.startsWith('The link'))?.message).toContain(expected);
+});
+
+it.each([
   ['a storage', placed('site', ['East', 'East']), 'storage "SAN"'],
   ['a site', placed('site', ['East', 'East', 'East', 'West']), 'site East'],
   ['a link', placed('site', ['A', 'A', 'B', 'B'], { storage: 'site = A' }), 'cluster "C"'],

@@ -84,13 +84,14 @@ function stayDown(services: readonly Pick<Service, 'name'>[]): string {
 
 /** Returns `Site East is a single point of failure: if it fails, A and B stay down.` */
 function describePoint(point: Point, link?: SiteLink, alike: readonly Point[] = []): string {
-  const { fault } = point;
+  const { fault, continuingSite } = point;
   const down =
     point.down.length > 0 ? describeDown(point.down, point.lost, formatSomeNames) : stayDown(lostApplications(point));
   // An import names its storage "Storage".
   const subject = fault.key === fault.kind ? fault.name : `${capitalised(fault.kind)} ${fault.name}`;
   const like = alike.length === 0 ? '' : `, like ${formatSomeNames(alike.map((one) => one.fault))},`;
-  return `${link ? capitalised(describeLink(link)) : subject}${like} is a single point of failure: if it fails, ${down}.`;
+  const condition = continuingSite === undefined ? '' : ` and ${continuingSite} keeps quorum`;
+  return `${link ? capitalised(describeLink(link)) : subject}${like} is a single point of failure: if it fails${condition}, ${down}.`;
 }
 
 /** Says that an administrator can end the whole outage; empty if not. */
