@@ -95,7 +95,7 @@ export function RunControls({ run, viewName, viewItems, onFind, onTitle, send }:
           <Icon name="right" size={14} />
         </span>
       </Button>
-      <IconButton title="End the simulation" disabled={!view} onClick={act('stop')}>
+      <IconButton title="End the simulation" disabled={!view && !earlierView} onClick={act('stop')}>
         <Icon name="close" />
       </IconButton>
     </>

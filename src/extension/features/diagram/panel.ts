@@ -370,11 +370,14 @@ const runActions: ReadonlySet<MessageType> = new Set([
  * Checks whether a message is about another run or version than the current one; undefined if it is not. Other
  * messages refer to elements by name, which are looked up again. `notice` is the message for the user, if one is needed.
  */
-function outdated(
-  { type }: FromPanel,
+export function outdated(
+  message: FromPanel,
   about: ShownVersion,
   current: ShownVersion,
 ): { readonly notice: string | undefined } | undefined {
+  const { type } = message;
+  // A session can replace its run at any time, as it does after Add Scenario.
+  if (type === 'session' && message.action === 'stop') return undefined;
   if (about.run !== current.run) {
     if (runRequests.has(type)) return { notice: undefined };
     if (runActions.has(type)) return { notice: 'The panel now shows another simulation. Repeat the action there.' };
