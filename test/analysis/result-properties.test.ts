@@ -93,13 +93,14 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
   const couldNotStart = run.events.some(
     ({ subject, text }) => [role, service.name].includes(subject.name) && text.includes('of free memory'),
   );
-  const isShortAtEnd = (): boolean => {
-    const [free, { group }] = [freeMemory(cluster, end), service];
+  const isShortIn = (state: ClusterState): boolean => {
+    const [free, { group }] = [freeMemory(cluster, state), service];
     const nodes = group
-      ? possibleOwners(cluster, group).filter(({ name }) => end.get('node', name, 'state') === 'up')
+      ? possibleOwners(cluster, group).filter(({ name }) => state.get('node', name, 'state') === 'up')
       : [];
     return group ? nodes.some(({ key }) => (free.get(key) ?? 0) < groupMemoryMb(group)) : lacksFromTheStart;
   };
+  const isShort = (): boolean => isShortIn(end) || (outages[0]?.from_ms === 0 && isShortIn(run.initial));
   const timesOf = (text: string) => run.input.actions.filter((one) => one.text === text).map(({ time_ms }) => time_ms);
   const ownNames = [role, service.name, ...(service.group?.resources ?? []).map(({ name }) => name)];
   const orders = run.input.actions.filter(
@@ -119,7 +120,7 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
     );
   };
   const facts: readonly (readonly [RegExp, (found: string) => boolean])[] = [
-    [/memory/, () => wasRejected('memory') || wasPreempted || couldNotStart || lacksFromTheStart || isShortAtEnd()],
+    [/memory/, () => wasRejected('memory') || wasPreempted || couldNotStart || lacksFromTheStart || isShort()],
     [/anti-affinity/, () => wasRejected('affinity') || lacksFromTheStart],
     [/failover threshold/, () => wasRejected('threshold')],
     [/^the cluster has lost quorum/, () => end.get('cluster', cluster.name, 'state') === 'stopped'],
