@@ -106,7 +106,8 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
   const orders = run.input.actions.filter(
     ({ text }) => /^(offline|online|stop|start) /.test(text) && ownNames.some((name) => text.endsWith(`"${name}"`)),
   );
-  const isLastOrder = (text: string): boolean => orders.at(-1)?.text === text;
+  const ordersForService = orders.filter(({ text }) => [role, service.name].some((name) => text.endsWith(`"${name}"`)));
+  const isLastOrder = (text: string): boolean => [orders, ordersForService].some((some) => some.at(-1)?.text === text);
   const isOrderForMember = (text: string): boolean =>
     service.kind.endsWith('cluster') && /^(offline|stop) /.test(text) && timesOf(text).length > 0;
   const host = service.machine?.values.host?.name;
