@@ -199,7 +199,7 @@ export function canceledDefaults(
         const [first] = inheriting;
         if (!first) return [];
         const inAll = { attributes, reason, applies: () => inheriting.every((element) => applies(element, cluster)) };
-        return canceled(cluster, { ...first, ...defaults }, inAll, ` in any ${kind} of this file`);
+        return canceled(cluster, { ...first, ...defaults }, inAll, ` in any ${kind} with this default`);
       });
     return [
       ...find(markedElementsIn, marked.get(kind) ?? []),
