@@ -14,6 +14,13 @@ const formatsByExtension: ReadonlyMap<string, ExportCall['to']> = new Map([
   ['.json', 'json'],
 ]);
 
+/** The report and the runbook have the same extension, so the name decides between them. */
+function formatOfOutput(file: string): ExportCall['to'] | undefined {
+  const { name, ext } = path.parse(file.toLowerCase());
+  const format = formatsByExtension.get(ext);
+  return format === 'markdown' && name.includes('runbook') ? 'runbook' : format;
+}
+
 type ExportOptions = Partial<Pick<ExportCall, 'to' | 'output' | 'growth'>>;
 
 export function addExport(program: Command, onCall: (call: ExportCall) => void): void {
@@ -22,7 +29,7 @@ export function addExport(program: Command, onCall: (call: ExportCall) => void):
     .description('write a PowerShell script that builds the cluster, the design as data, a report or a runbook')
     .argument('<file>', 'design file; - reads standard input')
     .addOption(
-      new Option('--to <format>', 'output format (default: by the extension of the output file)').choices([
+      new Option('--to <format>', 'output format (default: by the name of the output file)').choices([
         'json',
         'powershell',
         'markdown',
@@ -38,7 +45,7 @@ export function addExport(program: Command, onCall: (call: ExportCall) => void):
       parsePercentage,
     )
     .action((file: string, { to: statedFormat, output, growth }: ExportOptions, command: Command) => {
-      const to = statedFormat ?? formatsByExtension.get(path.extname(output ?? '').toLowerCase());
+      const to = statedFormat ?? formatOfOutput(output ?? '');
       if (to === undefined) {
         const extensions = [...formatsByExtension.keys()].join(', ');
         command.error(`error: add --to <format>, or give -o a file with one of these extensions: ${extensions}`);

@@ -77,6 +77,7 @@ it.each([
   ['report.md', ['--growth', '10'], /^# (?!.*runbook)/],
   ['table.csv', [], /^\uFEFFName,/],
   ['data.json', [], /^\{"version":1/],
+  ['Lab-Runbook.md', [], /^# C: runbook/],
   ['steps.md', ['--to', 'runbook'], /^# C: runbook/],
 ])('the export to %s %j has the right format', async (name, options, start) => {
   const file = path.join(folder, name);
