@@ -100,7 +100,10 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
       : [];
     return group ? nodes.some(({ key }) => (free.get(key) ?? 0) < groupMemoryMb(group)) : lacksFromTheStart;
   };
-  const isShort = (): boolean => isShortIn(end) || (outages[0]?.from_ms === 0 && isShortIn(run.initial));
+  const isDownAt = (time_ms: number): boolean =>
+    outages.some(({ from_ms, to_ms }) => from_ms <= time_ms && time_ms <= (to_ms ?? Infinity));
+  const isShort = (): boolean =>
+    isShortIn(end) || run.events.some(({ id, time_ms }) => isDownAt(time_ms) && isShortIn(historyOf(run).at(id - 1)));
   const timesOf = (text: string) => run.input.actions.filter((one) => one.text === text).map(({ time_ms }) => time_ms);
   const ownNames = [role, service.name, ...(service.group?.resources ?? []).map(({ name }) => name)];
   const orders = run.input.actions.filter(

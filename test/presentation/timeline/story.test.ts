@@ -301,8 +301,11 @@ describe('in any run', () => {
         for (const { id, time_ms } of run.events) {
           const isSettled = run.events[id]?.time_ms !== time_ms;
           for (const { name, bars } of rows) {
-            const shown = bars.findLast(({ step }) => step <= id)?.state;
-            expect(shown).toBe(statusesAt(lab, run, id).of({ kind: 'group', name })?.reason);
+            const { state: shown, text } = bars.findLast(({ step }) => step <= id) ?? {};
+            const status = statusesAt(lab, run, id).of({ kind: 'group', name });
+            // An outage that an administrator ends is one bar.
+            if (text === 'waits for an administrator') expect(status?.reason).not.toBe('online');
+            else expect(shown).toBe(status?.reason);
             const isOut = run.outages.some(
               ({ subject, from_ms, to_ms }) =>
                 subject.name === name && from_ms <= time_ms && time_ms < (to_ms ?? Infinity),
