@@ -223,7 +223,7 @@ describe('the result of a run', () => {
       for (const { bars, outage } of rows)
         if (outage === 'stays down') expect(bars.at(-1)?.state).not.toMatch(/^(online|queued)$/);
       const longest = /back after (?:outages of up to )?(.+?)(?: of outages|, but|\. Data|$)/.exec(headline)?.[1];
-      if (longest !== undefined) expect(rows.map(({ outage }) => outage)).toContain(longest);
+      if (longest !== undefined) expect(rows.map(({ outage }) => outage.replace('up to ', ''))).toContain(longest);
 
       const reasons = reasonsIn(cluster, run);
       const unfounded = servicesOf(cluster).filter(
