@@ -123,6 +123,11 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
       run.events.some(({ code, subject }) => code === 'paths_changed' && subject.name === storage?.name)
     );
   };
+  const losesQuorumFrom = (from_ms: number): boolean =>
+    run.events.some(
+      ({ id, time_ms }) =>
+        time_ms >= from_ms && historyOf(run).at(id).get('guest_cluster', service.name, 'state') === 'stopped',
+    );
   const facts: readonly (readonly [RegExp, (found: string) => boolean])[] = [
     [/memory/, () => wasRejected('memory') || wasPreempted || couldNotStart || lacksFromTheStart || isShort()],
     [/anti-affinity/, () => wasRejected('affinity') || lacksFromTheStart],
@@ -153,8 +158,9 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
       (text) => timesOf(text).some((ms) => outages.some(({ from_ms, to_ms }) => from_ms < ms && ms <= (to_ms ?? 0))),
     ],
     [/which ended .+ after “(.+)”/, (text) => timesOf(text).some((ms) => ms < (outages.at(-1)?.to_ms ?? -1))],
+    [/had lost quorum after “(.+)”/, (text) => timesOf(text).some(losesQuorumFrom)],
     [
-      /^(?!.*which ended).*after “(.+)”/,
+      /^(?!.*(?:which ended|had lost quorum)).*after “(.+)”/,
       (text) =>
         isLastOrder(text) ||
         isOrderForMember(text) ||
