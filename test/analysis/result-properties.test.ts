@@ -240,6 +240,12 @@ describe('the result of a run', () => {
     holds(property, 150);
   });
 
+  it('names the new node of a role that fails over without a restart', () => {
+    const text = 'cluster C  node A  node B  group Job { owner = A  generic_service Run { restart_threshold = 0 } }';
+    const { cluster, run } = simulated(withScenario(text, ['at 0s fail resource Run on node A']));
+    expect(reasonsIn(cluster, run)['Job']).toContain('moved to B');
+  });
+
   it('only suggests changes that help as they say, once they are in the text', () => {
     const property = fc.property(cases, ({ text, actions }) => {
       const design = designOf(withScenario(text, actions));

@@ -1,5 +1,6 @@
 /** What a result says about an outage: the reasons that the engine has recorded, and the actions behind them. */
 
+import { countWhile } from '../../run/columns';
 import { historyOf } from '../../run/history';
 import { actionBehind, causesOf, eventOf, formOf, type Outage, type Run, type TraceEvent } from '../../run/trace';
 import { isPlacementReason, type PlacementReason, type Wait, type WaitReason } from '../../run/waits';
@@ -61,8 +62,10 @@ function retryBehind({ events }: Run, { from_ms, ended }: Outage) {
   return { restart, repair: ['repair', 'connect'].includes(last?.action?.phrase.verb ?? '') ? last : undefined };
 }
 
-function newOwnerOf(run: Run, service: Service | undefined, { began, ended }: Outage): string | undefined {
-  const [before, after] = [(began ?? 1) - 1, ended ?? 0].map(
+function newOwnerOf(run: Run, service: Service | undefined, { from_ms, ended }: Outage): string | undefined {
+  // A role can get its new owner at the instant of its failure, before the event that begins the outage.
+  const stepBefore = countWhile(run.events.length, (index) => (run.events[index]?.time_ms ?? 0) < from_ms);
+  const [before, after] = [stepBefore, ended ?? 0].map(
     (step) => service?.group && historyOf(run).at(step).get('group', service.group.name, 'owner'),
   );
   return typeof after === 'string' && after !== before ? after : undefined;
