@@ -241,7 +241,8 @@ describe('the result of a run', () => {
   });
 
   it('names the new node of a role that fails over without a restart', () => {
-    const text = 'cluster C  node A  node B  group Job { owner = A  generic_service Run { restart_threshold = 0 } }';
+    const text = `cluster C  node A { memory = 8GB }  node B { memory = 8GB }
+      group Job { owner = A  generic_service Run { restart_threshold = 0 } }`;
     const { cluster, run } = simulated(withScenario(text, ['at 0s fail resource Run on node A']));
     expect(reasonsIn(cluster, run)['Job']).toContain('moved to B');
   });
