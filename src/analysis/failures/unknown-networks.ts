@@ -200,7 +200,8 @@ function guestNetworks(cluster: Cluster): readonly PossibleNeed[] {
         const gap = own
           ? ({ missing: 'virtual_switches', elements: lacking(network) } as const)
           : ({ missing: 'address_network', elements: [address] } as const);
-        return lacking(network).length > 0 ? [{ ...gap, networks: [network], services }] : [];
+        // Members can move to another of several networks, which the address may not be in.
+        return lacking(network).length > 0 || open.length > 1 ? [{ ...gap, networks: [network], services }] : [];
       });
     });
   });

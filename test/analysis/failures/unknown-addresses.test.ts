@@ -34,3 +34,16 @@ it('names a network without a site if only one site has a network of its own', (
     node A { site = East }  node B { site = West }`);
   expect(assumptionsOf(cluster, ['site']).stretchedNetworks.map(({ name }) => name)).toEqual(['LAN']);
 });
+
+it.each([
+  ['', ['address_network']],
+  ['network = East', []],
+])('with “%s” in the address of a guest cluster, the loss of one subnet of its switch lacks %j', (network, gaps) => {
+  const cluster = clusterOf(`cluster C  network Sync { role = cluster }
+    network East { virtual_switches = [External] }  network West { virtual_switches = [External] }
+    node A { networks = [East, Sync] }  node B { networks = [West, Sync] }
+    group VM { owner = A  virtual_machine VM { virtual_switches = [External] } }
+    guest_cluster Inner { members = [VM]  group Role { ip_address IP { ${network} } } }`);
+  const faults = possibleFaults(cluster, ['network']).filter(({ name }) => name === 'East');
+  expect(untestedAmong(cluster, faults).map(({ missing }) => missing)).toEqual(gaps);
+});
