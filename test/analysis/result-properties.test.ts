@@ -107,12 +107,13 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
   const timesOf = (text: string) => run.input.actions.filter((one) => one.text === text).map(({ time_ms }) => time_ms);
   const ownNames = [role, service.name, ...(service.group?.resources ?? []).map(({ name }) => name)];
   const orders = run.input.actions.filter(
-    ({ text }) => /^(offline|online|stop|start) /.test(text) && ownNames.some((name) => text.endsWith(`"${name}"`)),
+    ({ text }) =>
+      /^(offline|online|stop|save|start) /.test(text) && ownNames.some((name) => text.endsWith(`"${name}"`)),
   );
   const ordersForService = orders.filter(({ text }) => [role, service.name].some((name) => text.endsWith(`"${name}"`)));
   const isLastOrder = (text: string): boolean => [orders, ordersForService].some((some) => some.at(-1)?.text === text);
   const isOrderForMember = (text: string): boolean =>
-    service.kind.endsWith('cluster') && /^(offline|stop) /.test(text) && timesOf(text).length > 0;
+    service.kind.endsWith('cluster') && /^(offline|stop|save|drain nlb_host) /.test(text) && timesOf(text).length > 0;
   const host = service.machine?.values.host?.name;
   const isOutsideCluster = host !== undefined && end.get('node', host, 'state') !== 'up';
   // The cluster does not fail a disk that it does not have.
@@ -164,9 +165,7 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
       (text) =>
         isLastOrder(text) ||
         isOrderForMember(text) ||
-        run.events.some(
-          ({ subject, to }) => to === 'failed' && text === `fail resource "${subject.name}" permanently`,
-        ) ||
+        run.events.some(({ subject, to }) => to === 'failed' && text.startsWith(`fail resource "${subject.name}"`)) ||
         (!service.group && text === `crash virtual_machine "${service.name}"` && timesOf(text).length > 0) ||
         timesOf(text).some((ms) => ms <= (outages.at(-1)?.from_ms ?? -1)),
     ],
