@@ -114,6 +114,11 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
   const isLastOrder = (text: string): boolean => [orders, ordersForService].some((some) => some.at(-1)?.text === text);
   const isOrderForMember = (text: string): boolean =>
     service.kind.endsWith('cluster') && /^(offline|stop|save|drain nlb_host) /.test(text) && timesOf(text).length > 0;
+  const isNeverRepaired = (text: string): boolean => {
+    const resource = /^fail (resource ".*") permanently$/.exec(text)?.[1];
+    const failed_ms = timesOf(text).at(-1);
+    return !!resource && failed_ms !== undefined && timesOf(`repair ${resource}`).every((ms) => ms < failed_ms);
+  };
   const host = service.machine?.values.host?.name;
   const isOutsideCluster = host !== undefined && end.get('node', host, 'state') !== 'up';
   // The cluster does not fail a disk that it does not have.
@@ -165,6 +170,7 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
       (text) =>
         isLastOrder(text) ||
         isOrderForMember(text) ||
+        isNeverRepaired(text) ||
         run.events.some(({ subject, to }) => to === 'failed' && text.startsWith(`fail resource "${subject.name}"`)) ||
         (!service.group && text === `crash virtual_machine "${service.name}"` && timesOf(text).length > 0) ||
         timesOf(text).some((ms) => ms <= (outages.at(-1)?.from_ms ?? -1)),

@@ -46,6 +46,11 @@ function factOf(keyword: string, item: Item): UnknownFact | false {
   return attribute !== undefined && 'unknownIfAbsent' in attribute && attribute.unknownIfAbsent;
 }
 
+/** A virtual switch that is left in one of its networks is not unknown: the design then says that it is only there. */
+function withoutPlacedSwitches(text: string): string {
+  return text.replace(/^(network .*?)virtual_switches = \[.*?\]/gm, '$1');
+}
+
 /** Files are left out all at once. A virtual machine with a configuration resource has more of them elsewhere. */
 export function omissionsIn(text: string): readonly Omission[] {
   return blocksIn(text).flatMap(({ block: { keyword, items }, offset }) => {
@@ -57,7 +62,9 @@ export function omissionsIn(text: string): readonly Omission[] {
       const fact = factOf(keyword.text, some[0]);
       const spans = some.map(({ span }) => span);
       if (!fact || (fact === 'files' && hasOtherFiles)) return [];
-      return { what: `${keyword.text}.${name}`, fact, text: without(text, offset, spans) };
+      const what = `${keyword.text}.${name}`;
+      const less = what === 'network.virtual_switches' ? withoutPlacedSwitches(text) : without(text, offset, spans);
+      return { what, fact, text: less };
     });
   });
 }

@@ -5,8 +5,7 @@ import { stateAfterStart } from '../../../src/analysis/placement/after-start';
 import { ownerIn } from '../../../src/analysis/placement/snapshot';
 import type { UnknownFact } from '../../../src/language/schema/types';
 import type { FaultKind } from '../../../src/model/kinds';
-import { createMissingSwitchFinder } from '../../../src/model/virtual-switches';
-import { groupBy, sumBy } from '../../../src/util/arrays';
+import { groupBy } from '../../../src/util/arrays';
 import { clusterOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
 import { assumed, errorsIn, omissionsIn } from './changes';
@@ -27,13 +26,6 @@ function startingNodes(text: string): string {
   return cluster.groups.all.map((group) => group.values.owner?.key ?? ownerIn(state, group)).join();
 }
 
-/** Counts the nodes that lack a virtual switch of a role. Such a role leaves their memory to other roles. */
-function countExcludedNodes(text: string): number {
-  const cluster = clusterOf(text);
-  const nodesWithoutSwitch = createMissingSwitchFinder(cluster, cluster.nodes.all);
-  return sumBy(cluster.groups.all, (group) => nodesWithoutSwitch(group).size);
-}
-
 it('a service that stayed down still does, or is not tested, when a fact is left out', () => {
   const property = fc.property(anyDesignAndChoices, ([text, choices]) => {
     const byAttribute = groupBy(shuffled(omissionsIn(text), choices), ({ what }) => what);
@@ -44,13 +36,11 @@ it('a service that stayed down still does, or is not tested, when a fact is left
     for (const [{ what, fact, text: less }] of tried) {
       if (errorsIn(less) > errors) continue;
       if (fact === 'cabling' && startingNodes(less) !== startingNodes(text)) continue;
-      const freesMemory = countExcludedNodes(less) > countExcludedNodes(text);
       const after = verdictsOn(less, { kinds: kindsOf[fact], includes: isFatal });
       const lookingSafer = [...after.failures].flatMap(([failure, { kind, down, notTested }]) => {
         const was = before.failures.get(failure);
         const isNamed = after.assumptionsOn(kind).some((one) => !before.assumptionsOn(kind).includes(one));
         if (!was || (assumed.test(what) && isNamed)) return [];
-        if (freesMemory && was.reasons.some((why) => why === 'memory' || why === 'preempted')) return [];
         const back = was.down.filter((name) => !down.includes(name) && !notTested.includes(name));
         return back.map((name) => `without ${what}, ${name} survives ${failure}`);
       });
