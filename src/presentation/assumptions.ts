@@ -170,6 +170,12 @@ export function designAssumptions(
       'Set site in the network, or networks in each node.',
     ),
     ...about(
+      found.inSeveralSites,
+      (names, choose) =>
+        `${names} ${choose('has no site, so it counts', 'have no site, so they count')} as connected to the networks of several sites.`,
+      'Set site in each node.',
+    ),
+    ...about(
       found.withFurtherServices,
       (names) => `Only the virtual machines of ${names} are tested, and not the services beside them.`,
       'Give those services a role of their own.',

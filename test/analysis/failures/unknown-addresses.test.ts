@@ -47,3 +47,13 @@ it.each([
   const faults = possibleFaults(cluster, ['network']).filter(({ name }) => name === 'East');
   expect(untestedAmong(cluster, faults).map(({ missing }) => missing)).toEqual(gaps);
 });
+
+it.each([
+  ['', ['B']],
+  ['site = West', []],
+  ['networks = [Far]', []],
+])('with “%s” in a node, %j count as connected to the networks of both sites', (setting, expected) => {
+  const cluster = clusterOf(`cluster C  site East  site West  network LAN { site = East }  network Far { site = West }
+    node A { site = East }  node B { ${setting} }`);
+  expect(assumptionsOf(cluster, ['node']).inSeveralSites.map(({ name }) => name)).toEqual(expected);
+});

@@ -1,4 +1,5 @@
 /** The laws for recovery targets, on random designs with a tier and copies. */
+import { assumptionsOf } from '../../../src/analysis/failures/assumptions';
 import { targetsNotMet } from '../../../src/analysis/rules/design/target-not-met';
 import { alikeResults } from '../../../src/analysis/targets/misses';
 import { findTargetRemedies } from '../../../src/analysis/targets/remedies';
@@ -68,7 +69,8 @@ law('no target is met because a fact is left out', 8, (text, choices) => {
       .join();
   for (const [{ what, text: less }] of shuffled([...byAttribute.values()], choices).slice(0, 3)) {
     const isNamed = what === 'server.memory' || (assumed.test(what) && assumptionsIn(less) !== assumptionsIn(text));
-    if (!isNamed && errorsIn(less) <= errorsIn(text))
+    const namesNode = assumptionsOf(clusterOf(less), ['node']).inSeveralSites.length > 0;
+    if (!isNamed && !namesNode && errorsIn(less) <= errorsIn(text))
       expect(
         rowsWith(less, 'met').filter((row) => !met.includes(row)),
         `without ${what}:\n${less}`,
