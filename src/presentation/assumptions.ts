@@ -170,9 +170,9 @@ export function designAssumptions(
       'Set site in the network, or networks in each node.',
     ),
     ...about(
-      found.inSeveralSites,
+      found.withoutSiteNetworks,
       (names, choose) =>
-        `${names} ${choose('has no site, so it counts', 'have no site, so they count')} as connected to the networks of several sites.`,
+        `${names} ${choose('has no site, so it counts', 'have no site, so they count')} as in the subnet of no site.`,
       'Set site in each node.',
     ),
     ...about(

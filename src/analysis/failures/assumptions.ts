@@ -28,7 +28,7 @@ import {
   type NeededElement,
 } from '../../model/needs/needs';
 import { filePathsOf, onlyPlaceOf, providersOfWitness } from '../../model/needs/storage';
-import { carriesClients, isConnected, isPlaced, pathNetworksOf } from '../../model/networks';
+import { carriesClients, isPlaced, pathNetworksOf } from '../../model/networks';
 import { startingMachines } from '../../model/owners';
 import { resolvePath } from '../../model/paths';
 import { isPool } from '../../model/pools';
@@ -102,8 +102,8 @@ export interface Assumptions {
   readonly changingSubnet: readonly VirtualMachine[];
   /** Client networks that count as reaching every site, beside those of the sites. */
   readonly stretchedNetworks: readonly Network[];
-  /** Nodes without a site that count as connected to the networks of several sites. */
-  readonly inSeveralSites: readonly ClusterNode[];
+  /** Nodes that lack the networks of all sites because they have no site. */
+  readonly withoutSiteNetworks: readonly ClusterNode[];
   /** Roles whose virtual machines stand for them, although they have a further service. */
   readonly withFurtherServices: readonly Group[];
   /** Servers that count as connected to the outside. */
@@ -205,13 +205,6 @@ function stretchedNetworks(cluster: Cluster): readonly Network[] {
   return networks.filter((network) => !isPlaced(cluster, network));
 }
 
-function nodesInSeveralSites(cluster: Cluster): readonly ClusterNode[] {
-  const ofSites = cluster.networks.all.filter(({ values }) => values.site);
-  const countSites = (node: ClusterNode): number =>
-    distinct(ofSites.filter((network) => isConnected(node, network)).map(({ values }) => values.site?.key)).length;
-  return cluster.nodes.all.filter((node) => siteOf(cluster, node) === undefined && countSites(node) > 1);
-}
-
 function hasFurtherService({ resources }: Group): boolean {
   const isFurther = (resource: Resource): boolean =>
     isService(resource) && !isVirtualMachine(resource) && !isConfiguration(resource);
@@ -307,7 +300,9 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[], max
     withoutSharedStorage: instancesWithoutStorage(cluster).map(([one]) => one),
     changingSubnet: changingSubnet(cluster, initiallyRunningMachines(cluster)),
     stretchedNetworks: kinds.includes('site') ? stretchedNetworks(cluster) : [],
-    inSeveralSites: nodesInSeveralSites(cluster),
+    withoutSiteNetworks: nodes.all.filter(
+      (node) => node.remoteNetworks.length > 0 && siteOf(cluster, node) === undefined,
+    ),
     withFurtherServices: cluster.groups.all.filter(hasFurtherService),
     uncabledServers: hasSwitches ? servers.all.filter(({ values }) => !values.switch) : [],
     withoutSwitches: hasSwitches ? storages.all.filter((storage) => lacksSwitches(cluster, storage)) : [],

@@ -51,9 +51,8 @@ it.each([
 it.each([
   ['', ['B']],
   ['site = West', []],
-  ['networks = [Far]', []],
-])('with “%s” in a node, %j count as connected to the networks of both sites', (setting, expected) => {
+])('with “%s” in a node, %j count as in the subnet of no site', (setting, expected) => {
   const cluster = clusterOf(`cluster C  site East  site West  network LAN { site = East }  network Far { site = West }
     node A { site = East }  node B { ${setting} }`);
-  expect(assumptionsOf(cluster, ['node']).inSeveralSites.map(({ name }) => name)).toEqual(expected);
+  expect(assumptionsOf(cluster, ['node']).withoutSiteNetworks.map(({ name }) => name)).toEqual(expected);
 });

@@ -69,7 +69,7 @@ law('no target is met because a fact is left out', 8, (text, choices) => {
       .join();
   for (const [{ what, text: less }] of shuffled([...byAttribute.values()], choices).slice(0, 3)) {
     const isNamed = what === 'server.memory' || (assumed.test(what) && assumptionsIn(less) !== assumptionsIn(text));
-    const namesNode = assumptionsOf(clusterOf(less), ['node']).inSeveralSites.length > 0;
+    const namesNode = assumptionsOf(clusterOf(less), ['node']).withoutSiteNetworks.length > 0;
     if (!isNamed && !namesNode && errorsIn(less) <= errorsIn(text))
       expect(
         rowsWith(less, 'met').filter((row) => !met.includes(row)),

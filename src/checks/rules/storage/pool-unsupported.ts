@@ -29,7 +29,7 @@ export const poolUnsupported: DeclarationRule = {
             ...withoutCache(storage),
             ...tooLarge(cluster, storage),
             ...inUnequalRacks(cluster, storage),
-            ...inSeveralSites(cluster, storage),
+            ...withoutSiteNetworks(cluster, storage),
           ]
         : withoutKind(cluster, storage),
     ),
@@ -104,7 +104,7 @@ function inUnequalRacks(cluster: Cluster, pool: Storage): readonly Found[] {
 }
 
 /** The racks of a rack-aware pool can be in neighboring buildings, which a design may call sites. */
-function inSeveralSites(cluster: Cluster, pool: Storage): readonly Found[] {
+function withoutSiteNetworks(cluster: Cluster, pool: Storage): readonly Found[] {
   const { servers, racks, faultDomains } = serversOf(cluster, pool);
   const sites = distinct(servers.flatMap((server) => cluster.sites.get(siteOf(cluster, server))?.name ?? []));
   if (sites.length < 2 || racks || faultDomains) return [];
