@@ -100,10 +100,25 @@ law('a downtime is the sum of its parts, and that of a plain run with the same a
     const own = [...outages, ...unlistedOutages].filter(
       ({ subject }) => subject.kind === last.kind && subject.name === last.name,
     );
-    expect(totalDuration(own), `${holder.name}: ${option.actions?.map(writeAction).join('; ') ?? ''}`).toBe(
-      option.downtime.ms,
+    const simulated = expect(
+      totalDuration(own),
+      `${holder.name}: ${option.actions?.map(writeAction).join('; ') ?? ''}`,
     );
+    // A run gets all data back with a repair. A plan does not count on an alternative whose data may be destroyed.
+    const hasAlternatives = holder.kind === 'application' && /needs = .* or /.test(text);
+    if (hasAlternatives && option.method === 'repair') simulated.toBeLessThanOrEqual(option.downtime.ms);
+    else simulated.toBe(option.downtime.ms);
   }
+});
+
+it('after a repair, an application does not wait for the rest of the role of its resource', () => {
+  const downtimeWith = (agentTime: string): number | undefined =>
+    targetsVerdictOf(`cluster C  node A { memory = 8GB  mttr = 8h }
+      group SQL { generic_service Server  generic_service Agent { depends_on = Server  online_time = ${agentTime} } }
+      application Office { needs = Server  tier = Top }  tier Top { rto = 1d }`).results[0]?.downtime.option.downtime
+      .ms;
+  expect(downtimeWith('2s')).toBeLessThan(Infinity);
+  expect(downtimeWith('2m')).toBe(downtimeWith('2s'));
 });
 
 law('a remedy keeps every target that was met, and meets those that it says', 3, (text, [choice = 0]) => {

@@ -204,7 +204,9 @@ export class RecoveryPlan {
     if (!isSimulated(needed)) return needed;
     if (!read) {
       const own = { ...simulated.afterRepair(member), waitsFor: needed.waitsFor };
-      const option = needed.method === 'repair' ? later(own, needed) : withLossOf(own, needed);
+      // A resource can be back before the rest of its role.
+      const isOnItsOwn = isResourceMember(member) && needed.downtime.ms < Infinity;
+      const option = needed.method === 'repair' && !isOnItsOwn ? later(own, needed) : withLossOf(own, needed);
       return { ...option, downtime: largestFigure([option.downtime, { ms: 0, missing: needed.downtime.missing }]) };
     }
     // A member that only a retry starts has no endless outage in a run.
