@@ -100,19 +100,19 @@ export class DowntimeEstimate {
       this.#add(key, { faults: [], downtime_ms: year_ms, times: 0, needsAdministrator: false });
   }
 
-  /** Both orders of a pair are one contribution. */
+  /** The same faults are one contribution, in either order. */
   #add(key: string, added: DowntimeContribution): void {
     if (added.downtime_ms <= 0) return;
     const own = this.#contributions.get(key) ?? [];
     const isSame = ({ faults }: DowntimeContribution): boolean =>
-      faults[0] === added.faults[1] && faults[1] === added.faults[0];
-    const at = added.faults.length === 2 ? own.findIndex(isSame) : -1;
+      faults.length === added.faults.length && faults.every((fault) => added.faults.includes(fault));
+    const at = own.findIndex(isSame);
     const other = own[at];
     if (other) {
       own[at] = {
         faults: other.faults,
         downtime_ms: other.downtime_ms + added.downtime_ms,
-        times: other.times + added.times,
+        times: added.faults.length === 2 ? other.times + added.times : added.times,
         needsAdministrator: other.needsAdministrator || added.needsAdministrator,
       };
     } else own.push(added);
@@ -143,8 +143,16 @@ export class DowntimeEstimate {
       this.#add(key, { faults: [fault], downtime_ms: each_ms * times, times, needsAdministrator: waits || isSooner });
     }
     if (isRecovered) for (const name of dataAtRiskAfter(outcome, found?.steps ?? [])) this.dataAtRisk.add(name);
+    // What the steps preempt is down until the repair.
+    const preempted = (isRecovered && found ? found.run.outages : []).filter(
+      ({ subject, to_ms }) => to_ms === null && !down.has(subjectKey(subject)),
+    );
+    for (const { subject, from_ms } of preempted) {
+      const downtime_ms = (start_ms + mttr_ms - from_ms) * times;
+      this.#add(subjectKey(subject), { faults: [fault], downtime_ms, times, needsAdministrator: false });
+    }
     // An administrator can free memory in other ways, so a second failure does not rely on where these moves put roles.
-    const hasMoves = found?.steps.some(({ kind }) => kind === 'move group');
+    const hasMoves = preempted.length > 0 || found?.steps.some(({ kind }) => kind === 'move group');
     const { run, steps } =
       found && isRecovered && !hasMoves && mttr_ms > this.#reaction_ms ? found : { run: outcome.run, steps: [] };
     this.#alone.set(subjectKey(fault), {
