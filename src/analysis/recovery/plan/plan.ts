@@ -91,11 +91,13 @@ export class RecoveryPlan {
         hasReplica(holder) ? 'replication' : ways.get(holder)?.backups.length ? 'backup' : 'repair';
       return findTurns(cluster, new Map(down.map((holder) => [holder, this.#needsOf(holder, wayOf(holder))])), targets);
     };
+    const mayBeDestroyed = new Map([...damage].filter(([holder]) => !ways.has(holder) && destroyed.mayInclude(holder)));
     const replicasOf = (holder: DataHolder) => ways.get(holder)?.replicas ?? [];
     const replicas = startReplicas(
       cluster,
       turnsWith((holder) => replicasOf(holder).some(({ cannotStart }) => !cannotStart)),
       replicasOf,
+      mayBeDestroyed,
     );
     const starts = (holder: DataHolder): boolean =>
       replicas.ready.get(holder)?.some(({ cannotStart, downtime }) => !cannotStart && !downtime.missing) === true;
@@ -124,6 +126,7 @@ export class RecoveryPlan {
     const replacement = repairTime.missing ? { ...repairTime, ms: reaction_ms } : repairTime;
     const backups = queueRestores(cluster, turnsWith(starts), {
       backupsOf,
+      mayBeDestroyed,
       timesWith,
       before:
         replacement.ms >= reaction_ms ? { kind: 'repair', ...replacement } : { kind: 'reaction', ms: reaction_ms },

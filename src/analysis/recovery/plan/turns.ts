@@ -1,11 +1,19 @@
 /** Step 3 of a recovery plan: the order in which copies are used, and when the data of each service is ready. */
 import type { Member } from '../../../model/applications';
 import type { Cluster } from '../../../model/cluster';
-import { type DataHolder, roleOfOwner, intervalOf, destinationOf, type Copy } from '../../../model/copies';
+import {
+  copiesOf,
+  type Destination,
+  type DataHolder,
+  roleOfOwner,
+  intervalOf,
+  destinationOf,
+  type Copy,
+} from '../../../model/copies';
 import type { Server } from '../../../model/elements';
 import { runningMemory } from '../../../model/memory';
 import { dataPlacesOf } from '../../../model/needs/data-places';
-import { type Need, elementsLacking } from '../../../model/needs/needs';
+import { allOf, type Need, elementsLacking } from '../../../model/needs/needs';
 import { type Targets, reactionTimeOf } from '../../../model/tiers';
 import { isOffByDesign } from '../../../run/applications';
 import { groupBy, distinct, sumBy, append, present } from '../../../util/arrays';
@@ -21,7 +29,7 @@ import {
   largestFigure,
   zero,
 } from '../option';
-import { dataItemsOf } from './damage';
+import { type Damage, dataItemsOf } from './damage';
 import { startOf, shareHostsOf } from './waits';
 import type { CopyLeft } from './methods';
 
@@ -63,8 +71,17 @@ function readyAfter(
   return withMissing({ method: copy.kind, copy, dataLoss: { ms: intervalOf(cluster, copy) }, ...time }, missing);
 }
 
+function hasCopyOn(cluster: Cluster, holder: DataHolder, kind: Copy['kind'], place: Destination | undefined): boolean {
+  return copiesOf(cluster, holder).some((copy) => copy.kind === kind && destinationOf(cluster, copy) === place);
+}
+
 /** Starts replicas turn by turn while they fit. Also returns the bytes of memory that this takes on each server. */
-export function startReplicas(cluster: Cluster, turns: Turns, replicasOf: (holder: DataHolder) => readonly CopyLeft[]) {
+export function startReplicas(
+  cluster: Cluster,
+  turns: Turns,
+  replicasOf: (holder: DataHolder) => readonly CopyLeft[],
+  mayBeDestroyed: ReadonlyMap<DataHolder, Damage> = new Map(),
+) {
   const ready = new Map<DataHolder, RecoveryOption[]>();
   const [needed, memory] = [new Map<Server, number>(), new Map<Server, number>()];
   const reaction = [{ kind: 'reaction', ms: reactionTimeOf(cluster) }] as const;
@@ -79,6 +96,10 @@ export function startReplicas(cluster: Cluster, turns: Turns, replicasOf: (holde
       const lackingMemory = bytes - (server.values.memory ?? Infinity);
       needed.set(server, bytes);
       if (lackingMemory <= 0) memory.set(server, bytes);
+      // Those whose data may be destroyed can need the same memory.
+      const rivals = [...mayBeDestroyed].filter(([rival]) => hasCopyOn(cluster, rival, 'replication', server));
+      const missing =
+        lackingMemory + sumBy(rivals, ([rival]) => memoryOf(rival)) > 0 ? rivals[0]?.[1].missing : undefined;
       for (const { holder, left } of replicas) {
         const isTooLarge = lackingMemory > 0 && !left.cannotStart && memoryOf(holder) > 0;
         append(
@@ -86,7 +107,7 @@ export function startReplicas(cluster: Cluster, turns: Turns, replicasOf: (holde
           holder,
           isTooLarge
             ? { ...readyAfter(cluster, { ...left, cannotStart: 'memory' }, []), lackingMemory }
-            : readyAfter(cluster, left, reaction),
+            : readyAfter(cluster, { ...left, missing: left.missing ?? missing }, reaction),
         );
       }
     }
@@ -153,6 +174,8 @@ export interface RestoreTurn {
 type Options = ReadonlyMap<DataHolder, RecoveryOption>;
 
 interface RestoreInput {
+  /** Services outside the plan that may have to be restored too. */
+  readonly mayBeDestroyed?: ReadonlyMap<DataHolder, Damage>;
   readonly backupsOf: (holder: DataHolder) => readonly CopyLeft[];
   readonly targets: ReadonlyMap<Member, Targets>;
   /** The time until the first restore begins. */
@@ -193,6 +216,20 @@ function* dividedByShares(cluster: Cluster, turns: Turns, { backupsOf, timesWith
   }
 }
 
+/** Returns what would say whether a further service is restored from a place, before or during a turn. */
+function missingOfRival(
+  cluster: Cluster,
+  turn: readonly DataHolder[],
+  place: Destination | undefined,
+  { mayBeDestroyed, targets }: RestoreInput,
+): Damage['missing'] {
+  const rivals = [...(mayBeDestroyed?.keys() ?? [])].filter((rival) => hasCopyOn(cluster, rival, 'backup', place));
+  if (rivals.length === 0) return undefined;
+  const needs = new Map([...rivals, ...turn].map((holder) => [holder, allOf<DataHolder>([])]));
+  const [first] = findTurns(cluster, needs, targets).flat();
+  return first && mayBeDestroyed?.get(first)?.missing;
+}
+
 /** Restores turn by turn, with one queue for each destination. */
 export function queueRestores(cluster: Cluster, turns: Turns, input: RestoreInput) {
   const { backupsOf, targets, before, scale, timesWith } = input;
@@ -218,7 +255,7 @@ export function queueRestores(cluster: Cluster, turns: Turns, input: RestoreInpu
       const start = waitsForMachine ? timesWith(ready).get(place) : undefined;
       const { ms, missing } = largestFigure([begin, start?.downtime ?? zero]);
       const idle_ms = Math.max(queue.idle_ms, ms > before.ms ? ms - before.ms - queue.ms : 0);
-      return { ...queue, idle_ms, missing: queue.missing ?? missing };
+      return { ...queue, idle_ms, missing: queue.missing ?? missing ?? missingOfRival(cluster, turn, place, input) };
     };
     const choices = turn.map((holder) => backupsOf(holder).map((left) => ({ holder, left })));
     // Backups are compared as if all of the turn took them that can, beside those that have no choice.
