@@ -124,10 +124,11 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
   // The cluster does not fail a disk that it does not have.
   const hasLostPath = (disk: string): boolean => {
     const { clustered, storage } = cluster.disks.get(disk.toLowerCase())?.values ?? {};
-    return (
-      clustered === false &&
-      run.events.some(({ code, subject }) => code === 'paths_changed' && subject.name === storage?.name)
+    const isDisconnected = run.input.actions.some(({ text }) => text.endsWith(`from storage "${storage?.name ?? ''}"`));
+    const hasOtherPaths = run.events.some(
+      ({ code, subject }) => code === 'paths_changed' && subject.name === storage?.name,
     );
+    return clustered === false && (isDisconnected || hasOtherPaths);
   };
   const losesQuorumFrom = (from_ms: number): boolean =>
     run.events.some(
