@@ -104,25 +104,47 @@ function reversalOf(text: string): string | undefined {
   return row && text.replace(...row);
 }
 
-const anyStep = fc.record({
+interface Step {
+  readonly list: number;
+  readonly action: number;
+  readonly after_s: number;
+  readonly repairs: boolean;
+}
+
+const anyStep: fc.Arbitrary<Step> = fc.record({
   list: fc.nat(),
   action: fc.nat(),
   after_s: fc.constantFrom(0, 5, 30, 300, 900, 3000),
   repairs: fc.constantFrom(false, false, false, true),
 });
 
-/** Returns the lines of a scenario for a design, each with its time. */
-export const anyActions: fc.Arbitrary<(cluster: Cluster) => readonly string[]> = fc
-  .array(anyStep, { minLength: 1, maxLength: 4 })
-  .map((steps) => (cluster) => {
-    const lists = actionsOf(cluster);
-    const texts: string[] = [];
-    let time_s = 0;
-    return steps.map(({ list, action, after_s, repairs }, index) => {
-      const some = lists[list % lists.length] ?? [];
-      const reversal = repairs ? texts.map(reversalOf).findLast(Boolean) : undefined;
-      texts.push(reversal ?? some[action % some.length] ?? '');
-      time_s += index === 0 ? 0 : after_s;
-      return `at ${time_s}s ${texts.at(-1) ?? ''}`;
-    });
+function linesOf(cluster: Cluster, steps: readonly Step[]): readonly string[] {
+  const lists = actionsOf(cluster);
+  const texts: string[] = [];
+  let time_s = 0;
+  return steps.map(({ list, action, after_s, repairs }, index) => {
+    const some = lists[list % lists.length] ?? [];
+    const reversal = repairs ? texts.map(reversalOf).findLast(Boolean) : undefined;
+    texts.push(reversal ?? some[action % some.length] ?? '');
+    time_s += index === 0 ? 0 : after_s;
+    return `at ${time_s}s ${texts.at(-1) ?? ''}`;
   });
+}
+
+type ActionsFor = (cluster: Cluster) => readonly string[];
+
+/** A counterexample shows the lines. Each smaller design that is tried gets a clone, so that it cannot overwrite them. */
+function actionsFor(steps: readonly Step[]): ActionsFor {
+  let lines: readonly string[] = [];
+  const linesFor: ActionsFor = (cluster) => {
+    lines = linesOf(cluster, steps);
+    return lines;
+  };
+  return Object.assign(linesFor, {
+    [fc.toStringMethod]: () => lines.join('; '),
+    [fc.cloneMethod]: () => actionsFor(steps),
+  });
+}
+
+/** Returns the lines of a scenario for a design, each with its time. */
+export const anyActions: fc.Arbitrary<ActionsFor> = fc.array(anyStep, { minLength: 1, maxLength: 4 }).map(actionsFor);
