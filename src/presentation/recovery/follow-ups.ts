@@ -103,6 +103,14 @@ function unsentWrites({ cluster, divergedDisks }: Situation, forced: readonly Ta
   });
 }
 
+/** Returns a takeover for each storage that may still be disconnected: the steps advise that for every forced disk. */
+function disconnectedStorages({ cluster, divergedDisks, reversedDisks }: Situation, forced: readonly Takeover[]) {
+  const notBack = new Set([...divergedDisks, ...reversedDisks]);
+  return [...groupBy(forced, ({ from }) => from).values()]
+    .filter((takeovers) => disksOf(cluster, takeovers).some((disk) => notBack.has(disk)))
+    .map(([takeover]) => takeover);
+}
+
 function untilRepair(situation: Situation, { quorum, missing, failovers, forced }: Taken): FollowUp {
   const { cluster, absent, returning, running, mayRun } = situation;
   const runs = ({ to }: Takeover): boolean => isRunning(situation, to);
@@ -146,7 +154,7 @@ function wayBack(situation: Situation, { quorum, missing, forced }: Taken): Foll
       ...(quorum && missing.length > 0 ? [rejoinInstruction(cluster, quorum.node, missing)] : []),
       // In a run, a node has the vote of the design as soon as it joins.
       ...(quorum ? restoreQuorumInstructions(situation, quorum) : []),
-      ...unsentWrites(situation, forced).map(({ takeover }) => reconnectInstruction(takeover)),
+      ...disconnectedStorages(situation, forced).map(reconnectInstruction),
       ...byPrimary(situation).flatMap(({ groups, node }) =>
         addReplicaInstructions(groups, node, returning, groupsOf(cluster, forced)),
       ),

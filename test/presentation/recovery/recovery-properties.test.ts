@@ -37,6 +37,10 @@ it.each([
   [witnessIn('London', databaseDesign()), '0s fail site London'],
   [replicaDesign(), '0s fail site North'],
   [witnessIn('North', replicaDesign({ replica: '' })), '0s fail site North'],
+  [
+    witnessIn('North', replicaDesign({ replica: '' })).replace('site = North  nodes = [N1]', ''),
+    '0s force failover of Data to SouthSAN; 1h fail site North',
+  ],
 ])('%#: restores on the way back what the steps take away, before it is needed', (design, actions) => {
   expect(notRestored(recoveryAfter(design, actions))).toEqual([]);
 });
