@@ -242,7 +242,9 @@ export function waitingFor(
   const { started_ms } = step;
   return outages.flatMap((outage) => {
     const isOpen = outage.from_ms < started_ms && (outage.to_ms ?? Infinity) >= started_ms;
-    const service = isOpen ? findService(cluster, outage.subject) : undefined;
+    // It runs, so a second failure can stop it.
+    const waitsForClients = outage.waits.findLast(({ from_ms }) => from_ms < started_ms)?.why === 'reconnect';
+    const service = isOpen && !waitsForClients ? findService(cluster, outage.subject) : undefined;
     return service && !['quorum', 'storage'].includes(reasonInPlan(service, outage, steps, breakdowns))
       ? [service]
       : [];

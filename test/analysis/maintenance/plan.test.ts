@@ -377,6 +377,25 @@ group VM { owner = H1  virtual_machine VM { memory = 8GB  vhd "C:\\ClusterStorag
     expect([plan.isPossible, plan.displaced]).toEqual([interrupted.length === 0, []]);
   });
 
+  it('finds the risk for a virtual machine whose clients have yet to reconnect', () => {
+    const text = `
+      cluster C { version = "2022"  quorum { witness = "\\\\FILES\\Witness" } }
+      site East { }
+      site West { }
+      network EastLAN { subnet = "10.1.0.0/24"  site = East }
+      network WestLAN { subnet = "10.2.0.0/24"  site = West }
+      node H1 { memory = 32GB  site = East }
+      node H2 { memory = 32GB  site = West }
+      storage SAN { }
+      disk CSV { storage = SAN  shared_volume = true  volume "C:\\ClusterStorage\\Volume1" }
+      group V1 {
+        owner = H1
+        virtual_machine V1 { memory = 2GB  reconnect_time = 80m  vhd "C:\\ClusterStorage\\Volume1\\V1.vhd" }
+      }`;
+    const { steps, interrupted } = runToEnd(planMaintenance(clusterOf(text), { order: ['H1'], update_ms }));
+    expect([interrupted[0]?.why, steps[0]?.risk?.host]).toEqual(['reconnect', 'H2']);
+  });
+
   it('sees that the load balancer takes the reserve while a host is off', () => {
     const text = smallDesign(4, ['49@H2', '13@H1', '40@H1']);
     const risks = [10, 45].map((minutes) => {
