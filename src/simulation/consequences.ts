@@ -189,6 +189,8 @@ export const consequences: Consequences = {
     // From 2016 on, virtual machines only fail over after their resiliency period (`keepUnmonitored`).
     placeStrandedGroups(engine, cause);
     reviewMachineNetworks(engine, cause);
+    // The last member of a guest cluster can keep quorum without any network.
+    if (engine.faults.withoutClients.size > 0) checkAddresses(engine, cause);
     engine.retryWaitingAfter = cause;
   },
 

@@ -26,6 +26,12 @@ const withHeartbeats = [
 ].join('\n');
 
 const examples: readonly Example[] = [
+  ...['A', 'B'].map((owner) => ({
+    id: 'lost at all hosts',
+    says: `the member that keeps quorum cannot serve the address of ${owner}`,
+    design: onSwitch({ hosts: [1, 2], group: `owner = ${owner}  ip_address IP { }`, service: 'depends_on = IP' }),
+    lines: ['at 0s fail network LAN', 'expect group App failed at 5m'],
+  })),
   {
     id: 'heartbeats on another network',
     says: 'the IP address fails, its group fails over, and returns with the network',

@@ -207,13 +207,14 @@ function diskObstacle(engine: Engine, resource: ResourceRun, node: NodeRun): Obs
 }
 
 /**
- * Checks whether a node of a guest cluster has lost clients, but not the other nodes: they would remove it from the
- * membership.
+ * Checks whether a node of a guest cluster has lost clients, but no other members: the votes then first decide
+ * which of them stay in the cluster.
  */
 function hasLostOnlyClients(engine: Engine, node: NodeRun): boolean {
   const { withoutClients } = engine.faults;
   if (withoutClients.size === 0 || !withoutClients.has(node.node.key)) return false;
-  return engine.nodeList.some((other) => other !== node && inContact(engine, node, other));
+  const others = engine.nodeList.filter((other) => other !== node);
+  return others.every(({ member }) => !member) || others.some((other) => inContact(engine, node, other));
 }
 
 /**
