@@ -5,6 +5,7 @@ import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Network, Server, Storage } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
 import { locationKinds } from '../../model/kinds';
+import { machineMb, nodeMb } from '../../model/memory';
 import { failsWith } from '../../model/needs/failures';
 import { filePathsOf, providerKey } from '../../model/needs/storage';
 import {
@@ -23,7 +24,7 @@ import { storagesOf } from '../../model/replicas';
 import { providersOfShare } from '../../model/shares';
 import { isStated } from '../../model/stated';
 import { networksBySwitch, networksOfMachine, ofClients } from '../../model/virtual-switches';
-import { distinct, groupBy, present, unique } from '../../util/arrays';
+import { distinct, groupBy, present, sum, sumBy, unique } from '../../util/arrays';
 import { faultCombinations } from './combinations';
 import { faultOfPart, faultsKey, possibleFaults, type Fault } from './faults';
 import type { UntestedFaults } from './outcome';
@@ -126,6 +127,16 @@ function shareNetworks(cluster: Cluster): readonly PossibleNeed[] {
   });
 }
 
+/** Returns the virtual machines on a network that may find no memory on the nodes without it, if others go there too. */
+function competingForMemory(cluster: Cluster, network: Network): readonly Service[] {
+  const targets = cluster.nodes.all.filter((node) => !isConnected(node, network));
+  if (targets.length === 0) return [];
+  const needsMb = cluster.virtualMachines.all.map(machineMb);
+  const largestMb = needsMb.reduce((largest, mb) => Math.max(largest, mb), 0);
+  if (sumBy(targets, nodeMb) >= sum(needsMb) + largestMb * (targets.length - 1)) return [];
+  return servicesOf(cluster).filter(({ machine }) => machine && networksOfMachine(cluster, machine).includes(network));
+}
+
 /**
  * A virtual machine without a virtual switch on a network can be on any network that has one. A virtual switch that the
  * design does not place can be on any other, except those of the cluster and of storage. With adapters, the simulation covers the
@@ -150,12 +161,13 @@ function clientNetworks(cluster: Cluster): readonly PossibleNeed[] {
     const { role, virtual_switches } = network.values;
     const isSimulated = hasAdapters(cluster) && forClients.length === 1 && carriesClients(network);
     const isFree = carriesClients(network) || (role === 'none' && !storages.all.some((to) => leadsTo(to, network)));
-    const services = machines
+    const elements = machines
       .filter(
         ({ hasNone, hasUnplaced }) => !(hasNone && isSimulated) && (virtual_switches ? hasNone : hasUnplaced && isFree),
       )
       .map(({ service }) => service);
-    return { networks: [network], missing: 'virtual_switches', elements: services, services };
+    const services = elements.length > 0 ? distinct([...elements, ...competingForMemory(cluster, network)]) : [];
+    return { networks: [network], missing: 'virtual_switches', elements, services };
   });
 }
 

@@ -56,3 +56,16 @@ it.each([
     node A { site = East }  node B { ${setting} }`);
   expect(assumptionsOf(cluster, ['node']).withoutSiteNetworks.map(({ name }) => name)).toEqual(expected);
 });
+
+it.each([
+  ['24GB', ['Unknown', 'Known']],
+  ['64GB', ['Unknown']],
+])('with %s in the other subnet, a virtual machine without a switch leaves %j untested', (memory, expected) => {
+  const cluster = clusterOf(`cluster C  network Sync { role = cluster }
+    network East { virtual_switches = [External] }  network West { virtual_switches = [External] }
+    node A { networks = [East, Sync]  memory = 64GB }  node B { networks = [West, Sync]  memory = ${memory} }
+    group Unknown { owner = A  virtual_machine Unknown { memory = 16GB } }
+    group Known { owner = A  virtual_machine Known { memory = 16GB  virtual_switches = [External] } }`);
+  const faults = possibleFaults(cluster, ['network']).filter(({ name }) => name === 'East');
+  expect(untestedAmong(cluster, faults)[0]?.services.map(({ name }) => name)).toEqual(expected);
+});
