@@ -10,6 +10,7 @@ import { assumptionsOf } from '../../../src/analysis/failures/assumptions';
 import { faultAction, faultsKey, possibleFaults, type Fault } from '../../../src/analysis/failures/faults';
 import { isFatal, isUntested, needingRepair, type Outcome } from '../../../src/analysis/failures/outcome';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
+import { isMemoryTight } from '../../../src/analysis/failures/tight-memory';
 import { stateAfterStart } from '../../../src/analysis/placement/after-start';
 import { machineHostKey } from '../../../src/analysis/placement/snapshot';
 import { findRemedies } from '../../../src/analysis/remedies/remedies';
@@ -20,6 +21,7 @@ import { editedDocument } from '../../../src/checks/fix';
 import type { Edit, Finding } from '../../../src/language/declaration';
 import type { Cluster } from '../../../src/model/cluster';
 import type { Design } from '../../../src/model/design';
+import { lacksInstalled } from '../../../src/model/installed';
 import { faultKinds } from '../../../src/model/kinds';
 import { runToEnd } from '../../../src/util/slices';
 import { designOf } from '../../support/design';
@@ -52,6 +54,15 @@ function onlyStartsElsewhere(before: FailureSimulator, after: FailureSimulator, 
   return down.length > 0 && down.every(({ name }) => downBefore.some((service) => service.name === name));
 }
 
+/** The cluster places one role at a time. If memory is tight, a further node can leave no gap for the last one. */
+function onlyHasMoreHosts(original: Cluster, changed: Cluster, fault: Fault, { lost }: Outcome): boolean {
+  const features = ['failover_clustering', 'hyper_v'] as const;
+  const unusable = ({ nodes }: Cluster): number =>
+    nodes.all.filter((node) => features.some((feature) => lacksInstalled(node, 'features', feature))).length;
+  const lacksMemory = lost.some(({ why }) => why === 'memory');
+  return lacksMemory && unusable(changed) < unusable(original) && isMemoryTight(original, [fault.kind], 1);
+}
+
 /** Compares the failures of the elements that existed. A design that does not even run has survived nothing. */
 function worseFailures(original: Cluster, changed: Cluster): readonly string[] {
   const before = new FailureSimulator(original);
@@ -62,7 +73,7 @@ function worseFailures(original: Cluster, changed: Cluster): readonly string[] {
   return possibleFaults(changed, faultKinds).flatMap((fault) => {
     const outcome = existed.has(faultsKey([fault])) ? after.fail([fault]) : undefined;
     if (!outcome || (survives(outcome) && outcome.unprotected.length === 0)) return [];
-    if (onlyStartsElsewhere(before, after, fault)) return [];
+    if (onlyStartsElsewhere(before, after, fault) || onlyHasMoreHosts(original, changed, fault, outcome)) return [];
     const failure = `${fault.kind} ${fault.name}`;
     if (!survives(outcome) && survives(before.fail([fault]))) return `${failure} is no longer survived`;
     return !needsRepair(before, fault) && needsRepair(after, fault) ? `${failure} now needs a repair` : [];
