@@ -26,20 +26,21 @@ function meetsRto({ downtime }: TargetResult): boolean {
   return downtime.status === 'met';
 }
 
-/** Checks whether a fault destroys a computer, or a site or rack, in a trial in which it takes the domain. */
-function destroysDomain({ simulator, outcome, destroyed }: SimulatedRecovery): boolean {
+/** Checks whether a fault may destroy a computer, or a site or rack, in a trial in which it takes the domain. */
+function destroysDomain(plan: RecoveryPlan): boolean {
+  const { simulator, outcome } = plan.simulated;
   const { domainLoss, virtualMachines } = simulator.cluster;
   if (!domainLoss) return false;
   return (
     outcome.faults.some(({ kind }) => locationKinds.some((location) => location === kind)) ||
-    virtualMachines.all.some((machine) => destroyed.includes(machine) && !isOffByDesign(simulator.cluster, machine))
+    virtualMachines.all.some((machine) => plan.mayBeDestroyed(machine) && !isOffByDesign(simulator.cluster, machine))
   );
 }
 
 function missesIn(plan: RecoveryPlan, fault: Fault, met: readonly TargetResult[]): readonly CautiousMiss[] {
   const { cluster } = plan.simulated.simulator;
   const withoutDomain = { of: plan.of, domainBack: { ms: Infinity } };
-  const isDestroyed = destroysDomain(plan.simulated);
+  const isDestroyed = destroysDomain(plan);
   return met.flatMap((result) =>
     present(memberOfSubject(cluster, result.holder)).flatMap((holder) => {
       const option = plan.of(holder);

@@ -42,6 +42,15 @@ describe('a design that lists no domain controller', () => {
   ])('with %s', async (_, command, text, isAsked) => {
     expect(await askedBy(command, text)).toEqual(isAsked ? ['domain_controllers'] : []);
   });
+
+  it.each([
+    ['', []],
+    ['virtual_machine Local { host = A  memory = 2GB }', ['domain_controllers']],
+  ])('with a target and “%s” is asked for %j', (machine, asked) => {
+    const text = design(three, `tier T { rto = 1h }  ${vm('V', 'tier = T')}  ${machine}`, '');
+    const { ofTargets } = answersOf(clusterOf(text));
+    expect(ofTargets.map(({ attribute }) => attribute)).toEqual(asked);
+  });
 });
 
 describe('a virtual machine with a copy', () => {

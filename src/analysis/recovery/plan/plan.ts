@@ -144,10 +144,14 @@ export class RecoveryPlan {
     );
 
     const controllers = elementsIn([domainNeedOf(cluster)]).filter((holder) => !isOffByDesign(cluster, holder));
-    const isHit = (holder: DataHolder): boolean =>
-      damage.has(holder) && (destroyed.includes(holder) || destroyed.mayInclude(holder));
-    if (controllers.length > 0 && controllers.every(isHit))
+    if (controllers.length > 0 && controllers.every((holder) => this.mayBeDestroyed(holder)))
       this.domainBack = this.#ofNeed(domainNeedOf(cluster)).downtime;
+  }
+
+  /** Checks whether the data of a service is destroyed, or may be because its files are unknown. */
+  mayBeDestroyed(holder: DataHolder): boolean {
+    const { destroyed } = this.simulated;
+    return this.#damage.has(holder) && (destroyed.includes(holder) || destroyed.mayInclude(holder));
   }
 
   #needsPlan(holder: DataHolder): boolean {
