@@ -54,13 +54,18 @@ function onlyStartsElsewhere(before: FailureSimulator, after: FailureSimulator, 
   return down.length > 0 && down.every(({ name }) => downBefore.some((service) => service.name === name));
 }
 
-/** The cluster places one role at a time. If memory is tight, a further node can leave no gap for the last one. */
-function onlyHasMoreHosts(original: Cluster, changed: Cluster, fault: Fault, { lost }: Outcome): boolean {
+/** Checks whether a node has got the features to run roles, which the cluster then places differently. */
+function hasMoreHosts(original: Cluster, changed: Cluster): boolean {
   const features = ['failover_clustering', 'hyper_v'] as const;
   const unusable = ({ nodes }: Cluster): number =>
     nodes.all.filter((node) => features.some((feature) => lacksInstalled(node, 'features', feature))).length;
+  return unusable(changed) < unusable(original);
+}
+
+/** The cluster places one role at a time. If memory is tight, a further node can leave no gap for the last one. */
+function onlyHasMoreHosts(original: Cluster, changed: Cluster, fault: Fault, { lost }: Outcome): boolean {
   const lacksMemory = lost.some(({ why }) => why === 'memory');
-  return lacksMemory && unusable(changed) < unusable(original) && isMemoryTight(original, [fault.kind], 1);
+  return lacksMemory && hasMoreHosts(original, changed) && isMemoryTight(original, [fault.kind], 1);
 }
 
 /** Compares the failures of the elements that existed. A design that does not even run has survived nothing. */
@@ -94,9 +99,10 @@ function harmsOf(design: Design, advice: readonly Advice[]): readonly string[] {
     const changed = designOf(design.documents.map((document) => editedDocument(document, edits).text()).join('\n'));
     const errors = errorsIn(checkDesign(changed)).filter((code) => !isUnread || code.startsWith('language/'));
     const newErrors = errors.filter((code) => !errorsIn(findings).includes(code)).map((code) => `new error ${code}`);
-    return [...newErrors, ...(hasVerdict ? worseFailures(design.cluster, changed.cluster) : [])].map(
-      (harm) => `${title}: ${harm}`,
-    );
+    // Another error may only show once roles can move to the further node.
+    const mayShowError = errors.length > 0 && hasMoreHosts(design.cluster, changed.cluster);
+    const worse = hasVerdict && !mayShowError ? worseFailures(design.cluster, changed.cluster) : [];
+    return [...newErrors, ...worse].map((harm) => `${title}: ${harm}`);
   });
 }
 
