@@ -300,7 +300,8 @@ describe('the result of a run', () => {
         const isDownAtEnd = during.some(({ to_ms }) => (to_ms ?? Infinity) > end_ms) && !isBooting;
         const { text, passed } = run.verdicts[index] ?? {};
         if (during.length === 0 && service.kind !== 'group') expect([text, passed]).toEqual([text, true]);
-        const hasRun = start_ms > 0 || isAvailable(run.initial.get(service.kind, service.name, 'state'));
+        const before = start_ms > 0 ? stateAt(run, start_ms - 1) : run.initial;
+        const hasRun = isAvailable(before.get(service.kind, service.name, 'state'));
         if (wasUp && hasRun && isDownAtEnd) expect([text, passed]).toEqual([text, false]);
       });
     });
