@@ -23,8 +23,9 @@ function estimate(text: string): Availability {
   return runToEnd(estimateAvailability(new FailureSimulator(clusterOf(text)), faultKinds));
 }
 
-/** Few random designs rate their places. */
+/** Few random designs rate their places. In those, a default would replace a rate that is left out. */
 function withRatedSites(text: string): string {
+  if (clusterOf(text).sites.all.some(({ values }) => values.mtbf !== undefined)) return text;
   return `${text}\ndefaults { site { mtbf = 3650d  mttr = 7d } }\n`;
 }
 
