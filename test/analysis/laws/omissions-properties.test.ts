@@ -26,6 +26,17 @@ function startingNodes(text: string): string {
   return cluster.groups.all.map((group) => group.values.owner?.key ?? ownerIn(state, group)).join();
 }
 
+/** So can a role that does not fit on its owner. */
+function isDisplacedElsewhere(text: string, less: string): boolean {
+  const cluster = clusterOf(text);
+  const before = stateAfterStart(cluster);
+  const after = stateAfterStart(clusterOf(less));
+  return cluster.groups.all.some((group) => {
+    const node = ownerIn(before, group);
+    return group.values.owner !== undefined && node !== group.values.owner.key && node !== ownerIn(after, group);
+  });
+}
+
 it('a service that stayed down still does, or is not tested, when a fact is left out', () => {
   const property = fc.property(anyDesignAndChoices, ([text, choices]) => {
     const byAttribute = groupBy(shuffled(omissionsIn(text), choices), ({ what }) => what);
@@ -34,7 +45,7 @@ it('a service that stayed down still does, or is not tested, when a fact is left
     const [before, errors] = [verdictsOn(text, { kinds }), errorsIn(text)];
     const isFatal = (failure: string): boolean => before.failures.get(failure)?.isFatal === true;
     for (const [{ what, fact, text: less }] of tried) {
-      if (errorsIn(less) > errors) continue;
+      if (errorsIn(less) > errors || isDisplacedElsewhere(text, less)) continue;
       if (fact === 'cabling' && startingNodes(less) !== startingNodes(text)) continue;
       const after = verdictsOn(less, { kinds: kindsOf[fact], includes: isFatal });
       const lookingSafer = [...after.failures].flatMap(([failure, { kind, down, notTested }]) => {
