@@ -3,10 +3,11 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { stateAfterStart } from '../../../src/analysis/placement/after-start';
 import { ownerIn } from '../../../src/analysis/placement/snapshot';
+import { checkDesign } from '../../../src/checks/check';
 import type { UnknownFact } from '../../../src/language/schema/types';
 import type { FaultKind } from '../../../src/model/kinds';
 import { groupBy } from '../../../src/util/arrays';
-import { clusterOf } from '../../support/design';
+import { clusterOf, designOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
 import { assumed, errorsIn, omissionsIn } from './changes';
 import { anyDesignAndChoices, shuffled, verdictsOn } from './verdicts';
@@ -37,6 +38,12 @@ function isDisplacedElsewhere(text: string, less: string): boolean {
   });
 }
 
+/** Files that are not named count as moving with their role. A path that does not is an error, which goes with it. */
+function storageErrorsIn(text: string): number {
+  return checkDesign(designOf(text)).filter(({ code, severity }) => severity === 'error' && code.startsWith('storage/'))
+    .length;
+}
+
 it('a service that stayed down still does, or is not tested, when a fact is left out', () => {
   const property = fc.property(anyDesignAndChoices, ([text, choices]) => {
     const byAttribute = groupBy(shuffled(omissionsIn(text), choices), ({ what }) => what);
@@ -46,6 +53,7 @@ it('a service that stayed down still does, or is not tested, when a fact is left
     const isFatal = (failure: string): boolean => before.failures.get(failure)?.isFatal === true;
     for (const [{ what, fact, text: less }] of tried) {
       if (errorsIn(less) > errors || isDisplacedElsewhere(text, less)) continue;
+      if (fact === 'files' && storageErrorsIn(less) < storageErrorsIn(text)) continue;
       if (fact === 'cabling' && startingNodes(less) !== startingNodes(text)) continue;
       const after = verdictsOn(less, { kinds: kindsOf[fact], includes: isFatal });
       const lookingSafer = [...after.failures].flatMap(([failure, { kind, down, notTested }]) => {
