@@ -5,7 +5,6 @@ import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Network, Server, Storage } from '../../model/elements';
 import { membersOf } from '../../model/guest-clusters';
 import { locationKinds } from '../../model/kinds';
-import { machineMb, nodeMb } from '../../model/memory';
 import { failsWith } from '../../model/needs/failures';
 import { filePathsOf, providerKey } from '../../model/needs/storage';
 import {
@@ -24,7 +23,7 @@ import { storagesOf } from '../../model/replicas';
 import { providersOfShare } from '../../model/shares';
 import { isStated } from '../../model/stated';
 import { networksBySwitch, networksOfMachine, ofClients } from '../../model/virtual-switches';
-import { distinct, groupBy, present, sum, sumBy, unique } from '../../util/arrays';
+import { distinct, groupBy, present, unique } from '../../util/arrays';
 import { faultCombinations } from './combinations';
 import { faultOfPart, faultsKey, possibleFaults, type Fault } from './faults';
 import type { UntestedFaults } from './outcome';
@@ -127,13 +126,9 @@ function shareNetworks(cluster: Cluster): readonly PossibleNeed[] {
   });
 }
 
-/** Returns the virtual machines on a network that may find no memory on the nodes without it, if others go there too. */
-function competingForMemory(cluster: Cluster, network: Network): readonly Service[] {
-  const targets = cluster.nodes.all.filter((node) => !isConnected(node, network));
-  if (targets.length === 0) return [];
-  const needsMb = cluster.virtualMachines.all.map(machineMb);
-  const largestMb = needsMb.reduce((largest, mb) => Math.max(largest, mb), 0);
-  if (sumBy(targets, nodeMb) >= sum(needsMb) + largestMb * (targets.length - 1)) return [];
+/** Returns the virtual machines that can leave a lost network. They compete for memory and live migrations. */
+function machinesLeaving(cluster: Cluster, network: Network): readonly Service[] {
+  if (cluster.nodes.all.every((node) => isConnected(node, network))) return [];
   return servicesOf(cluster).filter(({ machine }) => machine && networksOfMachine(cluster, machine).includes(network));
 }
 
@@ -166,7 +161,7 @@ function clientNetworks(cluster: Cluster): readonly PossibleNeed[] {
         ({ hasNone, hasUnplaced }) => !(hasNone && isSimulated) && (virtual_switches ? hasNone : hasUnplaced && isFree),
       )
       .map(({ service }) => service);
-    const services = elements.length > 0 ? distinct([...elements, ...competingForMemory(cluster, network)]) : [];
+    const services = elements.length > 0 ? distinct([...elements, ...machinesLeaving(cluster, network)]) : [];
     return { networks: [network], missing: 'virtual_switches', elements, services };
   });
 }

@@ -58,14 +58,14 @@ it.each([
 });
 
 it.each([
-  ['24GB', ['Unknown', 'Known']],
-  ['64GB', ['Unknown']],
-])('with %s in the other subnet, a virtual machine without a switch leaves %j untested', (memory, expected) => {
+  ['', ['First', 'Second']],
+  ['virtual_switches = [External]', undefined],
+])('with “%s” in a virtual machine, the loss of its subnet leaves %j untested', (setting, expected) => {
   const cluster = clusterOf(`cluster C  network Sync { role = cluster }
     network East { virtual_switches = [External] }  network West { virtual_switches = [External] }
-    node A { networks = [East, Sync]  memory = 64GB }  node B { networks = [West, Sync]  memory = ${memory} }
-    group Unknown { owner = A  virtual_machine Unknown { memory = 16GB } }
-    group Known { owner = A  virtual_machine Known { memory = 16GB  virtual_switches = [External] } }`);
+    node A { networks = [East, Sync]  memory = 64GB }  node B { networks = [West, Sync]  memory = 24GB }
+    group First { owner = A  virtual_machine First { memory = 16GB  ${setting} } }
+    group Second { owner = A  virtual_machine Second { memory = 16GB  virtual_switches = [External] } }`);
   const faults = possibleFaults(cluster, ['network']).filter(({ name }) => name === 'East');
   expect(untestedAmong(cluster, faults)[0]?.services.map(({ name }) => name)).toEqual(expected);
 });
