@@ -111,7 +111,10 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
       /^(offline|online|stop|save|start) /.test(text) && ownNames.some((name) => text.endsWith(`"${name}"`)),
   );
   const ordersForService = orders.filter(({ text }) => [role, service.name].some((name) => text.endsWith(`"${name}"`)));
-  const isLastOrder = (text: string): boolean => [orders, ordersForService].some((some) => some.at(-1)?.text === text);
+  // A resource that is brought online does not start those that depend on it.
+  const ordersForDependents = orders.filter(({ text }) => !text.startsWith('online resource'));
+  const isLastOrder = (text: string): boolean =>
+    [orders, ordersForService, ordersForDependents].some((some) => some.at(-1)?.text === text);
   const isOrderForMember = (text: string): boolean =>
     service.kind.endsWith('cluster') && /^(offline|stop|save|drain nlb_host) /.test(text) && timesOf(text).length > 0;
   const isNeverRepaired = (text: string): boolean => {
