@@ -62,14 +62,13 @@ function hasMoreHosts(original: Cluster, changed: Cluster): boolean {
   return unusable(changed) < unusable(original);
 }
 
-/** The cluster places one role at a time. If memory is tight, a further node can leave no gap for the last one. */
-function onlyHasMoreHosts(original: Cluster, changed: Cluster, fault: Fault, { lost }: Outcome): boolean {
-  const lacksMemory = lost.some(({ why }) => why === 'memory');
-  return lacksMemory && hasMoreHosts(original, changed) && isMemoryTight(original, [fault.kind], 1);
+/** The cluster places one role at a time. If memory is tight, an error may have left a gap for the last one by chance. */
+function lacksGapInMemory(original: Cluster, fault: Fault, { lost }: Outcome): boolean {
+  return lost.some(({ why }) => why === 'memory') && isMemoryTight(original, [fault.kind], 1);
 }
 
 /** Compares the failures of the elements that existed. A design that does not even run has survived nothing. */
-function worseFailures(original: Cluster, changed: Cluster): readonly string[] {
+function worseFailures(original: Cluster, changed: Cluster, correctsError: boolean): readonly string[] {
   const before = new FailureSimulator(original);
   if (isFatal(before.atRest)) return [];
   const after = new FailureSimulator(changed);
@@ -78,7 +77,8 @@ function worseFailures(original: Cluster, changed: Cluster): readonly string[] {
   return possibleFaults(changed, faultKinds).flatMap((fault) => {
     const outcome = existed.has(faultsKey([fault])) ? after.fail([fault]) : undefined;
     if (!outcome || (survives(outcome) && outcome.unprotected.length === 0)) return [];
-    if (onlyStartsElsewhere(before, after, fault) || onlyHasMoreHosts(original, changed, fault, outcome)) return [];
+    if (onlyStartsElsewhere(before, after, fault) || (correctsError && lacksGapInMemory(original, fault, outcome)))
+      return [];
     const failure = `${fault.kind} ${fault.name}`;
     if (!survives(outcome) && survives(before.fail([fault]))) return `${failure} is no longer survived`;
     return !needsRepair(before, fault) && needsRepair(after, fault) ? `${failure} now needs a repair` : [];
@@ -101,7 +101,8 @@ function harmsOf(design: Design, advice: readonly Advice[]): readonly string[] {
     const newErrors = errors.filter((code) => !errorsIn(findings).includes(code)).map((code) => `new error ${code}`);
     // Another error may only show once roles can move to the further node.
     const mayShowError = errors.length > 0 && hasMoreHosts(design.cluster, changed.cluster);
-    const worse = hasVerdict && !mayShowError ? worseFailures(design.cluster, changed.cluster) : [];
+    const correctsError = errors.length < errorsIn(findings).length;
+    const worse = hasVerdict && !mayShowError ? worseFailures(design.cluster, changed.cluster, correctsError) : [];
     return [...newErrors, ...worse].map((harm) => `${title}: ${harm}`);
   });
 }
