@@ -13,6 +13,7 @@ import type { Cluster } from '../../src/model/cluster';
 import { faultKinds } from '../../src/model/kinds';
 import { failsWith } from '../../src/model/needs/failures';
 import { areNeedsMet, type NeededElement } from '../../src/model/needs/needs';
+import { carriesClients } from '../../src/model/networks';
 import { runToEnd } from '../../src/util/slices';
 import { clusterOf, designOf } from '../support/design';
 import { hasFixedCases, propertyRuns } from '../support/property-runs';
@@ -42,8 +43,17 @@ function outlivingTheirNeeds(simulator: FailureSimulator, faults: readonly Fault
   const hasFailed = (one: NeededElement): boolean =>
     failed.has(one) || faults.some(({ kind, key }) => kind !== 'adapter' && kind === one.kind && key === one.key);
   const down = run.outages.filter(({ to_ms }) => to_ms === null).map(({ subject }) => subject.name);
+  // The members of a guest cluster can use another network than its address. The verdict then has to say "not tested".
+  const working = cluster.networks.all
+    .filter(carriesClients)
+    .map((network) => areNeedsMet(cluster, [network], hasFailed));
+  const hasLostSomeNetworks = working.includes(true) && working.includes(false);
+  const isUntestedGuest = (service: Service): boolean =>
+    service.kind === 'guest_cluster' &&
+    hasLostSomeNetworks &&
+    simulator.evaluate(run, faults).notTested.includes(service);
   return services
-    .filter(({ name }) => !down.includes(name))
+    .filter((service) => !down.includes(service.name) && !isUntestedGuest(service))
     .filter((service) => !areNeedsMet(cluster, [elementOf(cluster, service) ?? []].flat(), hasFailed))
     .map(
       ({ name }) => `${name} after ${run.input.actions.map(({ time_ms, text }) => `${time_ms}ms ${text}`).join(', ')}`,
