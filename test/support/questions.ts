@@ -76,6 +76,7 @@ export function answersOf(cluster: Cluster) {
   const targets = runToEnd(targetsOfDesign(simulator));
   return {
     survives: verification.counterexamples.length === 0,
+    survivedFailures: verification.survived,
     met: (targets?.results ?? [])
       .filter(({ status }) => status === 'met')
       .map(({ holder, scope }) => `${holder.name} ${scope}`),

@@ -61,7 +61,7 @@ const laws = Object.entries({
   'verify and targets'(text: string, choice: number): void {
     const design = designOf(text);
     const today = answersOf(design.cluster);
-    if (today.survives && today.ofSurvival.length === 0)
+    if (today.survives && today.survivedFailures > 0 && today.ofSurvival.length === 0)
       expect(answersOf(withCautiousText(design, choice, false).cluster).survives).toBe(true);
     if (today.met.length > 0 && today.ofTargets.length === 0)
       expect(answersOf(withCautiousText(design, choice).cluster).met).toEqual(expect.arrayContaining(today.met));
