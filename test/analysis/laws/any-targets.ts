@@ -10,7 +10,7 @@ function withTargets(text: string, choices: readonly number[]): string {
   const site = (): string => (text.includes('site East') ? pick('site = East', 'site = West', 'site = West', '') : '');
   return `${text
     .replace(
-      /group \w+ \{/g,
+      /\bgroup \w+ \{/g,
       (head) => `${head} tier = Top  protected_by = [${pick('', 'Daily', 'Away', 'Away, Daily')}] `,
     )
     .replace(/application \w+ \{/g, '$& tier = Top ')
