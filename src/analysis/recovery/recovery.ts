@@ -54,7 +54,8 @@ export function isCutShort(cluster: Cluster, run: Run): boolean {
 function firstStepTime({ input, events, outages }: Run): number {
   const last_ms = input.actions.reduce((latest, { time_ms }) => Math.max(latest, time_ms), 0);
   const change = events.findLast(
-    ({ subject, to }) => to !== undefined && (subject.kind === 'node' || subject.kind === 'cluster'),
+    ({ subject, to, code }) =>
+      code === 'shut_down' || (to !== undefined && (subject.kind === 'node' || subject.kind === 'cluster')),
   );
   const rest_ms = outages.reduce(
     (latest, { from_ms, to_ms }) => Math.max(latest, to_ms ?? from_ms),

@@ -53,6 +53,12 @@ function recoveryOf(design: string, statements: string): string {
 describe('the steps of a recovery', () => {
   it.each<readonly [what: string, design: string, statements: string, expected: string]>([
     ['nothing stays down', sales, 'at 0s fail node DB1', 'none'],
+    [
+      'a primary that takes long to shut down',
+      `${sales}\nvirtual_machine Local { host = DB1  memory = 32GB }`.replace('replica DB2', ''),
+      'at 0s shutdown node DB1',
+      'start node DB1 | Local Sales |',
+    ],
     ['no node is left', sales, `${london}; at 0s fail node DR`, 'none'],
     ['no network is left for clients', oneNetwork, 'at 0s fail network LAN', 'none'],
     [
