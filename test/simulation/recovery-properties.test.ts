@@ -89,6 +89,9 @@ describe('every run in which all is repaired', () => {
         const cluster = clusterOf(text);
         fc.pre(!mayRuleOutRole(cluster));
         const run = simulate(cluster, inputOf([...lines, ...repairs], day));
+        // A state that was saved on other processors ties its virtual machine too.
+        const isTied = run.outages.some(({ waits }) => waits.some(({ why }) => why === 'other_processors'));
+        fc.pre(!isTied || !cluster.affinityRules.all.some((rule) => isStrictRule(cluster, rule)));
         const { cluster: state, nodes, groups, guest_clusters, nlb_clusters } = finalStateToJson(cluster, run);
         expect(state).toBe('running');
         const all = { ...nodes, ...groups, ...guest_clusters, ...nlb_clusters };
