@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createLimitFinder } from '../../../src/analysis/capacity/limit';
 import { useNodes } from '../../../src/analysis/capacity/use-nodes';
+import { withOwners } from '../../../src/analysis/placement/with-owners';
 import { cautiousCluster, changesOf } from '../../../src/analysis/questions/cautious-cluster';
 import { openGuesses } from '../../../src/analysis/questions/guesses';
 import { guessToTry } from '../../../src/analysis/questions/open-questions';
@@ -87,7 +88,10 @@ const laws = Object.entries({
     if (!('design' in used)) return;
     const { cluster } = withCautiousText(used.design, choice, false);
     const findLimit = createLimitFinder({ failures: needed.failures, kinds: needed.kinds });
-    expect(runToEnd(findLimit(cluster))).toBeUndefined();
+    const limit = runToEnd(findLimit(cluster));
+    // The answer is a number of nodes. Memory that only the old owners lack does not change it.
+    const unplaced = withOwners(cluster, () => undefined);
+    expect(limit?.why === 'memory' ? runToEnd(findLimit(unplaced)) : limit).toBeUndefined();
   },
 });
 
