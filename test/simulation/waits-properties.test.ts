@@ -19,11 +19,12 @@ function isConfirmed(cluster: Cluster, run: Run, { subject, waits }: Outage): bo
   const machine = cluster.virtualMachines.get(subject.name.toLowerCase());
   const group = cluster.groups.get(machine?.group ?? subject.name.toLowerCase())?.name ?? '';
   const isRunning = end.get('cluster', cluster.name, 'state') === 'running';
+  const status = end.get('group', group, 'status');
   const facts: Partial<Record<WaitReason, boolean>> = {
     quorum: !isRunning,
     guest_quorum: end.get('guest_cluster', subject.name, 'state') === 'stopped',
     not_clustered: end.get('node', machine?.values.host?.name ?? '', 'state') === 'down',
-    preempted: isRunning && end.get('group', group, 'status') === 'queued',
+    preempted: isRunning && (status === 'queued' || status === 'anti_affinity_conflict'),
     stopped: eventOf(run.events, event ?? 0)?.kind === 'action',
     no_auto_start: subject.kind === 'guest_cluster' || cluster.groups.get(group.toLowerCase())?.values.priority === why,
     paused:
