@@ -148,11 +148,15 @@ const checks: Readonly<Record<string, (simulator: FailureSimulator, oracle: Orac
         .join(' ');
     for (const { subject, contributions } of services) {
       const counted = contributions.map(({ faults }) => sorted(faults));
+      // With another owner of the witness, one fault of a pair can be enough. It then counts alone.
+      const fatal = rated.filter((fault) => oracle.down([fault]).has(subject.name)).map(({ name }) => name);
+      const isCounted = (set: string): boolean =>
+        counted.includes(set) || set.split(' ').some((name) => fatal.includes(name) && counted.includes(name));
       // The figure is that of one start, the worse.
       const missing = oracle.starts.map((start) =>
         minimal(upToTwo(rated, true), (set) => oracle.downInOrder(set, start).has(subject.name))
           .map((set) => set.split(' ').sort().join(' '))
-          .filter((set) => !counted.includes(set)),
+          .filter((set) => !isCounted(set)),
       );
       expect([subject.name, missing]).toEqual([subject.name, expect.arrayContaining([[]])]);
     }

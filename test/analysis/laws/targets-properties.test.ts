@@ -13,9 +13,11 @@ import { TargetsPlanner } from '../../../src/server/features/targets';
 import { runToEnd } from '../../../src/util/slices';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { repairTimeOf } from '../../../src/analysis/availability/rates';
+import { possibleFaults } from '../../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { targetStatuses, worstStatus, type TargetStatus } from '../../../src/analysis/recovery/option';
-import { faultKinds } from '../../../src/model/kinds';
+import { faultKinds, locationKinds } from '../../../src/model/kinds';
 import { totalDuration } from '../../../src/run/outages';
 import { groupBy, sumBy } from '../../../src/util/arrays';
 import { designOf, editedDesign, clusterOf } from '../../support/design';
@@ -60,6 +62,15 @@ law('reordering loses and saves no data', 5, (text, choices) => {
   expect(new Set(rowsWith(copy, 'unrecoverable'))).toEqual(new Set(rowsWith(text, 'unrecoverable')));
 });
 
+/** The stated `mttr` of a site or rack also counts for what is in it and has none. */
+function isLocationRepairedSooner(text: string, less: string): boolean {
+  const before = clusterOf(text);
+  const after = clusterOf(less);
+  return possibleFaults(before, locationKinds).some(
+    (fault) => repairTimeOf(after, [fault]).ms < repairTimeOf(before, [fault]).ms,
+  );
+}
+
 law('no target is met because a fact is left out', 8, (text, choices) => {
   const byAttribute = groupBy(shuffled(omissionsIn(text), choices), ({ what }) => what);
   const met = rowsWith(text, 'met');
@@ -68,6 +79,7 @@ law('no target is met because a fact is left out', 8, (text, choices) => {
       .map((named) => named.text)
       .join();
   for (const [{ what, text: less }] of shuffled([...byAttribute.values()], choices).slice(0, 3)) {
+    if (what.endsWith('.mttr') && isLocationRepairedSooner(text, less)) continue;
     const isNamed = what === 'server.memory' || (assumed.test(what) && assumptionsIn(less) !== assumptionsIn(text));
     const namesNode = assumptionsOf(clusterOf(less), ['node']).withoutSiteNetworks.length > 0;
     if (!isNamed && !namesNode && errorsIn(less) <= errorsIn(text))
