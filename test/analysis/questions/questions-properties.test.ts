@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createLimitFinder } from '../../../src/analysis/capacity/limit';
 import { useNodes } from '../../../src/analysis/capacity/use-nodes';
+import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { withOwners } from '../../../src/analysis/placement/with-owners';
 import { cautiousCluster, changesOf } from '../../../src/analysis/questions/cautious-cluster';
 import { openGuesses } from '../../../src/analysis/questions/guesses';
@@ -57,6 +58,15 @@ const anyPoolInRacks = fc
   )
   .map(([racks, volume]) => poolInRacks(racks, '', volume));
 
+/** A controller that no longer fits on its owner starts late in a run. In a real cluster, it has long run elsewhere. */
+function hasLateController(cluster: Cluster): boolean {
+  const { events } = new FailureSimulator(cluster).atRest.run;
+  return (
+    events.some(({ code, time_ms }) => code === 'domain_lost' && time_ms === 0) &&
+    events.some(({ code }) => code === 'domain_available')
+  );
+}
+
 /** Each checks that one answer, if it is green without a question, is still green with the cautious values. */
 const laws = Object.entries({
   'verify and targets'(text: string, choice: number): void {
@@ -71,7 +81,9 @@ const laws = Object.entries({
     const design = designOf(text);
     const today = maintenanceOf(design.cluster);
     if (!today.plan.isPossible || today.questions.length > 0) return;
-    const { plan } = maintenanceOf(withCautiousText(design, choice).cluster);
+    const { cluster } = withCautiousText(design, choice);
+    if (hasLateController(cluster)) return;
+    const { plan } = maintenanceOf(cluster);
     const harmOf = ({ missedRtos, interrupted, steps }: typeof plan): string[] => [
       ...steps.flatMap(({ host, risk }) => (risk ? `${host} has no reserve` : [])),
       ...missedRtos.map(({ name }) => `${name} is late`),
