@@ -173,6 +173,8 @@ describe('rename', () => {
         const subject = subjectOf(base.replace(place.replace('¦', ''), place));
         const result = renameAt(subject, subject.cursor, name);
         if ('refused' in result) return;
+        // A node with the name of its cluster rightly gets a finding.
+        if (place.startsWith('node') && /^[\s"]*c[\s"]*$/i.test(name)) return;
         expect(codes(renamed(subject, name))).toEqual(codes(subject.text));
       }),
     );
