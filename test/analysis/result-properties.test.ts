@@ -64,6 +64,17 @@ function downIn({ cluster, run }: Simulated): readonly Service[] {
   return servicesOf(cluster).filter((service) => staysDown(run, service));
 }
 
+/** Counts the services that stay down, and the workloads that do in a virtual machine that runs. */
+function countDown(simulation: Simulated): number {
+  const services = downIn(simulation);
+  const workloads = simulation.cluster.workloads.all.filter(
+    ({ name, machine }) =>
+      outagesOf(simulation.run, { kind: 'workload', name }).some(({ to_ms }) => to_ms === null) &&
+      !services.some((service) => service.machine?.key === machine),
+  );
+  return services.length + workloads.length;
+}
+
 /** Checks whether an application needs what the design has turned off, and has never served in the run. */
 function staysOffByDesign({ cluster, run }: Simulated, application: Subject): boolean {
   const hasNeverServed = outagesOf(run, application).some(({ from_ms, to_ms }) => from_ms === 0 && to_ms === null);
@@ -271,7 +282,7 @@ describe('the result of a run', () => {
         const after = simulated(changed);
         const { outcome } = remedyRow(tested);
         const { down, affected } = runResult(after.cluster, after.run);
-        if (downIn(before).length > 0) expect(downIn(after).length).toBeLessThan(downIn(before).length);
+        if (downIn(before).length > 0) expect(countDown(after)).toBeLessThan(countDown(before));
         else if (totalOf(before) > 0 && totalOf(before) < Infinity)
           expect(totalOf(after)).toBeLessThan(totalOf(before));
         expect(/stays? down/.test(outcome)).toBe(totalOf(after) === Infinity);
