@@ -18,6 +18,7 @@ import { runToEnd } from '../../src/util/slices';
 import { clusterOf, designOf } from '../support/design';
 import { hasFixedCases, propertyRuns } from '../support/property-runs';
 import { anyDesign, anyDesignWithInfrastructure } from './any-design';
+import { hasLateController } from './late-controller';
 
 const designs = fc.oneof(anyDesign, anyDesignWithInfrastructure);
 
@@ -124,11 +125,14 @@ describe('the description of needs', () => {
     });
     const property = fc.property(pairs, ([text, shuffled]) => {
       const simulators = [text, shuffled.join('\n')].map((one) => new FailureSimulator(clusterOf(one)));
+      const isLate = simulators.some(({ cluster }) => hasLateController(cluster));
+      const outcomeOf = (simulator: FailureSimulator, fault: Fault) =>
+        isLate ? simulator.failAt([fault], Math.max(...simulator.starts)) : simulator.fail([fault]);
       for (const kind of faultKinds) {
         const [one, other] = simulators.map((simulator) => {
           const named = assumptionsOf(simulator.cluster, [kind]).withUnsuitableHosts.map(({ name }) => name);
           return possibleFaults(simulator.cluster, [kind]).every((fault) =>
-            simulator.fail([fault]).down.every(({ name }) => named.includes(name)),
+            outcomeOf(simulator, fault).down.every(({ name }) => named.includes(name)),
           );
         });
         const isNamed = simulators.every(({ cluster }) => {

@@ -4,7 +4,6 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createLimitFinder } from '../../../src/analysis/capacity/limit';
 import { useNodes } from '../../../src/analysis/capacity/use-nodes';
-import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { withOwners } from '../../../src/analysis/placement/with-owners';
 import { cautiousCluster, changesOf } from '../../../src/analysis/questions/cautious-cluster';
 import { openGuesses } from '../../../src/analysis/questions/guesses';
@@ -26,6 +25,7 @@ import {
   maintenanceOf,
   poolInRacks,
 } from '../../support/questions';
+import { hasLateController } from '../late-controller';
 import { anyDesignWithTargets } from '../laws/any-targets';
 import { withCautiousText } from './cautious-text';
 
@@ -57,15 +57,6 @@ const anyPoolInRacks = fc
     fc.constantFrom('', 'resiliency = two_way_mirror'),
   )
   .map(([racks, volume]) => poolInRacks(racks, '', volume));
-
-/** A controller that no longer fits on its owner starts late in a run. In a real cluster, it has long run elsewhere. */
-function hasLateController(cluster: Cluster): boolean {
-  const { events } = new FailureSimulator(cluster).atRest.run;
-  return (
-    events.some(({ code, time_ms }) => code === 'domain_lost' && time_ms === 0) &&
-    events.some(({ code }) => code === 'domain_available')
-  );
-}
 
 /** Each checks that one answer, if it is green without a question, is still green with the cautious values. */
 const laws = Object.entries({
