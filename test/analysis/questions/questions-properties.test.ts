@@ -8,6 +8,7 @@ import { withOwners } from '../../../src/analysis/placement/with-owners';
 import { cautiousCluster, changesOf } from '../../../src/analysis/questions/cautious-cluster';
 import { openGuesses } from '../../../src/analysis/questions/guesses';
 import { guessToTry } from '../../../src/analysis/questions/open-questions';
+import { checkDesign } from '../../../src/checks/check';
 import { type RedundantSet, setsOfRoles } from '../../../src/checks/queries/redundancy';
 import type { Cluster } from '../../../src/model/cluster';
 import type { AnyElement } from '../../../src/model/stated';
@@ -89,12 +90,16 @@ const laws = Object.entries({
     if (needed.count === undefined || questions.length > 0) return;
     const used = runToEnd(useNodes(design, needed));
     if (!('design' in used)) return;
-    const { cluster } = withCautiousText(used.design, choice, false);
+    const cautious = withCautiousText(used.design, choice, false);
+    const { cluster } = cautious;
     const findLimit = createLimitFinder({ failures: needed.failures, kinds: needed.kinds });
     const limit = runToEnd(findLimit(cluster));
     // The answer is a number of nodes. Memory that only the old owners lack does not change it.
     const unplaced = withOwners(cluster, () => undefined);
-    expect(limit?.why === 'memory' ? runToEnd(findLimit(unplaced)) : limit).toBeUndefined();
+    const isOvercommitted = checkDesign(cautious).some(({ code }) => code === 'capacity/node-overcommitted');
+    expect(
+      limit && (limit.why === 'memory' || isOvercommitted) ? runToEnd(findLimit(unplaced)) : limit,
+    ).toBeUndefined();
   },
 });
 
