@@ -73,9 +73,10 @@ async function problemsOf(source: DiagramSource, view: Diagram['view'], width: n
   const folded = await draw(source, { view, width });
   const unfolded = folded.shapes.flatMap(({ toggle }) => toggle?.id ?? []).slice(0, count);
   const diagrams = unfolded.length === 0 ? [folded] : [folded, await draw(source, { view, width, unfolded })];
-  // A graph with errors, such as many undeclared names, can be too wide.
-  if (view !== 'dependencies' || !source.findings?.some(({ severity }) => severity === 'error'))
-    expect(folded.width).toBe(width);
+  // A graph with errors, such as many undeclared names, can be too wide. A file without nodes does not report them.
+  const mayHaveErrors =
+    source.cluster.nodes.all.length === 0 || source.findings?.some(({ severity }) => severity === 'error');
+  if (view !== 'dependencies' || !mayHaveErrors) expect(folded.width).toBe(width);
   return diagrams.flatMap(fitProblems).map((problem) => `${view} at ${width}: ${problem}`);
 }
 
