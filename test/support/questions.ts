@@ -1,5 +1,6 @@
 /** A design to which every guess applies, and the open questions of a design. */
 import { sizeCluster } from '../../src/analysis/capacity/sizing';
+import type { Fault } from '../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';
 import { planMaintenance } from '../../src/analysis/maintenance/plan';
 import { capacityQuestions } from '../../src/analysis/questions/capacity';
@@ -80,6 +81,11 @@ export function answersOf(cluster: Cluster) {
     met: (targets?.results ?? [])
       .filter(({ status }) => status === 'met')
       .map(({ holder, scope }) => `${holder.name} ${scope}`),
+    /** Returns the targets that are not met, if their longest downtime follows one of some faults. */
+    unmetAfter: (isAmong: (fault: Fault) => boolean) =>
+      (targets?.results ?? [])
+        .filter(({ status, downtime }) => status !== 'met' && downtime.fault && isAmong(downtime.fault))
+        .map(({ holder, scope }) => `${holder.name} ${scope}`),
     get ofSurvival() {
       return questionViews(cluster, runToEnd(verificationQuestions(cluster, verification)));
     },

@@ -19,6 +19,8 @@ import { addToList, attributeIn } from './text';
 /** Members that may share a node. */
 type Part = readonly Hosted[];
 
+type Values = Readonly<Record<string, string>>;
+
 interface AntiAffinityClass {
   readonly name: string;
   readonly roles: readonly Group[];
@@ -29,6 +31,8 @@ export interface SimulatedPlacement {
   startOf(role: Group): ClusterNode | undefined;
   /** Whether a role can run on a node beside the roles that name it as their owner. */
   fitsOn(role: Group, node: ClusterNode): boolean;
+  /** The memory of a node beside the roles that name it as their owner. */
+  freeMbOf(node: ClusterNode): number;
   needsFailback(set: RedundantSet): boolean;
 }
 
@@ -102,18 +106,32 @@ function choosePreferredOwners(
   }
 }
 
-function failbackValues({ values }: Group, owner: ClusterNode): Readonly<Record<string, string>> {
+function failbackValues({ values }: Group, owner: ClusterNode, isMoved: boolean): Values {
   const { preferred_owners: preferred = [], auto_failback } = values;
   const names = unique([owner, ...preferred], ({ key }) => key).map(({ name }) => writeName(name));
   return {
+    ...(isMoved && { owner: writeName(owner.name) }),
     ...(preferred[0]?.key !== owner.key && { preferred_owners: `[${names.join(', ')}]` }),
     ...(!auto_failback && { auto_failback: 'true' }),
   };
 }
 
+/** Returns the roles that name another owner than the one to which they fail back, as far as that has the memory. */
+function rolesToMove(owners: ReadonlyMap<Group, ClusterNode>, simulated: SimulatedPlacement): ReadonlySet<Group> {
+  const moved = new Set<Group>();
+  const addedMb = new Map<ClusterNode, number>();
+  for (const [role, node] of owners) {
+    const totalMb = (addedMb.get(node) ?? 0) + sumBy(startingMachines(role), machineMb);
+    const isElsewhere = (role.values.owner ?? node).key !== node.key;
+    if (!isElsewhere || !simulated.fitsOn(role, node) || totalMb > simulated.freeMbOf(node)) continue;
+    addedMb.set(node, totalMb);
+    moved.add(role);
+  }
+  return moved;
+}
+
 /** A role that inherits its classes from `defaults` gets a list of its own. */
-function editsOfRole(role: Group, classes: readonly string[], owner: ClusterNode | undefined): readonly Edit[] {
-  const failback = owner ? failbackValues(role, owner) : {};
+function editsOfRole(role: Group, classes: readonly string[], failback: Values): readonly Edit[] {
   const added = distinct(classes).map((name) => writeString(name));
   if (added.length === 0) return withValues(role, failback);
   const written = attributeIn(role.block, 'anti_affinity_class_names')?.value;
@@ -123,7 +141,7 @@ function editsOfRole(role: Group, classes: readonly string[], owner: ClusterNode
 }
 
 export function addClassEdits(roles: readonly Group[], name: string): readonly Edit[] {
-  return roles.filter((role) => !hasClass(role, name)).flatMap((role) => editsOfRole(role, [name], undefined));
+  return roles.filter((role) => !hasClass(role, name)).flatMap((role) => editsOfRole(role, [name], {}));
 }
 
 export function keepApartEdits(
@@ -141,9 +159,11 @@ export function keepApartEdits(
     if (needsFailback(cluster, set) || simulated?.needsFailback(set))
       choosePreferredOwners(cluster, partsOf(set), owners, simulated);
   }
-  return distinct([...classes.keys(), ...owners.keys()]).flatMap((role) =>
-    editsOfRole(role, classes.get(role) ?? [], owners.get(role)),
-  );
+  const moved = simulated ? rolesToMove(owners, simulated) : new Set<Group>();
+  return distinct([...classes.keys(), ...owners.keys()]).flatMap((role) => {
+    const owner = owners.get(role);
+    return editsOfRole(role, classes.get(role) ?? [], owner ? failbackValues(role, owner, moved.has(role)) : {});
+  });
 }
 
 function describeClasses(set: RedundantSet): string {

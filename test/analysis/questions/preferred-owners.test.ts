@@ -13,4 +13,5 @@ it.each([
     nlb_cluster Web { members = [Small, Large] }`);
   const { groups } = editedDesign(design, keepRolesApart(design, ['Small', 'Large'], false)).cluster;
   expect(['small', 'large'].map((key) => groups.get(key)?.values.preferred_owners?.[0]?.name)).toEqual(expected);
+  expect(['small', 'large'].map((key) => groups.get(key)?.values.owner?.name)).toEqual(expected);
 });

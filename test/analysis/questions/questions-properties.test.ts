@@ -9,7 +9,6 @@ import { cautiousCluster, changesOf } from '../../../src/analysis/questions/caut
 import { openGuesses } from '../../../src/analysis/questions/guesses';
 import { guessToTry } from '../../../src/analysis/questions/open-questions';
 import { checkDesign } from '../../../src/checks/check';
-import { type RedundantSet, setsOfRoles } from '../../../src/checks/queries/redundancy';
 import type { Cluster } from '../../../src/model/cluster';
 import type { AnyElement } from '../../../src/model/stated';
 import { hasLiveMigration } from '../../../src/model/workgroup';
@@ -163,11 +162,6 @@ describe.each([
       const design = designOf(text);
       const today = answersOf(design.cluster);
       for (const question of [...today.ofSurvival, ...today.ofTargets]) {
-        // No setting keeps roles apart on too few nodes.
-        const nodes = design.cluster.nodes.all.filter(({ values }) => values.state === 'up');
-        const hasTooFewNodes = (set: RedundantSet): boolean => set.alternatives.length > nodes.length;
-        if (question.form.kind === 'apart' && setsOfRoles(design.cluster, question.names).some(hasTooFewNodes))
-          continue;
         const texts = present(asCounted[question.attribute] ?? changing[question.attribute]);
         const change = answerEdits(design, { ...question, action: actions[question.form.kind], texts });
         const { cluster } = editedDesign(design, 'edits' in change ? change.edits : []);
@@ -176,8 +170,11 @@ describe.each([
           .filter(({ kind, attribute }) => kind === question.kind && attribute === question.attribute)
           .flatMap(({ names }) => names.filter((name) => question.names.includes(name)));
         expect(askedAgain, question.question).toEqual([]);
-        if (!(question.attribute in changing) && hasLiveMigration(cluster) === hasLiveMigration(design.cluster))
-          expect([after.survives, after.met], question.question).toEqual([today.survives, today.met]);
+        if (question.attribute in changing || hasLiveMigration(cluster) !== hasLiveMigration(design.cluster)) continue;
+        // A site that the answer declares can be lost, which is one more disaster.
+        const lost = after.unmetAfter(({ kind, key }) => kind === 'site' && !design.cluster.sites.get(key));
+        const stillMet = today.met.filter((target) => !lost.includes(target));
+        expect([after.survives, after.met], question.question).toEqual([today.survives, stillMet]);
       }
     };
     fc.assert(fc.property(anyText, losesQuestion), { numRuns: propertyRuns(runs / 2) });
