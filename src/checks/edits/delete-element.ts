@@ -12,7 +12,7 @@ import { isAvailabilityGroup, type ClusterNode, type Group, type Resource, type 
 import { filePathsOf, providersOfPath } from '../../model/needs/storage';
 import { networkOfAddress } from '../../model/networks';
 import { nodesThatCanTake } from '../../model/owners';
-import { resolvePath } from '../../model/paths';
+import { hostVolumeOf, resolvePath } from '../../model/paths';
 import { computerKeysIn } from '../../model/shares';
 import { dependencyKeys } from '../../model/values';
 import { distinct, groupBy } from '../../util/arrays';
@@ -162,11 +162,14 @@ function unnamedUsers(cluster: Cluster, isDeleted: (place: Place) => boolean, ne
   const users = [...resourcesAndMachines(cluster), ...ofGuests].filter(
     (one) => !one.isImplied && !isGone(one) && needsOne(one),
   );
+  const mounted = cluster.disks.all.filter(({ volumes }) =>
+    volumes.some((volume) => !isGone(volume) && isMissed(hostVolumeOf(cluster, volume))),
+  );
   const witnesses = [cluster, ...cluster.guestClusters.all].filter(
     ({ quorum }) => !isGone(quorum) && isLost(quorum?.values.witness?.text ?? '', ''),
   );
   return [
-    ...users.map(({ name }) => name),
+    ...[...users, ...mounted].map(({ name }) => name),
     ...witnesses.map((one) => (one === cluster ? 'the witness' : `the witness of ${one.name}`)),
   ];
 }

@@ -223,6 +223,16 @@ group G { generic_service S { depends_on = D } }
     expect(problemsIn(designOf(text))).toEqual([]);
   });
 
+  it('with a disk that is mounted in a Cluster Shared Volume', () => {
+    const text = String.raw`cluster C { }
+node A { memory = 64GB }
+storage SAN
+disk D { storage = SAN  shared_volume = true  volume "C:\ClusterStorage\D" }
+disk Mounted { storage = SAN  volume "C:\ClusterStorage\D\Mounted" }
+`;
+    expect(problemsIn(designOf(text))).toEqual([]);
+  });
+
   it('with a virtual machine outside the cluster that fills its node', () => {
     const text = 'cluster C { }\nnode A { memory = 32GB }\nvirtual_machine V { host = A  memory = 20GB }\n';
     expect(problemsIn(designOf(text))).toEqual([]);
