@@ -110,6 +110,20 @@ describe('at every phase of every single failure, all displays agree with the ou
     expect(contradictions).toEqual([]);
   });
 
+  it.runIf(hasFixedCases)(
+    'if a scale-out file server loses its owner in the instant in which a role moves',
+    async () => {
+      const { contradictions } = await compareWithRuns(`cluster C { version = "2022" }
+      site East  site West  switch InEast { site = East }  switch InWest { site = West  uplinks = [InEast] }
+      network LAN { virtual_switches = [External] }  network Heartbeat { role = cluster }
+      defaults { node { memory = 32GB  site = East  adapter NIC { switch = InEast  networks = [LAN] } } }
+      node A { adapter NIC { switch = InWest } }  node B { site = West }  node D
+      group Shares { owner = B  file_server SOFS { scale_out = true } }
+      group V { owner = A  virtual_machine V { memory = 4GB  virtual_switches = [External] } }`);
+      expect(contradictions).toEqual([]);
+    },
+  );
+
   it('in random designs', async () => {
     const checked = new Set<string>();
     await fc.assert(

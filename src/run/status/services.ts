@@ -34,6 +34,7 @@ import { machinesOf, shouldRun } from '../../model/owners';
 import { distinct, present } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
 import { isOffByDesign, servingIn, subjectOfMember } from '../applications';
+import { countWhile } from '../columns';
 import { countUpTo, historyOf } from '../history';
 import { observedState } from '../observed';
 import { resourcesLostBy } from '../partial-roles';
@@ -41,7 +42,7 @@ import { nodeOfOwner } from '../subjects';
 import { eventOf, subjectOf, type Outage, type Subject } from '../trace';
 import { isTemporary } from '../waits';
 import type { InfrastructureStates } from './infrastructure';
-import { isUntestedAt, observedAt, stateFor, type Moment } from './moment';
+import { isUntestedAt, observedAt, stateFor, type Moment, type RunStep } from './moment';
 import { outageAt, unnoticedReason } from './outage-steps';
 import { isImpaired, isQueued, isWorking, serviceLevels, statusFor, type ShownState, type Status } from './states';
 
@@ -162,12 +163,20 @@ export class ServiceStatuses {
     const { cluster, state, deviations, at } = this.#moment;
     if (!stateFor(service.name, state, deviations)) return isOffByDesign(cluster, service) ? offline : online;
     const outage = this.#outageOf(service);
-    const observed = outage ? this.#observedInOutage(service, outage) : observedAt(this.#moment, service);
+    const observed = outage ? this.#observedInOutage(service, outage) : this.#observedWithoutOutage(service);
     if (at && outage && observed === 'online') return this.#unavailable(unnoticedReason(at.run, outage), outage);
     if (!outage && serviceLevels[observed] === 'available')
       return this.#isUntested(service) ? notTested : statusFor(observed);
     if (!outage && isOffByDesign(cluster, service)) return statusFor(observed === 'down' ? 'offline' : observed, 'off');
     return this.#unavailable(observed === 'partial_online' ? 'down' : observed, outage);
+  }
+
+  /** A loss that ends in the same instant is no outage, as when other nodes keep serving the shares of a role. */
+  #observedWithoutOutage(service: Service): ShownState {
+    const { cluster, at } = this.#moment;
+    const observed = observedAt(this.#moment, service);
+    if (!at || serviceLevels[observed] === 'available' || isOffByDesign(cluster, service)) return observed;
+    return observedState(cluster, stateAfterInstant(at), service) === 'online' ? 'online' : observed;
   }
 
   #observedInOutage(service: Service, outage: Outage): ShownState {
@@ -261,6 +270,11 @@ export class ServiceStatuses {
     return whenNoticed === 'online' ? observed : unnoticedReason(at.run, outage);
   }
 }
+
+const stateAfterInstant = memoize(({ run, step }: RunStep) => {
+  const timeOf = (id: number): number => eventOf(run.events, id)?.time_ms ?? 0;
+  return historyOf(run).at(countWhile(run.events.length, (index) => timeOf(index + 1) <= timeOf(step)));
+});
 
 /** Returns a function that checks whether a member serves by its recorded state, or else as it is declared. */
 const servingAt = memoize(({ cluster, state, deviations }: Moment): ((member: Member) => boolean) => {
