@@ -128,7 +128,7 @@ function shareNetworks(cluster: Cluster): readonly PossibleNeed[] {
 
 /** Returns the virtual machines that can leave a lost network. They compete for memory and live migrations. */
 function machinesLeaving(cluster: Cluster, network: Network): readonly Service[] {
-  if (cluster.nodes.all.every((node) => isConnected(node, network))) return [];
+  if (!hasAdapters(cluster) && cluster.nodes.all.every((node) => isConnected(node, network))) return [];
   return servicesOf(cluster).filter(({ machine }) => machine && networksOfMachine(cluster, machine).includes(network));
 }
 

@@ -69,3 +69,16 @@ it.each([
   const faults = possibleFaults(cluster, ['network']).filter(({ name }) => name === 'East');
   expect(untestedAmong(cluster, faults)[0]?.services.map(({ name }) => name)).toEqual(expected);
 });
+
+it.each([
+  ['', ['First', 'Second']],
+  ['virtual_switches = [External]', undefined],
+])('with “%s” in a virtual machine, the loss of an adapter leaves %j untested', (setting, expected) => {
+  const cluster = clusterOf(`cluster C  network Management  network LAN { virtual_switches = [External] }
+    defaults { node { adapter NIC1 { networks = [LAN] }  adapter NIC2 { networks = [Management] } } }
+    node A { memory = 64GB }  node B { memory = 24GB }
+    group First { owner = A  virtual_machine First { memory = 16GB  ${setting} } }
+    group Second { owner = A  virtual_machine Second { memory = 16GB  virtual_switches = [External] } }`);
+  const faults = possibleFaults(cluster, ['adapter']).slice(0, 1);
+  expect(untestedAmong(cluster, faults)[0]?.services.map(({ name }) => name)).toEqual(expected);
+});
