@@ -62,6 +62,17 @@ function timeAheadOfWorkloads(cluster: Cluster, member: Member): number {
   return last_ms - (member.kind === 'workload' ? member.values.online_time : 0);
 }
 
+/** Joins two contributions of the same faults. The two orders of a pair are separate events. */
+function sumOf(earlier: DowntimeContribution | undefined, added: DowntimeContribution): DowntimeContribution {
+  if (!earlier) return added;
+  return {
+    faults: earlier.faults,
+    downtime_ms: earlier.downtime_ms + added.downtime_ms,
+    times: added.faults.length === 2 ? earlier.times + added.times : added.times,
+    needsAdministrator: earlier.needsAdministrator || added.needsAdministrator,
+  };
+}
+
 /** What one fault does alone. */
 interface SingleFailure {
   /** The steps with which an administrator ends outages before the repair, with their times after the fault. */
@@ -107,55 +118,66 @@ export class DowntimeEstimate {
     const isSame = ({ faults }: DowntimeContribution): boolean =>
       faults.length === added.faults.length && faults.every((fault) => added.faults.includes(fault));
     const at = own.findIndex(isSame);
-    const other = own[at];
-    if (other) {
-      own[at] = {
-        faults: other.faults,
-        downtime_ms: other.downtime_ms + added.downtime_ms,
-        times: added.faults.length === 2 ? other.times + added.times : added.times,
-        needsAdministrator: other.needsAdministrator || added.needsAdministrator,
-      };
-    } else own.push(added);
+    if (at < 0) own.push(added);
+    else own[at] = sumOf(own[at], added);
     this.#contributions.set(key, own);
   }
 
-  /** Adds the downtime of a single fault: its outages until the repair or, if that is sooner, until the recovery. */
+  /** Adds the downtime of a single fault. If either part of the cluster can keep quorum, each subject gets its worse outcome. */
   *addSingle<Progress>(rated: RatedFault, progress: Progress): Generator<Progress, void, undefined> {
+    const [usual, ...others] = this.simulator.outcomesAt([rated.fault], this.start_ms);
+    const first = yield* this.#singleFailure(rated, usual, progress);
+    const all = [first];
+    for (const outcome of others) all.push(yield* this.#singleFailure(rated, outcome, progress));
+    const ascending = all
+      .flatMap(({ contributions }) => [...contributions])
+      .sort(([, one], [, other]) => one.downtime_ms - other.downtime_ms);
+    for (const [key, worst] of new Map(ascending)) this.#add(key, worst);
+    // Pairs are simulated with the first outcome, so they take its steps.
+    this.#alone.set(subjectKey(rated.fault), {
+      ...first.alone,
+      down: new Set(all.flatMap(({ alone }) => [...alone.down])),
+    });
+  }
+
+  /** Returns the outages of one outcome until the repair or, if that is sooner, until the recovery, by the keys of the subjects. */
+  *#singleFailure<Progress>(rated: RatedFault, outcome: FailureOutcome, progress: Progress) {
     const { simulator, start_ms } = this;
     const { fault, mtbf_ms, mttr_ms } = rated;
-    const outcome = simulator.failAt([fault], start_ms);
+    const contributions = new Map<string, DowntimeContribution>();
     const found = yield* timedRecovery(simulator, outcome, progress);
     const [down, untilRecovery] = [downAtEnd(outcome.run), found && outageLengths(found.run, Infinity)];
     const times = year_ms / mtbf_ms;
+    const add = (key: string, each_ms: number, needsAdministrator: boolean): void => {
+      const added = { faults: [fault], downtime_ms: each_ms * times, times, needsAdministrator };
+      if (each_ms > 0) contributions.set(key, sumOf(contributions.get(key), added));
+    };
     const fromReplicas = this.#fromReplicas(outcome, found, mttr_ms);
     let isRecovered = false;
     for (const [key, { length, waits }] of this.#untilRepair(outcome, rated)) {
       if (this.#downAnyway.has(key)) continue;
       const replica_ms = fromReplicas.get(key);
       if (replica_ms !== undefined) {
-        this.#add(key, { faults: [fault], downtime_ms: replica_ms * times, times, needsAdministrator: true });
+        add(key, replica_ms, true);
         continue;
       }
       const recovered = (down.has(key) ? untilRecovery?.get(key) : undefined) ?? Infinity;
       const isSooner = recovered < length;
       const each_ms = Math.min(recovered, length) - (this.#lengthsAtRest.get(key) ?? 0);
       isRecovered ||= isSooner;
-      this.#add(key, { faults: [fault], downtime_ms: each_ms * times, times, needsAdministrator: waits || isSooner });
+      add(key, each_ms, waits || isSooner);
     }
     if (isRecovered) for (const name of dataAtRiskAfter(outcome, found?.steps ?? [])) this.dataAtRisk.add(name);
     // What the steps preempt is down until the repair.
     const preempted = (isRecovered && found ? found.run.outages : []).filter(
       ({ subject, to_ms }) => to_ms === null && !down.has(subjectKey(subject)),
     );
-    for (const { subject, from_ms } of preempted) {
-      const downtime_ms = (start_ms + mttr_ms - from_ms) * times;
-      this.#add(subjectKey(subject), { faults: [fault], downtime_ms, times, needsAdministrator: false });
-    }
+    for (const { subject, from_ms } of preempted) add(subjectKey(subject), start_ms + mttr_ms - from_ms, false);
     // An administrator can free memory in other ways, so a second failure does not rely on where these moves put roles.
     const hasMoves = preempted.length > 0 || found?.steps.some(({ kind }) => kind === 'move group');
     const { run, steps } =
       found && isRecovered && !hasMoves && mttr_ms > this.#reaction_ms ? found : { run: outcome.run, steps: [] };
-    this.#alone.set(subjectKey(fault), {
+    const alone: SingleFailure = {
       steps: steps.map(({ action }) => ({ ...action, time_ms: action.time_ms - start_ms })),
       settled_ms: timeAfter(run),
       down: downAtEnd(run),
@@ -163,7 +185,8 @@ export class DowntimeEstimate {
       mayTakeAlternative:
         simulator.cluster.applications.all.length > 0 &&
         [...run.outages, ...run.unlistedOutages].some(({ began, to_ms }) => began !== null && to_ms === null),
-    });
+    };
+    return { contributions, alone };
   }
 
   /** Returns the downtimes of the subjects for which the recovery plan prefers a replica to the repair, by their keys. */
@@ -223,7 +246,9 @@ export class DowntimeEstimate {
     const alone = this.#stopsAll(first) ? undefined : this.#alone.get(subjectKey(first.fault));
     const second_ms = Math.min(alone?.settled_ms ?? 0, start_ms + first.mttr_ms);
     const isSettled = alone?.steps.length === 0 && second_ms === alone.settled_ms;
-    const proof = isSettled ? SurvivalProof.after(simulator, simulator.failAt([first.fault], start_ms)) : undefined;
+    const proof = isSettled
+      ? SurvivalProof.after(simulator, simulator.outcomesAt([first.fault], start_ms)[0])
+      : undefined;
     for (const second of all) {
       if (second === first) continue;
       const needsRun = [first, second].every(({ fault }) => this.#alone.get(subjectKey(fault))?.mayTakeAlternative);
