@@ -114,7 +114,7 @@ export function keepRolesApart({ cluster }: Design, names: readonly string[], wi
   const rules = placementRulesOf(cluster);
   return keepApartEdits(cluster, setsOfRoles(cluster, names), {
     startOf: rules.startOf,
-    freeMbOf: rules.freeMbOf,
+    rolesToMove: (owners) => rules.movableRoles(owners),
     fitsOn: (role, node) => rules.fitsOn(role, node),
     needsFailback: (set) => withFailback || rules.needsFailback(set),
   });

@@ -14,6 +14,7 @@ import { memoize } from '../../util/memoize';
 import { stateAtStart } from '../failures/simulator';
 import { createReach } from '../placement/reach';
 import { groupMemoryMb, ownerIn } from '../placement/snapshot';
+import { withOwners } from '../placement/with-owners';
 import { simulatorOf } from '../result/result';
 
 /** Nodes that can fail together. */
@@ -37,6 +38,7 @@ export class PlacementRules {
   readonly freeMbOf: (node: ClusterNode) => number;
   readonly #nodesOf: (role: Group) => readonly ClusterNode[];
   readonly #classesOf: (role: Group) => readonly string[];
+  readonly #rulesOf: (key: string) => readonly AffinityRule[];
   readonly #faultDomainRulesOf: (role: Group) => readonly AffinityRule[];
   readonly #enforcedOf: (role: Group) => readonly string[];
   readonly #rolesByClass = new Map<string, Group[]>();
@@ -59,9 +61,11 @@ export class PlacementRules {
     );
 
     const classesOf = antiAffinityClassesOf(cluster);
-    const rulesOf = affinityRulesOf(cluster);
+    this.#rulesOf = affinityRulesOf(cluster);
     this.#faultDomainRulesOf = (role) =>
-      rulesOf(role.key).filter(({ values }) => values.kind === 'different_fault_domain' && hasFaultDomains(cluster));
+      this.#rulesOf(role.key).filter(
+        ({ values }) => values.kind === 'different_fault_domain' && hasFaultDomains(cluster),
+      );
     // Roles in different fault domains are on different nodes too. No declared class has a line break in its name.
     this.#classesOf = memoize((role: Group) =>
       distinct([...classesOf(role), ...this.#faultDomainRulesOf(role).map(({ key }) => `\n${key}`)]),
@@ -71,8 +75,30 @@ export class PlacementRules {
       for (const name of this.#classesOf(role)) append(this.#rolesByClass, name, role);
   }
 
+  /** Checks whether a role can run on a node, without leaving a partner or meeting a role that it must not meet. */
   fitsOn(role: Group, node: ClusterNode): boolean {
-    return this.#nodesOf(role).some(({ key }) => key === node.key);
+    if (!this.#nodesOf(role).some(({ key }) => key === node.key)) return false;
+    if (this.startOf(role) === node) return true;
+    const rivals = this.#enforcedOf(role).flatMap((name) => this.#rolesByClass.get(name) ?? []);
+    const hasPartner = this.#rulesOf(role.key).some(({ values }) => values.kind === 'same_node');
+    return !hasPartner && rivals.every((rival) => this.startOf(rival) !== node);
+  }
+
+  /** Returns the roles whose stated owner can become the given node, so that everything still runs. */
+  movableRoles(owners: ReadonlyMap<Group, ClusterNode>): readonly Group[] {
+    const { cluster } = this;
+    const moved = new Map<Group, ClusterNode>();
+    const arrivingMb = new Map<ClusterNode, number>();
+    for (const [role, node] of owners) {
+      const totalMb = (arrivingMb.get(node) ?? 0) + groupMemoryMb(role);
+      const isElsewhere = (role.values.owner ?? node).key !== node.key;
+      if (!isElsewhere || !this.fitsOn(role, node) || totalMb > this.freeMbOf(node)) continue;
+      arrivingMb.set(node, totalMb);
+      moved.set(role, node);
+    }
+    if (moved.size === 0) return [];
+    const changed = withOwners(cluster, (role) => moved.get(role) ?? cluster.nodes.get(role.values.owner?.key));
+    return simulatorOf(changed).atRest.down.length > simulatorOf(cluster).atRest.down.length ? [] : [...moved.keys()];
   }
 
   startsOn({ role, nodes }: Hosted, node: ClusterNode): boolean {

@@ -31,8 +31,8 @@ export interface SimulatedPlacement {
   startOf(role: Group): ClusterNode | undefined;
   /** Whether a role can run on a node beside the roles that name it as their owner. */
   fitsOn(role: Group, node: ClusterNode): boolean;
-  /** The memory of a node beside the roles that name it as their owner. */
-  freeMbOf(node: ClusterNode): number;
+  /** Returns the roles that also get their new preferred owner as their `owner`. */
+  rolesToMove?(owners: ReadonlyMap<Group, ClusterNode>): readonly Group[];
   needsFailback(set: RedundantSet): boolean;
 }
 
@@ -116,20 +116,6 @@ function failbackValues({ values }: Group, owner: ClusterNode, isMoved: boolean)
   };
 }
 
-/** Returns the roles that name another owner than the one to which they fail back, as far as that has the memory. */
-function rolesToMove(owners: ReadonlyMap<Group, ClusterNode>, simulated: SimulatedPlacement): ReadonlySet<Group> {
-  const moved = new Set<Group>();
-  const addedMb = new Map<ClusterNode, number>();
-  for (const [role, node] of owners) {
-    const totalMb = (addedMb.get(node) ?? 0) + sumBy(startingMachines(role), machineMb);
-    const isElsewhere = (role.values.owner ?? node).key !== node.key;
-    if (!isElsewhere || !simulated.fitsOn(role, node) || totalMb > simulated.freeMbOf(node)) continue;
-    addedMb.set(node, totalMb);
-    moved.add(role);
-  }
-  return moved;
-}
-
 /** A role that inherits its classes from `defaults` gets a list of its own. */
 function editsOfRole(role: Group, classes: readonly string[], failback: Values): readonly Edit[] {
   const added = distinct(classes).map((name) => writeString(name));
@@ -159,7 +145,7 @@ export function keepApartEdits(
     if (needsFailback(cluster, set) || simulated?.needsFailback(set))
       choosePreferredOwners(cluster, partsOf(set), owners, simulated);
   }
-  const moved = simulated ? rolesToMove(owners, simulated) : new Set<Group>();
+  const moved = new Set(simulated?.rolesToMove?.(owners));
   return distinct([...classes.keys(), ...owners.keys()]).flatMap((role) => {
     const owner = owners.get(role);
     return editsOfRole(role, classes.get(role) ?? [], owner ? failbackValues(role, owner, moved.has(role)) : {});
