@@ -189,10 +189,8 @@ function takeDownGently(cluster: Cluster, run: StepwiseRun, host: ClusterNode, m
   const [earlier, { now_ms }] = [[...run.actions], run];
   const repeat = (): StepwiseRun => {
     const again = new StepwiseRun(cluster);
-    if (earlier.length > 0) {
-      again.perform(earlier);
-      again.runUntil(now_ms);
-    }
+    if (earlier.length > 0) again.perform(earlier);
+    if (now_ms > 0) again.runUntil(now_ms);
     return again;
   };
   const before = placementSnapshot(cluster, run.state);
@@ -247,6 +245,16 @@ export interface MaintenanceRun extends Pick<
   readonly updates: readonly (HostUpdate & Pick<MaintenanceStep, 'shortage'>)[];
 }
 
+/** Live migration needs the domain. A controller that cannot run on its owner first has to start elsewhere. */
+function runUntilDomain({ cluster, atRest }: FailureSimulator): StepwiseRun {
+  const { events } = atRest.run;
+  const run = new StepwiseRun(cluster);
+  const isLate = events.some(({ code, time_ms }) => code === 'domain_lost' && time_ms === 0);
+  const available = events.find(({ code, time_ms }) => code === 'domain_available' && time_ms > 0);
+  if (isLate && available) run.runUntil(available.time_ms);
+  return run;
+}
+
 /** Updates one host after another in one run. This is the first half of the progress of a plan. */
 export function* simulateMaintenance(
   cluster: Cluster,
@@ -259,7 +267,7 @@ export function* simulateMaintenance(
 
   const updates: (HostUpdate & Pick<MaintenanceStep, 'shortage'>)[] = [];
   const refusedDrains: RefusedDrain[] = [];
-  let running = new StepwiseRun(cluster);
+  let running = runUntilDomain(simulator);
   for (const host of hosts) {
     yield { done: updates.length, total };
     const refused = tryRefusedDrain(running, host);

@@ -96,7 +96,7 @@ function nextSecond(time_ms: number): number {
 }
 
 function nextActionTime(run: StepwiseRun): number {
-  return run.actions.length === 0 ? 0 : nextSecond(run.now_ms);
+  return run.actions.length === 0 && run.now_ms === 0 ? 0 : nextSecond(run.now_ms);
 }
 
 /** Performs actions together, as soon as possible. */

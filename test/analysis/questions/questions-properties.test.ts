@@ -25,7 +25,6 @@ import {
   maintenanceOf,
   poolInRacks,
 } from '../../support/questions';
-import { hasLateController } from '../late-controller';
 import { anyDesignWithTargets } from '../laws/any-targets';
 import { withCautiousText } from './cautious-text';
 
@@ -73,7 +72,6 @@ const laws = Object.entries({
     const today = maintenanceOf(design.cluster);
     if (!today.plan.isPossible || today.questions.length > 0) return;
     const { cluster } = withCautiousText(design, choice);
-    if (hasLateController(cluster)) return;
     const { plan } = maintenanceOf(cluster);
     const harmOf = ({ missedRtos, interrupted, steps }: typeof plan): string[] => [
       ...steps.flatMap(({ host, risk }) => (risk ? `${host} has no reserve` : [])),
