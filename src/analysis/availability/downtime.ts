@@ -7,8 +7,9 @@ import type { TimedAction } from '../../run/input';
 import type { Run, Subject } from '../../run/trace';
 import { subjectKey } from '../../run/trace';
 import { structureOf } from '../../simulation/structure/structure';
+import { distinct } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
-import { faultAction, repairAction, type Fault } from '../failures/faults';
+import { faultAction, repairAction, witnessAction, type Fault } from '../failures/faults';
 import { SurvivalProof } from '../failures/proof';
 import { timeAfter, type FailureOutcome, type FailureSimulator } from '../failures/simulator';
 import { RecoveryPlan } from '../recovery/plan/plan';
@@ -73,8 +74,13 @@ function sumOf(earlier: DowntimeContribution | undefined, added: DowntimeContrib
   };
 }
 
-/** What one fault does alone. */
-interface SingleFailure {
+/** By the key of the subject. */
+type Contributions = Map<string, DowntimeContribution>;
+
+/** What one fault does alone, with one owner of the witness. */
+interface SingleFailure extends RatedFault {
+  /** The fault at 0 ms, after a move of the witness if that has another owner. */
+  readonly actions: readonly TimedAction[];
   /** The steps with which an administrator ends outages before the repair, with their times after the fault. */
   readonly steps: readonly TimedAction[];
   /** When the cluster is at rest again. */
@@ -87,6 +93,15 @@ interface SingleFailure {
   readonly mayTakeAlternative: boolean;
 }
 
+function delayed(actions: readonly TimedAction[], by_ms: number): readonly TimedAction[] {
+  return actions.map((action) => ({ ...action, time_ms: action.time_ms + by_ms }));
+}
+
+/** Returns a fault at some time, and the steps that recover from it alone. */
+function withSteps({ actions, steps }: SingleFailure, time_ms: number): readonly TimedAction[] {
+  return delayed([...actions, ...steps], time_ms);
+}
+
 /** Adds up the downtime of each subject, for faults that happen in one of the start states of a simulator. */
 export class DowntimeEstimate {
   /** The disks, availability groups and virtual machines that may lose data in a recovery that is counted. */
@@ -97,7 +112,7 @@ export class DowntimeEstimate {
   readonly #downAnyway: ReadonlySet<string>;
   readonly #lengthsAtRest: ReadonlyMap<string, number>;
   /** By the key of the fault. */
-  readonly #alone = new Map<string, SingleFailure>();
+  readonly #alone = new Map<string, readonly SingleFailure[]>();
 
   constructor(
     readonly simulator: FailureSimulator,
@@ -123,28 +138,30 @@ export class DowntimeEstimate {
     this.#contributions.set(key, own);
   }
 
-  /** Adds the downtime of a single fault. If either part of the cluster can keep quorum, each subject gets its worse outcome. */
-  *addSingle<Progress>(rated: RatedFault, progress: Progress): Generator<Progress, void, undefined> {
-    const [usual, ...others] = this.simulator.outcomesAt([rated.fault], this.start_ms);
-    const first = yield* this.#singleFailure(rated, usual, progress);
-    const all = [first];
-    for (const outcome of others) all.push(yield* this.#singleFailure(rated, outcome, progress));
-    const ascending = all
-      .flatMap(({ contributions }) => [...contributions])
+  /** If the owner of the witness decides which part of the cluster continues, each subject gets its worst outcome. */
+  #addWorst(outcomes: readonly Contributions[]): void {
+    const ascending = outcomes
+      .flatMap((contributions) => [...contributions])
       .sort(([, one], [, other]) => one.downtime_ms - other.downtime_ms);
     for (const [key, worst] of new Map(ascending)) this.#add(key, worst);
-    // Pairs are simulated with the first outcome, so they take its steps.
-    this.#alone.set(subjectKey(rated.fault), {
-      ...first.alone,
-      down: new Set(all.flatMap(({ alone }) => [...alone.down])),
-    });
+  }
+
+  *addSingle<Progress>(rated: RatedFault, progress: Progress): Generator<Progress, void, undefined> {
+    const all = [];
+    for (const outcome of this.simulator.outcomesAt([rated.fault], this.start_ms))
+      all.push(yield* this.#singleFailure(rated, outcome, progress));
+    this.#addWorst(all.map(({ contributions }) => contributions));
+    this.#alone.set(
+      subjectKey(rated.fault),
+      all.map(({ alone }) => alone),
+    );
   }
 
   /** Returns the outages of one outcome until the repair or, if that is sooner, until the recovery, by the keys of the subjects. */
   *#singleFailure<Progress>(rated: RatedFault, outcome: FailureOutcome, progress: Progress) {
     const { simulator, start_ms } = this;
     const { fault, mtbf_ms, mttr_ms } = rated;
-    const contributions = new Map<string, DowntimeContribution>();
+    const contributions: Contributions = new Map();
     const found = yield* timedRecovery(simulator, outcome, progress);
     const [down, untilRecovery] = [downAtEnd(outcome.run), found && outageLengths(found.run, Infinity)];
     const times = year_ms / mtbf_ms;
@@ -178,7 +195,12 @@ export class DowntimeEstimate {
     const { run, steps } =
       found && isRecovered && !hasMoves && mttr_ms > this.#reaction_ms ? found : { run: outcome.run, steps: [] };
     const alone: SingleFailure = {
-      steps: steps.map(({ action }) => ({ ...action, time_ms: action.time_ms - start_ms })),
+      ...rated,
+      actions: delayed(outcome.actions, -start_ms),
+      steps: delayed(
+        steps.map(({ action }) => action),
+        -start_ms,
+      ),
       settled_ms: timeAfter(run),
       down: downAtEnd(run),
       unattended: { settled_ms: timeAfter(outcome.run), down },
@@ -224,17 +246,15 @@ export class DowntimeEstimate {
 
   /** Checks whether a fault alone keeps a subject down until its repair. */
   keepsDown(fault: Fault, subject: Subject): boolean {
-    return this.#alone.get(subjectKey(fault))?.down.has(subjectKey(subject)) === true;
+    return this.#failuresOf(fault).some(({ down }) => down.has(subjectKey(subject)));
+  }
+
+  #failuresOf(fault: Fault): readonly SingleFailure[] {
+    return this.#alone.get(subjectKey(fault)) ?? [];
   }
 
   #stopsAll({ fault }: RatedFault): boolean {
     return this.subjects.every((subject) => this.keepsDown(fault, subject));
-  }
-
-  /** Returns a fault at some time, and the steps that recover from it alone. */
-  #withSteps({ fault }: RatedFault, time_ms: number): readonly TimedAction[] {
-    const steps = this.#alone.get(subjectKey(fault))?.steps ?? [];
-    return [faultAction(fault, time_ms), ...steps.map((step) => ({ ...step, time_ms: time_ms + step.time_ms }))];
   }
 
   /**
@@ -242,30 +262,61 @@ export class DowntimeEstimate {
    * for all faults first.
    */
   *addPairs(first: RatedFault, all: readonly RatedFault[]): Generator<undefined, void, undefined> {
-    const { simulator, start_ms } = this;
-    const alone = this.#stopsAll(first) ? undefined : this.#alone.get(subjectKey(first.fault));
-    const second_ms = Math.min(alone?.settled_ms ?? 0, start_ms + first.mttr_ms);
-    const isSettled = alone?.steps.length === 0 && second_ms === alone.settled_ms;
-    const proof = isSettled
-      ? SurvivalProof.after(simulator, simulator.outcomesAt([first.fault], start_ms)[0])
-      : undefined;
+    const starts = (this.#stopsAll(first) ? [] : this.#failuresOf(first.fault)).map((alone) => this.#afterFirst(alone));
     for (const second of all) {
       if (second === first) continue;
-      const needsRun = [first, second].every(({ fault }) => this.#alone.get(subjectKey(fault))?.mayTakeAlternative);
-      if (alone && !this.#stopsAll(second) && (needsRun || !proof?.addsNoLoss([second.fault])))
-        this.#addPair(first, second, second_ms);
+      const failures = this.#stopsAll(second) ? [] : this.#failuresOf(second.fault);
+      const outcomes = starts.flatMap(({ alone, second_ms, proof }) =>
+        failures
+          .filter((next) => (alone.mayTakeAlternative && next.mayTakeAlternative) || !proof?.addsNoLoss([next.fault]))
+          .flatMap((next) => this.#outcomesOfPair(alone, next, second_ms)),
+      );
+      this.#addWorst(outcomes);
       yield;
     }
   }
 
-  #addPair(first: RatedFault, second: RatedFault, second_ms: number): void {
+  /** Returns the time of a second fault, and the proof for those that do no harm then. */
+  #afterFirst(alone: SingleFailure) {
+    const { simulator, start_ms } = this;
+    const second_ms = Math.min(alone.settled_ms, start_ms + alone.mttr_ms);
+    if (alone.steps.length > 0 || second_ms < alone.settled_ms) return { alone, second_ms };
+    const outcome = simulator.evaluate(simulator.run(withSteps(alone, start_ms)), [alone.fault]);
+    return { alone, second_ms, proof: SurvivalProof.after(simulator, outcome) };
+  }
+
+  /** Two faults can divide the cluster although neither does so alone. Either part can then have the witness. */
+  #outcomesOfPair(first: SingleFailure, second: SingleFailure, second_ms: number): readonly Contributions[] {
+    const runOf = (next: SingleFailure): Run =>
+      this.simulator.run([...withSteps(first, this.start_ms), ...withSteps(next, second_ms)]);
+    const run = runOf(second);
+    const others = distinct(run.choices.flatMap(({ rival }) => rival ?? [])).map((rival) => ({
+      ...second,
+      actions: [witnessAction(rival, 0), faultAction(second.fault, 0)],
+    }));
+    return [second, ...others].map((next) => {
+      const down = downAtEnd(next === second ? run : runOf(next));
+      return new Map([
+        ...this.#waitsForSteps(first, next, second_ms, down),
+        ...this.#waitsForRepair(first, next, second_ms, down),
+      ]);
+    });
+  }
+
+  /** Returns the downtime of the subjects that survive each of two faults, but not both. */
+  #waitsForRepair(
+    first: SingleFailure,
+    second: SingleFailure,
+    second_ms: number,
+    down: ReadonlySet<string>,
+  ): Contributions {
     const { simulator, start_ms } = this;
     const faults = [first.fault, second.fault];
-    const failures = [...this.#withSteps(first, start_ms), ...this.#withSteps(second, second_ms)];
-    const down = downAtEnd(simulator.run(failures));
-    this.#addWaitForSteps(first, second, second_ms, down);
-    const keys = [...down].filter((key) => !faults.some((fault) => this.#alone.get(subjectKey(fault))?.down.has(key)));
-    if (keys.length === 0) return;
+    const singles = faults.flatMap((fault) => this.#failuresOf(fault));
+    const keys = [...down].filter((key) => !singles.some((alone) => alone.down.has(key)));
+    const contributions: Contributions = new Map();
+    if (keys.length === 0) return contributions;
+    const failures = [...withSteps(first, start_ms), ...withSteps(second, second_ms)];
     const repairs = [first, second].map(({ fault, mttr_ms }) => repairAction(fault, second_ms + mttr_ms));
     const repaired = simulator.run([...failures, ...repairs]);
     const waiting = repaired.bounded ? new Set() : downAtEnd(repaired);
@@ -278,46 +329,49 @@ export class DowntimeEstimate {
       const overlap_ms = length ?? (first.mttr_ms * second.mttr_ms) / (first.mttr_ms + second.mttr_ms);
       const needsAdministrator = waiting.has(key);
       const each_ms = overlap_ms + (needsAdministrator ? this.#reaction_ms : 0);
-      this.#add(key, { faults, downtime_ms: times * each_ms, times, needsAdministrator });
+      contributions.set(key, { faults, downtime_ms: times * each_ms, times, needsAdministrator });
     }
+    return contributions;
   }
 
-  /** Adds the subjects that survive each of two faults, but both only with the steps of an administrator. */
-  #addWaitForSteps(
-    first: RatedFault,
-    second: RatedFault,
+  /** The same for those that survive both only with the steps of an administrator. */
+  #waitsForSteps(
+    first: SingleFailure,
+    second: SingleFailure,
     second_ms: number,
     downAfterSteps: ReadonlySet<string>,
-  ): void {
+  ): Contributions {
     const { simulator, start_ms } = this;
     const faults = [first.fault, second.fault];
-    const singles = faults.flatMap((fault) => this.#alone.get(subjectKey(fault)) ?? []);
-    if (singles.every(({ steps }) => steps.length === 0)) return;
-    const early_ms = Math.min(singles[0]?.unattended.settled_ms ?? second_ms, second_ms);
-    const withoutSteps = simulator.run([faultAction(first.fault, start_ms), faultAction(second.fault, early_ms)]);
+    const singles = faults.flatMap((fault) => this.#failuresOf(fault));
+    const contributions: Contributions = new Map();
+    if (first.steps.length + second.steps.length === 0) return contributions;
+    const early_ms = Math.min(first.unattended.settled_ms, second_ms);
+    const withoutSteps = simulator.run([...delayed(first.actions, start_ms), ...delayed(second.actions, early_ms)]);
     const keys = [...downAtEnd(withoutSteps)].filter(
       (key) => !downAfterSteps.has(key) && !singles.some(({ unattended }) => unattended.down.has(key)),
     );
-    if (keys.length === 0) return;
+    if (keys.length === 0) return contributions;
     const downAfterFirstSteps = downAtEnd(
-      simulator.run([...this.#withSteps(first, start_ms), faultAction(second.fault, second_ms)]),
+      simulator.run([...withSteps(first, start_ms), ...delayed(second.actions, second_ms)]),
     );
     for (const key of keys) {
       // What the steps after the first fault protect is only at risk until they are taken.
       const window_ms = downAfterFirstSteps.has(key) ? first.mttr_ms : this.#reaction_ms;
       const times = (year_ms / first.mtbf_ms) * (window_ms / second.mtbf_ms);
-      this.#add(key, { faults, downtime_ms: times * this.#reaction_ms, times, needsAdministrator: true });
+      contributions.set(key, { faults, downtime_ms: times * this.#reaction_ms, times, needsAdministrator: true });
     }
+    return contributions;
   }
 
   /** Returns a fault with its repair, and when a pool or replica then catches up; undefined if none has to. */
-  readonly #catchUpAfter = memoize((first: RatedFault) => {
+  readonly #catchUpAfter = memoize((first: SingleFailure) => {
     const { simulator, start_ms } = this;
     const { pools, infrastructure } = structureOf(simulator.cluster);
     if (pools.length + infrastructure.replicatedDisks.length + infrastructure.availabilityGroups.length === 0)
       return undefined;
     const repair_ms = start_ms + first.mttr_ms;
-    const actions = [...this.#withSteps(first, start_ms), repairAction(first.fault, repair_ms)];
+    const actions = [...withSteps(first, start_ms), repairAction(first.fault, repair_ms)];
     const times = simulator
       .run(actions)
       .events.filter(
@@ -335,8 +389,8 @@ export class DowntimeEstimate {
    * is up to date, and the outages that last until the second is repaired; undefined if no data needs a repair.
    */
   #duringCatchUp(
-    first: RatedFault,
-    second: RatedFault,
+    first: SingleFailure,
+    second: SingleFailure,
   ): { readonly window_ms: number; readonly lengths: ReadonlyMap<string, number> } | undefined {
     const { simulator, start_ms } = this;
     const catchUp = this.#catchUpAfter(first);
@@ -344,7 +398,7 @@ export class DowntimeEstimate {
     const { actions, begins_ms, ends_ms } = catchUp;
     const second_ms = begins_ms + 1000;
     const end_ms = second_ms + second.mttr_ms;
-    const run = simulator.run([...actions, ...this.#withSteps(second, second_ms), repairAction(second.fault, end_ms)]);
+    const run = simulator.run([...actions, ...withSteps(second, second_ms), repairAction(second.fault, end_ms)]);
     const lasting = run.outages.filter(
       ({ from_ms, to_ms }) => from_ms >= second_ms && to_ms !== null && to_ms > end_ms,
     );
