@@ -15,6 +15,7 @@ function changeAddresses(engine: Engine, group: GroupRun, cause: number): void {
     if (!resource.part.network || !isActive(resource) || !staysOffline(resource)) continue;
     terminate(engine, resource, cause, `${resource.subject.name} has lost its subnet`);
     stopDependents(engine, resource, 'has lost its subnet');
+    group.cause = cause;
   }
   engine.affectedGroups.add(group);
 }
