@@ -9,10 +9,11 @@ import { useNodes } from '../../../src/analysis/capacity/use-nodes';
 import { assumptionsOf } from '../../../src/analysis/failures/assumptions';
 import { faultAction, faultsKey, possibleFaults, type Fault } from '../../../src/analysis/failures/faults';
 import { isFatal, isUntested, needingRepair, type Outcome } from '../../../src/analysis/failures/outcome';
+import type { Service } from '../../../src/analysis/failures/services';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { isMemoryTight } from '../../../src/analysis/failures/tight-memory';
 import { stateAfterStart } from '../../../src/analysis/placement/after-start';
-import { machineHostKey } from '../../../src/analysis/placement/snapshot';
+import { groupMemoryMb, machineHostKey } from '../../../src/analysis/placement/snapshot';
 import { findRemedies } from '../../../src/analysis/remedies/remedies';
 import { worstWithRecovery } from '../../../src/analysis/tolerance/recoverable';
 import { checkDesign } from '../../../src/checks/check';
@@ -21,8 +22,11 @@ import { editedDocument } from '../../../src/checks/fix';
 import type { Edit, Finding } from '../../../src/language/declaration';
 import type { Cluster } from '../../../src/model/cluster';
 import type { Design } from '../../../src/model/design';
-import { lacksInstalled } from '../../../src/model/installed';
+import type { Volume } from '../../../src/model/elements';
 import { faultKinds } from '../../../src/model/kinds';
+import { nodeMb } from '../../../src/model/memory';
+import { hostVolumeOf } from '../../../src/model/paths';
+import { sumBy } from '../../../src/util/arrays';
 import { runToEnd } from '../../../src/util/slices';
 import { designOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
@@ -54,17 +58,31 @@ function onlyStartsElsewhere(before: FailureSimulator, after: FailureSimulator, 
   return down.length > 0 && down.every(({ name }) => downBefore.some((service) => service.name === name));
 }
 
-/** Checks whether a node has got the features to run roles, which the cluster then places differently. */
-function hasMoreHosts(original: Cluster, changed: Cluster): boolean {
-  const features = ['failover_clustering', 'hyper_v'] as const;
-  const unusable = ({ nodes }: Cluster): number =>
-    nodes.all.filter((node) => features.some((feature) => lacksInstalled(node, 'features', feature))).length;
-  return unusable(changed) < unusable(original);
+/** The cluster places one role at a time. If memory is tight, an error may have left a gap for the last one by chance. */
+function hasSameTightMemory(original: Cluster, changed: Cluster, fault: Fault): boolean {
+  const spareMb = ({ nodes, groups }: Cluster): number => sumBy(nodes.all, nodeMb) - sumBy(groups.all, groupMemoryMb);
+  return spareMb(changed) >= spareMb(original) && isMemoryTight(original, ['node', fault.kind], 1);
 }
 
-/** The cluster places one role at a time. If memory is tight, an error may have left a gap for the last one by chance. */
-function lacksGapInMemory(original: Cluster, fault: Fault, { lost }: Outcome): boolean {
-  return lost.some(({ why }) => why === 'memory') && isMemoryTight(original, [fault.kind], 1);
+/** A role whose disk is mounted in that of another role has an error. It only runs while both happen to share a node. */
+function isMountedInOtherRole(cluster: Cluster, { group }: Service): boolean {
+  const roleOf = ({ disk }: Volume) => cluster.diskResources.get(disk)?.group;
+  const own = cluster.disks.all
+    .flatMap(({ volumes }) => volumes)
+    .filter((volume) => group && roleOf(volume) === group.key);
+  const hosts = own.flatMap((volume) => hostVolumeOf(cluster, volume) ?? []);
+  return hosts.some((host) => roleOf(host) !== undefined && roleOf(host) !== group?.key);
+}
+
+/** Checks whether each role that is newly down has only run by chance before. */
+function ranByChance(changed: Cluster, before: Outcome, after: Outcome, isTight: boolean): boolean {
+  const roles = after.lost.filter(
+    ({ service }) => service.group && !before.down.some(({ name }) => name === service.name),
+  );
+  return (
+    roles.length > 0 &&
+    roles.every(({ service, why }) => (isTight && why === 'memory') || isMountedInOtherRole(changed, service))
+  );
 }
 
 /** Compares the failures of the elements that existed. A design that does not even run has survived nothing. */
@@ -72,15 +90,17 @@ function worseFailures(original: Cluster, changed: Cluster, correctsError: boole
   const before = new FailureSimulator(original);
   if (isFatal(before.atRest)) return [];
   const after = new FailureSimulator(changed);
-  if (isFatal(after.atRest)) return ['the design no longer runs'];
+  if (isFatal(after.atRest))
+    return ranByChance(changed, before.atRest, after.atRest, false) ? [] : ['the design no longer runs'];
   const existed = new Set(possibleFaults(original, faultKinds).map((fault) => faultsKey([fault])));
   return possibleFaults(changed, faultKinds).flatMap((fault) => {
     const outcome = existed.has(faultsKey([fault])) ? after.fail([fault]) : undefined;
     if (!outcome || (survives(outcome) && outcome.unprotected.length === 0)) return [];
-    if (onlyStartsElsewhere(before, after, fault) || (correctsError && lacksGapInMemory(original, fault, outcome)))
-      return [];
+    const earlier = before.fail([fault]);
+    const isTight = correctsError && hasSameTightMemory(original, changed, fault);
+    if (onlyStartsElsewhere(before, after, fault) || ranByChance(changed, earlier, outcome, isTight)) return [];
     const failure = `${fault.kind} ${fault.name}`;
-    if (!survives(outcome) && survives(before.fail([fault]))) return `${failure} is no longer survived`;
+    if (!survives(outcome) && survives(earlier)) return `${failure} is no longer survived`;
     return !needsRepair(before, fault) && needsRepair(after, fault) ? `${failure} now needs a repair` : [];
   });
 }
@@ -99,10 +119,8 @@ function harmsOf(design: Design, advice: readonly Advice[]): readonly string[] {
     const changed = designOf(design.documents.map((document) => editedDocument(document, edits).text()).join('\n'));
     const errors = errorsIn(checkDesign(changed)).filter((code) => !isUnread || code.startsWith('language/'));
     const newErrors = errors.filter((code) => !errorsIn(findings).includes(code)).map((code) => `new error ${code}`);
-    // Another error may only show once roles can move to the further node.
-    const mayShowError = errors.length > 0 && hasMoreHosts(design.cluster, changed.cluster);
     const correctsError = errors.length < errorsIn(findings).length;
-    const worse = hasVerdict && !mayShowError ? worseFailures(design.cluster, changed.cluster, correctsError) : [];
+    const worse = hasVerdict ? worseFailures(design.cluster, changed.cluster, correctsError) : [];
     return [...newErrors, ...worse].map((harm) => `${title}: ${harm}`);
   });
 }

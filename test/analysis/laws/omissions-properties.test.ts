@@ -33,8 +33,8 @@ function isDisplacedElsewhere(text: string, less: string): boolean {
   const before = stateAfterStart(cluster);
   const after = stateAfterStart(clusterOf(less));
   return cluster.groups.all.some((group) => {
-    const node = ownerIn(before, group);
-    return group.values.owner !== undefined && node !== group.values.owner.key && node !== ownerIn(after, group);
+    const { owner } = group.values;
+    return owner !== undefined && new Set([owner.key, ownerIn(before, group), ownerIn(after, group)]).size === 3;
   });
 }
 
