@@ -117,7 +117,9 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
     isShortIn(end) || run.events.some(({ id, time_ms }) => isDownAt(time_ms) && isShortIn(historyOf(run).at(id - 1)));
   const timesOf = (text: string) => run.input.actions.filter((one) => one.text === text).map(({ time_ms }) => time_ms);
   const ownNames = [role, service.name, ...(service.group?.resources ?? []).map(({ name }) => name)];
-  const orders = run.input.actions.filter(
+  const refused = run.events.filter(({ code }) => code === 'refused').map(({ cause }) => cause);
+  const accepted = run.events.filter(({ id, kind }) => kind === 'action' && !refused.includes(id));
+  const orders = accepted.filter(
     ({ text }) =>
       /^(offline|online|stop|save|start) /.test(text) && ownNames.some((name) => text.endsWith(`"${name}"`)),
   );
