@@ -10,6 +10,7 @@ import { checkDesign } from '../../src/checks/check';
 import { editedDocument } from '../../src/checks/fix';
 import type { Cluster } from '../../src/model/cluster';
 import { formatRounded } from '../../src/model/duration';
+import type { Group } from '../../src/model/elements';
 import { possibleOwners } from '../../src/model/owners';
 import { describeResult } from '../../src/presentation/result/headline';
 import { remedyRow } from '../../src/presentation/result/result';
@@ -26,6 +27,7 @@ import { downSubjectsOf } from '../../src/run/status/statuses';
 import { freeMemory } from '../../src/run/subjects';
 import type { Outage, Run, Subject } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
+import { sumBy } from '../../src/util/arrays';
 import { runToEnd } from '../../src/util/slices';
 import { clusterOf, designOf } from '../support/design';
 import { propertyRuns } from '../support/property-runs';
@@ -104,17 +106,29 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
   const couldNotStart = run.events.some(
     ({ subject, text }) => [role, service.name].includes(subject.name) && text.includes('of free memory'),
   );
-  const isShortIn = (state: ClusterState): boolean => {
+  // A node keeps memory free for the roles that are on their way to it.
+  const arrivingMb = (step: number, node: string): number => {
+    const placed = run.events.slice(0, step).filter(({ code }) => code === 'placed');
+    const isArriving = ({ name }: Group): boolean =>
+      name !== role &&
+      placed.findLast(({ subject }) => subject.name === name)?.node === node &&
+      historyOf(run).at(step).get('group', name, 'owner') !== node;
+    return sumBy(cluster.groups.all.filter(isArriving), groupMemoryMb);
+  };
+  const isShortAt = (step: number): boolean => {
+    const state = historyOf(run).at(step);
     const [free, { group }] = [freeMemory(cluster, state), service];
     const nodes = group
       ? possibleOwners(cluster, group).filter(({ name }) => state.get('node', name, 'state') === 'up')
       : [];
-    return group ? nodes.some(({ key }) => (free.get(key) ?? 0) < groupMemoryMb(group)) : lacksFromTheStart;
+    return group
+      ? nodes.some(({ key, name }) => (free.get(key) ?? 0) - arrivingMb(step, name) < groupMemoryMb(group))
+      : lacksFromTheStart;
   };
   const isDownAt = (time_ms: number): boolean =>
     outages.some(({ from_ms, to_ms }) => from_ms <= time_ms && time_ms <= (to_ms ?? Infinity));
   const isShort = (): boolean =>
-    isShortIn(end) || run.events.some(({ id, time_ms }) => isDownAt(time_ms) && isShortIn(historyOf(run).at(id - 1)));
+    isShortAt(run.events.length) || run.events.some(({ id, time_ms }) => isDownAt(time_ms) && isShortAt(id - 1));
   const timesOf = (text: string) => run.input.actions.filter((one) => one.text === text).map(({ time_ms }) => time_ms);
   const ownNames = [role, service.name, ...(service.group?.resources ?? []).map(({ name }) => name)];
   const refused = run.events.filter(({ code }) => code === 'refused').map(({ cause }) => cause);
