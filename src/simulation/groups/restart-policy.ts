@@ -11,7 +11,7 @@ import { couldEverHost, placeGroup, recordPlacement } from '../placement/placeme
 import { describePreemption, groupsToPreempt, mayFit, mayPreempt } from '../placement/preemption';
 import { claimedMb, hasReachedFailoverThreshold, isActive } from '../questions/groups';
 import { availableMb, isOnExcludedNode, isUp, withNode } from '../questions/nodes';
-import { canOwnAndAccess, isBrokenOn } from '../questions/obstacles';
+import { canOwnAndAccess, alwaysFailsOn } from '../questions/obstacles';
 import { leaveFailed, reserveMemoryAgain, terminate, tryAgain } from '../resources/resource';
 import { isNever } from '../rules';
 import type { Engine, Failure } from '../state/engine';
@@ -106,7 +106,7 @@ function planRetry(engine: Engine, resource: ResourceRun, cause: number): void {
 /** Leaves the resource failed, and retries it after its retry period. */
 export function retryLater(engine: Engine, resource: ResourceRun, cause: number): void {
   const { owner } = resource.group;
-  if (owner && isBrokenOn(resource, owner)) resource.isKnownBroken = true;
+  if (owner && alwaysFailsOn(resource, owner)) resource.isKnownBroken = true;
   leaveFailed(engine, resource, cause);
   planRetry(engine, resource, cause);
 }

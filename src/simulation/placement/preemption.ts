@@ -5,7 +5,7 @@
 import { hasActiveResources, neededMb, usedMb, waitsForMemory, withBlockedDependents } from '../questions/groups';
 import { avoidedNodes } from '../questions/networks';
 import { availableMb, freeMb, isUp, lowerPriorityMb, reservedMb, uncommittedMb } from '../questions/nodes';
-import { isBrokenOn } from '../questions/obstacles';
+import { alwaysFailsOn } from '../questions/obstacles';
 import { lacksStorage } from '../questions/storage';
 import { preemptionBounds } from '../rules';
 import type { Engine } from '../state/engine';
@@ -70,7 +70,7 @@ export function hasBrokenResource({ resources }: GroupRun): boolean {
 /** Checks whether each virtual machine of the group is known to be broken on the node, or needs a resource that is. */
 function areMachinesBrokenOn(group: GroupRun, node: NodeRun): boolean {
   if (!hasBrokenResource(group)) return false;
-  const broken = group.resources.filter((resource) => resource.isKnownBroken && isBrokenOn(resource, node));
+  const broken = group.resources.filter((resource) => resource.isKnownBroken && alwaysFailsOn(resource, node));
   const failing = withBlockedDependents(group.resources, broken);
   return group.machines.every((machine) => failing.has(machine));
 }

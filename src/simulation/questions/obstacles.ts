@@ -299,6 +299,11 @@ export function isBrokenOn({ brokenBy, brokenOn }: ResourceRun, node: NodeRun): 
   return brokenBy !== undefined || (brokenOn?.has(node) ?? false);
 }
 
+/** Checks whether every start of a resource on the node fails, until an administrator repairs it or deletes its saved state. */
+export function alwaysFailsOn(resource: ResourceRun, node: NodeRun): boolean {
+  return isBrokenOn(resource, node) || savedStateObstacle(resource, node) !== undefined;
+}
+
 /** Returns what prevents an offline resource from coming online on the node; undefined if nothing does. */
 export function obstacleOf(engine: Engine, resource: ResourceRun, node: NodeRun): Obstacle | undefined {
   if (isBrokenOn(resource, node)) return { reason: 'health', text: 'its health check fails until it is repaired' };

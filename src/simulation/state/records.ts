@@ -323,7 +323,7 @@ export interface ResourceRun {
   failedSeries: number;
   /** The event since which it cannot come online until it is repaired. */
   brokenBy: number | undefined;
-  /** Whether it is broken, and neither its restarts nor a failover have helped. */
+  /** Whether it is broken or cannot be restored, and neither its restarts nor a failover have helped. */
   isKnownBroken: boolean;
   /** The same for single nodes. */
   brokenOn: Map<NodeRun, number> | undefined;
