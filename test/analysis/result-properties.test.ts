@@ -283,6 +283,14 @@ describe('the result of a run', () => {
     expect(reasonsIn(cluster, run)['Job']).toContain('moved to B');
   });
 
+  it.each(['2008R2', '2019'])('names the forced failover that a returned primary needs in %s', (version) => {
+    const text = `cluster C { version = "${version}" }  node A  node B  node D
+      group Sales { owner = A  availability_group AG { replica A  replica B { failover_mode = manual } } }`;
+    const actions = ['at 0s fail node A', 'at 0s fail node D', 'at 15m force quorum on node B', 'at 30m repair node A'];
+    const { cluster, run } = simulated(withScenario(text, actions));
+    expect(reasonsIn(cluster, run)['Sales']).toContain('needs a forced failover');
+  });
+
   it('only suggests changes that help as they say, once they are in the text', () => {
     const property = fc.property(cases, ({ text, actions }) => {
       const design = designOf(withScenario(text, actions));

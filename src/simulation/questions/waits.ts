@@ -22,7 +22,7 @@ import { clientLoss, inContact } from './networks';
 import { areAllMembersFrozen, isBooting, isFailedMember, isUp, waitsToJoin } from './nodes';
 import { obstacleOf, type Obstacle } from './obstacles';
 import { canAccessWitness, divideIntoSides, tallyOf } from './quorum';
-import { awaitsReplica, isCopyWorking, whyNotAutomatic } from './replicas';
+import { awaitsReplica, isCopyWorking, whyNotAutomatic, needsForcedFailover } from './replicas';
 import {
   canUse,
   describeDisk,
@@ -175,7 +175,7 @@ function whyWithoutNode(engine: Engine, group: GroupRun): Reason | undefined {
   if (group.unmonitored) return { why: 'unmonitored' };
   if (move) return { why: move.preempts.some(({ resources }) => resources.some(isActive)) ? 'preempting' : 'moving' };
   if (group.unplaced && (group.queued || group.stopsWithNode)) return group.unplaced;
-  if (owner && isUp(owner)) return undefined;
+  if (owner && isUp(owner)) return group.stranded && needsForcedFailover(engine, group) ? group.unplaced : undefined;
   if (nextPlacement && !nextPlacement.cancelled) return { why: 'preferred_owner' };
   const isUndecided = (owner && isFailedMember(owner)) ?? false;
   return isUndecided || engine.witnessArbitration || !group.unplaced ? { why: 'detection' } : group.unplaced;
