@@ -8,9 +8,10 @@ import { sizingRequest } from '../../../src/analysis/capacity/sizing';
 import { useNodes } from '../../../src/analysis/capacity/use-nodes';
 import { assumptionsOf } from '../../../src/analysis/failures/assumptions';
 import { faultAction, faultsKey, possibleFaults, type Fault } from '../../../src/analysis/failures/faults';
+import type { Loss } from '../../../src/analysis/failures/losses';
 import { isFatal, isUntested, needingRepair, type Outcome } from '../../../src/analysis/failures/outcome';
 import type { Service } from '../../../src/analysis/failures/services';
-import { FailureSimulator } from '../../../src/analysis/failures/simulator';
+import { FailureSimulator, type FailureOutcome } from '../../../src/analysis/failures/simulator';
 import { isMemoryTight } from '../../../src/analysis/failures/tight-memory';
 import { stateAfterStart } from '../../../src/analysis/placement/after-start';
 import { groupMemoryMb, machineHostKey } from '../../../src/analysis/placement/snapshot';
@@ -75,13 +76,19 @@ function isMountedInOtherRole(cluster: Cluster, { group }: Service): boolean {
 }
 
 /** Checks whether each role that is newly down has only run by chance before. */
-function ranByChance(changed: Cluster, before: Outcome, after: Outcome, isTight: boolean): boolean {
+function ranByChance(changed: Cluster, before: Outcome, after: FailureOutcome, isTight: boolean): boolean {
+  const findsNoMemory = ({ group }: Service): boolean =>
+    after.run.events.some(
+      ({ subject, text }) => subject.name === group?.name && text.includes('too little free memory'),
+    );
+  const lacksMemory = ({ service, why }: Loss): boolean =>
+    why === 'memory' || (why === 'cut_off' && findsNoMemory(service));
   const roles = after.lost.filter(
     ({ service }) => service.group && !before.down.some(({ name }) => name === service.name),
   );
   return (
     roles.length > 0 &&
-    roles.every(({ service, why }) => (isTight && why === 'memory') || isMountedInOtherRole(changed, service))
+    roles.every((loss) => (isTight && lacksMemory(loss)) || isMountedInOtherRole(changed, loss.service))
   );
 }
 
