@@ -291,6 +291,15 @@ describe('the result of a run', () => {
     expect(reasonsIn(cluster, run)['Sales']).toContain('needs a forced failover');
   });
 
+  it('ends if a broken role takes its replicated disk from node to node', () => {
+    const text = `cluster C { version = "2019" }  node A { memory = 8GB }  node B { memory = 8GB }
+      storage Source { nodes = [A] }  storage Copy { nodes = [B] }
+      disk Data { storage = Source  volume "V:"  replica Copy { } }
+      group V { owner = A  virtual_machine V { memory = 1GB  vhd "V:/v.vhdx" } }`;
+    const { cluster, run } = simulated(withScenario(text, ['at 0s fail resource V permanently']));
+    expect(describeResult(cluster, run).headline).toBe('V stays down');
+  });
+
   it('only suggests changes that help as they say, once they are in the text', () => {
     const property = fc.property(cases, ({ text, actions }) => {
       const design = designOf(withScenario(text, actions));

@@ -46,11 +46,15 @@ function recordDisk(engine: Engine, { subject }: ReplicatedDiskRun, cause: numbe
 function beginTakeover(engine: Engine, set: ReplicatedDiskRun, cause: number, isForced: boolean): void {
   cancel(set.takeover?.task);
   const task = schedule(engine, timings.replicaTakeover, { class: 'storage' }, () => {
+    const { outsideChanges } = engine;
+    const followsRole = !engine.faults.withoutSource.has(set.disk.key);
     set.takeover = undefined;
     [set.source, set.destination] = [set.destination, set.source];
     const event = promote(engine, set, set.source, cause);
     engine.consequences.storageChanged(engine, event, false);
     engine.consequences.sourceChanged(engine, set, event);
+    // This is part of the move of the role. As an outside change, it would keep the retries of a broken role going.
+    if (followsRole) engine.outsideChanges = outsideChanges;
   });
   set.takeover = { task, isForced };
 }
