@@ -102,6 +102,9 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
     );
   const lacksFromTheStart =
     outages[0]?.from_ms === 0 && staysDown(simulate(cluster, { ...run.input, actions: [] }), service);
+  const hadConflict = run.events.some(({ changes }) =>
+    changes.some(({ subject, after }) => subject.name === role && after === 'anti_affinity_conflict'),
+  );
   const wasPreempted = run.events.some(({ details }) => details?.rule === 'preempt-lowest-first');
   const couldNotStart = run.events.some(
     ({ subject, text }) => [role, service.name].includes(subject.name) && text.includes('of free memory'),
@@ -167,7 +170,7 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
     );
   const facts: readonly (readonly [RegExp, (found: string) => boolean])[] = [
     [/memory/, () => wasRejected('memory') || wasPreempted || couldNotStart || lacksFromTheStart || isShort()],
-    [/anti-affinity/, () => wasRejected('affinity') || lacksFromTheStart],
+    [/anti-affinity/, () => wasRejected('affinity') || hadConflict || lacksFromTheStart],
     [/failover threshold/, () => wasRejected('threshold')],
     [/^the cluster has lost quorum/, () => end.get('cluster', cluster.name, 'state') === 'stopped'],
     [/guest cluster has lost quorum/, () => end.get('guest_cluster', service.name, 'state') === 'stopped'],
