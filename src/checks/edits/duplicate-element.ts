@@ -3,6 +3,7 @@
 import type { Edit } from '../../language/declaration';
 import { writeName, writeString } from '../../language/tokens';
 import type { Block } from '../../language/tree';
+import { adaptersOf, farEnd } from '../../model/cabling';
 import type { Design } from '../../model/design';
 import { isDiskResource, isVirtualMachine, type Disk, type Group, type Resource } from '../../model/elements';
 import { findGroup } from '../../model/guest-clusters';
@@ -79,6 +80,14 @@ class Copies {
       }
       case 'storage': {
         const storage = cluster.storages.get(key);
+        const cable = adaptersOf(cluster).find((adapter) => {
+          const end = farEnd(cluster, adapter);
+          return end?.kind === 'storage' && end.storage === storage;
+        });
+        if (cable)
+          this.refusal = {
+            refused: `${cable.name} is a direct cable to this storage. Connect it to a switch before you copy the storage.`,
+          };
         if (storage && isPool(storage))
           this.refusal = { refused: 'A node can only be in one Storage Spaces Direct pool.' };
         return [];

@@ -233,6 +233,16 @@ disk Mounted { storage = SAN  volume "C:\ClusterStorage\D\Mounted" }
     expect(problemsIn(designOf(text))).toEqual([]);
   });
 
+  it('with a storage on a direct cable', () => {
+    const text = `cluster C { }
+network LAN
+network ISCSI { role = none }
+node A { memory = 64GB  adapter NIC { networks = [ISCSI] } }
+storage SAN { kind = iscsi  networks = [ISCSI] }
+`;
+    expect(problemsIn(designOf(text))).toEqual([]);
+  });
+
   it('with a virtual machine outside the cluster that fills its node', () => {
     const text = 'cluster C { }\nnode A { memory = 32GB }\nvirtual_machine V { host = A  memory = 20GB }\n';
     expect(problemsIn(designOf(text))).toEqual([]);
