@@ -8,10 +8,13 @@ import { failsWith } from '../../model/needs/failures';
 import { domainControllersOf } from '../../model/needs/needs';
 import { lacksFiles, onlyPlaceOf, providerKey, providersOf, providersOfWitness } from '../../model/needs/storage';
 import { sharedPlacesOf } from '../../model/needs/unnamed-files';
+import { reaches } from '../../model/owners';
+import { isPool } from '../../model/pools';
 import { quorumSetup } from '../../model/quorum';
 import { storagesOf } from '../../model/replicas';
 import { siteOf } from '../../model/sites';
 import { append, distinct, present } from '../../util/arrays';
+import { faultCombinations } from './combinations';
 import { elementsFailedBy, possibleFaults, type Fault } from './faults';
 import type { UntestedFaults } from './outcome';
 import { servicesOf, type Service } from './services';
@@ -125,6 +128,27 @@ export function unknownFiles(cluster: Cluster, kinds: readonly FaultKind[]): rea
     const { disks, nodes } = elementsFailedBy(cluster, [fault]);
     const failed = [...disks, ...placesCutOff(cluster, fault, nodes).map(providerKey)];
     return { faults: [fault], ...filesGap(usersOf(failed)) };
+  });
+}
+
+/** A volume has at most three copies in different fault domains, so larger sets contain one of these. */
+const nodesThatTakeVolume = [2, 3];
+
+/** A pool also loses volumes with several nodes, and with the link between their sites. */
+export function unknownFilesInPools(cluster: Cluster): readonly UntestedFaults[] {
+  return cluster.storages.all.filter(isPool).flatMap((pool) => {
+    const gap = filesGap(possibleUsersFinder(cluster)([providerKey(pool)]));
+    if (gap.services.length === 0) return [];
+    const servers = cluster.nodes.all.filter((node) => reaches(node, pool));
+    const hasServer = (site: string): boolean => servers.some((node) => siteOf(cluster, node) === site.toLowerCase());
+    const links = possibleFaults(cluster, ['link']).filter(({ sites }) => sites?.every(hasServer));
+    const nodes = possibleFaults(cluster, ['node'])
+      .filter(({ key }) => servers.some((node) => node.key === key))
+      .slice(0, cluster.profile.maximumPoolServers);
+    const sets = nodesThatTakeVolume
+      .flatMap((size) => [...faultCombinations(nodes, size)])
+      .filter((set) => elementsFailedBy(cluster, set).disks.size > 0);
+    return [...links.map((link) => [link]), ...sets].map((faults) => ({ faults, ...gap }));
   });
 }
 

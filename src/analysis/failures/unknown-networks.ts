@@ -17,6 +17,7 @@ import {
   networksFailingWith,
   pathNetworksOf,
 } from '../../model/networks';
+import { reaches } from '../../model/owners';
 import { isPool } from '../../model/pools';
 import { isSharePath } from '../../model/quorum';
 import { storagesOf } from '../../model/replicas';
@@ -95,13 +96,25 @@ function storageSwitches(cluster: Cluster): readonly UntestedFaults[] {
   );
 }
 
+/** Returns the networks that connect all nodes of a pool. Without them it can fall apart. */
+function networksOfPool({ nodes, networks }: Cluster, pool: Storage): readonly Network[] {
+  const servers = nodes.all.filter((node) => reaches(node, pool));
+  return networks.all.filter(
+    (network) => carriesHeartbeats(network) && servers.every((node) => isConnected(node, network)),
+  );
+}
+
 /** Files that are not named need the networks of every storage that they can be on. */
 function fileNetworks(cluster: Cluster): readonly PossibleNeed[] {
   const usersOf = possibleUsersFinder(cluster);
   const databases = databaseGap(cluster);
   return cluster.storages.all.flatMap((storage) => {
     const named = pathNetworksOf(storage).flatMap(({ key }) => cluster.networks.get(key) ?? []);
-    const sets = isPool(storage) ? [] : named.length > 0 ? [named] : possibleNetworks(cluster, storage);
+    const sets = isPool(storage)
+      ? [networksOfPool(cluster, storage)]
+      : named.length > 0
+        ? [named]
+        : possibleNetworks(cluster, storage);
     const gaps = [
       filesGap(usersOf([providerKey(storage)])),
       ...(databases.storages.includes(storage) ? [databases.gap] : []),

@@ -13,6 +13,7 @@ import { withShareHosts, holdsData, dataPlacesOf } from './data-places';
 import { type FailingElement, failsWith } from './failures';
 import { domainControllersOf } from './needs';
 import { providersBehind, type StorageProvider } from './storage';
+import { sharedPlacesOf } from './unnamed-files';
 
 export const kindsWithData = ['node', 'disk', 'storage', 'server', 'rack', 'site'] as const;
 
@@ -149,6 +150,9 @@ export class DestroyedData {
     const { cluster, failed, faults } = this;
     if (failed.has(place)) return true;
     if (place.kind === 'storage' && isPool(place)) {
+      // Files that are not named can be on any of its volumes.
+      const { all, only } = sharedPlacesOf(cluster);
+      if (!disk && only === place) return all.some((one) => one.kind === 'disk' && this.#isPlaceLost(place, one));
       const pool = serversOf(cluster, place);
       const lacking: LackingCopies = (node) => {
         if (failed.has(node)) return allCopies;

@@ -86,13 +86,20 @@ export function hasDiskFaults({
   return disks.size + storages.size + pools.size + volumes.size + withoutSource.size + shareHosts.size > 0;
 }
 
+function lacksDataInPool({ faults }: Engine, { volumes }: DiskPart): boolean {
+  return faults.volumes.size > 0 && volumes.some((key) => faults.volumes.has(key));
+}
+
 /** Checks whether the disk itself and its storage work; of a replicated disk, the storage that is its source now. */
-export function isDiskWorking(engine: Engine, { key, storage, replica }: DiskPart): boolean {
+export function isDiskWorking(engine: Engine, disk: DiskPart): boolean {
   if (!hasDiskFaults(engine)) return true;
-  const { disks, volumes, withoutSource, shareHosts } = engine.faults;
+  const { key, storage, replica } = disk;
+  const { disks, withoutSource, shareHosts } = engine.faults;
   if (shareHosts.has(key)) return false;
   if (replica) return !disks.has(key) && !withoutSource.has(key);
-  return !disks.has(key) && !volumes.has(key) && !(storage && storageState(engine, storage.key) === 'failed');
+  return (
+    !disks.has(key) && !lacksDataInPool(engine, disk) && !(storage && storageState(engine, storage.key) === 'failed')
+  );
 }
 
 /** Returns all disks that the group needs: its own, and those that its virtual machines share with others. */
@@ -112,7 +119,7 @@ export function lacksPool(engine: Engine, group: GroupRun): boolean {
   const { pools, volumes } = engine.faults;
   if (pools.size + volumes.size === 0) return false;
   return disksOf(engine, group).some(
-    ({ key, storage, replica }) => !replica && (volumes.has(key) || (storage && pools.has(storage.key))),
+    (disk) => !disk.replica && (lacksDataInPool(engine, disk) || (disk.storage && pools.has(disk.storage.key))),
   );
 }
 

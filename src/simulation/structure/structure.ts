@@ -153,6 +153,8 @@ export interface DiskPart {
   /** The number of that subject in a run. */
   readonly subjectNumber: number | undefined;
   readonly storage: StoragePart | undefined;
+  /** The keys of the disks with its files. Files that are somewhere on a storage can be on each of its Cluster Shared Volumes. */
+  readonly volumes: readonly string[];
   /** The storage of its replica. */
   readonly replica: StoragePart | undefined;
   /** By the position of the node: 1 if it can use the disk while nothing has failed; undefined without a storage. */
@@ -203,6 +205,7 @@ function diskParts(cluster: Cluster, nodes: readonly ClusterNode[], subjectNumbe
       subject,
       subjectNumber: subject && subjectNumbers.numberOf(subject),
       storage,
+      volumes: isCsv && !disk ? sharedPlacesOf(cluster).all.map(providerKey) : [key],
       replica,
       reachedBy: other ? other.reachedBy.map((one, at) => one | (storage?.reachedBy[at] ?? 0)) : storage?.reachedBy,
       isCsv,

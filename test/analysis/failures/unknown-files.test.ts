@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { possibleFaults } from '../../../src/analysis/failures/faults';
+import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { untestedAmong } from '../../../src/analysis/failures/untested';
 import { clusterOf } from '../../support/design';
 
@@ -15,4 +16,20 @@ it.each([
     group V { virtual_machine V { memory = 1GB } }`);
   const untested = untestedAmong(cluster, possibleFaults(cluster, [fault]));
   expect(untested.flatMap(({ services }) => services.map(({ name }) => name))).toEqual(names);
+});
+
+it.each([
+  ['', 1, [], []],
+  ['', 2, ['V'], []],
+  ['disk Other { storage = SAN }', 1, [], []],
+  ['disk Other { storage = SAN }', 2, [], ['V']],
+])('with “%s” beside mirrored volumes, %i lost nodes leave %j down and %j untested', (other, count, down, untested) => {
+  const cluster = clusterOf(`cluster C { version = "2022" }
+    defaults { node { memory = 64GB }  disk { shared_volume = true } }
+    node N1  node N2  node N3  node N4  node N5
+    storage SAN  storage Pool { kind = storage_spaces_direct }  ${other}
+    disk One { storage = Pool  resiliency = three_way_mirror }  disk Two { storage = Pool  resiliency = two_way_mirror }
+    group V { owner = N5  virtual_machine V { memory = 1GB } }`);
+  const outcome = new FailureSimulator(cluster).fail(possibleFaults(cluster, ['node']).slice(0, count));
+  expect([outcome.down, outcome.notTested].map((some) => some.map(({ name }) => name))).toEqual([down, untested]);
 });
