@@ -176,6 +176,12 @@ export function designAssumptions(
       'Set site in each node.',
     ),
     ...about(
+      found.withoutVirtualSwitch,
+      (names, choose) =>
+        `${names} ${choose('names no virtual switch, so it counts', 'name no virtual switch, so they count')} as able to run on nodes that lack one.`,
+      'Set virtual_switches in the virtual machine.',
+    ),
+    ...about(
       found.withFurtherServices,
       (names) => `Only the virtual machines of ${names} are tested, and not the services beside them.`,
       'Give those services a role of their own.',

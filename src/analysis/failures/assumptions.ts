@@ -39,6 +39,7 @@ import { siteLinks, type SiteLink } from '../../model/links';
 import { siteOf } from '../../model/sites';
 import { changingSubnet } from '../../model/subnet-changes';
 import { tieOf } from '../../model/ties';
+import { hasSwitch } from '../../model/virtual-switches';
 import { structureOf } from '../../simulation/structure/structure';
 import { distinct, ofEach, unique } from '../../util/arrays';
 import { elementsFailedBy, isAssumedMirrored, possibleFaults } from './faults';
@@ -104,6 +105,8 @@ export interface Assumptions {
   readonly stretchedNetworks: readonly Network[];
   /** Nodes that lack the networks of all sites because they have no site. */
   readonly withoutSiteNetworks: readonly ClusterNode[];
+  /** Virtual machines that count as able to run on every node, although some nodes lack a virtual switch. */
+  readonly withoutVirtualSwitch: readonly VirtualMachine[];
   /** Roles whose virtual machines stand for them, although they have a further service. */
   readonly withFurtherServices: readonly Group[];
   /** Servers that count as connected to the outside. */
@@ -205,6 +208,17 @@ function stretchedNetworks(cluster: Cluster): readonly Network[] {
   return networks.filter((network) => !isPlaced(cluster, network));
 }
 
+function withoutVirtualSwitch(cluster: Cluster): readonly VirtualMachine[] {
+  const { nodes, networks, virtualMachines } = cluster;
+  const names = distinct(
+    [...nodes.all, ...networks.all, ...virtualMachines.all].flatMap(({ values }) => values.virtual_switches ?? []),
+  );
+  const lacksOne = (node: ClusterNode): boolean =>
+    node.values.virtual_switches?.length === 0 || names.some((name) => !hasSwitch(node, name));
+  if (!nodes.all.some(lacksOne)) return [];
+  return initiallyRunningMachines(cluster).filter(({ group, values }) => group !== '' && !values.virtual_switches);
+}
+
 function hasFurtherService({ resources }: Group): boolean {
   const isFurther = (resource: Resource): boolean =>
     isService(resource) && !isVirtualMachine(resource) && !isConfiguration(resource);
@@ -303,6 +317,7 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[], max
     withoutSiteNetworks: nodes.all.filter(
       (node) => node.remoteNetworks.length > 0 && siteOf(cluster, node) === undefined,
     ),
+    withoutVirtualSwitch: losesNodes ? withoutVirtualSwitch(cluster) : [],
     withFurtherServices: cluster.groups.all.filter(hasFurtherService),
     uncabledServers: hasSwitches ? servers.all.filter(({ values }) => !values.switch) : [],
     withoutSwitches: hasSwitches ? storages.all.filter((storage) => lacksSwitches(cluster, storage)) : [],

@@ -82,3 +82,18 @@ it.each([
   const faults = possibleFaults(cluster, ['adapter']).slice(0, 1);
   expect(untestedAmong(cluster, faults)[0]?.services.map(({ name }) => name)).toEqual(expected);
 });
+
+it.each([
+  ['[External]', '', []],
+  ['[Other]', '', ['V']],
+  ['[]', '', ['V']],
+  ['[]', 'virtual_switches = [External]', []],
+])(
+  'if one node has the switches %s, a virtual machine with “%s” needs the assumption for %j',
+  (switches, setting, names) => {
+    const cluster =
+      clusterOf(`cluster C  node A { virtual_switches = [External] }  node B { virtual_switches = ${switches} }
+    group V { owner = A  virtual_machine V { memory = 1GB  ${setting} } }`);
+    expect(assumptionsOf(cluster, ['node']).withoutVirtualSwitch.map(({ name }) => name)).toEqual(names);
+  },
+);

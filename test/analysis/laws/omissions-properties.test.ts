@@ -58,8 +58,9 @@ it('a service that stayed down still does, or is not tested, when a fact is left
       const after = verdictsOn(less, { kinds: kindsOf[fact], includes: isFatal });
       const lookingSafer = [...after.failures].flatMap(([failure, { kind, down, notTested }]) => {
         const was = before.failures.get(failure);
-        const isNamed = after.assumptionsOn(kind).some((one) => !before.assumptionsOn(kind).includes(one));
-        if (!was || (assumed.test(what) && isNamed)) return [];
+        const added = after.assumptionsOn(kind).filter((one) => !before.assumptionsOn(kind).includes(one));
+        const isNamed = added.some((one) => assumed.test(what) || one.includes('no virtual switch, so'));
+        if (!was || isNamed) return [];
         const back = was.down.filter((name) => !down.includes(name) && !notTested.includes(name));
         return back.map((name) => `without ${what}, ${name} survives ${failure}`);
       });
