@@ -142,7 +142,7 @@ export class DowntimeEstimate {
   #addWorst(outcomes: readonly Contributions[]): void {
     const ascending = outcomes
       .flatMap((contributions) => [...contributions])
-      .sort(([, one], [, other]) => one.downtime_ms - other.downtime_ms);
+      .sort(([, left], [, right]) => left.downtime_ms - right.downtime_ms);
     for (const [key, worst] of new Map(ascending)) this.#add(key, worst);
   }
 
@@ -412,7 +412,7 @@ export class DowntimeEstimate {
   resultOf(subject: Subject): ExpectedDowntime {
     const own = this.#contributions.get(subjectKey(subject)) ?? [];
     const total = own.reduce((sum, { downtime_ms }) => sum + downtime_ms, 0);
-    const contributions = own.toSorted((one, other) => other.downtime_ms - one.downtime_ms);
+    const contributions = own.toSorted((left, right) => right.downtime_ms - left.downtime_ms);
     return { subject, downtime_ms: Math.min(total, year_ms), contributions };
   }
 }

@@ -152,7 +152,8 @@ export class DestroyedData {
     if (place.kind === 'storage' && isPool(place)) {
       // Files that are not named can be on any of its volumes.
       const { all, only } = sharedPlacesOf(cluster);
-      if (!disk && only === place) return all.some((one) => one.kind === 'disk' && this.#isPlaceLost(place, one));
+      if (!disk && only === place)
+        return all.some((volume) => volume.kind === 'disk' && this.#isPlaceLost(place, volume));
       const pool = serversOf(cluster, place);
       const lacking: LackingCopies = (node) => {
         if (failed.has(node)) return allCopies;

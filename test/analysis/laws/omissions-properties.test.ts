@@ -58,8 +58,10 @@ it('a service that stayed down still does, or is not tested, when a fact is left
       const after = verdictsOn(less, { kinds: kindsOf[fact], includes: isFatal });
       const lookingSafer = [...after.failures].flatMap(([failure, { kind, down, notTested }]) => {
         const was = before.failures.get(failure);
-        const added = after.assumptionsOn(kind).filter((one) => !before.assumptionsOn(kind).includes(one));
-        const isNamed = added.some((one) => assumed.test(what) || one.includes('no virtual switch, so'));
+        const added = after
+          .assumptionsOn(kind)
+          .filter((assumption) => !before.assumptionsOn(kind).includes(assumption));
+        const isNamed = added.some((assumption) => assumed.test(what) || assumption.includes('no virtual switch, so'));
         if (!was || isNamed) return [];
         const back = was.down.filter((name) => !down.includes(name) && !notTested.includes(name));
         return back.map((name) => `without ${what}, ${name} survives ${failure}`);
