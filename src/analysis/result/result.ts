@@ -150,6 +150,18 @@ function elementOf({ action, subject }: TraceEvent): Fault | undefined {
   return action && kind && { kind, name, key: name.toLowerCase() };
 }
 
+/** A pool also loses volumes through failed drives, drains and unfinished repairs. It then counts as failed for files that are not named. */
+function poolLosingVolume(
+  { disks, storages }: Cluster,
+  { kind, subject, to }: TraceEvent,
+  cause: TraceEvent | undefined,
+): Fault | undefined {
+  if (kind !== 'disk' || to !== 'failed' || (cause?.code !== 'volumes_changed' && cause?.code !== 'votes_counted'))
+    return undefined;
+  const pool = storages.get(disks.get(subject.name.toLowerCase())?.values.storage?.key);
+  return pool && { kind: pool.kind, name: pool.name, key: pool.key };
+}
+
 /**
  * Returns the failures of a run whose effect the design does not describe, even if they are repaired before its end.
  * Each has the step at which it first happens.
@@ -161,6 +173,8 @@ export const untestedSteps = memoize((run: Run, cluster: Cluster): ReadonlyMap<U
   };
   const failed = new Map<string, Fault>();
   for (const event of run.events) {
+    const pool = poolLosingVolume(cluster, event, eventOf(run.events, event.cause ?? 0));
+    if (pool) add([pool], event.id);
     const fault = elementOf(event);
     if (!fault) continue;
     const verb = event.action?.phrase.verb ?? '';

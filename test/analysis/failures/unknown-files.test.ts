@@ -2,7 +2,9 @@ import { expect, it } from 'vitest';
 import { possibleFaults } from '../../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { untestedAmong } from '../../../src/analysis/failures/untested';
+import { runResult } from '../../../src/analysis/result/result';
 import { clusterOf } from '../../support/design';
+import { runOf } from '../../support/result';
 
 it.each([
   ['disk', 'file_server', ['V']],
@@ -32,4 +34,19 @@ it.each([
     group V { owner = N5  virtual_machine V { memory = 1GB } }`);
   const outcome = new FailureSimulator(cluster).fail(possibleFaults(cluster, ['node']).slice(0, count));
   expect([outcome.down, outcome.notTested].map((some) => some.map(({ name }) => name))).toEqual([down, untested]);
+});
+
+it.each([
+  ['at 0s fail drive on node N1', []],
+  ['at 0s fail drive on node N1; at 0s fail drive on node N2', ['V']],
+  ['at 0s drain node N1; at 10m fail node N2', ['V']],
+  ['at 0s fail node N1; at 10m repair node N1; at 20m fail node N2', ['V']],
+])('with a pool and an array, “%s” leaves %j untested', (actions, names) => {
+  const text = `cluster C { version = "2022" }
+    defaults { node { memory = 64GB }  disk { shared_volume = true } }
+    node N1  node N2  node N3  node N4  node N5
+    storage SAN  storage Pool { kind = storage_spaces_direct }
+    disk One { storage = SAN }  disk Two { storage = Pool  resiliency = two_way_mirror }
+    group V { owner = N5  virtual_machine V { memory = 1GB } }`;
+  expect(runResult(...runOf(text, actions)).outcome.notTested.map(({ name }) => name)).toEqual(names);
 });
