@@ -154,14 +154,15 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
   };
   const host = service.machine?.values.host?.name;
   const isOutsideCluster = host !== undefined && end.get('node', host, 'state') !== 'up';
-  // The cluster does not fail a disk that it does not have.
+  // The cluster does not fail a disk that it does not have, or that only the node of this role cannot reach.
   const hasLostPath = (disk: string): boolean => {
     const { clustered, storage } = cluster.disks.get(disk.toLowerCase())?.values ?? {};
     const isDisconnected = run.input.actions.some(({ text }) => text.endsWith(`from storage "${storage?.name ?? ''}"`));
     const hasOtherPaths = run.events.some(
       ({ code, subject }) => code === 'paths_changed' && subject.name === storage?.name,
     );
-    return clustered === false && (isDisconnected || hasOtherPaths);
+    const ofOwner = `disconnect node "${String(end.get('group', role, 'owner'))}" from storage "${storage?.name ?? ''}"`;
+    return clustered === false ? isDisconnected || hasOtherPaths : timesOf(ofOwner).length > 0;
   };
   const losesQuorumFrom = (from_ms: number): boolean =>
     run.events.some(
