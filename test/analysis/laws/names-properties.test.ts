@@ -55,11 +55,13 @@ it('reordering changes no verdict while memory is not short', () => {
     if ([before, after].some((one) => hasReason(one, 'memory') || one.downAtRest.length > 0)) return;
     if (checkDesign(designOf(text)).some(({ code }) => code === 'capacity/node-overcommitted')) return;
     const cluster = clusterOf(text);
-    // The order gives the numbers of the nodes: they decide which has no vote, where a role without an owner starts, and
-    // which one coordinates a CSV, which cannot move without the domain.
+    // The order gives the numbers of the nodes: they decide which has no vote, where a role without a running owner
+    // starts, and which one coordinates a CSV, which cannot move without the domain.
     const isByNumber =
       quorumSetup(cluster).witness === undefined ||
-      cluster.groups.all.some(({ values }) => !values.owner) ||
+      cluster.groups.all.some(
+        ({ values }) => !values.owner || cluster.nodes.get(values.owner.key)?.values.state === 'down',
+      ) ||
       [before, after].some((one) => hasReason(one, 'no_domain'));
     // No verdict tries another node without a vote, or another first node for a machine that others need or that cannot move, but each says so.
     const kinds = faultKinds.filter((kind) => {

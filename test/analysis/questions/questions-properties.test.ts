@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createLimitFinder } from '../../../src/analysis/capacity/limit';
 import { useNodes } from '../../../src/analysis/capacity/use-nodes';
+import { possibleFaults } from '../../../src/analysis/failures/faults';
 import { withOwners } from '../../../src/analysis/placement/with-owners';
 import { cautiousCluster, changesOf } from '../../../src/analysis/questions/cautious-cluster';
 import { openGuesses } from '../../../src/analysis/questions/guesses';
@@ -169,8 +170,10 @@ describe.each([
           .flatMap(({ names }) => names.filter((name) => question.names.includes(name)));
         expect(askedAgain, question.question).toEqual([]);
         if (question.attribute in changing || hasLiveMigration(cluster) !== hasLiveMigration(design.cluster)) continue;
-        // A site that the answer declares can be lost, which is one more disaster.
-        const lost = after.unmetAfter(({ kind, key }) => kind === 'site' && !design.cluster.sites.get(key));
+        // A site or server that the answer declares can be lost, which is one more failure.
+        const lost = after.unmetAfter(
+          ({ kind, key }) => !possibleFaults(design.cluster, [kind]).some((known) => known.key === key),
+        );
         const stillMet = today.met.filter((target) => !lost.includes(target));
         expect([after.survives, after.met], question.question).toEqual([today.survives, stillMet]);
       }
