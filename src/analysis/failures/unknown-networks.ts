@@ -17,8 +17,7 @@ import {
   networksFailingWith,
   pathNetworksOf,
 } from '../../model/networks';
-import { reaches } from '../../model/owners';
-import { isPool } from '../../model/pools';
+import { isPool, serversOf } from '../../model/pools';
 import { isSharePath } from '../../model/quorum';
 import { storagesOf } from '../../model/replicas';
 import { providersOfShare } from '../../model/shares';
@@ -96,11 +95,10 @@ function storageSwitches(cluster: Cluster): readonly UntestedFaults[] {
   );
 }
 
-/** Returns the networks that connect all nodes of a pool. Without them it can fall apart. */
-function networksOfPool({ nodes, networks }: Cluster, pool: Storage): readonly Network[] {
-  const servers = nodes.all.filter((node) => reaches(node, pool));
+/** Returns the cluster networks that all of some nodes have. Without them, these nodes can lose each other. */
+function networksBetween({ networks }: Cluster, nodes: readonly ClusterNode[]): readonly Network[] {
   return networks.all.filter(
-    (network) => carriesHeartbeats(network) && servers.every((node) => isConnected(node, network)),
+    (network) => carriesHeartbeats(network) && nodes.every((node) => isConnected(node, network)),
   );
 }
 
@@ -111,7 +109,7 @@ function fileNetworks(cluster: Cluster): readonly PossibleNeed[] {
   return cluster.storages.all.flatMap((storage) => {
     const named = pathNetworksOf(storage).flatMap(({ key }) => cluster.networks.get(key) ?? []);
     const sets = isPool(storage)
-      ? [networksOfPool(cluster, storage)]
+      ? [networksBetween(cluster, serversOf(cluster, storage).servers)]
       : named.length > 0
         ? [named]
         : possibleNetworks(cluster, storage);
@@ -224,6 +222,17 @@ function guestNetworks(cluster: Cluster): readonly PossibleNeed[] {
         return lacking(network).length > 0 || open.length > 1 ? [{ ...gap, networks: [network], services }] : [];
       });
     });
+  });
+}
+
+/** Hosts can lose each other and keep their clients. Whether their guests stay in contact then depends on the networks of these. */
+function networksBetweenGuests(cluster: Cluster): readonly PossibleNeed[] {
+  const networks = networksBetween(cluster, cluster.nodes.all);
+  if (networks.some(carriesClients)) return [];
+  return cluster.guestClusters.all.flatMap((guest): readonly PossibleNeed[] => {
+    const elements = membersOf(cluster, guest).filter((member) => networksOfMachine(cluster, member).length === 0);
+    const services = present(findService(cluster, guest));
+    return elements.length > 0 ? [{ networks, missing: 'virtual_switches', elements, services }] : [];
   });
 }
 
@@ -340,6 +349,7 @@ export function unknownNetworks(cluster: Cluster): readonly UntestedFaults[] {
     clientNetworks,
     hostAddressNetworks,
     guestNetworks,
+    networksBetweenGuests,
     networksOfOneSubnet,
   ];
   const needs = finders

@@ -97,3 +97,19 @@ it.each([
     expect(assumptionsOf(cluster, ['node']).withoutVirtualSwitch.map(({ name }) => name)).toEqual(names);
   },
 );
+
+it.each([
+  ['', ['Guests']],
+  ['virtual_switches = [External]', undefined],
+])(
+  'with “%s” in the members, the loss of the only network between their hosts leaves %j untested',
+  (setting, expected) => {
+    const cluster = clusterOf(`cluster C  network Sync { role = cluster }
+    network East { virtual_switches = [External] }  network West { virtual_switches = [External] }
+    node A { networks = [East, Sync] }  node B { networks = [West, Sync] }
+    group One { owner = A  virtual_machine One { ${setting} } }  group Two { owner = B  virtual_machine Two { ${setting} } }
+    guest_cluster Guests { members = [One, Two] }`);
+    const faults = possibleFaults(cluster, ['network']).filter(({ name }) => name === 'Sync');
+    expect(untestedAmong(cluster, faults)[0]?.services.map(({ name }) => name)).toEqual(expected);
+  },
+);
