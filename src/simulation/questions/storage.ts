@@ -8,7 +8,8 @@
  * Storage Spaces Direct pools that have lost data.
  */
 import { isConfiguration } from '../../model/elements';
-import { isShareHost, providersOf } from '../../model/needs/storage';
+import { isShareHost, lacksFiles, onlyPlaceOf, providersOf, type StorageProvider } from '../../model/needs/storage';
+import { sharedPlacesOf } from '../../model/needs/unnamed-files';
 import { guidInPath } from '../../model/paths';
 import type { Engine } from '../state/engine';
 import { mayLackData } from '../state/infrastructure';
@@ -159,13 +160,15 @@ export function describeDisk({ provider, key }: DiskPart): string {
 
 /**
  * Checks whether files of the virtual machine are on storage that an isolated node cannot use: anything but file
- * shares.
+ * shares. Files that are not named count as there, unless file shares are the only place for them.
  */
 export function isOnBlockStorage({ cluster }: Engine, { part }: ResourceRun): boolean {
   if (!part.machine) return false;
-  return providersOf(cluster, part.machine).some(
-    (one) => one.kind === 'disk' && cluster.storages.get(one.values.storage?.key)?.values.kind !== 'smb',
-  );
+  const isBlockStorage = (one: StorageProvider): boolean =>
+    one.kind === 'disk' && cluster.storages.get(one.values.storage?.key)?.values.kind !== 'smb';
+  if (providersOf(cluster, part.machine).some(isBlockStorage)) return true;
+  if (!lacksFiles(cluster, part.machine)) return false;
+  return !onlyPlaceOf(cluster, part.machine) || sharedPlacesOf(cluster).all.some(isBlockStorage);
 }
 
 /**

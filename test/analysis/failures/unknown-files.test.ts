@@ -50,3 +50,15 @@ it.each([
     group V { owner = N5  virtual_machine V { memory = 1GB } }`;
   expect(runResult(...runOf(text, actions)).outcome.notTested.map(({ name }) => name)).toEqual(names);
 });
+
+it.each([
+  ['storage SAN  disk One { storage = SAN }  disk Two { storage = SAN }', true],
+  ['storage SAN  disk One { storage = SAN }  storage Files { kind = smb }', true],
+  ['storage Files { kind = smb }', false],
+])('with “%s”, an isolated node pauses a virtual machine that names no files: %s', (storage, isPaused) => {
+  const text = `cluster C { version = "2022" }  defaults { node { memory = 64GB }  disk { shared_volume = true } }
+    node A  node B  node D  ${storage}
+    group V { owner = A  virtual_machine V { memory = 1GB } }`;
+  const [, { events }] = runOf(text, 'at 0s isolate node A');
+  expect(events.some(({ code }) => code === 'paused')).toBe(isPaused);
+});
