@@ -89,7 +89,13 @@ export function disksLostInRun(cluster: Cluster, run: Run): readonly string[] {
   const behindPaths = mayLosePaths.flatMap(({ key }) =>
     cluster.disks.all.filter(({ values }) => values.storage?.key === key),
   );
-  return [...replicatedDisks.map(({ disk }) => disk), ...behindPaths]
+  // Before 2012, a disk also fails only because its role finds no node.
+  const hasLostNode = ({ key }: (typeof behindPaths)[number]): boolean => {
+    const role = cluster.groups.get(cluster.diskResources.get(key)?.group);
+    const owner = role && endState(run).get('group', role.name, 'owner');
+    return typeof owner === 'string' && endState(run).get('node', owner, 'state') === 'down';
+  };
+  return [...replicatedDisks.map(({ disk }) => disk), ...behindPaths.filter((disk) => !hasLostNode(disk))]
     .filter(({ name }) => endState(run).get('disk', name, 'state') === 'failed')
     .map(({ key }) => key);
 }
