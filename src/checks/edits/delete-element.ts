@@ -152,7 +152,7 @@ function unnamedUsers(cluster: Cluster, isDeleted: (place: Place) => boolean, ne
       found.kind === 'volume' ? found.volume : undefined,
     ].some(isMissed);
   };
-  // A dependency can name a Cluster Shared Volume, which is no resource.
+  // A dependency can name a Cluster Shared Volume, which is not a resource.
   const isLostDisk = (key: string): boolean => !cluster.resources.get(key) && isMissed(cluster.disks.get(key));
   const needsOne = (one: Resource): boolean =>
     filePathsOf(cluster, one).some(({ text }) => isLost(text, one.group)) ||

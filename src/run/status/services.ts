@@ -171,7 +171,7 @@ export class ServiceStatuses {
     return this.#unavailable(observed === 'partial_online' ? 'down' : observed, outage);
   }
 
-  /** A loss that ends in the same instant is no outage, as when other nodes keep serving the shares of a role. */
+  /** A loss that ends in the same instant is not an outage, as when other nodes keep serving the shares of a role. */
   #observedWithoutOutage(service: Service): ShownState {
     const { cluster, at } = this.#moment;
     const observed = observedAt(this.#moment, service);
