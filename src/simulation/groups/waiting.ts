@@ -311,6 +311,7 @@ function couldStartOn(engine: Engine, group: GroupRun, node: NodeRun): boolean {
   const isFree = neededMb(group) <= Math.min(freeMb(node), availableMb(group, node));
   return (
     isFree &&
+    groupsStillLeaving(engine, group, node).length === 0 &&
     !group.tried.includes(node) &&
     couldEverHost(engine, group, node) &&
     !newRivalOn(engine, group, node) &&
