@@ -1,6 +1,7 @@
 /** The expected downtime in words. The page and the command show the same view. */
 import type { Availability } from '../analysis/availability/availability';
-import type { DowntimeContribution, ExpectedDowntime } from '../analysis/availability/downtime';
+import type { DowntimeContribution } from '../analysis/availability/contributions';
+import type { ExpectedDowntime } from '../analysis/availability/downtime';
 import { partialLossesAmong } from '../analysis/availability/partial-losses';
 import { availabilityAssumptions, elementToRate, ratedFaults } from '../analysis/availability/rates';
 import { faultsKey, type Fault } from '../analysis/failures/faults';

@@ -3,33 +3,21 @@ import { type Member, machineOfWorkload } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import { reactionTimeOf } from '../../model/tiers';
 import { memberOfSubject } from '../../run/applications';
-import type { TimedAction } from '../../run/input';
 import type { Run, Subject } from '../../run/trace';
 import { subjectKey } from '../../run/trace';
-import { structureOf } from '../../simulation/structure/structure';
-import { distinct } from '../../util/arrays';
-import { memoize } from '../../util/memoize';
-import { faultAction, repairAction, witnessAction, type Fault } from '../failures/faults';
-import { SurvivalProof } from '../failures/proof';
+import type { Fault } from '../failures/faults';
 import { timeAfter, type FailureOutcome, type FailureSimulator } from '../failures/simulator';
 import { RecoveryPlan } from '../recovery/plan/plan';
 import type { Recovery } from '../recovery/recovery';
 import { SimulatedRecovery } from '../recovery/simulated';
 import { runWithRepair, timedRecovery } from '../recovery/timed-runs';
 import { dataAtRiskAfter } from '../tolerance/recoverable';
+import { sumOf, type Contributions, type DowntimeContribution } from './contributions';
+import { PairDowntime } from './pair-downtime';
 import { availabilityAssumptions, type RatedFault } from './rates';
+import { delayed, downAtEnd, type SingleFailure } from './single-failure';
 
 const { year_ms } = availabilityAssumptions;
-
-/** The downtime that some faults cause in a year. */
-export interface DowntimeContribution {
-  readonly faults: readonly Fault[];
-  readonly downtime_ms: number;
-  /** How often that happens in a year; 0 if the subject is down from the start. */
-  readonly times: number;
-  /** Whether it includes the assumed wait for an administrator. */
-  readonly needsAdministrator: boolean;
-}
 
 /** How long an application, service or workload is expected to be down in a year. */
 export interface ExpectedDowntime {
@@ -37,11 +25,6 @@ export interface ExpectedDowntime {
   readonly downtime_ms: number;
   /** The largest first. */
   readonly contributions: readonly DowntimeContribution[];
-}
-
-/** Returns the keys of the subjects that are down at the end of a run. */
-function downAtEnd({ outages }: Run): ReadonlySet<string> {
-  return new Set(outages.filter(({ to_ms }) => to_ms === null).map(({ subject }) => subjectKey(subject)));
 }
 
 /** Returns the total outage of each subject in ms, by its key. An outage that does not end counts until `end_ms`. */
@@ -61,45 +44,6 @@ function timeAheadOfWorkloads(cluster: Cluster, member: Member): number {
   if (machine?.kind !== 'virtual_machine') return 0;
   const last_ms = Math.max(0, ...machine.workloads.map(({ values }) => values.online_time));
   return last_ms - (member.kind === 'workload' ? member.values.online_time : 0);
-}
-
-/** Joins two contributions of the same faults. The two orders of a pair are separate events. */
-function sumOf(earlier: DowntimeContribution | undefined, added: DowntimeContribution): DowntimeContribution {
-  if (!earlier) return added;
-  return {
-    faults: earlier.faults,
-    downtime_ms: earlier.downtime_ms + added.downtime_ms,
-    times: added.faults.length === 2 ? earlier.times + added.times : added.times,
-    needsAdministrator: earlier.needsAdministrator || added.needsAdministrator,
-  };
-}
-
-/** By the key of the subject. */
-type Contributions = Map<string, DowntimeContribution>;
-
-/** What one fault does alone, with one owner of the witness. */
-interface SingleFailure extends RatedFault {
-  /** The fault at 0 ms, after a move of the witness if that has another owner. */
-  readonly actions: readonly TimedAction[];
-  /** The steps with which an administrator ends outages before the repair, with their times after the fault. */
-  readonly steps: readonly TimedAction[];
-  /** When the cluster is at rest again. */
-  readonly settled_ms: number;
-  /** The subjects that stay down until the repair. */
-  readonly down: ReadonlySet<string>;
-  /** How the failure ends if no administrator acts. */
-  readonly unattended: Pick<SingleFailure, 'settled_ms' | 'down'>;
-  /** Whether it may take an alternative from an application. The survival proof only knows services. */
-  readonly mayTakeAlternative: boolean;
-}
-
-function delayed(actions: readonly TimedAction[], by_ms: number): readonly TimedAction[] {
-  return actions.map((action) => ({ ...action, time_ms: action.time_ms + by_ms }));
-}
-
-/** Returns a fault at some time, and the steps that recover from it alone. */
-function withSteps({ actions, steps }: SingleFailure, time_ms: number): readonly TimedAction[] {
-  return delayed([...actions, ...steps], time_ms);
 }
 
 /** Adds up the downtime of each subject, for faults that happen in one of the start states of a simulator. */
@@ -262,150 +206,14 @@ export class DowntimeEstimate {
    * for all faults first.
    */
   *addPairs(first: RatedFault, all: readonly RatedFault[]): Generator<undefined, void, undefined> {
-    const starts = (this.#stopsAll(first) ? [] : this.#failuresOf(first.fault)).map((alone) => this.#afterFirst(alone));
+    const pairs = new PairDowntime(this.simulator, this.start_ms, (fault) => this.#failuresOf(fault));
+    const starts = (this.#stopsAll(first) ? [] : this.#failuresOf(first.fault)).map((alone) => pairs.after(alone));
     for (const second of all) {
       if (second === first) continue;
       const failures = this.#stopsAll(second) ? [] : this.#failuresOf(second.fault);
-      const outcomes = starts.flatMap(({ alone, second_ms, proof }) =>
-        failures
-          .filter((next) => (alone.mayTakeAlternative && next.mayTakeAlternative) || !proof?.addsNoLoss([next.fault]))
-          .flatMap((next) => this.#outcomesOfPair(alone, next, second_ms)),
-      );
-      this.#addWorst(outcomes);
+      this.#addWorst(starts.flatMap((outcomesOf) => failures.flatMap(outcomesOf)));
       yield;
     }
-  }
-
-  /** Returns the time of a second fault, and the proof for those that do no harm then. */
-  #afterFirst(alone: SingleFailure) {
-    const { simulator, start_ms } = this;
-    const second_ms = Math.min(alone.settled_ms, start_ms + alone.mttr_ms);
-    if (alone.steps.length > 0 || second_ms < alone.settled_ms) return { alone, second_ms };
-    const outcome = simulator.evaluate(simulator.run(withSteps(alone, start_ms)), [alone.fault]);
-    return { alone, second_ms, proof: SurvivalProof.after(simulator, outcome) };
-  }
-
-  /** Two faults can divide the cluster although neither does so alone. Either part can then have the witness. */
-  #outcomesOfPair(first: SingleFailure, second: SingleFailure, second_ms: number): readonly Contributions[] {
-    const runOf = (next: SingleFailure): Run =>
-      this.simulator.run([...withSteps(first, this.start_ms), ...withSteps(next, second_ms)]);
-    const run = runOf(second);
-    const others = distinct(run.choices.flatMap(({ rival }) => rival ?? [])).map((rival) => ({
-      ...second,
-      actions: [witnessAction(rival, 0), faultAction(second.fault, 0)],
-    }));
-    return [second, ...others].map((next) => {
-      const down = downAtEnd(next === second ? run : runOf(next));
-      return new Map([
-        ...this.#waitsForSteps(first, next, second_ms, down),
-        ...this.#waitsForRepair(first, next, second_ms, down),
-      ]);
-    });
-  }
-
-  /** Returns the downtime of the subjects that survive each of two faults, but not both. */
-  #waitsForRepair(
-    first: SingleFailure,
-    second: SingleFailure,
-    second_ms: number,
-    down: ReadonlySet<string>,
-  ): Contributions {
-    const { simulator, start_ms } = this;
-    const faults = [first.fault, second.fault];
-    const singles = faults.flatMap((fault) => this.#failuresOf(fault));
-    const keys = [...down].filter((key) => !singles.some((alone) => alone.down.has(key)));
-    const contributions: Contributions = new Map();
-    if (keys.length === 0) return contributions;
-    const failures = [...withSteps(first, start_ms), ...withSteps(second, second_ms)];
-    const repairs = [first, second].map(({ fault, mttr_ms }) => repairAction(fault, second_ms + mttr_ms));
-    const repaired = simulator.run([...failures, ...repairs]);
-    const waiting = repaired.bounded ? new Set() : downAtEnd(repaired);
-    const early = this.#duringCatchUp(first, second);
-    for (const key of keys) {
-      const length = early?.lengths.get(key);
-      // A server that has returned counts as failed until its data is up to date.
-      const window_ms = early && length !== undefined ? early.window_ms : first.mttr_ms;
-      const times = (year_ms / first.mtbf_ms) * (window_ms / second.mtbf_ms);
-      const overlap_ms = length ?? (first.mttr_ms * second.mttr_ms) / (first.mttr_ms + second.mttr_ms);
-      const needsAdministrator = waiting.has(key);
-      const each_ms = overlap_ms + (needsAdministrator ? this.#reaction_ms : 0);
-      contributions.set(key, { faults, downtime_ms: times * each_ms, times, needsAdministrator });
-    }
-    return contributions;
-  }
-
-  /** The same for those that survive both only with the steps of an administrator. */
-  #waitsForSteps(
-    first: SingleFailure,
-    second: SingleFailure,
-    second_ms: number,
-    downAfterSteps: ReadonlySet<string>,
-  ): Contributions {
-    const { simulator, start_ms } = this;
-    const faults = [first.fault, second.fault];
-    const singles = faults.flatMap((fault) => this.#failuresOf(fault));
-    const contributions: Contributions = new Map();
-    if (first.steps.length + second.steps.length === 0) return contributions;
-    const early_ms = Math.min(first.unattended.settled_ms, second_ms);
-    const withoutSteps = simulator.run([...delayed(first.actions, start_ms), ...delayed(second.actions, early_ms)]);
-    const keys = [...downAtEnd(withoutSteps)].filter(
-      (key) => !downAfterSteps.has(key) && !singles.some(({ unattended }) => unattended.down.has(key)),
-    );
-    if (keys.length === 0) return contributions;
-    const downAfterFirstSteps = downAtEnd(
-      simulator.run([...withSteps(first, start_ms), ...delayed(second.actions, second_ms)]),
-    );
-    for (const key of keys) {
-      // What the steps after the first fault protect is only at risk until they are taken.
-      const window_ms = downAfterFirstSteps.has(key) ? first.mttr_ms : this.#reaction_ms;
-      const times = (year_ms / first.mtbf_ms) * (window_ms / second.mtbf_ms);
-      contributions.set(key, { faults, downtime_ms: times * this.#reaction_ms, times, needsAdministrator: true });
-    }
-    return contributions;
-  }
-
-  /** Returns a fault with its repair, and when a pool or replica then catches up; undefined if none has to. */
-  readonly #catchUpAfter = memoize((first: SingleFailure) => {
-    const { simulator, start_ms } = this;
-    const { pools, infrastructure } = structureOf(simulator.cluster);
-    if (pools.length + infrastructure.replicatedDisks.length + infrastructure.availabilityGroups.length === 0)
-      return undefined;
-    const repair_ms = start_ms + first.mttr_ms;
-    const actions = [...withSteps(first, start_ms), repairAction(first.fault, repair_ms)];
-    const times = simulator
-      .run(actions)
-      .events.filter(
-        ({ kind, subject, node }) => (kind === 'storage' && node !== undefined) || subject.kind === 'replica',
-      )
-      .filter(({ time_ms }) => time_ms >= repair_ms)
-      .map(({ time_ms }) => time_ms);
-    const begins_ms = times[0] ?? 0;
-    const ends_ms = times.at(-1) ?? 0;
-    return ends_ms === begins_ms ? undefined : { actions, begins_ms, ends_ms };
-  });
-
-  /**
-   * Simulates the second fault while a pool or a replica catches up after the first. Returns the time from the first fault until the data
-   * is up to date, and the outages that last until the second is repaired; undefined if no data needs a repair.
-   */
-  #duringCatchUp(
-    first: SingleFailure,
-    second: SingleFailure,
-  ): { readonly window_ms: number; readonly lengths: ReadonlyMap<string, number> } | undefined {
-    const { simulator, start_ms } = this;
-    const catchUp = this.#catchUpAfter(first);
-    if (!catchUp) return undefined;
-    const { actions, begins_ms, ends_ms } = catchUp;
-    const second_ms = begins_ms + 1000;
-    const end_ms = second_ms + second.mttr_ms;
-    const run = simulator.run([...actions, ...withSteps(second, second_ms), repairAction(second.fault, end_ms)]);
-    const lasting = run.outages.filter(
-      ({ from_ms, to_ms }) => from_ms >= second_ms && to_ms !== null && to_ms > end_ms,
-    );
-    const lengths = new Map(
-      lasting.map(({ subject, from_ms, to_ms }) => [subjectKey(subject), (to_ms ?? 0) - from_ms]),
-    );
-    return { window_ms: ends_ms - start_ms, lengths };
   }
 
   /** Returns the result for a subject. */
