@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { assumptionsOf } from '../../../src/analysis/failures/assumptions';
+import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { simulationFindings } from '../../../src/analysis/rules/rules';
 import { checkDesign } from '../../../src/checks/check';
 import { faultKinds, type FaultKind } from '../../../src/model/kinds';
@@ -49,15 +50,27 @@ function statesIn({ failures }: Verdicts): Readonly<Record<string, string>> {
   );
 }
 
+function balancingMoves(text: string): string {
+  const { isBalanced, atRest } = new FailureSimulator(clusterOf(text));
+  const moves = isBalanced ? atRest.run.events.filter(({ code }) => code === 'owner_changed') : [];
+  return moves
+    .map(({ subject, node }) => `${subject.name} ${node}`)
+    .sort()
+    .join();
+}
+
 it('reordering changes no verdict while memory is not short', () => {
   const property = fc.property(anyDesignAndChoices, ([text, choices]) => {
-    const [before, after] = [verdictsOn(text), verdictsOn(reordered(text, choices))];
+    const copy = reordered(text, choices);
+    const [before, after] = [verdictsOn(text), verdictsOn(copy)];
     if ([before, after].some((one) => hasReason(one, 'memory') || one.downAtRest.length > 0)) return;
     if (checkDesign(designOf(text)).some(({ code }) => code === 'capacity/node-overcommitted')) return;
     const cluster = clusterOf(text);
     // The order gives the numbers of the nodes: they decide which has no vote, where a role without a running owner
-    // starts, and which one coordinates a CSV, which cannot move without the domain.
+    // starts, which of two equal nodes the load balancer takes, and which one coordinates a CSV, which cannot move
+    // without the domain.
     const isByNumber =
+      balancingMoves(text) !== balancingMoves(copy) ||
       quorumSetup(cluster).witness === undefined ||
       cluster.groups.all.some(
         ({ values }) => !values.owner || cluster.nodes.get(values.owner.key)?.values.state === 'down',
