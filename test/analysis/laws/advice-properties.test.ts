@@ -26,7 +26,8 @@ import type { Design } from '../../../src/model/design';
 import type { Volume } from '../../../src/model/elements';
 import { faultKinds } from '../../../src/model/kinds';
 import { nodeMb } from '../../../src/model/memory';
-import { hostVolumeOf } from '../../../src/model/paths';
+import { filePathsOf } from '../../../src/model/needs/storage';
+import { hostVolumeOf, resolvePath } from '../../../src/model/paths';
 import { sumBy } from '../../../src/util/arrays';
 import { runToEnd } from '../../../src/util/slices';
 import { designOf } from '../../support/design';
@@ -75,6 +76,14 @@ function isMountedInOtherRole(cluster: Cluster, { group }: Service): boolean {
   return hosts.some((host) => roleOf(host) !== undefined && roleOf(host) !== group?.key);
 }
 
+/** The same goes for a path with a GUID that only some nodes know, while its role happens to stay on one of them. */
+function hasGuidOfOneNode(cluster: Cluster, { group }: Service): boolean {
+  return (group?.resources ?? [])
+    .flatMap((resource) => filePathsOf(cluster, resource))
+    .map(({ text }) => resolvePath(cluster, text))
+    .some((found) => found.kind === 'volume' && found.by === 'node_guid');
+}
+
 /** Checks whether each role that is newly down has only run by chance before. */
 function ranByChance(changed: Cluster, before: Outcome, after: FailureOutcome, isTight: boolean): boolean {
   const findsNoMemory = ({ group }: Service): boolean =>
@@ -88,7 +97,12 @@ function ranByChance(changed: Cluster, before: Outcome, after: FailureOutcome, i
   );
   return (
     roles.length > 0 &&
-    roles.every((loss) => (isTight && lacksMemory(loss)) || isMountedInOtherRole(changed, loss.service))
+    roles.every(
+      (loss) =>
+        (isTight && lacksMemory(loss)) ||
+        isMountedInOtherRole(changed, loss.service) ||
+        hasGuidOfOneNode(changed, loss.service),
+    )
   );
 }
 
