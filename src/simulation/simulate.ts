@@ -14,7 +14,7 @@ import { possibleInterventions, type Intervention } from './cluster/intervention
 import { nextMoveForMemory, type MoveForMemory } from './cluster/memory-moves';
 import { balancePeriodically } from './cluster/load-balancing';
 import { reactToTask } from './consequences';
-import { copiesMissingOnDrives, whyPoolRefusesDrain } from './questions/pools';
+import { copiesMissingOnDrives, countMissingDrives, whyPoolRefusesDrain } from './questions/pools';
 import { timings } from './rules';
 import { startInSlices, startRun, type StartedRun } from './start/run';
 import type { Engine } from './state/engine';
@@ -116,7 +116,8 @@ function endRun({ engine, initial, end }: StartedRun, input: RunInput, bounded: 
     .map(({ text }) => text);
   const missingCopies: MissingCopies = (storage, disk, node) => {
     const pool = engine.structure.pools.find((candidate) => candidate.storage === storage);
-    const volume = pool?.volumes.find((candidate) => candidate.disk.name === disk.name);
+    if (pool && !disk) return countMissingDrives(engine, pool, node);
+    const volume = pool?.volumes.find((candidate) => candidate.disk.name === disk?.name);
     return pool && volume ? copiesMissingOnDrives(engine, pool, volume, node) : 0;
   };
   const recorded = {

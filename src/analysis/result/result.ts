@@ -32,6 +32,7 @@ import type { Service } from '../failures/services';
 import { FailureSimulator, nodesLostIn } from '../failures/simulator';
 import { untestedAmong } from '../failures/untested';
 import { awaitedMembers } from './applications';
+import { poolLossesIn } from './pool-losses';
 import { endsOutageOfFailure, movesPendingRole, outageReason, type OutageReason } from './reasons';
 
 /**
@@ -150,18 +151,6 @@ function elementOf({ action, subject }: TraceEvent): Fault | undefined {
   return action && kind && { kind, name, key: name.toLowerCase() };
 }
 
-/** A pool also loses volumes through failed drives, drains and unfinished repairs. It then counts as failed for files that are not named. */
-function poolLosingVolume(
-  { disks, storages }: Cluster,
-  { kind, subject, to }: TraceEvent,
-  cause: TraceEvent | undefined,
-): Fault | undefined {
-  if (kind !== 'disk' || to !== 'failed' || (cause?.code !== 'volumes_changed' && cause?.code !== 'votes_counted'))
-    return undefined;
-  const pool = storages.get(disks.get(subject.name.toLowerCase())?.values.storage?.key);
-  return pool && { kind: pool.kind, name: pool.name, key: pool.key };
-}
-
 /**
  * Returns the failures of a run whose effect the design does not describe, even if they are repaired before its end.
  * Each has the step at which it first happens.
@@ -172,9 +161,9 @@ export const untestedSteps = memoize((run: Run, cluster: Cluster): ReadonlyMap<U
     for (const untested of untestedAmong(cluster, faults)) if (!steps.has(untested)) steps.set(untested, step);
   };
   const failed = new Map<string, Fault>();
+  const poolLosses = poolLossesIn(cluster, run);
   for (const event of run.events) {
-    const pool = poolLosingVolume(cluster, event, eventOf(run.events, event.cause ?? 0));
-    if (pool) add([pool], event.id);
+    for (const loss of poolLosses) if (loss.step === event.id) add([loss.fault], event.id);
     const fault = elementOf(event);
     if (!fault) continue;
     const verb = event.action?.phrase.verb ?? '';

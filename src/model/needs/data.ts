@@ -6,7 +6,7 @@ import type { DataHolder } from '../copies';
 import type { ClusterNode, Disk, Replica, Server, Storage } from '../elements';
 import { reaches, startingNode } from '../owners';
 import { allCopies, volumeWorks, type LackingCopies } from '../pool-copies';
-import { defaultResiliency, isPool, serversOf } from '../pools';
+import { defaultResiliency, isPool, poolsOf, serversOf } from '../pools';
 import { availabilityGroupOf, storagesOf, usableReplicaOf } from '../replicas';
 import { siteOf } from '../sites';
 import { withShareHosts, holdsData, dataPlacesOf } from './data-places';
@@ -21,7 +21,7 @@ export const kindsWithData = ['node', 'disk', 'storage', 'server', 'rack', 'site
 export type ChangedReplicaState = (replicated: string, location: string) => string | undefined;
 
 /** Returns how many copies of the newest data of a volume can be missing on the drives of a node of a pool. */
-export type MissingCopies = (pool: Storage, disk: Disk, node: ClusterNode) => number;
+export type MissingCopies = (pool: Storage, disk: Disk | undefined, node: ClusterNode) => number;
 
 interface ReplicaPlace {
   readonly key: string;
@@ -59,6 +59,8 @@ export class DestroyedData {
 
   /** Those among them that are lost with a site or rack. */
   readonly #inLocation: ReadonlySet<unknown>;
+
+  #isPoolVolumeLost: boolean | undefined;
 
   constructor(
     readonly cluster: Cluster,
@@ -104,8 +106,16 @@ export class DestroyedData {
     if (!unknown) return false;
     return (
       unknown.some(this.isDestroyed) ||
+      this.#hasLostPoolVolume() ||
       this.faults.some(({ kind }) => kind !== 'node' && kindsWithData.some((own) => own === kind))
     );
+  }
+
+  #hasLostPoolVolume(): boolean {
+    this.#isPoolVolumeLost ??= poolsOf(this.cluster, this.cluster.nodes.all).some(({ storage, volumes }) =>
+      volumes.length > 0 ? volumes.some(({ disk }) => this.isDestroyed(disk)) : this.isDestroyed(storage),
+    );
+    return this.#isPoolVolumeLost;
   }
 
   /** Checks a node, disk, storage or server with files. */
@@ -155,10 +165,7 @@ export class DestroyedData {
       if (!disk && only === place)
         return all.some((volume) => volume.kind === 'disk' && this.#isPlaceLost(place, volume));
       const pool = serversOf(cluster, place);
-      const lacking: LackingCopies = (node) => {
-        if (failed.has(node)) return allCopies;
-        return disk ? this.missingCopies(place, disk, node) : 0;
-      };
+      const lacking: LackingCopies = (node) => (failed.has(node) ? allCopies : this.missingCopies(place, disk, node));
       return !volumeWorks(disk?.values.resiliency ?? defaultResiliency(pool), pool, lacking);
     }
     const site = siteOf(cluster, place);
