@@ -46,14 +46,15 @@ export function service(name: string, group: string): string {
   return serviceGroup(name, group, '');
 }
 
-/** A virtual machine on a file share: it keeps running while its node is isolated. */
+/** A virtual machine on a file share and a network of its own: it keeps serving while its node is isolated. */
 export function onShare(name: string, group: string, memory = '4GB'): string {
   return [
+    `network "${name} clients" { role = none  virtual_switches = ["${name}"] }`,
     `storage "${name} files" { kind = smb }`,
     `disk "${name} share" { storage = "${name} files"  volume "${name}:" { } }`,
     `group "${name}" { ${group}`,
     `  physical_disk "${name} share"`,
-    `  virtual_machine "${name}" { memory = ${memory}  vhd "${name}:\\${name}.vhd"  depends_on = "${name} share" }`,
+    `  virtual_machine "${name}" { memory = ${memory}  virtual_switches = ["${name}"]  vhd "${name}:\\${name}.vhd"  depends_on = "${name} share" }`,
     '}',
   ].join('\n');
 }

@@ -29,16 +29,16 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a virtual machine on block storage is paused meanwhile',
+    says: 'a virtual machine on block storage is down meanwhile',
     design: designOf({ version: '2016', nodes: 3, groups: [machineGroup({ name: 'V', group: 'owner = HV-01' })] }),
     lines: [
       'at 0s isolate node HV-01',
       'at 1m rejoin node HV-01',
-      'expect outage of V below 51s',
-      'expect outage of V below 50s',
+      'expect outage of V below 61s',
+      'expect outage of V below 60s',
       'expect V online on HV-01 always',
     ],
-    refuted: ['outage of V below 50s'],
+    refuted: ['outage of V below 60s'],
   },
   {
     says: 'not back within 240 s: failed over; a group has a period of its own, and 0 is none',
@@ -81,7 +81,7 @@ const examples: readonly Example[] = [
       nodes: 3,
       groups: [service('S', 'owner = HV-01'), onShare('V', 'owner = HV-01')],
     }),
-    lines: ['at 0s isolate node HV-01', 'expect S online within 11s', 'expect V online on HV-01 within 11s'],
+    lines: ['at 0s isolate node HV-01', 'expect S online within 21s', 'expect V online on HV-01 at 1m'],
   },
   {
     says: 'a virtual machine that crashes on an isolated node is started when the node is back, not before',

@@ -47,7 +47,8 @@ const examples: readonly Example[] = [
       'at 0s isolate node HV-01',
       'at 9s rejoin node HV-01',
       'expect node HV-01 up always',
-      'expect no outage of S',
+      'expect S owned by HV-01 always',
+      'expect outage of S below 10s',
     ],
   },
   {

@@ -21,7 +21,7 @@ const examples: readonly Example[] = [
       'at 20s fail disk CSV',
       'at 1m rejoin node HV-01',
       'at 5m repair disk CSV',
-      'expect outage of V below 5m',
+      'expect outage of V below 301s',
       'expect outage of V below 3m',
     ],
     refuted: ['outage of V below 3m'],

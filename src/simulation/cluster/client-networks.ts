@@ -64,14 +64,14 @@ function groupsOnNodesWithoutNetwork(engine: Engine): readonly GroupRun[] {
  */
 export function reviewMachineNetworks(engine: Engine, cause: number): void {
   // Most runs have no network faults, and a large design has tens of thousands of resources.
-  if (engine.structure.infrastructure.hasAdapters) {
-    for (const group of [...groupsOnNodesWithoutNetwork(engine), ...groupsCutOff(engine)])
-      engine.affectedGroups.add(group);
+  if (engine.structure.infrastructure.hasAdapters || engine.faults.withoutNetworks.size > 0) {
+    for (const group of groupsOnNodesWithoutNetwork(engine)) engine.affectedGroups.add(group);
   } else if (hasNetworkFaults(engine)) {
     for (const { group, machine } of engine.structure.resources.values()) {
       if (machine?.values.virtual_switches) engine.affectedGroups.add(engine.groups.of(group));
     }
-  } else for (const group of groupsCutOff(engine)) engine.affectedGroups.add(group);
+  }
+  for (const group of groupsCutOff(engine)) engine.affectedGroups.add(group);
   for (const group of engine.queuedMigrations.keys()) {
     const why = whyUnnecessary(engine, group);
     if (why === undefined) continue;

@@ -196,12 +196,13 @@ function reviewScaleOut(engine: Engine, role: ScaleOutRole): void {
 
 /** Reviews how clients reach the roles without virtual machines. Called after each task. */
 export function reviewRoleAccess(engine: Engine): void {
-  const { scaleOutRoles, otherRoles, rolesWithReconnectTime } = engine.structure.infrastructure;
+  const { scaleOutRoles, otherRoles, rolesWithReconnectTime, hasAdapters } = engine.structure.infrastructure;
   for (const role of scaleOutRoles) reviewScaleOut(engine, role);
   for (const part of rolesWithReconnectTime) reviewRole(engine, part);
-  if (otherRoles.length === 0) return;
   const { roleAccess, withoutDomain } = engine.infrastructure;
-  const mayHaveProblems = mayLackClients(engine) || withoutDomain.size > 0;
+  const mayBeCutOff = hasAdapters ? mayLackClients(engine) : engine.faults.withoutNetworks.size > 0;
+  const mayHaveProblems = mayBeCutOff || withoutDomain.size > 0;
+  if (!mayHaveProblems && roleAccess.size === 0) return;
   for (const part of otherRoles) {
     const access = roleAccess.get(part);
     if (mayHaveProblems || access?.reachable === false || access?.isNameUnregistered) reviewRole(engine, part);

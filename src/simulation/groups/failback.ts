@@ -120,7 +120,8 @@ export function failBackOverPath(engine: Engine, nodeKey: string, storage: strin
 /** Lets groups with an IP address or a virtual machine on a network fail back to a node that has it again. */
 export function failBackOverNetwork(engine: Engine, node: NodeRun, network: Network, cause: number): void {
   if (!takesGroups(node) || !hasNetwork(engine, node, network)) return;
-  const isForClients = engine.structure.infrastructure.clientNetworks[node.position]?.includes(network) ?? false;
+  const { hasAdapters, clientNetworks } = engine.structure.infrastructure;
+  const isForClients = hasAdapters && (clientNetworks[node.position]?.includes(network) ?? false);
   const isOnIt = ({ part }: ResourceRun): boolean =>
     isForClients || part.network === network || part.networks(engine.cluster).some((some) => some.includes(network));
   failBackTo(engine, node, cause, ({ resources }) => resources.some(isOnIt));

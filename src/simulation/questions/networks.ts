@@ -163,9 +163,12 @@ export function clientLoss(engine: Engine, node: NodeRun, network: Network): Net
   return partners.some(canConfirm) ? undefined : 'no-partner';
 }
 
-/** Returns a client network of a node that has lost all of them; only in a design with adapters. */
+/** Returns a client network of a node that has lost all of them; only in a design with adapters, or if it is isolated. */
 export function lostClientNetworks(engine: Engine, node: NodeRun): Network | undefined {
-  const networks = hasNetworkFaults(engine) ? engine.structure.infrastructure.clientNetworks[node.position] : undefined;
+  if (!hasNetworkFaults(engine)) return undefined;
+  const { hasAdapters, clientNetworks } = engine.structure.infrastructure;
+  const networks =
+    hasAdapters || engine.faults.withoutNetworks.has(node.node.key) ? clientNetworks[node.position] : undefined;
   return networks?.some((network) => hasNetwork(engine, node, network)) ? undefined : networks?.[0];
 }
 

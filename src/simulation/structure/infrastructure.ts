@@ -43,7 +43,7 @@ export interface Infrastructure {
   readonly hasAdapters: boolean;
   /** What is connected while nothing has failed. */
   readonly connectivity: Connectivity;
-  /** By the position of the node: the client networks that lead to the outside. Only in a design with adapters. */
+  /** By the position of the node: the client networks that lead to the outside. */
   readonly clientNetworks: readonly (readonly Network[])[];
   /** The keys of the nodes whose adapters lead to no client network, although those of other nodes do. */
   readonly withoutClients: ReadonlySet<string>;
@@ -66,7 +66,7 @@ export interface Infrastructure {
   /** Roles with and without virtual machines whose clients need time to follow a new address. */
   readonly machineRolesWithReconnectTime: ReadonlySet<GroupPart>;
   readonly rolesWithReconnectTime: readonly GroupPart[];
-  /** Other roles without virtual machines, if adapters or domain controllers can keep clients from them. */
+  /** Other roles without virtual machines. */
   readonly otherRoles: readonly GroupPart[];
 }
 
@@ -121,8 +121,7 @@ export function infrastructureOf(
   groups: readonly GroupPart[],
 ): Infrastructure {
   const connectivity = new Connectivity(cluster);
-  const isCabled = hasAdapters(cluster);
-  const forClients = isCabled ? cluster.networks.all.filter(carriesClients) : [];
+  const forClients = cluster.networks.all.filter(carriesClients);
   const domainControllers = domainControllersOf(cluster);
   const design = cluster.host ?? cluster;
   const canLoseDomain = design.domainLoss !== undefined || domainControllersOf(design).length > 0;
@@ -131,7 +130,7 @@ export function infrastructureOf(
   const scaleOut = cluster.host ? [] : roles.filter(isScaleOut);
   const otherRoles = roles.filter((part) => !scaleOut.includes(part));
   return {
-    hasAdapters: isCabled,
+    hasAdapters: hasAdapters(cluster),
     connectivity,
     clientNetworks: nodes.map((node) =>
       forClients.filter((network) => isConnected(node, network) && connectivity.reachesOutside(node, network)),
@@ -158,6 +157,6 @@ export function infrastructureOf(
       groups.filter(({ machines, group }) => machines.length > 0 && group.resources.some(reconnectTimeOf)),
     ),
     rolesWithReconnectTime: otherRoles.filter(({ group }) => group.resources.some(reconnectTimeOf)),
-    otherRoles: isCabled || canLoseDomain ? otherRoles : [],
+    otherRoles,
   };
 }
