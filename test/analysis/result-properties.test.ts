@@ -164,6 +164,10 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
     const ofOwner = `disconnect node "${String(end.get('group', role, 'owner'))}" from storage "${storage?.name ?? ''}"`;
     return clustered === false ? isDisconnected || hasOtherPaths : timesOf(ofOwner).length > 0;
   };
+  const isOnLostNode = (disk: string): boolean => {
+    const other = cluster.groups.get(cluster.diskResources.get(disk.toLowerCase())?.group)?.name ?? role;
+    return other !== role && end.get('node', String(end.get('group', other, 'owner')), 'state') === 'down';
+  };
   const losesQuorumFrom = (from_ms: number): boolean =>
     run.events.some(
       ({ id, time_ms }) =>
@@ -177,7 +181,8 @@ function isConfirmed({ cluster, run }: Simulated, service: Service, words: strin
     [/guest cluster has lost quorum/, () => end.get('guest_cluster', service.name, 'state') === 'stopped'],
     [
       /^disk (\S+) is unavailable/,
-      (disk) => end.get('disk', disk, 'state') === 'failed' || isOutsideCluster || hasLostPath(disk),
+      (disk) =>
+        end.get('disk', disk, 'state') === 'failed' || isOutsideCluster || hasLostPath(disk) || isOnLostNode(disk),
     ],
     [/its node is down/, () => end.get('node', host ?? '', 'state') === 'down'],
     [/nodes that could host it are (\w+)/, (state) => wasRejected(state) || lacksFromTheStart],
