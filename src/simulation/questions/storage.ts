@@ -10,6 +10,7 @@
 import { isConfiguration } from '../../model/elements';
 import { isShareHost, lacksFiles, onlyPlaceOf, providersOf, type StorageProvider } from '../../model/needs/storage';
 import { sharedPlacesOf } from '../../model/needs/unnamed-files';
+import { isPool } from '../../model/pools';
 import { guidInPath } from '../../model/paths';
 import type { Engine } from '../state/engine';
 import { mayLackData } from '../state/infrastructure';
@@ -155,6 +156,7 @@ export function lostSharedDisk(engine: Engine, { part, group }: ResourceRun, nod
 /** Returns `disk Data`, `storage SAN` or `the file share of FILES`. */
 export function describeDisk({ provider, key }: DiskPart): string {
   if (provider && isShareHost(provider)) return `the file share of ${provider.name}`;
+  if (provider?.kind === 'storage' && isPool(provider)) return `a volume of storage ${provider.name}`;
   return `${provider?.kind ?? 'disk'} ${provider?.name ?? key}`;
 }
 

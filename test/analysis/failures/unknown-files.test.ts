@@ -34,6 +34,7 @@ it.each([
     group V { owner = N5  virtual_machine V { memory = 1GB } }`);
   const outcome = new FailureSimulator(cluster).fail(possibleFaults(cluster, ['node']).slice(0, count));
   expect([outcome.down, outcome.notTested].map((some) => some.map(({ name }) => name))).toEqual([down, untested]);
+  expect(outcome.lost.map(({ missing }) => missing)).toEqual(down.map(() => ['a volume of storage Pool']));
 });
 
 it.each([
