@@ -60,8 +60,8 @@ export interface Capacity extends Tolerance {
   /** Set if one more would exceed the ratio of processors. `used`: the virtual processors with `more`. */
   readonly processors?: { readonly supply: ProcessorSupply; readonly used: number };
   /**
-   * The owners of a set of extra virtual machines that does not fit. It has one more than `more`, unless hundreds fit
-   * with a placement.
+   * The owners of a set of extra virtual machines that does not fit. It has one more than `more`, unless at least 100
+   * fit with a placement.
    */
   readonly tooMany: ExtraOwners;
 }
@@ -252,7 +252,7 @@ function* fitMachines(
     const ownersOf = (count: number): ExtraOwners => nodes.slice(0, count);
     if (yield* failureWith(ownersOf(worthwhile))) continue;
     const last = Math.min(nodes.length, maxCount);
-    const resolution = Math.max(1, Math.floor(forecast * placementResolution));
+    const resolution = Math.max(1, Math.floor(worthwhile * placementResolution));
     const { value, next, failure } = yield* mostOf({ known: worthwhile, last, guess: forecast, resolution }, ownersOf);
     if (value >= worthwhile) best = { more: value, limit: undefined, ...failure, tooMany: ownersOf(next) };
   }

@@ -114,7 +114,10 @@ describe('capacity', () => {
         if (now.limit && !now.limit.today)
           expect(staysDown(clusterOf(extended(now.tooMany)), now.limit.actions)).toContain(now.limit.service.name);
         if (now.survives && isLoadKnown(cluster)) {
-          expect([now.placement.length || now.withoutPlacement, now.tooMany.length]).toEqual([now.more, now.more + 1]);
+          expect(now.placement.length || now.withoutPlacement).toBe(now.more);
+          // The search with a placement stops within 2 %.
+          expect(now.tooMany.length).toBeGreaterThan(now.more);
+          expect(now.tooMany.length - now.more).toBeLessThanOrEqual(Math.max(1, now.more * 0.02));
           expectSurvival(extended(now.placement), now);
           expectSurvival(extended(unplaced(now.withoutPlacement)), now);
         } else expect(now.more).toBe(0);
