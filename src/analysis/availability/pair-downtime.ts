@@ -107,8 +107,11 @@ export class PairDowntime {
     const singles = faults.flatMap((fault) => this.failuresOf(fault));
     const contributions: Contributions = new Map();
     if (first.steps.length + second.steps.length === 0) return contributions;
-    const early_ms = Math.min(first.unattended.settled_ms, second_ms);
-    const withoutSteps = simulator.run([...delayed(first.actions, start_ms), ...delayed(second.actions, early_ms)]);
+    const unattended_ms = Math.min(first.unattended.settled_ms, start_ms + first.mttr_ms);
+    const withoutSteps = simulator.run([
+      ...delayed(first.actions, start_ms),
+      ...delayed(second.actions, unattended_ms),
+    ]);
     const keys = [...downAtEnd(withoutSteps)].filter(
       (key) => !downAfterSteps.has(key) && !singles.some(({ unattended }) => unattended.down.has(key)),
     );
