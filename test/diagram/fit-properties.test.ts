@@ -1,11 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { errorFindings } from '../../src/checks/check';
 import type { Diagram } from '../../src/diagram/diagram';
 import { machineClustersOf } from '../../src/diagram/ids';
 import type { DiagramSource } from '../../src/diagram/views/input';
 import { allGroups } from '../../src/model/guest-clusters';
 import { observedState } from '../../src/run/observed';
-import { clusterOf } from '../support/design';
+import { clusterOf, designOf } from '../support/design';
 import { hasFixedCases } from '../support/property-runs';
 import {
   availabilityGroup,
@@ -69,13 +70,18 @@ const all: readonly (readonly [name: string, text: string])[] = [
 ];
 
 /** Draws a view, then unfolds up to `count` of its merged cards, and returns the problems of both. */
-async function problemsOf(source: DiagramSource, view: Diagram['view'], width: number, count: number) {
+async function problemsOf(
+  source: DiagramSource,
+  view: Diagram['view'],
+  width: number,
+  count: number,
+  hasHiddenErrors = false,
+) {
   const folded = await draw(source, { view, width });
   const unfolded = folded.shapes.flatMap(({ toggle }) => toggle?.id ?? []).slice(0, count);
   const diagrams = unfolded.length === 0 ? [folded] : [folded, await draw(source, { view, width, unfolded })];
-  // A graph with errors, such as many undeclared names, can be too wide. A file without nodes does not report them.
-  const mayHaveErrors =
-    source.cluster.nodes.all.length === 0 || source.findings?.some(({ severity }) => severity === 'error');
+  // A graph with errors, such as many undeclared names, can be too wide.
+  const mayHaveErrors = hasHiddenErrors || source.findings?.some(({ severity }) => severity === 'error');
   if (view !== 'dependencies' || !mayHaveErrors) expect(folded.width).toBe(width);
   return diagrams.flatMap(fitProblems).map((problem) => `${view} at ${width}: ${problem}`);
 }
@@ -115,7 +121,9 @@ describe('nothing is too wide, overlaps, is shortened or is too small', () => {
     const cases = [designs, fc.constantFrom(...views), fc.constantFrom(...widths)] as const;
     await fc.assert(
       fc.asyncProperty(...cases, async (text, view, width) => {
-        expect(await problemsOf(sourceOf(text), view, width, Infinity)).toEqual([]);
+        // A file without a cluster is checked as a part of a design, which leaves out most errors.
+        const hasErrors = errorFindings(designOf(`cluster C { }\n${text}`)).length > 0;
+        expect(await problemsOf(sourceOf(text), view, width, Infinity, hasErrors)).toEqual([]);
       }),
       { numRuns: 80 },
     );
