@@ -1,6 +1,7 @@
 /** The failures that a design says it must survive. */
 import type { Cluster } from './cluster';
 import { faultKinds, type FaultKind } from './kinds';
+import { quorumSetup } from './quorum';
 
 /** Returns the kinds in `must_survive` without nodes, whose number is `tolerates`; undefined if it is not stated. */
 export function requiredKinds({ settings }: Pick<Cluster, 'settings'>): readonly FaultKind[] | undefined {
@@ -8,7 +9,12 @@ export function requiredKinds({ settings }: Pick<Cluster, 'settings'>): readonly
   return stated && faultKinds.filter((kind) => kind !== 'node' && stated.includes(kind));
 }
 
-/** Checks whether `must_survive` asks for the loss of an element other than a node. */
-export function mustSurvive(cluster: Cluster, { kind }: { readonly kind: FaultKind }): boolean {
-  return requiredKinds(cluster)?.includes(kind) ?? false;
+/** Checks whether `must_survive` asks for the loss of an element other than a node. The witness can be a disk. */
+export function mustSurvive(
+  cluster: Cluster,
+  { kind, key }: { readonly kind: FaultKind; readonly key?: string },
+): boolean {
+  const required = requiredKinds(cluster) ?? [];
+  if (required.includes(kind)) return true;
+  return required.includes('witness') && kind === 'disk' && key !== undefined && key === quorumSetup(cluster).disk;
 }
