@@ -29,16 +29,23 @@ const examples: readonly Example[] = [
     ],
   },
   {
-    says: 'a virtual machine on block storage is down meanwhile',
-    design: designOf({ version: '2016', nodes: 3, groups: [machineGroup({ name: 'V', group: 'owner = HV-01' })] }),
+    says: 'a virtual machine on block storage is paused meanwhile',
+    design: designOf({
+      version: '2016',
+      nodes: 3,
+      groups: [
+        'network Clients { role = none  virtual_switches = [External] }',
+        machineGroup({ name: 'V', group: 'owner = HV-01', machine: 'virtual_switches = [External]' }),
+      ],
+    }),
     lines: [
       'at 0s isolate node HV-01',
       'at 1m rejoin node HV-01',
-      'expect outage of V below 61s',
-      'expect outage of V below 60s',
+      'expect outage of V below 51s',
+      'expect outage of V below 50s',
       'expect V online on HV-01 always',
     ],
-    refuted: ['outage of V below 60s'],
+    refuted: ['outage of V below 50s'],
   },
   {
     says: 'not back within 240 s: failed over; a group has a period of its own, and 0 is none',

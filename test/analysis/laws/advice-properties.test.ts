@@ -28,6 +28,7 @@ import { faultKinds } from '../../../src/model/kinds';
 import { nodeMb } from '../../../src/model/memory';
 import { filePathsOf } from '../../../src/model/needs/storage';
 import { hostVolumeOf, resolvePath } from '../../../src/model/paths';
+import { endState } from '../../../src/run/state';
 import { sumBy } from '../../../src/util/arrays';
 import { runToEnd } from '../../../src/util/slices';
 import { designOf } from '../../support/design';
@@ -44,9 +45,9 @@ interface Advice {
 
 const survives = (outcome: Outcome): boolean => !isFatal(outcome) && !isUntested(outcome);
 
-function needsRepair(simulator: FailureSimulator, fault: Fault): boolean {
+function waitingForRepair(simulator: FailureSimulator, fault: Fault): readonly Service[] {
   const [outcome] = runToEnd(worstWithRecovery(simulator, simulator.outcomes([fault]), undefined));
-  return needingRepair(outcome).length > 0;
+  return needingRepair(outcome);
 }
 
 /** A virtual machine that has no owner can start elsewhere, and then stays down with another element of the same kind. */
@@ -77,11 +78,13 @@ function isMountedInOtherRole(cluster: Cluster, { group }: Service): boolean {
 }
 
 /** The same goes for a path with a GUID that only some nodes know, while its role happens to stay on one of them. */
-function hasGuidOfOneNode(cluster: Cluster, { group }: Service): boolean {
+function hasLostNodesOfGuid(cluster: Cluster, { group }: Service, { run }: FailureOutcome): boolean {
+  const isLost = (key: string): boolean =>
+    endState(run).get('node', cluster.nodes.get(key)?.name ?? '', 'state') !== 'up';
   return (group?.resources ?? [])
     .flatMap((resource) => filePathsOf(cluster, resource))
     .map(({ text }) => resolvePath(cluster, text))
-    .some((found) => found.kind === 'volume' && found.by === 'node_guid');
+    .some((found) => found.kind === 'volume' && found.onlyOn?.every(isLost));
 }
 
 /** Checks whether each role that is newly down has only run by chance before. */
@@ -101,7 +104,7 @@ function ranByChance(changed: Cluster, before: Outcome, after: FailureOutcome, i
       (loss) =>
         (isTight && lacksMemory(loss)) ||
         isMountedInOtherRole(changed, loss.service) ||
-        hasGuidOfOneNode(changed, loss.service),
+        hasLostNodesOfGuid(changed, loss.service, after),
     )
   );
 }
@@ -122,7 +125,11 @@ function worseFailures(original: Cluster, changed: Cluster, correctsError: boole
     if (onlyStartsElsewhere(before, after, fault) || ranByChance(changed, earlier, outcome, isTight)) return [];
     const failure = `${fault.kind} ${fault.name}`;
     if (!survives(outcome) && survives(earlier)) return `${failure} is no longer survived`;
-    return !needsRepair(before, fault) && needsRepair(after, fault) ? `${failure} now needs a repair` : [];
+    if (waitingForRepair(before, fault).length > 0) return [];
+    const needsRepair = waitingForRepair(after, fault).some(
+      (service) => !hasLostNodesOfGuid(changed, service, outcome),
+    );
+    return needsRepair ? `${failure} now needs a repair` : [];
   });
 }
 
