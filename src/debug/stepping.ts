@@ -7,7 +7,7 @@ import { phaseStop } from '../presentation/timeline/phases';
 import type { StopAt } from '../protocol/simulation';
 import type { RunPosition } from '../protocol/timeline';
 import { countUpTo } from '../run/history';
-import { causesOf, type StateValue, type Subject, type TraceEvent } from '../run/trace';
+import { originOf, type StateValue, type Subject, type TraceEvent } from '../run/trace';
 import type { Recording } from './playback';
 
 /** The requests that move through a run: those of the debugger, and the panel's Next and Back. */
@@ -36,8 +36,8 @@ export function isBackwards(movement: Movement): boolean {
 
 /** Accepts events that do not have the same initial cause as `event`. */
 function outsideOf(events: readonly TraceEvent[], event: TraceEvent): Accept {
-  const beginning = causesOf(events, event).at(-1);
-  return (other) => causesOf(events, other).at(-1) !== beginning;
+  const beginning = originOf(events, event);
+  return (other) => originOf(events, other) !== beginning;
 }
 
 /** Returns the number of events before the first action. They describe the state at the start of the run. */

@@ -286,6 +286,24 @@ export class EventLog {
     }
   }
 
+  /**
+   * Visits the changes after one event and up to another. `place` is a number for a property of a subject, and the values
+   * are numbers of words.
+   */
+  eachChangeBetween(from: number, to: number, call: (place: number, before: number, after: number) => void): void {
+    const changes = this.#changes;
+    const end = this.#firstChangeOf(to + 1);
+    for (let index = this.#firstChangeOf(from + 1); index < end; index += 1)
+      call(this.#placeOfChange(index), changes.at(index, part.before) ?? 0, changes.at(index, part.after) ?? 0);
+  }
+
+  #placeOfChange(index: number): number {
+    const changes = this.#changes;
+    return (
+      (changes.at(index, part.subjectNumber) ?? 0) * propertyNames.length + (changes.at(index, part.property) ?? 0)
+    );
+  }
+
   /** Returns the state after all events. Time: proportional to their changes, and less than applying them one by one. */
   stateAfter(initial: ClusterState): ClusterState {
     const words = new Map<number, number>();
@@ -293,10 +311,13 @@ export class EventLog {
     return this.#stateWith(words, initial);
   }
 
-  /** Returns the state after all events of each instant, beginning with 0 ms. The times of events never decrease. */
-  *periods(initial: ClusterState): Generator<StatePeriod> {
+  /**
+   * Returns the state after all events of each instant, beginning with 0 ms. The times of events never decrease.
+   * `onRead` gets the place of each property that is read from these states.
+   */
+  *periods(initial: ClusterState, onRead?: (place: number) => void): Generator<StatePeriod> {
     const words = new Map<number, number>();
-    const state = this.#stateWith(words, initial);
+    const state = this.#stateWith(words, initial, onRead);
     for (let from_ms = 0, applied = 0; from_ms < Infinity;) {
       const now = from_ms;
       const next = countWhile(this.length, (index) => this.timeOf(index + 1) <= now) + 1;
@@ -323,20 +344,23 @@ export class EventLog {
 
   /** Writes the new values of the changes from `first` to before `end` into `words`, by subject and property. */
   #apply(words: Map<number, number>, first: number, end: number): void {
-    const changes = this.#changes;
-    for (let index = first; index < end; index += 1) {
-      const place = (changes.at(index, part.subjectNumber) ?? 0) * propertyNames.length;
-      words.set(place + (changes.at(index, part.property) ?? 0), changes.at(index, part.after) ?? 0);
-    }
+    for (let index = first; index < end; index += 1)
+      words.set(this.#placeOfChange(index), this.#changes.at(index, part.after) ?? 0);
   }
 
   /** Returns a state that has the values in `words`, and otherwise those of `initial`. */
-  #stateWith(words: ReadonlyMap<number, number>, initial: ClusterState): ClusterState {
+  #stateWith(
+    words: ReadonlyMap<number, number>,
+    initial: ClusterState,
+    onRead?: (place: number) => void,
+  ): ClusterState {
     return {
       get: (kind, name, property, cluster) => {
         const number = this.#subjectNumbers.find(kind, name, cluster);
-        const word =
-          number === undefined ? undefined : words.get(number * propertyNames.length + propertyIndex[property]);
+        if (number === undefined) return initial.get(kind, name, property, cluster);
+        const place = number * propertyNames.length + propertyIndex[property];
+        onRead?.(place);
+        const word = words.get(place);
         return word === undefined ? initial.get(kind, name, property, cluster) : (this.#words.valueOf(word) ?? null);
       },
       changedSince: (other) => {

@@ -3,6 +3,7 @@ import type { Cluster } from '../model/cluster';
 import { isOtherRole, type VirtualMachine } from '../model/elements';
 import type { MissingCopies } from '../model/needs/data';
 import { shouldRun } from '../model/owners';
+import { append } from '../util/arrays';
 import type { EventLog } from './event-log';
 import { propertyIndex, type ClusterState } from './state';
 import { createTable } from './subject-table';
@@ -191,6 +192,32 @@ export function totalDuration(outages: readonly Outage[]): number {
 /** If hundreds of elements change in one instant, not every event is looked at, and a change can be dated a few events late. */
 const maxChecksInInstant = 20_000;
 
+/** Yields the subjects that have changed in each instant. One is only checked again if a property that its check read has changed. */
+function* changesByInstant<S>(
+  { log, initial }: RunRecord,
+  subjects: readonly S[],
+  hasChanged: (state: ClusterState, subject: S) => boolean,
+) {
+  const readersByPlace = new Map<number, number[]>();
+  const outdated = new Set(subjects.keys());
+  let reader = 0;
+  let previousEvent = 0;
+  for (const { from_ms, state, lastEvent } of log.periods(initial, (place) => append(readersByPlace, place, reader))) {
+    log.eachChangeBetween(previousEvent, lastEvent, (place) => {
+      for (const position of readersByPlace.get(place) ?? []) outdated.add(position);
+      readersByPlace.delete(place);
+    });
+    const changed = new Set<S>();
+    for (reader of [...outdated].sort((left, right) => left - right)) {
+      const subject = subjects[reader];
+      if (subject && hasChanged(state, subject)) changed.add(subject);
+    }
+    yield { from_ms, lastEvent, changed };
+    outdated.clear();
+    previousEvent = lastEvent;
+  }
+}
+
 /** Returns the periods in which `serves` was false, for subjects whose outages the engine does not record. */
 export function gapsOf<S extends Subject>(
   run: RunRecord,
@@ -217,9 +244,8 @@ export function gapsOf<S extends Subject>(
     latest.set(element, gap);
   };
   let firstStep = 0;
-  for (const { from_ms, state, lastEvent } of run.log.periods(run.initial)) {
-    // Only a change that outlasts its instant counts, from the event that makes it.
-    const changed = new Set(subjects.filter((element) => hasChanged(state, element)));
+  // Only a change that outlasts its instant counts, from the event that makes it.
+  for (const { from_ms, lastEvent, changed } of changesByInstant(run, subjects, hasChanged)) {
     const stride = Math.max(1, Math.ceil((changed.size * (lastEvent - firstStep)) / maxChecksInInstant));
     for (
       let step = firstStep + ((lastEvent - firstStep) % stride);

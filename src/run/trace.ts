@@ -2,6 +2,7 @@
 
 import type { Place } from '../language/declaration';
 import type { kindsWithState } from '../model/kinds';
+import { memoize } from '../util/memoize';
 import type { EventCode } from './event-codes';
 import type { RunInput, TimedAction } from './input';
 import type { PlacementRecord } from './placements';
@@ -234,10 +235,20 @@ export function causesOf(events: readonly TraceEvent[], event: TraceEvent): read
   return chain;
 }
 
+const knownOrigins = memoize<readonly TraceEvent[], TraceEvent[]>(() => []);
+
+/** Returns the last of {@link causesOf} without following the chain, which can be as long as the run. */
+export function originOf(events: readonly TraceEvent[], event: TraceEvent): TraceEvent {
+  const origins = knownOrigins(events);
+  for (const next of events.slice(origins.length, event.id)) origins.push(eventOf(origins, next.cause ?? 0) ?? next);
+  return eventOf(origins, event.id) ?? event;
+}
+
 /** Returns the action from which an event follows; undefined if it follows from none. */
 export function actionBehind(events: readonly TraceEvent[], id: number | null | undefined): TraceEvent | undefined {
   const event = eventOf(events, id ?? 0);
-  return event && causesOf(events, event).find(({ kind }) => kind === 'action');
+  const origin = event && originOf(events, event);
+  return origin?.kind === 'action' ? origin : undefined;
 }
 
 /** Returns the id of the action that an event records, such as `fail node`; empty for other events. */

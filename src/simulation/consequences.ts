@@ -86,7 +86,7 @@ import { recordWaitOfGuest, recordWaitOfNlb, recordWaits, recordWaitsOfGroup } f
 
 export const consequences: Consequences = {
   /** A disk, a storage, a path or the witness has failed, or is available again. */
-  storageChanged(engine, cause, failed) {
+  storageChanged(engine, cause, failed, onlyDisk) {
     engine.outsideChanges += 1;
     if (!failed) engine.retryWaitingAfter = cause;
     updateSources(engine);
@@ -96,7 +96,7 @@ export const consequences: Consequences = {
     reviewWitness(engine, cause);
     followQuorumDisk(engine, cause);
     // Disk resources fail at their next health check. Virtual machines on a CSV or share are paused, or fail before 2016.
-    checkDiskUsers(engine, cause, events);
+    checkDiskUsers(engine, cause, events, onlyDisk);
     startGroupsWithSources(engine, cause);
     for (const guest of engine.guests.all()) consequences.storageChanged(guest.engine, cause, failed);
     engine.guests.markAllAffected();

@@ -37,14 +37,16 @@ export interface RunProgress {
  * events. `pauses` is asked before each task.
  */
 function* runTasks(
-  { engine, setTime }: StartedRun,
+  { engine, cycles, setTime }: StartedRun,
   { until_ms: until, events = timings.maximumEvents }: RunInput,
   pauses?: (next: Task) => boolean,
 ): Generator<RunProgress, { readonly bounded: boolean }> {
+  const hasEnd = Number.isFinite(until);
   let tasks = 0;
   for (let task = engine.queue.peek(); task; task = engine.queue.peek()) {
     if (until !== undefined && task.time_ms > until) break;
     if (until === undefined && task.repetition && onlyRepetitionsLeft(engine)) break;
+    if (!hasEnd && task.repetition && task.time_ms > engine.now && cycles.isInCycle(task)) break;
     if (pauses?.(task)) break;
     const recorded = engine.recorder.log.length;
     if (recorded >= events) return { bounded: true };

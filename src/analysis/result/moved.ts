@@ -7,7 +7,7 @@ import { machinesOf } from '../../model/owners';
 import { historyOf } from '../../run/history';
 import { endState } from '../../run/state';
 import { firstStepOfOutage, outagesOfSubject } from '../../run/status/outage-steps';
-import { causesOf, eventOf, subjectOf, type Run, type TraceEvent } from '../../run/trace';
+import { originOf, eventOf, subjectOf, type Run, type TraceEvent } from '../../run/trace';
 import type { RuleId } from '../../simulation/rules';
 import { present } from '../../util/arrays';
 
@@ -21,7 +21,7 @@ export interface MovedRole {
 
 /** Whether an event follows from the regular check of the load balancer, and not from an action. */
 export function isRebalancing({ events }: Pick<Run, 'events'>, event: TraceEvent): boolean {
-  return causesOf(events, event).at(-1)?.details?.rule === ('load-balancing' satisfies RuleId);
+  return originOf(events, event).details?.rule === ('load-balancing' satisfies RuleId);
 }
 
 /** Returns the step from which a role or one of its virtual machines stays down; Infinity if none does. */

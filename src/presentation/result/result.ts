@@ -17,7 +17,7 @@ import { formatMemory, runningMb } from '../../model/memory';
 import type { ExpectationRow } from '../../protocol/common';
 import type { RecoveryView, RemedyRow, ReportOptions, ResultView } from '../../protocol/result';
 import { candidatesOf } from '../../run/placements';
-import { causesOf, type Run, type TraceEvent } from '../../run/trace';
+import { originOf, type Run, type TraceEvent } from '../../run/trace';
 import { countOf, formatNumber, paragraph } from '../../util/text';
 import { describeGap } from '../assumptions';
 import {
@@ -51,7 +51,7 @@ function reactionFigure({ events }: Run, { affected: [longest] }: RunResult): Re
   const from_ms = longest?.outages[0]?.from_ms ?? -1;
   const action = actions.findLast(({ time_ms }) => time_ms <= from_ms) ?? actions[0];
   if (!action) return { value: '–', label, why: 'The scenario has no action.' };
-  const all = events.filter((event) => isReaction(event) && causesOf(events, event).at(-1)?.time_ms === action.time_ms);
+  const all = events.filter((event) => isReaction(event) && originOf(events, event).time_ms === action.time_ms);
   const ofHost = all.filter(({ subject }) => subject.cluster === undefined && !subject.kind.endsWith('_cluster'));
   // A witness that fails with some nodes is missed at once, and they only by their heartbeats.
   const first = ofHost.find(({ kind }) => kind === 'membership') ?? ofHost[0] ?? all[0];

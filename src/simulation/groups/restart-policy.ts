@@ -212,13 +212,15 @@ export function handleFailures(engine: Engine): void {
  */
 function noteFailedSeries(engine: Engine, resource: ResourceRun): Repetition {
   const { outsideChanges } = engine;
-  const { owner } = resource.group;
+  const { owner, part } = resource.group;
+  const mayFailOverLater = hasReachedFailoverThreshold(engine, resource.group) && !isNever(part.failoverPeriod);
   const hasFailedHereBefore = owner !== undefined && resource.seriesFailedOn.includes(owner);
   if (owner) resource.seriesFailedOn = withNode(resource.seriesFailedOn, owner);
   resource.failedSeries += 1;
   const period = formatDuration(resource.part.retryPeriod);
   return {
     text: `${resource.subject.name} is restarted every ${period}`,
+    blockedFor_ms: mayFailOverLater ? part.failoverPeriod : 0,
     settled: () =>
       hasFailedHereBefore &&
       engine.outsideChanges === outsideChanges &&

@@ -3,6 +3,8 @@
  * machine is paused, turned off or fails, depending on its state and the version.
  */
 import { isAtLeast } from '../../language/schema/version';
+import { append, present } from '../../util/arrays';
+import { memoize } from '../../util/memoize';
 import { followLocalStorage } from '../machines/unclustered';
 import { pauseMachine } from '../machines/virtual-machine';
 import { isActive } from '../questions/groups';
@@ -11,7 +13,8 @@ import { firstWithStorageResiliency } from '../rules';
 import type { Engine } from '../state/engine';
 import { cancel } from '../state/planning';
 import type { ResourceRun } from '../state/records';
-import type { DiskPart } from '../structure/structure';
+import type { ResourcePart } from '../structure/groups';
+import type { DiskPart, Structure } from '../structure/structure';
 import { atNextHealthCheck, loseDisk } from './health';
 import { comeOnline, failResource, terminate, turnOffWithoutStorage } from './resource';
 import { endStall } from './stalls';
@@ -153,8 +156,30 @@ export function checkResource(
   followMachineStorage(engine, resource, cause, events);
 }
 
-/** Checks everything that uses disks, after `events` of disks by their keys. */
-export function checkDiskUsers(engine: Engine, cause: number, events: ReadonlyMap<string, number>): void {
-  for (const resource of engine.resources.values()) checkResource(engine, resource, cause, events);
+/** The resources that use each disk, by its key, in the order of the design. */
+const usersByDisk = memoize((_: Structure, engine: Engine) => {
+  const users = new Map<string, ResourcePart[]>();
+  for (const resource of engine.resources.values()) {
+    const disks = [...present(resource.part.disk), ...(disksToFollow(engine, resource) ?? [])];
+    for (const key of new Set(disks.map((disk) => disk.key))) append(users, key, resource.part);
+  }
+  return users;
+});
+
+function usersOfDisk(engine: Engine, key: string): readonly ResourceRun[] {
+  const parts = usersByDisk(engine.structure, engine).get(key) ?? [];
+  return parts.flatMap(({ group, position }) => engine.groups.of(group).resources[position] ?? []);
+}
+
+/** Checks everything that uses disks, or only one disk, after `events` of disks by their keys. */
+export function checkDiskUsers(
+  engine: Engine,
+  cause: number,
+  events: ReadonlyMap<string, number>,
+  onlyDisk?: string,
+): void {
+  const isOneDisk = onlyDisk !== undefined && [...events.keys()].every((key) => key === onlyDisk);
+  for (const resource of isOneDisk ? usersOfDisk(engine, onlyDisk) : engine.resources.values())
+    checkResource(engine, resource, cause, events);
   for (const local of engine.localMachines) followLocalStorage(engine, local, cause);
 }

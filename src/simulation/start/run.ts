@@ -24,6 +24,7 @@ import { updateReservation } from '../placement/reservations';
 import { derivedState } from '../questions/groups';
 import { lostLocalDisk } from '../questions/storage';
 import { createNestedClusters } from '../state/collections';
+import { CycleDetector } from '../state/cycles';
 import type { Engine, GuestRun } from '../state/engine';
 import { schedule, type TaskQueue } from '../state/planning';
 import type { GroupRun } from '../state/records';
@@ -171,6 +172,7 @@ function startGuest(
 export interface StartedRun {
   readonly engine: Engine;
   readonly initial: ClusterState;
+  readonly cycles: CycleDetector;
   readonly setTime: (time_ms: number) => void;
   /** Ends the run: its state is reused for another one. */
   readonly end: () => void;
@@ -243,7 +245,7 @@ function createRun(prepared: Prepared, cluster: Cluster): StartedRun {
     present.undoChanges(shared.recorder.log);
     reusableStates.push(present);
   };
-  return { engine, initial, setTime, end };
+  return { engine, initial, cycles: new CycleDetector(engine.recorder.log, engine.queue), setTime, end };
 }
 
 /**

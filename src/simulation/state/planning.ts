@@ -27,6 +27,8 @@ export interface TaskRank {
 /** A planned task. A canceled task is never run. */
 export interface Task {
   readonly time_ms: number;
+  /** How many tasks had been planned with this one. */
+  readonly count: number;
   readonly run: () => void;
   readonly repetition: Repetition | undefined;
   cancelled: boolean;
@@ -34,12 +36,14 @@ export interface Task {
 
 /**
  * Marks a task that could repeat indefinitely. The run ends when only such tasks are left and all are `settled`: they
- * can only have the same result as the last time.
+ * can only have the same result as the last time. It also ends if they keep returning to the same state (cycles.ts).
  */
 export interface Repetition {
   /** Described to the user if the run ends before it; undefined if that is of no interest. */
   readonly text: string | undefined;
   readonly settled: () => boolean;
+  /** For this long it can have the same result, and then another. */
+  readonly blockedFor_ms?: number;
 }
 
 export interface TaskQueue {
@@ -49,6 +53,8 @@ export interface TaskQueue {
   peek(): Task | undefined;
   /** Tasks that are still to be run, in no order. */
   pending(): readonly Task[];
+  /** How many tasks have been added so far. */
+  planned(): number;
 }
 
 /** Plans `run` for `delay` ms from now. */
@@ -161,6 +167,7 @@ export function createQueue(): TaskQueue {
       return heap[0];
     },
     pending: () => heap.filter((task) => !task.cancelled),
+    planned: () => count,
   };
 }
 
@@ -173,7 +180,8 @@ type NodeReaction = (engine: Engine, node: NodeRun, cause: number) => void;
  * consequences.ts says who reacts. `cause` is the event of the change.
  */
 export interface Consequences {
-  readonly storageChanged: (engine: Engine, cause: number, failed: boolean) => void;
+  /** `onlyDisk`: the key of a disk, if nothing else has changed. */
+  readonly storageChanged: (engine: Engine, cause: number, failed: boolean, onlyDisk?: string) => void;
   readonly pathAvailable: (engine: Engine, nodeKey: string, storageKey: string, cause: number) => void;
   readonly networkChanged: (engine: Engine, cause: number, carriesHeartbeats: boolean) => void;
   readonly networkAvailable: (engine: Engine, node: NodeRun, network: Network, cause: number) => void;

@@ -51,7 +51,7 @@ function beginTakeover(engine: Engine, set: ReplicatedDiskRun, cause: number, is
     set.takeover = undefined;
     [set.source, set.destination] = [set.destination, set.source];
     const event = promote(engine, set, set.source, cause);
-    engine.consequences.storageChanged(engine, event, false);
+    engine.consequences.storageChanged(engine, event, false, set.disk.key);
     engine.consequences.sourceChanged(engine, set, event);
     // This is part of the move of the role. As an outside change, it would keep the retries of a broken role going.
     if (followsRole) engine.outsideChanges = outsideChanges;

@@ -1,0 +1,79 @@
+/**
+ * Detects a run that only repeats itself. A retry knows that it is futile while nothing else changes
+ * (groups/restart-policy.ts), but retries can keep changing each other's conditions, for example by preemption.
+ *
+ * A round is complete when the run is back in an earlier state, and all tasks that were planned then are over.
+ */
+import type { EventLog } from '../../run/event-log';
+import { timings } from '../rules';
+import type { Task, TaskQueue } from './planning';
+
+/** A state in which the run has been since its last action. */
+interface SeenState {
+  readonly first_ms: number;
+  rounds: number;
+  /** When the current round began, and how many tasks had been planned by then. */
+  roundStart_ms: number;
+  plannedTasks: number;
+}
+
+/** The first round can change something that no state shows, which only takes effect in the second. */
+const roundsToEnd = 2;
+
+/** A run should not end while something starts or stops. If retries overlap for this long, it has to. */
+const maxOverlap_ms = 24 * timings.hour;
+
+/** The final step of MurmurHash3. */
+function mixBits(value: number): number {
+  const first = Math.imul(value ^ (value >>> 16), 0x85ebca6b);
+  const second = Math.imul(first ^ (first >>> 13), 0xc2b2ae35);
+  return second ^ (second >>> 16);
+}
+
+export class CycleDetector {
+  readonly #seen = new Map<number, SeenState>();
+  #actions = 0;
+  /** A hash of the state after the event `#lastEvent`. Changes that undo each other leave it the same. */
+  #hash = 0;
+  #lastEvent: number | undefined;
+
+  constructor(
+    readonly log: EventLog,
+    readonly queue: TaskQueue,
+  ) {}
+
+  /** Notes the state before a repetition, and checks whether the run can end in it. */
+  isInCycle({ time_ms }: Task): boolean {
+    const state = this.#currentState(time_ms);
+    if (state.first_ms === time_ms) return false;
+    const pending = this.queue.pending();
+    const isInNextRound = ({ count, repetition }: Task): boolean =>
+      (count > state.plannedTasks && time_ms - state.roundStart_ms > (repetition?.blockedFor_ms ?? 0)) ||
+      repetition?.settled() === true;
+    if (pending.every(isInNextRound)) {
+      state.rounds += 1;
+      state.roundStart_ms = time_ms;
+      state.plannedTasks = this.queue.planned();
+    }
+    if (state.rounds < roundsToEnd || state.plannedTasks < this.queue.planned()) return false;
+    return pending.every(({ repetition }) => repetition) || time_ms - state.first_ms >= maxOverlap_ms;
+  }
+
+  #currentState(time_ms: number): SeenState {
+    const { log } = this;
+    if (log.actions.size > this.#actions) this.#seen.clear();
+    this.#actions = log.actions.size;
+    log.eachChangeBetween(this.#lastEvent ?? log.length, log.length, (place, before, after) => {
+      this.#hash ^= mixBits(mixBits(place) + before) ^ mixBits(mixBits(place) + after);
+    });
+    this.#lastEvent = log.length;
+    const state = this.#seen.get(this.#hash) ?? {
+      first_ms: time_ms,
+      rounds: 0,
+      roundStart_ms: time_ms,
+      plannedTasks: this.queue.planned(),
+    };
+    this.#seen.set(this.#hash, state);
+    return state;
+  }
+}

@@ -1,0 +1,83 @@
+import { expect, it } from 'vitest';
+import { phasesOf } from '../../src/presentation/timeline/phases';
+import { causesOf, originOf, type Run } from '../../src/run/trace';
+import { StepwiseRun } from '../../src/simulation/simulate';
+import { clusterOf } from '../support/design';
+import { inputOf, runOf } from './support';
+
+const hour_ms = 3_600_000;
+
+/** Without its storage network, High preempts the domain controller at each retry, and then fails. */
+function clusterWith(retryPeriod: string, controller = '') {
+  return clusterOf(String.raw`cluster C { version = "2012R2"  domain_controllers = [DC]  quorum { witness = Witness } }
+network LAN { role = cluster_and_client }  network ISCSI { role = none }
+node A { memory = 8GB }  node B { memory = 8GB }
+storage SAN  storage Far { networks = [ISCSI] }  disk Witness { storage = SAN }
+disk Near { storage = SAN  shared_volume = true  volume "C:\ClusterStorage\Near" }
+disk Data { storage = Far  shared_volume = true  volume "C:\ClusterStorage\Data" }
+group DC { owner = A  priority = low  virtual_machine DC { memory = 4GB  vhd "C:\ClusterStorage\Near\dc.vhd"  ${controller} } }
+group High { owner = B  priority = high
+  virtual_machine_configuration Files { path = "C:\ClusterStorage\Data\high.xml"  retry_period_on_failure = ${retryPeriod} }
+  virtual_machine High { memory = 4GB  configuration = Files  depends_on = Files  vhd "C:\ClusterStorage\Data\high.vhd" } }
+group Other { owner = A  generic_service Agent { retry_period_on_failure = 7m } }`);
+}
+
+const faults = ['0s fail node B', '0s fail network ISCSI'];
+
+function stayingDown({ outages }: Run): readonly string[] {
+  return outages.filter(({ to_ms }) => to_ms === null).map(({ subject }) => subject.name);
+}
+
+it.each([
+  ['1h', [], ['High']],
+  ['10m', [], ['High']],
+  ['1h', ['1m fail resource Agent permanently'], ['High', 'Other']],
+  ['1h', ['100h repair network ISCSI', '100h repair node B'], []],
+])('retries every %s that preempt another role end, but not before %j', (period, later, down) => {
+  const run = runOf(clusterWith(period), [...faults, ...later]);
+  expect(run.events.filter(({ code }) => code === 'preempted').length).toBeGreaterThan(2);
+  expect(run.events.length).toBeLessThan(5000);
+  expect(stayingDown(run)).toEqual(down);
+  expect(run.waiting).toHaveLength(down.length);
+});
+
+it('retries end even if something always starts or stops', () => {
+  const run = runOf(clusterWith('10m', 'boot_time = 15m  offline_action = turn_off'), [
+    ...faults,
+    '0s fail resource Agent permanently',
+  ]);
+  expect(run.events.length).toBeLessThan(20_000);
+  expect(stayingDown(run)).toEqual(expect.arrayContaining(['High', 'DC']));
+});
+
+it('a run in steps ends with the same event', () => {
+  const cluster = clusterWith('1h');
+  const stepwise = new StepwiseRun(cluster, inputOf(faults));
+  stepwise.wait();
+  stepwise.waitForRetries(() => false);
+  expect(stepwise.finish().events).toHaveLength(runOf(cluster, faults).events.length);
+});
+
+it('a run with a time limit repeats until then', () => {
+  expect(runOf(clusterWith('1h'), faults, 100 * hour_ms).events.at(-1)?.time_ms).toBeGreaterThan(98 * hour_ms);
+});
+
+it('the origin of an event is the last of its causes', () => {
+  const { events } = runOf(clusterWith('1h'), faults);
+  expect(events.map((event) => originOf(events, event).id)).toEqual(
+    events.map((event) => causesOf(events, event).at(-1)?.id),
+  );
+});
+
+it('phases read each event only a few times, however long the chains of causes are', () => {
+  const run = runOf(clusterWith('1h'), faults, 300 * hour_ms);
+  let reads = 0;
+  const events = new Proxy(run.events, {
+    get(all, key): unknown {
+      reads += 1;
+      return Reflect.get(all, key);
+    },
+  });
+  phasesOf({ ...run, events });
+  expect(reads).toBeLessThan(20 * run.events.length);
+});
