@@ -27,6 +27,7 @@ import { possibleOwners, reaches } from '../../model/owners';
 import { isPool } from '../../model/pools';
 import { quorumSetup, witnessNeedsDomain } from '../../model/quorum';
 import { pendingLimitOf } from '../../model/timeouts';
+import { shouldServe } from '../../run/outages';
 import type { ClusterState } from '../../run/state';
 import { balancing, firstWithoutDomainAccount, firstWithStorageResiliency, isNever } from '../../simulation/rules';
 import type { DeviceElement } from '../../simulation/state/infrastructure';
@@ -109,9 +110,18 @@ function canComeOnline(cluster: Cluster, resource: Resource): boolean {
   return addressProblemOf(cluster, resource) === undefined && resource.values.online_time <= pendingLimitOf(resource);
 }
 
-function recoversWithItsMembers(cluster: Cluster, guest: GuestCluster): boolean {
+/** If all members run, they have a majority by themselves. They then form the cluster again without its witness. */
+function formsWithoutWitness(cluster: Cluster, guest: GuestCluster): boolean {
+  const members = membersOf(cluster, guest);
+  return members.length > 1 && members.every((member) => shouldServe(cluster, member));
+}
+
+/** Checks whether the roles of a guest cluster certainly start again once its members are back. */
+export function recoversWithItsMembers(cluster: Cluster, guest: GuestCluster): boolean {
   const { groups, quorum } = guest;
-  const needsDomain = groups.some(hasNetworkName) || (quorum !== undefined && witnessNeedsDomain(cluster, quorum));
+  const needsDomain =
+    groups.some(hasNetworkName) ||
+    (quorum !== undefined && witnessNeedsDomain(cluster, quorum) && !formsWithoutWitness(cluster, guest));
   if (
     cluster.domainLoss &&
     (needsDomain || !isAtLeast(guest.values.version ?? cluster.version, firstWithoutDomainAccount))
@@ -124,11 +134,10 @@ function recoversWithItsMembers(cluster: Cluster, guest: GuestCluster): boolean 
 
 function areNetworksUniform(cluster: Cluster): boolean {
   const { nodes, networks, virtualMachines } = cluster;
-  const { hasAdapters, storagesWithPaths, canLoseDomain, shareHosts } = structureOf(cluster).infrastructure;
+  const { hasAdapters, storagesWithPaths, shareHosts } = structureOf(cluster).infrastructure;
   return (
     !hasAdapters &&
     networks.all.every((network) => networksFailingWith(cluster, network).length === 1) &&
-    !canLoseDomain &&
     storagesWithPaths.length + shareHosts.length === 0 &&
     nodes.all.every((node) => networks.all.every((network) => isConnected(node, network))) &&
     virtualMachines.all.every(({ values }) => values.virtual_switches === undefined)
@@ -140,7 +149,8 @@ function startsAnywhere(cluster: Cluster, { group, parts, machines }: GroupPart,
   if (!parts.every(({ offlineOn, resource }) => offlineOn.size === 0 && canComeOnline(cluster, resource))) return false;
   if (group.resources.every((one) => isVirtualMachine(one) || isConfiguration(one) || isDiskResource(one))) return true;
   // The addresses and names of a role need networks and domain controllers.
-  return machines.length === 0 && hasUniformNetworks;
+  const mayLackDomain = structureOf(cluster).infrastructure.canLoseDomain && hasNetworkName(group);
+  return machines.length === 0 && hasUniformNetworks && !mayLackDomain;
 }
 
 function isPortable(cluster: Cluster, part: GroupPart, hasUniformNetworks: boolean): boolean {
@@ -219,7 +229,7 @@ export function designTraits(cluster: Cluster, initial: ClusterState): DesignTra
     guestsOf,
     disksBesideNeededResources,
     withUnclustered,
-    hasUniformNetworks,
+    hasUniformNetworks: hasUniformNetworks && !structureOf(cluster).infrastructure.canLoseDomain,
     areSpare: createSpareCheck(cluster),
   };
 }

@@ -6,6 +6,8 @@ import { faultKinds } from '../../../src/model/kinds';
 import { possibleFaults, type Fault } from '../../../src/analysis/failures/faults';
 import { SurvivalProof } from '../../../src/analysis/failures/proof';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
+import { verifyTolerance } from '../../../src/analysis/tolerance/verify';
+import { runToEnd } from '../../../src/util/slices';
 import { clusterOf } from '../../support/design';
 import { hasFixedCases, propertyRuns } from '../../support/property-runs';
 import { anyDesign } from '../any-design';
@@ -47,7 +49,33 @@ const withRoles = fc
   )
   .map(([resources, networks, roleSetting]) => designWithRole(resources, ['', ...networks], roleSetting));
 
-const designs = fc.oneof(anyDesign, clusters.map(clusterText), withRoles);
+const anyMember = fc.record({
+  owner: fc.integer({ min: 1, max: 4 }),
+  volume: fc.constantFrom('Volume1', 'Volume1', 'Volume2'),
+  setting: fc.constantFrom('', '', '', 'boot_time = 5s', 'boot_time = 20m', 'state = off'),
+});
+
+/** The witness of the guest cluster needs the domain. */
+const withGuestWitness = fc
+  .tuple(
+    fc.array(anyMember, { minLength: 1, maxLength: 4 }),
+    fc.constantFrom('2008R2', '2012', '2012R2', '2022'),
+    fc.constantFrom(...roleResources.slice(0, 2)),
+  )
+  .map(([members, version, resources]) =>
+    [
+      designWithRole(resources, ['', '', '', '', ''], ''),
+      'disk Second { storage = SAN  shared_volume = true  volume "C:/ClusterStorage/Volume2" }',
+      ...members.map(
+        ({ owner, volume, setting }, index) =>
+          `group M${index} { owner = H${owner}  virtual_machine M${index} { memory = 1GB  ${setting}  vhd "C:/ClusterStorage/${volume}/${index}.vhdx" } }`,
+      ),
+      String.raw`guest_cluster Inner { version = "${version}"  members = [${members.map((_, index) => `M${index}`).join(', ')}]
+  quorum { witness = "\\FILES\Inner" }  group App { generic_service Store } }`,
+    ].join('\n'),
+  );
+
+const designs = fc.oneof(anyDesign, clusters.map(clusterText), withRoles, withGuestWitness);
 
 /** Sets of up to five faults by their positions. */
 const picks = fc.array(fc.array(fc.nat(), { minLength: 1, maxLength: 5 }), { minLength: 12, maxLength: 12 });
@@ -80,7 +108,7 @@ describe('shortcuts agree with simulate wherever they decide', () => {
           expect([set, more]).toEqual([set, []]);
         }
       }),
-      { numRuns: propertyRuns(90) },
+      { numRuns: propertyRuns(120) },
     );
     if (hasFixedCases) expect(proved).toBeGreaterThan(0);
   });
@@ -105,10 +133,25 @@ describe('shortcuts agree with simulate wherever they decide', () => {
           }
         }
       }),
-      { numRuns: propertyRuns(90) },
+      { numRuns: propertyRuns(120) },
     );
     if (hasFixedCases) expect(Math.min(decided.true, decided.false)).toBeGreaterThan(0);
   });
+});
+
+it('the trial without a domain finds the same pairs of faults with the proof as without', () => {
+  const kinds = ['node', 'disk', 'witness'] as const;
+  const property = fc.property(withGuestWitness, fc.boolean(), (text, ordered) => {
+    const cluster = { ...clusterOf(text), domainLoss: 'permanent' as const };
+    const oracle = new Oracle(cluster);
+    const request = { failures: 2, kinds, ordered };
+    const { counterexamples } = runToEnd(verifyTolerance(new FailureSimulator(cluster), request));
+    const harmless = possibleFaults(cluster, kinds).filter((fault) => oracle.survives([fault]));
+    const pairs = [...faultCombinations(harmless, 2)].flatMap((pair) => (ordered ? [pair, pair.toReversed()] : [pair]));
+    const fatal = pairs.filter((pair) => !(ordered ? oracle.survivesInOrder(pair) : oracle.survives(pair)));
+    expect(counterexamples.map(({ faults }) => faults)).toEqual(expect.arrayContaining(fatal));
+  });
+  fc.assert(property, { numRuns: propertyRuns(30) });
 });
 
 describe('the failure of a node with a role', () => {
