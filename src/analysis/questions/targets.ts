@@ -1,9 +1,11 @@
 /** The open questions of the targets that are met. */
 import { membersBehind, partsOfMember } from '../../model/applications';
+import type { Cluster } from '../../model/cluster';
 import { locationKinds } from '../../model/kinds';
 import type { Scope } from '../../model/tiers';
 import { isOffByDesign, memberOfSubject } from '../../run/applications';
 import { distinct, groupBy, present, isSameList } from '../../util/arrays';
+import { memoizePairs } from '../../util/memoize';
 import type { Fault } from '../failures/faults';
 import { narrowOutcome } from '../failures/outcome';
 import { FailureSimulator } from '../failures/simulator';
@@ -37,12 +39,18 @@ function destroysDomain(plan: RecoveryPlan): boolean {
   );
 }
 
+/** Adds to each result its holder in a variant of the design. */
+const withHoldersIn = memoizePairs((variant: Cluster, results: readonly TargetResult[]) =>
+  results.flatMap((result) => present(memberOfSubject(variant, result.holder)).map((holder) => ({ result, holder }))),
+);
+
 function missesIn(plan: RecoveryPlan, fault: Fault, met: readonly TargetResult[]): readonly CautiousMiss[] {
   const { cluster } = plan.simulated.simulator;
   const withoutDomain = { of: plan.of, domainBack: { ms: Infinity } };
   const isDestroyed = destroysDomain(plan);
-  return met.flatMap((result) =>
-    present(memberOfSubject(cluster, result.holder)).flatMap((holder) => {
+  return withHoldersIn(cluster, met)
+    .filter(({ holder }) => isDestroyed || plan.mayAffect(holder))
+    .flatMap(({ result, holder }) => {
       const option = plan.of(holder);
       // A copy only starts after a domain controller.
       const times = isDestroyed || (cluster.domainLoss && option.copy) ? withoutDomain : plan;
@@ -50,8 +58,7 @@ function missesIn(plan: RecoveryPlan, fault: Fault, met: readonly TargetResult[]
         .filter((figure) => result[figure].status === 'met')
         .filter((figure) => judgeFigure(times, holder, figure, result.targets).status !== 'met')
         .map((figure) => ({ result, figure, fault, option }));
-    }),
-  );
+    });
 }
 
 /** Applications come first, then the strictest target, then the longest downtime. */

@@ -47,7 +47,16 @@ export interface Figure {
 /** One term of the sum that a downtime is. */
 export interface DowntimePart extends Figure {
   readonly kind:
-    'detection' | 'resiliency' | 'waiting' | 'reaction' | 'steps' | 'repair' | 'restore' | 'start' | 'reconnect';
+    | 'detection'
+    | 'resiliency'
+    | 'waiting'
+    | 'reaction'
+    | 'steps'
+    | 'repair'
+    | 'node_boot'
+    | 'restore'
+    | 'start'
+    | 'reconnect';
   /** What a restore copies until then. */
   readonly bytes?: number;
 }

@@ -1,6 +1,8 @@
 /** The ways back that the engine simulates: by itself, with an administrator, and with the repair. They find all data intact. */
 import { type Member, applicationsByServer } from '../../model/applications';
+import type { Cluster } from '../../model/cluster';
 import { type DataOwner, isRoleWithData, type DataHolder } from '../../model/copies';
+import { guestOf } from '../../model/guest-clusters';
 import { DestroyedData } from '../../model/needs/data';
 import { reactionTimeOf } from '../../model/tiers';
 import { isOffByDesign, subjectOfMember } from '../../run/applications';
@@ -8,11 +10,14 @@ import { dataLossIn, failoversOf } from '../../run/data-loss';
 import { type Run, type Outage, subjectKey } from '../../run/trace';
 import type { WaitReason } from '../../run/waits';
 import { groupBy, sumBy } from '../../util/arrays';
+import { memoize } from '../../util/memoize';
 import { runToEnd } from '../../util/slices';
 import { repairTimeOf } from '../availability/rates';
 import { outageLengthsIn } from '../failures/applications';
+import { recoversWithItsMembers } from '../failures/group-traits';
 import { findService } from '../failures/services';
 import type { FailureSimulator, FailureOutcome } from '../failures/simulator';
+import { findAffectedMembers } from './affected';
 import {
   type Figure,
   largestFigure,
@@ -102,6 +107,19 @@ function partsOf(
   return divided(total_ms, untilOnline, 'reconnect');
 }
 
+/** Adds up all that can delay a service after a repair, in ms: a boot, the witness, a retry, an administrator and clients. */
+const longestWaitAfterRepair = memoize((cluster: Cluster): number => {
+  const { nodes, servers, switches, resources, profile } = cluster;
+  const longest = (times: readonly number[]): number => times.reduce((most, ms) => Math.max(most, ms), 0);
+  return (
+    longest([...nodes.all, ...servers.all, ...switches.all].map(({ values }) => values.boot_time)) +
+    profile.witnessRestartInterval +
+    longest(resources.all.map(({ values }) => values.retry_period_on_failure)) +
+    reactionTimeOf(cluster) +
+    longest(resources.all.map(({ values }) => ('reconnect_time' in values ? values.reconnect_time : 0)))
+  );
+});
+
 /** The runs after one outcome. Those with the repair are made when they are first needed. */
 export class SimulatedRecovery {
   readonly #atRest: (member: Member) => number;
@@ -109,6 +127,7 @@ export class SimulatedRecovery {
   readonly #recovered: ReadRun | undefined;
   readonly #outages: ReadonlyMap<string, readonly Outage[]>;
   readonly destroyed: DestroyedData;
+  readonly #affected: ReadonlySet<Member> | undefined;
   #repaired: ReadRun | undefined;
   #recoveredAfterRepair: ReadRun | undefined;
 
@@ -125,6 +144,12 @@ export class SimulatedRecovery {
     this.#recovered = recovery && readRun(simulator, recovery.run);
     this.destroyed = new DestroyedData(cluster, outcome.faults);
     this.#outages = groupBy(outcome.run.outages, ({ subject }) => subjectKey(subject));
+    this.#affected = findAffectedMembers(simulator, outcome, this.destroyed);
+  }
+
+  /** False if a member certainly keeps running, and loses no data. */
+  mayAffect(member: Member): boolean {
+    return this.#affected?.has(member) ?? true;
   }
 
   /** Checks whether a member should run, but does not even without a failure. */
@@ -187,11 +212,24 @@ export class SimulatedRecovery {
     return withLossOf(own, needed);
   }
 
+  /** Checks without a run whether the repair would have let the role of a guest cluster start by some time. */
+  isRepairedBy(holder: DataHolder, time_ms: number): boolean {
+    const { cluster } = this.simulator;
+    const guest = holder.kind === 'group' ? guestOf(cluster, holder) : undefined;
+    if (!guest || time_ms < this.repairTime.ms + longestWaitAfterRepair(cluster)) return false;
+    return recoversWithItsMembers(cluster, guest);
+  }
+
+  /** The repair alone, without the start after it. */
+  untilRepair(member: Member): RecoveryOption {
+    const repair: DowntimePart = { kind: 'repair', ...this.repairTime };
+    return { method: 'repair', downtime: repair, dataLoss: this.#lossWithout(member, this.#failed), parts: [repair] };
+  }
+
   afterRepair(member: Member): RecoveryOption {
     const { simulator, outcome } = this;
     const repair: DowntimePart = { kind: 'repair', ...this.repairTime };
-    if (repair.ms === Infinity)
-      return { method: 'repair', downtime: repair, dataLoss: this.#lossWithout(member, this.#failed), parts: [repair] };
+    if (repair.ms === Infinity) return this.untilRepair(member);
     // A run only has the outages of the servers that applications need.
     if (member.kind === 'server' && !applicationsByServer(simulator.cluster).has(member)) {
       const parts = [repair, { kind: 'start', ms: member.values.boot_time } as const];

@@ -212,7 +212,11 @@ class WorstCases {
 
   addSkipped(faultKind: FaultKind): void {
     this.#add(
-      { of: () => withMissing(keepsRunning, { kind: 'skipped', faultKind }), domainBack: undefined },
+      {
+        of: () => withMissing(keepsRunning, { kind: 'skipped', faultKind }),
+        domainBack: undefined,
+        mayAffect: () => true,
+      },
       undefined,
       [],
     );
@@ -220,13 +224,14 @@ class WorstCases {
 
   /** Returns the options that were held to a target. */
   #add(
-    plan: PlanTimes,
+    plan: PlanTimes & Pick<RecoveryPlan, 'mayAffect'>,
     fault: Fault | undefined,
     actions: readonly TimedAction[],
     untilRepair?: () => Outcome,
   ): readonly RecoveryOption[] {
     const judged: RecoveryOption[] = [];
     for (const row of this.#rows) {
+      if (!plan.mayAffect(row.holder)) continue;
       const option = plan.of(row.holder);
       if (option === keepsRunning && !plan.domainBack) continue;
       if (row.tier) judged.push(option);

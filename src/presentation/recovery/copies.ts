@@ -27,6 +27,7 @@ export function copyTitle(cluster: Cluster, copy: Copy): string {
 const partNames: Readonly<Partial<Record<DowntimePart['kind'], string>>> = {
   reaction: 'to react',
   repair: 'to repair',
+  node_boot: 'to boot the replaced nodes',
   restore: 'to restore',
   start: 'to start',
 };

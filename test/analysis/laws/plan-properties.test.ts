@@ -1,14 +1,24 @@
-/** Two properties of recovery plans. What they expect comes from the generator, and not from the model. */
+/** Properties of recovery plans. What they expect comes from the generator, and not from the model. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { type RecoveryOption, later, statusOf, worstStatus } from '../../../src/analysis/recovery/option';
+import { realisticDesign, variants } from '../../../bench/realistic-design';
+import { possibleFaults } from '../../../src/analysis/failures/faults';
+import { FailureSimulator } from '../../../src/analysis/failures/simulator';
+import { keepsRunning, type RecoveryOption, later, statusOf, worstStatus } from '../../../src/analysis/recovery/option';
+import { RecoveryPlan } from '../../../src/analysis/recovery/plan/plan';
+import { SimulatedRecovery } from '../../../src/analysis/recovery/simulated';
+import { timedRecovery } from '../../../src/analysis/recovery/timed-runs';
 import { figureNames } from '../../../src/analysis/targets/misses';
 import type { Cluster } from '../../../src/model/cluster';
 import { dataHoldersOf } from '../../../src/model/copies';
-import { sumBy } from '../../../src/util/arrays';
+import { faultKinds } from '../../../src/model/kinds';
+import { tierHoldersOf } from '../../../src/model/tiers';
+import { distinct, sumBy } from '../../../src/util/arrays';
+import { runToEnd } from '../../../src/util/slices';
 import { clusterOf } from '../../support/design';
 import { planAfter } from '../../support/plan';
-import { propertyRuns } from '../../support/property-runs';
+import { hasFixedCases, propertyRuns } from '../../support/property-runs';
+import { anyDesign } from '../any-design';
 import { anyDesignWithTargets } from './any-targets';
 
 const copies = {
@@ -153,4 +163,66 @@ it('no target is met if all places of the data and all copies fail together', ()
     }
   });
   fc.assert(property, { numRuns: propertyRuns(20) });
+});
+
+class RecoveryWithoutShortcuts extends SimulatedRecovery {
+  override mayAffect(): boolean {
+    return true;
+  }
+
+  override isRepairedBy(): boolean {
+    return false;
+  }
+}
+
+function figuresOf({ method, downtime, dataLoss }: RecoveryOption): string {
+  return [method, downtime.ms, downtime.missing?.kind, dataLoss.ms, dataLoss.missing?.kind].join(' ');
+}
+
+/** These have guest databases that return with the restore of their virtual machines. */
+const anyRealisticDesign = fc
+  .tuple(
+    fc.constantFrom(...variants),
+    fc.constantFrom(1, 2, 4, 400),
+    fc.constantFrom('0s', '20m'),
+    fc.constantFrom('2012R2', '2019', '2022'),
+  )
+  .map(([variant, gbps, boot, version]) =>
+    realisticDesign(variant, 4, 16)
+      .replaceAll(/restore_speed = \w+/g, `restore_speed = ${gbps}Gbps`)
+      .replace(/version = "\w+"/, variant === 'SAN' ? `version = "${version}"` : '$&')
+      .replace('node {', `$& boot_time = ${boot} `),
+  );
+
+it('the shortcuts of a plan change no figure', () => {
+  const designs = fc.oneof(
+    anyCase.map(({ text }) => text),
+    anyDesignWithTargets.map(([text]) => text),
+    anyDesign,
+    anyRealisticDesign,
+  );
+  let leftOut = 0;
+  const property = fc.property(designs, (text) => {
+    const cluster = clusterOf(text);
+    const simulator = new FailureSimulator(cluster);
+    const members = distinct([
+      ...dataHoldersOf(cluster),
+      ...cluster.applications.all,
+      ...tierHoldersOf(cluster).keys(),
+    ]);
+    for (const outcome of possibleFaults(cluster, faultKinds).flatMap((fault) => simulator.outcomes([fault]))) {
+      const recovery = runToEnd(timedRecovery(simulator, outcome, 0));
+      const plan = new RecoveryPlan(new SimulatedRecovery(simulator, outcome, recovery));
+      const full = new RecoveryPlan(new RecoveryWithoutShortcuts(simulator, outcome, recovery));
+      const failure = outcome.actions.map((action) => action.text).join(', ');
+      expect(plan.domainBack?.ms, failure).toBe(full.domainBack?.ms);
+      for (const member of members) {
+        const option = plan.mayAffect(member) ? plan.of(member) : keepsRunning;
+        expect(figuresOf(option), `${member.name} after ${failure}`).toBe(figuresOf(full.of(member)));
+      }
+      leftOut += members.filter((member) => !plan.mayAffect(member)).length;
+    }
+  });
+  fc.assert(property, { numRuns: propertyRuns(60) });
+  if (hasFixedCases) expect(leftOut).toBeGreaterThan(1000);
 });

@@ -44,9 +44,13 @@ function missingPlace(destroyed: DestroyedData, holder: DataHolder, scope: Scope
 }
 
 /** Returns the services whose data is not shown to be intact. */
-export function findDamage(destroyed: DestroyedData, scope: Scope): ReadonlyMap<DataHolder, Damage> {
+export function findDamage(
+  destroyed: DestroyedData,
+  scope: Scope,
+  holders = dataHoldersOf(destroyed.cluster),
+): ReadonlyMap<DataHolder, Damage> {
   const damage = new Map<DataHolder, Damage>();
-  for (const holder of dataHoldersOf(destroyed.cluster)) {
+  for (const holder of holders) {
     const missing = missingPlace(destroyed, holder, scope);
     if (!destroyed.includes(holder)) {
       if (missing) damage.set(holder, { data: 'unknown', missing });

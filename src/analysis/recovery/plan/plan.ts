@@ -16,6 +16,7 @@ import type { Service } from '../../failures/services';
 import { untestedAmong } from '../../failures/untested';
 import {
   type RecoveryOption,
+  type DowntimePart,
   type Figure,
   type MissingFact,
   neverBack,
@@ -44,6 +45,22 @@ interface PlanOptions {
   readonly growth?: number;
 }
 
+/** A restore needs an administrator, the replaced hardware, and running nodes. */
+function timeBeforeRestores({
+  destroyed: { cluster, failed },
+  repairTime,
+}: SimulatedRecovery): readonly DowntimePart[] {
+  const reaction_ms = reactionTimeOf(cluster);
+  // Without an mttr, the copy is still there, and only the time of its restore is unknown.
+  if (repairTime.missing) return [{ kind: 'repair', ...repairTime, ms: reaction_ms }];
+  const boot_ms = Math.max(
+    0,
+    ...cluster.nodes.all.filter((node) => failed.has(node)).map(({ values }) => values.boot_time),
+  );
+  if (repairTime.ms + boot_ms < reaction_ms) return [{ kind: 'reaction', ms: reaction_ms }];
+  return [{ kind: 'repair', ...repairTime }, ...(boot_ms > 0 ? [{ kind: 'node_boot', ms: boot_ms } as const] : [])];
+}
+
 export class RecoveryPlan {
   /** The way back of any service or application. */
   readonly of: (member: Member) => RecoveryOption;
@@ -66,7 +83,6 @@ export class RecoveryPlan {
       simulator: { cluster },
       outcome: { faults },
       destroyed,
-      repairTime,
     } = simulated;
     scope ??= faults.some((fault) => scopeOf(cluster, fault) === 'disaster') ? 'disaster' : 'component';
     const targets = strictestTargets(cluster)[scope];
@@ -78,9 +94,10 @@ export class RecoveryPlan {
     );
 
     // 1. Whose data is destroyed?
-    const damage = isDataIntact ? new Map<DataHolder, Damage>() : findDamage(destroyed, scope);
+    const holders = dataHoldersOf(cluster).filter((holder) => simulated.mayAffect(holder));
+    const damage = isDataIntact ? new Map<DataHolder, Damage>() : findDamage(destroyed, scope, holders);
     this.#damage = damage;
-    const down = dataHoldersOf(cluster).filter((holder) => this.#needsPlan(holder));
+    const down = holders.filter((holder) => this.#needsPlan(holder));
 
     // 2. Which ways does each service have?
     const ways = findRecoveryMethods(destroyed, damage, down);
@@ -121,15 +138,11 @@ export class RecoveryPlan {
     };
     const timesWith = (restored: ReadonlyMap<DataHolder, RecoveryOption>) =>
       findServingTimes(candidatesWith(restored), outside, targets);
-    const reaction_ms = reactionTimeOf(cluster);
-    // Without an mttr, the copy is still there, and only the time of its restore is unknown.
-    const replacement = repairTime.missing ? { ...repairTime, ms: reaction_ms } : repairTime;
     const backups = queueRestores(cluster, turnsWith(starts), {
       backupsOf,
       mayBeDestroyed,
       timesWith,
-      before:
-        replacement.ms >= reaction_ms ? { kind: 'repair', ...replacement } : { kind: 'reaction', ms: reaction_ms },
+      before: timeBeforeRestores(simulated),
       scale: 1 + growth / 100,
       targets,
     });
@@ -146,6 +159,11 @@ export class RecoveryPlan {
     const controllers = elementsIn([domainNeedOf(cluster)]).filter((holder) => !isOffByDesign(cluster, holder));
     if (controllers.length > 0 && controllers.every((holder) => this.mayBeDestroyed(holder)))
       this.domainBack = this.#ofNeed(domainNeedOf(cluster)).downtime;
+  }
+
+  /** False if a member meets any target, and need not be judged. */
+  mayAffect(member: Member): boolean {
+    return this.domainBack !== undefined || this.simulated.mayAffect(member);
   }
 
   /** Checks whether the data of a service is destroyed, or may be because its files are unknown. */
@@ -174,14 +192,24 @@ export class RecoveryPlan {
     const { simulated } = this;
     const isOff = isOffByDesign(this.#cluster, holder);
     const usable = copies.filter(({ cannotStart }) => !cannotStart);
-    const all = usable.length > 0 || (canWait && this.#damage.get(holder)?.data !== 'inside') ? usable : [...copies];
-    if (canWait) all.push(isOff ? simulated.whileOff(holder) : simulated.afterRepair(holder));
+    const all = usable.length > 0 || (canWait && this.#damage.get(holder)?.data !== 'inside') ? usable : copies;
     const blockedReplica = copies.find(({ method, cannotStart }) => method === 'replication' && cannotStart);
-    return all.map((own) => ({
-      own: withMissing(blockedReplica ? { ...own, blockedReplica } : own, this.#missingOf(holder)),
-      needs: this.#needsOf(holder, own.copy?.kind ?? 'repair'),
-      data: waitsOf(this.#cluster, holder).data,
-    }));
+    const candidateOf = (way: 'repair' | Copy['kind'], find: Candidate['own']): Candidate => ({
+      own: (restored_ms) =>
+        withMissing({ ...find(restored_ms), ...(blockedReplica && { blockedReplica }) }, this.#missingOf(holder)),
+      needs: this.#needsOf(holder, way),
+      data: way === 'repair' ? waitsOf(this.#cluster, holder).data : undefined,
+    });
+    const fromCopies = all.map((option) => candidateOf(option.copy?.kind ?? 'repair', () => option));
+    if (!canWait) return fromCopies;
+    const withRepair = candidateOf('repair', (restored_ms) => {
+      if (isOff) return simulated.whileOff(holder);
+      // If the restore decides the downtime, the start of the whole cluster after the repair needs no run.
+      if (restored_ms !== undefined && simulated.isRepairedBy(holder, restored_ms))
+        return simulated.untilRepair(holder);
+      return simulated.afterRepair(holder);
+    });
+    return [...fromCopies, withRepair];
   }
 
   #missingOf(member: Member): MissingFact | undefined {
@@ -206,7 +234,7 @@ export class RecoveryPlan {
     if (member.kind === 'guest_cluster' && !read)
       needed = later(
         needed,
-        afterWaiting(member, { own: keepsRunning, needs: quorumNeedOf(cluster, member) }, this.of),
+        afterWaiting(member, { own: () => keepsRunning, needs: quorumNeedOf(cluster, member) }, this.of),
       );
     if (!isSimulated(needed)) return needed;
     if (!read) {

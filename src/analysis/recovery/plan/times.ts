@@ -21,11 +21,14 @@ import { startOf } from './waits';
 
 /** One way back of a service, before it has waited for others. */
 export interface Candidate {
-  /** With a copy, it ends when the data is ready. Without, it is the simulated repair. */
-  readonly own: RecoveryOption;
+  /**
+   * With a copy, it ends when the data is ready. Without, it is the simulated repair. `restored_ms`: if its data
+   * returns with the restore of others, when these serve.
+   */
+  readonly own: (restored_ms: number | undefined) => RecoveryOption;
   readonly needs: Need<DataHolder>;
   /** Those of the needs that hold its data. Only they pass on a loss. */
-  readonly data?: Need<DataHolder>;
+  readonly data?: Need<DataHolder> | undefined;
 }
 
 /** Returns the option of the member that a need waits for longest, with the most that one of them loses. */
@@ -47,11 +50,14 @@ export function optionOfNeed<M extends Member>(
 
 export function afterWaiting(
   holder: DataHolder,
-  { own, needs, data }: Candidate,
+  candidate: Candidate,
   optionOf: (needed: DataHolder) => RecoveryOption,
 ): RecoveryOption {
+  const needed = optionOfNeed(candidate.needs, optionOf);
+  const held = candidate.data ? optionOfNeed(candidate.data, optionOf) : keepsRunning;
+  const own = candidate.own(held.method === 'backup' && needed.method === 'backup' ? needed.downtime.ms : undefined);
   if (own.cannotStart) return own;
-  const [needed, start] = [optionOfNeed(needs, optionOf), startOf(holder)];
+  const start = startOf(holder);
   if (own.copy) {
     const ms = needed.downtime.ms - own.downtime.ms;
     const waiting = ms > 0 ? [{ ...needed.downtime, kind: 'waiting', ms } as const] : [];
@@ -66,7 +72,6 @@ export function afterWaiting(
       delayedBy: ms > 0 ? needed.waitsFor : undefined,
     };
   }
-  const held = data ? optionOfNeed(data, optionOf) : keepsRunning;
   if (held.method === 'unrecoverable') return held;
   const repaired = withLossOf(own, held);
   if (needed.method === 'unrecoverable' || (isSimulated(needed) && needed.delayedBy))

@@ -179,7 +179,7 @@ interface RestoreInput {
   readonly backupsOf: (holder: DataHolder) => readonly CopyLeft[];
   readonly targets: ReadonlyMap<Member, Targets>;
   /** The time until the first restore begins. */
-  readonly before: DowntimePart;
+  readonly before: readonly DowntimePart[];
   /** 1 for today's data. */
   readonly scale: number;
   /** Step 4, if only these are restored. */
@@ -235,6 +235,7 @@ export function queueRestores(cluster: Cluster, turns: Turns, input: RestoreInpu
   const { backupsOf, targets, before, scale, timesWith } = input;
   const [ready, queues] = [new Map<DataHolder, RecoveryOption>(), new Map<unknown, Queue>()];
   const restored: RestoreTurn[] = [];
+  const before_ms = sumOfFigures(before).ms;
   const placeOf = ({ left }: Restore) => destinationOf(cluster, left.copy);
   // The time to set these up again is a missing fact of their backups.
   const toRebuild = new Set(
@@ -244,7 +245,7 @@ export function queueRestores(cluster: Cluster, turns: Turns, input: RestoreInpu
       .flatMap(({ missing }) => (missing?.kind === 'backup_machine' ? missing.element : [])),
   );
   const partsOf = ({ ms, idle_ms, bytes, missing }: Queue): readonly DowntimePart[] => [
-    before,
+    ...before,
     ...(idle_ms > 0 ? [{ kind: 'waiting', ms: Math.round(idle_ms) } as const] : []),
     { kind: 'restore', ms: Math.round(ms), bytes, missing },
   ];
@@ -254,7 +255,7 @@ export function queueRestores(cluster: Cluster, turns: Turns, input: RestoreInpu
       const waitsForMachine = place?.kind === 'virtual_machine' && !queues.has(place) && !toRebuild.has(place);
       const start = waitsForMachine ? timesWith(ready).get(place) : undefined;
       const { ms, missing } = largestFigure([begin, start?.downtime ?? zero]);
-      const idle_ms = Math.max(queue.idle_ms, ms > before.ms ? ms - before.ms - queue.ms : 0);
+      const idle_ms = Math.max(queue.idle_ms, ms > before_ms ? ms - before_ms - queue.ms : 0);
       return { ...queue, idle_ms, missing: queue.missing ?? missing ?? missingOfRival(cluster, turn, place, input) };
     };
     const choices = turn.map((holder) => backupsOf(holder).map((left) => ({ holder, left })));
