@@ -54,7 +54,7 @@ function subjectsOf({ cluster, services }: FailureSimulator): readonly Subject[]
 }
 
 /** Returns the faults among `all` that keep a service or application down alone and are not `rated`. A storage stands for its disks. */
-function* findUncountedPoints(
+export function* findUncountedPoints(
   simulator: FailureSimulator,
   all: readonly Fault[],
   rated: ReadonlySet<Fault>,

@@ -15,7 +15,6 @@ import { initiallyRunningMachines } from '../failures/services';
 import { FailureSimulator, stateAtStart } from '../failures/simulator';
 import { ownerIn, placementSnapshot } from '../placement/snapshot';
 import type { Progress } from '../progress';
-import { CachingSimulator } from './caching-simulator';
 import { proposeDistributions } from './distribution';
 import { createExtender, extraNames, type MachineSize, type ExtraOwners } from './extra-machines';
 import { createLimitFinder, type CapacityLimit } from './limit';
@@ -210,7 +209,7 @@ function* fitMachines(
 
   function simulatorWith(owners: ExtraOwners): FailureSimulator {
     if (lastSurvivor && isSameList(lastSurvivor.owners, owners)) return lastSurvivor.simulator;
-    return new CachingSimulator(extend(owners));
+    return new FailureSimulator(extend(owners));
   }
 
   function* failureWith(owners: ExtraOwners): Generator<Progress, Obstacle | undefined, undefined> {

@@ -8,16 +8,16 @@ import { coresOf, type ProcessorLimit } from '../../model/processors';
 import { storagesOf } from '../../model/replicas';
 import { memoize } from '../../util/memoize';
 import { servicesOf } from '../failures/services';
-import type { FailureSimulator } from '../failures/simulator';
+import { FailureSimulator } from '../failures/simulator';
 import { withOwners } from '../placement/with-owners';
 import type { Progress } from '../progress';
-import { CachingSimulator } from './caching-simulator';
 import { withFewestDrives } from './drives';
 import { equalNodes, nodeSizeOf, type EqualNodes, type NodeSize } from './equal-nodes';
 import { createLimitFinder, type CapacityLimit, type LimitFinder } from './limit';
 import type { LocationLoss } from './location-losses';
 import {
   findLostTargets,
+  findMisses,
   mustKeep,
   withUnlimitedReplicaServers,
   type KeptTargets,
@@ -292,8 +292,17 @@ export class NodeCounts {
     const { targets } = this.requirements;
     const failure = yield* this.#failureOf(count, node);
     if (failure || !targets) return failure;
+    if (targets.kinds && !(yield* this.#mayMiss(targets, count, node))) return undefined;
     const lost = (yield* this.lostTargets(count, node)).filter((target) => mustKeep(targets, target));
     return lost.length > 0 ? { kind: 'targets', count, lost, preempts: this.preempts(count) } : undefined;
+  }
+
+  /** Tries the nodes that were just verified, without the kinds of failures that are not asked for. */
+  *#mayMiss(targets: KeptTargets, count: number, node: NodeSize): Generator<Progress, boolean, undefined> {
+    const { lastSurvivor } = this.#known;
+    if (lastSurvivor?.key !== this.#known.keyOf(this.cluster, count, { ...this.requirements, node })) return true;
+    for (const variant of lastSurvivor.simulators) if ((yield* findMisses(targets, variant)).length > 0) return true;
+    return false;
   }
 
   /** Returns the targets that are met today, and missed with a number of nodes before or after the growth. */
@@ -316,8 +325,8 @@ export class NodeCounts {
   /** Smaller virtual machines are placed differently, so a cluster is simulated after its growth and before it. */
   *#simulatorsOf(count: number, node: NodeSize): Generator<FailureSimulator, void, undefined> {
     const grown = this.#grown.build(count, node);
-    yield new CachingSimulator(this.#today ? withUnlimitedReplicaServers(grown) : grown);
-    if (this.#today) yield new CachingSimulator(this.#today.build(count, node));
+    yield new FailureSimulator(this.#today ? withUnlimitedReplicaServers(grown) : grown);
+    if (this.#today) yield new FailureSimulator(this.#today.build(count, node));
   }
 
   *#findLostTargets(
@@ -338,7 +347,7 @@ export class NodeCounts {
     for (const { cluster: variant } of variants) {
       if (owners.length === 0 || owners.some(({ key }) => !variant.nodes.get(key))) return false;
       const placed = withOwners(variant, ({ key }) => variant.nodes.get(today.groups.get(key)?.values.owner?.key));
-      const simulator = new CachingSimulator(placed);
+      const simulator = new FailureSimulator(placed);
       if ((yield* this.#findLimit(placed, simulator)) || (yield* findLostTargets(today, simulator)).length > 0)
         return false;
     }

@@ -11,11 +11,9 @@ import { endState, type ClusterState } from '../../run/state';
 import type { Outage, Run } from '../../run/trace';
 import { subjectKey } from '../../run/trace';
 import { timings } from '../../simulation/rules';
-import { simulate } from '../../simulation/simulate';
 import { distinct } from '../../util/arrays';
 import { applicationEffects, servicesLosingData, servicesStillUsed } from './applications';
 import {
-  earlierFailures,
   elementsFailedBy,
   faultAction,
   faultsKey,
@@ -29,6 +27,7 @@ import { lossIn, obstacleDuring, withParts, type Loss } from './losses';
 import { lostApplications, worstOutcome, type Outcome } from './outcome';
 import { disksLostInRun, needsAnyDisk, type DownReason } from './reasons';
 import { exemptServices, findService, servicesOf, type Service } from './services';
+import { type SharedRuns, sharedRunsOf } from './shared-runs';
 import { leftOpen, untestedAmong } from './untested';
 
 /** An outcome with its run. The reasons are only found when they are read. */
@@ -114,8 +113,7 @@ export class FailureSimulator {
   readonly starts: readonly [number] | readonly [number, number];
   /** Whether a role was preempted in any run so far. */
   hasPreempted = false;
-  /** Every run begins with these. */
-  readonly #earlierFailures: readonly TimedAction[];
+  readonly #runs: SharedRuns;
   readonly #exempt: ReadonlySet<Service>;
   readonly #downAtRest: ReadonlySet<Service>;
   readonly #mayHaveReplicas: boolean;
@@ -127,7 +125,7 @@ export class FailureSimulator {
 
   constructor(readonly cluster: Cluster) {
     this.services = servicesOf(cluster);
-    this.#earlierFailures = earlierFailures(cluster);
+    this.#runs = sharedRunsOf(cluster);
     this.#exempt = new Set(exemptServices(cluster));
     this.#mayHaveReplicas =
       replicatedElements(cluster).length > 0 ||
@@ -140,14 +138,13 @@ export class FailureSimulator {
       run.outages.filter((one) => one.to_ms !== null && !obstacleDuring(one)).map(outageKey),
     );
     const settled_ms = (Math.floor(run.end_ms / timings.hour) + 1) * timings.hour;
-    const first_ms = this.#earlierFailures.length > 0 ? afterEarlierFailures_ms : 0;
+    const first_ms = this.#runs.earlierFailures.length > 0 ? afterEarlierFailures_ms : 0;
     this.starts = run.end_ms > first_ms && this.atRest.down.length === 0 ? [first_ms, settled_ms] : [first_ms];
   }
 
   /** Runs actions until nothing more will happen, or until the run has `events` events. */
   run(later: readonly TimedAction[], events: number = timings.maximumEvents): Run {
-    const actions = [...this.#earlierFailures, ...later];
-    return simulate(this.cluster, { scenario: '', seed: 1, actions, expectations: [], until_ms: undefined, events });
+    return this.#runs.run(later, events);
   }
 
   /** Fails elements at the same time, one of {@link starts}, and returns the worst outcome. */
@@ -247,7 +244,7 @@ export class FailureSimulator {
     const failed = elementsFailedBy(cluster, faults);
     const unprotected = new Set(this.#downWithTheirNodes(stopped, run, failed));
     const lossOf = (service: Service): Loss => withParts(cluster, run, lossIn(run, service));
-    const actions = run.input.actions.filter((action) => !this.#earlierFailures.includes(action));
+    const actions = run.input.actions.filter((action) => !this.#runs.earlierFailures.includes(action));
     const down = stopped.filter((service) => !unprotected.has(service));
     const mayLoseData = this.#mayHaveReplicas || actions.some(({ phrase }) => phrase.form === 'fail drive');
     let lost: readonly Loss[] | undefined;

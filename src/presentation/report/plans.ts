@@ -1,5 +1,5 @@
 /** The parts of the report that need many further runs: the pages *Availability*, *Maintenance* and *Moves*. */
-import { estimateAvailability } from '../../analysis/availability/availability';
+import { estimateAvailability, findUncountedPoints } from '../../analysis/availability/availability';
 import { elementToRate, ratedFaults } from '../../analysis/availability/rates';
 import { possibleFaults } from '../../analysis/failures/faults';
 import { servicesOf } from '../../analysis/failures/services';
@@ -37,8 +37,10 @@ function textsWithout(assumptions: readonly Assumption[], known: readonly string
 /** A figure that leaves out a single point of failure would mislead, so there is none then. */
 function* downtimeParts(simulator: FailureSimulator, known: readonly string[]): SectionWork {
   const { cluster } = simulator;
+  const all = possibleFaults(cluster, faultKinds);
+  const rated = new Set(ratedFaults(cluster, all).map(({ fault }) => fault));
+  if ((yield* findUncountedPoints(simulator, all, rated, { done: 0, total: 1 })).length > 0) return {};
   const estimate = yield* estimateAvailability(simulator, faultKinds);
-  if (estimate.notCounted.length > 0) return {};
   const { verdict, rows, note, assumptions } = availabilityView(cluster, estimate);
   const assumed = estimate.rated
     .flatMap((fault) => elementToRate(cluster, fault) ?? [])
