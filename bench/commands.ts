@@ -19,10 +19,18 @@ export const usualDesigns: readonly MeasuredDesign[] = [
   ...variants.map((variant) => ({ nodes: 12, machines: 600, variant })),
 ];
 
-export const measuredCommands = ['check', 'verify', 'targets', 'capacity', 'maintenance', 'export --to html'];
+/** `capacity` in a terminal, until it prints its first text. */
+export const capacityHeadline = 'headline of capacity';
 
-/** With `--earlier`, these also run in that release, on the larger designs. */
-const comparedCommands = ['maintenance', 'export --to html'];
+export const measuredCommands = [
+  'check',
+  'verify',
+  'targets',
+  capacityHeadline,
+  'capacity',
+  'maintenance',
+  'export --to html',
+];
 
 const maxMemoryMb = 1024;
 
@@ -35,6 +43,10 @@ export function designLabel({ nodes, machines, variant }: MeasuredDesign): strin
 const reporter = `if (require('node:worker_threads').isMainThread)
   process.on('exit', () => require('node:fs').writeSync(3, JSON.stringify(process.resourceUsage())));`;
 
+/** Loaded with the reporter: stands in for a terminal whose user stops the command at its first text. */
+const stopAtFirstText = `if (require('node:worker_threads').isMainThread)
+  Object.assign(process.stdout, { isTTY: true, write: () => process.exit() });`;
+
 function usageOf(args: readonly string[]): { readonly ms: number; readonly mb: number } {
   const { status, output } = spawnSync(process.execPath, args, { stdio: ['ignore', 'ignore', 'inherit', 'pipe'] });
   if (status !== 0 && status !== 1) throw new Error(`${args.join(' ')} ended with status ${String(status)}.`);
@@ -44,11 +56,11 @@ function usageOf(args: readonly string[]): { readonly ms: number; readonly mb: n
 
 const programIn = ({ bundles }: Places): string => path.join(bundles, 'cli.js');
 
-function runCommand(args: readonly string[], text: string, runs: number, program: string) {
+function runCommand(args: readonly string[], text: string, runs: number, program: string, setUp = '') {
   const folder = mkdtempSync(path.join(tmpdir(), 'hacluster-bench-'));
   const file = path.join(folder, 'design.hacluster');
   const preload = path.join(folder, 'usage.cjs');
-  writeFileSync(preload, reporter);
+  writeFileSync(preload, reporter + setUp);
   writeFileSync(file, text);
   const usage = Array.from({ length: runs }, () => usageOf(['-r', preload, program, ...args, file]));
   rmSync(folder, { recursive: true });
@@ -70,7 +82,15 @@ function measureDesign(design: MeasuredDesign, commands: readonly string[], plac
   const isLarge = design.machines > 100;
   const figures: Figure[] = [];
   const measure = (command: string, program: string, name: string): number => {
-    const usage = runCommand(command.split(' '), textOf(design, command), isLarge ? 1 : 3, program);
+    const isHeadline = command === capacityHeadline;
+    const args = isHeadline ? ['capacity'] : command.split(' ');
+    const usage = runCommand(
+      args,
+      textOf(design, command),
+      isLarge ? 1 : 3,
+      program,
+      isHeadline ? stopAtFirstText : '',
+    );
     const times = usage.map(({ ms }) => ms);
     figures.push(figureOf(`${designLabel(design)}: ${name}`, 'ms', times));
     return Math.max(...usage.map(({ mb }) => mb));
@@ -78,7 +98,7 @@ function measureDesign(design: MeasuredDesign, commands: readonly string[], plac
   let peakMb = 0;
   for (const command of commands) {
     peakMb = Math.max(peakMb, measure(command, programIn(places), command));
-    if (places.earlier !== undefined && isLarge && comparedCommands.includes(command))
+    if (places.earlier !== undefined && isLarge && command !== capacityHeadline)
       measure(command, places.earlier, `${command}, earlier release`);
   }
   return [...figures, figureOf(`${designLabel(design)}: peak memory`, 'MB', [peakMb], maxMemoryMb)];

@@ -1,6 +1,6 @@
 /** Writes docs/speed.md from the figures of the benchmark. */
 import { formatNumber } from '../src/util/text';
-import { designLabel, largeCommands, measuredCommands, usualDesigns } from './commands';
+import { capacityHeadline, designLabel, largeCommands, measuredCommands, usualDesigns } from './commands';
 import type { Figure } from './measure';
 import { questionCommands, questionDesigns } from './questions';
 import { comparedLosses, lossLabel } from './rivals/pacemaker';
@@ -108,7 +108,11 @@ export function pageOf({ nodes, machines, machine }: Setting, figures: readonly 
     ].join('\n');
   const commandTable = (labels: readonly string[], commands: readonly string[]): string =>
     table(
-      ['design', ...commands.map((command) => `\`${command}\``), 'peak memory'],
+      [
+        'design',
+        ...commands.map((command) => (command === capacityHeadline ? 'headline of `capacity`' : `\`${command}\``)),
+        'peak memory',
+      ],
       labels.map((label) => commandRow(label, [...commands, 'peak memory'], figures)),
     );
   const editorTable = (headlines: Headlines): string =>
@@ -118,7 +122,7 @@ export function pageOf({ nodes, machines, machine }: Setting, figures: readonly 
     '# Speed',
     `This page shows how long you wait for an answer. It was measured on ${machine.processors} shared processors with Node.js ${machine.node}. Only compare rows that name the same processor.`,
     '## 60 and 600 virtual machines',
-    'Each time is the processor time of a whole command with its default options: the median of three runs for 60 virtual machines, and one run for 600. `export --to html` writes the report, which includes availability, capacity and maintenance.',
+    'Each time is the processor time of a whole command with its default options: the median of three runs for 60 virtual machines, and one run for 600. `export --to html` writes the report, which includes availability, capacity and maintenance. The headline of `capacity` is the first text that a terminal gets, with its open questions.',
     commandTable(usualDesigns.map(designLabel), measuredCommands),
     'In two sites, `capacity` simulates the loss of each site and of each storage for every number of nodes that it tries, together with the steps of an administrator. `capacity --no-alternatives` skips the other sizes of nodes. In the editor, the main answer comes first. These times are for a plain design with 300 virtual machines:',
     editorTable(usualHeadlines),

@@ -7,9 +7,11 @@ export interface Progress {
   readonly total: number;
   /** The part of the work that is counted, such as `Downtime in a year`. */
   readonly part?: string;
+  /** The outermost part that it belongs to. */
+  readonly mainPart?: string;
 }
 
 /** Names a part of some work. Parts inside it keep their own names. */
 export function inPart<T>(part: string, work: Iterator<Progress, T>): Generator<Progress, T, undefined> {
-  return mapProgress(work, (progress) => ({ part, ...progress }));
+  return mapProgress(work, (progress) => ({ part, ...progress, mainPart: part }));
 }

@@ -294,6 +294,9 @@ export function asPrintout(messages: string | Printout): Printout {
 /** Receives the progress of a command, for example `Moves: 12 of 80`. */
 export type OnProgress = (message: string) => void;
 
+/** Receives text for standard output before the command has ended. */
+export type Print = (text: string) => void;
+
 /** Returns the outcome of a command that prints `stdout` and either succeeds or has found problems. */
 export function printedOutcome(stdout: string | Printout, isSuccess: boolean): CommandOutcome {
   return { status: isSuccess ? exitStatuses.success : exitStatuses.problemsFound, stdout, stderr: '' };

@@ -9,6 +9,7 @@ import {
   type CommandOutcome,
   type CommandOutput,
   type OnProgress,
+  type Print,
 } from './call';
 import { withNotes } from './io/notes';
 import { matchingFiles } from './io/read';
@@ -67,6 +68,7 @@ export async function runCall(
   stdin: Uint8Array,
   onProgress: OnProgress = () => undefined,
   display: Display = pipes,
+  print?: Print,
 ): Promise<CommandOutput> {
   const run = async (): Promise<CommandOutcome> => {
     try {
@@ -79,7 +81,7 @@ export async function runCall(
   };
   try {
     // `check` prints no notes about files, because it reports the same as findings.
-    return layOutOutcome(await (call.command === 'check' ? run() : withNotes(run)), display);
+    return layOutOutcome(await (call.command === 'check' ? run() : withNotes(run)), display, print);
   } catch (error) {
     return internalErrorOutcome(error, describeCall(call));
   }

@@ -90,8 +90,12 @@ function isQuick({ call, stdin }: CommandWork): boolean {
   );
 }
 
-async function run(work: CommandWork, onProgress: OnProgress): Promise<CommandOutput> {
-  if (!isQuick(work)) return runInWorker(work, onProgress);
+async function run(work: CommandWork, { onProgress, clear }: ProgressLine): Promise<CommandOutput> {
+  const print = (text: string): void => {
+    clear();
+    process.stdout.write(text);
+  };
+  if (!isQuick(work)) return runInWorker(work, onProgress, { print });
   const { runCall } = await import('./worker');
   return runCall(work.call, work.stdin, onProgress, work.display);
 }
@@ -170,7 +174,7 @@ async function main(): Promise<void> {
   };
   for (const signal of stopSignals) process.once(signal, stop);
   const stdin = readsStandardInput(call) ? await readInput() : new Uint8Array();
-  const outcome = await run({ call, stdin, display: displayOf(isVerbose) }, progress.onProgress);
+  const outcome = await run({ call, stdin, display: displayOf(isVerbose) }, progress);
   progress.clear();
   const written = writeFiles(outcome, (text) => process.stderr.write(`hacluster: ${escapeControls(text)}\n`));
   for (const signal of stopSignals) process.off(signal, stop);

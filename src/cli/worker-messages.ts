@@ -23,11 +23,12 @@ export function isOutcome(value: unknown): value is CommandOutput {
   return typeof value === 'object' && value !== null && 'status' in value && 'stdout' in value && 'stderr' in value;
 }
 
-/** A progress message of the worker thread. */
+/** What the worker thread sends before its outcome: its progress, or text for standard output. */
 export interface WorkerMessage {
-  readonly progress: string;
+  readonly kind: 'progress' | 'output';
+  readonly text: string;
 }
 
-export function isReport(value: unknown): value is WorkerMessage {
-  return typeof value === 'object' && value !== null && 'progress' in value && typeof value.progress === 'string';
+export function isWorkerMessage(value: unknown): value is WorkerMessage {
+  return typeof value === 'object' && value !== null && 'kind' in value && 'text' in value;
 }

@@ -2,23 +2,34 @@
 
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { describeCall, internalErrorOutcome, type CommandOutput, type OnProgress } from './call';
-import { isOutcome, isReport, type CommandWork } from './worker-messages';
+import { describeCall, internalErrorOutcome, type CommandOutput, type OnProgress, type Print } from './call';
+import { isOutcome, isWorkerMessage, type CommandWork } from './worker-messages';
 
 /** The bundle that holds the commands. */
 const workerFile = path.join(__dirname, 'cli-worker.js');
 
-/** `signal` ends the thread. */
-export function runInWorker(work: CommandWork, onProgress: OnProgress, signal?: AbortSignal): Promise<CommandOutput> {
+interface WorkerOptions {
+  /** Ends the thread. */
+  readonly signal?: AbortSignal;
+  /** Needed if the output goes to a terminal. */
+  readonly print?: Print;
+}
+
+export function runInWorker(
+  work: CommandWork,
+  onProgress: OnProgress,
+  { signal, print }: WorkerOptions = {},
+): Promise<CommandOutput> {
   return new Promise((resolve) => {
     signal?.throwIfAborted();
     const broken = (error: unknown): void => {
       resolve(internalErrorOutcome(error, describeCall(work.call)));
     };
+    const receivers = { progress: onProgress, output: print };
     const worker = new Worker(workerFile, { workerData: work });
     signal?.addEventListener('abort', () => void worker.terminate());
     worker.on('message', (message: unknown) => {
-      if (isReport(message)) onProgress(message.progress);
+      if (isWorkerMessage(message)) receivers[message.kind]?.(message.text);
       if (isOutcome(message)) resolve(message);
     });
     worker.once('error', broken);

@@ -9,9 +9,8 @@ import { isWork, type WorkerMessage } from './worker-messages';
 // Node.js 20 spends a third of a command on optimizing code that soon ends. Later versions do not have this flag.
 if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=1000000');
 
-function onProgress(progress: string): void {
-  const report: WorkerMessage = { progress };
-  parentPort?.postMessage(report);
+function senderOf(kind: WorkerMessage['kind']): (text: string) => void {
+  return (text) => parentPort?.postMessage({ kind, text } satisfies WorkerMessage);
 }
 
 export { runCall };
@@ -19,5 +18,7 @@ export { runCall };
 const work: unknown = workerData;
 if (isWork(work)) {
   if (work.folders) restrictReading(work.folders);
-  void runCall(work.call, work.stdin, onProgress, work.display).then((outcome) => parentPort?.postMessage(outcome));
+  void runCall(work.call, work.stdin, senderOf('progress'), work.display, senderOf('output')).then((outcome) =>
+    parentPort?.postMessage(outcome),
+  );
 }

@@ -35,6 +35,7 @@ export type Part =
   | { readonly kind: 'heading' | 'unwrapped' | 'diff'; readonly text: string }
   | { readonly kind: 'finding'; readonly place: string; readonly severity: Severity; readonly text: string }
   | { readonly kind: 'details'; readonly summary: string; readonly parts: Printout; readonly brief: Printout }
+  | { readonly kind: 'deferred'; readonly parts: () => Printout }
   | { readonly kind: 'variants'; readonly pipe: () => Printout; readonly terminal: () => Printout };
 
 export type Printout = readonly Part[];
@@ -95,6 +96,11 @@ export function details(summary: string, parts: Printout, brief: Printout = []):
 /** Scripts rely on what a pipe gets, so a terminal can have other parts. Only the variant that is printed is computed. */
 export function variants(pipe: () => Printout, terminal: () => Printout): Part {
   return { kind: 'variants', pipe, terminal };
+}
+
+/** Parts that take long to compute. A terminal gets everything before them first. */
+export function deferred(parts: () => Printout): Part {
+  return { kind: 'deferred', parts };
 }
 
 /** A summary comes first in a terminal, and last in a pipe. */

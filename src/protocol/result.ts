@@ -2,7 +2,7 @@
  * Requests for the result of a run, its remedies, and reports. Times are simulated, in ms; texts are ready for display.
  */
 
-import { RequestType } from 'vscode-jsonrpc';
+import { NotificationType, RequestType } from 'vscode-jsonrpc';
 import type { Assumption } from '../simulation/rules';
 import type { RunParams, CandidateRow, ExpectationRow } from './common';
 import type { PlannedFile } from './files';
@@ -190,4 +190,9 @@ export const resultReportRequest = new RequestType<ResultReportParams, ResultRep
 /** Writes the report of a design. */
 export const designReportRequest = new RequestType<DesignReportParams, DesignReportResult, void>(
   'hacluster/designReport',
+);
+
+/** Names the part of the report of a design that is being calculated. */
+export const reportProgressNotification = new NotificationType<{ readonly uri: string; readonly part: string }>(
+  'hacluster/reportProgress',
 );

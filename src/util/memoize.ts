@@ -34,3 +34,9 @@ export function memoizePairs<Owner extends object, Key extends object, Value>(
   const cacheOf = memoize((owner: Owner) => memoize((key: Key) => compute(owner, key)));
   return (owner, key) => cacheOf(owner)(key);
 }
+
+/** Returns a function that computes a value when it is first called. */
+export function lazy<Value>(compute: () => Value): () => Value {
+  let computed: { readonly value: Value } | undefined;
+  return () => (computed ??= { value: compute() }).value;
+}

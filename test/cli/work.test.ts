@@ -65,19 +65,30 @@ describe('the work', () => {
       [
         "simulate | 1 starts | 2 runs | 135 events",
         "check | 1 starts | 2 runs | 93 events",
-        "verify | 2 starts | 8 runs | 650 events",
-        "targets | 7 starts | 35 runs | 11612 events",
-        "availability | 2 starts | 53 runs | 9083 events",
+        "verify | 2 starts | 6 runs | 401 events",
+        "targets | 7 starts | 34 runs | 11612 events",
+        "availability | 2 starts | 41 runs | 7879 events",
         "maintenance | 4 starts | 20 runs | 5808 events",
-        "capacity | 16 starts | 42 runs | 2581 events",
-        "report | 13 starts | 107 runs | 15379 events",
-        "capacity in two sites | 14 starts | 135 runs | 14785 events",
-        "report in two sites | 20 starts | 224 runs | 27586 events",
+        "capacity | 16 starts | 33 runs | 1833 events",
+        "report | 13 starts | 53 runs | 6072 events",
+        "capacity in two sites | 14 starts | 127 runs | 14359 events",
+        "report in two sites | 20 starts | 176 runs | 21549 events",
         "diagram | 1 starts | 1 runs | 0 events",
         "If it fails | 2 starts | 26 runs | 2709 events",
         "tolerance page | 1 starts | 20 runs | 2313 events",
       ]
     `);
+  });
+
+  it.each([
+    ['with', 'domain_controllers = []', 19],
+    ['without', '', 20],
+  ])('of 120 pairs of nodes is about one run for each node, %s stated domain controllers', async (_, setting, runs) => {
+    const text = mixedDesign(16, 400).replace('version =', `${setting}  $&`);
+    const pairs = async (): Promise<void> => {
+      expect((await run(['verify', '--failures', '2', '--kinds', 'node', '-'], text)).status).toBe(0);
+    };
+    expect((await workOf(pairs, 0)).runs).toBe(runs);
   });
 
   it.each(sampleOf(jobs))('of %s grows no faster than the design', async (_, job) => {

@@ -9,10 +9,11 @@ import { shouldRun } from '../../model/owners';
 import { memoize } from '../../util/memoize';
 import { initiallyRunningMachines, stoppedMachines } from '../failures/services';
 import type { Progress } from '../progress';
+import { findRemarks } from './decisive';
 import { createLimitFinder, type CapacityLimit } from './limit';
 import { capacityRequest, findCapacity, withNodeMemory, type Capacity, type CapacityRequest } from './more-machines';
 import { newNodesNeeded, proposeNodes } from './new-nodes';
-import { explainSizing, type ExplainedSizing, type SizingChoices } from './sizing';
+import { sizeCluster, sizingRequest, type ExplainedSizing, type Sizing, type SizingChoices } from './sizing';
 import type { Tolerance } from './tolerance';
 import { isLoadKnown } from './uncounted';
 
@@ -48,16 +49,25 @@ export const withNodes = memoize((design: Design): Design => {
 });
 
 /** Answers which nodes and storage a design needs. If it has no nodes, new ones are proposed. */
-export function* answerSizing(design: Design, choices: SizingChoices): Generator<Progress, ExplainedSizing, undefined> {
+export function* sizeDesign(design: Design, choices: SizingChoices): Generator<Progress, Sizing, undefined> {
   const { cluster } = withNodes(design);
-  if (cluster === design.cluster) return yield* explainSizing(cluster, choices);
+  if (cluster === design.cluster) return yield* sizeCluster(cluster, sizingRequest(cluster, choices));
   const { memory } = choices;
   const { node } = yield* memory === undefined
     ? proposeNodes(cluster, choices)
     : newNodesNeeded(cluster, choices, memory);
   const size = (choices.processors ?? choices.cores) === undefined && { cores: node.cores };
-  const sizing = yield* explainSizing(cluster, { ...choices, ...size, memory: node.memory, isNew: true });
+  const sizing = yield* sizeCluster(
+    cluster,
+    sizingRequest(cluster, { ...choices, ...size, memory: node.memory, isNew: true }),
+  );
   return { ...sizing, limit: undefined, shortages: [], countAsPlaced: undefined };
+}
+
+/** The same with what decides the number of nodes. */
+export function* answerSizing(design: Design, choices: SizingChoices): Generator<Progress, ExplainedSizing, undefined> {
+  const sizing = yield* sizeDesign(design, choices);
+  return { ...sizing, remarks: yield* findRemarks(withNodes(design).cluster, sizing.needed, choices) };
 }
 
 /** Answers how many more virtual machines fit. A `reader` that has read the design saves time. */

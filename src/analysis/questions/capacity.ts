@@ -1,6 +1,9 @@
 /** The open questions of a number of nodes. */
 import type { Cluster } from '../../model/cluster';
+import type { Design } from '../../model/design';
 import { present } from '../../util/arrays';
+import { withNodes } from '../capacity/answers';
+import { findRemarks, type Remarks } from '../capacity/decisive';
 import type { HostsNeeded } from '../capacity/hosts-needed';
 import { createLimitFinder } from '../capacity/limit';
 import { findLostTargets, type LostTarget, mustKeep, withUnlimitedReplicaServers } from '../capacity/lost-targets';
@@ -80,18 +83,25 @@ export function* capacityQuestions(
   return questions.flatMap((question) => present(aboutDesign(cluster, question)));
 }
 
+/** Finds the remarks on an answer. The question about the reserve takes the place of the remark on it. */
+export function remarksBesideQuestions(
+  design: Design,
+  needed: HostsNeeded,
+  questions: readonly OpenQuestion[],
+  chosen: SizingChoices = {},
+): Work<Remarks> {
+  const reserve = questions.some(isAboutReserve) ? needed.node.reserve : chosen.reserve;
+  return findRemarks(withNodes(design).cluster, needed, { reserve });
+}
+
 export interface QuestionedSizing extends ExplainedSizing {
   readonly questions?: readonly OpenQuestion[];
 }
 
-/** Adds the questions to an answer. The question about the reserve takes the place of the remark on it. */
-export function* withCapacityQuestions(
-  cluster: Cluster,
-  sizing: ExplainedSizing,
-  chosen: SizingChoices = {},
-): Work<Required<QuestionedSizing>> {
+/** Adds the questions to an answer that has its remarks already. */
+export function* withCapacityQuestions(cluster: Cluster, sizing: ExplainedSizing): Work<Required<QuestionedSizing>> {
   const { needed, remarks } = sizing;
-  const questions = yield* capacityQuestions(cluster, needed, chosen);
+  const questions = yield* capacityQuestions(cluster, needed);
   const recommendedReserve = questions.some(isAboutReserve) ? undefined : remarks.recommendedReserve;
   return { ...sizing, remarks: { ...remarks, recommendedReserve }, questions };
 }

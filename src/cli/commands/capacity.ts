@@ -2,8 +2,8 @@
 import { findAlternatives } from '../../analysis/capacity/alternatives';
 import {
   answerMore,
-  answerSizing,
   canProposeNodes,
+  sizeDesign,
   verifyAllStarted,
   withNodes,
   type MoreAnswers,
@@ -29,9 +29,9 @@ import { possibleFaults } from '../../analysis/failures/faults';
 import { exemptServices } from '../../analysis/failures/services';
 import { untestedAmong } from '../../analysis/failures/untested';
 import type { Progress } from '../../analysis/progress';
-import { type QuestionedSizing, withCapacityQuestions } from '../../analysis/questions/capacity';
+import { capacityQuestions, type QuestionedSizing, remarksBesideQuestions } from '../../analysis/questions/capacity';
 import type { Cluster } from '../../model/cluster';
-import { createDesignReader, type Design } from '../../model/design';
+import { createDesignReader, type Design, type DesignReader } from '../../model/design';
 import { bytesPerMb } from '../../model/memory';
 import { coresOf } from '../../model/processors';
 import {
@@ -45,6 +45,7 @@ import { capacityText, type CapacityTopic } from '../../presentation/capacity/te
 import { questionViews } from '../../presentation/questions/view';
 import { formatAction } from '../../presentation/verdict';
 import { distinct } from '../../util/arrays';
+import { lazy } from '../../util/memoize';
 import { formatList } from '../../util/text';
 import {
   printedOutcome,
@@ -252,7 +253,7 @@ function nodesToOrder(design: Design, call: CapacityCall, onProgress: OnProgress
   const { cluster } = design;
   const choices = { ...sizingChoices(call), isNew: isSizeTyped(call) };
   return cluster.nodes.all.length === 0
-    ? runWithProgress(answerSizing(design, choices), 'Nodes needed', onProgress).needed
+    ? runWithProgress(sizeDesign(design, choices), 'Nodes needed', onProgress).needed
     : runWithProgress(hostsNeeded(cluster, sizingRequest(cluster, choices)), 'Nodes needed', onProgress);
 }
 
@@ -303,6 +304,23 @@ function designOutcome(call: CapacityCall, source: SourceFile, design: Design, o
   return withOutputFile({ ...printedOutcome(main?.text() ?? '', true), stderr, isFileText: true }, call.output);
 }
 
+function answersOf(design: Design, call: CapacityCall, reader: DesignReader, onProgress: OnProgress) {
+  const { cluster } = design;
+  const choices = sizingChoices(call);
+  const replace = call.replace && { node: hostNamed(cluster, call.replace.host), memory: call.replace.memory };
+  const part = <T>(name: string, begin: () => Generator<Progress, T, undefined>): (() => T) =>
+    lazy(() => runWithProgress(begin(), name, onProgress));
+  const sizing = part('Nodes needed', () => sizeDesign(design, choices));
+  const questions = part('Open questions', () => capacityQuestions(cluster, sizing().needed, choices));
+  // JSON has every remark, even if a question says the same.
+  const remarks = part('Remarks', () =>
+    remarksBesideQuestions(design, sizing().needed, call.format === 'json' ? [] : questions(), choices),
+  );
+  const alternatives = lazy(() => compareSizes(design, call, { ...sizing(), remarks: remarks() }, onProgress));
+  const more = part('More virtual machines', () => answerMore(design, { ...call, replace }, reader));
+  return { sizing, questions, remarks, alternatives, more };
+}
+
 /** The exit status is 0 whatever the answer is, unless a design is asked for and cannot be written. */
 export function capacityCommand(call: CapacityCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
   if (call.write && call.format !== 'design') throw new UsageError('--write needs --format design.');
@@ -327,24 +345,12 @@ export function capacityCommand(call: CapacityCall, stdin: Uint8Array, onProgres
       `${call.file} has no nodes, so nothing can run there. Add a node block, or import it again with --hosts and --host-memory.`,
     );
   if (call.format === 'design') return designOutcome(call, source, design, onProgress);
-  const questions = {
-    ...call,
-    replace: call.replace && { node: hostNamed(cluster, call.replace.host), memory: call.replace.memory },
-  };
-  const sizing = runWithProgress(answerSizing(design, sizingChoices(call)), 'Nodes needed', onProgress);
-  const alternatives = compareSizes(design, call, sizing, onProgress);
-  const more = (): MoreAnswers =>
-    runWithProgress(answerMore(design, questions, reader), 'More virtual machines', onProgress);
-  const questioned = runWithProgress(
-    withCapacityQuestions(cluster, sizing, sizingChoices(call)),
-    'Open questions',
-    onProgress,
-  );
+  const answers = answersOf(design, call, reader, onProgress);
   if (call.format === 'json') {
-    const work = report(design, { ...sizing, questions: questioned.questions }, more(), alternatives);
+    const sizing = { ...answers.sizing(), questions: answers.questions(), remarks: answers.remarks() };
+    const work = report(design, sizing, answers.more(), answers.alternatives());
     return printedOutcome(formatJson(runWithProgress(work, 'Nodes needed', onProgress)), true);
   }
-  const further = hasNodes && asksForMore(cluster, call) ? more() : undefined;
-  const text = capacityText(cluster, questioned, further, firstTopic(call), alternatives);
-  return printedOutcome(withDesignErrors(text, design), true);
+  const printed = hasNodes && asksForMore(cluster, call) ? answers : { ...answers, more: () => undefined };
+  return printedOutcome(capacityText(cluster, printed, firstTopic(call), withDesignErrors([], design)), true);
 }

@@ -68,7 +68,7 @@ export async function simulateCommand(call: SimulateCall, stdin: Uint8Array): Pr
   const text =
     format === 'json'
       ? runJson(cluster, result, questions, locatorOf(documents))
-      : withDesignErrors([...runText(cluster, result, file), ...questionLines(questions)], design);
+      : runText(cluster, result, file, withDesignErrors(questionLines(questions), design));
   return withOutputFile(printedOutcome(text, isSuccess), output);
 }
 

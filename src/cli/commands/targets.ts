@@ -19,6 +19,7 @@ import { targetsView, resultsByRow } from '../../presentation/targets/table';
 import { targetsText } from '../../presentation/targets/text';
 import { assumptionsOfTargets, describeRequirements, statusWith } from '../../presentation/targets/verdict';
 import type { TargetOffer } from '../../protocol/targets';
+import { lazy } from '../../util/memoize';
 import {
   type CommandOutcome,
   formatJson,
@@ -71,23 +72,24 @@ function rowsToSearch({ virtualMachines: { all } }: Cluster): number {
   return all.length <= 100 ? 3 : Number(all.length <= maxTestedMachines);
 }
 
-function offersByRow(
+function createOfferFinder(
   design: Design,
   found: TargetsVerdict,
   onProgress: OnProgress,
-): ReadonlyMap<string, readonly TargetOffer[]> {
+): (key: string) => readonly TargetOffer[] {
   const rows = resultsByRow(found)
     .filter(([{ status }]) => status === 'missed' || status === 'unrecoverable')
     .slice(0, rowsToSearch(design.cluster));
-  const findings = rows.length > 0 ? checkDesign(design) : [];
-  return new Map(
-    rows.map((row) => [
-      resultKey(row[0]),
-      runWithProgress(findTargetRemedies(design, findings, found, row), 'Changes that could help', onProgress).map(
-        offerOf,
-      ),
-    ]),
-  );
+  const findings = lazy(() => checkDesign(design));
+  return (key) => {
+    const row = rows.find(([first]) => resultKey(first) === key);
+    if (!row) return [];
+    return runWithProgress(
+      findTargetRemedies(design, findings(), found, row),
+      'Changes that could help',
+      onProgress,
+    ).map(offerOf);
+  };
 }
 
 export function targetsCommand(
@@ -111,6 +113,6 @@ export function targetsCommand(
   const output =
     format === 'json'
       ? formatJson(targetsJson(cluster, found, errors, questions))
-      : targetsText(targetsView(cluster, found, errors, questions), offersByRow(design, found, onProgress));
+      : targetsText(targetsView(cluster, found, errors, questions), createOfferFinder(design, found, onProgress));
   return printedOutcome(output, statusWith(found.status, errors) === 'met');
 }

@@ -79,7 +79,7 @@ async function runTool(
   const others = typeof input['other'] === 'string' ? [allowedFile(tool, input['other'], folders)] : [];
   const call = toolCall(tool, designFile(tool, input, folders), input, ...others);
   const work = { call, stdin: new TextEncoder().encode(input.text), folders };
-  const outcome = await runInWorker(work, progressSender(context), context.mcpReq.signal);
+  const outcome = await runInWorker(work, progressSender(context), { signal: context.mcpReq.signal });
   const { status, stdout, stderr } = outcome;
   if (status === exitStatuses.usageError) throw new UsageError(stderr + stdout);
   const asked = tool.summary && input[tool.summary.argument];

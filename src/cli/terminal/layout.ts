@@ -12,6 +12,7 @@ import {
   type Table,
 } from '../../presentation/printout';
 import { formatList } from '../../util/text';
+import type { Print } from '../call';
 import { escapeControls, escapeControlsInLine } from '../output';
 import { pipe, type OutputStream } from './display';
 import { cutToWidth, fitColumns, wrapWords } from './wrap';
@@ -40,6 +41,12 @@ const paragraphStart = /^ *(?:- |\d+\. )?/;
 
 const columnGap = '  ';
 
+type Container = Extract<Part, { kind: 'variants' | 'details' | 'deferred' }>;
+
+function isContainer(part: Part): part is Container {
+  return typeof part !== 'string' && (part.kind === 'variants' || part.kind === 'details' || part.kind === 'deferred');
+}
+
 class Layout {
   /** The summaries of the details that were left out. */
   readonly omitted: string[] = [];
@@ -47,8 +54,14 @@ class Layout {
   readonly #isTerminal: boolean;
   readonly #showsDetails: boolean;
   readonly #width: number;
+  readonly #lines: string[] = [];
+  #takenLines = 0;
 
-  constructor({ columns, hasColor }: OutputStream, isVerbose: boolean) {
+  constructor(
+    { columns, hasColor }: OutputStream,
+    isVerbose: boolean,
+    readonly print: Print | undefined,
+  ) {
     this.#colors = picocolors.createColors(hasColor);
     this.#isTerminal = columns !== undefined;
     this.#showsDetails = isVerbose || !this.#isTerminal;
@@ -56,11 +69,37 @@ class Layout {
     this.#width = (columns ?? Infinity) - 1;
   }
 
-  lines(parts: Printout): readonly string[] {
-    return parts.flatMap((part) => this.#part(part));
+  /** Adds the lines of some parts. */
+  add(parts: Printout): void {
+    for (const part of parts) {
+      if (isContainer(part)) this.add(this.#contentOf(part));
+      else for (const line of this.#part(part)) this.#lines.push(line);
+    }
   }
 
-  #part(part: Part): readonly string[] {
+  /** Returns the text that has been added since the last call. */
+  takeText(): string {
+    const all = this.#isTerminal ? withoutExtraEmptyLines(this.#lines) : this.#lines;
+    const added = all.slice(this.#takenLines);
+    this.#takenLines = all.length;
+    return added.map((line) => `${line}\n`).join('');
+  }
+
+  #contentOf(part: Container): Printout {
+    switch (part.kind) {
+      case 'variants':
+        return this.#isTerminal ? part.terminal() : part.pipe();
+      case 'details':
+        if (this.#showsDetails) return part.parts;
+        this.omitted.push(part.summary);
+        return part.brief;
+      case 'deferred':
+        if (this.#isTerminal) this.print?.(this.takeText());
+        return part.parts();
+    }
+  }
+
+  #part(part: Exclude<Part, Container>): readonly string[] {
     if (typeof part === 'string') return this.#paragraphs(part);
     switch (part.kind) {
       case 'answer':
@@ -84,12 +123,6 @@ class Layout {
         return this.#source(part);
       case 'table':
         return this.#table(part);
-      case 'variants':
-        return this.lines(this.#isTerminal ? part.terminal() : part.pipe());
-      case 'details':
-        if (this.#showsDetails) return this.lines(part.parts);
-        this.omitted.push(part.summary);
-        return this.lines(part.brief);
     }
   }
 
@@ -164,12 +197,13 @@ class Layout {
   }
 }
 
-/** Returns the text of the parts. It has no control characters but line breaks, tabs and its own colors. */
-export function layOut(parts: Printout, stream: OutputStream = pipe, isVerbose = false): string {
-  const layout = new Layout(stream, isVerbose);
-  const lines = layout.lines(parts);
-  const { omitted } = layout;
-  const hint = omitted.length > 0 ? layout.lines(['', `Add --verbose for ${formatList(omitted)}.`]) : [];
-  const all = stream.columns === undefined ? lines : withoutExtraEmptyLines([...lines, ...hint]);
-  return all.map((line) => `${line}\n`).join('');
+/**
+ * Returns the text of the parts. It has no control characters but line breaks, tabs and its own colors. In a terminal,
+ * `print` gets the text before each deferred part, and only the rest is returned.
+ */
+export function layOut(parts: Printout, stream: OutputStream = pipe, isVerbose = false, print?: Print): string {
+  const layout = new Layout(stream, isVerbose, print);
+  layout.add(parts);
+  if (layout.omitted.length > 0) layout.add(['', `Add --verbose for ${formatList(layout.omitted)}.`]);
+  return layout.takeText();
 }

@@ -2,13 +2,13 @@
 
 import type { Printout } from '../../presentation/printout';
 import { formatSome } from '../../util/text';
-import { asPrintout, type CommandOutcome, type CommandOutput } from '../call';
+import { asPrintout, type CommandOutcome, type CommandOutput, type Print } from '../call';
 import { escapeControls, escapeControlsInLine } from '../output';
 import type { Display } from './display';
 import { layOut } from './layout';
 
-function standardOutput({ stdout, isFileText }: CommandOutcome, display: Display): string {
-  if (typeof stdout !== 'string') return layOut(stdout, display.stdout, display.isVerbose);
+function standardOutput({ stdout, isFileText }: CommandOutcome, display: Display, print?: Print): string {
+  if (typeof stdout !== 'string') return layOut(stdout, display.stdout, display.isVerbose, print);
   return isFileText && display.stdout.columns === undefined ? stdout : escapeControls(stdout);
 }
 
@@ -18,11 +18,11 @@ function writtenFiles({ writes = [], namesWrites }: CommandOutcome, { stderr }: 
   return [`Wrote ${formatSome(writes.map(({ file }) => escapeControlsInLine(file)))}.`];
 }
 
-export function layOutOutcome(outcome: CommandOutcome, display: Display): CommandOutput {
+export function layOutOutcome(outcome: CommandOutcome, display: Display, print?: Print): CommandOutput {
   const { status, writes, stderr } = outcome;
   return {
     status,
-    stdout: standardOutput(outcome, display),
+    stdout: standardOutput(outcome, display, print),
     stderr: layOut([...writtenFiles(outcome, display), ...asPrintout(stderr)], display.stderr, display.isVerbose),
     ...(writes && { writes }),
   };

@@ -1,7 +1,7 @@
 /** *Save Report…* and *Save Runbook…*: write documents about a design that can be read without this extension. */
 
 import * as vscode from 'vscode';
-import { designReportRequest, type DesignReportResult } from '../../protocol/result';
+import { designReportRequest, reportProgressNotification, type DesignReportResult } from '../../protocol/result';
 import { runbookRequest } from '../../protocol/runbook';
 import { withWindowsLineEnds } from '../../util/text';
 import { commands, registerCommand } from '../shared/commands';
@@ -11,8 +11,10 @@ import { askForReportFile, askForRunbookFile, reportOptions, saveReportFile } fr
 import type { Feature, Services } from '../shared/services';
 import { writeWhole } from '../shared/write';
 
-async function textOf(what: 'report' | 'runbook', request: () => Promise<DesignReportResult>): Promise<string> {
-  const title = `Simulating failures for the ${what}…`;
+async function textOf(
+  title: string,
+  request: (progress: vscode.Progress<{ message: string }>) => Promise<DesignReportResult>,
+): Promise<string> {
   const result = await vscode.window.withProgress({ location: vscode.ProgressLocation.Notification, title }, request);
   if ('refused' in result) throw new UserError(result.refused);
   return result.text;
@@ -22,14 +24,24 @@ async function saveReport({ server, version }: Services, uri: vscode.Uri, given:
   const target = given instanceof vscode.Uri ? given : await askForReportFile(uri, 'report');
   if (!target) return;
   const params = { uri: uri.toString(), ...reportOptions(target, version) };
-  await saveReportFile(target, await textOf('report', () => server.request(designReportRequest, params)));
+  const text = await textOf('Calculating the report', async (progress) => {
+    const listener = server.on(reportProgressNotification, ({ uri: design, part }) => {
+      if (design === params.uri) progress.report({ message: part });
+    });
+    try {
+      return await server.request(designReportRequest, params);
+    } finally {
+      listener.dispose();
+    }
+  });
+  await saveReportFile(target, text);
 }
 
 async function saveRunbook({ server, version }: Services, uri: vscode.Uri, given: unknown): Promise<void> {
   const target = given instanceof vscode.Uri ? given : await askForRunbookFile(uri);
   if (!target) return;
   const params = { uri: uri.toString(), origin: reportOptions(target, version).origin };
-  const text = await textOf('runbook', () => server.request(runbookRequest, params));
+  const text = await textOf('Simulating failures for the runbook…', () => server.request(runbookRequest, params));
   await writeWhole(vscode.workspace.fs, target, new TextEncoder().encode(withWindowsLineEnds(text)));
   await showMarkdown(target);
 }

@@ -1,14 +1,26 @@
 /** The text of `hacluster capacity`. */
 import type { MoreAnswers } from '../../analysis/capacity/answers';
+import type { Remarks } from '../../analysis/capacity/decisive';
 import type { HostsNeeded } from '../../analysis/capacity/hosts-needed';
 import { tooManyOf, type Capacity, type CapacityRequest } from '../../analysis/capacity/more-machines';
+import type { Sizing } from '../../analysis/capacity/sizing';
 import { servicesOf } from '../../analysis/failures/services';
-import type { QuestionedSizing } from '../../analysis/questions/capacity';
+import type { OpenQuestion } from '../../analysis/questions/question';
 import type { Cluster } from '../../model/cluster';
 import { bytesPerMb, formatMemory } from '../../model/memory';
 import { formatCount, formatNumber, paragraph } from '../../util/text';
 import { assumed, assumptionLines } from '../assumptions';
-import { answer, heading, markOfState, table, type AnswerMark, type Part, type Printout } from '../printout';
+import {
+  answer,
+  deferred,
+  heading,
+  markOfState,
+  table,
+  variants,
+  type AnswerMark,
+  type Part,
+  type Printout,
+} from '../printout';
 import { questionLines } from '../questions/verdict';
 import { questionViews } from '../questions/view';
 import { describeUncountedMemory } from '../verdict';
@@ -81,62 +93,95 @@ function tables(needed: HostsNeeded): readonly Printout[] {
   ];
 }
 
-function hostsText(
-  cluster: Cluster,
-  sizing: QuestionedSizing,
-  alternatives: readonly Alternative[],
-): readonly Printout[] {
-  const { needed, remarks, questions = [] } = sizing;
-  const { state, title, detail } = sizingVerdict(cluster, sizing);
-  const verdict = [
-    answer(markOfState(state), `${title}.`),
-    detail,
-    ...questionLines(questionViews(cluster, questions)),
-  ];
-  const reasons = [...remarksOf(needed, remarks), ...reasonLines(sizing)];
-  if (servicesOf(cluster).length === 0) return [verdict, reasons];
-  return [verdict, reasons, alternativesText(alternatives), ...tables(needed)];
+/** Each of these is computed when its text is due, and only once. */
+export interface CapacityAnswers {
+  readonly sizing: () => Sizing;
+  readonly questions: () => readonly OpenQuestion[];
+  readonly remarks: () => Remarks;
+  readonly alternatives: () => readonly Alternative[];
+  /** Undefined if only what is needed is asked for. */
+  readonly more: () => MoreAnswers | undefined;
 }
 
-/** Formats the answers. `more` is undefined if only what is needed is asked for. */
-export function capacityText(
-  cluster: Cluster,
-  sizing: QuestionedSizing,
-  more: MoreAnswers | undefined,
-  first: CapacityTopic,
-  alternatives: readonly Alternative[],
-): Printout {
-  const { needed } = sizing;
-  const grown = needed.growth > 0 ? ' and without growth' : '';
-  const { replaced } = more ?? {};
-  const texts: Readonly<Record<CapacityTopic, readonly Printout[]>> = {
-    hosts: hostsText(cluster, sizing, alternatives),
-    more:
-      more && (more.now.survives || first === 'more')
-        ? [moreLines(`On today’s nodes${grown}`, cluster, more.now, more.request, first === 'more')]
-        : [],
-    replaced:
-      more && replaced
-        ? [
-            moreLines(
-              `With ${formatMemory(replaced.memory / bytesPerMb)} in ${replaced.host}${grown}`,
-              cluster,
-              replaced.capacity,
-              more.request,
-              true,
-            ),
-          ]
-        : [],
+/** Returns some lines that an empty line sets off from the others; nothing if they do not apply. */
+type Block = (cluster: Cluster, answers: CapacityAnswers) => Printout;
+
+function afterEmptyLine(parts: Printout): Printout {
+  return parts.length > 0 ? ['', ...parts] : [];
+}
+
+const verdictBlock: Block = (cluster, { sizing, questions }) => {
+  const { state, title, detail } = sizingVerdict(cluster, sizing());
+  return [answer(markOfState(state), `${title}.`), detail, ...questionLines(questionViews(cluster, questions()))];
+};
+
+const remarksBlock: Block = (_, { sizing, remarks }) => [
+  ...remarksOf(sizing().needed, remarks()),
+  ...reasonLines(sizing()),
+];
+
+const tablesBlock: Block = (cluster, { sizing, alternatives }) => {
+  if (servicesOf(cluster).length === 0) return [];
+  return [alternativesText(alternatives()), ...tables(sizing().needed)].flatMap(afterEmptyLine).slice(1);
+};
+
+function withoutGrowth({ needed }: Sizing): string {
+  return needed.growth > 0 ? ' and without growth' : '';
+}
+
+function moreBlock(isAsked: boolean): Block {
+  return (cluster, { sizing, more }) => {
+    const found = more();
+    if (!found || !(found.now.survives || isAsked)) return [];
+    return moreLines(`On today’s nodes${withoutGrowth(sizing())}`, cluster, found.now, found.request, isAsked);
   };
-  const paragraphs = [...new Set([first, 'hosts', 'more', 'replaced'] as const)].flatMap((topic) => texts[topic]);
-  const assumptions = [
+}
+
+const replacedBlock: Block = (cluster, { sizing, more }) => {
+  const found = more();
+  if (!found?.replaced) return [];
+  const { memory, host, capacity } = found.replaced;
+  const nodes = `With ${formatMemory(memory / bytesPerMb)} in ${host}${withoutGrowth(sizing())}`;
+  return moreLines(nodes, cluster, capacity, found.request, true);
+};
+
+const hostBlocks = [verdictBlock, remarksBlock, tablesBlock] as const;
+
+const blocksByFirstTopic: Readonly<Record<CapacityTopic, readonly [Block, ...Block[]]>> = {
+  hosts: [...hostBlocks, moreBlock(false)],
+  more: [moreBlock(true), ...hostBlocks],
+  replaced: [replacedBlock, ...hostBlocks, moreBlock(false)],
+};
+
+function assumptionsText(cluster: Cluster, { sizing, alternatives }: CapacityAnswers): Printout {
+  const { needed } = sizing();
+  return assumptionLines([
     ...nodeAssumptions(cluster, needed),
     ...[
       ...describeStorageUnits(needed),
       ...describeUncountedMemory(cluster),
-      ...describeAlternatives(alternatives, needed),
+      ...describeAlternatives(alternatives(), needed),
     ].map(assumed),
+  ]);
+}
+
+/** Formats the answers. A terminal gets the `errors` of the design with the headline, because the user may stop there. */
+export function capacityText(
+  cluster: Cluster,
+  answers: CapacityAnswers,
+  first: CapacityTopic,
+  errors: Printout = [],
+): Printout {
+  const [headline, ...others] = blocksByFirstTopic[first];
+  const rest = [
+    ...others.map((block) => deferred(() => afterEmptyLine(block(cluster, answers)))),
+    deferred(() => assumptionsText(cluster, answers)),
   ];
-  const separated = paragraphs.flatMap((parts) => (parts.length > 0 ? ['', ...parts] : [])).slice(1);
-  return [...separated, ...assumptionLines(assumptions)];
+  return [
+    ...headline(cluster, answers),
+    variants(
+      () => [...rest, ...errors],
+      () => [...errors, ...rest],
+    ),
+  ];
 }

@@ -1,9 +1,9 @@
 /** Creates the report of a design: runs its simulations, and writes it as HTML or Markdown. Its runbook is a document of its own. */
 import { findAlternatives } from '../../analysis/capacity/alternatives';
-import { answerSizing, withNodes } from '../../analysis/capacity/answers';
+import { sizeDesign, withNodes } from '../../analysis/capacity/answers';
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import { inPart, type Progress } from '../../analysis/progress';
-import { type QuestionedSizing, withCapacityQuestions } from '../../analysis/questions/capacity';
+import { capacityQuestions, type QuestionedSizing, remarksBesideQuestions } from '../../analysis/questions/capacity';
 import { failureQuestions } from '../../analysis/questions/survival';
 import { targetQuestions } from '../../analysis/questions/targets';
 import { withManualTakeover } from '../../analysis/recovery/manual-takeover';
@@ -38,8 +38,10 @@ function* sizeForReport(
   design: Design,
   growth: number | undefined,
 ): Generator<Progress, ReportedSizing & QuestionedSizing, undefined> {
-  const answer = yield* inPart('Nodes needed', answerSizing(design, { growth }));
-  const sizing = yield* inPart('Open questions', withCapacityQuestions(design.cluster, answer));
+  const answer = yield* inPart('Nodes needed', sizeDesign(design, { growth }));
+  const questions = yield* inPart('Open questions of the nodes', capacityQuestions(design.cluster, answer.needed));
+  const remarks = yield* inPart('Remarks on the nodes', remarksBesideQuestions(design, answer.needed, questions));
+  const sizing = { ...answer, questions, remarks };
   return {
     ...sizing,
     alternatives: listAlternatives(
@@ -62,15 +64,14 @@ export function* simulateForReport(
   const { cluster, documents } = design;
   const simulator = new FailureSimulator(cluster);
   const failures = yield* reportedFailures(simulator);
+  const simulated = yield* inPart('Findings', simulationFindings(design, found, simulator));
   const limit = describeSitesLimit(cluster);
   const recovery = limit ? undefined : yield* inPart('Recovery', reportedRecovery(simulator, failures));
-  const sizing = simulator.services.length > 0 && !limit ? yield* sizeForReport(design, growth) : undefined;
   const scenarios = yield* inPart('Scenarios', reportedScenarios(cluster));
   const plans =
     simulator.services.length > 0 && cluster.nodes.all.length > 0
       ? yield* reportedPlans(simulator, reportAssumptions(cluster, failures))
       : undefined;
-  const simulated = yield* inPart('Findings', simulationFindings(design, found, simulator));
   const isKnown = ({ code, place }: Finding): boolean =>
     hidden.has(code) || found.some((one) => one.code === code && isSamePlace(one.place, place));
   const further = simulated.filter((finding) => !isKnown(finding));
@@ -80,6 +81,8 @@ export function* simulateForReport(
     ...(yield* inPart('Open questions of the targets', targetQuestions(simulator, failures.targets, errors))),
     ...(yield* inPart('Open questions', failureQuestions(cluster, failures))),
   ];
+  // This comes last, because its variants displace the runs that the other parts share.
+  const sizing = simulator.services.length > 0 && !limit ? yield* sizeForReport(design, growth) : undefined;
   return { design, failures, questions, sizing, scenarios, recovery, plans, diagnostics };
 }
 

@@ -10,7 +10,17 @@ import type { Run } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { runToEnd } from '../../util/slices';
 import { formatCount, formatSome, paragraph } from '../../util/text';
-import { answer, details, markedResult, quoteArgument, section, table, variants, type Printout } from '../printout';
+import {
+  answer,
+  deferred,
+  details,
+  markedResult,
+  quoteArgument,
+  section,
+  table,
+  variants,
+  type Printout,
+} from '../printout';
 import { recoveryLines, recoveryOutline } from '../recovery/text';
 import { describePhases } from '../timeline/story';
 import { runAssumptions } from './assumptions';
@@ -100,9 +110,12 @@ function recoverySections(view: RecoveryView | null, file: string): Printout {
   return hasInstructions ? details('instructions', recoveryLines(view), outline) : outline;
 }
 
-/** Formats a run. `file` is the name of the design, for the command that writes its runbook. */
-export function runText(cluster: Cluster, run: Run, file: string): Printout {
-  const recovery = runToEnd(recoveryView(cluster, run));
+/**
+ * Formats a run. `file` is the name of the design, for the command that writes its runbook. `caveats` are its open
+ * questions and errors, which a terminal gets before the search for a recovery.
+ */
+export function runText(cluster: Cluster, run: Run, file: string, caveats: Printout = []): Printout {
+  const recovery = (): RecoveryView | null => runToEnd(recoveryView(cluster, run));
   const assumptions = runAssumptions(cluster, run).map(({ text, page }) => `  ${text} See docs/${page}`);
   const inPipe = (): Printout => [
     run.input.scenario,
@@ -110,17 +123,19 @@ export function runText(cluster: Cluster, run: Run, file: string): Printout {
     '',
     ...resultLines(cluster, run),
     ...outageSections(cluster, run),
-    ...recoveryLines(recovery),
+    ...recoveryLines(recovery()),
     ...repeatedSection(run),
     ...expectedSection(cluster, run),
     ...section('Assumptions:', assumptions),
+    ...caveats,
   ];
   const inTerminal = (): Printout => [
     ...resultLines(cluster, run),
     ...phaseSection(cluster, run),
     ...details(formatCount(run.events.length, 'event'), section('Events:', eventLines(run, 2))),
     ...details('outages', outageSections(cluster, run)),
-    ...recoverySections(recovery, file),
+    ...caveats,
+    deferred(() => recoverySections(recovery(), file)),
     ...repeatedSection(run),
     ...expectedSection(cluster, run),
     ...details(formatCount(assumptions.length, 'assumption'), section('Assumptions:', assumptions)),

@@ -2,7 +2,7 @@
 import type { TargetCase, TargetCell, TargetRow, TargetsView, TargetOffer } from '../../protocol/targets';
 import { paragraph } from '../../util/text';
 import { assumptionLines } from '../assumptions';
-import { answer, listItems, markOfState, section, table, variants, type Printout } from '../printout';
+import { answer, deferred, listItems, markOfState, section, table, variants, type Printout } from '../printout';
 import { questionLines } from '../questions/verdict';
 
 export const targetColumns = ['Name', 'Tier', 'Downtime', 'RTO', 'Data loss up to', 'RPO', 'Result'];
@@ -24,31 +24,40 @@ function caseLines(missed: TargetCase): readonly string[] {
   return ['', `  ${missed.title}`, ...[formatSum(missed), missed.text].filter(Boolean).map((line) => `    ${line}`)];
 }
 
-function offerLines({ label }: TargetRow, offers: readonly TargetOffer[] = []): readonly string[] {
+function offerLines(whom: string, offers: readonly TargetOffer[], indent = ''): readonly string[] {
   return offers.length > 0
-    ? ['', `  What would help ${label}:`, ...offers.map(({ title, text }) => `    - ${title}. ${text}`)]
+    ? ['', `${indent}What would help ${whom}:`, ...offers.map(({ title, text }) => `${indent}  - ${title}. ${text}`)]
     : [];
 }
 
-/** `offers`: by the key of their row. */
+/** `findOffers` searches the remedies for the key of a row. That takes long, so a terminal gets them last. */
 export function targetsText(
   { verdict, questions = [], facts, sections, requires, assumptions }: TargetsView,
-  offers?: ReadonlyMap<string, readonly TargetOffer[]>,
+  findOffers: (key: string) => readonly TargetOffer[] = () => [],
 ): Printout {
   const mark = markOfState(verdict.state);
-  return [
-    variants(
-      () => [answer(mark, paragraph(`${verdict.title}.`, verdict.detail))],
-      () => [answer(mark, `${verdict.title}.`), verdict.detail],
-    ),
+  const results = (belowRow: (row: TargetRow) => Printout): Printout => [
     ...questionLines([...questions, ...facts]),
     ...sections.flatMap(({ title, remark, rows }) =>
       section(`${title}${remark && ` (${remark})`}:`, [
         table(rows.map(targetCells), { head: targetColumns }),
-        ...rows.flatMap((row) => [...missedCases([row]).flatMap(caseLines), ...offerLines(row, offers?.get(row.key))]),
+        ...rows.flatMap((row) => [...missedCases([row]).flatMap(caseLines), ...belowRow(row)]),
       ]),
     ),
     ...section('What these times require:', listItems(requires)),
     ...assumptionLines(assumptions),
   ];
+  const inPipe = (): Printout => [
+    answer(mark, paragraph(`${verdict.title}.`, verdict.detail)),
+    ...results(({ label, key }) => offerLines(label, findOffers(key), '  ')),
+  ];
+  const inTerminal = (): Printout => [
+    answer(mark, `${verdict.title}.`),
+    verdict.detail,
+    ...results(() => []),
+    ...sections.flatMap(({ title, rows }) =>
+      rows.map(({ label, key }) => deferred(() => offerLines(`${label} (${title.toLowerCase()})`, findOffers(key)))),
+    ),
+  ];
+  return [variants(inPipe, inTerminal)];
 }

@@ -1,9 +1,11 @@
 /** Answers *Save Report…* and *Save Runbook…*. */
 
+import type { Progress } from '../../analysis/progress';
 import { withoutFailedExpectations } from '../../analysis/rules/scenario/failed-expectation';
 import { simulateForReport, writeReport, writeRunbook } from '../../presentation/report/report';
-import { designReportRequest } from '../../protocol/result';
+import { designReportRequest, reportProgressNotification } from '../../protocol/result';
 import { runbookRequest } from '../../protocol/runbook';
+import { mapProgress } from '../../util/slices';
 import { inSlices } from '../jobs/scheduling';
 import type { ServerContext } from '../requests';
 import { simulationProblemOf, type Workspace } from '../workspace/workspace';
@@ -31,8 +33,13 @@ async function simulateOpenDesign<T>(
 
 export function serveReport({ requests, workspace, layout }: ServerContext): void {
   requests.handle(designReportRequest, 'The report of the design', async ({ uri, format, origin, date }) => {
+    let shown: string | undefined;
+    const showPart = ({ mainPart: part = 'Failures' }: Progress): void => {
+      if (part !== shown) requests.notify(reportProgressNotification, { uri, part });
+      shown = part;
+    };
     const simulated = await simulateOpenDesign(workspace, uri, 'report', ({ design, findings, hidden }) =>
-      simulateForReport(design, withoutFailedExpectations(findings), hidden),
+      mapProgress(simulateForReport(design, withoutFailedExpectations(findings), hidden), showPart),
     );
     return 'refused' in simulated
       ? simulated

@@ -133,7 +133,14 @@ describe('capacity', () => {
           seen.built += 1;
         }
 
-        const said = layOut(capacityText(cluster, sizing, more, 'hosts', []));
+        const answers = {
+          sizing: () => sizing,
+          questions: () => [],
+          remarks: () => sizing.remarks,
+          alternatives: () => [],
+          more: () => more,
+        };
+        const said = layOut(capacityText(cluster, answers, 'hosts'));
         expect(/design does not (?:survive|run)/.test(said), said).toBe(!now.survives);
       }),
       { numRuns: propertyRuns(30) },
