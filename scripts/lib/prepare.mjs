@@ -1,5 +1,5 @@
 // Installs packages, builds the project and creates the folder of designs, before other scripts run.
-import { existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { copyTree } from './file-tree.mjs';
 import { ensureInstalled } from './install.mjs';
@@ -20,8 +20,24 @@ export function buildProject() {
 }
 
 /**
+ * `activationEvents` in package.json names this file too. VS Code gives up its search for other designs after 7 s, but
+ * it finds a file name without a search.
+ */
+const startupDesign = 'three-node-lab.hacluster';
+
+/** Adds the setting as text, which keeps the user's comments. @param {string} file */
+function addStartupSetting(file) {
+  const key = '"hacluster.startupDesign"';
+  const text = existsSync(file) ? readFileSync(file, 'utf8') : '';
+  if (text.includes(key)) return;
+  const setting = `${key}: "${startupDesign}"`;
+  mkdirSync(path.dirname(file), { recursive: true });
+  writeFileSync(file, text.trim() === '' ? `{ ${setting} }\n` : text.replace(/^\s*\{/m, `$&\n  ${setting},`));
+}
+
+/**
  * Creates the folder in which users keep their designs, with a copy of the examples and the setting that shows one of
- * them at the start. Existing files are kept.
+ * them at the start. Existing files are kept, and missing examples are copied again.
  * @param {string} [folder]
  * @returns {string} the folder
  */
@@ -30,10 +46,6 @@ export function prepareDesigns(folder = inProject('designs')) {
   const isWanted = (source, target) =>
     statSync(source).isDirectory() || !(source.endsWith('.json') || existsSync(target));
   copyTree(examplesFolder, folder, isWanted);
-  const settings = path.join(folder, '.vscode/settings.json');
-  if (!existsSync(settings)) {
-    mkdirSync(path.dirname(settings), { recursive: true });
-    writeFileSync(settings, '{ "hacluster.startupDesign": "three-node-lab.hacluster" }\n');
-  }
+  addStartupSetting(path.join(folder, '.vscode/settings.json'));
   return folder;
 }

@@ -197,7 +197,7 @@ export class McpStdioServerDefinition {
     readonly env: object,
   ) {}
 }
-export const UIKind = { Desktop: 1 };
+export const UIKind = { Desktop: 1, Web: 2 };
 export const env = { uiKind: UIKind.Desktop, openExternal: () => called('openExternal', desktop.hasBrowser) };
 export const Range = Object;
 export const EndOfLine = { CRLF: 2 };

@@ -1,19 +1,37 @@
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { FirstPage } from '../../src/extension/shared/first-page';
+import { UIKind, commands, env } from './fake-vscode';
 
-afterEach(() => vi.useRealTimers());
+vi.mock('vscode', () => import('./fake-vscode'));
 
-describe('the wait for the first page', () => {
-  it.each(['a page has loaded', 'none loads'])('ends for good when %s', async (ending) => {
+describe('the Properties view in a browser', () => {
+  const execute = vi.fn();
+  const show = (): Promise<void> => Promise.resolve();
+  const hidden = ['setContext', 'hacluster.awaitsFirstPage', true];
+  const shown = ['setContext', 'hacluster.awaitsFirstPage', false];
+
+  beforeEach(() => {
+    env.uiKind = UIKind.Web;
+    vi.spyOn(commands, 'executeCommand').mockImplementation(execute.mockClear());
+  });
+  afterEach(() => {
+    env.uiKind = UIKind.Desktop;
+    vi.restoreAllMocks();
+  });
+
+  it('waits for the first page, and for no other', async () => {
     const page = new FirstPage();
-    vi.useFakeTimers();
-    const ended = vi.fn();
-    void page.wait().then(ended);
-    await vi.advanceTimersByTimeAsync(0);
-    expect(ended).not.toHaveBeenCalled();
-    if (ending === 'none loads') await vi.runAllTimersAsync();
-    else page.noteLoaded();
-    await page.wait();
-    expect([ended.mock.calls.length, vi.getTimerCount()]).toEqual([1, 0]);
+    await page.open(show);
+    expect(execute.mock.calls).toEqual([hidden]);
+    page.settle();
+    await page.open(show);
+    expect(execute.mock.calls).toEqual([hidden, shown]);
+  });
+
+  it('does not wait for a page that could not be opened, but for the next', async () => {
+    const page = new FirstPage();
+    await expect(page.open(() => Promise.reject(new Error('not found')))).rejects.toThrow('not found');
+    await page.open(show);
+    expect(execute.mock.calls).toEqual([hidden, shown, hidden]);
   });
 });

@@ -6,10 +6,11 @@ import { firstPage } from './first-page';
 
 /** Shows the side bar, the text of a design in the first column, and its Overview beside it. The text gets the focus. */
 export async function showDesign(uri: vscode.Uri): Promise<void> {
-  await vscode.commands.executeCommand('hacluster.sideBar.focus');
-  await vscode.window.showTextDocument(uri, { viewColumn: vscode.ViewColumn.One, preview: false });
-  if (vscode.env.uiKind === vscode.UIKind.Web) await firstPage.wait();
-  await vscode.commands.executeCommand(commands.showPlacement, uri);
+  await firstPage.open(async () => {
+    await vscode.commands.executeCommand('hacluster.sideBar.focus');
+    await vscode.window.showTextDocument(uri, { viewColumn: vscode.ViewColumn.One, preview: false });
+    await vscode.commands.executeCommand(commands.showPlacement, uri);
+  });
   // This completes the first step of the walkthrough.
   await vscode.commands.executeCommand('setContext', 'hacluster.hasNewDesign', true);
 }

@@ -96,7 +96,7 @@ export abstract class PageChannel<To extends PageMessage> implements Disposable 
 
   /** Handles a message that has not been validated yet. */
   receive(value: unknown): void {
-    firstPage.noteLoaded();
+    firstPage.settle();
     const message = isRecord(value) ? value : {};
     if (message['type'] === 'ready') this.loaded();
     else if (!this.#handle(message)) this.#log.warn('A page sent an unknown message.');
@@ -241,12 +241,14 @@ export function pageInPanel<To>(panel: vscode.WebviewPanel, owner: PanelPageOwne
   disposables.add(
     panel.onDidChangeViewState(() => {
       loaded &&= panel.visible;
+      if (!panel.visible) firstPage.settle();
       owner.activity();
     }),
   );
   disposables.add(
     panel.onDidDispose(() => {
       loaded = false;
+      firstPage.settle();
       disposables.dispose();
       owner.closed();
     }),
@@ -256,7 +258,7 @@ export function pageInPanel<To>(panel: vscode.WebviewPanel, owner: PanelPageOwne
       return loaded;
     },
     noteReady: () => {
-      firstPage.noteLoaded();
+      firstPage.settle();
       loaded = true;
     },
     post: (message) => {

@@ -93,9 +93,10 @@ function fill(folder, designs) {
 
 /**
  * Opens a window of its own.
- * @param {{ examples?: boolean, settings?: object, designs?: Designs, isResized?: boolean, isRestricted?: boolean }} options
+ * @param {{ examples?: boolean, settings?: object, designs?: Designs, isResized?: boolean, isRestricted?: boolean, prepare?: (window: Window) => unknown }} options
  *   `examples`: false for an empty folder; `isResized`: true if a test changes the size, after which only a window that is
- *   always drawn works; `isRestricted`: true for a folder that is not trusted yet
+ *   always drawn works; `isRestricted`: true for a folder that is not trusted yet; `prepare`: runs before the
+ *   workbench loads
  * @returns {Promise<Window>}
  */
 export async function openWindow({
@@ -104,6 +105,7 @@ export async function openWindow({
   designs = {},
   isResized = false,
   isRestricted = false,
+  prepare,
 } = {}) {
   const { workbench, browser } = await (isRestricted ? (runningRestricted ??= start(true)) : (running ??= start()));
   const folder = path.join(mkdtempSync(path.join(workbench.scratchFolder, 'window-')), 'examples');
@@ -113,9 +115,11 @@ export async function openWindow({
   if (isResized) drawing.push(await launchBrowser());
   const page = await newPage(isResized ? drawing.at(-1) : browser);
   page.setDefaultTimeout(patienceMs);
+  await prepare?.({ page, folder });
   await page.goto(workbench.server.address({ folder }));
   const explorer = page.locator('.monaco-workbench .explorer-folders-view');
-  await (examples ? explorer.locator('.monaco-list-row').first() : explorer).waitFor();
+  // A prepared folder can have a startup design, whose side bar replaces the Explorer.
+  if (!prepare) await (examples ? explorer.locator('.monaco-list-row').first() : explorer).waitFor();
   // The Explorer appears before extensions are registered. Until then, a saved simulation would open as text.
   await page.locator('.activitybar').getByRole('tab', { name: 'HA Cluster' }).waitFor();
   return { page, folder };

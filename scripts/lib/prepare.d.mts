@@ -1,0 +1,1 @@
+export declare function prepareDesigns(folder?: string): string;
