@@ -36,6 +36,7 @@ export default defineConfig({
     // Workers use all processors, so they have none to spare for optimizing code and collecting garbage.
     execArgv: ['--no-turbo-inlining', '--single-threaded-gc', '--min-semi-space-size=32', '--max-semi-space-size=32'],
     setupFiles: ['test/support/seed.ts'],
+    tags: [{ name: 'slow', description: 'A plain `npm test` leaves these tests out.' }],
     include: ['test/**/*.test.ts'],
     // These run inside VS Code, drive it, or need Wine.
     exclude: ['test/host/**', 'test/browser/**', 'test/windows/**'],

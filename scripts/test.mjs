@@ -1,4 +1,4 @@
-// npm test: installs missing packages, builds, and runs the quick suites, with a sample of their slowest tables. It
+// npm test: installs missing packages, builds, and runs the quick suites, without the tests tagged `slow`. It
 // shows progress and failures, and the total in the last line. The whole output of each suite is in out/logs/tests.
 //   --all       runs all cases, and the other suites too
 //   --only unit,browser,newcomer,smoke,host,tools,pages,properties,types  runs all cases of only these suites
@@ -62,7 +62,7 @@ const suites = {
   windows: { args: ['scripts/test-windows.mjs'], files: [], inLane: false },
 };
 
-const quick = ['unit', 'smoke', 'types'];
+const quick = ['unit', 'smoke'];
 const all = Object.keys(suites).filter((name) => name !== 'windows');
 
 /** Suites that do not need the build. */
@@ -195,7 +195,8 @@ async function runSuites() {
   for (const line of summary.lines) console.log(line);
   if (skipped.length > 0)
     console.log(`Not run, because there is no browser: ${skipped.join(', ')}. ${howToGetChromium}`);
-  if (chosen.isQuick) console.log('These are the quick tests. "npm test -- --all" runs all suites and all cases.');
+  if (chosen.isQuick)
+    console.log('These are the quick tests. "npm test -- --all" also runs the slow ones and checks the types.');
   return summary.total;
 }
 

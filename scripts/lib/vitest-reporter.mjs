@@ -4,9 +4,15 @@ import { countsLine, failedInLine, failedTestLine, progressLine, slowestFiles } 
 
 /** @typedef {import('vitest/node').TestModule} TestModule */
 
+/** Vitest reports the slow tests that a quick run leaves out as skipped. @param {import('vitest/node').TestCase} test */
+const isSelected = ({ tags }) => process.env['HACLUSTER_QUICK'] !== '1' || !tags.includes('slow');
+
 /** @param {readonly TestModule[]} modules */
 function countsOf(modules) {
-  const states = modules.flatMap(({ children }) => [...children.allTests()].map((test) => test.result().state));
+  const states = modules
+    .flatMap(({ children }) => [...children.allTests()])
+    .filter(isSelected)
+    .map((test) => test.result().state);
   const count = (/** @type {string} */ wanted) => states.filter((state) => state === wanted).length;
   // The tests of a worker that has died stay pending.
   return { passed: count('passed'), skipped: count('skipped') + count('pending') };

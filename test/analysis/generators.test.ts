@@ -1,4 +1,6 @@
 /** The random designs and scenarios use every word of the language that can change a result. */
+// @module-tag slow
+
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { FailureSimulator } from '../../src/analysis/failures/simulator';

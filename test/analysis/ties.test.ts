@@ -66,7 +66,7 @@ describe('verdicts about a TPM or a device', () => {
     expect(Object.entries(reasons).find(([name]) => name !== 'Render')?.[1]).toBe(why);
   });
 
-  it('gives equivalent moves the results of their own runs', () => {
+  it('gives equivalent moves the results of their own runs', { tags: 'slow' }, () => {
     const designs = anyPlainDesign.filter((text) => /assigned_devices|virtual_tpm = local/.test(text));
     const property = fc.property(designs, (text) => {
       const cluster = clusterOf(text);

@@ -54,16 +54,20 @@ describe('rules that apply to a declaration', () => {
     },
   );
 
-  it('skipped rules and facts also find nothing after random edits, or with attributes from defaults', () => {
-    const examples = ruleExamples().map(({ incorrect }) => incorrect);
-    fc.assert(
-      fc.property(fc.constantFrom(...examples), fc.constantFrom(...inDefaults), fc.nat(), (example, block, seed) => {
-        const text = `${example}\ndefaults { ${block} }\n`;
-        expect(foundElsewhere(changed(text, mutationOf(text, diceOf(seed))))).toEqual([]);
-      }),
-      { numRuns: propertyRuns(400) },
-    );
-  });
+  it(
+    'skipped rules and facts also find nothing after random edits, or with attributes from defaults',
+    { tags: 'slow' },
+    () => {
+      const examples = ruleExamples().map(({ incorrect }) => incorrect);
+      fc.assert(
+        fc.property(fc.constantFrom(...examples), fc.constantFrom(...inDefaults), fc.nat(), (example, block, seed) => {
+          const text = `${example}\ndefaults { ${block} }\n`;
+          expect(foundElsewhere(changed(text, mutationOf(text, diceOf(seed))))).toEqual([]);
+        }),
+        { numRuns: propertyRuns(400) },
+      );
+    },
+  );
 
   it.each([
     ['node A { memory = 8GB }', 'storage/volume-overfull', false],

@@ -116,7 +116,7 @@ describe('an action in the console', () => {
     });
   });
 
-  it('leaves all earlier events unchanged, for any action at any step', () => {
+  it('leaves all earlier events unchanged, for any action at any step', { tags: 'slow' }, () => {
     const actions = [
       'fail node HostB',
       'fail node HostA',

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import type { Diagram } from '../../src/diagram/diagram';
 import { diagramAfter, diagramOf, draw, sceneOf, shapeOf, stepsOf } from './draw';

@@ -1,6 +1,7 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import type { Diagram } from '../../src/diagram/diagram';
-import { sampleOf } from '../support/sample';
 import { clusterWith } from './designs';
 import { contentOf, diagramOf, draw, shapeOf, sourceOf, views } from './draw';
 import { exampleText } from './examples';
@@ -51,7 +52,7 @@ describe('elements that are alike', () => {
   });
 });
 
-describe.each(sampleOf(largest))('64 nodes and 8,000 VMs with %s', (_, volumes) => {
+describe.each(largest)('64 nodes and 8,000 VMs with %s', (_, volumes) => {
   const source = sourceOf(clusterWith({ nodes: 64, machines: 8000, volumes }));
 
   it.each(views)('take few shapes in %s', async (view) => {

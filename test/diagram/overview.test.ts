@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { smallDesign } from '../analysis/small-design';
 import { stateLook } from '../../src/diagram/paint/states';

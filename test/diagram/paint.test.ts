@@ -8,7 +8,7 @@ import { diagramOf, shapeOf, views } from './draw';
 import { twoNodes } from './two-nodes-2008';
 
 describe('a diagram as a file', () => {
-  it('is well-formed, self-contained, and the same for the same design', async () => {
+  it('is well-formed, self-contained, and the same for the same design', { tags: 'slow' }, async () => {
     await fc.assert(
       fc.asyncProperty(designs, fc.constantFrom(...views), async (text, view) => {
         const once = toSvgText(imageOf(await diagramOf(text, { view })));

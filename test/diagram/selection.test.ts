@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import type { Diagram, ViewName } from '../../src/diagram/diagram';
 import { panelInk } from '../../src/diagram/paint/theme';

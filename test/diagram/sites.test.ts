@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { inputOfActions } from '../../src/cli/commands/common';
 import type { Diagram } from '../../src/diagram/diagram';

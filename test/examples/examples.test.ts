@@ -35,7 +35,7 @@ describe.each(files)('%s', (file) => {
     expect(possibleFaults(cluster, faultKinds).flatMap((fault) => untestedAmong(cluster, [fault]))).toEqual([]);
   });
 
-  it('leaves no question open', () => {
+  it('leaves no question open', { tags: 'slow' }, () => {
     expect(answersOf(cluster)).toMatchObject({ ofSurvival: [], ofTargets: [] });
     expect(runToEnd(capacitySummary(cluster)).questions).toEqual([]);
     expect(maintenanceOf(cluster).questions).toEqual([]);

@@ -210,7 +210,7 @@ const anyTrace = fc.record({
 });
 
 describe('reading a trace', () => {
-  it('returns any trace as it was written', () => {
+  it('returns any trace as it was written', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(anyTrace, (one) => {
         const text = JSON.stringify(one);

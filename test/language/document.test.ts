@@ -165,7 +165,7 @@ describe('incremental document', () => {
     insert: snippets,
   });
 
-  it('property: after any edits the document is the same as after reading it again', () => {
+  it('property: after any edits the document is the same as after reading it again', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(fc.array(edit, { minLength: 1, maxLength: 12 }), (edits) => {
         let document = createDocument('a', design);
@@ -184,7 +184,7 @@ describe('incremental document', () => {
     );
   });
 
-  it('property: any text is parsed without an exception, and every problem is inside it', () => {
+  it('property: any text is parsed without an exception, and every problem is inside it', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(
         fc.array(fc.oneof(snippets, fc.string({ unit: 'binary', maxLength: 8 })), { maxLength: 60 }),

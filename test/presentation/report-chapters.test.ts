@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { twoSiteDesign } from '../../bench/generate';
 import { inlineLayout } from '../../src/diagram/layout/engine';

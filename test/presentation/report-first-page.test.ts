@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { clusterReport } from '../../src/presentation/report/content';
 import { formatMembers } from '../../src/presentation/report/members';

@@ -122,7 +122,7 @@ it('deleting a role takes its resource out of the needs', () => {
   expect(neededResources(cluster).map(({ name }) => name)).toEqual(['Queue']);
 });
 
-it('a resource only serves while it is observed online, and is down no longer than its role', () => {
+it('a resource only serves while it is observed online, and is down no longer than its role', { tags: 'slow' }, () => {
   const designs = anyDesign.filter((text) => /needs = .*(Server|Database)/.test(text));
   const property = fc.property(designs, anyActions, (text, actionsIn) => {
     // A role that is off only has an outage if an application names it.

@@ -1,28 +1,13 @@
 /** `npm test -- --deep`, with the real Vitest on a few small properties. */
 
-import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
-import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { linkFolder } from '../support/links';
-import { isLinuxX64, Project } from './project';
+import { isLinuxX64, projectWith } from './project';
 
 const imports = "import fc from 'fast-check';\nimport { beforeAll, describe, expect, it } from 'vitest';\n";
 const holds = `${imports}it('holds', () => fc.assert(fc.property(fc.nat(), () => true)));`;
 const fails = `${imports}
   const designs = fc.nat().map((size) => ({ size, text: 'node "A" {\\n  memory = ' + size + 'GB\\n}' }));
   it('is small', () => fc.assert(fc.property(designs, ({ size }) => void expect(size).toBeLessThan(5))));`;
-
-function projectWith(tests: Readonly<Record<string, string>>): Project {
-  const project = new Project();
-  const root = path.resolve(__dirname, '../..');
-  mkdirSync(project.pathOf('test/support'), { recursive: true });
-  for (const file of ['vitest.config.mts', 'test/support/seed.ts', 'test/support/counterexample.ts'])
-    copyFileSync(path.join(root, file), project.pathOf(file));
-  for (const folder of ['node_modules/vitest', 'node_modules/fast-check'])
-    linkFolder(path.join(root, folder), project.pathOf(folder));
-  for (const [name, code] of Object.entries(tests)) writeFileSync(project.pathOf(`test/${name}`), code);
-  return project;
-}
 
 function deepRun(tests: Readonly<Record<string, string>>, args: string) {
   return projectWith(tests).run([], ['scripts/test.mjs', '--deep', ...args.split(' ')]);

@@ -1,8 +1,8 @@
 /** What `npm test` shows and logs, with a stand-in for the suite `unit`. */
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { isLinuxX64, Project } from './project';
+import { isLinuxX64, Project, projectWith } from './project';
 
 function npmTest(unit: string, args: readonly string[], env = {}) {
   const project = new Project();
@@ -42,6 +42,21 @@ describe.runIf(isLinuxX64)('npm test', () => {
     expect(output).toContain(notice);
     expect(output).not.toContain('✓');
     expect(status).toBe(code);
+  });
+
+  it.each([
+    [[], 'unit: 1 passed, 0 failed, 1 skipped'],
+    [['--only', 'unit'], 'unit: 3 passed, 0 failed, 1 skipped'],
+  ])('%j with slow tests and the real Vitest counts %s', (args, counts) => {
+    const imports = "import { it } from 'vitest';";
+    // In two parts, or Vitest would tag this file.
+    const fileTag = ['//', '@module-tag slow'].join(' ');
+    const project = projectWith({
+      'a.test.ts': `${imports} it('a', () => {}); it('b', { tags: 'slow' }, () => {}); it.skip('c', () => {});`,
+      'b.test.ts': `${fileTag}\n${imports} it('d', () => {});`,
+    });
+    copyFileSync('scripts/test-unit.mjs', project.pathOf('scripts/test-unit.mjs'));
+    expect(project.run([], ['scripts/test.mjs', ...args]).output).toContain(counts);
   });
 
   it.each([

@@ -1,11 +1,12 @@
 /** A copy of the scripts, for which stand-ins are the only programs in PATH. */
 
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { copyTree, removeTree } from '../../scripts/lib/file-tree.mjs';
+import { linkFolder } from '../support/links';
 
 /** A shell command that creates a program which does nothing. */
 const create = (file: string): string =>
@@ -73,6 +74,19 @@ export class Project {
     writeFileSync(this.pathOf('print.mjs'), script);
     return this.run(programs, ['print.mjs']).output;
   }
+}
+
+/** Returns a project with Vitest and these files in `test/`. */
+export function projectWith(tests: Readonly<Record<string, string>>): Project {
+  const project = new Project();
+  const root = path.resolve(__dirname, '../..');
+  mkdirSync(project.pathOf('test/support'), { recursive: true });
+  for (const file of ['vitest.config.mts', 'test/support/seed.ts', 'test/support/counterexample.ts'])
+    copyFileSync(path.join(root, file), project.pathOf(file));
+  for (const folder of ['node_modules/vitest', 'node_modules/fast-check'])
+    linkFolder(path.join(root, folder), project.pathOf(folder));
+  for (const [name, code] of Object.entries(tests)) writeFileSync(project.pathOf(`test/${name}`), code);
+  return project;
 }
 
 export const isLinuxX64 = process.platform === 'linux' && process.arch === 'x64';

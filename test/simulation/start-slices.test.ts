@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { ownDesign } from '../../bench/generate';
 import { createDocument } from '../../src/language/document';

@@ -59,7 +59,7 @@ describe('a TPM or a device', () => {
     expect(placement && candidatesOf(placement).map(({ rejected_by }) => rejected_by)).toEqual(reasons);
   });
 
-  it('is never used twice or away from its node, and leaves nothing waiting that could run', () => {
+  it('is never used twice or away from its node, and leaves nothing waiting that could run', { tags: 'slow' }, () => {
     const names = ['V1', 'V2', 'V3'];
     const group = fc.constantFrom(
       '',

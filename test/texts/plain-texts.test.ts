@@ -1,8 +1,9 @@
+// @module-tag slow
+
 import { readFileSync } from 'node:fs';
 import ts from 'typescript';
 import { describe, expect, it } from 'vitest';
 import { projectFiles } from '../support/project-files';
-import { sampleOf } from '../support/sample';
 
 const root = new URL('../../', import.meta.url);
 
@@ -52,11 +53,7 @@ describe('texts that are shown as they are', () => {
     const files = ['src', 'webview'].flatMap((folder) => projectFiles(folder));
     const sources = files.filter((name) => /\.tsx?$/.test(name) && !markdownWriters.test(name));
     expect(sources.length).toBeGreaterThan(300);
-    expect(
-      sampleOf(sources)
-        .flatMap(textsOf)
-        .filter((text) => marks.test(text) && isWords(text)),
-    ).toEqual([]);
+    expect(sources.flatMap(textsOf).filter((text) => marks.test(text) && isWords(text))).toEqual([]);
   });
 
   it('have none in the manifest; the walkthrough marks code by two backticks', () => {

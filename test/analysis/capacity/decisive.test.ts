@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { nodesByLocation } from '../../../src/analysis/capacity/equal-nodes';
 import { capacityRequest, findCapacity } from '../../../src/analysis/capacity/more-machines';

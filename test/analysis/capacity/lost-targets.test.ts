@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { hostsNeeded, smallestHostMb } from '../../../src/analysis/capacity/hosts-needed';
 import { explainSizing, sizingRequest, type SizingChoices } from '../../../src/analysis/capacity/sizing';

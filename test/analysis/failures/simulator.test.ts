@@ -88,7 +88,7 @@ describe('what faults do to the services', () => {
 });
 
 describe('the loss of the only storage of a large cluster', () => {
-  it('ends early, with the services down that a whole run leaves down', () => {
+  it('ends early, with the services down that a whole run leaves down', { tags: 'slow' }, () => {
     const simulator = new FailureSimulator(clusterOf(ownDesign(8, 600)));
     const faults = possibleFaults(simulator.cluster, ['storage']);
     const early = simulator.failAt(faults, 0);

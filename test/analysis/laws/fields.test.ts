@@ -1,4 +1,6 @@
 /** Law 4 for the fields of the planning pages: whatever a saved answer depends on is in the design. */
+// @module-tag slow
+
 import { TargetsPlanner } from '../../../src/server/features/targets';
 import { expect, it } from 'vitest';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { errorFindings } from '../../../src/checks/check';
 import type { Design } from '../../../src/model/design';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { possibleFaults } from '../../../src/analysis/failures/faults';
 import { untestedAmong } from '../../../src/analysis/failures/untested';

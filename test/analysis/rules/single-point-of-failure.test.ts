@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { simulationFindings } from '../../../src/analysis/rules/rules';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { simulationFindings } from '../../../src/analysis/rules/rules';
 import { checkDesign } from '../../../src/checks/check';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { run } from '../../cli/run';
 import { onlyController, replicaDesign, witnessIn } from '../../presentation/recovery/designs';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { compareSafety, type SafetyComparison } from '../../../src/analysis/tolerance/safer';
 import { designsVerdict } from '../../../src/presentation/compare-designs';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -24,7 +26,6 @@ import { present, unique } from '../../../src/util/arrays';
 import { anyDesign } from '../../analysis/any-design';
 import { designOf, editedDesign } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
-import { sampleOf } from '../../support/sample';
 import { blocksOf } from './all-blocks';
 
 const ofTheFile = ['cluster', 'rules', 'defaults', 'include'];
@@ -184,10 +185,12 @@ function accepted(design: Design, edit: DesignEdit): Design {
 
 describe('adding, duplicating and deleting keeps the comments and causes no error', () => {
   it.each(
-    sampleOf(readdirSync('examples').filter((file) => file.endsWith('.hacluster'))).map((file, index) => ({
-      file,
-      index,
-    })),
+    readdirSync('examples')
+      .filter((file) => file.endsWith('.hacluster'))
+      .map((file, index) => ({
+        file,
+        index,
+      })),
   )('in $file', ({ file, index }) => {
     const text = readFileSync(`examples/${file}`, 'utf8');
     // Nested resiliency allows exactly two nodes, so a third one is an error, whether it is added or copied.

@@ -110,27 +110,31 @@ function outcome(design: Design): unknown {
 }
 
 describe('both forms of a virtual machine', () => {
-  it('property: after expanding and shortening again, a group has the same resources, findings and runs', () => {
-    fc.assert(
-      fc.property(group, (text) => {
-        const short = read(text);
-        const own = short.cluster.groups.get('g');
-        const [document] = short.documents;
-        if (!own || !document) throw new Error('no group');
-        const edits = expandShortForm(short.cluster, own, machinesOf(own));
-        if (!edits) return;
-        const long = read(applyEdits(document, edits));
-        expect(long.cluster.resources.all.every(({ isImplied }) => isImplied !== true)).toBe(true);
-        expect(outcome(long)).toEqual(outcome(short));
-        const written = long.cluster.groups.get('g');
-        const [next] = long.documents;
-        const back = written && useShortForm(long.cluster, long.documents, written, machinesOf(written));
-        expect(back).toBeDefined();
-        const again = read(applyEdits(next ?? document, back ?? []));
-        expect(outcome(again)).toEqual(outcome(short));
-        expect(again.documents[0]?.text()).not.toContain('virtual_machine_configuration');
-      }),
-      { numRuns: 60 },
-    );
-  });
+  it(
+    'property: after expanding and shortening again, a group has the same resources, findings and runs',
+    { tags: 'slow' },
+    () => {
+      fc.assert(
+        fc.property(group, (text) => {
+          const short = read(text);
+          const own = short.cluster.groups.get('g');
+          const [document] = short.documents;
+          if (!own || !document) throw new Error('no group');
+          const edits = expandShortForm(short.cluster, own, machinesOf(own));
+          if (!edits) return;
+          const long = read(applyEdits(document, edits));
+          expect(long.cluster.resources.all.every(({ isImplied }) => isImplied !== true)).toBe(true);
+          expect(outcome(long)).toEqual(outcome(short));
+          const written = long.cluster.groups.get('g');
+          const [next] = long.documents;
+          const back = written && useShortForm(long.cluster, long.documents, written, machinesOf(written));
+          expect(back).toBeDefined();
+          const again = read(applyEdits(next ?? document, back ?? []));
+          expect(outcome(again)).toEqual(outcome(short));
+          expect(again.documents[0]?.text()).not.toContain('virtual_machine_configuration');
+        }),
+        { numRuns: 60 },
+      );
+    },
+  );
 });

@@ -1,4 +1,6 @@
 /** What one command knows about a design, the others must not leave out. */
+// @module-tag slow
+
 import { expect, it } from 'vitest';
 import { edited } from '../../support/infrastructure';
 import { clinic, harbor } from '../../support/targets';

@@ -1,4 +1,6 @@
 /** Each setting that a design states is either compared with a snapshot or reported as unknown. */
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { isForPlanning } from '../../../src/interchange/attributes/table';
 import { compareSettings, designSide, importedSide } from '../../../src/interchange/compare';
@@ -7,7 +9,6 @@ import { importBlocks } from '../../../src/interchange/import';
 import { blocks } from '../../../src/language/schema/schema';
 import { clusterOf } from '../../support/design';
 import { collected, fileOf, group, machineResources, node, type Json } from '../import/collected';
-import { sampleOf } from '../../support/sample';
 import { attributes, designWith } from './every-attribute';
 
 /** A design as if it were imported from files that have all its values, or none. */
@@ -47,7 +48,7 @@ const settings = attributes.filter(
     `${kind} ${name}` !== 'availability_group possible_owners',
 );
 
-describe.each(sampleOf(settings))('$name of $kind', ({ kind, name, values }) => {
+describe.each(settings)('$name of $kind', ({ kind, name, values }) => {
   const [one, other] = values.map((value) => designWith({ [kind]: { [name]: value } })) as [string, string];
   const row = `${kind} ${name}: `;
 

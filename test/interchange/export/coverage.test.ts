@@ -1,11 +1,12 @@
 /** Whatever a design states changes its build script, is listed as left out, or only serves planning. */
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import type { BlockHandling } from '../../../src/interchange/attributes/handling';
 import { attributeTable, handlingOf } from '../../../src/interchange/attributes/table';
 import { buildScript } from '../../../src/interchange/export/powershell/script';
 import { designOf } from '../../support/design';
 import { attributes, designWith } from '../compare/every-attribute';
-import { sampleOf } from '../../support/sample';
 
 /** The steps of a script without comments, and its list of what is left out. */
 function scriptOf(design: string): { readonly steps: string; readonly missing: readonly string[] } {
@@ -97,7 +98,7 @@ function addedLines(design: string, other: string): string {
 const table: Readonly<Record<string, BlockHandling>> = attributeTable;
 
 describe('a build script', () => {
-  it.each(sampleOf(attributes))('does with $name of $kind what is declared', ({ kind, name, values }) => {
+  it.each(attributes)('does with $name of $kind what is declared', ({ kind, name, values }) => {
     const coverage = table[kind]?.attributes[name]?.built;
     const [first, second] = otherValues[`${kind} ${name}`] ?? values;
     const withValue = (value: string | undefined) => scriptOf(designStating(kind, name, value));
@@ -115,7 +116,7 @@ describe('a build script', () => {
     ({ kind, name }) =>
       `${kind} ${name}` !== 'availability_group possible_owners' && handlingOf(kind, name).built !== 'planning',
   );
-  it.each(sampleOf(settings))('shows the value of $name of $kind', ({ kind, name, values }) => {
+  it.each(settings)('shows the value of $name of $kind', ({ kind, name, values }) => {
     const [first, second] = otherValues[`${kind} ${name}`] ?? values;
     const added = addedLines(designStating(kind, name, first), designStating(kind, name, second));
     const isManual = typeof handlingOf(kind, name).built === 'object';

@@ -39,7 +39,7 @@ const characters = [
 ];
 
 describe('a text in a PowerShell script', () => {
-  it('stays the same text, whatever it contains, on one line', () => {
+  it('stays the same text, whatever it contains, on one line', { tags: 'slow' }, () => {
     const texts = fc.oneof(fc.string({ unit: fc.constantFrom(...characters) }), fc.string({ unit: 'binary' }));
     fc.assert(
       fc.property(texts, (text) => {

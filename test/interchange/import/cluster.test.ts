@@ -301,7 +301,7 @@ describe('an import of what the collector script wrote', () => {
     expect(text).not.toMatch(/owner/);
   });
 
-  it('keeps every name as text', () => {
+  it('keeps every name as text', { tags: 'slow' }, () => {
     const names = fc
       .string({ unit: 'grapheme', minLength: 1, maxLength: 30 })
       .filter((name) => /[\p{L}\p{N}]/u.test(name));

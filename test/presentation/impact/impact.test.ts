@@ -94,7 +94,7 @@ describe('the impact graph', () => {
     expect(picture?.items.map(({ shapeIds }) => shapeIds.map(nameOf).join(' ')).sort().join(' | ')).toBe(boxes);
   });
 
-  it('has no more cards for more virtual machines and applications', async () => {
+  it('has no more cards for more virtual machines and applications', { tags: 'slow' }, async () => {
     const cardsFor = async (count: number) => {
       const cluster = clusterOf(
         design(times(count, (index) => vm(`M${index}`)) + times(count / 4, (index) => app(`P${index}`, `M${index}`))),

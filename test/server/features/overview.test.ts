@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { beforeEach, describe, expect, it } from 'vitest';
 import { twoSiteDesign } from '../../../bench/generate';
 import {

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { CompletionItemKind } from 'vscode-languageserver';
@@ -11,7 +13,6 @@ import { completionAt } from '../../../src/server/lsp/completion/completion';
 import { unique } from '../../../src/util/arrays';
 import { blocksOf } from '../../checks/edits/all-blocks';
 import { designOf } from '../../support/design';
-import { sampleOf } from '../../support/sample';
 import { base, subjectOf } from './subject';
 import { afterChoosing, templatesAt } from './templates';
 
@@ -123,7 +124,7 @@ it.each<readonly [string, string]>([
   ['only a cluster block', 'cluster C { }'],
   ['the small cluster', small],
   ['2008 R2', base],
-  ...sampleOf(examples),
+  ...examples,
 ])('no template adds an error to %s', (_, text) => {
   const before = codesIn(text, 'error');
   const tried = placesIn(text).flatMap((place) =>

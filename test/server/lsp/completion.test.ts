@@ -192,7 +192,7 @@ describe('sizes that fit', () => {
     expect(labelsAt(base + source)).toEqual(expected);
   });
 
-  it('no block as the value of an attribute', () => {
+  it('no block as the value of an attribute', { tags: 'slow' }, () => {
     for (const [keyword, { attributes }] of Object.entries<BlockSchema>(blocks)) {
       for (const name of Object.keys(attributes)) {
         const items = itemsAt(`${base}${keyword} X { ${name} = ¦ }`);

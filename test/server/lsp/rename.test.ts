@@ -162,7 +162,7 @@ describe('rename', () => {
     'network L¦AN',
   ];
 
-  it('keeps every finding of the design, whatever the name', () => {
+  it('keeps every finding of the design, whatever the name', { tags: 'slow' }, () => {
     const codes = (text: string): readonly string[] =>
       checkDesign(readDesign([createDocument(uri, text)]))
         .map(({ code }) => code)

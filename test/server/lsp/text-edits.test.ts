@@ -44,7 +44,7 @@ describe('edits from one text to another', () => {
     );
   });
 
-  it('give the new text also if more lines change than are compared', () => {
+  it('give the new text also if more lines change than are compared', { tags: 'slow' }, () => {
     const lines = (word: string): string =>
       Array.from({ length: 2000 }, (_, index) => `${word}${String(index)}\n`).join('');
     expect(edited(`same\n${lines('a')}end\n`, `same\n${lines('b')}end\n`)).toBe(`same\n${lines('b')}end\n`);

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
 import { anchorsOf } from '../../../../src/diagram/anchors';
@@ -9,7 +11,6 @@ import { failureOutcome } from '../../../../src/server/features/diagram/failure-
 import { SelectedFailures } from '../../../../src/server/features/diagram/selected-failures';
 import { runToEnd } from '../../../../src/util/slices';
 import { clusterOf } from '../../../support/design';
-import { sampleOf } from '../../../support/sample';
 import { twoSubnets } from '../../../support/two-subnets';
 import { startClient, type TestClient } from '../../client';
 
@@ -135,7 +136,7 @@ describe('the failure of the selected element', () => {
     failures.dispose();
   });
 
-  it.each(sampleOf(readdirSync('examples').filter((file) => file.endsWith('.hacluster'))))(
+  it.each(readdirSync('examples').filter((file) => file.endsWith('.hacluster')))(
     'is the result of Fail for every element of %s',
     { timeout: 120_000 },
     async (file) => {

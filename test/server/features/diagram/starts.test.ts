@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { mixedDesign } from '../../../../bench/generate';
 import { checkDesign } from '../../../../src/checks/check';

@@ -1,5 +1,7 @@
 /** Sets, changes and removes every attribute of the schema through the requests of the form. */
 
+// @module-tag slow
+
 import { describe, expect, it } from 'vitest';
 import { createDocument } from '../../../../src/language/document';
 import { blocks, blockSchema, type BlockName } from '../../../../src/language/schema/schema';
@@ -10,7 +12,6 @@ import { readValues } from '../../../../src/model/bind/read-values';
 import { createReporter } from '../../../../src/model/bind/report';
 import { readDesign } from '../../../../src/model/design';
 import type { BlockStep } from '../../../../src/protocol/properties';
-import { sampleOf } from '../../../support/sample';
 import { FormUser, stepTo, uri } from './form-user';
 
 /** Has a block of every kind, in several layouts, and two elements of every kind that an attribute can name. */
@@ -268,7 +269,7 @@ function valuesIn(text: string): Readonly<Record<string, unknown>> {
 describe('every attribute of the schema', () => {
   const keywords = Object.keys(blocks) as BlockName[];
 
-  it.each(sampleOf(keywords))('of %s is set, changed and removed in its form', async (keyword) => {
+  it.each(keywords)('of %s is set, changed and removed in its form', async (keyword) => {
     const original = design.replaceAll('\n', '\r\n');
     const unchanged = valuesIn(original);
     const user = await FormUser.open(original);
