@@ -39,6 +39,7 @@ describe('the folder of designs', () => {
   });
 });
 
-it('a window without a design does not start the extension', () => {
+it('the extension starts in any folder with a design, and in no other', () => {
+  expect(activationEvents).toContain('workspaceContains:**/*.hacluster');
   expect(activationEvents.filter((event) => !event.includes('hacluster'))).toEqual([]);
 });
