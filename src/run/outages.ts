@@ -8,7 +8,7 @@ import type { EventLog } from './event-log';
 import { propertyIndex, type ClusterState } from './state';
 import { createTable } from './subject-table';
 import { roleState } from './subjects';
-import { subjectOf, type Outage, type StateValue, type Subject, type SubjectKind } from './trace';
+import { subjectOf, type Outage, type Run, type StateValue, type Subject, type SubjectKind } from './trace';
 import type { Wait, WaitLog } from './waits';
 
 /** A period in which requests got no answer, before the cluster reacted. An outage that begins in it counts from its start. */
@@ -19,7 +19,7 @@ export interface Stall {
 }
 
 /** A run from the state before the first event to its end. */
-export interface RunRecord {
+export interface RunRecord extends Pick<Run, 'repeatsFrom_ms'> {
   readonly cluster: Cluster;
   readonly log: EventLog;
   readonly initial: ClusterState;
@@ -184,6 +184,14 @@ export function isOfApplication({ subject }: Outage): boolean {
   return subject.kind === 'application';
 }
 
+/** Checks whether an outage would come again and again after the end of its run. Its total then has no limit. */
+export function isRecurring(
+  { repeatsFrom_ms = Infinity }: Pick<Run, 'repeatsFrom_ms'>,
+  { from_ms }: Pick<Outage, 'from_ms'>,
+): boolean {
+  return from_ms >= repeatsFrom_ms;
+}
+
 /** Returns the total duration of some outages in ms; Infinity if one lasts until the end. */
 export function totalDuration(outages: readonly Outage[]): number {
   return outages.reduce((sum, { from_ms, to_ms }) => sum + (to_ms ?? Infinity) - from_ms, 0);
@@ -200,6 +208,7 @@ function* changesByInstant<S>(
 ) {
   const readersByPlace = new Map<number, number[]>();
   const outdated = new Set(subjects.keys());
+  // The position of the subject that is being checked.
   let reader = 0;
   let previousEvent = 0;
   for (const { from_ms, state, lastEvent } of log.periods(initial, (place) => append(readersByPlace, place, reader))) {

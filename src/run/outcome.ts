@@ -12,7 +12,15 @@ import { allOutagesOf } from './applications';
 import { checkNoDataLoss } from './data-loss';
 import type { RunInput, TimedExpectation } from './input';
 import { observedState } from './observed';
-import { gapsOf, isAvailable, kindsWithOutages, outageReasons, outagesOf, type RunRecord } from './outages';
+import {
+  gapsOf,
+  isAvailable,
+  isRecurring,
+  kindsWithOutages,
+  outageReasons,
+  outagesOf,
+  type RunRecord,
+} from './outages';
 import type { ClusterState } from './state';
 import {
   findSubject,
@@ -195,6 +203,8 @@ function checkOutage(run: RunRecord, term: ExpectTerm, window: Window, cut: bool
   const total = gaps.reduce((sum, { length }) => sum + length, 0);
   const bound = term.kind === 'no_outage' ? 0 : (durationOf(term.below) ?? 0);
   const passed = term.kind === 'no_outage' ? total === 0 : total < bound;
+  if (passed && end > run.end_ms && gaps.some((gap) => isRecurring(run, gap)))
+    return { passed: false, detail: 'is interrupted again and again', settled_ms: run.end_ms };
   const detail = total === Infinity ? 'stays down' : `down for ${formatRounded(total)}`;
   const settled_ms = passed ? window.to_ms : timeReached(gaps, bound);
   if (total > 0) return { passed, detail, settled_ms };

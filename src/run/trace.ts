@@ -279,6 +279,8 @@ export interface Run {
   readonly waiting: readonly string[];
   /** Whether the run was cut off because it had too many events. */
   readonly bounded: boolean;
+  /** Set if the run was ended because all from this time on would repeat indefinitely. */
+  readonly repeatsFrom_ms?: number | undefined;
 }
 
 export interface ExpectationVerdict {

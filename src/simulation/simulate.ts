@@ -2,12 +2,14 @@
 import type { Cluster } from '../model/cluster';
 import type { ClusterNode } from '../model/elements';
 import type { MissingCopies } from '../model/needs/data';
-import { allOutagesOf } from '../run/applications';
+import { allOutagesOf, type RunOutages } from '../run/applications';
 import type { RunInput, TimedAction } from '../run/input';
+import { isRecurring, type RunRecord } from '../run/outages';
 import { checkExpectations, type RunLimit } from '../run/outcome';
 import type { ClusterState } from '../run/state';
 import type { Run, TraceEvent } from '../run/trace';
 import { work } from '../run/work';
+import { distinct } from '../util/arrays';
 import { mapProgress, runToEnd } from '../util/slices';
 import { planActions } from './actions';
 import { possibleInterventions, type Intervention } from './cluster/interventions';
@@ -32,21 +34,21 @@ export interface RunProgress {
   readonly events: number;
 }
 
-/**
- * Runs the planned tasks in order, and after each the reactions to it. `bounded`: the run was cut off at its limit of
- * events. `pauses` is asked before each task.
- */
+type Ending = Pick<Run, 'bounded' | 'repeatsFrom_ms'>;
+
+/** Runs the planned tasks in order, and after each the reactions to it. `pauses` is asked before each task. */
 function* runTasks(
   { engine, cycles, setTime }: StartedRun,
   { until_ms: until, events = timings.maximumEvents }: RunInput,
   pauses?: (next: Task) => boolean,
-): Generator<RunProgress, { readonly bounded: boolean }> {
+): Generator<RunProgress, Ending> {
   const hasEnd = Number.isFinite(until);
   let tasks = 0;
   for (let task = engine.queue.peek(); task; task = engine.queue.peek()) {
     if (until !== undefined && task.time_ms > until) break;
     if (until === undefined && task.repetition && onlyRepetitionsLeft(engine)) break;
-    if (!hasEnd && task.repetition && task.time_ms > engine.now && cycles.isInCycle(task)) break;
+    const repeatsFrom_ms = !hasEnd && task.repetition && task.time_ms > engine.now ? cycles.findCycle(task) : undefined;
+    if (repeatsFrom_ms !== undefined) return { bounded: false, repeatsFrom_ms };
     if (pauses?.(task)) break;
     const recorded = engine.recorder.log.length;
     if (recorded >= events) return { bounded: true };
@@ -77,8 +79,7 @@ export function* simulateInSlices(cluster: Cluster, input: RunInput): Generator<
   planActions(engine, input.actions);
   if (input.periodic !== false) balancePeriodically(engine);
   yield { time_ms: 0, events: 0 };
-  const { bounded } = yield* runTasks(started, input);
-  return endRun(started, input, bounded);
+  return endRun(started, input, yield* runTasks(started, input));
 }
 
 /** Checks whether more would have happened after `until_ms`, when a run had so many events. */
@@ -105,8 +106,14 @@ function limitOf({ cluster, now, recorder }: Engine, input: RunInput, bounded: b
   };
 }
 
+function describeRecurringOutages(run: RunRecord, derived: RunOutages): readonly string[] {
+  if (run.repeatsFrom_ms === undefined) return [];
+  const recurring = derived.outages.filter((outage) => isRecurring(run, outage));
+  return distinct(recurring.map(({ subject }) => `${subject.name} is interrupted by these retries`));
+}
+
 /** Ends a run, and returns its result. */
-function endRun({ engine, initial, end }: StartedRun, input: RunInput, bounded: boolean): Run {
+function endRun({ engine, initial, end }: StartedRun, input: RunInput, { bounded, repeatsFrom_ms }: Ending): Run {
   const { cluster } = engine;
   const { log } = engine.recorder;
   recordOutdatedWaits(engine);
@@ -130,6 +137,7 @@ function endRun({ engine, initial, end }: StartedRun, input: RunInput, bounded: 
     waits: engine.waits,
     missingCopies,
     end_ms,
+    repeatsFrom_ms,
   };
   let final: ClusterState | undefined;
   const derived = allOutagesOf(recorded);
@@ -155,8 +163,9 @@ function endRun({ engine, initial, end }: StartedRun, input: RunInput, bounded: 
     choices: log.choices,
     verdicts,
     end_ms,
-    waiting,
+    waiting: [...waiting, ...describeRecurringOutages(recorded, derived)],
     bounded,
+    repeatsFrom_ms,
   };
 }
 
@@ -269,7 +278,6 @@ export class StepwiseRun {
 
   /** Runs until nothing more will happen. */
   finish(): Run {
-    const { bounded } = runToEnd(runTasks(this.#started, this.#input));
-    return endRun(this.#started, this.#input, bounded);
+    return endRun(this.#started, this.#input, runToEnd(runTasks(this.#started, this.#input)));
   }
 }

@@ -1,4 +1,5 @@
 /** Guards speed without a clock. If a change is meant to do other work, `vitest run -u` updates the counts. */
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { mixedDesign, mixedTiers, twoSiteDesign } from '../../bench/generate';
 import { toleranceSteps } from '../../src/analysis/tolerance/downtimes';
@@ -8,7 +9,6 @@ import { simulateSingleFaults } from '../../src/presentation/overview';
 import { work } from '../../src/run/work';
 import { runToEnd } from '../../src/util/slices';
 import { clusterOf, designOf } from '../support/design';
-import { sampleOf } from '../support/sample';
 import { run } from './run';
 
 const [nodes, machines] = [4, 30];
@@ -91,7 +91,7 @@ describe('the work', () => {
     expect((await workOf(pairs, 0)).runs).toBe(runs);
   });
 
-  it.each(sampleOf(jobs))('of %s grows no faster than the design', async (_, job) => {
+  it.each(jobs)('of %s grows no faster than the design', async (_, job) => {
     const [small, large] = [await workOf(job, machines), await workOf(job, 10 * machines)];
     expect(large.starts).toBeLessThanOrEqual(10 * small.starts);
     expect(large.runs).toBeLessThanOrEqual(10 * small.runs);

@@ -3,13 +3,14 @@ import { phasesOf } from '../../src/presentation/timeline/phases';
 import { causesOf, originOf, type Run } from '../../src/run/trace';
 import { StepwiseRun } from '../../src/simulation/simulate';
 import { clusterOf } from '../support/design';
-import { inputOf, runOf } from './support';
+import { planAfter } from '../support/plan';
+import { inputOf, judged, runOf } from './support';
 
 const hour_ms = 3_600_000;
 
 /** Without its storage network, High preempts the domain controller at each retry, and then fails. */
-function clusterWith(retryPeriod: string, controller = '') {
-  return clusterOf(String.raw`cluster C { version = "2012R2"  domain_controllers = [DC]  quorum { witness = Witness } }
+function designWith(retryPeriod: string, controller = ''): string {
+  return String.raw`cluster C { version = "2012R2"  domain_controllers = [DC]  quorum { witness = Witness } }
 network LAN { role = cluster_and_client }  network ISCSI { role = none }
 node A { memory = 8GB }  node B { memory = 8GB }
 storage SAN  storage Far { networks = [ISCSI] }  disk Witness { storage = SAN }
@@ -19,8 +20,10 @@ group DC { owner = A  priority = low  virtual_machine DC { memory = 4GB  vhd "C:
 group High { owner = B  priority = high
   virtual_machine_configuration Files { path = "C:\ClusterStorage\Data\high.xml"  retry_period_on_failure = ${retryPeriod} }
   virtual_machine High { memory = 4GB  configuration = Files  depends_on = Files  vhd "C:\ClusterStorage\Data\high.vhd" } }
-group Other { owner = A  generic_service Agent { retry_period_on_failure = 7m } }`);
+group Other { owner = A  generic_service Agent { retry_period_on_failure = 7m } }`;
 }
+
+const clusterWith = (retryPeriod: string, controller = '') => clusterOf(designWith(retryPeriod, controller));
 
 const faults = ['0s fail node B', '0s fail network ISCSI'];
 
@@ -38,7 +41,7 @@ it.each([
   expect(run.events.filter(({ code }) => code === 'preempted').length).toBeGreaterThan(2);
   expect(run.events.length).toBeLessThan(5000);
   expect(stayingDown(run)).toEqual(down);
-  expect(run.waiting).toHaveLength(down.length);
+  expect(run.waiting.includes('DC is interrupted by these retries')).toBe(down.length > 0);
 });
 
 it('retries end even if something always starts or stops', () => {
@@ -49,6 +52,22 @@ it('retries end even if something always starts or stops', () => {
   expect(run.events.length).toBeLessThan(20_000);
   expect(stayingDown(run)).toEqual(expect.arrayContaining(['High', 'DC']));
 });
+
+it.each(['[DC]', '[]'])(
+  'the outages of a role that every retry preempts have no limit, with the controllers %s',
+  (controllers) => {
+    const text = designWith('1h').replace('[DC]', controllers);
+    const verdicts = judged(text, [
+      ...faults.map((fault) => `at ${fault}`),
+      'expect outage of DC below 5h',
+      'expect no outage of Other',
+    ]);
+    expect(verdicts.map(([, passed]) => passed)).toEqual([false, true]);
+    const cluster = clusterOf(text);
+    const plan = planAfter(cluster, ['node B', 'network ISCSI']);
+    expect(cluster.virtualMachines.all.map((machine) => plan.of(machine).downtime.ms)).toEqual([Infinity, Infinity]);
+  },
+);
 
 it('a run in steps ends with the same event', () => {
   const cluster = clusterWith('1h');

@@ -132,7 +132,7 @@ export function recoversWithItsMembers(cluster: Cluster, guest: GuestCluster): b
   return quorum?.values.model !== 'disk_only' && groups.every(startsAgain) && !canLoseSubnet(cluster, guest);
 }
 
-function areNetworksUniform(cluster: Cluster): boolean {
+function isCablingUniform(cluster: Cluster): boolean {
   const { nodes, networks, virtualMachines } = cluster;
   const { hasAdapters, storagesWithPaths, shareHosts } = structureOf(cluster).infrastructure;
   return (
@@ -145,22 +145,22 @@ function areNetworksUniform(cluster: Cluster): boolean {
 }
 
 /** Checks whether the resources of a group come online on every node that has their memory and their files. */
-function startsAnywhere(cluster: Cluster, { group, parts, machines }: GroupPart, hasUniformNetworks: boolean): boolean {
+function startsAnywhere(cluster: Cluster, { group, parts, machines }: GroupPart, hasUniformCabling: boolean): boolean {
   if (!parts.every(({ offlineOn, resource }) => offlineOn.size === 0 && canComeOnline(cluster, resource))) return false;
   if (group.resources.every((one) => isVirtualMachine(one) || isConfiguration(one) || isDiskResource(one))) return true;
   // The addresses and names of a role need networks and domain controllers.
   const mayLackDomain = structureOf(cluster).infrastructure.canLoseDomain && hasNetworkName(group);
-  return machines.length === 0 && hasUniformNetworks && !mayLackDomain;
+  return machines.length === 0 && hasUniformCabling && !mayLackDomain;
 }
 
-function isPortable(cluster: Cluster, part: GroupPart, hasUniformNetworks: boolean): boolean {
+function isPortable(cluster: Cluster, part: GroupPart, hasUniformCabling: boolean): boolean {
   const { group, machines, affinityRules, hasTies } = part;
   const { values } = group;
   const wait_ms =
     cluster.settings?.values.resiliency_default_period ??
     clusterBlocks.cluster.attributes.resiliency_default_period.default;
   return (
-    startsAnywhere(cluster, part, hasUniformNetworks) &&
+    startsAnywhere(cluster, part, hasUniformCabling) &&
     machines.every(({ startsOnline }) => startsOnline) &&
     whyUnprotected(cluster, group) === undefined &&
     isPlacedAgain(group) &&
@@ -177,7 +177,7 @@ function isPortable(cluster: Cluster, part: GroupPart, hasUniformNetworks: boole
 export function designTraits(cluster: Cluster, initial: ClusterState): DesignTraits | undefined {
   if (!hasIndependentNodes(cluster)) return undefined;
   const { guestClusters, nlbClusters } = cluster;
-  const hasUniformNetworks = areNetworksUniform(cluster);
+  const hasUniformCabling = isCablingUniform(cluster);
   const nestedIn = new Map<string, string[]>();
   const guestsOf = new Map<string, string[]>();
   for (const one of [...guestClusters.all, ...nlbClusters.all])
@@ -208,7 +208,7 @@ export function designTraits(cluster: Cluster, initial: ClusterState): DesignTra
       needsMb: part.startsWithMb,
       priority: part.priority,
       nodes: reach.nodes,
-      isPortable: isUnconstrained && !inFragileGuests.has(group.key) && isPortable(cluster, part, hasUniformNetworks),
+      isPortable: isUnconstrained && !inFragileGuests.has(group.key) && isPortable(cluster, part, hasUniformCabling),
       movesWithoutDisk:
         part.disks.length > 0 ||
         part.machines.length < group.resources.filter((one) => !isConfiguration(one)).length ||
@@ -229,7 +229,7 @@ export function designTraits(cluster: Cluster, initial: ClusterState): DesignTra
     guestsOf,
     disksBesideNeededResources,
     withUnclustered,
-    hasUniformNetworks: hasUniformNetworks && !structureOf(cluster).infrastructure.canLoseDomain,
+    hasUniformNetworks: hasUniformCabling && !structureOf(cluster).infrastructure.canLoseDomain,
     areSpare: createSpareCheck(cluster),
   };
 }

@@ -5,8 +5,9 @@ import { type DataOwner, isRoleWithData, type DataHolder } from '../../model/cop
 import { guestOf } from '../../model/guest-clusters';
 import { DestroyedData } from '../../model/needs/data';
 import { reactionTimeOf } from '../../model/tiers';
-import { isOffByDesign, subjectOfMember } from '../../run/applications';
+import { isOffByDesign, memberOutagesIn, subjectOfMember } from '../../run/applications';
 import { dataLossIn, failoversOf } from '../../run/data-loss';
+import { isRecurring } from '../../run/outages';
 import { type Run, type Outage, subjectKey } from '../../run/trace';
 import type { WaitReason } from '../../run/waits';
 import { groupBy, sumBy } from '../../util/arrays';
@@ -48,9 +49,13 @@ export function isDataOwner(member: Member): member is DataOwner {
 
 function readRun({ cluster, atRest }: FailureSimulator, run: Run): ReadRun {
   const failovers = dataLossIn(run);
+  const lengthOf = outageLengthsIn(cluster, run, atRest.run);
+  const recurs = (member: Member): boolean =>
+    run.repeatsFrom_ms !== undefined &&
+    memberOutagesIn(cluster, run)(member).some((outage) => isRecurring(run, outage));
   return {
     run,
-    outageOf: outageLengthsIn(cluster, run, atRest.run),
+    outageOf: (member) => (recurs(member) ? Infinity : lengthOf(member)),
     reconnectOf: reconnectTimesIn(cluster, run),
     lossOf: (member) =>
       failovers.length > 0 && isDataOwner(member)
@@ -107,14 +112,16 @@ function partsOf(
   return divided(total_ms, untilOnline, 'reconnect');
 }
 
-/** Adds up all that can delay a service after a repair, in ms: a boot, the witness, a retry, an administrator and clients. */
+/** Adds up the longest waits after a repair, in ms: for a boot, the witness, a retry, an administrator and clients. */
 const longestWaitAfterRepair = memoize((cluster: Cluster): number => {
   const { nodes, servers, switches, resources, profile } = cluster;
   const longest = (times: readonly number[]): number => times.reduce((most, ms) => Math.max(most, ms), 0);
   return (
     longest([...nodes.all, ...servers.all, ...switches.all].map(({ values }) => values.boot_time)) +
     profile.witnessRestartInterval +
-    longest(resources.all.map(({ values }) => values.retry_period_on_failure)) +
+    longest(
+      resources.all.map(({ values }) => (values.restart_action === 'none' ? Infinity : values.retry_period_on_failure)),
+    ) +
     reactionTimeOf(cluster) +
     longest(resources.all.map(({ values }) => ('reconnect_time' in values ? values.reconnect_time : 0)))
   );

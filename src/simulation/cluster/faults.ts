@@ -200,7 +200,7 @@ export function setDiskFault(engine: Engine, key: string, failed: boolean, cause
   const subject = subjectOf('disk', engine.cluster.disks.get(key)?.name ?? key);
   const refusal = { kind: 'disk', subject, cause, text: describeUnchanged(subject.name, failed) } as const;
   if (changeFault(engine, engine.faults.disks, key, failed, refusal))
-    engine.consequences.storageChanged(engine, cause, failed);
+    engine.consequences.storageChanged(engine, cause, failed, failed ? key : undefined);
 }
 
 /** Lets the storage fail with all its disks, or repairs it. */

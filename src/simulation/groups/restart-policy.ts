@@ -74,6 +74,7 @@ export function resumeRetry(engine: Engine, resource: ResourceRun, { time_ms, ru
 function beginSeries(engine: Engine, resource: ResourceRun, cause: number): void {
   resource.restarts.length = 0;
   resource.group.tried = noNodes;
+  resource.group.hasPreempted = false;
   tryAgain(engine, resource, cause);
 }
 
@@ -223,6 +224,7 @@ function noteFailedSeries(engine: Engine, resource: ResourceRun): Repetition {
     blockedFor_ms: mayFailOverLater ? part.failoverPeriod : 0,
     settled: () =>
       hasFailedHereBefore &&
+      !resource.group.hasPreempted &&
       engine.outsideChanges === outsideChanges &&
       (hasFailedForTooLong(resource) || !hasUntriedNode(engine, resource)),
   };

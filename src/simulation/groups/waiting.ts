@@ -120,6 +120,7 @@ export function stopWaiting(group: GroupRun): readonly PropertyUpdate[] {
  * their node has enough memory.
  */
 export function preemptGroups(engine: Engine, preempted: readonly GroupRun[], to: GroupRun, cause: number): void {
+  to.hasPreempted ||= preempted.length > 0;
   for (const one of preempted) {
     if (one.move) endMove(one);
     if (one.owner && one.part.group.values.auto_failback) engine.blockedFailbacks.set(one, [one.owner]);

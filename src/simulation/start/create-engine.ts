@@ -148,6 +148,7 @@ function groupRun(part: GroupPart, start: GroupStart, owner: NodeRun | undefined
     startsWithCluster: false,
     failedOn: noNodes,
     returnsToFailed: false,
+    hasPreempted: false,
     failedOnAsOf: 0,
     lastStay: undefined,
     unplaced: undefined,

@@ -12,6 +12,7 @@ import type { Task, TaskQueue } from './planning';
 interface SeenState {
   readonly first_ms: number;
   rounds: number;
+  lastRoundStart_ms: number;
   /** When the current round began, and how many tasks had been planned by then. */
   roundStart_ms: number;
   plannedTasks: number;
@@ -42,21 +43,23 @@ export class CycleDetector {
     readonly queue: TaskQueue,
   ) {}
 
-  /** Notes the state before a repetition, and checks whether the run can end in it. */
-  isInCycle({ time_ms }: Task): boolean {
+  /** Notes the state before a repetition. If the run can end in it, returns when the round began that would repeat. */
+  findCycle({ time_ms }: Task): number | undefined {
     const state = this.#currentState(time_ms);
-    if (state.first_ms === time_ms) return false;
+    if (state.first_ms === time_ms) return undefined;
     const pending = this.queue.pending();
-    const isInNextRound = ({ count, repetition }: Task): boolean =>
-      (count > state.plannedTasks && time_ms - state.roundStart_ms > (repetition?.blockedFor_ms ?? 0)) ||
+    const isInNextRound = ({ sequence, repetition }: Task): boolean =>
+      (sequence > state.plannedTasks && time_ms - state.roundStart_ms > (repetition?.blockedFor_ms ?? 0)) ||
       repetition?.settled() === true;
     if (pending.every(isInNextRound)) {
       state.rounds += 1;
+      state.lastRoundStart_ms = state.roundStart_ms;
       state.roundStart_ms = time_ms;
       state.plannedTasks = this.queue.planned();
     }
-    if (state.rounds < roundsToEnd || state.plannedTasks < this.queue.planned()) return false;
-    return pending.every(({ repetition }) => repetition) || time_ms - state.first_ms >= maxOverlap_ms;
+    if (state.rounds < roundsToEnd || state.plannedTasks < this.queue.planned()) return undefined;
+    const isQuiet = pending.every(({ repetition }) => repetition);
+    return isQuiet || time_ms - state.first_ms >= maxOverlap_ms ? state.lastRoundStart_ms : undefined;
   }
 
   #currentState(time_ms: number): SeenState {
@@ -70,6 +73,7 @@ export class CycleDetector {
     const state = this.#seen.get(this.#hash) ?? {
       first_ms: time_ms,
       rounds: 0,
+      lastRoundStart_ms: time_ms,
       roundStart_ms: time_ms,
       plannedTasks: this.queue.planned(),
     };

@@ -27,8 +27,8 @@ export interface TaskRank {
 /** A planned task. A canceled task is never run. */
 export interface Task {
   readonly time_ms: number;
-  /** How many tasks had been planned with this one. */
-  readonly count: number;
+  /** Tasks are numbered from 1 as they are planned. */
+  readonly sequence: number;
   readonly run: () => void;
   readonly repetition: Repetition | undefined;
   cancelled: boolean;
@@ -42,7 +42,7 @@ export interface Repetition {
   /** Described to the user if the run ends before it; undefined if that is of no interest. */
   readonly text: string | undefined;
   readonly settled: () => boolean;
-  /** For this long it can have the same result, and then another. */
+  /** The failover period, if its role has to wait for that before it can try another node. */
   readonly blockedFor_ms?: number;
 }
 
@@ -91,7 +91,7 @@ class RankedTask implements Task {
   constructor(
     readonly time_ms: number,
     { class: name, node = 0, group = 0, resource = 0 }: TaskRank,
-    readonly count: number,
+    readonly sequence: number,
     readonly run: () => void,
     readonly repetition: Repetition | undefined,
   ) {
@@ -108,7 +108,7 @@ function comesBefore(left: RankedTask, right: RankedTask): boolean {
   if (left.node !== right.node) return left.node < right.node;
   if (left.group !== right.group) return left.group < right.group;
   if (left.resource !== right.resource) return left.resource < right.resource;
-  return left.count < right.count;
+  return left.sequence < right.sequence;
 }
 
 /** Fills a free place of the heap with a task: parents that come after it move down. */

@@ -185,6 +185,8 @@ export interface GroupRun {
   failedOnAsOf: number;
   /** A failover has selected one of these nodes again. */
   returnsToFailed: boolean;
+  /** It has preempted another group since its last retry began, so a further retry is not without effect. */
+  hasPreempted: boolean;
 
   // Failback (groups/failback.ts).
   /** The event after which it fails back as soon as nothing in it is pending. */

@@ -139,7 +139,8 @@ describe('shortcuts agree with simulate wherever they decide', () => {
   });
 });
 
-it('the trial without a domain finds the same pairs of faults with the proof as without', () => {
+it('the trial without a domain misses no fatal pair of faults by its proof', () => {
+  let fatalPairs = 0;
   const kinds = ['node', 'disk', 'witness'] as const;
   const property = fc.property(withGuestWitness, fc.boolean(), (text, ordered) => {
     const cluster = { ...clusterOf(text), domainLoss: 'permanent' as const };
@@ -150,8 +151,10 @@ it('the trial without a domain finds the same pairs of faults with the proof as 
     const pairs = [...faultCombinations(harmless, 2)].flatMap((pair) => (ordered ? [pair, pair.toReversed()] : [pair]));
     const fatal = pairs.filter((pair) => !(ordered ? oracle.survivesInOrder(pair) : oracle.survives(pair)));
     expect(counterexamples.map(({ faults }) => faults)).toEqual(expect.arrayContaining(fatal));
+    fatalPairs += fatal.length;
   });
   fc.assert(property, { numRuns: propertyRuns(30) });
+  if (hasFixedCases) expect(fatalPairs).toBeGreaterThan(0);
 });
 
 describe('the failure of a node with a role', () => {

@@ -1,6 +1,6 @@
 /** Properties of recovery plans. What they expect comes from the generator, and not from the model. */
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { realisticDesign, variants } from '../../../bench/realistic-design';
 import { possibleFaults } from '../../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
@@ -202,6 +202,8 @@ it('the shortcuts of a plan change no figure', () => {
     anyRealisticDesign,
   );
   let leftOut = 0;
+  const isRepairedBy = vi.spyOn(SimulatedRecovery.prototype, 'isRepairedBy');
+  onTestFinished(() => isRepairedBy.mockRestore());
   const property = fc.property(designs, (text) => {
     const cluster = clusterOf(text);
     const simulator = new FailureSimulator(cluster);
@@ -225,4 +227,5 @@ it('the shortcuts of a plan change no figure', () => {
   });
   fc.assert(property, { numRuns: propertyRuns(60) });
   if (hasFixedCases) expect(leftOut).toBeGreaterThan(1000);
+  if (hasFixedCases) expect(isRepairedBy).toHaveReturnedWith(true);
 });

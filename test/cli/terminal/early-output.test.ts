@@ -26,7 +26,7 @@ describe.each([
   [['capacity'], /You need \d nodes/, /On today’s nodes/],
   [['capacity', '--vm-memory', '1GB'], /^On today’s nodes/, /You need/],
   [['targets'], /Disaster/, /What would help/],
-  [['simulate', '--at', '0s fail storage SAN'], /What happens/, /repair/i],
+  [['simulate', '--at', '0s fail storage SAN'], /What happens/, /To recover/],
 ])('%j', (args, first, later) => {
   it('prints its answer in a terminal before it calculates the rest', async () => {
     const printed = await printedBy(args, design, terminal);
