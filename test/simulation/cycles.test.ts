@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { phasesOf } from '../../src/presentation/timeline/phases';
+import { totalDuration } from '../../src/run/outages';
 import { causesOf, originOf, type Run } from '../../src/run/trace';
 import { StepwiseRun } from '../../src/simulation/simulate';
 import { clusterOf } from '../support/design';
@@ -99,4 +100,19 @@ it('phases read each event only a few times, however long the chains of causes a
   });
   phasesOf({ ...run, events });
   expect(reads).toBeLessThan(20 * run.events.length);
+});
+
+it('a role that is preempted once in each failover period is interrupted until the repair', () => {
+  const cluster = clusterOf(`cluster C { version = "2012R2"  quorum { witness = Witness } }
+node A { memory = 32GB }  node B { memory = 32GB }
+storage SAN  disk Witness { storage = SAN }  storage Lost { mttr = 3d }  disk Data { storage = Lost  volume "F:" }
+disk Near { storage = SAN  shared_volume = true  volume "C:/ClusterStorage/Near" }
+group Files { owner = A  physical_disk Data }
+group High { owner = A  priority = high  virtual_machine High { memory = 24GB  vhd "F:/high.vhdx" } }
+group Low { owner = B  priority = low  virtual_machine Low { memory = 16GB  vhd "C:/ClusterStorage/Near/low.vhdx" } }`);
+  const { outages } = runOf(cluster, ['0s fail storage Lost', '3d repair storage Lost']);
+  const ms = totalDuration(outages.filter(({ subject }) => subject.name === 'Low'));
+  const [, low] = cluster.virtualMachines.all.map(planAfter(cluster, ['storage Lost']).of);
+  expect(ms).toBeGreaterThan(hour_ms);
+  expect(low?.parts).toEqual([{ kind: 'retries', ms }]);
 });

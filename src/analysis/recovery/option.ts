@@ -53,6 +53,7 @@ export interface DowntimePart extends Figure {
     | 'reaction'
     | 'steps'
     | 'repair'
+    | 'retries'
     | 'node_boot'
     | 'restore'
     | 'start'

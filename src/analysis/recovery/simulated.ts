@@ -39,6 +39,8 @@ import { runWithRepair, recoveryAfterReaction } from './timed-runs';
 interface ReadRun {
   readonly run: Run;
   readonly outageOf: (member: Member) => number;
+  /** Whether retries would interrupt it indefinitely. */
+  readonly recurs: (member: Member) => boolean;
   readonly reconnectOf: (member: Member) => number;
   readonly lossOf: (member: Member) => Figure;
 }
@@ -56,6 +58,7 @@ function readRun({ cluster, atRest }: FailureSimulator, run: Run): ReadRun {
   return {
     run,
     outageOf: (member) => (recurs(member) ? Infinity : lengthOf(member)),
+    recurs,
     reconnectOf: reconnectTimesIn(cluster, run),
     lossOf: (member) =>
       failovers.length > 0 && isDataOwner(member)
@@ -258,7 +261,7 @@ export class SimulatedRecovery {
       method: 'repair',
       downtime: { ms },
       dataLoss,
-      parts: partsOf(read, member, first, 'start'),
+      parts: this.#failed.recurs(member) ? [{ kind: 'retries', ms }] : partsOf(read, member, first, 'start'),
       actions: read.run.input.actions,
     };
   }

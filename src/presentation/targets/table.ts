@@ -58,6 +58,7 @@ function describePart({ kind, ms, missing, bytes }: DowntimePart, { fault, optio
     reaction: 'an administrator reacts and does the steps',
     steps: 'the cluster recovers',
     repair: fault ? `${formatFailed(fault)} is ${option.method === 'backup' ? 'replaced' : 'repaired'}` : 'repair',
+    retries: 'interruptions by the retries of a failed resource, until the repair',
     node_boot: 'boot of the replaced nodes',
     restore: bytes && !missing ? `${formatBytes(bytes)} restored` : 'restore',
     start: 'start',

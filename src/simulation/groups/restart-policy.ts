@@ -74,7 +74,8 @@ export function resumeRetry(engine: Engine, resource: ResourceRun, { time_ms, ru
 function beginSeries(engine: Engine, resource: ResourceRun, cause: number): void {
   resource.restarts.length = 0;
   resource.group.tried = noNodes;
-  resource.group.hasPreempted = false;
+  // A retry without a failover does not show whether the next failover preempts again.
+  resource.group.hasPreempted &&= hasReachedFailoverThreshold(engine, resource.group);
   tryAgain(engine, resource, cause);
 }
 
@@ -221,7 +222,7 @@ function noteFailedSeries(engine: Engine, resource: ResourceRun): Repetition {
   const period = formatDuration(resource.part.retryPeriod);
   return {
     text: `${resource.subject.name} is restarted every ${period}`,
-    blockedFor_ms: mayFailOverLater ? part.failoverPeriod : 0,
+    blockedFor_ms: mayFailOverLater ? part.failoverPeriod + resource.part.retryPeriod : 0,
     settled: () =>
       hasFailedHereBefore &&
       !resource.group.hasPreempted &&

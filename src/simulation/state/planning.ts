@@ -42,7 +42,7 @@ export interface Repetition {
   /** Described to the user if the run ends before it; undefined if that is of no interest. */
   readonly text: string | undefined;
   readonly settled: () => boolean;
-  /** The failover period, if its role has to wait for that before it can try another node. */
+  /** If its role has reached its failover threshold: the longest time until it tries another node. */
   readonly blockedFor_ms?: number;
 }
 

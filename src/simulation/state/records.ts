@@ -185,7 +185,7 @@ export interface GroupRun {
   failedOnAsOf: number;
   /** A failover has selected one of these nodes again. */
   returnsToFailed: boolean;
-  /** It has preempted another group since its last retry began, so a further retry is not without effect. */
+  /** It has preempted another group since the last retry that could fail over, so a further one may do that again. */
   hasPreempted: boolean;
 
   // Failback (groups/failback.ts).
