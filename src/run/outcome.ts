@@ -204,7 +204,7 @@ function checkOutage(run: RunRecord, term: ExpectTerm, window: Window, cut: bool
   const bound = term.kind === 'no_outage' ? 0 : (durationOf(term.below) ?? 0);
   const passed = term.kind === 'no_outage' ? total === 0 : total < bound;
   if (passed && end > run.end_ms && gaps.some((gap) => isRecurring(run, gap)))
-    return { passed: false, detail: 'is interrupted again and again', settled_ms: run.end_ms };
+    return { passed: false, detail: 'interrupted at every retry', settled_ms: run.end_ms };
   const detail = total === Infinity ? 'stays down' : `down for ${formatRounded(total)}`;
   const settled_ms = passed ? window.to_ms : timeReached(gaps, bound);
   if (total > 0) return { passed, detail, settled_ms };

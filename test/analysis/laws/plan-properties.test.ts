@@ -194,6 +194,23 @@ const anyRealisticDesign = fc
       .replace('node {', `$& boot_time = ${boot} `),
   );
 
+/** A repair does not bring back what is never restarted, however long the restore takes. */
+const withoutRestarts = String.raw`cluster C { version = "2012R2" reaction_time = 15m domain_controllers = [V] quorum { witness = "\\FS\w" } }
+site Main { mttr = 2h } site Away server DC { site = Away } server Vault { site = Away }
+network LAN { role = cluster_and_client subnet = "10.0.0.0/24" }
+node N1 { memory = 16GB site = Main boot_time = 0s }
+node N2 { memory = 64GB site = Main boot_time = 0s }
+node N3 { memory = 16GB site = Main boot_time = 0s }
+storage Array { kind = sas site = Main mttr = 2h }
+disk One { storage = Array shared_volume = true volume "C:/ClusterStorage/One" }
+backup Daily { destination = Vault restore_speed = 1Gbps }
+tier T { rto = 2d disaster_rpo = 1d disaster_rto = 12h }
+group V { owner = N3 protected_by = [Daily] virtual_machine V { memory = 8GB vhd "C:/ClusterStorage/One/v.vhdx" { size = 50GB } } }
+group M1 { owner = N1 protected_by = [Daily]  virtual_machine M1 { memory = 4GB restart_action = none vhd "C:/ClusterStorage/One/1.vhdx" { size = 500GB } } }
+group M2 { owner = N2 protected_by = [Daily]  virtual_machine M2 { memory = 4GB boot_time = 20m vhd "C:/ClusterStorage/One/2.vhdx" { size = 500GB } } }
+group M3 { owner = N3 protected_by = [Daily]  virtual_machine M3 { memory = 4GB boot_time = 20m vhd "C:/ClusterStorage/One/3.vhdx" { size = 500GB } } }
+guest_cluster G { members = [M1, M2, M3] quorum { witness = "\\FS\g" } group App { tier = T  ip_address IP { address = "10.0.0.9" } network_name NN { depends_on = IP  } generic_service S { possible_owners = [M1]  restart_action = none } } }`;
+
 it('the shortcuts of a plan change no figure', () => {
   const designs = fc.oneof(
     anyCase.map(({ text }) => text),
@@ -225,7 +242,7 @@ it('the shortcuts of a plan change no figure', () => {
       leftOut += members.filter((member) => !plan.mayAffect(member)).length;
     }
   });
-  fc.assert(property, { numRuns: propertyRuns(60) });
+  fc.assert(property, { numRuns: propertyRuns(60), examples: [[withoutRestarts]] });
   if (hasFixedCases) expect(leftOut).toBeGreaterThan(1000);
   if (hasFixedCases) expect(isRepairedBy).toHaveReturnedWith(true);
 });
