@@ -43,9 +43,15 @@ export function designLabel({ nodes, machines, variant }: MeasuredDesign): strin
 const reporter = `if (require('node:worker_threads').isMainThread)
   process.on('exit', () => require('node:fs').writeSync(3, JSON.stringify(process.resourceUsage())));`;
 
-/** Loaded with the reporter: stands in for a terminal whose user stops the command at its first text. */
-const stopAtFirstText = `if (require('node:worker_threads').isMainThread)
-  Object.assign(process.stdout, { isTTY: true, write: () => process.exit() });`;
+/** Loaded with the reporter: stands in for a terminal whose user stops the command at some text, which must appear. */
+function stopAt(text: string): string {
+  return `if (require('node:worker_threads').isMainThread) {
+    let isSeen = false;
+    process.on('exit', () => (process.exitCode = isSeen ? 0 : 3));
+    const write = (chunk) => (isSeen = String(chunk).includes(${JSON.stringify(text)})) && process.exit();
+    Object.assign(process.stdout, { isTTY: true, write });
+  }`;
+}
 
 function usageOf(args: readonly string[]): { readonly ms: number; readonly mb: number } {
   const { status, output } = spawnSync(process.execPath, args, { stdio: ['ignore', 'ignore', 'inherit', 'pipe'] });
@@ -67,9 +73,15 @@ function runCommand(args: readonly string[], text: string, runs: number, program
   return usage;
 }
 
-/** Runs a command on a design several times, and returns the processor time of each run in ms. */
-export function processorTimes(args: readonly string[], text: string, runs: number, places: Places): readonly number[] {
-  return runCommand(args, text, runs, programIn(places)).map(({ ms }) => ms);
+/** Runs a command on a design several times, and returns the processor time of each run in ms, `until` it prints some text. */
+export function processorTimes(
+  args: readonly string[],
+  text: string,
+  runs: number,
+  places: Places,
+  until?: string,
+): readonly number[] {
+  return runCommand(args, text, runs, programIn(places), until && stopAt(until)).map(({ ms }) => ms);
 }
 
 function textOf({ nodes, machines, variant }: MeasuredDesign, command: string): string {
@@ -84,13 +96,7 @@ function measureDesign(design: MeasuredDesign, commands: readonly string[], plac
   const measure = (command: string, program: string, name: string): number => {
     const isHeadline = command === capacityHeadline;
     const args = isHeadline ? ['capacity'] : command.split(' ');
-    const usage = runCommand(
-      args,
-      textOf(design, command),
-      isLarge ? 1 : 3,
-      program,
-      isHeadline ? stopAtFirstText : '',
-    );
+    const usage = runCommand(args, textOf(design, command), isLarge ? 1 : 3, program, isHeadline ? stopAt('') : '');
     const times = usage.map(({ ms }) => ms);
     figures.push(figureOf(`${designLabel(design)}: ${name}`, 'ms', times));
     return Math.max(...usage.map(({ mb }) => mb));

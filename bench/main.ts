@@ -12,6 +12,7 @@ import { tableOf, type Figure, type Places } from './measure';
 import { pageOf } from './page';
 import { measureProperties } from './properties';
 import { measureQuestions } from './questions';
+import { measureRemedies } from './remedies';
 import { measurePacemaker } from './rivals/pacemaker';
 import { measureScram } from './rivals/scram';
 import { measureServing } from './serving';
@@ -24,6 +25,7 @@ type Part = (nodes: number, machines: number, places: Places) => readonly Figure
 const pageParts: Readonly<Record<string, Part>> = {
   commands: measureCommands,
   questions: measureQuestions,
+  remedies: measureRemedies,
   capacity: measureCapacityPage,
   large: measureLargeCommands,
   server: measureServing,

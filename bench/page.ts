@@ -3,6 +3,7 @@ import { formatNumber } from '../src/util/text';
 import { capacityHeadline, designLabel, largeCommands, measuredCommands, usualDesigns } from './commands';
 import type { Figure } from './measure';
 import { questionCommands, questionDesigns } from './questions';
+import { remedyDesigns } from './remedies';
 import { comparedLosses, lossLabel } from './rivals/pacemaker';
 
 /** The machine of a measurement, and the size of its design. */
@@ -130,6 +131,11 @@ export function pageOf({ nodes, machines, machine }: Setting, figures: readonly 
     table(
       ['design', ...questionCommands.map((command) => `\`${command}\``)],
       Object.keys(questionDesigns).map((label) => questionRow(label, figures)),
+    ),
+    'A red verdict of `verify` is followed by its [remedies](remedies.md). These times count from the start of the command, and are the median of three runs on the design with a SAN.',
+    table(
+      ['design', 'verdict', 'first remedy'],
+      remedyDesigns.map(({ label }) => commandRow(label, ['verdict', 'first remedy'], figures)),
     ),
     `## ${formatNumber(machines)} virtual machines`,
     `The design has ${nodes} nodes. Each command ran once. \`targets\` recovers from every failure a second time, with cautious values, which takes more than half of its time.`,

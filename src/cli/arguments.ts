@@ -13,6 +13,7 @@ import type {
   FormatCall,
   GraphCall,
   MaintenanceCall,
+  RemedyOptions,
   SchemaCall,
   SimulateCall,
   TargetsCall,
@@ -24,6 +25,7 @@ import { addExport } from './export-options';
 import { formatOfFile, graphFormatOption, viewOption, widthOption } from './graph-options';
 import { addImport } from './import-options';
 import { parseDuration, formatOption, parseFaultKinds, parseList, parseNames, wholeNumber } from './option-values';
+import { withRemedyOptions } from './remedy-options';
 
 type OnCall = (call: Call) => void;
 
@@ -77,10 +79,14 @@ function addFix(program: Command, onCall: OnCall): void {
     .argument(...fileArgument)
     .addOption(formatOption(['text', 'json']))
     .option('--rule <code>', 'fix only findings with this code, for example vm/configuration-missing')
+    .option('--apply <title>', 'apply only the fix with this title, such as a "Possible fix" of check')
     .option('--write', 'write the changes to the file')
     .action(
-      (file: string, { format, rule, write = false }: Pick<FixCall, 'format'> & { rule?: string; write?: boolean }) => {
-        onCall({ command: 'fix', file, format, rule, write });
+      (
+        file: string,
+        { format, rule, apply, write = false }: Pick<FixCall, 'format' | 'apply'> & { rule?: string; write?: boolean },
+      ) => {
+        onCall({ command: 'fix', file, format, rule, apply, write });
       },
     );
 }
@@ -122,7 +128,7 @@ function addFormat(program: Command, onCall: OnCall): void {
     );
 }
 
-interface SimulateOptions extends Pick<SimulateCall, 'format' | 'output'> {
+interface SimulateOptions extends RemedyOptions, Pick<SimulateCall, 'format' | 'output'> {
   readonly scenario?: string;
   readonly at?: readonly string[];
   readonly until?: number;
@@ -130,7 +136,7 @@ interface SimulateOptions extends Pick<SimulateCall, 'format' | 'output'> {
 }
 
 function addSimulate(program: Command, onCall: OnCall): void {
-  program
+  const command = program
     .command('simulate')
     .description('simulate a scenario or actions, and print the result and what led to it')
     .argument(...fileArgument)
@@ -139,10 +145,12 @@ function addSimulate(program: Command, onCall: OnCall): void {
     .option('--scenario <name>', 'name of a scenario in the design')
     .option('--at <action>', 'action with its time, for example "0s fail node HostA"; can be repeated', parseList)
     .option('--until <time>', 'simulated time at which the run ends, for example 2h', parseDuration)
-    .option('--seed <number>', 'only accepted for older scripts; it does not change the result', wholeNumber)
-    .action((file: string, { format, scenario, at = [], until, seed, output }: SimulateOptions) => {
-      onCall({ command: 'simulate', file, format, scenario, at, until, seed, output });
-    });
+    .option('--seed <number>', 'only accepted for older scripts; it does not change the result', wholeNumber);
+  withRemedyOptions(command).action(
+    (file: string, { format, scenario, at = [], until, seed, output, ...others }: SimulateOptions) => {
+      onCall({ command: 'simulate', file, format, scenario, at, until, seed, output, ...others });
+    },
+  );
 }
 
 function addTest(program: Command, onCall: OnCall): void {
@@ -160,7 +168,7 @@ function addTest(program: Command, onCall: OnCall): void {
     );
 }
 
-interface VerifyOptions extends Pick<VerifyCall, 'format' | 'kinds' | 'strict' | 'design'> {
+interface VerifyOptions extends RemedyOptions, Pick<VerifyCall, 'format' | 'kinds' | 'strict' | 'design'> {
   readonly failures?: number;
   readonly ordered?: boolean;
   readonly moves?: boolean;
@@ -174,7 +182,7 @@ function kindsOption(defaultText = ''): Option {
 }
 
 function addVerify(program: Command, onCall: OnCall): void {
-  program
+  const command = program
     .command('verify')
     .description('simulate every combination of failures and list those the design does not survive')
     .argument('<file>', 'design, or the .json file of the collector script; - reads standard input')
@@ -188,24 +196,27 @@ function addVerify(program: Command, onCall: OnCall): void {
     .addOption(kindsOption(' (default: node, and must_survive in the design)'))
     .option('--ordered', 'failures happen one after another, each when the cluster has settled (default: all at once)')
     .option('--moves', 'also move every role to each of its possible owners, and report those that do not start')
-    .option('--strict', 'also exit with status 1 if a failure is not tested, or none is simulated')
-    .action(
-      (file: string, { format, failures, kinds, ordered = false, moves = false, strict, design }: VerifyOptions) => {
-        onCall({ command: 'verify', file, format, failures, kinds, ordered, moves, strict, design });
-      },
-    );
+    .option('--strict', 'also exit with status 1 if a failure is not tested, or none is simulated');
+  withRemedyOptions(command).action(
+    (
+      file: string,
+      { format, failures, kinds, ordered = false, moves = false, strict, design, ...others }: VerifyOptions,
+    ) => {
+      onCall({ command: 'verify', file, format, failures, kinds, ordered, moves, strict, design, ...others });
+    },
+  );
 }
 
 function addTargets(program: Command, onCall: OnCall): void {
-  program
+  const command = program
     .command('targets')
     .description('check the downtime (RTO) and data loss (RPO) of everything that has a tier')
     .argument(...fileArgument)
     .addOption(formatOption(['text', 'json']))
-    .addHelpText('after', '\nExit status: 0 if all targets are met; 1 if not; 2 if nothing has a tier.')
-    .action((file: string, { format }: Pick<TargetsCall, 'format'>) => {
-      onCall({ command: 'targets', file, format });
-    });
+    .addHelpText('after', '\nExit status: 0 if all targets are met; 1 if not; 2 if nothing has a tier.');
+  withRemedyOptions(command).action((file: string, options: Omit<TargetsCall, 'command' | 'file'>) => {
+    onCall({ command: 'targets', file, ...options });
+  });
 }
 
 /** Two faults show the weak points of a redundant design. Combinations of three take long in large designs. */
@@ -256,7 +267,7 @@ function addCapacity(program: Command, onCall: OnCall): void {
 }
 
 function addMaintenance(program: Command, onCall: OnCall): void {
-  program
+  const command = program
     .command('maintenance')
     .description('plan updates of all nodes, one after the other: order, moves, interruptions')
     .argument(...fileArgument)
@@ -273,10 +284,10 @@ function addMaintenance(program: Command, onCall: OnCall): void {
     )
     .option('--move-first', 'if a drain lacks memory, free it with live moves first')
     .option('--no-move-first', 'make no such moves, whatever the design says')
-    .option('-o, --output <file>', 'write to a file instead of standard output')
-    .action((file: string, options: Omit<MaintenanceCall, 'command' | 'file'>) => {
-      onCall({ command: 'maintenance', file, ...options });
-    });
+    .option('-o, --output <file>', 'write to a file instead of standard output');
+  withRemedyOptions(command).action((file: string, options: Omit<MaintenanceCall, 'command' | 'file'>) => {
+    onCall({ command: 'maintenance', file, ...options });
+  });
 }
 
 interface GraphOptions extends Pick<GraphCall, 'view' | 'width'> {

@@ -25,6 +25,8 @@ export interface FixCall {
   readonly format: 'text' | 'json';
   /** Code of the findings that are fixed; undefined: all. */
   readonly rule: string | undefined;
+  /** The title of the only fix to apply. */
+  readonly apply?: string | undefined;
   readonly write: boolean;
 }
 
@@ -36,7 +38,15 @@ export interface FormatCall {
   readonly output: string | undefined;
 }
 
-export interface SimulateCall {
+export interface RemedyOptions {
+  /** Whether a pipe and JSON get the remedies too. */
+  readonly remedies?: boolean | undefined;
+  /** The title of the remedy whose change is printed instead of the answer. */
+  readonly apply?: string | undefined;
+  readonly write?: boolean | undefined;
+}
+
+export interface SimulateCall extends RemedyOptions {
   readonly command: 'simulate';
   readonly file: string;
   readonly format: 'text' | 'json' | 'html';
@@ -57,7 +67,7 @@ export interface TestCall {
   readonly strict?: boolean | undefined;
 }
 
-export interface VerifyCall {
+export interface VerifyCall extends RemedyOptions {
   readonly command: 'verify';
   readonly file: string;
   /** The design of a collected cluster. */
@@ -76,12 +86,12 @@ export interface VerifyCall {
 }
 
 /** The default of the chat tool `verify`. The command line does not offer it. */
-export interface OverviewCall {
+export interface OverviewCall extends RemedyOptions {
   readonly command: 'overview';
   readonly file: string;
 }
 
-export interface TargetsCall {
+export interface TargetsCall extends RemedyOptions {
   readonly command: 'targets';
   readonly file: string;
   readonly format: 'text' | 'json';
@@ -154,7 +164,7 @@ export interface CapacityCall {
   /** A host and the memory that it would have, bytes. */
   readonly replace: { readonly host: string; readonly memory: number } | undefined;
 }
-export interface MaintenanceCall {
+export interface MaintenanceCall extends RemedyOptions {
   readonly command: 'maintenance';
   readonly file: string;
   readonly format: 'text' | 'json' | 'scenario' | 'powershell';

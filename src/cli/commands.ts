@@ -32,7 +32,7 @@ async function dispatch(call: Call, stdin: Uint8Array, onProgress: OnProgress): 
     case 'format':
       return (await import('./commands/format')).formatCommand(call, stdin);
     case 'simulate':
-      return (await import('./commands/simulate')).simulateCommand(call, stdin);
+      return (await import('./commands/simulate')).simulateCommand(call, stdin, onProgress);
     case 'test':
       return (await import('./commands/test')).testCommand(call, stdin);
     case 'overview':

@@ -45,6 +45,12 @@ export function answer(mark: AnswerMark, text: string): Part {
   return { kind: 'answer', mark, text };
 }
 
+/** Returns the sentence that answers the question of a command. */
+export function answerIn(parts: Printout): string {
+  const [first = ''] = parts.flatMap((part) => (typeof part === 'object' && part.kind === 'answer' ? part.text : []));
+  return first;
+}
+
 /** One of several results, such as that of a scenario. */
 export function markedResult(mark: AnswerMark, text: string): Part {
   return { kind: 'result', mark, text };
@@ -69,7 +75,7 @@ export function unwrapped(text: string): Part {
 /** Quotes an argument so that PowerShell, cmd.exe and POSIX shells take it literally. A name with an apostrophe needs their own escape. */
 export function quoteArgument(argument: string): string {
   if (/^[\w./-]+$/.test(argument)) return argument;
-  return /^[\p{L}\p{N}_./\\:~() -]+$/u.test(argument) ? `"${argument}"` : `'${argument.replaceAll("'", "''")}'`;
+  return /^[\p{L}\p{N}_./\\:~(), -]+$/u.test(argument) ? `"${argument}"` : `'${argument.replaceAll("'", "''")}'`;
 }
 
 export function table(

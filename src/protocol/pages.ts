@@ -1,4 +1,5 @@
 /** The messages and rows that all pages share. Pages import this file at run time, so it declares no requests. */
+import type { FromRemedies, ToRemedies } from './remedies';
 
 /** A sentence, and the state whose glyph is shown beside it. */
 export interface PageVerdictView {
@@ -32,7 +33,7 @@ export interface PlanReason {
 }
 
 /** What the button beside an assumption or a single point of failure can do. */
-export const assumptionActions = ['setSite', 'acceptPoint', 'fixCapacity', 'goToText'] as const;
+export const assumptionActions = ['setSite', 'acceptPoint', 'goToText'] as const;
 
 /** The button beside an assumption, and the element that it is for. */
 export interface AssumptionFix {
@@ -81,9 +82,10 @@ export type PlanningView = keyof typeof planningViews;
 type PlanningMessage<Inner> =
   | { readonly type: 'view'; readonly view: PlanningView }
   | { readonly type: 'page'; readonly page: PlanningPageName; readonly message: Inner };
-export type ToPlanningTab = PlanningMessage<PageMessage>;
+export type ToPlanningTab = PlanningMessage<PageMessage> | ToRemedies;
 export type FromPlanningTab =
   | PlanningMessage<unknown>
+  | FromRemedies
   | { readonly type: 'fix'; readonly fix: AssumptionFix }
   | { readonly type: 'answer'; readonly answer: QuestionAnswer };
 

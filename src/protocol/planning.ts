@@ -1,6 +1,6 @@
 /** The requests and page messages that targets, capacity and maintenance share. */
 
-import type { RemediesAnswer, TargetsAction, TargetsAnswer, TargetsValues } from './targets';
+import type { TargetsAction, TargetsAnswer } from './targets';
 import { NotificationType, RequestType } from 'vscode-jsonrpc';
 import type { CapacityValues, CapacityResult, CapacityAction } from './capacity';
 import type { PlannedFile } from './files';
@@ -8,10 +8,10 @@ import type { RefusedInput } from './interchange';
 import type { MaintenanceValues, MaintenanceView, MaintenanceAction } from './maintenance';
 
 /** The values of a page. */
-export type PlanValues = CapacityValues & MaintenanceValues & TargetsValues;
+export type PlanValues = CapacityValues & MaintenanceValues;
 
 /** An answer on a page. */
-export type PlanResult = CapacityResult | MaintenanceView | TargetsAnswer | RemediesAnswer;
+export type PlanResult = CapacityResult | MaintenanceView | TargetsAnswer;
 
 /** The name under which an answer is requested. */
 export type PlanPart = PlanResult['part'];

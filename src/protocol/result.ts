@@ -6,6 +6,7 @@ import { NotificationType, RequestType } from 'vscode-jsonrpc';
 import type { Assumption } from '../simulation/rules';
 import type { RunParams, CandidateRow, ExpectationRow } from './common';
 import type { PlannedFile } from './files';
+import type { RemedyList } from './remedies';
 
 /** Something that must be known about a run, beside its headline. */
 export interface ResultNote {
@@ -95,21 +96,6 @@ export interface RecoveryView {
   readonly followUps: readonly FollowUp[];
 }
 
-/** A change that would have prevented or shortened the outages of this run. */
-export interface RemedyRow {
-  readonly title: string;
-  /** The new text in the design if it is a single line, for example `memory = 48GB`. */
-  readonly line: string | null;
-  /** For example `no cost` or `new hardware`. */
-  readonly cost: string;
-  /** What becomes worse in other runs, as a sentence. */
-  readonly price?: string | undefined;
-  /** The result with this change, for example `ERP1 still stays down`. */
-  readonly outcome: string;
-  /** It is not an improvement, but a fact whose absence leaves the run untested. */
-  readonly isFact?: true;
-}
-
 /**
  * The result of the run that the panels of a design show. null: the run has ended, or another one
  * is shown.
@@ -119,7 +105,7 @@ export type ResultResult = ResultView | null;
 
 /** Changes that would have helped. The run is simulated again for each, which can take a while. */
 export type RemediesParams = RunParams;
-export type RemediesResult = readonly RemedyRow[] | null;
+export type RemediesResult = RemedyList | null;
 
 /** The result as a report, including the suggested changes. */
 export type ResultReportParams = RunParams & ReportOptions;

@@ -1,4 +1,4 @@
-/** The page *Targets*: whether everything that has a tier is back in time, and what would help. */
+/** The page *Targets*: whether everything that has a tier is back in time. */
 import type { Assumption } from './assumptions';
 import type { QuestionView } from './questions';
 import type { ToleranceVerdict } from './tolerance';
@@ -80,24 +80,5 @@ export interface TargetsAnswer extends TargetsView {
   readonly firstTiers?: FirstTiersForm;
 }
 
-/** A change that was tried. `text` has its result and its price. */
-export interface TargetOffer {
-  readonly title: string;
-  readonly text: string;
-  readonly effect: 'meets' | 'may_meet' | 'helps' | 'relaxes';
-}
-
-export interface RemediesAnswer {
-  readonly part: 'remedies';
-  /** The key of the row; empty if nothing was searched. */
-  readonly row: string;
-  readonly offers: readonly TargetOffer[];
-}
-
-export interface TargetsValues {
-  /** The key of the selected row. */
-  readonly row?: string;
-}
-
-/** Their `texts` are, in this order: all fields of the tiers; the name and the fields of one; a question and what was typed; a row and a title; a row and the index of a case. */
-export type TargetsAction = 'addTiers' | 'setTier' | 'setFact' | 'applyRemedy' | 'stepThroughCase';
+/** Their `texts` are, in this order: all fields of the tiers; the name and the fields of one; a question and what was typed; a row and the index of a case. */
+export type TargetsAction = 'addTiers' | 'setTier' | 'setFact' | 'stepThroughCase';

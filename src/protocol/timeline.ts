@@ -9,7 +9,8 @@ import type { ShapeKind } from '../diagram/diagram';
 import type { Assumption } from '../simulation/rules';
 import type { BranchView } from './branch';
 import type { RunParams, CandidateRow, ExpectationRow } from './common';
-import type { RecoveryView, ResultView, RemedyRow } from './result';
+import type { RemedyList } from './remedies';
+import type { RecoveryView, ResultView } from './result';
 
 /** A position in a run: at an event or, with `isWaiting`, in the middle of the wait that follows it. */
 export interface RunPosition {
@@ -212,7 +213,7 @@ export type RunToPanel =
   | { readonly type: 'event'; readonly details: EventDetails }
   | { readonly type: 'result'; readonly result: ResultView }
   | { readonly type: 'recovery'; readonly run: string; readonly recovery: RecoveryView | null }
-  | { readonly type: 'remedies'; readonly run: string; readonly remedies: readonly RemedyRow[] };
+  | { readonly type: 'remedies'; readonly run: string; readonly remedies: RemedyList };
 
 /** Actions on the debug session. `continue` goes to the next breakpoint, or to the end. */
 export type SessionAction =

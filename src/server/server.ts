@@ -41,6 +41,7 @@ import {
 } from './lsp/diagnostics';
 import { editingCapabilities, featureCapabilities, registerEditing, registerLanguageFeatures } from './lsp/register';
 import { servePlans } from './features/planning';
+import { serveRemedies } from './features/remedies';
 import { Requests, type ServerContext } from './requests';
 import { clientFiles, type FileReader } from './workspace/files';
 import { withAllFindings } from './workspace/findings';
@@ -137,6 +138,7 @@ export function serve(connection: Connection, platform: ServerPlatform): void {
   serveQuestions(context);
   serveAvailability(context);
   servePlans(context);
+  serveRemedies(context);
   serveReport(context);
   serveInterchange(context);
   serveHighAvailability(context);

@@ -3,17 +3,13 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { servicesOf, type Service } from '../../src/analysis/failures/services';
 import { groupMemoryMb } from '../../src/analysis/placement/snapshot';
-import { findRemedies } from '../../src/analysis/remedies/remedies';
+import { findRecovery } from '../../src/analysis/recovery/recovery';
 import { runResult } from '../../src/analysis/result/result';
 import { scenarioStatements } from '../../src/analysis/result/scenario';
-import { checkDesign } from '../../src/checks/check';
-import { editedDocument } from '../../src/checks/fix';
 import type { Cluster } from '../../src/model/cluster';
-import { formatRounded } from '../../src/model/duration';
 import type { Group } from '../../src/model/elements';
 import { possibleOwners } from '../../src/model/owners';
 import { describeResult } from '../../src/presentation/result/headline';
-import { remedyRow } from '../../src/presentation/result/result';
 import { runViewOf } from '../../src/presentation/timeline/view';
 import { applicationsOffByDesign } from '../../src/run/applications';
 import { historyOf } from '../../src/run/history';
@@ -28,9 +24,9 @@ import { freeMemory } from '../../src/run/subjects';
 import type { Outage, Run, Subject } from '../../src/run/trace';
 import { simulate } from '../../src/simulation/simulate';
 import { sumBy } from '../../src/util/arrays';
-import { runToEnd } from '../../src/util/slices';
-import { clusterOf, designOf } from '../support/design';
+import { clusterOf } from '../support/design';
 import { propertyRuns } from '../support/property-runs';
+import { remediesOfScenario } from '../support/remedies';
 import { reasonsIn } from '../support/result';
 import { anyDesign, anyDesignWithInfrastructure } from './any-design';
 import { anyActions } from './any-scenario';
@@ -311,28 +307,15 @@ describe('the result of a run', () => {
 
   it('only suggests changes that help as they say, once they are in the text', () => {
     const property = fc.property(cases, ({ text, actions }) => {
-      const design = designOf(withScenario(text, actions));
       const before = simulated(withScenario(text, actions));
-      const run = simulate(design.cluster, before.run.input);
-      const found = runToEnd(findRemedies({ ...design, findings: checkDesign(design) }, run));
-      const totalOf = (simulation: Simulated) =>
-        simulation.run.outages
-          .filter(({ subject }) => !staysOffByDesign(simulation, subject))
-          .reduce((sum, { from_ms, to_ms }) => sum + (to_ms ?? Infinity) - from_ms, 0);
-      const stillDown = found.map((tested) => {
-        const [changed = ''] = design.documents.map((document) => editedDocument(document, tested.remedy.edits).text());
+      const headlineOf = ({ cluster, run }: Simulated) =>
+        describeResult(cluster, run, findRecovery(cluster, run)).headline;
+      for (const { then, passes, text: changed } of remediesOfScenario(withScenario(text, actions))) {
         const after = simulated(changed);
-        const { outcome } = remedyRow(tested);
-        const { down, affected } = runResult(after.cluster, after.run);
-        if (downIn(before).length > 0) expect(countDown(after)).toBeLessThan(countDown(before));
-        else if (totalOf(before) > 0 && totalOf(before) < Infinity)
-          expect(totalOf(after)).toBeLessThan(totalOf(before));
-        expect(/stays? down/.test(outcome)).toBe(totalOf(after) === Infinity);
-        const length = /back after (.+?)(?: of outages| instead|;|$)/.exec(outcome)?.[1];
-        if (length !== undefined) expect(affected.map(({ outage_ms }) => formatRounded(outage_ms))).toContain(length);
-        return down.length;
-      });
-      expect(stillDown).toEqual(stillDown.toSorted((one, other) => one - other));
+        expect(then).toBe(`${headlineOf(after)}.`);
+        expect(passes).toBe(runResult(after.cluster, after.run).mark !== 'red');
+        expect(countDown(after)).toBeLessThanOrEqual(countDown(before));
+      }
     });
     holds(property, 40);
   });

@@ -95,4 +95,14 @@ describe('verifying the failure tolerance', () => {
     await frame.getByText('The design has changed since this verification.').waitFor({ state: 'detached' });
     await screenshot(page, 'tolerance scenario');
   });
+
+  it('applies a remedy, and then shows the headline that it promised', async () => {
+    const { page } = window();
+    await runCommand(page, 'HA Cluster: Plan Maintenance');
+    const remedy = frame.locator('.page:not([hidden]) .remedy-rows li', { hasText: 'are updated by' }).first();
+    const promised = /Then: (.*?)\./.exec(await remedy.innerText())?.[1] ?? 'no promise';
+    await screenshot(page, 'remedies');
+    await remedy.getByRole('button', { name: 'Apply' }).click();
+    await frame.getByRole('heading', { name: promised }).waitFor();
+  });
 });

@@ -58,7 +58,7 @@ function capacity(): readonly object[] {
 
 function targets(options: TieredOptions): readonly object[] {
   const planner = new TargetsPlanner(designOf(tieredDesign(options)), []);
-  return planned(planner.viewWithQuestions(), planner.offers({}));
+  return planned(planner.viewWithQuestions());
 }
 
 function moves(): readonly object[] {

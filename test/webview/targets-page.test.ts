@@ -5,10 +5,11 @@ import { TargetsPlanner } from '../../src/server/features/targets';
 import { runToEnd } from '../../src/util/slices';
 import { designOf } from '../support/design';
 import { guessingDesign } from '../support/questions';
+import { remediesOfTargets } from '../support/remedies';
 import { tiered, tieredDesign } from '../support/tiered-design';
 import { accessibilityProblems } from './accessibility';
 import { hasBrowser, type Page } from './harness/browser.mjs';
-import { sentByTab, usePlanningPage } from './planning-tab';
+import { overflowOf, sendToTab, sentByTab, usePlanningPage } from './planning-tab';
 import { screenshot } from './screenshot';
 
 describe.skipIf(!hasBrowser)('the page Targets (needs scripts/workbench)', () => {
@@ -16,7 +17,6 @@ describe.skipIf(!hasBrowser)('the page Targets (needs scripts/workbench)', () =>
   const open = async (text: string, theme?: string): Promise<Page> => {
     const [page, planner] = [await blank(theme), new TargetsPlanner(designOf(text), [])];
     await send(page, { type: 'answer', answer: runToEnd(planner.viewWithQuestions()) });
-    await send(page, { type: 'answer', answer: runToEnd(planner.offers({})) });
     await send(page, { type: 'done' });
     await page.locator('main[aria-busy=false]').waitFor();
     return page;
@@ -65,14 +65,18 @@ describe.skipIf(!hasBrowser)('the page Targets (needs scripts/workbench)', () =>
     await expect.poll(() => lastSent(page)).toMatchObject({ action: 'setTier', texts: { 0: 'Gold', 1: '20 min' } });
   });
 
-  it('withdraws its remedies when the figures change', async () => {
-    const page = await open(tieredDesign(tiered.slowFailover));
-    const offers = page.locator('.target-details ul');
-    expect(await offers.count()).toBe(1);
-    await send(page, {
-      type: 'answer',
-      answer: runToEnd(new TargetsPlanner(designOf(tieredDesign(tiered.smallNodes)), []).view()),
-    });
-    await expect.poll(() => offers.count()).toBe(0);
+  it('offers remedies for a red verdict, and withdraws them when it is calculated again', async () => {
+    const text = tieredDesign(tiered.slowRestore);
+    const page = await open(text);
+    const remedies = remediesOfTargets(text);
+    const { search = 0 } = (await sentByTab(page)).find((message) => message.type === 'findRemedies') ?? {};
+    await sendToTab(page, { type: 'remedies', search, list: { remedies, state: 'done', note: '' } });
+    await page.locator('.remedy-rows vscode-button').first().click();
+    const lastOfTab = async () => (await sentByTab(page)).at(-1);
+    await expect.poll(lastOfTab).toEqual({ type: 'applyRemedy', page: 'targets', title: remedies[0]?.title });
+    expect([await accessibilityProblems(page), await overflowOf(page)]).toEqual([[], 0]);
+    await send(page, { type: 'working', values: {} });
+    await expect.poll(lastOfTab).toEqual({ type: 'stopRemedies', page: 'targets' });
+    expect(await page.locator('.remedy-rows').count()).toBe(0);
   });
 });

@@ -3,7 +3,8 @@
 import type { Diagram, ShapeDetailsResult, Step } from '../../src/protocol/diagram';
 import type { ToPanel, ViewName } from '../../src/protocol/diagram-panel';
 import type { FindingsView, PartialFaults, SingleFaultsView } from '../../src/protocol/overview';
-import type { RecoveryView, RemedyRow, ResultView } from '../../src/protocol/result';
+import type { RemedyList } from '../../src/protocol/remedies';
+import type { RecoveryView, ResultView } from '../../src/protocol/result';
 import type { EventDetails, EventPage, RefusedChange, RunView } from '../../src/protocol/timeline';
 import type { SavedPageState } from './host';
 import { zoomAfter, type ZoomChange } from './zoom';
@@ -19,7 +20,7 @@ export interface RunState {
   readonly page?: EventPage;
   readonly details?: EventDetails;
   readonly result?: ResultView;
-  readonly remedies?: readonly RemedyRow[];
+  readonly remedies?: RemedyList;
   /** null: neither a step nor a repair helps. */
   readonly recovery?: RecoveryView | null;
 }

@@ -372,7 +372,13 @@ export function MaintenancePage({ host }: { readonly host: PlanHost }): VNode {
   const plan = shown.answers.maintenance;
   const act: Act = (action, given) => host.send({ type: 'act', action, ...given });
   return (
-    <PlanPage host={host} shown={shown} verdict={plan?.verdict} waiting="Simulating the maintenance of each node…">
+    <PlanPage
+      host={host}
+      shown={shown}
+      verdict={plan?.verdict}
+      question={{ page: 'maintenance', order: shown.values?.order }}
+      waiting="Simulating the maintenance of each node…"
+    >
       {plan && <Plan plan={plan} change={change} act={act} />}
     </PlanPage>
   );

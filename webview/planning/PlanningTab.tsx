@@ -13,6 +13,7 @@ import { CapacityPage } from '../capacity/CapacityPage';
 import { MaintenancePage } from '../maintenance/MaintenancePage';
 import { MovesPage } from '../moves/MovesPage';
 import { FixAssumption } from '../shared/Assumptions';
+import { RemediesHost, type RemedySearches } from '../shared/PageRemedies';
 import { AnswerQuestion } from '../shared/Questions';
 import { usePageState, type PageHost } from '../shared/host';
 import { Tabs } from '../shared/Tabs';
@@ -28,12 +29,14 @@ interface TabState {
   readonly view: PlanningView | undefined;
   /** The pages that have been shown. */
   readonly pages: readonly PlanningPageName[];
+  readonly remedies: RemedySearches['lists'];
 }
 
 function reduceTab(state: TabState, message: ToPlanningTab): TabState {
+  if (message.type === 'remedies') return { ...state, remedies: { ...state.remedies, [message.search]: message.list } };
   if (message.type !== 'view') return state;
   const { view } = message;
-  return { view, pages: [...new Set([...state.pages, planningViews[view].page])] };
+  return { ...state, view, pages: [...new Set([...state.pages, planningViews[view].page])] };
 }
 
 /** Returns the host of one page, whose messages travel inside those of the tab. */
@@ -71,7 +74,11 @@ function Page({ host: tab, page, view }: PageProps): VNode {
 
 /** Shows the view that the user or a command has selected. */
 export function PlanningTab({ host }: { readonly host: TabHost }): VNode | null {
-  const [{ view, pages }, dispatch] = usePageState(host, reduceTab, { view: undefined, pages: [] });
+  const [{ view, pages, remedies }, dispatch] = usePageState(host, reduceTab, {
+    view: undefined,
+    pages: [],
+    remedies: {},
+  });
   if (!view) return null;
   const select = (next: PlanningView): void => {
     host.send({ type: 'view', view: next });
@@ -84,11 +91,13 @@ export function PlanningTab({ host }: { readonly host: TabHost }): VNode | null 
       </div>
       <FixAssumption.Provider value={(fix) => host.send({ type: 'fix', fix })}>
         <AnswerQuestion.Provider value={(answer) => host.send({ type: 'answer', answer })}>
-          {pages.map((page) => (
-            <div key={page} class="page" hidden={page !== planningViews[view].page}>
-              <Page host={host} page={page} view={view} />
-            </div>
-          ))}
+          <RemediesHost.Provider value={{ send: host.send, lists: remedies }}>
+            {pages.map((page) => (
+              <div key={page} class="page" hidden={page !== planningViews[view].page}>
+                <Page host={host} page={page} view={view} />
+              </div>
+            ))}
+          </RemediesHost.Provider>
         </AnswerQuestion.Provider>
       </FixAssumption.Provider>
     </div>

@@ -14,7 +14,6 @@ export const FixAssumption = createContext<((fix: AssumptionFix) => void) | unde
 const labels: Readonly<Record<AssumptionFix['action'], string>> = {
   setSite: 'Set Site…',
   acceptPoint: 'Accept the Risk',
-  fixCapacity: 'Fix…',
   goToText: 'Go to Text',
 };
 

@@ -12,6 +12,8 @@ type PlanAnswers = { readonly [P in PlanPart]?: Extract<PlanResult, { readonly p
 /** The answers of a page, and the state of their calculation. */
 export interface PlanState {
   readonly answers: PlanAnswers;
+  /** Counts the calculations that have begun. */
+  readonly calculation: number;
   /** Newer answers are being calculated. */
   readonly isWorking: boolean;
   /** The progress of a long calculation. */
@@ -25,6 +27,7 @@ export interface PlanState {
 
 const nothingPlanned: PlanState = {
   answers: {},
+  calculation: 0,
   isWorking: true,
   progress: undefined,
   isStopped: false,
@@ -40,6 +43,7 @@ function reducePlan(shown: PlanState, message: ToPlanPage | Extract<FromPlanPage
       // The values on the page are newer than those that the extension sends back.
       return {
         ...shown,
+        calculation: shown.calculation + 1,
         isWorking: true,
         progress: undefined,
         isStopped: false,
@@ -52,8 +56,6 @@ function reducePlan(shown: PlanState, message: ToPlanPage | Extract<FromPlanPage
     case 'answer': {
       const { answer } = message;
       const answers = { ...shown.answers, [answer.part]: answer };
-      // Remedies only hold for the figures that they were tried with.
-      if (answer.part === 'targets') delete answers.remedies;
       return { ...shown, refused: undefined, answers };
     }
     case 'done':

@@ -1,7 +1,9 @@
 /** The frame and fields of the capacity and maintenance pages. */
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import type { RemedyQuestion } from '../../src/protocol/remedies';
 import { InputField } from './Field';
+import { PageRemedies } from './PageRemedies';
 import { Icon } from './icons';
 import type { PlanHost, PlanState } from './plan-state';
 import { VerdictLine, WorkStatus, type PageVerdict } from './parts';
@@ -14,13 +16,16 @@ interface PlanPageProps {
   readonly verdict: PageVerdict | undefined;
   /** The text that is shown until then. */
   readonly waiting: string;
+  /** Set if a red verdict of the page has remedies. */
+  readonly question?: RemedyQuestion;
   readonly children: ComponentChildren;
 }
 
 /** Shows the progress, the verdict, and below it the content of a page. */
-export function PlanPage({ host, shown, verdict, waiting, children }: PlanPageProps): VNode {
-  const { isWorking, isStopped, progress, refused } = shown;
+export function PlanPage({ host, shown, verdict, waiting, question, children }: PlanPageProps): VNode {
+  const { isWorking, isStopped, progress, refused, calculation } = shown;
   const isReady = refused === undefined && verdict !== undefined;
+  const isRedAndCurrent = isReady && verdict.state === 'failed' && !isWorking && !isStopped;
   const placeholder =
     refused === undefined
       ? { state: isStopped ? 'paused' : 'queued', title: isStopped ? 'Stopped before the end' : waiting, detail: '' }
@@ -43,6 +48,7 @@ export function PlanPage({ host, shown, verdict, waiting, children }: PlanPagePr
       <main aria-busy={isWorking}>
         <div class="sheet">
           <VerdictLine verdict={isReady ? verdict : placeholder} />
+          {question && isRedAndCurrent && <PageRemedies key={calculation} question={question} />}
           {isReady && children}
         </div>
       </main>

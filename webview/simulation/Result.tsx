@@ -2,9 +2,10 @@
 
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
-import type { RemedyRow } from '../../src/protocol/result';
+import type { RemedyList, RemedyView } from '../../src/protocol/remedies';
 import type { SendFromPanel } from '../diagram/host';
 import type { RunState } from '../diagram/state';
+import { RemedyRows } from '../shared/Remedies';
 import { Button, LinkButton } from '../shared/controls';
 import { StateGlyph } from '../shared/drawing';
 import { Icon } from '../shared/icons';
@@ -12,37 +13,19 @@ import { Assumptions, CandidateList, Disclosure, Expectations } from './parts';
 import { SaveRunbook } from './Recovery';
 
 interface ChangesProps {
-  readonly remedies: readonly RemedyRow[];
+  readonly remedies: readonly RemedyView[];
   /** Whether to list the missing facts, or the other changes. */
   readonly areFacts: boolean;
   readonly send: SendFromPanel;
 }
 
 function Changes({ remedies, areFacts, send }: ChangesProps): VNode {
-  const verb = areFacts ? 'Add' : 'Apply';
   return (
-    <ul class="rows">
-      {remedies.map(
-        ({ title, line, cost, price, outcome, isFact = false }, remedy) =>
-          isFact === areFacts && (
-            <li key={title}>
-              <Icon name="idea" />
-              <div>
-                <b>{title}</b>
-                {price !== undefined && <p>{price}</p>}
-                <p class="quiet">
-                  {`Then: ${outcome} · `}
-                  {!isFact && <>{line === null ? cost : <code>{line}</code>} · </>}
-                  <LinkButton onClick={() => send({ type: 'showRemedy', remedy, title })}>Show Change</LinkButton>
-                </p>
-              </div>
-              <Button title={`${verb} and run again: ${title}`} onClick={() => send({ type: 'applyRemedy', remedy })}>
-                {verb}
-              </Button>
-            </li>
-          ),
-      )}
-    </ul>
+    <RemedyRows
+      remedies={remedies.filter(({ isFact = false }) => isFact === areFacts)}
+      onShow={(remedy) => send({ type: 'showRemedy', remedy: remedies.indexOf(remedy), title: remedy.title })}
+      onApply={(remedy) => send({ type: 'applyRemedy', remedy: remedies.indexOf(remedy) })}
+    />
   );
 }
 
@@ -60,23 +43,24 @@ function MissingFacts({ remedies, send }: Omit<ChangesProps, 'areFacts'>): VNode
 
 interface RemediesProps {
   /** undefined while they are simulated. */
-  readonly remedies: readonly RemedyRow[] | undefined;
+  readonly list: RemedyList | undefined;
   readonly isDown: boolean;
   /** The steps of a recovery, or the repairs, are shown or still searched. */
   readonly hasAdvice: boolean;
   readonly send: SendFromPanel;
 }
 
-function Remedies({ remedies, isDown, hasAdvice, send }: RemediesProps): VNode | null {
+function Remedies({ list, isDown, hasAdvice, send }: RemediesProps): VNode | null {
+  const { remedies, note } = list ?? {};
   const isEmpty = remedies?.every(({ isFact }) => isFact) === true;
   if ((!isDown || hasAdvice) && isEmpty) return null;
   return (
     <section class="remedies" aria-busy={remedies === undefined}>
       <h2>
-        {isDown ? 'What would have helped ' : 'What would have shortened it '}
-        <span>{remedies ? 'each was simulated again' : 'simulating changes…'}</span>
+        {isDown ? 'What would help ' : 'What would shorten it '}
+        {!remedies && <span>trying changes…</span>}
       </h2>
-      {isEmpty && <p class="quiet">No change of owners, settings, witness or nodes was found that helps.</p>}
+      {isEmpty && <p class="quiet">{note}</p>}
       <Changes remedies={remedies ?? []} areFacts={false} send={send} />
     </section>
   );
@@ -119,7 +103,7 @@ export function Result({ run: { currentStep, view, result, remedies, recovery },
           ))}
         </ul>
       )}
-      {remedies && <MissingFacts remedies={remedies} send={send} />}
+      {remedies && <MissingFacts remedies={remedies.remedies} send={send} />}
       {expectations.length > 0 && (
         <section>
           <h2>
@@ -135,7 +119,7 @@ export function Result({ run: { currentStep, view, result, remedies, recovery },
           </Disclosure>
         </section>
       )}
-      {hasOutages && <Remedies remedies={remedies} isDown={isDown} hasAdvice={hasAdvice} send={send} />}
+      {hasOutages && <Remedies list={remedies} isDown={isDown} hasAdvice={hasAdvice} send={send} />}
       <div class="actions">
         <Button primary={!recovery?.plan} onClick={() => send({ type: 'report' })}>
           Save Report…

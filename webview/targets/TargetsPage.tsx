@@ -1,9 +1,10 @@
-/** The page *Targets*: downtime and lost data beside their targets, and for the selected row its sum and remedies. */
+/** The page *Targets*: downtime and lost data beside their targets, and for the selected row its sum. */
 import type { ComponentChildren, VNode } from 'preact';
-import type { TargetCase, TargetCell, TargetOffer, TargetRow, TargetSection } from '../../src/protocol/targets';
+import { useState } from 'preact/hooks';
+import type { TargetCase, TargetCell, TargetRow, TargetSection } from '../../src/protocol/targets';
 import { Assumptions } from '../shared/Assumptions';
 import { Questions } from '../shared/Questions';
-import { Button, LinkButton } from '../shared/controls';
+import { LinkButton } from '../shared/controls';
 import { StateGlyph } from '../shared/drawing';
 import { Icon } from '../shared/icons';
 import { type PlanHost, usePlan } from '../shared/plan-state';
@@ -57,36 +58,6 @@ function Case({ title, parts, text, actions, onStep }: TargetCase & { readonly o
   );
 }
 
-function Offers({
-  offers,
-  apply,
-}: {
-  readonly offers: readonly TargetOffer[];
-  readonly apply: (title: string) => void;
-}): VNode {
-  if (offers.length === 0) return <p>None of the changes that were tried helps.</p>;
-  const preferred = offers.findIndex(({ effect }) => effect === 'meets' || effect === 'may_meet');
-  return (
-    <ul aria-label="Changes that were tried">
-      {offers.map(({ title, text, effect }, index) => (
-        <li key={title}>
-          <div>
-            <b>{title}</b>
-            <p>{text}</p>
-          </div>
-          {effect === 'relaxes' ? (
-            <LinkButton onClick={() => apply(title)}>Change Target</LinkButton>
-          ) : (
-            <Button primary={index === preferred} title={title} onClick={() => apply(title)}>
-              Apply
-            </Button>
-          )}
-        </li>
-      ))}
-    </ul>
-  );
-}
-
 interface SectionProps extends TargetSection {
   readonly selected: TargetRow | undefined;
   readonly select: (key: string) => void;
@@ -133,24 +104,12 @@ function Section({ title, remark, rows, selected, select, children }: SectionPro
 }
 
 export function TargetsPage({ host }: { readonly host: PlanHost }): VNode {
-  const [shown, change] = usePlan(host);
-  const { targets, remedies } = shown.answers;
+  const [shown] = usePlan(host);
+  const [selectedKey, select] = useState<string>();
+  const { targets } = shown.answers;
   const act: Act = (action, ...texts) => host.send({ type: 'act', action, texts });
   const rows = targets?.sections.flatMap((section) => section.rows) ?? [];
-  const selected = rows.find(({ key }) => key === shown.values?.row) ?? rows.find(isMissed);
-  const remediesOf = ({ key }: TargetRow): VNode => {
-    if (remedies?.row === key)
-      return <Offers offers={remedies.offers} apply={(title) => act('applyRemedy', key, title)} />;
-    return (
-      <p>
-        {shown.isWorking ? (
-          'Trying changes…'
-        ) : (
-          <LinkButton onClick={() => change({ row: key })}>Try Changes</LinkButton>
-        )}
-      </p>
-    );
-  };
+  const selected = rows.find(({ key }) => key === selectedKey) ?? rows.find(isMissed);
   const { tiers = [], requires = [] } = targets ?? {};
   // Made-up targets come before the results that they decide.
   const hasAssumed = tiers.some(({ isAssumed }) => isAssumed);
@@ -161,7 +120,13 @@ export function TargetsPage({ host }: { readonly host: PlanHost }): VNode {
     </section>
   );
   return (
-    <PlanPage host={host} shown={shown} verdict={targets?.verdict} waiting="Simulating each failure…">
+    <PlanPage
+      host={host}
+      shown={shown}
+      verdict={targets?.verdict}
+      question={{ page: 'targets' }}
+      waiting="Simulating each failure…"
+    >
       {targets?.firstTiers && (
         <FirstTiers key={JSON.stringify(targets.firstTiers.tiers)} {...targets.firstTiers} act={act} />
       )}
@@ -172,14 +137,13 @@ export function TargetsPage({ host }: { readonly host: PlanHost }): VNode {
       />
       {hasAssumed && tierFields}
       {targets?.sections.map((section) => (
-        <Section key={section.title} {...section} selected={selected} select={(row) => change({ row })}>
+        <Section key={section.title} {...section} selected={selected} select={select}>
           {selected && (
             <div class="target-details">
               {selected.cases.map((worst, index) => (
                 <Case key={index} {...worst} onStep={() => act('stepThroughCase', selected.key, String(index))} />
               ))}
               {selected.names !== '' && <p>In this row: {selected.names}.</p>}
-              {isMissed(selected) && remediesOf(selected)}
             </div>
           )}
         </Section>

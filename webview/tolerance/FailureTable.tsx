@@ -4,6 +4,7 @@ import { useRef, useState } from 'preact/hooks';
 import type { ToleranceCellAt, ToleranceRow, ToleranceTone } from '../../src/protocol/tolerance';
 import { formatCount } from '../../src/util/text';
 import { Assumptions } from '../shared/Assumptions';
+import { PageRemedies } from '../shared/PageRemedies';
 import { Questions } from '../shared/Questions';
 import { FilterField, LinkButton } from '../shared/controls';
 import { StateGlyph } from '../shared/drawing';
@@ -153,11 +154,15 @@ export function FailureTable(props: FailureTableProps): VNode {
     dispatch({ type: 'find', words: text });
     send({ type: 'find', words: text });
   };
+  const kinds = table.kinds.filter(({ isChosen }) => isChosen).map(({ kind }) => kind);
   const width = sizes.wideName + sizes.wideColumn * Math.max(2, columns.length);
   return (
     <main class="tolerance" style={{ '--table-width': `${width}px` }}>
       <div class="opening">
         <VerdictLine verdict={table.verdict} />
+        {table.verdict.state === 'failed' && !state.outdated && (
+          <PageRemedies key={table.id} question={{ page: 'tolerance', failures: table.failures, kinds }} />
+        )}
         <Questions questions={table.questions} />
         <SinglePoints table={table} send={send} />
         <Assumptions assumptions={table.assumptions} />

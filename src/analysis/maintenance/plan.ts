@@ -101,7 +101,7 @@ export interface Maintenance {
 const graveReasons: readonly InterruptionReason[] = ['quorum', 'storage', 'stuck', 'preempted'];
 
 /** Checks whether an interruption makes a plan impossible. */
-function preventsPlan({ why, waitsForHost, staysDown }: PlannedOutage): boolean {
+export function preventsPlan({ why, waitsForHost, staysDown }: PlannedOutage): boolean {
   return waitsForHost || staysDown !== undefined || graveReasons.includes(why);
 }
 

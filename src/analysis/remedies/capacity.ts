@@ -19,8 +19,10 @@ import { machinesOf } from '../../model/owners';
 import { isPool } from '../../model/pools';
 import { resiliencyChanges } from '../../model/resiliency';
 import type { Candidate } from '../../run/trace';
-import type { OutageReason } from '../result/reasons';
-import type { Remedy, RemedyKind, AffectedGroup } from './remedy';
+import { distinct, sumBy } from '../../util/arrays';
+import { type AffectedGroup, type RemedyKind, worstAffected } from './context';
+import { attributePrices } from './prices';
+import type { Remedy } from './remedy';
 
 /** Number of larger sizes that are tried for the nodes. */
 const maxLargerSizes = 4;
@@ -59,11 +61,12 @@ function withMemory(design: Design, nodes: readonly ClusterNode[], memory: numbe
   const recommended = nodes.filter(({ values }) => values.memory_reserve === recommendedReserve(values.memory ?? 0));
   const reserve = recommendedReserve(memory);
   const andReserve = recommended.length > 0 ? ` and raise the reserve to ${formatMemory(reserve / bytesPerMb)}` : '';
+  const added = sumBy(nodes, ({ values }) => memory - (values.memory ?? 0));
   return {
     title: `Give all nodes ${formatMemory(memory / bytesPerMb)}${andReserve}`,
-    line: `memory = ${writeSize(memory)}`,
     cost: 'hardware',
-    series: 'memory',
+    price: `That needs ${formatMemory(added / bytesPerMb)} more memory in total.`,
+    series: 'node.memory',
     edits: [...set(nodes, 'memory', memory), ...set(recommended, 'memory_reserve', reserve)],
   };
 }
@@ -80,17 +83,19 @@ export function largerNodeSizes(design: Design): readonly Remedy[] {
 }
 
 /** Gives all nodes more memory, if one lacked it. */
-export const largerNodes: RemedyKind = ({ cluster, documents, affected, result }) => {
+export const largerNodes: RemedyKind = ({ design, affected, runs }) => {
   // A preempted role lacks memory without any rejected node.
-  const lacksMemory = (reason: OutageReason): boolean => reason.kind === 'down' && reason.loss?.why === 'memory';
   const isShort =
-    affected.some((one) => shortagesOf(one).length > 0) || result.down.map(result.reasonOf).some(lacksMemory);
-  return isShort ? largerNodeSizes({ cluster, documents, bound: cluster.bound }) : [];
+    affected.some((role) => shortagesOf(role).length > 0) ||
+    runs.some(({ run }) =>
+      run.outages.some(({ waits }) => waits.some(({ why }) => why === 'preempted' || why === 'memory')),
+    );
+  return isShort ? largerNodeSizes(design) : [];
 };
 
 /** Reduces the memory of a virtual machine to the largest amount that was free on one node. */
-export const smallerMachines: RemedyKind = ({ affected }) =>
-  affected.flatMap((affectedGroup): readonly Remedy[] => {
+export const smallerMachines: RemedyKind = (context) =>
+  worstAffected(context).flatMap((affectedGroup): readonly Remedy[] => {
     const [machine, ...others] = machinesOf(affectedGroup.group);
     const [best] = shortagesOf(affectedGroup).toSorted((one, other) => other.freeMb - one.freeMb);
     const now = machine?.values.memory;
@@ -100,9 +105,9 @@ export const smallerMachines: RemedyKind = ({ affected }) =>
     const written = writeSize(bytes);
     return [
       {
-        title: `${machine.name}: ${formatMemory(bytes / bytesPerMb)} instead of ${formatMemory(now / bytesPerMb)}`,
-        line: `memory = ${written}`,
-        cost: 'smaller_guest',
+        title: `Reduce ${machine.name} from ${formatMemory(now / bytesPerMb)} to ${formatMemory(bytes / bytesPerMb)}`,
+        ...attributePrices['virtual_machine.memory'],
+        series: 'virtual_machine.memory',
         edits: [setAttribute(machine, 'memory', written)],
       },
     ];
@@ -133,12 +138,10 @@ export function addOwnerNode(
 }
 
 /** Adds a node that can own the affected groups. */
-export const anotherNode: RemedyKind = ({ cluster, documents, affected }) => {
-  const { name, edits } = addOwnerNode(
-    { cluster, documents, bound: cluster.bound },
-    affected.flatMap(({ group }) => group.resources),
-  );
-  return edits.length === 0
-    ? []
-    : [{ title: `Add node ${name}`, line: `node ${writeName(name)}`, cost: 'hardware', edits }];
+export const anotherNode: RemedyKind = ({ design, affected, runs }) => {
+  if (runs.length === 0) return [];
+  const { name, edits } = addOwnerNode(design, distinct(affected.flatMap(({ group }) => group.resources)));
+  return [
+    { title: `Add node ${name}`, cost: 'hardware', price: 'Each further node is a server to buy and license.', edits },
+  ];
 };

@@ -8,7 +8,7 @@ import type { Fault } from '../failures/faults';
 import type { Progress } from '../progress';
 import { HarmFinder } from './harm';
 
-/** With more virtual machines, a finding that tries many changes would come too late. */
+/** With more virtual machines, trying many changes takes too long. */
 export const maxTestedMachines = 1000;
 
 function errorCodes(design: Design): ReadonlySet<string> {
@@ -23,8 +23,9 @@ export class ChangeTester {
 
   constructor(readonly design: Design) {}
 
-  apply(edits: readonly Edit[]): Design {
-    return this.#reader.read(this.design.documents.map((document) => editedDocument(document, edits)));
+  /** `base`: the design that the edits were made for, if that is already a changed one. */
+  apply(edits: readonly Edit[], base = this.design): Design {
+    return this.#reader.read(base.documents.map((document) => editedDocument(document, edits)));
   }
 
   /** Checks whether a changed design has a kind of error that the original does not have. */

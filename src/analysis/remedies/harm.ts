@@ -1,13 +1,24 @@
 /** Finds out whether a change makes a design less safe against a single failure. */
 import type { Cluster } from '../../model/cluster';
 import { type FaultKind, faultKinds } from '../../model/kinds';
+import { subjectKey } from '../../run/trace';
 import { faultsKey, possibleFaults, type Fault } from '../failures/faults';
 import { isFatal, isUntested, needingRepair } from '../failures/outcome';
 import { SurvivalProof } from '../failures/proof';
-import { exemptServices } from '../failures/services';
+import { exemptServices, servicesOf } from '../failures/services';
 import { FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
 import { worstWithRecovery } from '../tolerance/recoverable';
+
+/** Checks whether a changed design still runs every service, and still protects those that were protected. */
+export function keepsServices(original: Cluster, changed: Cluster): boolean {
+  const running = new Set(servicesOf(changed).map(subjectKey));
+  const exempt = new Set(exemptServices(original).map(subjectKey));
+  return (
+    servicesOf(original).every((service) => running.has(subjectKey(service))) &&
+    exemptServices(changed).every((service) => exempt.has(subjectKey(service)))
+  );
+}
 
 /** What a change must not newly make true of a failure. */
 interface Weakness {

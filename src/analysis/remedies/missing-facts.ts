@@ -24,7 +24,8 @@ import { databaseGap } from '../failures/unknown-databases';
 import type { Progress } from '../progress';
 import { runResult } from '../result/result';
 import { ChangeTester } from './change-tester';
-import type { TestedRemedy } from './remedies';
+import type { TestedRemedy } from './search';
+import type { SimulatedRun } from './trials/run';
 
 interface Fact {
   readonly title: string;
@@ -190,24 +191,26 @@ const finders: Readonly<Record<UntestedFaults['missing'], FactFinder>> = {
 };
 
 /** Returns the facts that close the first gap of a run, each with the result that it gives, good or bad. */
-export function* findMissingFacts(design: Design, run: Run): Generator<Progress, readonly TestedRemedy[], undefined> {
+export function* findMissingFacts(
+  design: Design,
+  run: Run,
+): Generator<Progress, readonly TestedRemedy<SimulatedRun>[], undefined> {
   const gap = runResult(design.cluster, run).outcome.untested;
   if (!gap) return [];
   const facts = finders[gap.missing](design, gap.elements)
     .filter(({ edits }) => edits.length > 0)
     .slice(0, maxFacts);
   const tester = new ChangeTester(design);
-  const found: TestedRemedy[] = [];
+  const found: TestedRemedy<SimulatedRun>[] = [];
   for (const [done, fact] of facts.entries()) {
     yield { done, total: facts.length };
     const edits = inLineBreaksOf(design, fact.edits);
     const changed = tester.apply(edits);
     if (tester.hasNewErrors(changed)) continue;
-    const result = runResult(changed.cluster, simulate(changed.cluster, run.input));
-    const left = result.outcome.untested;
+    const answer = { cluster: changed.cluster, run: simulate(changed.cluster, run.input) };
+    const left = runResult(answer.cluster, answer.run).outcome.untested;
     if (left?.missing === gap.missing && left.elements.length >= gap.elements.length) continue;
-    const remedy = { title: fact.title, line: undefined, cost: 'fact', edits } as const;
-    found.push({ remedy, result, shortened: undefined, expectations: run.verdicts.length });
+    found.push({ remedy: fact, design: changed, answer, harmed: [] });
   }
   return found;
 }

@@ -1,87 +1,77 @@
-/**
- * Defines remedies, and selects the affected groups for which they are searched. A remedy is one change of a design
- * that might have prevented the outages of a run.
- */
-import type { Edit, Finding } from '../../language/declaration';
-import type { Document } from '../../language/document';
-import type { Cluster } from '../../model/cluster';
-import type { Group } from '../../model/elements';
-import { candidatesOf } from '../../run/placements';
-import { findSubject } from '../../run/subjects';
-import type { Candidate, Run } from '../../run/trace';
-import type { PlacementSnapshot } from '../placement/snapshot';
-import type { Affected, RunResult } from '../result/result';
+/** A remedy is a change of a design that might turn a red answer green. */
+import type { Edit } from '../../language/declaration';
+import { distinct, present, unique } from '../../util/arrays';
+import { formatCount, paragraph } from '../../util/text';
 
-/** The cost of a change, by category. A `fact` only adds what the design does not say. */
-type RemedyCost = 'none' | 'fact' | 'setting' | 'fix' | 'hardware' | 'smaller_guest';
+/** What a change takes, in the order in which remedies are offered. */
+export const remedyCosts = [
+  'setting',
+  'backup',
+  'faster_recovery',
+  'hardware',
+  'smaller_guest',
+  'faster_repair',
+  'new_owner',
+] as const;
 
-/** One change of the design that might have prevented the outages of a run. */
 export interface Remedy {
   readonly title: string;
-  /** The new line, if the change is a single line: `memory = 48GB`. */
-  readonly line: string | undefined;
-  readonly cost: RemedyCost;
-  /** What becomes worse in other runs, as a sentence. */
-  readonly price?: string;
-  /** Changes of one series follow each other, the smallest first. Only the smallest that helps most is offered. */
-  readonly series?: string;
+  readonly cost: (typeof remedyCosts)[number];
+  /** What has to be bought or done, and what becomes worse, in sentences. */
+  readonly price?: string | undefined;
+  /** Changes of one series are alternatives, the smallest first. Only one of them is offered. */
+  readonly series?: string | undefined;
   readonly edits: readonly Edit[];
+  /** Set if the change has parts, of which some may not be needed. */
+  readonly parts?: { readonly count: number; readonly without: (index: number) => Remedy };
 }
 
-/** The input of the search for remedies: the design, the run and the affected groups. */
-export interface RemedyContext {
-  readonly documents: readonly Document[];
-  readonly cluster: Cluster;
-  readonly findings: readonly Finding[];
-  readonly run: Run;
-  readonly result: RunResult;
-  readonly snapshot: PlacementSnapshot;
-  readonly affected: readonly AffectedGroup[];
+/** What users read about a change. */
+export type RemedyLabel = Pick<Remedy, 'title' | 'price'>;
+
+/** Returns the label of two changes that are made together. Every title begins with a verb. */
+export function joinLabels(first: RemedyLabel, second: RemedyLabel): RemedyLabel {
+  return {
+    title: `${first.title}, and ${second.title.replace(/^./, (letter) => letter.toLowerCase())}`,
+    price: joinPrices([first, second]),
+  };
 }
 
-/** Returns all changes of one kind that are worth trying, the most promising first. */
-export type RemedyKind = (context: RemedyContext) => readonly Remedy[];
-
-/** A group with an outage or a failed expectation. */
-export interface AffectedGroup {
-  readonly group: Group;
-  /** The nodes that were rejected in its last failed placement; empty if no placement failed. */
-  readonly candidates: readonly Candidate[];
+function joinPrices(labels: readonly RemedyLabel[]): string {
+  return paragraph(...distinct(labels.flatMap(({ price }) => present(price))));
 }
 
-/** Maximum number of groups to find remedies for. A change that helps the first ones usually helps all. */
-const maxGroups = 3;
-
-function groupAt(cluster: Cluster, kind: string, name: string): Group | undefined {
-  const key = name.toLowerCase();
-  if (kind === 'group') return cluster.groups.get(key);
-  if (kind === 'workload') return groupAt(cluster, 'virtual_machine', cluster.workloads.get(key)?.machine ?? '');
-  if (kind === 'virtual_machine') return cluster.groups.get(cluster.virtualMachines.get(key)?.group ?? '');
-  return cluster.groups.get(cluster.resources.get(key)?.group ?? '');
+/** Is equal for edits that do the same. */
+export function editKey({ place: { declaration, span }, newText }: Edit): string {
+  return JSON.stringify([declaration.file, declaration.text, span.start, span.end, newText]);
 }
 
-/** Returns the groups that failed expectations refer to. */
-function withFailedExpectations(cluster: Cluster, { input, verdicts }: Run): readonly (Group | undefined)[] {
-  const failed = input.expectations.filter((_, index) => verdicts[index]?.passed === false);
-  return failed.map(({ statement: { term } }) => {
-    const subject = term && 'subject' in term ? findSubject(cluster, term.subject) : undefined;
-    return subject && groupAt(cluster, subject.kind, subject.name);
-  });
+function combined(first: Remedy, others: readonly Remedy[]): Remedy {
+  const [second, ...rest] = others;
+  if (!second) return first;
+  const all = [first, ...others];
+  const counted = `${first.title}, and make ${formatCount(others.length, 'more change')} of this kind`;
+  return {
+    ...first,
+    title: rest.length === 0 ? joinLabels(first, second).title : counted,
+    price: joinPrices(all),
+    edits: unique(
+      all.flatMap(({ edits }) => edits),
+      editKey,
+    ),
+    parts: {
+      count: all.length,
+      without: (index) => (index === 0 ? combined(second, rest) : combined(first, others.toSpliced(index - 1, 1))),
+    },
+  };
 }
 
-function rejectedNodes({ events }: Run, { name }: Group): readonly Candidate[] {
-  const last = events.findLast((event) => {
-    if (event.kind !== 'placement' || event.subject.name !== name) return false;
-    return candidatesOf(event).every(({ chosen }) => !chosen);
-  });
-  return last ? candidatesOf(last) : [];
-}
+/** Maximum number of changes of one kind that are tried alone. */
+const maxAlone = 3;
 
-/** Returns the groups to find remedies for: those that stay down, then those of failed expectations, then those with the longest outages. */
-export function affectedGroupsOf(cluster: Cluster, run: Run, { down, affected }: RunResult): readonly AffectedGroup[] {
-  const groupOf = ({ subject }: Affected): Group | undefined => groupAt(cluster, subject.kind, subject.name);
-  const all = [...down.map(groupOf), ...withFailedExpectations(cluster, run), ...affected.map(groupOf)].filter(
-    (group) => group !== undefined,
-  );
-  return [...new Set(all)].slice(0, maxGroups).map((group) => ({ group, candidates: rejectedNodes(run, group) }));
+/** For changes that each help one element: returns the first few alone, and then all as one change. */
+export function aloneAndTogether(series: string, changes: readonly Remedy[]): readonly Remedy[] {
+  const all = unique(changes, ({ edits }) => edits.map(editKey)).map((change) => ({ ...change, series }));
+  const [first, ...others] = all;
+  return first && others.length > 0 ? [...all.slice(0, maxAlone), combined(first, others)] : all;
 }

@@ -8,7 +8,8 @@ import { addedDrivesIn, withFewestDrives } from '../capacity/drives';
 import { sizingRequest } from '../capacity/sizing';
 import { demandTotalsOf } from '../capacity/totals';
 import { withPoolVolumeValues } from '../capacity/variants';
-import type { Remedy, RemedyKind } from './remedy';
+import type { RemedyKind } from './context';
+import type { Remedy } from './remedy';
 
 interface SaferLayout {
   readonly resiliency: Resiliency;
@@ -51,7 +52,6 @@ function changeMirrors(cluster: Cluster, pool: Pool, layout: SaferLayout): reado
   return [
     {
       title: `Use ${layout.name} for ${formatSome(disks.map(({ name }) => name))}`,
-      line: `resiliency = ${resiliency}`,
       cost: 'hardware',
       price: paragraph(
         added

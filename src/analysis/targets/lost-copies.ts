@@ -74,7 +74,6 @@ export function movedServers(
     .flatMap((server) =>
       sites.map(({ name }): Remedy => ({
         title: `Put ${server.name} in site ${name}`,
-        line: undefined,
         cost: 'setting',
         price: `The server has to move, and the link to ${name} has to carry the copies.`,
         edits: withValues(server, { site: name, rack: undefined }),

@@ -261,7 +261,10 @@ class WorstCases {
 }
 
 /** Simulates each single failure, and returns the worst for each service and application with a tier. */
-export function* checkTargets(simulator: FailureSimulator): Generator<Progress, TargetsVerdict, undefined> {
+export function* checkTargets(
+  simulator: FailureSimulator,
+  isTried?: (fault: Fault) => boolean,
+): Generator<Progress, TargetsVerdict, undefined> {
   const { cluster } = simulator;
   const requires = new PlanRequirements();
   const worst = {
@@ -273,6 +276,7 @@ export function* checkTargets(simulator: FailureSimulator): Generator<Progress, 
     tierHoldersOf(cluster).size > 0 ? targetFaultKinds : [],
     {
       includesPools: true,
+      isTried,
       *readOutcome(fault, outcome, progress) {
         worst[scopeOf(cluster, fault)].addOutcome(outcome, yield* timedRecovery(simulator, outcome, progress));
       },

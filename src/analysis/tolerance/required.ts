@@ -8,7 +8,7 @@ import type { FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
 import { verifyTolerance, type Verification, type VerifyRequest } from './verify';
 
-interface VerifyChoices extends Pick<VerifyRequest, 'ordered'> {
+export interface VerifyChoices extends Pick<VerifyRequest, 'ordered'> {
   readonly failures: number | undefined;
   readonly kinds: VerifyRequest['kinds'] | undefined;
 }

@@ -102,6 +102,8 @@ function outcomesWithWorkloads(simulator: FailureSimulator, fault: Fault): Retur
 }
 
 interface SingleFaultOptions {
+  /** Selects some of the faults. */
+  readonly isTried?: ((fault: Fault) => boolean) | undefined;
   /** Whether to search for the steps of an administrator, which takes further runs. */
   readonly searchesSteps?: boolean;
   /** Whether a pool of Storage Spaces Direct also fails as a whole. */
@@ -123,6 +125,7 @@ export function* listSingleFaults(
   simulator: FailureSimulator,
   kinds: readonly FaultKind[],
   {
+    isTried = () => true,
     searchesSteps = false,
     includesPools = false,
     includesWorkloads = false,
@@ -139,7 +142,7 @@ export function* listSingleFaults(
   const redundant = new Set(all.filter((fault) => isRedundant(cluster, fault) && !isWanted(fault)));
   const others = all.filter((fault) => !redundant.has(fault));
   const skipped = kinds.filter((kind) => others.filter((fault) => fault.kind === kind).length > maxFaultsOfKind);
-  const faults = others.filter(({ kind }) => !skipped.includes(kind));
+  const faults = others.filter(({ kind }) => !skipped.includes(kind)).filter(isTried);
   const results: SingleFault[] = [];
   for (const [done, fault] of faults.entries()) {
     const progress = { done, total: faults.length };

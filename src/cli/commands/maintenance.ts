@@ -4,21 +4,33 @@ import {
   planMaintenance,
   timeWithoutReserve,
   type Maintenance,
+  type MaintenanceRequest,
   type MaintenanceStep,
 } from '../../analysis/maintenance/plan';
 import { machineNames, type MaintenanceMove } from '../../analysis/maintenance/update-host';
 import { maintenanceQuestions } from '../../analysis/questions/maintenance';
+import { maintenanceTrial } from '../../analysis/remedies/trials/maintenance';
 import { maintenanceChecklist } from '../../interchange/export/checklist';
 import { maintenanceScenario } from '../../interchange/export/maintenance';
+import type { Cluster } from '../../model/cluster';
+import type { Design } from '../../model/design';
 import { maintenanceSettingsOf } from '../../model/maintenance';
 import { describeImpossible, describeWarnings } from '../../presentation/maintenance/advice';
 import { maintenanceText } from '../../presentation/maintenance/text';
+import { answerIn } from '../../presentation/printout';
 import { questionViews } from '../../presentation/questions/view';
+import {
+  calculateAndOfferRemedies,
+  lastResortOfMaintenance,
+  type OfferSearch,
+  withQuestionCount,
+} from '../../presentation/remedies/offers';
 import type { QuestionView } from '../../protocol/questions';
 import { runToEnd } from '../../util/slices';
 import { printedOutcome, formatJson, type CommandOutcome, type MaintenanceCall, type OnProgress } from '../call';
 import { readSource, readToRun, refuseInputAsOutput } from '../io/read';
 import { hostNamed, notRunOutcome, questionJson, runWithProgress, withDesignErrors, withOutputFile } from './common';
+import { checkRemedyOptions, CommandRemedies } from './remedies';
 
 function riskJson({ host, down, lost }: NonNullable<MaintenanceStep['risk']>): unknown {
   const vms = down.filter(({ machine }) => machine).length;
@@ -87,9 +99,30 @@ function report(plan: Maintenance): object {
   };
 }
 
+function requestOf(call: MaintenanceCall, cluster: Cluster): MaintenanceRequest {
+  const designed = maintenanceSettingsOf(cluster);
+  return {
+    order: call.order ?? designed.order,
+    update_ms: call.updateTime ?? designed.update_ms,
+    moveFirst: call.moveFirst ?? designed.moveFirst,
+  };
+}
+
+function searchRemedies(call: MaintenanceCall, design: Design): OfferSearch {
+  const trial = maintenanceTrial((cluster) => requestOf(call, cluster));
+  return calculateAndOfferRemedies(design, trial, function* ({ design: { cluster } }) {
+    const request = requestOf(call, cluster);
+    const plan = yield* planMaintenance(cluster, request);
+    const questions = yield* maintenanceQuestions(cluster, request, plan);
+    return withQuestionCount(answerIn(maintenanceText(cluster, plan)), questions);
+  });
+}
+
 /** The exit status is 1 if the plan is not possible. */
 export function maintenanceCommand(call: MaintenanceCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
-  const { design, errors } = readToRun(readSource(call.file, stdin));
+  checkRemedyOptions(call);
+  const source = readSource(call.file, stdin);
+  const { design, errors } = readToRun(source);
   const { cluster, documents } = design;
   refuseInputAsOutput(
     call.output,
@@ -98,18 +131,21 @@ export function maintenanceCommand(call: MaintenanceCall, stdin: Uint8Array, onP
   const format = call.format === 'json' ? 'json' : 'text';
   if (errors.length > 0) return notRunOutcome(format, documents[0]?.file ?? call.file, errors);
   for (const name of call.order ?? []) hostNamed(cluster, name);
-  const designed = maintenanceSettingsOf(cluster);
-  const request = {
-    order: call.order ?? designed.order,
-    update_ms: call.updateTime ?? designed.update_ms,
-    moveFirst: call.moveFirst ?? designed.moveFirst,
-  };
+  const request = requestOf(call, cluster);
   const plan = runWithProgress(planMaintenance(cluster, request), 'Plan for updates', onProgress);
+  const isRed = !plan.isPossible;
+  const search = isRed ? searchRemedies(call, design) : undefined;
+  const remedies = new CommandRemedies(
+    call,
+    { design, isRed, search, lastResort: lastResortOfMaintenance },
+    onProgress,
+  );
+  if (call.apply !== undefined) return remedies.apply(call.apply, source);
   const questions = (): readonly QuestionView[] =>
     questionViews(cluster, runToEnd(maintenanceQuestions(cluster, request, plan)));
   const texts = {
-    json: () => formatJson({ ...report(plan), open_questions: questions().map(questionJson) }),
-    text: () => withDesignErrors(maintenanceText(cluster, plan, questions()), design),
+    json: () => formatJson({ ...report(plan), open_questions: questions().map(questionJson), ...remedies.json() }),
+    text: () => [...withDesignErrors(maintenanceText(cluster, plan, questions()), design), ...remedies.text()],
     scenario: () => maintenanceScenario(cluster, plan),
     powershell: () => maintenanceChecklist(cluster, plan, describeWarnings(plan)),
   };

@@ -1,12 +1,12 @@
 /** `hacluster simulate --format html`: the page that *Save Report…* writes in the editor. */
 
-import { findSuggestions } from '../../analysis/remedies/suggestions';
-import { checkDesign } from '../../checks/check';
 import { inlineLayout } from '../../diagram/layout/engine';
 import type { Design } from '../../model/design';
+import { allOffers } from '../../presentation/remedies/offers';
+import { runRemedies } from '../../presentation/remedies/run';
 import { drawPhases } from '../../presentation/report/phases';
 import { recoveryView } from '../../presentation/result/recovery';
-import { remedyRow, resultReport } from '../../presentation/result/result';
+import { resultReport } from '../../presentation/result/result';
 import { timelineInSlices } from '../../presentation/timeline/view';
 import type { Run } from '../../run/trace';
 import { runToEnd } from '../../util/slices';
@@ -14,7 +14,7 @@ import { originOn } from './export';
 
 export async function runHtml(design: Design, run: Run): Promise<string> {
   const { cluster } = design;
-  const remedies = runToEnd(findSuggestions({ ...design, findings: checkDesign(design) }, run)).map(remedyRow);
+  const remedies = runToEnd(allOffers(runRemedies(design, run))).map(({ view }) => view);
   const recovery = runToEnd(recoveryView(cluster, run));
   const phases = await drawPhases(cluster, run, runToEnd(timelineInSlices(cluster, run)), inlineLayout());
   const origin = originOn(new Date().toISOString().slice(0, 10));

@@ -9,6 +9,7 @@ import { scenarioQuestionViews } from '../../presentation/questions/scenarios';
 import { questionLines } from '../../presentation/questions/verdict';
 import { stepInstruction } from '../../presentation/recovery/recovery';
 import { situationAfter } from '../../presentation/recovery/situation';
+import { runRemedies } from '../../presentation/remedies/run';
 import { describeResult } from '../../presentation/result/headline';
 import { runText } from '../../presentation/result/text';
 import type { QuestionView } from '../../protocol/questions';
@@ -16,7 +17,14 @@ import type { RunInput } from '../../run/input';
 import type { Run } from '../../run/trace';
 import { simulate as run } from '../../simulation/simulate';
 import { runToEnd } from '../../util/slices';
-import { printedOutcome, formatJson, UsageError, type CommandOutcome, type SimulateCall } from '../call';
+import {
+  printedOutcome,
+  formatJson,
+  UsageError,
+  type CommandOutcome,
+  type OnProgress,
+  type SimulateCall,
+} from '../call';
 import { readSource, readToRun, refuseInputAsOutput } from '../io/read';
 import {
   checkedInputOfActions,
@@ -27,6 +35,7 @@ import {
   withDesignErrors,
   withOutputFile,
 } from './common';
+import { checkRemedyOptions, CommandRemedies } from './remedies';
 
 const usage = 'Use --scenario NAME or --at "0s fail node NAME"';
 
@@ -42,13 +51,19 @@ function refused(call: SimulateCall, name: string, input: RunInput, errors: read
   return notRunOutcome('text', name, errors);
 }
 
-export async function simulateCommand(call: SimulateCall, stdin: Uint8Array): Promise<CommandOutcome> {
+export async function simulateCommand(
+  call: SimulateCall,
+  stdin: Uint8Array,
+  onProgress: OnProgress,
+): Promise<CommandOutcome> {
   const { scenario, at, format, until, seed, file, output } = call;
   if (scenario === undefined && at.length === 0)
     throw new UsageError(`simulate needs a scenario or an action. ${usage}.`);
   if (scenario !== undefined && at.length > 0)
     throw new UsageError(`--scenario and --at cannot be combined. ${usage}.`);
-  const { design, errors } = readToRun(readSource(file, stdin));
+  checkRemedyOptions(call);
+  const source = readSource(file, stdin);
+  const { design, errors } = readToRun(source);
   const { cluster, documents } = design;
   refuseInputAsOutput(
     output,
@@ -59,6 +74,11 @@ export async function simulateCommand(call: SimulateCall, stdin: Uint8Array): Pr
   refuseProblems(cluster, input, file);
   const result = run(cluster, { ...input, seed: seed ?? input.seed, until_ms: until });
   const isSuccess = result.verdicts.every(({ passed }) => passed);
+  const { mark, affected } = runResult(cluster, result);
+  const isRed = mark === 'red' || !isSuccess;
+  const search = isRed || affected.length > 0 ? runRemedies(design, result) : undefined;
+  const remedies = new CommandRemedies(call, { design, isRed, search }, onProgress);
+  if (call.apply !== undefined) return remedies.apply(call.apply, source);
   const questions = runToEnd(scenarioQuestionViews(cluster, result));
   if (format === 'html') {
     const { runHtml } = await import('./simulate-report');
@@ -67,8 +87,8 @@ export async function simulateCommand(call: SimulateCall, stdin: Uint8Array): Pr
   }
   const text =
     format === 'json'
-      ? runJson(cluster, result, questions, locatorOf(documents))
-      : runText(cluster, result, file, withDesignErrors(questionLines(questions), design));
+      ? formatJson({ ...runJson(cluster, result, questions, locatorOf(documents)), ...remedies.json() })
+      : [...runText(cluster, result, file, withDesignErrors(questionLines(questions), design)), ...remedies.text()];
   return withOutputFile(printedOutcome(text, isSuccess), output);
 }
 
@@ -86,14 +106,14 @@ function recoveryJson(cluster: Cluster, recovery: Recovery): object {
   };
 }
 
-function runJson(cluster: Cluster, run: Run, questions: readonly QuestionView[], locate: Locate): string {
+function runJson(cluster: Cluster, run: Run, questions: readonly QuestionView[], locate: Locate): object {
   const result = runResult(cluster, run);
   const recovery = findRecovery(cluster, run);
-  return formatJson({
+  return {
     ...runToJson(cluster, run, locate),
     result: resultToJson(result, describeResult(cluster, run, recovery).headline),
     data_loss: [...new Set(result.dataLoss.map(({ subject }) => subject.name))],
     recovery: recovery ? recoveryJson(cluster, recovery) : null,
     open_questions: questions.map(questionJson),
-  });
+  };
 }

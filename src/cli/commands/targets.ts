@@ -3,23 +3,19 @@
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import type { OpenQuestion } from '../../analysis/questions/question';
 import { targetQuestions } from '../../analysis/questions/targets';
-import { maxTestedMachines } from '../../analysis/remedies/change-tester';
-import { type FigureName, resultKey } from '../../analysis/targets/misses';
-import { findTargetRemedies } from '../../analysis/targets/remedies';
+import { targetsTrial } from '../../analysis/remedies/trials/targets';
+import type { FigureName } from '../../analysis/targets/misses';
 import { checkTargets, type TargetResult, type TargetsVerdict } from '../../analysis/targets/targets';
 import { targetOf, optionOfLoss } from '../../analysis/targets/wording';
-import { checkDesign } from '../../checks/check';
 import type { Cluster } from '../../model/cluster';
-import type { Design } from '../../model/design';
 import { tierHoldersOf } from '../../model/tiers';
 import { describeErrors } from '../../presentation/assumptions';
 import { questionViews } from '../../presentation/questions/view';
-import { offerOf } from '../../presentation/targets/offers';
-import { targetsView, resultsByRow } from '../../presentation/targets/table';
+import { offerRemedies } from '../../presentation/remedies/offers';
+import { targetsHeadline } from '../../presentation/remedies/pages';
+import { targetsView } from '../../presentation/targets/table';
 import { targetsText } from '../../presentation/targets/text';
 import { assumptionsOfTargets, describeRequirements, statusWith } from '../../presentation/targets/verdict';
-import type { TargetOffer } from '../../protocol/targets';
-import { lazy } from '../../util/memoize';
 import {
   type CommandOutcome,
   formatJson,
@@ -30,6 +26,7 @@ import {
 } from '../call';
 import { readSource, readToRun } from '../io/read';
 import { designErrors, namedJson, notRunOutcome, runWithProgress, questionJson } from './common';
+import { checkRemedyOptions, CommandRemedies } from './remedies';
 
 /** JSON writes an endless time as null. */
 function figureJson(result: TargetResult, figure: FigureName): unknown {
@@ -48,7 +45,7 @@ function targetsJson(
   found: TargetsVerdict,
   errors: readonly string[],
   questions: readonly OpenQuestion[],
-): unknown {
+): object {
   return {
     version: 1,
     status: statusWith(found.status, errors),
@@ -67,37 +64,11 @@ function targetsJson(
   };
 }
 
-/** Each change that is tried takes as long as the answer, so fewer rows are searched the larger a design is. */
-function rowsToSearch({ virtualMachines: { all } }: Cluster): number {
-  return all.length <= 100 ? 3 : Number(all.length <= maxTestedMachines);
-}
-
-function createOfferFinder(
-  design: Design,
-  found: TargetsVerdict,
-  onProgress: OnProgress,
-): (key: string) => readonly TargetOffer[] {
-  const rows = resultsByRow(found)
-    .filter(([{ status }]) => status === 'missed' || status === 'unrecoverable')
-    .slice(0, rowsToSearch(design.cluster));
-  const findings = lazy(() => checkDesign(design));
-  return (key) => {
-    const row = rows.find(([first]) => resultKey(first) === key);
-    if (!row) return [];
-    return runWithProgress(
-      findTargetRemedies(design, findings(), found, row),
-      'Changes that could help',
-      onProgress,
-    ).map(offerOf);
-  };
-}
-
-export function targetsCommand(
-  { file, format }: TargetsCall,
-  stdin: Uint8Array,
-  onProgress: OnProgress,
-): CommandOutcome {
-  const { design, errors: blocking } = readToRun(readSource(file, stdin));
+export function targetsCommand(call: TargetsCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
+  const { file, format } = call;
+  checkRemedyOptions(call);
+  const source = readSource(file, stdin);
+  const { design, errors: blocking } = readToRun(source);
   const { cluster, documents } = design;
   if (blocking.length > 0) return notRunOutcome(format, documents[0]?.file ?? file, blocking);
   if (tierHoldersOf(cluster).size === 0)
@@ -108,11 +79,17 @@ export function targetsCommand(
     throw new UsageError(`${file} has no nodes, so nothing can run. Add a node block.`);
   const simulator = new FailureSimulator(cluster);
   const found = runWithProgress(checkTargets(simulator), 'Targets', onProgress);
+  const isRed = !targetsTrial.passes(found);
+  const search = isRed ? offerRemedies({ design, answer: found }, targetsTrial, targetsHeadline) : undefined;
+  // The text of this command has its remedies in a pipe too.
+  const options = format === 'text' ? { ...call, remedies: true } : call;
+  const remedies = new CommandRemedies(options, { design, isRed, search }, onProgress);
+  if (call.apply !== undefined) return remedies.apply(call.apply, source);
   const errors = describeErrors(designErrors(design));
   const questions = runWithProgress(targetQuestions(simulator, found, errors), 'Open questions', onProgress);
   const output =
     format === 'json'
-      ? formatJson(targetsJson(cluster, found, errors, questions))
-      : targetsText(targetsView(cluster, found, errors, questions), createOfferFinder(design, found, onProgress));
+      ? formatJson({ ...targetsJson(cluster, found, errors, questions), ...remedies.json() })
+      : [...targetsText(targetsView(cluster, found, errors, questions)), ...remedies.text()];
   return printedOutcome(output, statusWith(found.status, errors) === 'met');
 }

@@ -2,8 +2,9 @@
 
 import { servicesOf } from '../../analysis/failures/services';
 import { FailureSimulator } from '../../analysis/failures/simulator';
-import { tryMoves, type MoveTest } from '../../analysis/moves/moves';
+import { tryMoves } from '../../analysis/moves/moves';
 import { verificationQuestions } from '../../analysis/questions/survival';
+import { verificationTrial, type VerifiedCluster } from '../../analysis/remedies/trials/verification';
 import { undeclaredKinds, verifyRequired } from '../../analysis/tolerance/required';
 import { checkReserve } from '../../analysis/tolerance/reserve';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
@@ -21,6 +22,7 @@ import {
 import { collectedAssumptions, collectedVerdict, describeHealth } from '../../presentation/collected';
 import {
   answer,
+  answerIn,
   listItems,
   markOfState,
   section,
@@ -28,6 +30,7 @@ import {
   type Printout,
 } from '../../presentation/printout';
 import { questionViews } from '../../presentation/questions/view';
+import { type HeadlineOf, offerRemedies } from '../../presentation/remedies/offers';
 import { verificationText } from '../../presentation/tolerance/text';
 import { formatAction } from '../../presentation/verdict';
 import type { QuestionView } from '../../protocol/questions';
@@ -44,15 +47,13 @@ import {
   untestedJson,
   questionJson,
 } from './common';
+import { checkRemedyOptions, CommandRemedies } from './remedies';
 
 function lostApplicationNames({ applicationLosses }: Verification): readonly string[] {
   return distinct(applicationLosses.map(({ name }) => name));
 }
 
-interface Verified {
-  readonly simulator: FailureSimulator;
-  readonly verification: Verification;
-  readonly moves: readonly MoveTest[] | undefined;
+interface Verified extends VerifiedCluster {
   readonly questions: readonly QuestionView[];
 }
 
@@ -170,6 +171,7 @@ function verifyCollected(collected: CollectedCluster, call: VerifyCall, onProgre
   ];
   const json = {
     version: 1,
+    ...(call.remedies && { remedies: [] }),
     collected: {
       at: collectedAt,
       text: `${title}.`,
@@ -198,6 +200,7 @@ function verifyCollected(collected: CollectedCluster, call: VerifyCall, onProgre
 }
 
 function verifyCollectedFile(call: VerifyCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
+  if (call.apply !== undefined) throw new UsageError('--apply changes a design. A collected cluster has no remedies.');
   if (call.design === standardInput) throw new UsageError('--design needs a file, and cannot read standard input.');
   const source = call.design === undefined ? undefined : readSource(call.design, stdin);
   const read = source && readToRun(source);
@@ -210,18 +213,31 @@ function verifyCollectedFile(call: VerifyCall, stdin: Uint8Array, onProgress: On
   return verifyCollected(collected, call, onProgress);
 }
 
+const headlineOf: HeadlineOf<VerifiedCluster> = function* ({ answer: { simulator, verification, moves } }) {
+  const { cluster } = simulator;
+  const questions = questionViews(cluster, yield* verificationQuestions(cluster, verification));
+  return answerIn(verificationText(simulator, verification, moves, '', [], questions));
+};
+
 export function verifyCommand(call: VerifyCall, stdin: Uint8Array, onProgress: OnProgress): CommandOutcome {
+  checkRemedyOptions(call);
   if (isCollectedInput(call.file, stdin)) return verifyCollectedFile(call, stdin, onProgress);
   if (call.design !== undefined)
     throw new UsageError('--design is for a collected cluster: hacluster verify collected.json --design FILE.');
-  const { design, errors } = readToRun(readSource(call.file, stdin));
+  const source = readSource(call.file, stdin);
+  const { design, errors } = readToRun(source);
   if (errors.length > 0) return notRunOutcome(call.format, design.documents[0]?.file ?? call.file, errors);
   const verified = verify(design.cluster, call, onProgress);
   const { simulator, verification, moves, questions } = verified;
+  const trial = verificationTrial(call);
+  const isRed = !trial.passes(verified);
+  const search = isRed ? offerRemedies({ design, answer: verified }, trial, headlineOf) : undefined;
+  const remedies = new CommandRemedies(call, { design, isRed, search }, onProgress);
+  if (call.apply !== undefined) return remedies.apply(call.apply, source);
   const findings = designErrors(design);
   const text =
     call.format === 'json'
-      ? formatJson(verificationJson(verified, describeErrors(findings)))
-      : verificationText(simulator, verification, moves, call.file, findings, questions);
+      ? formatJson({ ...verificationJson(verified, describeErrors(findings)), ...remedies.json() })
+      : [...verificationText(simulator, verification, moves, call.file, findings, questions), ...remedies.text()];
   return outcomeOf(text, verified, call);
 }

@@ -62,7 +62,7 @@ export const designTools: readonly DesignTool[] = [
       'Says which failures a .hacluster design survives. Without options, it tries single failures of every kind, and as many nodes at once as the design tolerates. With any option, it tries the combinations that "kinds" and "failures" select. If "path" is the .json file of the collector script, it says whether the real cluster would survive a failure right now.',
     options: ['failures', 'kinds', 'ordered', 'moves', 'format', 'design'],
     readsCollected: true,
-    defaultCall: (file) => ({ command: 'overview', file }),
+    defaultCall: (file) => ({ command: 'overview', file, remedies: true }),
   },
   {
     name: 'compare',
@@ -138,5 +138,5 @@ export function toolCall(
   createProgram((call) => calls.push(call)).parse([tool.name, ...args, '--', file, ...others], { from: 'user' });
   const [call] = calls;
   if (!call) throw new Error(`The arguments of ${tool.name} gave no call.`);
-  return call;
+  return call.command === 'verify' || call.command === 'simulate' ? { ...call, remedies: true } : call;
 }

@@ -2,7 +2,7 @@
 import type { PlanPageOptions } from '../shared/plan-page';
 
 export const targetsPlan: PlanPageOptions = {
-  parts: ['targets', 'remedies'],
-  actions: ['addTiers', 'setTier', 'setFact', 'applyRemedy', 'stepThroughCase'],
-  parseValues: ({ row }) => (typeof row === 'string' ? { row } : {}),
+  parts: ['targets'],
+  actions: ['addTiers', 'setTier', 'setFact', 'stepThroughCase'],
+  parseValues: () => ({}),
 };

@@ -20,7 +20,6 @@ export function parseAssumptionFix(value: unknown): AssumptionFix | undefined {
 const withoutFix: Readonly<Partial<Record<AssumptionFix['action'], string>>> = {
   acceptPoint:
     'Problems has no finding to accept here: it is accepted already, part of another, or still being checked.',
-  fixCapacity: 'The checks offer no fix for this yet. Capacity says which nodes the design needs.',
 };
 
 /** Applies a fix, and asks first if there are several edits. Returns whether the design has changed. */
@@ -34,8 +33,7 @@ export async function fixAssumption(
   if (!edits) throw new UserError(`The design no longer has ${fix.name}. Calculate the page again.`);
   const { question, choices, place } = edits;
   const items = choices.map(({ title, files }) => ({ label: title, files }));
-  // The only fix for a shortage can be to tolerate less, which nobody should get unasked.
-  const asks = items.length > (fix.action === 'fixCapacity' ? 0 : 1);
+  const asks = items.length > 1;
   const options = { placeHolder: question, ignoreFocusOut: true };
   const chosen = asks ? await vscode.window.showQuickPick(items, options) : items[0];
   if (!chosen && asks) return false;

@@ -50,7 +50,7 @@ export function fillPanel(
 }
 
 /** How a page reacts to each type of message. `task` completes the sentence "Could not …". */
-type PageHandlers<From extends PageMessage> = {
+export type PageHandlers<From extends PageMessage> = {
   readonly [Type in From['type']]: {
     readonly task: string;
     readonly run: (message: From & { readonly type: Type }) => unknown;

@@ -18,6 +18,7 @@ import { sameUri } from './designs';
 import { designNameOfUri } from './files';
 import { PageChannel, PagePanel, besideEditor, type PagePanelOptions, type PageParser } from './page-panel';
 import { answerQuestion, parseQuestionAnswer } from './questions';
+import { parseFromRemedies, remedyHandlers } from './remedies';
 import type { Feature, Services } from './services';
 
 type SavedState = Readonly<Record<string, unknown>>;
@@ -128,7 +129,8 @@ class PlanningTab extends PagePanel<ToPlanningTab> {
     this.#pages = pages;
     this.#state = state;
     this.replay(() => [{ type: 'view', view: this.#state.view }]);
-    this.handle(parseFromTab, {
+    this.handle<FromPlanningTab>((message) => parseFromTab(message) ?? parseFromRemedies(message), {
+      ...remedyHandlers(services, uri, this, () => this.#select(this.#state.view).update()),
       view: {
         task: 'show the page',
         run: async ({ view }) => {

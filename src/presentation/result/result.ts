@@ -1,25 +1,17 @@
 /** The result of a simulation below its headline: key figures, outages and suggested changes, for the page and for a report. */
 
-import { isAnyApplicationDown } from '../../analysis/failures/outcome';
-import {
-  describeApplications,
-  describeState,
-  formatServiceCount,
-  formatServiceNames,
-  serviceNoun,
-} from '../../analysis/failures/wording';
-import type { TestedRemedy } from '../../analysis/remedies/remedies';
+import { describeState, formatServiceCount, formatServiceNames, serviceNoun } from '../../analysis/failures/wording';
 import { runResult, type Affected, type RunResult } from '../../analysis/result/result';
 import type { Place } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { formatMemory, runningMb } from '../../model/memory';
 import type { ExpectationRow } from '../../protocol/common';
-import type { RecoveryView, RemedyRow, ReportOptions, ResultView } from '../../protocol/result';
+import type { RemedyView } from '../../protocol/remedies';
+import type { RecoveryView, ReportOptions, ResultView } from '../../protocol/result';
 import { candidatesOf } from '../../run/placements';
 import { originOf, type Run, type TraceEvent } from '../../run/trace';
-import { countOf, formatNumber, paragraph } from '../../util/text';
-import { describeGap } from '../assumptions';
+import { formatNumber, paragraph } from '../../util/text';
 import {
   recoveryParts,
   reportSection,
@@ -33,7 +25,7 @@ import { htmlReport, markdownReport } from '../report/render';
 import { candidateRows, expectationsAt } from '../timeline/event-details';
 import { describeRun } from '../timeline/story';
 import { runAssumptions } from './assumptions';
-import { describeResult, formatAffected } from './headline';
+import { describeResult } from './headline';
 import { describeOutageRow, describeOutageReason, formatOutageTotal } from './reasons';
 
 /** Maximum number of outages in a report. The rest is only counted. */
@@ -131,44 +123,6 @@ export function resultView(
   };
 }
 
-const costs: Readonly<Record<TestedRemedy['remedy']['cost'], string>> = {
-  none: 'no cost',
-  fact: 'only completes the design',
-  setting: 'only a setting',
-  fix: 'fixes a finding',
-  hardware: 'needs new hardware',
-  smaller_guest: 'a smaller VM',
-};
-
-/** Says what the run would have been with a change. */
-function describeWithRemedy({ remedy, result, shortened, expectations }: TestedRemedy): string {
-  const { down, affected, failedExpectations } = result;
-  const failed =
-    failedExpectations > 0 ? `; ${failedExpectations} of ${countOf(expectations, 'expectation')} failed` : '';
-  const loss = result.dataLoss.length > 0 ? '; data may be lost' : '';
-  const [longest] = affected;
-  const still = remedy.cost === 'fact' ? '' : 'still ';
-  const outcome = (): string => {
-    if (down.length > 0) return `${formatAffected(down)} ${still}${down.length === 1 ? 'stays' : 'stay'} down`;
-    if (result.outcome.untested) return `not tested yet, because ${describeGap(result.outcome.untested)}`;
-    if (!longest) return 'no outage';
-    const total = longest.outages.length > 1 ? ' of outages in total' : '';
-    if (!shortened) return `all roles are back after ${formatRounded(longest.outage_ms)}${total}`;
-    const { name, before_ms, after_ms } = shortened;
-    const length = after_ms === 0 ? 'has no outage' : `is back after ${formatRounded(after_ms)}`;
-    return `${name} ${length} instead of ${formatRounded(before_ms)}`;
-  };
-  const applications = isAnyApplicationDown(result.outcome) ? describeApplications(result.outcome.applications) : '';
-  return outcome() + (applications && `; ${applications}`) + loss + failed;
-}
-
-/** Converts a suggested change to a row of the result page. */
-export function remedyRow(tested: TestedRemedy): RemedyRow {
-  const { title, line, cost, price } = tested.remedy;
-  const outcome = describeWithRemedy(tested);
-  return { title, line: line ?? null, cost: costs[cost], price, outcome, ...(cost === 'fact' && { isFact: true }) };
-}
-
 /** A section with one table; none if it has no rows. */
 function section(title: string, table: ReportTable, list: readonly string[] = []): readonly ReportSection[] {
   return table.rows.length > 0 ? [{ title, lead: '', tables: [table], list }] : [];
@@ -185,7 +139,7 @@ function recoverySection({ plan, repairs, copies, followUps }: RecoveryView): Re
   });
 }
 
-function sectionsOf(cluster: Cluster, run: Run, remedies: readonly RemedyRow[]): readonly ReportSection[] {
+function sectionsOf(cluster: Cluster, run: Run, remedies: readonly RemedyView[]): readonly ReportSection[] {
   const { applications, affected: services, reasonOf } = runResult(cluster, run);
   const affected = [...applications, ...services];
   const { expectations, wait, assumptions } = resultView(cluster, run, '', () => null);
@@ -221,12 +175,10 @@ function sectionsOf(cluster: Cluster, run: Run, remedies: readonly RemedyRow[]):
       numbers: [2],
       rows: wait?.candidates.map(({ node, rule, free }) => [node, rule, free ?? '–']) ?? [],
     }),
-    ...section('What would have helped', {
-      head: ['Change', 'Cost', 'Then'],
+    ...section('What would help', {
+      head: ['Change', 'Then'],
       numbers: [],
-      rows: remedies
-        .filter(({ isFact }) => !isFact)
-        .map(({ title, cost, price, outcome }) => [title, price ?? cost, outcome]),
+      rows: remedies.filter(({ isFact }) => !isFact).map(({ title, then, remark }) => [title, paragraph(then, remark)]),
     }),
     ...(assumed.length > 0 ? [{ title: 'Assumptions', lead: '', tables: [], list: assumed }] : []),
   ];
@@ -236,7 +188,7 @@ function sectionsOf(cluster: Cluster, run: Run, remedies: readonly RemedyRow[]):
 export function resultReport(
   cluster: Cluster,
   run: Run,
-  remedies: readonly RemedyRow[],
+  remedies: readonly RemedyView[],
   { format, origin }: ReportOptions,
   recovery?: RecoveryView | null,
   phases?: ReportPhases,

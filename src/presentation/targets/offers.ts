@@ -1,18 +1,14 @@
-/** What the page *Targets* offers to write into a design: the first tiers, missing facts, and remedies. */
+/** What the page *Targets* offers to write into a design: the first tiers, and missing facts. */
 import type { MissingFact } from '../../analysis/recovery/option';
-import { figureNames, largestOf, missingFactsOf } from '../../analysis/targets/misses';
-import type { TargetRemedy } from '../../analysis/targets/remedies';
+import { missingFactsOf } from '../../analysis/targets/misses';
 import type { TargetsVerdict } from '../../analysis/targets/targets';
-import { describeFigure } from '../../analysis/targets/wording';
 import { possibleHolders, tierAttributes } from '../../checks/edits/first-tiers';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import { isAssumed } from '../../model/stated';
 import { subjectKey } from '../../run/trace';
-import type { FactQuestion, TargetOffer, TargetsAnswer, TierFields } from '../../protocol/targets';
+import type { FactQuestion, TargetsAnswer, TierFields } from '../../protocol/targets';
 import { groupBy, present } from '../../util/arrays';
-import { paragraph } from '../../util/text';
-import { formatFaults } from '../recovery/instruction';
 
 const usualTiers = [
   { name: 'Gold', texts: ['15 min', '0 s', '4 h', '15 min'] },
@@ -115,45 +111,4 @@ export function factQuestions(cluster: Cluster, found: TargetsVerdict | undefine
     question,
     example: `for example ${questions[fact.kind][1] || (choicesOfFact(cluster, fact).at(-1)?.name ?? '')}`,
   }));
-}
-
-const prices = {
-  none: 'That costs nothing.',
-  fact: 'That completes the design.',
-  setting: 'That changes a setting.',
-  fix: 'That corrects a finding.',
-  hardware: 'That needs more hardware.',
-  smaller_guest: 'The guest has less memory then.',
-} as const;
-
-export function offerOf({
-  remedy: { title, price, cost },
-  results,
-  figures,
-  harmed,
-  effect,
-}: TargetRemedy): TargetOffer {
-  const known = figureNames.filter((figure) => {
-    if (figure === 'downtime' && results.every(({ targets }) => targets.rto_ms === Infinity)) return false;
-    const { doubt, option } = largestOf(results, figure)[figure];
-    return !(doubt ?? option[figure].missing);
-  });
-  const described = known.map((figure) => describeFigure(largestOf(results, figure), figure));
-  // A figure that met its target before is not a gain by itself.
-  const gain =
-    known.some((figure) => figures.includes(figure)) &&
-    `Then${results.length > 1 ? ', at worst, each' : ` ${results[0].holder.name}`} ${described.join(' and ')}.`;
-  const missed = results.filter(({ status }) => status !== 'met').length;
-  const remarks = {
-    meets: '',
-    may_meet: 'Whether that is enough depends on facts that the design does not state yet.',
-    helps:
-      missed < results.length
-        ? `It is enough for ${results.length - missed} of ${results.length}.`
-        : 'A target is still missed.',
-    relaxes: '',
-  };
-  const harm =
-    harmed.length > 0 && `But if ${formatFaults(harmed)} fails, roles can then stay down until an administrator acts.`;
-  return { title, text: paragraph(effect !== 'relaxes' && gain, harm, price ?? prices[cost], remarks[effect]), effect };
 }

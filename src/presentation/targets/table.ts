@@ -206,7 +206,7 @@ function unjudgedRowOf(cluster: Cluster, result: UnjudgedResult): TargetRow {
 }
 
 /** Returns the results of each row, the worst first. */
-export function resultsByRow({ results }: TargetsVerdict): readonly SomeResults[] {
+function resultsByRow({ results }: TargetsVerdict): readonly SomeResults[] {
   return alikeResults(results).flatMap((alike): readonly SomeResults[] => {
     const same = groupBy(alike, (result) => figureNames.map((figure) => formatFigure(result, figure)).join());
     return same.size > maxRowsAlike[alike[0].holder.kind === 'application' ? 'applications' : 'services']

@@ -1,8 +1,8 @@
 /** The page *Targets* as text, for a terminal and a report. */
-import type { TargetCase, TargetCell, TargetRow, TargetsView, TargetOffer } from '../../protocol/targets';
+import type { TargetCase, TargetCell, TargetRow, TargetsView } from '../../protocol/targets';
 import { paragraph } from '../../util/text';
 import { assumptionLines } from '../assumptions';
-import { answer, deferred, listItems, markOfState, section, table, variants, type Printout } from '../printout';
+import { answer, listItems, markOfState, section, table, variants, type Printout } from '../printout';
 import { questionLines } from '../questions/verdict';
 
 export const targetColumns = ['Name', 'Tier', 'Downtime', 'RTO', 'Data loss up to', 'RPO', 'Result'];
@@ -24,40 +24,28 @@ function caseLines(missed: TargetCase): readonly string[] {
   return ['', `  ${missed.title}`, ...[formatSum(missed), missed.text].filter(Boolean).map((line) => `    ${line}`)];
 }
 
-function offerLines(whom: string, offers: readonly TargetOffer[], indent = ''): readonly string[] {
-  return offers.length > 0
-    ? ['', `${indent}What would help ${whom}:`, ...offers.map(({ title, text }) => `${indent}  - ${title}. ${text}`)]
-    : [];
-}
-
-/** `findOffers` searches the remedies for the key of a row. That takes long, so a terminal gets them last. */
-export function targetsText(
-  { verdict, questions = [], facts, sections, requires, assumptions }: TargetsView,
-  findOffers: (key: string) => readonly TargetOffer[] = () => [],
-): Printout {
+export function targetsText({
+  verdict,
+  questions = [],
+  facts,
+  sections,
+  requires,
+  assumptions,
+}: TargetsView): Printout {
   const mark = markOfState(verdict.state);
-  const results = (belowRow: (row: TargetRow) => Printout): Printout => [
+  return [
+    variants(
+      () => [answer(mark, paragraph(`${verdict.title}.`, verdict.detail))],
+      () => [answer(mark, `${verdict.title}.`), verdict.detail],
+    ),
     ...questionLines([...questions, ...facts]),
     ...sections.flatMap(({ title, remark, rows }) =>
       section(`${title}${remark && ` (${remark})`}:`, [
         table(rows.map(targetCells), { head: targetColumns }),
-        ...rows.flatMap((row) => [...missedCases([row]).flatMap(caseLines), ...belowRow(row)]),
+        ...missedCases(rows).flatMap(caseLines),
       ]),
     ),
     ...section('What these times require:', listItems(requires)),
     ...assumptionLines(assumptions),
   ];
-  const inPipe = (): Printout => [
-    answer(mark, paragraph(`${verdict.title}.`, verdict.detail)),
-    ...results(({ label, key }) => offerLines(label, findOffers(key), '  ')),
-  ];
-  const inTerminal = (): Printout => [
-    answer(mark, `${verdict.title}.`),
-    verdict.detail,
-    ...results(() => []),
-    ...sections.flatMap(({ title, rows }) =>
-      rows.map(({ label, key }) => deferred(() => offerLines(`${label} (${title.toLowerCase()})`, findOffers(key)))),
-    ),
-  ];
-  return [variants(inPipe, inTerminal)];
 }

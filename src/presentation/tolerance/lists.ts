@@ -39,7 +39,7 @@ function pointFact(results: ToleranceResults, { columns }: TableGrouping, point:
   const advice = singlePointAdvice(cluster, fault, lost);
   const isShortage = fault.kind === 'node' && lost.some(({ why }) => why === 'memory');
   const isAccepted = results.isAccepted(fault);
-  const action = isShortage ? 'fixCapacity' : advice === undefined || isAccepted ? undefined : 'acceptPoint';
+  const action = isShortage || advice === undefined || isAccepted ? undefined : 'acceptPoint';
   return {
     name: fault.kind === 'link' ? faultLabel(cluster, fault) : fault.name,
     text: `${outcomeRow(point, plan.services.length)}${isAccepted ? ' · accepted' : ''}`,

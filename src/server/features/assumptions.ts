@@ -38,10 +38,6 @@ function offerOf({ design, findings }: Analysis, { action, kind, name }: Assumpt
     const fixes = fixesOf(findings, isAboutPoint).slice(-1);
     return { question: '', fixes, place };
   }
-  if (action === 'fixCapacity') {
-    const fixes = fixesOf(findings, ({ code }) => code === 'capacity/not-tolerant');
-    return { question: 'What should change in the design?', fixes, place: fixes[0]?.edits[0]?.place ?? place };
-  }
   const fixes = action === 'setSite' ? siteFixes(cluster, element, known ? 'site' : 'witness_site') : [];
   return { question: `In which site is ${known ? name : 'the witness'}?`, fixes, place };
 }

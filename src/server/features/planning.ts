@@ -47,7 +47,6 @@ function answerTo(
   { part, values }: PlanParams,
 ): PlanWork<PlanResult | undefined> {
   if (part === 'targets') return targets.viewWithQuestions();
-  if (part === 'remedies') return targets.offers(values);
   if (part === 'maintenance') return maintenance.view(values);
   return part === 'hosts' || part === 'alternatives' ? capacity.nodes[part](values) : capacity.more(values);
 }

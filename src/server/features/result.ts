@@ -1,16 +1,16 @@
 /** Answers the requests about the result of a run: outages, recovery, remedies and report. */
 
-import type { TestedRemedy } from '../../analysis/remedies/remedies';
-import { findSuggestions } from '../../analysis/remedies/suggestions';
 import { addScenario, scenarioStatements } from '../../analysis/result/scenario';
 import type { LayoutEngine } from '../../diagram/layout/engine';
 import type { Edit, Place } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
+import { describeNoRemedy, type RemedyOffer } from '../../presentation/remedies/offers';
+import { runSuggestions } from '../../presentation/remedies/run';
 import { drawPhases, type ReportPhases } from '../../presentation/report/phases';
 import { recoveryView } from '../../presentation/result/recovery';
-import { remedyRow, resultView, resultReport } from '../../presentation/result/result';
+import { resultView, resultReport } from '../../presentation/result/result';
 import { describeActions } from '../../presentation/timeline/story';
 import { timelineInSlices } from '../../presentation/timeline/view';
 import type { ExpectationRow, RunParams } from '../../protocol/common';
@@ -37,10 +37,10 @@ import {
 import { problemsOfInput } from '../../run/input';
 import type { Run } from '../../run/trace';
 import { inSlices } from '../jobs/scheduling';
-import { changedFiles, placedEdits, plannedFiles } from '../lsp/edits';
+import { placedEdits, plannedFiles } from '../lsp/edits';
 import type { ServerContext } from '../requests';
+import { remedyEdits } from './remedies';
 import type { RunningSimulation, Simulations } from './simulation/sessions';
-import { withSimulated } from './simulation/simulated-text';
 import { createRunComputation } from './simulation/timeline';
 
 /** Answers the requests of the result page. The answer is null if the run is no longer shown. */
@@ -67,7 +67,7 @@ async function phasesOf(cluster: Cluster, run: Run, layout: LayoutEngine): Promi
 
 /** Creates the service for the running simulations. Suggestions are computed once for each run. */
 function createResults({ workspace, layout }: ServerContext, simulations: Simulations): Results {
-  const known = new WeakMap<Run, Promise<readonly TestedRemedy[] | undefined>>();
+  const known = new WeakMap<Run, Promise<readonly RemedyOffer[] | undefined>>();
   const shown = ({ uri, run }: RunParams): RunningSimulation | undefined => {
     const running = simulations.presentationOf(uri);
     return running?.run === run ? running : undefined;
@@ -75,10 +75,11 @@ function createResults({ workspace, layout }: ServerContext, simulations: Simula
   const remediesOf = async ({
     session,
     presentation,
-  }: RunningSimulation): Promise<readonly TestedRemedy[] | undefined> => {
+  }: RunningSimulation): Promise<readonly RemedyOffer[] | undefined> => {
     const { run, design } = presentation;
     const isWanted = (): boolean => simulations.presentationIn(session)?.presentation.run === run;
-    const work = known.get(run) ?? inSlices(() => findSuggestions(design, run), isWanted);
+    const work =
+      known.get(run) ?? inSlices(() => runSuggestions({ ...design, bound: design.cluster.bound }, run), isWanted);
     known.set(run, work);
     const found = await work;
     // The work was canceled. The next request starts it again.
@@ -114,11 +115,10 @@ function createResults({ workspace, layout }: ServerContext, simulations: Simula
   return {
     apply: async (params) => {
       const running = shown(params);
-      const remedy = running && (await remediesOf(running))?.[params.remedy]?.remedy;
-      const design = currentDesign(params.uri);
-      if (!remedy || !design) return null;
-      const documents = withSimulated(running.presentation.design.documents, design.documents);
-      return planned(documents, remedy.edits, `${remedy.title}.`);
+      const offer = running && (await remediesOf(running))?.[params.remedy];
+      if (!offer) return null;
+      const files = remedyEdits(workspace, params.uri, running.presentation.design.documents, offer);
+      return files ? { files, summary: `${offer.view.title}.` } : { refused: changedSince };
     },
     addScenario: (params) => {
       const [running, design] = [shown(params), currentDesign(params.uri)];
@@ -140,7 +140,7 @@ function createResults({ workspace, layout }: ServerContext, simulations: Simula
       const found = await remediesOf(running);
       const { design, run } = running.presentation;
       const phases = params.format === 'html' ? await phasesOf(design.cluster, run, layout) : undefined;
-      return resultReport(design.cluster, run, found?.map(remedyRow) ?? [], params, recovery, phases);
+      return resultReport(design.cluster, run, found?.map(({ view }) => view) ?? [], params, recovery, phases);
     },
     recovery: async (params) => {
       const running = shown(params);
@@ -150,13 +150,14 @@ function createResults({ workspace, layout }: ServerContext, simulations: Simula
     remedies: async (params) => {
       const running = shown(params);
       const found = running && (await remediesOf(running));
-      return found?.map(remedyRow) ?? null;
+      if (!found) return null;
+      const note = describeNoRemedy(running.presentation.design.cluster);
+      return { remedies: found.map(({ view }) => view), state: 'done', note };
     },
     change: async (params) => {
       const running = shown(params);
       const found = running && (await remediesOf(running))?.[params.remedy];
-      if (!found) return null;
-      return changedFiles(running.presentation.design.documents, found.remedy.edits);
+      return found?.files ?? null;
     },
   };
 }

@@ -2,9 +2,7 @@
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import type { OpenQuestion } from '../../analysis/questions/question';
 import { targetQuestions } from '../../analysis/questions/targets';
-import { maxTestedMachines } from '../../analysis/remedies/change-tester';
-import { resultKey, targetsOfDesign } from '../../analysis/targets/misses';
-import { findTargetRemedies, type TargetRemedy } from '../../analysis/targets/remedies';
+import { targetsOfDesign } from '../../analysis/targets/misses';
 import type { TargetsVerdict } from '../../analysis/targets/targets';
 import {
   addFirstTiers,
@@ -18,10 +16,10 @@ import { readTyped } from '../../checks/edits/properties/typed-values';
 import type { Finding } from '../../language/declaration';
 import { attributeSchema, blocks } from '../../language/schema/schema';
 import type { Design } from '../../model/design';
-import { factsByQuestion, firstTiersView, offerOf, tierFields, choicesOfFact } from '../../presentation/targets/offers';
-import { resultsByRow, targetsView } from '../../presentation/targets/table';
+import { factsByQuestion, firstTiersView, tierFields, choicesOfFact } from '../../presentation/targets/offers';
+import { targetsView } from '../../presentation/targets/table';
 import { describeDesignErrors } from '../../presentation/targets/verdict';
-import type { RemediesAnswer, TargetsAction, TargetsAnswer, TargetsValues } from '../../protocol/targets';
+import type { TargetsAction, TargetsAnswer } from '../../protocol/targets';
 import { subjectKey } from '../../run/trace';
 import { createCache, fieldEdit, type PlanActions, planOutdated, type PlanWork } from './planner';
 
@@ -29,7 +27,6 @@ import { createCache, fieldEdit, type PlanActions, planOutdated, type PlanWork }
 export class TargetsPlanner {
   readonly #verdict = createCache<TargetsVerdict | undefined>();
   #questions: readonly OpenQuestion[] | undefined;
-  readonly #remedies = createCache<readonly TargetRemedy[]>();
 
   constructor(
     readonly design: Design,
@@ -60,24 +57,6 @@ export class TargetsPlanner {
       this.#questions = yield* targetQuestions(simulator, found, describeDesignErrors(this.findings));
     }
     return yield* this.view();
-  }
-
-  /** Returns the remedies for a row, by default the worst. A large design is only searched on request. */
-  *remedies(key: string | undefined): PlanWork<{ readonly row: string; readonly found: readonly TargetRemedy[] }> {
-    const { design, findings } = this;
-    const verdict = yield* this.verdict();
-    const rows = verdict ? resultsByRow(verdict) : [];
-    const isSmall = design.cluster.virtualMachines.all.length <= maxTestedMachines;
-    const missed = rows.find(([first]) => resultKey(first) === key) ?? (isSmall ? rows[0] : undefined);
-    if (!verdict || !missed || missed[0].status === 'met' || missed[0].status === 'unknown')
-      return { row: '', found: [] };
-    const row = resultKey(missed[0]);
-    return { row, found: yield* this.#remedies(row, () => findTargetRemedies(design, findings, verdict, missed)) };
-  }
-
-  *offers(values: TargetsValues): PlanWork<RemediesAnswer> {
-    const { row, found } = yield* this.remedies(values.row);
-    return { part: 'remedies', row, offers: found.map(offerOf) };
   }
 }
 
@@ -124,11 +103,6 @@ export const targetsActions: PlanActions<TargetsAction, TargetsPlanner> = {
       facts.flatMap(({ kind, element }) => withValues(element, { [kind]: value.written })),
       context,
     );
-  },
-  *applyRemedy(planner, context) {
-    const [row, title] = context.texts ?? [];
-    const chosen = (yield* planner.remedies(row)).found.find(({ remedy }) => remedy.title === title);
-    return chosen ? fieldEdit(planner.design, chosen.remedy.edits, context) : planOutdated;
   },
   *stepThroughCase(planner, { texts: [row, index] = [] }) {
     const { sections } = yield* planner.view();

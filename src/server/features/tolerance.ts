@@ -1,13 +1,8 @@
 /** Answers the page *Verify Failure Tolerance*, and sends it the table while it is filled. */
 
-import { faultKinds } from '../../model/kinds';
-import { isAcceptedPoint } from '../../analysis/rules/design/single-point-of-failure';
-import { planEffects, receiveOutcome, type EffectsRequest } from '../../analysis/tolerance/effects';
-import { maxFaultsOfKind } from '../../analysis/tolerance/single-faults';
-import type { Cluster } from '../../model/cluster';
-import type { Design } from '../../model/design';
 import { toleranceDetails } from '../../presentation/tolerance/details';
 import type { TableGrouping } from '../../presentation/tolerance/grouping';
+import { emptyResults, requestOf, withSteps } from '../../presentation/tolerance/results';
 import type { TolerancePageStep } from '../../presentation/tolerance/steps';
 import { toleranceTable } from '../../presentation/tolerance/table';
 import type { ToleranceResults } from '../../presentation/tolerance/verdict';
@@ -19,7 +14,6 @@ import {
   findToleranceNotification,
   toleranceOutdatedNotification,
   type VerifyToleranceResult,
-  type ToleranceChoice,
   type ToleranceTable,
 } from '../../protocol/tolerance';
 import type { ServerContext } from '../requests';
@@ -37,59 +31,6 @@ interface TableState {
 
 /** A table is sent again after this time, ms, or this many times as long as it took to make: requests come in between. */
 const pause = { ms: 150, times: 10 } as const;
-
-/** The kinds of elements in a design, and whether they are to fail. */
-function kindsOf(cluster: Cluster, { kinds }: ToleranceChoice): ToleranceTable['kinds'] {
-  const { faults } = planEffects(cluster, { failures: 1, kinds: faultKinds });
-  return faultKinds
-    .map((kind) => ({ kind, count: faults.filter((fault) => fault.kind === kind).length }))
-    .filter(({ count }) => count > 0)
-    .map(({ kind, count }) => ({ kind, count, isChosen: kinds?.includes(kind) ?? count <= maxFaultsOfKind }));
-}
-
-/** Disks fail last, because there are the most of them. */
-function requestOf(failures: number, kinds: ToleranceTable['kinds']): EffectsRequest {
-  const chosen = kinds.filter(({ isChosen }) => isChosen).map(({ kind }) => kind);
-  return {
-    failures,
-    kinds: [...chosen.filter((kind) => kind !== 'disk'), ...chosen.filter((kind) => kind === 'disk')],
-  };
-}
-
-function emptyTable(design: Design, choice: ToleranceChoice): TableState {
-  const { cluster } = design;
-  const { failures } = choice;
-  const kinds = kindsOf(cluster, choice);
-  const results: ToleranceResults = {
-    cluster,
-    isAccepted: (fault) => isAcceptedPoint(design, fault),
-    failures,
-    kinds,
-    plan: planEffects(cluster, requestOf(failures, kinds)),
-    found: [],
-    done: 0,
-    downtimes: undefined,
-    state: 'working',
-    words: '',
-  };
-  return { results, grouping: undefined, timer: undefined, took_ms: 0 };
-}
-
-function withParts(results: ToleranceResults, parts: readonly TolerancePageStep[]): ToleranceResults {
-  const found = parts.flatMap((part) =>
-    'found' in part && part.found ? [receiveOutcome(results.cluster, part.found)] : [],
-  );
-  const done = parts.reduce((last, part) => ('done' in part ? part.done : last), results.done);
-  const downtimes = parts.reduce((last, part) => ('downtimes' in part ? part.downtimes : last), results.downtimes);
-  const questions = parts.findLast((part) => 'questions' in part);
-  return {
-    ...results,
-    ...questions,
-    found: found.length > 0 ? [...results.found, ...found] : results.found,
-    done,
-    downtimes,
-  };
-}
 
 export function serveTolerance(context: ServerContext): void {
   const { requests } = context;
@@ -114,12 +55,17 @@ export function serveTolerance(context: ServerContext): void {
     verifyToleranceRequest,
     'The failure tolerance of a design',
     async ({ uri, ...choice }): Promise<VerifyToleranceResult> => {
-      const job = await tables.create(uri, ({ design }) => emptyTable(design, choice));
+      const job = await tables.create(uri, ({ design }) => ({
+        results: emptyResults(design, choice),
+        grouping: undefined,
+        timer: undefined,
+        took_ms: 0,
+      }));
       if ('kind' in job) return job;
       const { id, analysis, results: current } = job;
       const params = { design: analysis.design, ...requestOf(current.results.failures, current.results.kinds) };
       const onProgress = (parts: readonly TolerancePageStep[]): void => {
-        current.results = withParts(current.results, parts);
+        current.results = withSteps(current.results, parts);
         current.timer ??= setTimeout(() => send(id), Math.max(pause.ms, pause.times * current.took_ms));
       };
       tables.run(job, 'tolerance', params, onProgress, (state) => {

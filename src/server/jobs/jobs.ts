@@ -9,6 +9,7 @@
 import type { EffectsRequest } from '../../analysis/tolerance/effects';
 import type { Design } from '../../model/design';
 import type { CollectedParams, CompareParams, ImportReviewParams } from '../../protocol/interchange';
+import type { RemedyQuestion } from '../../protocol/remedies';
 import type { UpdateParams, UpdatePreviewParams } from '../../protocol/update';
 
 interface OfDesign {
@@ -23,6 +24,8 @@ const jobs = {
   moves: async ({ design }: OfDesign) => (await import('../../presentation/moves')).moveRowsInSlices(design.cluster),
   tolerance: async ({ design, ...request }: OfDesign & EffectsRequest) =>
     (await import('../../presentation/tolerance/steps')).tolerancePageSteps(design.cluster, request),
+  remedies: async ({ design, question }: OfDesign & { readonly question: RemedyQuestion }) =>
+    (await import('../../presentation/remedies/pages')).pageRemedies(design, question),
   singleFaults: async ({ design }: OfDesign) =>
     (await import('../../presentation/overview')).simulateSingleFaults(design),
   import: async (params: ImportReviewParams) => {

@@ -3,23 +3,10 @@
 import { diffLines } from 'diff';
 import type { TextDocumentEdit, TextEdit, WorkspaceEdit } from 'vscode-languageserver';
 import type { PlacedEdit } from '../../checks/edits/placed-edits';
-import { editedDocument } from '../../checks/fix';
-import type { Edit } from '../../language/declaration';
 import type { Document } from '../../language/document';
 import type { PlannedFile } from '../../protocol/files';
 
 export { placedEdits, rangeIn, type PlacedEdit } from '../../checks/edits/placed-edits';
-
-/** Returns the files that edits change, with their new text. */
-export function changedFiles(
-  documents: readonly Document[],
-  edits: readonly Edit[],
-): readonly { readonly uri: string; readonly text: string }[] {
-  return documents
-    .map((document) => ({ document, changed: editedDocument(document, edits) }))
-    .filter(({ document, changed }) => changed !== document)
-    .map(({ document, changed }) => ({ uri: document.file, text: changed.text() }));
-}
 
 /**
  * Maximum number of changed lines for which small edits are searched, which takes about half a second. Beyond that, the

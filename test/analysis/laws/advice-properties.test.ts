@@ -15,12 +15,11 @@ import { FailureSimulator, type FailureOutcome } from '../../../src/analysis/fai
 import { isMemoryTight } from '../../../src/analysis/failures/tight-memory';
 import { stateAfterStart } from '../../../src/analysis/placement/after-start';
 import { groupMemoryMb, machineHostKey } from '../../../src/analysis/placement/snapshot';
-import { findRemedies } from '../../../src/analysis/remedies/remedies';
 import { worstWithRecovery } from '../../../src/analysis/tolerance/recoverable';
 import { checkDesign } from '../../../src/checks/check';
 import { blocksDesign } from '../../../src/checks/codes';
 import { editedDocument } from '../../../src/checks/fix';
-import type { Edit, Finding } from '../../../src/language/declaration';
+import type { Finding } from '../../../src/language/declaration';
 import type { Cluster } from '../../../src/model/cluster';
 import type { Design } from '../../../src/model/design';
 import type { Volume } from '../../../src/model/elements';
@@ -28,11 +27,13 @@ import { faultKinds } from '../../../src/model/kinds';
 import { nodeMb } from '../../../src/model/memory';
 import { filePathsOf } from '../../../src/model/needs/storage';
 import { hostVolumeOf, resolvePath } from '../../../src/model/paths';
+import { runRemedies } from '../../../src/presentation/remedies/run';
 import { endState } from '../../../src/run/state';
-import { sumBy } from '../../../src/util/arrays';
+import { sumBy, unique } from '../../../src/util/arrays';
 import { runToEnd } from '../../../src/util/slices';
 import { designOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
+import { remediesIn } from '../../support/remedies';
 import { ruleExamples } from '../../support/rule-pages';
 import { targetsVerdictOf } from '../../support/targets';
 import { anyDesignWithMistakes } from './any-mistakes';
@@ -40,7 +41,8 @@ import { anyDesignWithTargets, anyDesignWithTightTargets } from './any-targets';
 
 interface Advice {
   readonly title: string;
-  readonly edits: readonly Edit[];
+  /** The design with it. */
+  readonly text: string;
 }
 
 const survives = (outcome: Outcome): boolean => !isFatal(outcome) && !isUntested(outcome);
@@ -143,8 +145,8 @@ function harmsOf(design: Design, advice: readonly Advice[]): readonly string[] {
   const isUnread = findings.some(blocksDesign);
   // If the roles do not fit on their owners, any change of timing decides where they start.
   const hasVerdict = !isUnread && !errorsIn(findings).includes('capacity/node-overcommitted');
-  return advice.flatMap(({ title, edits }) => {
-    const changed = designOf(design.documents.map((document) => editedDocument(document, edits).text()).join('\n'));
+  return advice.flatMap(({ title, text }) => {
+    const changed = designOf(text);
     const errors = errorsIn(checkDesign(changed)).filter((code) => !isUnread || code.startsWith('language/'));
     const newErrors = errors.filter((code) => !errorsIn(findings).includes(code)).map((code) => `new error ${code}`);
     const correctsError = errors.length < errorsIn(findings).length;
@@ -158,7 +160,10 @@ function preferredFixes(design: Design): readonly Advice[] {
   const all = checkDesign(design).flatMap(({ code, fixes }) =>
     fixes.filter(({ preferred }) => preferred).map(({ title, edits }) => ({ code, title: `${code}, ${title}`, edits })),
   );
-  return all.filter(({ code }, at) => all.findIndex((one) => one.code === code) === at);
+  return unique(all, ({ code }) => code).map(({ title, edits }) => ({
+    title,
+    text: design.documents.map((document) => editedDocument(document, edits).text()).join('\n'),
+  }));
 }
 
 /** Returns the remedies for a run in which some elements fail at once. */
@@ -170,7 +175,8 @@ function remedies(design: Design, choices: readonly number[]): readonly Advice[]
     faultAction(one, 0),
   );
   const run = new FailureSimulator(design.cluster).run(actions);
-  return runToEnd(findRemedies({ ...design, findings }, run)).map(({ remedy }) => remedy);
+  // Advice may do the harm that it names.
+  return remediesIn(runRemedies(design, run)).filter(({ remark }) => !remark.includes('roles can then stay down'));
 }
 
 describe('advice does no harm', () => {

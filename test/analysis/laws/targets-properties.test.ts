@@ -1,10 +1,6 @@
 /** The laws for recovery targets, on random designs with a tier and copies. */
 import { assumptionsOf } from '../../../src/analysis/failures/assumptions';
 import { targetsNotMet } from '../../../src/analysis/rules/design/target-not-met';
-import { alikeResults } from '../../../src/analysis/targets/misses';
-import { findTargetRemedies } from '../../../src/analysis/targets/remedies';
-import { checkTargets } from '../../../src/analysis/targets/targets';
-import { checkDesign } from '../../../src/checks/check';
 import { designAssumptions } from '../../../src/presentation/assumptions';
 import { clusterReport } from '../../../src/presentation/report/content';
 import { simulateForReport } from '../../../src/presentation/report/report';
@@ -20,8 +16,9 @@ import { targetStatuses, worstStatus, type TargetStatus } from '../../../src/ana
 import { faultKinds, locationKinds } from '../../../src/model/kinds';
 import { totalDuration } from '../../../src/run/outages';
 import { groupBy, sumBy } from '../../../src/util/arrays';
-import { designOf, editedDesign, clusterOf } from '../../support/design';
+import { designOf, clusterOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
+import { remediesOfTargets } from '../../support/remedies';
 import { targetsVerdictOf } from '../../support/targets';
 import { anyDesignWithTargets } from './any-targets';
 import { assumed, errorsIn, newNames, omissionsIn, renamed, reordered } from './changes';
@@ -133,19 +130,10 @@ it('after a repair, an application does not wait for the rest of the role of its
   expect(downtimeWith('2m')).toBe(downtimeWith('2s'));
 });
 
-law('a remedy keeps every target that was met, and meets those that it says', 3, (text, [choice = 0]) => {
-  const design = designOf(text);
-  const before = runToEnd(checkTargets(new FailureSimulator(design.cluster)));
-  const rows = alikeResults(before.results).filter(([{ status }]) => status === 'missed' || status === 'unrecoverable');
-  const missed = rows[choice % rows.length];
-  if (!missed) return;
-  for (const { remedy, effect } of runToEnd(findTargetRemedies(design, checkDesign(design), before, missed))) {
-    const changed = editedDesign(design, remedy.edits).documents[0]?.text() ?? '';
-    const promised = effect === 'meets' ? missed.map(({ holder, scope }) => `${holder.name} ${scope}`) : [];
-    expect(rowsWith(changed, 'met'), remedy.title).toEqual(
-      expect.arrayContaining([...rowsWith(text, 'met'), ...promised]),
-    );
-    expect(errorsIn(changed), remedy.title).toBeLessThanOrEqual(errorsIn(text));
+law('a remedy keeps every target that was met', 3, (text) => {
+  for (const { title, text: changed } of remediesOfTargets(text)) {
+    expect(rowsWith(changed, 'met'), title).toEqual(expect.arrayContaining([...rowsWith(text, 'met')]));
+    expect(errorsIn(changed), title).toBeLessThanOrEqual(errorsIn(text));
   }
 });
 

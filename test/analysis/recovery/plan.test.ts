@@ -10,11 +10,13 @@ import { layOut } from '../../../src/cli/terminal/layout';
 import type { Member } from '../../../src/model/applications';
 import { dataOwnersOf } from '../../../src/model/copies';
 import { DestroyedData } from '../../../src/model/needs/data';
+import { pageRemedies } from '../../../src/presentation/remedies/pages';
 import { targetsText } from '../../../src/presentation/targets/text';
 import { TargetsPlanner } from '../../../src/server/features/targets';
 import { runToEnd } from '../../../src/util/slices';
 import { clusterOf, designOf } from '../../support/design';
 import { faultsNamed, planAfter } from '../../support/plan';
+import { remediesIn } from '../../support/remedies';
 import { roleWithMachine } from '../../support/targets';
 
 /** `Daily` restores 100 GB in 859 s, and `Quick` in half of that. A virtual machine starts in 80 s. */
@@ -226,16 +228,14 @@ describe('what reads the plan', () => {
 
   it('only replicas that fit are offered', () => {
     const design = designOf(designWith(vm('A', 'Daily', 'tier = Rest') + vm('B', ''), 'domain_controllers = [B]'));
-    expect(runToEnd(new TargetsPlanner(design, []).offers({})).offers.map(({ title }) => title)).toContain(
-      'Add B to Live',
-    );
+    expect(remediesIn(pageRemedies(design, { page: 'targets' })).map(({ title }) => title)).toContain('Add B to Live');
   });
 
   it('another order is offered before hardware', () => {
     const design = designOf(designWith(tight + vm('A', 'Daily', 'tier = Tight') + vm('B', 'Daily', 'priority = high')));
-    expect(runToEnd(new TargetsPlanner(design, []).offers({})).offers[0]).toMatchObject({
+    expect(remediesIn(pageRemedies(design, { page: 'targets' }))[0]).toMatchObject({
       title: 'Give B the priority medium',
-      effect: 'meets',
+      passes: true,
     });
   });
 

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { findMissingFacts } from '../../../src/analysis/remedies/missing-facts';
 import { runResult } from '../../../src/analysis/result/result';
-import { remedyRow } from '../../../src/presentation/result/result';
 import { inputOfScenario } from '../../../src/run/input';
 import { simulate } from '../../../src/simulation/simulate';
 import { runToEnd } from '../../../src/util/slices';
@@ -77,7 +76,10 @@ it.each<[missing: string | undefined, design: string, action: string, facts: Rea
   const [run] = design.cluster.scenarios.all.map((scenario) => simulate(design.cluster, inputOfScenario(scenario)));
   if (!run) throw new Error('The design has no scenario.');
   expect(runResult(design.cluster, run).outcome.untested?.missing).toBe(missing);
-  const found = runToEnd(findMissingFacts(design, run));
+  const found = runToEnd(findMissingFacts(design, run)).map(({ remedy, answer }) => ({
+    remedy,
+    result: runResult(answer.cluster, answer.run),
+  }));
   expect(Object.fromEntries(found.map(({ remedy, result }) => [remedy.title, result.down.length > 0]))).toEqual(facts);
-  expect(found.filter((fact) => fact.result.outcome.untested ?? !remedyRow(fact).isFact)).toEqual([]);
+  expect(found.filter((fact) => fact.result.outcome.untested)).toEqual([]);
 });

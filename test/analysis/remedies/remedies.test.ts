@@ -1,24 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { findRemedies, type TestedRemedy } from '../../../src/analysis/remedies/remedies';
-import { checkDesign } from '../../../src/checks/check';
-import { editedDocument } from '../../../src/checks/fix';
 import { readDesign } from '../../../src/model/design';
 import { inputOfScenario } from '../../../src/run/input';
 import { simulate } from '../../../src/simulation/simulate';
-import { runToEnd } from '../../../src/util/slices';
 import { poolDesign, type PoolPlan } from '../../simulation/pool-design';
 import { headOf, machineGroup } from '../../simulation/support';
 import { designOf } from '../../support/design';
+import { remediesOfScenario } from '../../support/remedies';
 
-function remediesOf(text: string): { readonly found: readonly TestedRemedy[]; readonly texts: readonly string[] } {
-  const design = designOf(text);
-  const { cluster, documents } = design;
-  const [scenario] = cluster.scenarios.all;
-  if (!scenario) throw new Error('The design of the test has no scenario.');
-  const run = simulate(cluster, inputOfScenario(scenario));
-  const found = runToEnd(findRemedies({ documents, cluster, findings: checkDesign(design) }, run));
-  const texts = found.map(({ remedy }) => documents.map((one) => editedDocument(one, remedy.edits).text()).join('\n'));
-  return { found, texts };
+function remediesOf(text: string) {
+  const found = remediesOfScenario(text);
+  return { found, texts: found.map((remedy) => remedy.text) };
 }
 
 const full = (machine: string): string =>
@@ -39,7 +30,7 @@ defaults { node { memory = 64GB } }
 ${['North', 'North', 'South', 'South'].map((site, at) => `node N${at} { site = ${site} }`).join('\n')}
 group Files { owner = N0  resource Service { type = "Generic Service" } }
 scenario S { at 0s fail witness  at 0s fail site North }`);
-    expect(found.map(({ remedy }) => remedy.title).filter((title) => title.startsWith('Add node'))).toEqual([]);
+    expect(found.map((remedy) => remedy.title).filter((title) => title.startsWith('Add node'))).toEqual([]);
   });
 
   it.each<readonly [string, string, readonly string[]]>([
@@ -49,15 +40,9 @@ scenario S { at 0s fail witness  at 0s fail site North }`);
       [],
     ],
     [
-      'no node has room: elsewhere beforehand, more memory, a smaller guest, one more node',
+      'no node has room: more memory, one more node, a smaller guest',
       full(''),
-      [
-        'Move FILE to HV-03 before the failure',
-        'Move MAIL to HV-02 before the failure',
-        'Give all nodes 64 GB',
-        'ERP: 17 GB instead of 24 GB',
-        'Add node HV-04',
-      ],
+      ['Give all nodes 64 GB', 'Add node HV-04', 'Reduce ERP from 24 GB to 17 GB'],
     ],
     [
       'a node that may not own the machine',
@@ -66,7 +51,7 @@ scenario S { at 0s fail witness  at 0s fail site North }`);
         machineGroup({ name: 'ERP', group: 'owner = HV-01', machine: 'possible_owners = [HV-01, HV-02]' }),
         'scenario "S" {\n  at 0s fail node HV-01\n  at 0s fail node HV-02\n}',
       ].join('\n'),
-      ['Allow HV-03 to own ERP', 'Allow HV-04 to own ERP', 'Add node HV-05'],
+      ['Allow HV-03 to own ERP', 'Add node HV-05'],
     ],
     [
       'two nodes without a witness lose quorum',
@@ -75,7 +60,7 @@ scenario S { at 0s fail witness  at 0s fail site North }`);
         machineGroup({ name: 'ERP', group: 'owner = HV-01' }),
         'scenario "S" { at 0s fail node HV-01  expect ERP online within 10m }',
       ].join('\n'),
-      ['Use disk Witness as the witness', 'Use a file share witness on another server', 'Add node HV-03'],
+      ['Use a file share witness on another server', 'Use disk Witness as the witness', 'Add node HV-03'],
     ],
     [
       'a machine that is not restarted when it fails',
@@ -87,25 +72,24 @@ scenario S { at 0s fail witness  at 0s fail site North }`);
       ['Restart ERP, then fail over if that does not help'],
     ],
   ])('%s', (_, text, titles) => {
-    expect(remediesOf(text).found.map(({ remedy }) => remedy.title)).toEqual(titles);
+    expect(remediesOf(text).found.map((remedy) => remedy.title)).toEqual(titles);
   });
 
   it('a remedy is an edit after which the same run loses nothing', () => {
     const { found, texts } = remediesOf(full(''));
     expect(found.length).toBeGreaterThan(0);
-    for (const [index, text] of texts.entries()) {
+    for (const text of texts) {
       const { cluster } = readDesign(designOf(text).documents);
       const [scenario] = cluster.scenarios.all;
       const run = scenario && simulate(cluster, inputOfScenario(scenario));
       expect(run?.verdicts.every(({ passed }) => passed)).toBe(true);
-      expect(found[index]?.result.affected[0]?.outage_ms).toBeLessThan(600_000);
     }
   });
 
   it('a new node is added to the lists that name the node it is copied from', () => {
     const text = `storage "SAN2" { nodes = [HV-01, HV-02, HV-03] }\n${full('')}`;
     const { found, texts } = remediesOf(text);
-    const last = texts[found.findIndex(({ remedy }) => remedy.title.startsWith('Add node'))];
+    const last = texts[found.findIndex((remedy) => remedy.title.startsWith('Add node'))];
     expect(last).toContain('nodes = [HV-01, HV-02, HV-03, HV-04]');
     expect(last).toMatch(/node "HV-04" \{ memory = 32GB +\}/);
   });
@@ -114,7 +98,7 @@ scenario S { at 0s fail witness  at 0s fail site North }`);
 describe('the remedy that adds a node', () => {
   it('copies the largest node, even if the last one is too small', () => {
     const text = full('').replace(/^scenario/m, 'node SMALL { memory = 8GB }\nscenario');
-    expect(remediesOf(text).found.map(({ remedy }) => remedy.title)).toContain('Add node HV-04');
+    expect(remediesOf(text).found.map((remedy) => remedy.title)).toContain('Add node HV-04');
   });
 });
 
@@ -144,7 +128,7 @@ describe('remedies in a pool of two nodes', () => {
     [{ version: '2016' }, []],
   ])('for a failed drive while a node is away, with %j', (plan, expected) => {
     const { found } = remediesOf(`${unstated(plan)}\nscenario S { at 0s fail node N2  at 1h fail drive on node N1 }`);
-    expect(found.map(({ remedy }) => [remedy.title, remedy.price])).toEqual(expected);
+    expect(found.map((remedy) => [remedy.title, remedy.remark])).toEqual(expected);
   });
 
   const tooFull = `${unstated({}).replace('memory = 1GB', 'memory = 40GB')}

@@ -25,7 +25,8 @@ async function printedBy(args: readonly string[], text: string, stream: OutputSt
 describe.each([
   [['capacity'], /You need \d nodes/, /On today’s nodes/],
   [['capacity', '--vm-memory', '1GB'], /^On today’s nodes/, /You need/],
-  [['targets'], /Disaster/, /What would help/],
+  [['targets'], /Disaster/, /Then:/],
+  [['verify', '--failures', '2'], /does not survive/, /Then:/],
   [['simulate', '--at', '0s fail storage SAN'], /What happens/, /To recover/],
 ])('%j', (args, first, later) => {
   it('prints its answer in a terminal before it calculates the rest', async () => {

@@ -65,7 +65,6 @@ ${machine('B')}
 
   it.each<readonly [AssumptionFix, RegExp]>([
     [{ action: 'acceptPoint', kind: 'storage', name: 'SAN' }, /design\/single-point-of-failure\nstorage SAN/],
-    [{ action: 'fixCapacity', kind: 'node', name: 'A' }, /node A \{ memory = (?!32GB)/],
   ])('is that of its finding: %j', async (fix, written) => {
     const client = await startClient();
     client.open(uri, full);

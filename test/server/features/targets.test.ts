@@ -9,6 +9,7 @@ import type { PlanActionContext } from '../../../src/server/features/planner';
 import { targetsActions, TargetsPlanner } from '../../../src/server/features/targets';
 import { runToEnd } from '../../../src/util/slices';
 import { documentOf } from '../../support/design';
+import { remediesOfTargets } from '../../support/remedies';
 import { tiered, tieredDesign, type TieredOptions } from '../../support/tiered-design';
 
 function pageOf(text: string) {
@@ -38,14 +39,14 @@ describe('the remedies of a missed target', () => {
   const replica = 'Protect WEB and DB with Hyper-V Replica';
   it.each<readonly [string, TieredOptions, readonly string[]]>([
     ['nothing is missed', tiered.met, []],
-    ['a slow failover', tiered.slowFailover, ['Resiliency period of 10 s instead of 4 min', 'Accept an RTO of 6 min']],
+    ['a slow failover', tiered.slowFailover, ['Shorten the resiliency period from 4 min to 10 s']],
     [
       'a slow restore',
       tiered.slowRestore,
-      ['Restore from Nightly at 2 Gbps', replica, 'Repair or replace SAN within 4 h', 'Accept an RTO of 10 h'],
+      ['Restore from Nightly at 2 Gbps', replica, 'Repair or replace SAN within 4 h'],
     ],
-    ['an old backup', tiered.oldBackup, ['Run Nightly every 4 h', replica, 'Accept an RPO of 1 d']],
-    ['both targets', tiered.strict, [replica, 'Accept an RTO of 10 h and an RPO of 1 d']],
+    ['an old backup', tiered.oldBackup, ['Run Nightly every 4 h', replica]],
+    ['both targets', tiered.strict, [replica]],
     ['an unused backup', tiered.notCopied, ['Add WEB and DB to Nightly', replica]],
     ['no copy', tiered.noCopy, ['Back up WEB, DB and MAIL', replica]],
     [
@@ -63,7 +64,7 @@ describe('the remedies of a missed target', () => {
         copies: 'storage SAN2 { kind = sas }',
         disk: 'replica SAN2 { mode = asynchronous  lag = 5m }',
       },
-      ['Replicate CSV synchronously', 'Accept an RTO of 1 h 2 min and an RPO of 5 min'],
+      ['Replicate CSV synchronously'],
     ],
     [
       'a restore that would delay another',
@@ -76,13 +77,12 @@ group ERP { priority = low  tier = Tight  protected_by = [Nightly]  virtual_mach
       ['Back up WEB, DB and MAIL', replica],
     ],
   ])('for %s do what they say', (_, options, titles) => {
-    const { planner, act } = pageOf(tieredDesign(options));
-    const { row, offers } = runToEnd(planner.offers({}));
-    expect(offers.map(({ title }) => title)).toEqual(titles);
-    for (const { title, effect } of offers)
-      expect(pageOf(act('applyRemedy', row, title)).view.verdict.state, title).toBe(
-        effect === 'may_meet' ? 'pending' : 'online',
-      );
+    const found = remediesOfTargets(tieredDesign(options));
+    expect(found.map(({ title }) => title)).toEqual(titles);
+    for (const { then, passes, text } of found) {
+      const { verdict } = runToEnd(pageOf(text).planner.viewWithQuestions());
+      expect([then, passes]).toEqual([`${verdict.title}.`, true]);
+    }
   });
 });
 
@@ -143,36 +143,30 @@ describe('the first tiers', () => {
   });
 });
 
-it('states no downtime in a remedy for what is off by design', () => {
-  const text = tieredDesign({ ...tiered.noCopy, shop: '' }).replace('owner = H3', 'state = offline  tier = Gold');
-  const offers = JSON.stringify(runToEnd(pageOf(text).planner.offers({})).offers);
-  expect(offers).toMatch(/Then \w+ loses up to 5 min of data\./);
-});
-
 it.each([
   ['replica N2 {}', 'Replicate B synchronously', 2],
   ['', 'Replicate A and B synchronously', 1],
 ])('makes only the replicas synchronous that a target needs: "%s"', (further, title, asynchronous) => {
   const behind = '{ mode = asynchronous  lag = 1m }';
-  const { planner, act } = pageOf(`cluster C { version = "2022" }
+  const found = remediesOfTargets(`cluster C { version = "2022" }
 defaults { node { memory = 64GB } }
 network LAN {}  node N1 {}  node N2 {}  node N3 {}
 tier Gold { rto = 2h }
 group A { owner = N1  availability_group A { replica N1 {}  ${further}  replica N3 ${behind} } }
 group B { owner = N1  availability_group B { replica N1 {}  replica N2 ${behind}  replica N3 ${behind} } }
 application Shop { needs = A and B  tier = Gold }`);
-  const changed = act('applyRemedy', runToEnd(planner.offers({})).row, title);
+  const changed = found.find((remedy) => remedy.title === title)?.text ?? '';
   expect(changed.match(/asynchronous/g)).toHaveLength(asynchronous);
   expect(pageOf(changed).view.verdict.title).toContain('meets');
 });
 
 it('offers automatic failover alone if a replica is synchronous already', () => {
-  const { planner, act } = pageOf(`cluster C { version = "2022" }
+  const found = remediesOfTargets(`cluster C { version = "2022" }
 defaults { node { memory = 64GB } }
 network LAN {}  node N1 {}  node N2 {}  node N3 {}
 tier Gold { rto = 2m }
 group A { owner = N1  tier = Gold  availability_group A { replica N1 {}  replica N2 { failover_mode = manual }  replica N3 { mode = asynchronous } } }`);
-  const changed = act('applyRemedy', runToEnd(planner.offers({})).row, 'Let A fail over automatically');
+  const changed = found.find((remedy) => remedy.title === 'Let A fail over automatically')?.text ?? '';
   expect(changed).toContain('mode = asynchronous');
   expect(pageOf(changed).view.verdict.title).toContain('meets');
 });

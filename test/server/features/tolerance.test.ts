@@ -102,7 +102,7 @@ describe('the table of failures', () => {
       ),
       'After the loss of node HV-01, Big stays down: no node has enough free memory.',
     ]);
-    expect(table.singlePoints.facts.map(({ fix }) => fix?.action)).toEqual(['acceptPoint', 'fixCapacity']);
+    expect(table.singlePoints.facts.map(({ fix }) => fix?.action)).toEqual(['acceptPoint', undefined]);
     expect(table.downtimes.rows.map(({ members }) => members).join()).toContain('Big');
     expect(table.verdict.detail).toBe(
       'If HV-01 fails, Big stays down because no node has enough free memory; manual steps recover it; Tied is not protected.',

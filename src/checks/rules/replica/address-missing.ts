@@ -44,7 +44,7 @@ function withoutAddress(cluster: Cluster, group: Group): readonly Found[] {
 }
 
 /** Adds an address from DHCP, for each network that would serve all excluded nodes. */
-function addAddress(cluster: Cluster, group: Group, excluded: readonly OwnerCandidate[]): readonly Fix[] {
+export function addAddress(cluster: Cluster, group: Group, excluded: readonly OwnerCandidate[]): readonly Fix[] {
   const [dependency, second] = group.resources.flatMap((name) => addressDependencyOf(group, name) ?? []);
   if (!dependency || second || dependency.kind === 'and') return [];
   const addresses = group.resources.filter(({ kind }) => kind === 'ip_address');

@@ -129,7 +129,7 @@ export interface RunControl extends Disposable {
   changeAction(session: string | undefined, change: ActionChange): Promise<string | undefined>;
   /** Performs the action of a button in the panel. `uri`: the design of the panel. */
   act(session: string | undefined, action: SessionAction, uri: vscode.Uri): Promise<void>;
-  /** Repeats the run of a session in the current design, and goes to its result. */
+  /** Repeats the run of a session in the current design, and goes to its result. So does the other run of a branch. */
   repeat(session: string | undefined): Promise<void>;
   /** Whether a session shows a saved trace. */
   isSaved(session: string | undefined): boolean;
@@ -213,7 +213,11 @@ export function createRunControl({ server, designs }: Pick<Services, 'server' | 
       }
     },
     repeat: async (id) => {
-      await requestFromSession(sessionOf(id), 'repeat');
+      const session = sessionOf(id);
+      // The panel shows the run that was repeated last.
+      const other = await server.request(otherRunRequest, { session: session.id });
+      if (other) await requestFromSession(sessionOf(other.session), 'repeat');
+      await requestFromSession(session, 'repeat');
     },
     endWithoutDesign: async () => {
       const open = [...filesInTabs(), ...designs.inPanels()];

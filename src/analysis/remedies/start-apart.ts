@@ -1,13 +1,14 @@
 /** Separates redundant roles that start on one node. Anti-affinity alone moves no role that is running. */
 import { nodesWithFreeMemory, startOn } from '../../checks/queries/load';
 import { designWithFacts } from '../../checks/run-rules';
-import type { Edit, Finding, Fix } from '../../language/declaration';
+import type { Edit, Fix } from '../../language/declaration';
 import { spanTouches } from '../../language/span';
 import type { Design } from '../../model/design';
 import type { Group } from '../../model/elements';
 import { startingNode } from '../../model/owners';
 import { formatList } from '../../util/text';
-import type { Remedy } from '../remedies/remedy';
+import type { RemedyContext } from './context';
+import type { Remedy } from './remedy';
 
 const codes: ReadonlySet<string> = new Set(['guest/members-together', 'application/alternatives-together']);
 
@@ -35,11 +36,11 @@ function withSeparateOwners(design: Design, fix: Fix): readonly Remedy[] {
     edits.push(edit);
   }
   if (moves.length === 0) return [];
-  return [{ title: `${fix.title}, and move ${formatList(moves)}`, line: undefined, cost: 'setting', edits }];
+  return [{ title: `${fix.title}, and move ${formatList(moves)}`, cost: 'setting', edits }];
 }
 
-export function startApart(design: Design, findings: readonly Finding[]): readonly Remedy[] {
-  return findings
+export function startApart({ design, findings }: RemedyContext): readonly Remedy[] {
+  return findings()
     .filter(({ code }) => codes.has(code))
     .flatMap(({ fixes }) => fixes.flatMap((fix) => withSeparateOwners(design, fix)));
 }

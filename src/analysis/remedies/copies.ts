@@ -1,4 +1,4 @@
-/** Changes of copies, replicas and times that might meet a target. None of them has been tried yet. */
+/** Remedies for missed targets: backups, Hyper-V Replica, and the times of a recovery. */
 import { withValues } from '../../checks/edits/new-blocks';
 import { addProtection, protectWith } from '../../checks/edits/new-copies';
 import type { BlockAt } from '../../checks/edits/text';
@@ -9,7 +9,6 @@ import type { Cluster } from '../../model/cluster';
 import {
   copiesOf,
   type Copy,
-  type DataOwner,
   dataOwnersOf,
   destinationOf,
   intervalOf,
@@ -25,30 +24,24 @@ import { type Group, isSqlServer } from '../../model/elements';
 import { replicaMemoryFor, runningMemory } from '../../model/memory';
 import { DestroyedData } from '../../model/needs/data';
 import { elementsLacking } from '../../model/needs/needs';
-import { storageKeysOf } from '../../model/needs/storage';
 import { reconnectTimeOf } from '../../model/reconnect';
-import { availabilityGroupOf, hasAvailabilityGroup } from '../../model/replicas';
+import { hasAvailabilityGroup } from '../../model/replicas';
 import { siteOf } from '../../model/sites';
 import { isRestricted } from '../../model/ties';
 import { isOffByDesign } from '../../run/applications';
-import { distinct, present, sumBy } from '../../util/arrays';
+import { distinct, groupBy, present, sumBy } from '../../util/arrays';
 import { capitalised, formatList, formatSome, paragraph } from '../../util/text';
 import { grow } from '../capacity/storage';
 import { elementToRate } from '../availability/rates';
 import { waitsOf } from '../recovery/plan/waits';
 import { strictestTargets } from '../recovery/scope';
 import { isDataOwner } from '../recovery/simulated';
-import type { Remedy } from '../remedies/remedy';
-import { addedControllers, witnessElsewhere } from './lost-with-site';
-import { movedServers } from './lost-copies';
-import { figureNames, largestOf, type SomeResults, targetNames } from './misses';
-import type { TargetResult } from './targets';
-import { formatHolders } from './wording';
-
-export interface TargetChange extends Remedy {
-  /** Set if each part has a price of its own, and some may not be needed. */
-  readonly parts?: { readonly count: number; readonly without: (index: number) => TargetChange };
-}
+import { movedServers } from '../targets/lost-copies';
+import { figureNames, largestOf, type SomeResults } from '../targets/misses';
+import type { TargetResult } from '../targets/targets';
+import { formatHolders } from '../targets/wording';
+import type { RemedyKind } from './context';
+import type { Remedy } from './remedy';
 
 const { m, h, d } = durationUnits;
 
@@ -62,7 +55,7 @@ const usualSpeeds = [1000, 2000, 5000, 10_000, 25_000];
 const maxOrdinarySpeed = 10_000;
 
 function remedy(title: string, price: string, edits: Remedy['edits']): Remedy {
-  return { title, line: undefined, cost: 'setting', price, edits };
+  return { title, cost: 'setting', price, edits };
 }
 
 /** Returns the memory to buy for replicas, with the growth of the design. */
@@ -84,54 +77,6 @@ function canGetCopy(cluster: Cluster, kind: Copy['kind'], owner: DataHolder): bo
     !whyNotCopied(cluster, kind, owner) &&
     (kind === 'backup' || !copiesOf(cluster, owner).some((copy) => copy.kind === kind))
   );
-}
-
-function fasterReplicas(cluster: Cluster, owners: readonly DataOwner[]): readonly TargetChange[] {
-  const keys = new Set(owners.flatMap((owner) => [...storageKeysOf(cluster, owner)]));
-  const replicated = [
-    ...cluster.disks.all
-      .filter(({ key }) => keys.has(key))
-      .map(({ name, replica }) => ({ name, replicas: present(replica) })),
-    ...owners.flatMap((owner) => (owner.kind === 'group' ? present(availabilityGroupOf(owner)) : [])),
-  ];
-  const variants = [
-    { isSynchronous: false, isAutomatic: true },
-    { isSynchronous: true, isAutomatic: false },
-    { isSynchronous: true, isAutomatic: true },
-  ];
-  return variants.map(({ isSynchronous, isAutomatic }) => {
-    const changes = replicated.flatMap(({ name, replicas }) =>
-      replicas
-        .filter((replica) => isSynchronous || replica.isSynchronous)
-        .map((replica) => ({
-          name,
-          edits: withValues(replica, {
-            ...(!replica.isSynchronous && { mode: 'synchronous', lag: undefined }),
-            ...(isAutomatic && replica.values.failover_mode === 'manual' && { failover_mode: 'automatic' }),
-          }),
-        })),
-    );
-    const price = paragraph(
-      isSynchronous && 'Every write waits for the replica, so the link must be fast.',
-      isAutomatic && 'Nobody is asked before a failover.',
-    );
-    const changeOf = (parts: typeof changes): TargetChange => {
-      const names = formatSome(distinct(parts.map(({ name }) => name)));
-      const title = isSynchronous
-        ? `Replicate ${names} synchronously${isAutomatic ? ', with automatic failover' : ''}`
-        : `Let ${names} fail over automatically`;
-      return {
-        ...remedy(
-          title,
-          price,
-          parts.flatMap(({ edits }) => edits),
-        ),
-        series: 'replicas',
-        parts: { count: parts.length, without: (index) => changeOf(parts.toSpliced(index, 1)) },
-      };
-    };
-    return changeOf(changes.filter(({ edits }) => edits.length > 0));
-  });
 }
 
 /** Lets a copy hold all the owners, often enough; first without more memory on its server, then with it. */
@@ -228,7 +173,7 @@ function newCopy(design: Design, kind: Copy['kind'], needed: readonly DataHolder
     `That needs ${need}${where}.`,
     kind === 'replication' && owners.some(lacksBackup) && 'It replaces no backup.',
   );
-  return [{ ...remedy(title, price, edits), cost: 'hardware', series: kind }];
+  return [{ ...remedy(title, price, edits), cost: kind === 'backup' ? kind : 'hardware', series: kind }];
 }
 
 /** Lets clients find the network names that a holder needs within a time, after these have changed their subnet. */
@@ -265,7 +210,7 @@ function fasterClients(cluster: Cluster, holder: TargetResult['holder'], limit_m
 }
 
 /** States a better figure for one term of the downtime, shorter by all that is too much. */
-export function shorterParts(
+function shorterParts(
   cluster: Cluster,
   { holder, downtime: { option, fault }, targets }: TargetResult,
 ): readonly Remedy[] {
@@ -282,7 +227,8 @@ export function shorterParts(
       const time = usualTimes.findLast((usual) => usual >= min_ms && usual <= ms - excess);
       if (!at || !time) return [];
       const edits = withValues(at, { [attribute]: writeDuration(time) });
-      return [{ ...remedy(`${what} within ${formatDuration(time)}`, price, edits), series: kind }];
+      const cost = kind === 'repair' ? 'faster_repair' : 'faster_recovery';
+      return [{ ...remedy(`${what} within ${formatDuration(time)}`, price, edits), cost, series: kind }];
     };
     if (kind === 'reconnect') return fasterClients(cluster, holder, ms - excess);
     if (kind === 'reaction')
@@ -304,7 +250,7 @@ export function shorterParts(
     const price = 'The backup server, the network and the storage all have to reach that.';
     if (!speed) return [];
     const edits = withValues(option.copy, { restore_speed: writeSpeed(speed) });
-    const cost = speed > maxOrdinarySpeed ? 'hardware' : 'setting';
+    const cost = speed > maxOrdinarySpeed ? 'hardware' : 'faster_recovery';
     return [{ ...remedy(`Restore from ${name} at ${speed / 1000} Gbps`, price, edits), cost, series: kind }];
   });
 }
@@ -344,7 +290,7 @@ function earlierTurns(
 }
 
 /** Returns the services behind some results, and all that these wait for. */
-function servicesBehind(cluster: Cluster, results: SomeResults): readonly DataHolder[] {
+export function servicesBehind(cluster: Cluster, results: SomeResults): readonly DataHolder[] {
   const members = new Set(results.flatMap(({ holder }) => [...membersBehind(cluster, holder)]));
   const all = new Set(dataHoldersOf(cluster).filter((holder) => members.has(holder)));
   const destroyed = new DestroyedData(cluster, distinct(results.flatMap(({ downtime }) => present(downtime.fault))));
@@ -356,11 +302,11 @@ function servicesBehind(cluster: Cluster, results: SomeResults): readonly DataHo
 }
 
 /** Returns the changes for some results with one cause, the cheapest first. */
-export function changesForTargets(design: Design, results: SomeResults): readonly TargetChange[] {
+function changesOfCopies(design: Design, results: SomeResults): readonly Remedy[] {
   const { cluster } = design;
   const owners = servicesBehind(cluster, results);
   const slowest = largestOf(results, 'downtime');
-  const { rpo_ms } = slowest.targets;
+  const rpo_ms = Math.min(...results.map(({ targets }) => targets.rpo_ms));
   const copies = [...cluster.backups.all, ...cluster.replications.all];
   const members = new Set(results.flatMap(({ holder }) => [...membersBehind(cluster, holder)]));
   const awaited = owners.filter((owner) => !members.has(owner));
@@ -369,31 +315,18 @@ export function changesForTargets(design: Design, results: SomeResults): readonl
   return [
     ...(method === 'backup' || blockedReplica || delayedBy ? earlierTurns(cluster, owners, slowest) : []),
     ...figureNames.flatMap((figure) => movedServers(cluster, largestOf(results, figure)[figure].fault, owners)),
-    ...witnessElsewhere(cluster, slowest.downtime.fault),
-    ...addedControllers(design, slowest.downtime.fault),
-    ...fasterReplicas(cluster, owners.filter(isDataOwner)),
     ...(awaited.length > 0 ? copies.flatMap((copy) => extendedCopy(design, copy, awaited, Infinity)) : []),
     ...copies.flatMap((copy) => extendedCopy(design, copy, owners, rpo_ms)),
     ...(lacksCopy ? newCopy(design, 'backup', owners, rpo_ms) : []),
     ...newCopy(design, 'replication', owners, rpo_ms),
-  ].filter(({ edits }) => edits.length > 0);
+  ];
 }
 
-/** Raises the missed targets to their figures, in whole minutes or hours. Undefined if a figure is not known or has no end. */
-export function relaxedTargets(results: SomeResults): Remedy | undefined {
-  const [first] = results;
-  const missed = figureNames
-    .filter((figure) => first[figure].status !== 'met')
-    .map((figure) => {
-      const { ms, missing } = largestOf(results, figure)[figure].option[figure];
-      const step = ms > 2 * h ? h : m;
-      return { target: targetNames[figure], ms: missing ? Infinity : Math.ceil(ms / step) * step };
-    });
-  if (missed.some(({ ms }) => ms === Infinity)) return undefined;
-  const prefix = first.scope === 'disaster' ? 'disaster_' : '';
-  return remedy(
-    `Accept ${formatList(missed.map(({ target, ms }) => `an ${target.toUpperCase()} of ${formatDuration(ms)}`))}`,
-    `That applies to everything in ${first.tier.name}.`,
-    withValues(first.tier, Object.fromEntries(missed.map(({ target, ms }) => [prefix + target, writeDuration(ms)]))),
-  );
-}
+/** The changes for all causes of one scope together can pass where those for one cause only help. */
+export const betterCopies: RemedyKind = ({ design, missed = [] }) => {
+  const byScope = groupBy(missed.flat(), ({ scope }) => scope).values();
+  return [...missed, ...byScope].flatMap((results) => changesOfCopies(design, results));
+};
+
+export const fasterRecovery: RemedyKind = ({ cluster, missed = [] }) =>
+  missed.flatMap((results) => shorterParts(cluster, largestOf(results, 'downtime')));

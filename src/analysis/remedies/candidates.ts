@@ -1,0 +1,64 @@
+/** The table of all changes that are tried as remedies. */
+import { unique } from '../../util/arrays';
+import { softerAffinity } from './affinity';
+import { anotherNode, largerNodes, smallerMachines } from './capacity';
+import { addedAddresses, addedDevices, addedNetworks, addedStoragePaths } from './connections';
+import type { RemedyContext, RemedyKind } from './context';
+import { betterCopies, fasterRecovery } from './copies';
+import { addedControllers } from './domain';
+import { correctionsOfCauses, fixesOfFindings } from './fixes';
+import { addPossibleOwner, moveOtherGroup, preferOtherOwner } from './owners';
+import { editKey, type Remedy, remedyCosts } from './remedy';
+import { addedDiskReplicas, fasterReplicas } from './replicas';
+import { saferResiliency } from './resiliency';
+import {
+  enableRestart,
+  liveMovesFirst,
+  processorCompatibility,
+  raiseFailoverThreshold,
+  shorterPeriod,
+} from './settings';
+import { startApart } from './start-apart';
+import { addedWitness, guestWitnesses, witnessElsewhere } from './witnesses';
+
+const shorteningKinds: readonly RemedyKind[] = [shorterPeriod, guestWitnesses];
+
+/** Of two changes with the same cost, the earlier one is offered first. */
+const allKinds: readonly RemedyKind[] = [
+  liveMovesFirst,
+  processorCompatibility,
+  softerAffinity,
+  addPossibleOwner,
+  addedAddresses,
+  enableRestart,
+  raiseFailoverThreshold,
+  addedWitness,
+  witnessElsewhere,
+  fasterReplicas,
+  startApart,
+  ...shorteningKinds,
+  addedControllers,
+  betterCopies,
+  fasterRecovery,
+  addedNetworks,
+  addedStoragePaths,
+  addedDevices,
+  addedDiskReplicas,
+  saferResiliency,
+  largerNodes,
+  fixesOfFindings,
+  correctionsOfCauses,
+  anotherNode,
+  smallerMachines,
+  moveOtherGroup,
+  preferOtherOwner,
+];
+
+/** Returns the changes to try, the cheapest first. */
+export function candidateRemedies(context: RemedyContext): readonly Remedy[] {
+  const kinds = context.isOnlySlow ? shorteningKinds : allKinds;
+  const all = kinds.flatMap((kind) => kind(context)).filter(({ edits }) => edits.length > 0);
+  return unique(all, ({ edits }) => edits.map(editKey)).toSorted(
+    (left, right) => remedyCosts.indexOf(left.cost) - remedyCosts.indexOf(right.cost),
+  );
+}

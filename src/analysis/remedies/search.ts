@@ -1,0 +1,169 @@
+/** The one search for remedies. A command gives it a trial, which calculates its answer again for a changed design. */
+import { inLineBreaksOf } from '../../checks/edits/new-blocks';
+import type { Cluster } from '../../model/cluster';
+import type { Design } from '../../model/design';
+import { mapProgress } from '../../util/slices';
+import type { Fault } from '../failures/faults';
+import type { Progress } from '../progress';
+import type { Work } from '../questions/trials';
+import { candidateRemedies } from './candidates';
+import { ChangeTester } from './change-tester';
+import { type Failures, remedyContext } from './context';
+import { keepsServices } from './harm';
+import { joinLabels, type Remedy, type RemedyLabel } from './remedy';
+
+export interface RemedyTrial<Answer> {
+  /** Undefined if the question cannot be asked about this cluster. */
+  readonly calculate: (cluster: Cluster) => Work<Answer | undefined>;
+  /** Checks whether an answer is not red. */
+  readonly passes: (answer: Answer) => boolean;
+  /** Counts what is wrong in an answer, the gravest first. */
+  readonly problemsOf: (answer: Answer) => readonly number[];
+  /** Names the services and applications that make an answer red. */
+  readonly failingNames: (answer: Answer) => readonly string[];
+  readonly failuresOf: (cluster: Cluster, answer: Answer) => Failures;
+  /** Checks whether something has become worse that no gain makes up for. */
+  readonly hasDrawback: (before: Answer, after: Answer) => boolean;
+  /** Tries only the failures of an answer, which is much quicker than `calculate`. */
+  readonly mayHelp?: (before: Answer, changed: Cluster) => Work<boolean>;
+}
+
+export interface AnsweredDesign<Answer> {
+  readonly design: Design;
+  readonly answer: Answer;
+}
+
+/** A change, the design with it, and the answer for that design. */
+interface TriedChange<Answer> extends AnsweredDesign<Answer> {
+  readonly remedy: RemedyLabel & Pick<Remedy, 'series'>;
+}
+
+export interface TestedRemedy<Answer> extends TriedChange<Answer> {
+  /** The failures that are survived today, and need an administrator with the change. */
+  readonly harmed: readonly Fault[];
+}
+
+/** Each remedy is yielded as soon as its place in the list is final. */
+export type RemedySearch<Found> = Generator<Progress & { readonly found?: Found }, void, undefined>;
+
+const maxRemedies = 3;
+
+/** Leaving out a part of a change costs one trial. */
+const maxPartsTried = 12;
+
+/** A site that can take over by itself can also keep quorum when only the link fails. The remedy names that price. */
+const acceptedKinds = ['link'] as const;
+
+class Search<Answer> {
+  readonly #tester: ChangeTester;
+  #progress: Progress = { done: 0, total: 1 };
+
+  constructor(
+    readonly today: AnsweredDesign<Answer>,
+    readonly trial: RemedyTrial<Answer>,
+  ) {
+    this.#tester = new ChangeTester(today.design);
+  }
+
+  *run(): RemedySearch<TestedRemedy<Answer>> {
+    const helping = yield* this.#offerPassing(this.today);
+    const partial: TestedRemedy<Answer>[] = [];
+    for (const change of (helping ?? []).toSorted((left, right) => this.#compare(left.answer, right.answer))) {
+      const tested = hasRoomFor(change.remedy, partial) ? yield* this.#testForHarm(change) : undefined;
+      if (!tested) continue;
+      if (partial.length === 0 && !(yield* this.#offerPassing(tested, tested.remedy))) return;
+      partial.push(tested);
+      yield { ...this.#progress, found: tested };
+    }
+  }
+
+  /**
+   * Yields the changes of `base` that pass. If there are none, it returns those that help in part.
+   * `first` is the change that has led to `base`.
+   */
+  *#offerPassing(
+    base: AnsweredDesign<Answer>,
+    first?: RemedyLabel,
+  ): Generator<Progress & { readonly found?: TestedRemedy<Answer> }, readonly TriedChange<Answer>[] | undefined> {
+    const { design, answer } = base;
+    const candidates = candidateRemedies(remedyContext(design, this.trial.failuresOf(design.cluster, answer)));
+    const passing: TriedChange<Answer>[] = [];
+    const helping: TriedChange<Answer>[] = [];
+    for (const [done, candidate] of candidates.entries()) {
+      this.#progress = { done, total: candidates.length };
+      if (!hasRoomFor(candidate, passing)) continue;
+      const change = yield* mapProgress(this.#smallestOf(base, candidate), () => this.#progress);
+      if (!change || !hasRoomFor(change.remedy, passing)) continue;
+      if (!this.trial.passes(change.answer)) {
+        helping.push(change);
+        continue;
+      }
+      const tested = yield* this.#testForHarm(change);
+      if (!tested) continue;
+      passing.push(change);
+      yield { ...this.#progress, found: first ? { ...tested, remedy: joinLabels(first, change.remedy) } : tested };
+    }
+    return passing.length > 0 ? undefined : helping;
+  }
+
+  /** Tries a change, and leaves out the parts without which it does as well. */
+  *#smallestOf(base: AnsweredDesign<Answer>, whole: Remedy): Work<TriedChange<Answer> | undefined> {
+    let remedy = whole;
+    let change = yield* this.#tryChange(base, whole);
+    const count = whole.parts?.count ?? 0;
+    if (!change || count > maxPartsTried) return change;
+    for (let index = count - 1; index >= 0 && remedy.parts && remedy.parts.count > 1; index--) {
+      const smaller = remedy.parts.without(index);
+      const without = yield* this.#tryChange(base, smaller);
+      if (!without || this.#compare(without.answer, change.answer) > 0) continue;
+      remedy = smaller;
+      change = without;
+    }
+    return change;
+  }
+
+  /** Returns undefined unless the change makes the answer better. */
+  *#tryChange(base: AnsweredDesign<Answer>, remedy: Remedy): Work<TriedChange<Answer> | undefined> {
+    const { calculate, hasDrawback, mayHelp } = this.trial;
+    yield this.#progress;
+    const design = this.#tester.apply(inLineBreaksOf(base.design, remedy.edits), base.design);
+    if (!keepsServices(base.design.cluster, design.cluster)) return undefined;
+    if (mayHelp && !(yield* mayHelp(base.answer, design.cluster))) return undefined;
+    const answer = yield* calculate(design.cluster);
+    if (!answer || this.#compare(answer, base.answer) >= 0 || hasDrawback(base.answer, answer)) return undefined;
+    return this.#tester.hasNewErrors(design) ? undefined : { remedy, design, answer };
+  }
+
+  *#testForHarm(change: TriedChange<Answer>): Work<TestedRemedy<Answer> | undefined> {
+    const harmed = yield* this.#tester.acceptedHarm(change.design, acceptedKinds, this.#progress);
+    return harmed && { ...change, harmed };
+  }
+
+  /** Orders answers, the best first. */
+  #compare(left: Answer, right: Answer): number {
+    const ofRight = this.trial.problemsOf(right);
+    const differences = this.trial.problemsOf(left).map((count, index) => count - (ofRight[index] ?? 0));
+    return differences.find((difference) => difference !== 0) ?? 0;
+  }
+}
+
+/** Checks whether a list is not full, and has neither this change nor another of its series. */
+function hasRoomFor(
+  { title, series }: TriedChange<unknown>['remedy'],
+  offered: readonly TriedChange<unknown>[],
+): boolean {
+  const isAlike = ({ remedy }: TriedChange<unknown>): boolean =>
+    remedy.title === title || (series !== undefined && remedy.series === series);
+  return offered.length < maxRemedies && !offered.some(isAlike);
+}
+
+/**
+ * Yields the cheapest changes that pass. If none does, the best one is tried with a second change. Only if that fails too,
+ * it yields those that help in part, the best first. None causes an error, or harm that it does not name.
+ */
+export function findRemedies<Answer>(
+  today: AnsweredDesign<Answer>,
+  trial: RemedyTrial<Answer>,
+): RemedySearch<TestedRemedy<Answer>> {
+  return new Search(today, trial).run();
+}

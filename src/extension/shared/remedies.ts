@@ -1,0 +1,92 @@
+/** Connects the section *What would help* of the planning pages to the server. */
+import * as vscode from 'vscode';
+import { outdatedText } from '../../protocol/files';
+import { isPosition, isRecord, isStringList } from '../../protocol/parse';
+import {
+  findRemediesRequest,
+  type FromRemedies,
+  remediesFoundNotification,
+  remedyChangeRequest,
+  type RemedyList,
+  type RemedyPage,
+  type RemedyQuestion,
+  stopRemediesNotification,
+  type ToRemedies,
+} from '../../protocol/remedies';
+import { sameUri } from './designs';
+import { guard, UserError } from './errors';
+import type { PageChannel, PageHandlers, PageParser } from './page-panel';
+import type { Services } from './services';
+
+const pages: readonly RemedyPage[] = ['tolerance', 'targets', 'maintenance'];
+
+function parseQuestion(value: unknown): RemedyQuestion | undefined {
+  if (!isRecord(value)) return undefined;
+  const { page, failures, kinds, order } = value;
+  if (page === 'targets') return { page };
+  if (page === 'maintenance') return { page, order: isStringList(order) ? order : undefined };
+  return page === 'tolerance' && isPosition(failures) && isStringList(kinds) ? { page, failures, kinds } : undefined;
+}
+
+export const parseFromRemedies: PageParser<FromRemedies> = (message) => {
+  const { type, search, title } = message;
+  const question = parseQuestion(message['question']);
+  if (type === 'findRemedies' && question && isPosition(search)) return { type, search, question };
+  const page = pages.find((known) => known === message['page']);
+  if (!page) return undefined;
+  if (type === 'stopRemedies') return { type, page };
+  const isButton = type === 'showRemedy' || type === 'applyRemedy';
+  return isButton && typeof title === 'string' ? { type, page, title } : undefined;
+};
+
+const stopTask = 'stop trying changes';
+
+/** `update` calculates the page again. */
+export function remedyHandlers(
+  { server, history, changes, log }: Services,
+  design: vscode.Uri,
+  channel: Pick<PageChannel<ToRemedies>, 'post' | 'add'>,
+  update: () => Promise<void>,
+): PageHandlers<FromRemedies> {
+  const uri = design.toString();
+  const stop = (page: RemedyPage): Promise<void> => server.notify(stopRemediesNotification, { uri, page });
+  const changeOf = async (page: RemedyPage, title: string) => {
+    await vscode.workspace.openTextDocument(design);
+    const change = await server.request(remedyChangeRequest, { uri, page, title });
+    if (change) return change;
+    await update();
+    throw new UserError('The design has changed, so the changes are tried again.');
+  };
+  channel.add({ dispose: () => guard(log, stopTask, () => Promise.all(pages.map(stop))) });
+  channel.add(
+    server.on(remediesFoundNotification, ({ uri: searched, search, list }) => {
+      if (sameUri(searched, design)) channel.post({ type: 'remedies', search, list });
+    }),
+  );
+  return {
+    findRemedies: {
+      task: 'try changes',
+      run: async ({ search, question }) => {
+        let list: RemedyList = { remedies: [], state: 'stopped', note: '' };
+        try {
+          await vscode.workspace.openTextDocument(design);
+          list = await server.request(findRemediesRequest, { uri, search, question });
+        } finally {
+          channel.post({ type: 'remedies', search, list });
+        }
+      },
+    },
+    stopRemedies: { task: stopTask, run: ({ page }) => stop(page) },
+    showRemedy: {
+      task: 'show the change',
+      run: async ({ page, title }) => changes.show(design, title, (await changeOf(page, title)).texts),
+    },
+    applyRemedy: {
+      task: 'apply the change',
+      run: async ({ page, title }) => {
+        if (!(await history.apply((await changeOf(page, title)).files))) throw new UserError(outdatedText);
+        await update();
+      },
+    },
+  };
+}

@@ -1,0 +1,107 @@
+/** The remedies of any answer in words, each with the files that it changes. */
+import type { Progress } from '../../analysis/progress';
+import type { Work } from '../../analysis/questions/trials';
+import { maxTestedMachines } from '../../analysis/remedies/change-tester';
+import {
+  type AnsweredDesign,
+  findRemedies,
+  type RemedySearch,
+  type RemedyTrial,
+  type TestedRemedy,
+} from '../../analysis/remedies/search';
+import type { Cluster } from '../../model/cluster';
+import type { Design } from '../../model/design';
+import type { ChangedFile, RemedyView } from '../../protocol/remedies';
+import { distinct } from '../../util/arrays';
+import { mapProgress } from '../../util/slices';
+import { formatCount, formatNumber, formatSome, paragraph } from '../../util/text';
+import { formatFaults } from '../recovery/instruction';
+
+export interface RemedyOffer {
+  readonly view: RemedyView;
+  readonly files: readonly ChangedFile[];
+}
+
+export type OfferSearch = RemedySearch<RemedyOffer>;
+
+/** Returns the headline that the command or page gives for a changed design, as a sentence. */
+export type HeadlineOf<Answer> = (changed: AnsweredDesign<Answer>) => Work<string>;
+
+function isTooLarge({ virtualMachines }: Cluster): boolean {
+  return virtualMachines.all.length > maxTestedMachines;
+}
+
+/** `lastResort`: what is left to do if no change helps. */
+export function describeNoRemedy(cluster: Cluster, lastResort?: string): string {
+  return isTooLarge(cluster)
+    ? `Changes are only tried for up to ${formatNumber(maxTestedMachines)} virtual machines.`
+    : paragraph('No change was found that helps.', lastResort);
+}
+
+export const lastResortOfMaintenance = 'Announce the outage.';
+
+/** For a headline that does not count its open questions itself. */
+export function withQuestionCount(headline: string, { length }: readonly unknown[]): string {
+  return paragraph(headline, length > 0 && `${formatCount(length, 'question is', 'questions are')} open.`);
+}
+
+export function changedFiles(original: Design, changed: Design): readonly ChangedFile[] {
+  return changed.documents
+    .filter((document) => !original.documents.includes(document))
+    .map((document) => ({ uri: document.file, text: document.text() }));
+}
+
+function describeRemedy<Answer>(
+  before: Answer,
+  { remedy, answer, harmed }: TestedRemedy<Answer>,
+  { passes, failingNames }: RemedyTrial<Answer>,
+): string {
+  const left = new Set(failingNames(answer));
+  const helped = distinct(failingNames(before)).filter((name) => !left.has(name));
+  const partial = helped.length > 0 ? `It only helps ${formatSome(helped)}.` : 'It only helps in part.';
+  return paragraph(
+    !passes(answer) && partial,
+    harmed.length > 0 && `If ${formatFaults(harmed)} fails, roles can then stay down until an administrator acts.`,
+    remedy.price,
+  );
+}
+
+/** Yields the remedies of an answer one after another. */
+export function* offerRemedies<Answer>(
+  today: AnsweredDesign<Answer>,
+  trial: RemedyTrial<Answer>,
+  headlineOf: HeadlineOf<Answer>,
+): OfferSearch {
+  if (isTooLarge(today.design.cluster)) return;
+  for (const { found, ...progress } of findRemedies(today, trial)) {
+    yield progress;
+    if (!found) continue;
+    const view = {
+      title: found.remedy.title,
+      then: yield* mapProgress(headlineOf(found), () => progress),
+      remark: describeRemedy(today.answer, found, trial),
+      passes: trial.passes(found.answer),
+    };
+    yield { ...progress, found: { view, files: changedFiles(today.design, found.design) } };
+  }
+}
+
+/** The same for a caller that does not have the answer of the trial. Yields none if that passes. */
+export function* calculateAndOfferRemedies<Answer>(
+  design: Design,
+  trial: RemedyTrial<Answer>,
+  headlineOf: HeadlineOf<Answer>,
+): OfferSearch {
+  const answer = isTooLarge(design.cluster) ? undefined : yield* trial.calculate(design.cluster);
+  if (answer && !trial.passes(answer)) yield* offerRemedies({ design, answer }, trial, headlineOf);
+}
+
+/** Completes a search. */
+export function* allOffers(search: OfferSearch): Generator<Progress, readonly RemedyOffer[], undefined> {
+  const offers: RemedyOffer[] = [];
+  for (const step of search) {
+    if (step.found) offers.push(step.found);
+    yield step;
+  }
+  return offers;
+}

@@ -1,0 +1,79 @@
+/** The remedies of the planning pages, each with the headline that its page would show. */
+import { FailureSimulator } from '../../analysis/failures/simulator';
+import { type MaintenanceRequest, planMaintenance } from '../../analysis/maintenance/plan';
+import { maintenanceQuestions } from '../../analysis/questions/maintenance';
+import { targetQuestions } from '../../analysis/questions/targets';
+import type { Work } from '../../analysis/questions/trials';
+import type { AnsweredDesign } from '../../analysis/remedies/search';
+import { maintenanceTrial } from '../../analysis/remedies/trials/maintenance';
+import { targetsTrial } from '../../analysis/remedies/trials/targets';
+import { verificationTrial } from '../../analysis/remedies/trials/verification';
+import type { TargetsVerdict } from '../../analysis/targets/targets';
+import { errorFindings } from '../../checks/check';
+import type { Cluster } from '../../model/cluster';
+import type { Design } from '../../model/design';
+import { maintenanceSettingsOf } from '../../model/maintenance';
+import type { RemedyQuestion } from '../../protocol/remedies';
+import type { ToleranceChoice } from '../../protocol/tolerance';
+import { maintenanceView } from '../maintenance/plan';
+import { targetsView } from '../targets/table';
+import { describeDesignErrors } from '../targets/verdict';
+import { emptyResults, kindsOf, requestOf, withSteps } from '../tolerance/results';
+import { tolerancePageSteps } from '../tolerance/steps';
+import { toleranceVerdict } from '../tolerance/verdict';
+import { calculateAndOfferRemedies, type OfferSearch, withQuestionCount } from './offers';
+
+export function* targetsHeadline({ design, answer }: AnsweredDesign<TargetsVerdict>): Work<string> {
+  const { cluster } = design;
+  const errors = describeDesignErrors(errorFindings(design));
+  const questions = yield* targetQuestions(new FailureSimulator(cluster), answer, errors);
+  const { verdict, facts } = targetsView(cluster, answer, errors, questions);
+  // A red headline does not count the facts that may still turn it.
+  return withQuestionCount(`${verdict.title}.`, verdict.state === 'failed' ? facts : []);
+}
+
+function* toleranceHeadline(design: Design, choice: ToleranceChoice): Work<string> {
+  let results = emptyResults(design, choice);
+  let hasAsked = false;
+  for (const step of tolerancePageSteps(design.cluster, requestOf(results.failures, results.kinds))) {
+    // The availability follows the questions, and does not change the verdict.
+    if (hasAsked && 'downtimes' in step) break;
+    hasAsked = 'questions' in step;
+    results = withSteps(results, [step]);
+    yield { done: results.done, total: results.plan.total };
+  }
+  return `${toleranceVerdict({ ...results, state: 'done' }).title}.`;
+}
+
+/** The verdict of the page is only red for the failures that the design must survive. */
+function toleranceRemedies(design: Design, choice: ToleranceChoice): OfferSearch {
+  // Unless the user has left a kind out, the page also fails those that a change adds, such as a witness.
+  const hasAllKinds = kindsOf(design.cluster, choice).every(({ isChosen }) => isChosen);
+  const afterChange = hasAllKinds ? { ...choice, kinds: undefined } : choice;
+  return calculateAndOfferRemedies(design, verificationTrial(), (changed) =>
+    toleranceHeadline(changed.design, afterChange),
+  );
+}
+
+function maintenanceRemedies(design: Design, order: MaintenanceRequest['order']): OfferSearch {
+  const requestFor = (cluster: Cluster): MaintenanceRequest => ({
+    ...maintenanceSettingsOf(cluster),
+    ...(order && { order }),
+  });
+  return calculateAndOfferRemedies(design, maintenanceTrial(requestFor), function* ({ design: { cluster } }) {
+    const plan = yield* planMaintenance(cluster, requestFor(cluster));
+    const questions = yield* maintenanceQuestions(cluster, requestFor(cluster), plan);
+    return withQuestionCount(`${maintenanceView(cluster, plan).verdict.title}.`, questions);
+  });
+}
+
+export function pageRemedies(design: Design, question: RemedyQuestion): OfferSearch {
+  switch (question.page) {
+    case 'tolerance':
+      return toleranceRemedies(design, question);
+    case 'targets':
+      return calculateAndOfferRemedies(design, targetsTrial, targetsHeadline);
+    case 'maintenance':
+      return maintenanceRemedies(design, question.order);
+  }
+}

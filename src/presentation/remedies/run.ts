@@ -1,0 +1,40 @@
+/** What the result of a run suggests: the facts that the design lacks, and remedies. */
+import type { Work } from '../../analysis/questions/trials';
+import { scenarioQuestions } from '../../analysis/questions/scenarios';
+import { findRecoveryInSlices } from '../../analysis/recovery/recovery';
+import { findMissingFacts } from '../../analysis/remedies/missing-facts';
+import type { AnsweredDesign } from '../../analysis/remedies/search';
+import { runTrial, type SimulatedRun } from '../../analysis/remedies/trials/run';
+import type { Design } from '../../model/design';
+import type { Run } from '../../run/trace';
+import { mapProgress } from '../../util/slices';
+import { describeResult } from '../result/headline';
+import {
+  allOffers,
+  changedFiles,
+  offerRemedies,
+  type OfferSearch,
+  type RemedyOffer,
+  withQuestionCount,
+} from './offers';
+
+function* headlineOf({ answer: { cluster, run } }: AnsweredDesign<SimulatedRun>): Work<string> {
+  const recovery = yield* mapProgress(findRecoveryInSlices(cluster, run), () => ({ done: 0, total: 1 }));
+  const { headline } = describeResult(cluster, run, recovery);
+  return withQuestionCount(`${headline}.`, yield* scenarioQuestions(cluster, run));
+}
+
+export function runRemedies(design: Design, run: Run): OfferSearch {
+  const answer = { cluster: design.cluster, run };
+  return offerRemedies({ design, answer }, runTrial(answer), headlineOf);
+}
+
+export function* runSuggestions(design: Design, run: Run): Work<readonly RemedyOffer[]> {
+  const facts: RemedyOffer[] = [];
+  for (const fact of yield* findMissingFacts(design, run)) {
+    const then = yield* headlineOf(fact);
+    const view = { title: fact.remedy.title, then, remark: '', passes: false, isFact: true } as const;
+    facts.push({ view, files: changedFiles(design, fact.design) });
+  }
+  return [...facts, ...(yield* allOffers(runRemedies(design, run)))];
+}

@@ -1,0 +1,23 @@
+/** The section *What would help* of a command. */
+import type { RemedyView } from '../../protocol/remedies';
+import { paragraph } from '../../util/text';
+import { deferred, heading, type Part, type Printout, quoteArgument, unwrapped } from '../printout';
+
+/**
+ * `next` searches one more remedy, so a terminal gets each as soon as it is found. `note` is printed if there is none.
+ * `mayApply`: whether the reader can use `--apply`.
+ */
+export function remediesText(next: () => RemedyView | undefined, note: string, mayApply: boolean): Printout {
+  const end = (first: RemedyView | undefined): Printout => {
+    if (!first) return [`  ${note}`];
+    return mayApply ? [unwrapped(`  To see a change, add: --apply ${quoteArgument(first.title)}`)] : [];
+  };
+  const rest = (first?: RemedyView): Part =>
+    deferred(() => {
+      const remedy = next();
+      if (!remedy) return end(first);
+      const { title, then, remark } = remedy;
+      return [`  - ${title}.`, `    ${paragraph('Then:', then, remark)}`, rest(first ?? remedy)];
+    });
+  return ['', heading('What would help:'), rest()];
+}

@@ -1,0 +1,65 @@
+/** A remedy keeps its promise: after it is applied, the same command gives the headline that it named. */
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { servicesOf } from '../../../src/analysis/failures/services';
+import type { RemedyView } from '../../../src/protocol/remedies';
+import { run } from '../../cli/run';
+import { clusterOf } from '../../support/design';
+import { hasFixedCases, propertyRuns } from '../../support/property-runs';
+import { anyDesign } from '../any-design';
+import { anyDesignWithMistakes } from './any-mistakes';
+import { anyDesignWithTargets } from './any-targets';
+
+interface Answer {
+  readonly remedies?: readonly RemedyView[];
+  readonly files?: readonly { readonly text: string }[];
+  readonly open_questions?: readonly unknown[];
+}
+
+async function jsonOf(args: readonly string[], text: string): Promise<Answer> {
+  const { stdout, stderr, status } = await run([...args, '--format', 'json', '-'], text);
+  if (status > 1) expect(stderr).toContain('has a tier');
+  return status > 1 ? {} : (JSON.parse(stdout) as Answer);
+}
+
+function requirementsOf(text: string): unknown {
+  const { tolerates, settings, tiers } = clusterOf(text);
+  return [tolerates, settings?.values.must_survive, tiers.all.map(({ values }) => values)];
+}
+
+const serviceNames = (text: string): string[] => servicesOf(clusterOf(text)).map(({ name }) => name);
+
+const failFirstNode = (text: string): string => `0s fail node "${clusterOf(text).nodes.all[0]?.name ?? ''}"`;
+
+const designs = fc.oneof(anyDesign, anyDesignWithMistakes);
+
+it.each<readonly [string, (text: string) => readonly string[], fc.Arbitrary<string>, number]>([
+  ['verify', () => [], designs, 16],
+  ['maintenance', () => [], designs, 8],
+  ['simulate', (text) => ['--at', failFirstNode(text)], designs, 12],
+  ['targets', () => [], anyDesignWithTargets.map(([text]) => text), 3],
+])('%s gives the headline that its remedy promises', async (command, optionsOf, texts, runs) => {
+  let applied = 0;
+  const property = fc.asyncProperty(texts, fc.nat(), async (text, choice) => {
+    const args = [command, ...optionsOf(text)];
+    const { remedies = [] } = await jsonOf([...args, '--remedies'], text);
+    expect(remedies.length).toBeLessThanOrEqual(3);
+    expect(new Set(remedies.map(({ passes }) => passes)).size).toBeLessThanOrEqual(1);
+    const remedy = remedies[choice % remedies.length];
+    if (!remedy) return;
+    applied += 1;
+    const changed = (await jsonOf([...args, '--apply', remedy.title], text)).files?.[0]?.text ?? '';
+    const { stdout } = await run([...args, '-'], changed, { columns: 10_000, hasColor: false });
+    const [, mark, headline = ''] = /^([√!×]?) ?(.*)/.exec(stdout) ?? [];
+    expect(remedy.then.replace(/ \d+ questions? (?:is|are) open\.$/, ''), remedy.title).toBe(
+      headline.replace(/ \d+ questions? (?:is|are) open\.$/, ''),
+    );
+    expect(mark !== '×', remedy.title).toBe(remedy.passes);
+    const { open_questions = [] } = await jsonOf(args, changed);
+    if (remedy.passes && open_questions.length > 0) expect(remedy.then, remedy.title).toContain('question');
+    expect(requirementsOf(changed)).toEqual(requirementsOf(text));
+    expect(serviceNames(changed)).toEqual(expect.arrayContaining(serviceNames(text)));
+  });
+  await fc.assert(property, { numRuns: propertyRuns(runs) });
+  if (hasFixedCases) expect(applied).toBeGreaterThan(0);
+});

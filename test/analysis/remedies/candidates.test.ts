@@ -1,0 +1,87 @@
+import { expect, it } from 'vitest';
+import { faultKinds } from '../../../src/model/kinds';
+import { pageRemedies } from '../../../src/presentation/remedies/pages';
+import { designOf } from '../../support/design';
+import { keptApart, remediesIn } from '../../support/remedies';
+
+interface Parts {
+  readonly cluster?: string;
+  readonly a?: string;
+  readonly b?: string;
+  readonly machine?: string;
+  readonly more?: string;
+}
+
+const witness = 'quorum { witness = "account" }';
+
+function twoNodes({ cluster = witness, a = '', b = '', machine = 'memory = 8GB', more = '' }: Parts): string {
+  return `cluster C { version = "2025"  ${cluster} }
+node A { memory = 64GB  ${a} }
+node B { memory = 64GB  ${b} }
+group V { owner = A  virtual_machine V { ${machine} } }
+${more}`;
+}
+
+const onDisk = 'memory = 8GB  vhd "F:/v.vhdx"';
+const tolerance = { page: 'tolerance', failures: 1, kinds: faultKinds } as const;
+
+it.each<readonly [title: string, parts: Parts]>([
+  ['Use a file share witness on another server', { cluster: '' }],
+  [
+    'Move the witness to the cloud',
+    {
+      cluster: 'must_survive = [site]  witness_site = East  quorum { witness = "//FS/W" }',
+      a: 'site = East',
+      b: 'site = West',
+      machine: onDisk,
+      more: 'site East  site West  site Third  storage S { site = Third  mttr = 1h }\nstorage T { site = West }\ndisk D { storage = S  volume "F:"  replica T }',
+    },
+  ],
+  ['Set virtual_tpm of V to shared', { machine: 'memory = 8GB  generation = 2  virtual_tpm = local' }],
+  ['Set processors of V to 8', { a: 'processors = 32', b: 'processors = 8', machine: 'memory = 8GB  processors = 16' }],
+  ['Install a spare GPU in B', { a: 'devices = ["GPU"]', machine: 'memory = 8GB  assigned_devices = ["GPU"]' }],
+  ['Connect B to S', { machine: onDisk, more: 'storage S { nodes = [A] }  disk D { storage = S  volume "F:" }' }],
+  [
+    'Add an IP address in West to Web',
+    {
+      a: 'networks = [East, Link]',
+      b: 'networks = [West, Link]',
+      more: `network East  network West  network Link { role = cluster }
+group Web { owner = A  ip_address IP { network = East }  network_name Name { depends_on = IP } }`,
+    },
+  ],
+  [
+    'Allow B to own V, and allow A to own W, and give all nodes 96 GB',
+    {
+      machine: 'memory = 40GB  possible_owners = [A]',
+      more: 'group W { owner = B  virtual_machine W { memory = 40GB  possible_owners = [B] } }',
+    },
+  ],
+])('the first remedy for a design that does not survive is "%s"', (title, parts) => {
+  expect(remediesIn(pageRemedies(designOf(twoNodes(parts)), tolerance))[0]).toMatchObject({ title, passes: true });
+});
+
+it('offers processor compatibility for a plan whose virtual machine cannot move', () => {
+  const text = twoNodes({ a: 'processor_generation = "Ice Lake"', b: 'processor_generation = "Skylake"' });
+  const [first] = remediesIn(pageRemedies(designOf(text), { page: 'maintenance', order: undefined }));
+  expect(first).toMatchObject({ title: 'Set processor_compatibility for V', passes: true });
+});
+
+it.each([
+  ['a green design', twoNodes({})],
+  [
+    'a requirement that only its removal would meet',
+    twoNodes({
+      cluster: `${witness}  must_survive = [storage]`,
+      machine: onDisk,
+      more: 'storage S  disk D { storage = S  volume "F:" }',
+    }),
+  ],
+  [
+    'more than 1,000 virtual machines',
+    keptApart +
+      Array.from({ length: 999 }, (_, at) => `virtual_machine M${at} { memory = 1GB  state = off }`).join('\n'),
+  ],
+])('offers nothing for %s', (_, text) => {
+  expect(remediesIn(pageRemedies(designOf(text), tolerance))).toEqual([]);
+});
