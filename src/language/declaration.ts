@@ -84,7 +84,7 @@ export interface Fix {
   readonly preferred: boolean;
   readonly edits: readonly Edit[];
   readonly snippet?: true;
-  /** It declares blocks that were not read before, so their mistakes only appear afterwards. */
+  /** It declares or closes blocks that were not checked before, so their mistakes only appear afterwards. */
   readonly declaresBlocks?: true;
 }
 

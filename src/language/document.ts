@@ -6,7 +6,7 @@ import { binaryDeclaration, isBinary, withEncodingProblem } from './file-problem
 import { parseDeclaration } from './parser/parse';
 import { topKeywords } from './schema/schema';
 import { endOfLine, startOfLine, type Position, type Range } from './span';
-import { hasExtraBrace, joinUnindented } from './unindented';
+import { joinUnindented, mayBePiece } from './unindented';
 
 /** A position in a document: a declaration and the offset in it. Changes to earlier declarations do not affect it. */
 export interface DocumentSpot {
@@ -49,14 +49,14 @@ export function createDocument(file: string, text: string, isLegacy = false): Do
   return assemble(file, declarations, startsOf(declarations), {
     openComment: split.openComment,
     covered: [],
-    extraBrace: declarations.some(hasExtraBrace),
+    hasPieces: declarations.some(mayBePiece),
   });
 }
 
 /** What the next edit needs to know about the whole text. */
 interface TextState {
-  /** Whether a declaration has a `}` too many. */
-  readonly extraBrace: boolean;
+  /** Whether a declaration can be only a piece of a block. */
+  readonly hasPieces: boolean;
   /** Whether a block comment is not closed. */
   readonly openComment: boolean;
   /** Declarations that are inside a comment since an earlier edit. They are reused if the comment is removed again. */
@@ -69,7 +69,7 @@ function createBinary(file: string, text: string): Document {
   const document = assemble(file, declarations, startsOf(declarations), {
     openComment: false,
     covered: [],
-    extraBrace: false,
+    hasPieces: false,
   });
   const change: Document['change'] = ({ start, end }, newText) =>
     createDocument(file, text.slice(0, document.offsetAt(start)) + newText + text.slice(document.offsetAt(end)));
@@ -182,7 +182,7 @@ function lineEnd(text: string, nextStart: number): number {
 function replace(
   document: Document,
   starts: DeclarationStarts,
-  { openComment, covered, extraBrace }: TextState,
+  { openComment, covered, hasPieces }: TextState,
   start: number,
   end: number,
   newText: string,
@@ -211,10 +211,10 @@ function replace(
   const fresh = cut(file, part.text, split.starts, [...part.known, ...covered]);
   const joined = spliced(declarations, first, after - first, fresh);
   const replaced = { declarations: joined, start: first, dropped: after - first, added: fresh.length };
-  const mayJoin = extraBrace || fresh.some(hasExtraBrace);
+  const mayJoin = hasPieces || fresh.some(mayBePiece);
   const whole = mayJoin ? joinUnindented(joined, (text) => parseDeclaration(file, text)) : joined;
   const state = {
-    extraBrace: mayJoin && whole.some(hasExtraBrace),
+    hasPieces: mayJoin && whole.some(mayBePiece),
     openComment: split.openComment,
     covered: coveredAfter(covered, part.known, fresh, end - start),
   };

@@ -141,6 +141,9 @@ describe('incremental document', () => {
       '{',
       '}',
       '\ndefaults {\n',
+      '\ngroup Q {\n',
+      '\nsite S {\n',
+      '\nvirtual_machine V {\n}\n',
       '\ngroup R {\n}\n}\n',
       '"',
       '/*',
@@ -214,7 +217,10 @@ it.each([
   ['guest_cluster G {|group R {|}|group S|}|node A', 2, 0],
   ['group R {|virtual_machine V {|}|}', 1, 0],
   ['defaults {|node { }|group {|}|}', 1, 0],
-  ['guest_cluster G {|group R {|}|node A', 3, 1],
+  ['guest_cluster G {|group R {|}|node A', 2, 1],
+  ['guest_cluster G {|  members = []|group R {|}|node A', 3, 1],
+  ['group R {|physical_disk D|virtual_machine V {|}|}', 1, 0],
+  ['defaults {|node { }|node A', 2, 1],
   ['guest_cluster G {|node A {|}|}', 2, 2],
 ])('without indentation, %s has %i declarations and %i errors, also when it is typed', (lines, count, errors) => {
   const text = lines.replaceAll('|', '\n');

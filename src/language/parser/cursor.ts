@@ -5,6 +5,16 @@ import { startOfLine, type Span } from '../span';
 import type { Token } from '../tokens';
 import type { Word } from '../tree';
 
+/** The places at which the parser reads a `}` that the text lacks. */
+export interface MissingBraces {
+  /** Sorted. */
+  readonly offsets: readonly number[];
+  /** Whether other places would fit as well, and give another design. */
+  readonly isGuess: boolean;
+}
+
+const noMissingBraces: MissingBraces = { offsets: [], isGuess: false };
+
 /** Reads tokens from left to right and collects syntax errors. */
 export class Cursor {
   readonly problems: Problem[] = [];
@@ -14,14 +24,16 @@ export class Cursor {
   readonly lacksClosing: boolean;
   /** Whether the text has more `}` than `{`. */
   readonly lacksOpening: boolean;
+  /** Number of blocks that have ended without a `}`. */
+  unclosedBlocks = 0;
   private readonly end: Token;
   private index = 0;
 
-  /** The last token must be the `end` token. `byIndentation`: indentation determines where an unclosed block ends. */
+  /** The last token must be the `end` token. */
   constructor(
     readonly text: string,
     private readonly tokens: readonly Token[],
-    readonly byIndentation = false,
+    readonly missingBraces = noMissingBraces,
   ) {
     const open = countOpenBraces(tokens);
     this.lacksClosing = open > 0;
@@ -38,6 +50,11 @@ export class Cursor {
     const token = this.peek();
     if (token !== this.end) this.index += 1;
     return token;
+  }
+
+  /** Checks whether a `}` is missing before the next token. */
+  isAtMissingBrace(): boolean {
+    return this.lacksClosing && this.peek().start >= (this.missingBraces.offsets[this.unclosedBlocks] ?? Infinity);
   }
 
   /** Skips tokens. The `end` token must not be among them. */

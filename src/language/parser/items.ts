@@ -1,9 +1,10 @@
 /** Parses blocks and the items in them, and recovers from missing or extra braces. */
 
 import { trimmedToLength } from '../../util/arrays';
-import type { Problem } from '../declaration';
-import { attributeSchema, blockSchema, keyedAttributes } from '../schema/schema';
-import { coveringSpan, type Span } from '../span';
+import type { Problem, Replacement } from '../declaration';
+import { attributeSchema, blockSchema, keyedAttributes, mayContain } from '../schema/schema';
+import { isNameWithDigit } from '../schema/units';
+import { coveringSpan, endOfLine, startOfLine, type Span } from '../span';
 import type { Token } from '../tokens';
 import type { Block, Item, Word } from '../tree';
 import { parseAttribute, parseWithoutEquals } from './attribute';
@@ -46,7 +47,7 @@ export function parseItems(cursor: Cursor, around: Surroundings): readonly Item[
   for (;;) {
     const token = cursor.peek();
     if (token.kind === 'end' || (token.kind === '}' && around.inBraces)) return trimmedToLength(items);
-    if (token.kind === around.closer) return trimmedToLength(items);
+    if (token.kind === around.closer || (around.inBraces && cursor.isAtMissingBrace())) return trimmedToLength(items);
     if (around.byIndentation && endsByIndentation(cursor, token, around)) return trimmedToLength(items);
     const header = token.kind === ';' ? undefined : foreignHeader(cursor, around.parent);
     const size = hasStatements ? undefined : sizeAfterLabel(cursor);
@@ -59,7 +60,7 @@ export function parseItems(cursor: Cursor, around: Surroundings): readonly Item[
       if (item) items.push(item);
     } else if (token.kind === 'string' && isSign(cursor.peek(1)) && onSameLine(cursor.peek(1))) {
       items.push(parseAttribute(cursor, around.parent, undefined));
-    } else if (token.kind === '{' && !cursor.byIndentation && around.depth < maxDepth) {
+    } else if (token.kind === '{' && !cursor.lacksClosing && around.depth < maxDepth) {
       items.push(...parseExtraBraces(cursor, around));
     } else skipStray(cursor, token);
   }
@@ -114,13 +115,18 @@ function endsStray(cursor: Cursor): boolean {
   return kind === '}' || kind === ';' || startsItem(cursor);
 }
 
+/** Checks for a block without a body, such as `storage 3PAR`. */
+function isLabelWithDigit(cursor: Cursor, { parent }: Surroundings): boolean {
+  return mayContain(parent, cursor.peek().text) && isNameWithDigit(cursor.peek(1).text);
+}
+
 function parseItem(cursor: Cursor, around: Surroundings): Item | undefined {
   const token = cursor.peek();
   const next = cursor.peek(1);
   const sameLine = onSameLine(next);
   if (isSign(next) && sameLine) return parseAttribute(cursor, around.parent, undefined);
   if (next.kind === '{') return parseBlock(cursor, around, undefined);
-  if (sameLine && next.kind === 'number' && cursor.peek(2).kind === '{') {
+  if (sameLine && next.kind === 'number' && (cursor.peek(2).kind === '{' || isLabelWithDigit(cursor, around))) {
     cursor.report(`'${next.text}' needs quotation marks: a name without them starts with a letter.`, spanOf(next), {
       title: 'Add quotation marks',
       span: spanOf(next),
@@ -342,22 +348,35 @@ function tooDeep(cursor: Cursor, header: Header, start: number | undefined): Blo
 
 /** Parses the items of a block and its `}`, with the cursor after the `{` at `start`. */
 function parseBody(cursor: Cursor, around: Surroundings, header: Header, start: number): Block {
-  const { span, indentation } = header;
+  const { span } = header;
   if (around.depth >= maxDepth) return tooDeep(cursor, header, start);
-  const items = parseItems(cursor, insideOf(header, around, cursor.byIndentation));
+  const items = parseItems(cursor, insideOf(header, around, false));
   const close = cursor.peek();
-  if (close.kind === '}' && !(cursor.byIndentation && endsOuter(cursor, close, indentation))) {
+  if (close.kind === '}' && !cursor.isAtMissingBrace()) {
     cursor.next();
     return blockOf(header, { start, end: close.end }, items);
   }
   const end = Math.max(cursor.lastEnd(), start + 1);
+  cursor.unclosedBlocks += 1;
   const before = close.kind === 'end' ? '' : ` before ${describeToken(close)}`;
   cursor.report(`The block '${cursor.text.slice(span.start, span.end)}' is not closed. Expected '}'${before}.`, span, {
     title: "Insert the missing '}'",
-    span: { start: end, end },
-    newText: `\n${' '.repeat(indentation)}}`,
+    isGuess: cursor.missingBraces.isGuess,
+    declaresBlocks: true,
+    ...closingBrace(cursor, header, { start, end }),
   });
   return blockOf(header, { start, end }, items);
+}
+
+/** Writes the `}` of a body. A comment stays on the line of the last item, whose value it can mark as assumed. */
+function closingBrace(cursor: Cursor, header: Header, { start, end }: Span): Replacement {
+  const { text } = cursor;
+  if (endOfLine(text, start) >= end || onSameLine(cursor.peek())) return { span: { start: end, end }, newText: ' }' };
+  const comments = /^(?:[ \t]*(?:\/\*.*?\*\/|(?:#|\/\/).*))*/.exec(text.slice(end, endOfLine(text, end)));
+  const offset = end + (comments?.[0].length ?? 0);
+  const lineStart = startOfLine(text, header.span.start);
+  const newLine = (text.includes('\r\n') ? '\r\n' : '\n') + text.slice(lineStart, lineStart + header.indentation);
+  return { span: { start: offset, end: offset }, newText: `${newLine}}` };
 }
 
 /** Checks whether a `}` closes an outer block, because it is indented less than the header of the open block. */

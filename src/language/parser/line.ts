@@ -1,6 +1,6 @@
 /** Reads the words of one scenario statement. */
 
-import { durationUnits, unitForSpelling, millisecondsOf } from '../schema/units';
+import { durationUnits, isNameWithDigit, unitForSpelling, millisecondsOf } from '../schema/units';
 import type { Token } from '../tokens';
 import type { NumberValue, Word } from '../tree';
 import { describeToken, isWord, spanOf, wordOfToken, type Cursor } from './cursor';
@@ -51,7 +51,13 @@ export function peekInLine(line: ParsedLine): Token | undefined {
 export function reportLineProblem(line: ParsedLine, message: string): undefined {
   if (!line.failed) {
     const token = peekInLine(line);
-    line.report(message, token ? spanOf(token) : { start: line.end, end: line.end });
+    const span = token ? spanOf(token) : { start: line.end, end: line.end };
+    const lacksQuotes = token?.kind === 'number' && isNameWithDigit(token.text);
+    line.report(
+      message,
+      span,
+      lacksQuotes ? { title: 'Add quotation marks', span, newText: `"${token.text}"` } : undefined,
+    );
   }
   line.failed = true;
   return undefined;

@@ -4,19 +4,20 @@ import { trimmedToLength } from '../../util/arrays';
 import type { Declaration, Problem } from '../declaration';
 import { lex } from '../lexer';
 import { lineStartsOf, type Span } from '../span';
+import type { Token } from '../tokens';
 import type { AtStatement, Block } from '../tree';
-import { Cursor } from './cursor';
+import { Cursor, indentationAt, type MissingBraces } from './cursor';
 import { parseItems, topLevel } from './items';
+import { bestBracePlaces } from './missing-brace';
 import { parseActionLine } from './statements';
 
 /**
- * Parses the text of one declaration. Never fails: syntax errors are reported, and the rest is parsed. If a `}` is
- * missing, the indentation shows where.
+ * Parses the text of one declaration. Never fails: syntax errors are reported, and the rest is parsed.
  */
 export function parseDeclaration(file: string, text: string): Declaration {
   const { tokens, comments, problems } = lex(text);
   const usual = new Cursor(text, tokens);
-  const cursor = usual.lacksClosing ? new Cursor(text, tokens, true) : usual;
+  const cursor = usual.lacksClosing ? new Cursor(text, tokens, findMissingBraces(text, tokens)) : usual;
   const blocks = blocksOf(cursor);
   const all = problems.length === 0 ? cursor.problems : [...outside(problems, cursor.replaced), ...cursor.problems];
   return {
@@ -27,6 +28,32 @@ export function parseDeclaration(file: string, text: string): Declaration {
     problems: trimmedToLength(all.sort((a, b) => a.span.start - b.span.start)),
     lineStarts: trimmedToLength(lineStartsOf(text)),
   };
+}
+
+/** The text is parsed again for each missing brace. Further blocks end with the text. */
+const maxMissingBraces = 16;
+
+/** Places one missing `}` after the other, until no block is left open. */
+function findMissingBraces(text: string, tokens: readonly Token[]): MissingBraces {
+  const lineStarts = tokens.filter(({ startsLine }) => startsLine);
+  const indentations = new Map(lineStarts.map(({ start }) => [start, indentationAt(text, start)]));
+  const offsets: number[] = [];
+  // The starts of the items that a brace precedes, and of those that it could precede as well.
+  const chosen = new Set<number | undefined>();
+  const possible = new Set<number | undefined>();
+  while (offsets.length < maxMissingBraces) {
+    const cursor = new Cursor(text, tokens, { offsets, isGuess: false });
+    const last = blocksOf(cursor).at(-1);
+    if (!last || cursor.unclosedBlocks <= offsets.length) return { offsets, isGuess: possible.size > chosen.size };
+    const places = bestBracePlaces(text, indentations, last);
+    const [best] = places;
+    if (!best) break;
+    chosen.add(best.next?.span.start);
+    for (const { next } of places) possible.add(next?.span.start);
+    offsets.push(best.offset);
+    offsets.sort((left, right) => left - right);
+  }
+  return { offsets, isGuess: true };
 }
 
 /** Returns the problems that do not begin in one of the spans. Both lists must be sorted. */

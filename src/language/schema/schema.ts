@@ -74,3 +74,8 @@ export function mayContain(parent: string | undefined, keyword: string): boolean
   if (parent === undefined) return topKeywords.has(keyword);
   return blockSchema(parent)?.blocks?.includes(keyword) ?? false;
 }
+
+/** Checks whether `place` is a site or rack that a block can name as its location. */
+export function isLocatedIn(keyword: string, place: string): boolean {
+  return (place === 'site' || place === 'rack') && blockSchema(keyword)?.attributes[place] !== undefined;
+}

@@ -106,3 +106,9 @@ export function speedOfByteRate(text: string): string | undefined {
   const [, number, prefix] = /^(\d+(?:\.\d+)?)\s*([MG])B[/p]s$/.exec(text) ?? [];
   return prefix && `${Number(number) * 8}${prefix}bps`;
 }
+
+/** Checks whether a text such as `3PAR` is a name that lacks its quotes, and not a number with a unit. */
+export function isNameWithDigit(text: string): boolean {
+  const letters = /^\d+([a-z][\w-]+)$/i.exec(text)?.[1];
+  return letters !== undefined && knownUnit(letters) === undefined;
+}
