@@ -44,8 +44,18 @@ describe('the size of a pool', () => {
       [],
       [['error', '44TB', 'Use 18 drives in each node', 'Reduce Far to 40TB']],
     ],
-    ['comes from a label in TB', 'drives = 4  drive_size = 3.84TB', [], [['hint', '3.84TB', 'Use 3576GB']]],
-    ['comes from a label in GB', 'drives = 4  drive_size = 960GB', [], [['hint', '960GB', 'Use 894GB']]],
+    [
+      'comes from a label in TB',
+      'drives = 4  drive_size = 3.84TB',
+      [],
+      [['warning', '3.84TB', 'Use 3576GB (3.84TB on the label)']],
+    ],
+    [
+      'comes from a label in GB',
+      'drives = 4  drive_size = 960GB',
+      [],
+      [['warning', '960GB', 'Use 894GB (960GB on the label)']],
+    ],
   ])('%s', (_, attributes, sizes, expected) => {
     const design = designOf(poolDesign(attributes, sizes));
     const findings = sizeFindings(design);

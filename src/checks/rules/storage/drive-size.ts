@@ -1,18 +1,21 @@
 /** Finds drive sizes that were copied from a label. Labels count in powers of 1000, and designs in powers of 1024. */
-import type { Storage } from '../../../model/elements';
-import { attributeIn } from '../../edits/text';
+import { blocksIn } from '../../../model/bind/element';
+import { attributeIn, type BlockAt } from '../../edits/text';
 import { sizeBehindLabel } from '../../queries/drive-labels';
-import { elementsIn } from '../../queries/elements';
 import type { DeclarationRule, Found } from '../../rule';
 
 export const driveSize: DeclarationRule = {
   code: 'storage/drive-size',
-  severity: 'hint',
+  severity: 'warning',
   about: ['drive_size='],
-  check: (declaration) => elementsIn(declaration, 'storage').flatMap(copiedLabel),
+  check: ({ declaration }) =>
+    declaration.blocks
+      .flatMap((block) => (block.keyword.text === 'defaults' ? blocksIn(block) : [block]))
+      .filter(({ keyword }) => keyword.text === 'storage')
+      .flatMap((block) => copiedLabel({ block, declaration })),
 };
 
-function copiedLabel({ block, declaration }: Storage): readonly Found[] {
+function copiedLabel({ block, declaration }: BlockAt): readonly Found[] {
   const span = attributeIn(block, 'drive_size')?.value?.span;
   const written = span ? declaration.text.slice(span.start, span.end) : '';
   const actual = sizeBehindLabel(written);
@@ -23,7 +26,9 @@ function copiedLabel({ block, declaration }: Storage): readonly Found[] {
       message: `A drive with ${written} on its label has only ${actual}.`,
       detail: 'Labels count in powers of 1000, and designs in powers of 1024.',
       place,
-      fixes: [{ title: `Use ${actual}`, preferred: false, edits: [{ place, newText: actual }] }],
+      fixes: [
+        { title: `Use ${actual} (${written} on the label)`, preferred: true, edits: [{ place, newText: actual }] },
+      ],
     },
   ];
 }
