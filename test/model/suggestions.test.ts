@@ -68,7 +68,7 @@ describe("an administrator's word gets one error, whose fix writes the word of t
     [
       'processors = 2',
       'colour = 2',
-      "A virtual_machine has no attribute 'colour'. The nearest are configuration, configuration_path and processors. 'hacluster explain virtual_machine' lists all attributes.",
+      "A virtual_machine has no attribute 'colour'. 'hacluster explain virtual_machine' lists all attributes.",
       [{ title: 'Keep it as a comment', preferred: false }],
     ],
   ])('%s, replaced by %s, can only become a comment if it is not modelled', (right, written, message, fixes) => {

@@ -34,10 +34,11 @@ import {
 import { removeValues } from '../edits/value-fixes';
 import { attributeMoves, witnessMoves, type Nesting } from './misplaced';
 import { statementFixes } from './statements';
+import { machineFixes, sharePathEdits } from './block-moves';
 import { asComment } from './comment';
 import { splitDrives } from './drives';
 import { readingsOfComma, splitMemoryRange } from './quantities';
-import { namesOtherKind, splitNames } from './references';
+import { namesOtherKind, quoteDeclaredName, splitNames } from './references';
 import { labelFixes, otherMeanings, rewrittenAttribute, unknownBlockFixes } from './rewrites';
 import { asWitness, keepingWitnessKind, withoutWitnessKind } from './witness';
 
@@ -56,7 +57,7 @@ function withImpliedAttribute([at, parent]: Nesting, fix: Fix): Fix {
   const { keyword, items } = at.block;
   const special = specialBlock(keyword.text, parent?.block.keyword.text);
   const schema = blockSchema(special?.keyword ?? '');
-  if (!special || !schema) return fix;
+  if (!special || !schema) return { ...fix, edits: [...fix.edits, ...sharePathEdits(at)] };
   const attributes = items.filter((item) => item.kind === 'attribute');
   if (attributes.some(({ name }) => suggestAttribute(name.text, schema) === special.attribute)) return fix;
   const text = `${special.attribute} = ${special.value}`;
@@ -112,9 +113,13 @@ function headerFixes(cluster: Cluster, nesting: Nesting, { code, place, fixes }:
   const [own, parent] = nesting;
   const { keyword, label, body } = own.block;
   if (code === 'language/unknown-block' && !parent && kindOfRole(keyword.text)) return asGroup(own);
+  const ofMachine = code === 'language/unknown-block' && !parent ? machineFixes(cluster, own, fixes) : undefined;
+  if (ofMachine) return label ? ofMachine : [...labelFixes(own), ...ofMachine];
   const isQuorum = certainBlock(keyword.text, 'cluster') === 'quorum';
   if (code === 'language/unknown-block' && !isQuorum)
-    return fixes.length > 0 ? fixes.map((fix) => withImpliedAttribute(nesting, fix)) : unknownBlockFixes(nesting);
+    return fixes.length > 0
+      ? fixes.map((fix) => withImpliedAttribute(nesting, fix))
+      : unknownBlockFixes(cluster, nesting);
   if (!isQuorum || (code === 'language/syntax' && !label)) return fixes;
   // The label is the witness, which the usual fix would remove.
   if (label && !attributeIn(own.block, 'witness'))
@@ -196,6 +201,7 @@ export function withIntendedFixes(cluster: Cluster, findings: readonly Finding[]
     if (item?.kind === 'attribute' && code === 'language/wrong-type' && fixes.length === 0)
       return [
         ...(item.name.text === 'drives' ? splitDrives(nesting[0], item) : []),
+        ...quoteDeclaredName(cluster, nesting[0], item, place),
         ...removeDefaultValue(nesting[0], item),
       ];
     if (item?.kind === 'attribute' && code === 'language/unknown-attribute') {
@@ -216,7 +222,8 @@ export function withIntendedFixes(cluster: Cluster, findings: readonly Finding[]
       return keepingWitnessKind(cluster, name.text, { text: value.text, quoted: value.kind === 'string', place }, all);
     }
     if (item?.kind === 'attribute' && containsComment(declaration, item.span)) return fixes.map(keepingComments);
-    if (code === 'language/syntax' && place.span === block.keyword.span && !block.label) return labelFixes(nesting[0]);
+    if (code === 'language/syntax' && place.span === block.keyword.span && !block.label && fixes.length === 0)
+      return labelFixes(nesting[0]);
     const isHeader = !item && (code === 'language/unknown-block' || place.span === block.label?.span);
     return isHeader ? headerFixes(cluster, nesting, finding) : fixes;
   };

@@ -1,9 +1,9 @@
 /** Fixes that depend on what the names in a value are declared as. */
 
-import type { Fix } from '../../language/declaration';
+import type { Fix, Place } from '../../language/declaration';
 import { blockSchema } from '../../language/schema/schema';
 import type { AttributeSchema, Referring } from '../../language/schema/types';
-import { writeName } from '../../language/tokens';
+import { isNumber, writeName } from '../../language/tokens';
 import type { Attribute } from '../../language/tree';
 import { namespacesOfAttribute } from '../../model/bind/report';
 import { certainAttribute } from '../../model/bind/suggestions';
@@ -47,4 +47,15 @@ export function namesOtherKind(cluster: Cluster, at: BlockAt, attribute: Attribu
     (name) =>
       !canReferTo(cluster, schema, name) && namespaces.some((kind) => firstNamed(cluster, kind, name.toLowerCase())),
   );
+}
+
+/** `rack = 1` and `networks = [10G]` look like quantities, but lack their quotes if an element has this name. */
+export function quoteDeclaredName(cluster: Cluster, at: BlockAt, attribute: Attribute, place: Place): readonly Fix[] {
+  const schema = intendedSchema(at, attribute);
+  const name = place.declaration.text.slice(place.span.start, place.span.end);
+  if (!schema || !('to' in schema) || !/^\d/.test(name) || !canReferTo(cluster, schema, name)) return [];
+  const lacksBrackets = schema.type === 'references' && attribute.value?.kind !== 'list';
+  // `nodes = 2` can also be their number.
+  const fix = replaceValue(place, lacksBrackets ? `[${writeName(name)}]` : writeName(name));
+  return [{ ...fix, preferred: !lacksBrackets || !isNumber(name) }];
 }

@@ -1,42 +1,32 @@
 /** Fixes for facts that the language writes in another way than administrators do, such as `disks = […]` in a role. */
 
-import type { Edit, Fix } from '../../language/declaration';
+import type { Fix } from '../../language/declaration';
 import { blockSchema } from '../../language/schema/schema';
 import { writeName, writeString } from '../../language/tokens';
 import type { Attribute, Value } from '../../language/tree';
 import { readAddress, readSubnet } from '../../model/addresses';
-import {
-  adviceForAttribute,
-  certainBlock,
-  isModelled,
-  isWordForBlock,
-  misplacedResource,
-} from '../../model/bind/suggestions';
+import { adviceForAttribute, certainBlock, isModelled, isWordForBlock } from '../../model/bind/suggestions';
 import { adviceForWord, normalizeWord, type Rewrite } from '../../model/bind/usual-words';
 import type { Cluster } from '../../model/cluster';
 import { antiAffinityClassesOf } from '../edits/anti-affinity';
-import { writeTerm } from '../edits/dependency';
-import { endWithComments } from '../edits/groups';
 import { volumeFinder } from '../edits/move-to-volume';
 import { fileFormat } from '../edits/new-machines';
 import {
   attributeIn,
   containsComment,
-  deeperIndentation,
-  indentationOf,
   insertion,
-  isBlank,
-  lineBreakOf,
-  lineStartAt,
   removeKeepingComments,
   removeStatement,
   setAttribute,
   type BlockAt,
 } from '../edits/text';
 import { folderNameOf } from '../edits/unused-values';
+import { insertBeside, replaceBy } from './beside';
+import { blockMoves } from './block-moves';
 import { asComment } from './comment';
 import { drivesToPool } from './drives';
 import type { Nesting } from './misplaced';
+import { dependOn, type NewResource } from './providers';
 import { splitFailbackWindow } from './quantities';
 import { witnessFixes } from './witness';
 
@@ -62,27 +52,17 @@ function isNo(text: string): boolean {
   return /^(?:false|no|off|none|disabled)$/i.test(text);
 }
 
-/** Returns what separates statements at an offset: a new line if the statement there begins one. */
-function separatorAt({ declaration }: BlockAt, offset: number): string {
-  const { text } = declaration;
-  const beginsLine = isBlank(text, { start: lineStartAt(text, offset), end: offset });
-  return beginsLine ? lineBreakOf(declaration) + indentationOf(text, offset) : '  ';
+interface WrittenResource extends NewResource {
+  /** The text between its braces. */
+  readonly body?: string;
 }
 
-/** Replaces an attribute by statements in the same place. */
-function replaceBy(at: BlockAt, { span }: Attribute, statements: readonly string[]): Edit {
-  return { place: { declaration: at.declaration, span }, newText: statements.join(separatorAt(at, span.start)) };
-}
-
-/** Inserts statements after a block, at its level. */
-function insertBeside(at: BlockAt, statements: readonly string[]): Edit {
-  const separator = separatorAt(at, at.block.span.start);
-  const offset = separator.includes('\n') ? endWithComments(at) : at.block.span.end;
-  return insertion(at.declaration, offset, statements.map((text) => separator + text).join(''));
-}
-
-/** Replaces an attribute of a role, or of one of its resources, by resources of the role. */
-function asResources({ nesting, attribute }: Unknown, title: string, resources: readonly string[]): readonly Fix[] {
+/** Replaces an attribute of a role by resources. If it is that of a resource, this resource depends on them. */
+function asResources(
+  { nesting, attribute }: Unknown,
+  title: string,
+  resources: readonly WrittenResource[],
+): readonly Fix[] {
   const [own] = nesting;
   const role = nesting.find(({ block }) => block.keyword.text === 'group');
   if (!role?.block.label || resources.length === 0 || containsComment(own.declaration, attribute.span)) return [];
@@ -90,40 +70,32 @@ function asResources({ nesting, attribute }: Unknown, title: string, resources: 
   const hasMachine = role.block.items.some(
     (item) => item.kind === 'block' && certainBlock(item.keyword.text, 'group') === 'virtual_machine',
   );
-  const edits =
-    role === own
-      ? [replaceBy(own, attribute, resources)]
-      : [removeStatement(own.declaration, attribute.span), insertBeside(own, resources)];
-  return [{ title, preferred: !hasMachine && own.block.keyword.text !== 'resource', edits }];
+  const texts = resources.map(
+    ({ keyword, name, body }) => `${keyword} ${writeName(name)}${body ? ` { ${body} }` : ''}`,
+  );
+  const preferred = !hasMachine && own.block.keyword.text !== 'resource';
+  if (role === own) return [{ title, preferred, edits: [replaceBy(own, attribute, texts)] }];
+  const dependency = dependOn(own, resources, attribute);
+  return dependency ? [{ title, preferred, edits: [...dependency, insertBeside(own, texts)] }] : [];
 }
 
-/** A network name needs any one of its addresses, because each is for another subnet. */
 function asAddresses(unknown: Unknown): readonly Fix[] {
-  const { nesting, attribute } = unknown;
-  const [own] = nesting;
-  const addresses = textsOf(attribute.value);
+  const addresses = textsOf(unknown.attribute.value);
   if (!addresses.every((address) => /^[\da-f.:]+(?:\/\d+)?$/i.test(address))) return [];
-  const nameOf = (text: string): string => `IP Address ${text.replace(/\/.*/, '')}`;
   const resources = addresses.map((text) => {
     const [address = '', length] = text.split('/');
     const prefix = length === undefined ? '' : `  prefix_length = ${length}`;
-    return `ip_address ${writeName(nameOf(text))} { address = ${writeString(address)}${prefix} }`;
+    return { keyword: 'ip_address', name: `IP Address ${address}`, body: `address = ${writeString(address)}${prefix}` };
   });
-  const fixes = asResources(unknown, 'Write an ip_address for each address', resources);
-  if (own.block.keyword.text !== 'network_name' || attributeIn(own.block, 'depends_on')) return fixes;
-  const dependency = `depends_on = ${addresses.map(nameOf).map(writeTerm).join(' or ')}`;
-  return fixes.map((fix) => ({
-    ...fix,
-    edits: [replaceBy(own, attribute, [dependency]), insertBeside(own, resources)],
-  }));
+  return asResources(unknown, 'Write an ip_address for each address', resources);
 }
 
 function asNetworkName(unknown: Unknown): readonly Fix[] {
   const names = textsOf(unknown.attribute.value).filter((name) => !isYesOrNo(name));
   const resources = names.map((name) =>
     unknown.cluster.resources.get(name.toLowerCase())
-      ? `network_name ${writeName(`${name} Name`)} { computer_name = ${writeString(name)} }`
-      : `network_name ${writeName(name)}`,
+      ? { keyword: 'network_name', name: `${name} Name`, body: `computer_name = ${writeString(name)}` }
+      : { keyword: 'network_name', name },
   );
   return asResources(unknown, 'Change to a network_name', resources);
 }
@@ -133,7 +105,7 @@ function asDisks(unknown: Unknown): readonly Fix[] {
   const names = textsOf(unknown.attribute.value);
   const disks = names.map((name) => unknown.cluster.disks.get(name.toLowerCase()));
   if (!disks.every((disk) => disk && !disk.values.shared_volume)) return [];
-  const resources = names.map((name) => `physical_disk ${writeName(name)}`);
+  const resources = names.map((name) => ({ keyword: 'physical_disk', name }));
   return asResources(unknown, 'Write a physical_disk for each disk', resources);
 }
 
@@ -154,6 +126,16 @@ function asReplicas({ nesting: [own], attribute }: Unknown): readonly Fix[] {
   if (replicas.length === 0 || containsComment(own.declaration, attribute.span)) return [];
   const edits = [replaceBy(own, attribute, replicas)];
   return [{ title: 'Write a synchronous replica for each node', preferred: false, edits }];
+}
+
+function asPassthroughDisks({ cluster, nesting: [own], attribute }: Unknown): readonly Fix[] {
+  const names = textsOf(attribute.value);
+  const areDisks = names.length > 0 && names.every((name) => cluster.disks.get(name.toLowerCase()));
+  if (!areDisks || containsComment(own.declaration, attribute.span)) return [];
+  const disks = names.map((name) => `passthrough_disk ${writeName(name)}`);
+  return [
+    { title: 'Write a passthrough_disk for each disk', preferred: true, edits: [replaceBy(own, attribute, disks)] },
+  ];
 }
 
 /** A single node, without brackets, is the owner. */
@@ -302,6 +284,7 @@ const rewrites: Readonly<Record<Rewrite, (unknown: Unknown) => readonly Fix[]>> 
   'network name': asNetworkName,
   disks: asDisks,
   vhd: asVhd,
+  'passthrough disks': asPassthroughDisks,
   replicas: asReplicas,
   owner: asOwner,
   cores: asCores,
@@ -339,67 +322,12 @@ export function otherMeanings(cluster: Cluster, nesting: Nesting, attribute: Att
   return mayBeSockets ? asCores({ cluster, nesting, attribute }) : [];
 }
 
-/** Returns the text of a block, with another indentation of its further lines. */
-function reindented({ block, declaration }: BlockAt, indentation: string): string {
-  const old = indentationOf(declaration.text, block.span.start);
-  const written = declaration.text.slice(block.span.start, block.span.end);
-  return written.replaceAll(new RegExp(`\n${old}(?![\r\n])`, 'g'), `\n${indentation}`);
-}
-
-/** Puts a resource at the top of a file into a role of the same name. */
-function inOwnGroup(at: BlockAt): readonly Fix[] {
-  const { block, declaration } = at;
-  if (!block.label) return [];
-  const lineBreak = lineBreakOf(declaration);
-  const outer = indentationOf(declaration.text, block.span.start);
-  const inner = deeperIndentation(outer);
-  const header = `group ${writeName(block.label.text)}`;
-  const newText = [`${header} {`, inner + reindented(at, inner), `${outer}}`].join(lineBreak);
-  return [
-    { title: `Put it into ${header}`, preferred: true, edits: [{ place: { declaration, span: block.span }, newText }] },
-  ];
-}
-
-/** Each finding in a block has the fix for all of them, so their number is limited. */
-const maxMoved = 200;
-
-/** Moves the blocks that belong beside `parent` out of it, in their order. Their keywords have fixes of their own there. */
-function movedOut(parent: BlockAt, title: string, belongsBeside: (keyword: string) => boolean): readonly Fix[] {
-  const { block, declaration } = parent;
-  if (block.items.length > maxMoved) return [];
-  const moved = block.items
-    .filter((item) => item.kind === 'block')
-    .filter(({ keyword }) => belongsBeside(keyword.text));
-  const indentation = indentationOf(declaration.text, block.span.start);
-  const texts = moved.map((inner) => reindented({ block: inner, declaration }, indentation));
-  const edits = [...moved.map(({ span }) => removeStatement(declaration, span)), insertBeside(parent, texts)];
-  // A keyword alone is rather the end of a value, as in `tolerates = 1 site`.
-  return [{ title, preferred: moved.every(({ label, body }) => label !== undefined || body !== undefined), edits }];
-}
-
-function isDeclarationInCluster(keyword: string): boolean {
-  return certainBlock(keyword, 'cluster') === undefined && certainBlock(keyword, undefined) !== undefined;
-}
-
-/** Returns the fixes for a block that is known in another place; undefined if it is not. */
-function blockMoves([own, parent, outer]: Nesting): readonly Fix[] | undefined {
-  const keyword = own.block.keyword.text;
-  const around = parent?.block.keyword.text;
-  const isResource = (word: string): boolean => misplacedResource(word, around) !== undefined;
-  if (!parent) return isResource(keyword) ? inOwnGroup(own) : undefined;
-  if (outer?.block.keyword.text === 'group' && isResource(keyword))
-    return movedOut(parent, `Move it out of the ${parent.block.keyword.text}`, isResource);
-  if (around === 'cluster' && isDeclarationInCluster(keyword))
-    return movedOut(parent, 'Move the declarations out of the cluster', isDeclarationInCluster);
-  return undefined;
-}
-
 /** Returns the fixes for a block that no other keyword would correct. */
-export function unknownBlockFixes(nesting: Nesting): readonly Fix[] {
+export function unknownBlockFixes(cluster: Cluster, nesting: Nesting): readonly Fix[] {
   const [{ block, declaration }, parent] = nesting;
   // A missing brace can be the reason for its place.
   if (declaration.problems.length > 0) return [];
-  const moves = blockMoves(nesting);
+  const moves = blockMoves(cluster, nesting);
   if (moves) return moves;
   const keyword = block.keyword.text;
   const advice = adviceForWord(keyword, parent?.block.keyword.text);

@@ -1,6 +1,7 @@
 /** Converts the value of an attribute to the type in its schema. */
 
 import type { AttributeSchema, Referring } from '../../language/schema/types';
+import { isNameWithDigit } from '../../language/schema/units';
 import { isBareName, writeName, writeString } from '../../language/tokens';
 import type { Value } from '../../language/tree';
 import { trimmedToLength } from '../../util/arrays';
@@ -110,6 +111,18 @@ function wrongType(context: ReadContext, value: Value, expected: string, replace
   return undefined;
 }
 
+/** Returns `"3PAR"` for `3PAR`, which is read as a number; undefined for any other value. */
+function quotedName(value: Value): string | undefined {
+  return value.kind === 'number' && isNameWithDigit(value.text) ? writeString(value.text) : undefined;
+}
+
+/** Reports a value in the place of a name. */
+function wrongName(context: ReadContext, value: Value, expected: string, replacement?: string): undefined {
+  const quoted = quotedName(value);
+  const advice = quoted === undefined ? '' : '. A name that begins with a digit needs quotes';
+  return wrongType(context, value, expected + advice, quoted ?? replacement);
+}
+
 const truths: ReadonlyMap<string, string> = new Map([
   ['true', 'true'],
   ['yes', 'true'],
@@ -191,7 +204,7 @@ function readPath(value: Value, context: ReadContext): PathValue | undefined {
 }
 
 function readReference(schema: Referring, value: Value, context: ReadContext): Ref | undefined {
-  if (!isWordValue(value)) return wrongType(context, value, `the name of a ${schema.to.replaceAll('_', ' ')}`);
+  if (!isWordValue(value)) return wrongName(context, value, `the name of a ${schema.to.replaceAll('_', ' ')}`);
   const ref = refOf(value, context);
   context.uses.push({ namespaces: namespacesOfAttribute(schema), ref, attribute: context.name });
   return ref;
@@ -210,9 +223,9 @@ function readList<T>(
   what: string,
 ): readonly T[] | undefined {
   if (value.kind !== 'list') {
-    const meant = isWordValue(value)
-      ? `[${value.kind === 'string' ? writeString(value.text) : value.text}]`
-      : undefined;
+    const bare = value.kind === 'name' ? value.text : quotedName(value);
+    const item = value.kind === 'string' ? writeString(value.text) : bare;
+    const meant = item === undefined ? undefined : `[${item}]`;
     return wrongType(context, value, `a list of ${what} in brackets`, meant);
   }
   const result: T[] = [];
@@ -239,11 +252,11 @@ function readDependency(schema: Referring, value: Value, context: ReadContext): 
   }
   const names = value.kind === 'list' && value.items.every(isWordValue) ? value.items : undefined;
   const meant = names && names.length > 0 ? names.map((name) => writeName(name.text)).join(' and ') : undefined;
-  return wrongType(context, value, "an expression of names with 'and', 'or' and parentheses", meant);
+  return wrongName(context, value, "an expression of names with 'and', 'or' and parentheses", meant);
 }
 
 function readWitness(value: Value, context: ReadContext): WitnessValue | undefined {
-  if (!isWordValue(value)) return wrongType(context, value, 'a disk, or a share or account in quotes');
+  if (!isWordValue(value)) return wrongName(context, value, 'a disk, or a share or account in quotes');
   const { declaration } = context.reporter;
   const text = windowsPath(value.text);
   return {

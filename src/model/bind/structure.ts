@@ -1,10 +1,18 @@
 /** Checks which blocks a declaration has: their keywords, places and labels. */
 import { blockSchema, mayContain } from '../../language/schema/schema';
 import type { Span } from '../../language/span';
+import { writeName } from '../../language/tokens';
 import type { Block } from '../../language/tree';
 import { capitalised, formatList, withArticle } from '../../util/text';
 import type { Reporter } from './report';
-import { certainBlock, kindOfRole, misplacedResource, specialBlock, suggestBlock } from './suggestions';
+import {
+  certainBlock,
+  declarationNaming,
+  kindOfRole,
+  misplacedResource,
+  specialBlock,
+  suggestBlock,
+} from './suggestions';
 import { adviceForWord } from './usual-words';
 
 /**
@@ -60,7 +68,7 @@ function reportUnknownBlock(block: Block, parent: Block | undefined, reporter: R
   const what = blockSchema(keyword)
     ? `${capitalised(withArticle(keyword))} block is not allowed ${where}.`
     : `'${keyword}' is not a valid block ${where}.`;
-  const advice = howToWrite(keyword, parentKeyword);
+  const advice = howToKeepParent(keyword, parent) ?? howToWrite(keyword, parentKeyword);
   // With a path, a volume is a part of a disk. With a name, it stands for the disk.
   const hasPath = keyword === 'volume' && !/^[^:\\/]+$/.test(block.label?.text ?? '');
   const meant = advice === undefined && !hasPath ? suggestBlock(keyword, parentKeyword) : undefined;
@@ -69,13 +77,24 @@ function reportUnknownBlock(block: Block, parent: Block | undefined, reporter: R
     return;
   }
   const special = specialBlock(keyword, parentKeyword);
+  const role = meant === 'virtual_machine' && !parent ? ' It is only clustered inside a group.' : '';
   const hint = special
     ? `Write ${withArticle(meant)} with ${special.attribute} = ${special.value}.`
-    : `Did you mean ${meant}?`;
+    : `Did you mean ${meant}?${role}`;
   const fits = !block.label || blockSchema(meant)?.label !== 'none';
   const preferred = fits && certainBlock(keyword, parentKeyword) !== undefined;
   const fix = reporter.replacement(`Change to ${meant}`, block.keyword.span, meant, preferred);
   reporter.report('language/unknown-block', `${what} ${hint}`, block.keyword.span, [fix]);
+}
+
+/** Returns the advice for a block whose place states a fact, such as its site, that moving it alone would lose. */
+function howToKeepParent(keyword: string, parent: Block | undefined): string | undefined {
+  if (!parent?.label || certainBlock(keyword, parent.keyword.text) !== undefined) return undefined;
+  const around = parent.keyword.text;
+  const name = writeName(parent.label.text);
+  if (declarationNaming(keyword, around) !== undefined) return `Put it at the top of a file, with ${around} = ${name}.`;
+  if (certainBlock(keyword, undefined) !== 'virtual_machine' || mayContain('group', around)) return undefined;
+  return `Put it inside a group at the top of a file${around === 'node' ? `, with owner = ${name}` : ''}.`;
 }
 
 /** Returns the advice for a known word that needs more than another keyword. */

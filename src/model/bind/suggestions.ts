@@ -2,9 +2,9 @@
  * Finds the word of the language that an unknown word stands for. An administrator's term, a Windows name and a slip of
  * spelling are certain. A word that is only similar is a guess, because it can mean the opposite.
  */
-import { blocks, blockSchema, mayContain, topKeywords } from '../../language/schema/schema';
+import { attributeSchema, blocks, blockSchema, mayContain, topKeywords } from '../../language/schema/schema';
 import type { BlockSchema } from '../../language/schema/types';
-import { correctedSpelling, nearest } from '../../util/text';
+import { correctedSpelling, editDistance, nearest } from '../../util/text';
 import { adviceForWord, normalizeWord, type WordAdvice } from './usual-words';
 
 /** Other names for the words of the language, without case or separators. A name can stand for different words in different blocks. */
@@ -18,6 +18,7 @@ const blockSynonyms: Synonyms = {
   disk: ['lun', 'clusterdisk'],
   physical_disk: ['disk', 'lun', 'clusterdisk'],
   vhd: ['disk', 'vhdx', 'vmdk', 'harddisk', 'harddrive', 'virtualdisk', 'virtualharddisk', 'vhdpath', 'newvhdpath'],
+  passthrough_disk: ['passthrough', 'passthru', 'rdm'],
   volume: ['drive', 'partition', 'path', 'letter', 'driveletter', 'mount', 'mountpoint', 'accesspath'],
   network: ['vlan', 'subnet', 'clusternetwork'],
   adapter: ['nic', 'hba', 'netadapter', 'networkadapter'],
@@ -169,6 +170,15 @@ function findByName(
   return found?.[0];
 }
 
+/** With more changes, a word is another word: `startup_delay` is not `restart_delay`. */
+const maxTypingErrors = 2;
+
+function nearSpelling(word: string, candidates: readonly string[]): string | undefined {
+  const isNear = (candidate: string): boolean =>
+    editDistance(normalizeWord(word), normalizeWord(candidate), maxTypingErrors) <= maxTypingErrors;
+  return nearest(word, candidates.filter(isNear));
+}
+
 function blocksIn(parent: string | undefined): readonly string[] {
   return parent === undefined ? [...topKeywords] : (blockSchema(parent)?.blocks ?? []);
 }
@@ -197,7 +207,7 @@ export function suggestBlock(keyword: string, parent: string | undefined): strin
   const certain = certainBlock(keyword, parent);
   if (certain !== undefined || !mayBeMisspeltBlock(keyword, parent)) return certain;
   const [longer, second] = blocksIn(parent).filter((word) => word.endsWith(`_${keyword}`));
-  return nearest(keyword, blocksIn(parent)) ?? (second === undefined ? longer : undefined);
+  return nearSpelling(keyword, blocksIn(parent)) ?? (second === undefined ? longer : undefined);
 }
 
 /** Returns the resource that a block stands for, if it is written inside another resource or at the top of a file. */
@@ -210,6 +220,13 @@ export function misplacedResource(keyword: string, parent: string | undefined): 
       ? resource
       : undefined;
   return parent !== 'virtual_machine' && mayContain('group', parent) ? resource : undefined;
+}
+
+/** Returns the declaration that a word stands for, if it names its `parent` in an attribute, as a node names its site. */
+export function declarationNaming(keyword: string, parent: string | undefined): string | undefined {
+  const kind = certainBlock(keyword, undefined);
+  const schema = blockSchema(kind ?? '');
+  return schema && attributeSchema(schema, parent ?? '')?.type === 'reference' ? kind : undefined;
 }
 
 /** Checks whether a word is a keyword, or certainly stands for one, in any place. */
@@ -264,7 +281,7 @@ export function certainAttribute(name: string, block: BlockSchema): string | und
 export function suggestAttribute(name: string, block: BlockSchema, taken?: ReadonlySet<string>): string | undefined {
   if (adviceForAttribute(name, block)) return undefined;
   const words = Object.keys(block.attributes).filter((word) => taken?.has(word) !== true);
-  return attributeNamed(name, block, taken) ?? nearest(name, words);
+  return attributeNamed(name, block, taken) ?? nearSpelling(name, words);
 }
 
 /** Returns the attribute of a group that an attribute of a virtual machine was certainly meant as. */
@@ -329,9 +346,25 @@ export function closestRelease(text: string): string | undefined {
   return closestReleases.find(([pattern]) => pattern.test(normalizeWord(text)))?.[1];
 }
 
+function partsOf(text: string): readonly string[] {
+  return text.split(/[-_ ]|(?<=[a-z])(?=[A-Z])/).map(normalizeWord);
+}
+
+/** Returns the words that only add parts to a name, or only leave some out. A part can be shortened, as in `max`. */
+export function longerOrShorterWords(name: string, words: readonly string[]): readonly string[] {
+  const isShortFor = (short: string, long: string): boolean =>
+    partsOf(short).every((part) =>
+      partsOf(long).some((other) => other === part || (part.length > 2 && other.startsWith(part))),
+    );
+  return similarValues(
+    name,
+    words.filter((word) => isShortFor(name, word) || isShortFor(word, name)),
+  );
+}
+
 /** Guesses a value: returns the valid ones that have the most parts in common with a text, as `parity` and `dual_parity` do. */
 export function similarValues(text: string, words: readonly string[]): readonly string[] {
-  const parts = new Set(text.split(/[-_ ]|(?<=[a-z])(?=[A-Z])/).map(normalizeWord));
+  const parts = new Set(partsOf(text));
   const commonParts = (word: string): number => word.split('_').filter((part) => parts.has(part)).length;
   const most = Math.max(1, ...words.map(commonParts));
   return words.filter((word) => commonParts(word) === most);
@@ -345,9 +378,10 @@ interface OtherAttribute {
 
 /**
  * Returns the attribute that a name stands for in other blocks: in the only one inside `keyword`, or else in one around
- * it, or else in the cluster, or else anywhere.
+ * it, or else in the cluster, or else in the only kind of block that has it. Outside the blocks in and around
+ * `keyword`, it must also take `value`, the word that is written.
  */
-export function attributeElsewhere(name: string, keyword: string): OtherAttribute | undefined {
+export function attributeElsewhere(name: string, keyword: string, value: string): OtherAttribute | undefined {
   const others = Object.keys(blocks).filter((other) => other !== 'defaults' && other !== keyword);
   const around = others.filter((outer) => mayContain(outer, keyword));
   const further = keyword === 'disk' ? ['storage', 'cluster'] : ['cluster', 'quorum'];
@@ -356,13 +390,21 @@ export function attributeElsewhere(name: string, keyword: string): OtherAttribut
     const attribute = schema && attributeNamed(name, schema);
     return attribute === undefined ? [] : [{ attribute, keywords: [kind] }];
   };
-  const [inner, secondInner] = blocksIn(keyword).flatMap(attributesIn);
-  const nearby = inner && !secondInner ? inner : [...around, ...further].flatMap(attributesIn)[0];
+  const takesValue = ({ attribute, keywords: [kind = ''] }: OtherAttribute): boolean => {
+    const schema = blockSchema(kind)?.attributes[attribute];
+    return schema?.type !== 'keyword' || certainValue(value, schema.words) !== undefined;
+  };
+  const inside = blocksIn(keyword).flatMap(attributesIn);
+  const [inner, secondInner] = inside;
+  if (inner && !secondInner) return inner;
+  const nearby = around.flatMap(attributesIn)[0] ?? further.flatMap(attributesIn).find(takesValue);
   if (nearby) return nearby;
-  const all = others.flatMap(attributesIn);
-  const first = inner ?? all.find(({ attribute }) => attribute === name) ?? all[0];
-  const same = all.filter(({ attribute }) => attribute === first?.attribute);
-  return first && { attribute: first.attribute, keywords: same.flatMap(({ keywords }) => keywords) };
+  if (inner) {
+    const same = inside.filter(({ attribute }) => attribute === inner.attribute);
+    return { attribute: inner.attribute, keywords: same.flatMap(({ keywords }) => keywords) };
+  }
+  const [only, second] = others.flatMap(attributesIn).filter(takesValue);
+  return second ? undefined : only;
 }
 
 /** Checks whether the name of an unknown attribute stands for an attribute of any block, or for an inner block. */

@@ -4,7 +4,7 @@ import { blocks, blockSchema } from '../../language/schema/schema';
 import type { BlockSchema } from '../../language/schema/types';
 import { sizeUnits, writeSize } from '../../language/schema/units';
 import type { Attribute, Block } from '../../language/tree';
-import { capitalised, editDistance, formatList, withArticle } from '../../util/text';
+import { capitalised, formatList, withArticle } from '../../util/text';
 import { readValue } from './read-value';
 import { figuresIn } from './readings';
 import { createReporter, type Reporter } from './report';
@@ -15,7 +15,7 @@ import {
   certainAttribute,
   certainBlock,
   isDependsOn,
-  similarValues,
+  longerOrShorterWords,
   suggestAttribute,
   suggestRoleSetting,
 } from './suggestions';
@@ -107,7 +107,11 @@ const maxListed = 10;
 const maxPlaces = 4;
 
 /** Says where a fact belongs that no attribute of this block is free for. */
-function placeHint(name: string, keyword: string, schema: BlockSchema): string | undefined {
+function placeHint(
+  { name: { text: name }, value }: Attribute,
+  keyword: string,
+  schema: BlockSchema,
+): string | undefined {
   const usual = adviceForAttribute(name, schema);
   if (usual) return usual.advice;
   const target = attributeNamed(name, blocks.tier);
@@ -124,7 +128,7 @@ function placeHint(name: string, keyword: string, schema: BlockSchema): string |
     return 'It is a setting of a role, and belongs in a group block around the virtual machine.';
   if (/^(?:friendly_?)?name$/i.test(name) && schema.label === 'name')
     return `Write the name after the keyword: ${keyword} NAME { … }.`;
-  const elsewhere = attributeElsewhere(name, keyword);
+  const elsewhere = attributeElsewhere(name, keyword, value && 'text' in value ? value.text : '');
   if (elsewhere) {
     const place = `${withArticle(formatList(elsewhere.keywords.slice(0, maxPlaces), 'or'))} block`;
     const hint =
@@ -139,10 +143,7 @@ function placeHint(name: string, keyword: string, schema: BlockSchema): string |
 /** Maximum number of similar attributes to name. */
 const maxNearest = 3;
 
-/** Names that differ in more characters are equally far. */
-const maxDistance = 40;
-
-/** Names the attributes that share a word with the unknown one, or else those with the nearest spelling. */
+/** Names the attributes or inner blocks whose name is a longer or shorter form of the unknown one. */
 function nearestAttributes(
   item: Attribute,
   keyword: string,
@@ -153,23 +154,19 @@ function nearestAttributes(
   const attributes = Object.keys(schema.attributes);
   const free = attributes.filter((name) => !given.has(name));
   if (free.length === 0) return { hint: ' Keep it as a comment.' };
-  const distanceOf = (name: string): number =>
-    editDistance(item.name.text, name, maxDistance) / Math.max(name.length, item.name.text.length);
-  const nearestOf = (names: readonly string[]): readonly string[] =>
-    names
-      .map((name) => ({ name, distance: distanceOf(name) }))
-      .sort((left, right) => left.distance - right.distance)
-      .slice(0, maxNearest)
-      .map(({ name }) => name);
   const reference = `'hacluster explain ${keyword}' lists all attributes.`;
-  const similar = nearestOf(similarValues(item.name.text, free));
+  const similar = longerOrShorterWords(item.name.text, free)
+    .toSorted((left, right) => left.length - right.length)
+    .slice(0, maxNearest);
   if (similar.length > 0)
     return {
       hint: ` Did you mean ${formatList(similar, 'or')}? ${reference}`,
       fixes: similar.flatMap((meant) => renamings(item, schema, meant, false, reporter).slice(0, 2)),
     };
+  const inner = longerOrShorterWords(item.name.text, schema.blocks ?? []).slice(0, maxNearest);
+  if (inner.length > 0) return { hint: ` Did you mean ${withArticle(formatList(inner, 'or'))} block? ${reference}` };
   if (attributes.length <= maxListed) return { hint: ` Use ${formatList(attributes, 'or')}, or keep it as a comment.` };
-  return { hint: ` The nearest are ${formatList(nearestOf(free))}. ${reference}` };
+  return { hint: ` ${reference}` };
 }
 
 /** Reports an attribute that is not in the schema of its block. */
@@ -179,7 +176,7 @@ export function reportUnknownAttribute(item: Attribute, block: Block, schema: Bl
   const meant = suggestAttribute(name, schema, given);
   const keyword = block.keyword.text;
   const inOtherPlace = (): Advice => {
-    const hint = placeHint(name, keyword, schema);
+    const hint = placeHint(item, keyword, schema);
     return hint === undefined ? nearestAttributes(item, keyword, schema, given, reporter) : { hint: ` ${hint}` };
   };
   const { hint, fixes } =

@@ -20,6 +20,7 @@ export type Rewrite =
   | 'network name'
   | 'disks'
   | 'vhd'
+  | 'passthrough disks'
   | 'replicas'
   | 'owner'
   | 'cores'
@@ -57,6 +58,8 @@ const roleAndServices: readonly Parent[] = [
   'generic_script',
   'resource',
 ];
+
+export const storageReplicaAdvice = 'Between two storages, write replica STORAGE { mode = … } in each disk instead.';
 
 const addressWords = 'ip ips ipaddress ipaddresses address addresses staticaddress staticip ipv4 vip';
 
@@ -187,7 +190,7 @@ export const writtenOtherwise: readonly Row[] = [
   },
   {
     parents: ['network', 'switch'],
-    words: 'nodes hosts switch switches adapters nics',
+    words: 'nodes hosts switch switches adapters nics connects connectedto connections',
     advice: 'Write the cabling in the nodes: adapter NAME { switch = …  networks = […] }.',
   },
   {
@@ -321,7 +324,7 @@ export const writtenOtherwise: readonly Row[] = [
   },
   {
     parents: ['group'],
-    words: 'possibleowner possibleowners',
+    words: 'possibleowner possibleowners onlyon pinnedto allowednodes allowedhosts',
     advice: 'Write possible_owners = […] in one of its resources.',
   },
   {
@@ -357,6 +360,22 @@ export const writtenOtherwise: readonly Row[] = [
     advice: 'Write vhd "PATH" { size = … } for each disk. The path says which volume it is on.',
     rewrite: 'vhd',
   },
+  {
+    parents: ['virtual_machine'],
+    words: 'passthrough passthroughdisk passthroughdisks passthru rdm rawdisk physicaldisk',
+    advice: "Write passthrough_disk NAME for each disk, without '='.",
+    rewrite: 'passthrough disks',
+  },
+  {
+    parents: ['virtual_machine'],
+    words: 'role roles dc isdc domaincontroller isdomaincontroller',
+    advice: 'List a domain controller in domain_controllers of the cluster. For another service, write workload NAME.',
+  },
+  {
+    parents: ['group', 'virtual_machine'],
+    words: 'startupdelay startdelay bootdelay startorder startuporder',
+    advice: 'To start it after other roles, write starts_after = […] in its group.',
+  },
   { parents: ['virtual_machine'], words: 'gpu gpus dda', advice: 'List it in assigned_devices = […].' },
   {
     parents: ['vhd'],
@@ -372,6 +391,16 @@ export const writtenOtherwise: readonly Row[] = [
     parents: ['replication', 'backup'],
     words: 'vm vms vmname roles groups members protects source',
     advice: 'Write protected_by = […] in the roles that it copies, or for all roles in defaults { group { … } }.',
+  },
+  {
+    parents: ['replication'],
+    words: 'from mode storage sourcestorage disk disks volumes luns',
+    advice: `A replication is Hyper-V Replica. ${storageReplicaAdvice}`,
+  },
+  {
+    parents: ['replication', 'backup'],
+    words: 'site rack location',
+    advice: 'Write site or rack in the declaration of its destination.',
   },
   { parents: ['application'], words: 'protectedby', advice: 'Write it in the roles that it needs.' },
 ];
@@ -406,7 +435,7 @@ export const notModelled: readonly Pick<Row, 'parents' | 'words'>[] = [
   },
   {
     parents: ['node', 'server', 'switch', 'storage', 'adapter'],
-    words: 'model vendor make hardware bios driver bmc ilo idrac psu psus powersupplies',
+    words: 'model vendor make hardware bios driver bmc ilo idrac psu psus powersupplies ups pdu',
   },
   {
     parents: ['node'],

@@ -4,6 +4,7 @@ import type { Edit, Fix } from '../../../language/declaration';
 import type { Span } from '../../../language/span';
 import { plainInSnippet, writeName } from '../../../language/tokens';
 import type { BoundDeclaration } from '../../../model/bind/declaration';
+import { storageReplicaAdvice } from '../../../model/bind/usual-words';
 import type { Design } from '../../../model/design';
 import type { ClusterNode } from '../../../model/elements';
 import { elementKinds, type Namespace } from '../../../model/kinds';
@@ -57,6 +58,10 @@ function unresolved(bound: BoundDeclaration, design: Checked, reference: Referen
   const machine = namespaces.includes('group') ? design.cluster.virtualMachines.get(ref.key) : undefined;
   if (machine?.group === '') {
     const message = `${what} is named ${ref.name}. The virtual machine ${machine.name} is not clustered: make it highly available first.`;
+    return { message, place: ref.place };
+  }
+  if (attribute === 'destination' && !namespaces.includes('storage') && design.cluster.storages.get(ref.key)) {
+    const message = `${ref.name} is a storage, but Hyper-V Replica copies to a server. ${storageReplicaAdvice}`;
     return { message, place: ref.place };
   }
   const { meant, isSure } = suggestion(design, reference);

@@ -1,0 +1,238 @@
+/** Fixes that move a block to where it is allowed, and write down what its old place said about it. */
+
+import type { Edit, Fix } from '../../language/declaration';
+import { blockSchema } from '../../language/schema/schema';
+import { endOfLine, spanTouches } from '../../language/span';
+import { writeName, writeString } from '../../language/tokens';
+import type { Attribute, Block } from '../../language/tree';
+import { certainAttribute, certainBlock, declarationNaming, misplacedResource } from '../../model/bind/suggestions';
+import type { Cluster } from '../../model/cluster';
+import { correctedSpelling } from '../../util/text';
+import { endWithComments } from '../edits/groups';
+import {
+  deeperIndentation,
+  editedText,
+  indentationOf,
+  isBlank,
+  isOneLine,
+  lineBreakOf,
+  lineStartAt,
+  removeKeepingComments,
+  removeStatement,
+  setAttribute,
+  type BlockAt,
+} from '../edits/text';
+import { namesInValue } from '../queries/syntax';
+import { insertBeside } from './beside';
+import type { Nesting } from './misplaced';
+import { dependOn, type NewResource } from './providers';
+
+/** Returns the text of a block after some edits, with another indentation of its further lines. */
+function reindented({ block, declaration }: BlockAt, indentation: string, edits: readonly Edit[] = []): string {
+  const old = indentationOf(declaration.text, block.span.start);
+  const written = editedText(declaration, block.span, edits);
+  return written.replaceAll(new RegExp(`\n${old}(?![\r\n])`, 'g'), `\n${indentation}`);
+}
+
+function indentationOfBlock({ block, declaration }: BlockAt): string {
+  return indentationOf(declaration.text, block.span.start);
+}
+
+/** Returns an attribute of a block of a kind, also if it is written with another word. */
+function statedAttribute({ items }: Block, kind: string, name: string): Attribute | undefined {
+  const schema = blockSchema(kind);
+  const attributes = items.filter((item) => item.kind === 'attribute');
+  return schema && attributes.find((item) => certainAttribute(item.name.text, schema) === name);
+}
+
+function roleText({ declaration }: BlockAt, name: string, indentation: string, items: readonly string[]): string {
+  const lines = items.map((item) => deeperIndentation(indentation) + item);
+  return [`group ${writeName(name)} {`, ...lines, `${indentation}}`].join(lineBreakOf(declaration));
+}
+
+function intoRole({ block, declaration }: BlockAt, name: string, newText: string): Fix {
+  const edits = [{ place: { declaration, span: block.span }, newText }];
+  return { title: `Put it into group ${writeName(name)}`, preferred: true, edits };
+}
+
+/** Puts a resource at the top of a file into a role of the same name. */
+function inOwnRole(at: BlockAt): readonly Fix[] {
+  const name = at.block.label?.text;
+  if (name === undefined) return [];
+  const indentation = indentationOfBlock(at);
+  return [intoRole(at, name, roleText(at, name, indentation, [reindented(at, deeperIndentation(indentation))]))];
+}
+
+function isMachine({ keyword }: Block): boolean {
+  return certainBlock(keyword.text, undefined) === 'virtual_machine';
+}
+
+/** Returns a role around a virtual machine, owned by its `host` or else by `node`. Undefined if the name is taken. */
+function roleOfMachine({ groups }: Cluster, at: BlockAt, indentation: string, node?: string): string | undefined {
+  const { block, declaration } = at;
+  if (!block.label || groups.get(block.label.text.toLowerCase())) return undefined;
+  const host = statedAttribute(block, 'virtual_machine', 'host');
+  const owner = host?.value ? editedText(declaration, host.value.span, []) : node;
+  const machine = reindented(at, deeperIndentation(indentation), [
+    { place: { declaration, span: block.keyword.span }, newText: 'virtual_machine' },
+    ...(host ? [removeKeepingComments(declaration, host.span)] : []),
+  ]);
+  const items = owner === undefined ? [machine] : [`owner = ${owner}`, machine];
+  if (isOneLine(declaration.text, block.span)) return `group ${writeName(block.label.text)} { ${items.join('  ')} }`;
+  return roleText(at, block.label.text, indentation, items);
+}
+
+/** Administrators also call the owner of a role its host, so `vm A { host = … }` alone does not show this. */
+function isUnclusteredOnPurpose({ settings }: Cluster, block: Block): boolean {
+  if (statedAttribute(block, 'virtual_machine', 'configuration_path')) return true;
+  const isTypingError = correctedSpelling(block.keyword.text, ['virtual_machine']) !== undefined;
+  const isController = settings?.values.domain_controllers?.some(({ key }) => key === block.label?.text.toLowerCase());
+  return (isTypingError || isController === true) && statedAttribute(block, 'virtual_machine', 'host') !== undefined;
+}
+
+/** Returns the fixes for `vm A` at the top of a file, which `renamings` would leave outside the cluster. */
+export function machineFixes(cluster: Cluster, at: BlockAt, renamings: readonly Fix[]): readonly Fix[] | undefined {
+  const { block, declaration } = at;
+  if (!isMachine(block) || isUnclusteredOnPurpose(cluster, block)) return undefined;
+  const others = renamings.map((fix) => ({ ...fix, preferred: false }));
+  if (!block.label) return others;
+  const role = roleOfMachine(cluster, at, indentationOfBlock(at));
+  const isBroken = declaration.problems.some(({ span }) => spanTouches(block.span, span.start));
+  return role === undefined || isBroken ? others : [intoRole(at, block.label.text, role), ...others];
+}
+
+/** Makes `share "F:\Office"` a share named Office with this path. */
+export function sharePathEdits(at: BlockAt): readonly Edit[] {
+  const { block, declaration } = at;
+  const { keyword, label } = block;
+  if (!label || certainBlock(keyword.text, 'group') !== 'file_share') return [];
+  if (!/^[a-z]:/i.test(label.text) || statedAttribute(block, 'file_share', 'path')) return [];
+  const folder = label.text.split(/[:\\/]/).findLast((part) => part !== '') ?? '';
+  return [
+    { place: { declaration, span: label.span }, newText: writeName(folder) },
+    setAttribute(at, 'path', writeString(label.text)),
+  ];
+}
+
+/** A block, and its text in the new place. */
+interface Move extends BlockAt {
+  readonly text: string;
+}
+
+/** Each finding in a block has the fix for all of them, so their number is limited. */
+const maxMoved = 200;
+
+/** Returns the moves of the inner blocks for which `textOf` has a text. */
+function movesIn({ block, declaration }: BlockAt, textOf: (inner: BlockAt) => string | undefined): readonly Move[] {
+  if (block.items.length > maxMoved) return [];
+  return block.items
+    .filter((item) => item.kind === 'block')
+    .flatMap((inner) => {
+      const text = textOf({ block: inner, declaration });
+      return text === undefined ? [] : { block: inner, declaration, text };
+    });
+}
+
+/**
+ * Moves blocks out of `parent`, in their order, if `own` is among them. Their keywords have fixes of their own there.
+ * A comment after a block goes with it, because it can mark a value as assumed or hide a finding.
+ */
+function movedOut(own: BlockAt, parent: BlockAt, title: string, moves: readonly Move[]): readonly Fix[] {
+  const { declaration } = parent;
+  if (!moves.some(({ block }) => block === own.block)) return [];
+  const endOf = hasOwnLines(parent) ? endWithComments : ({ block }: BlockAt): number => block.span.end;
+  const texts = moves.map((move) => move.text + declaration.text.slice(move.block.span.end, endOf(move)));
+  const removals = moves.map((move) =>
+    removeStatement(declaration, { start: move.block.span.start, end: endOf(move) }),
+  );
+  // A keyword alone is rather the end of a value, as in `tolerates = 1 site`.
+  const preferred = moves.every(({ block }) => block.label !== undefined || block.body !== undefined);
+  return [{ title, preferred, edits: [...removals, insertBeside(parent, texts)] }];
+}
+
+function hasOwnLines(at: BlockAt): boolean {
+  const { text } = at.declaration;
+  const { start } = at.block.span;
+  const end = endWithComments(at);
+  return (
+    isBlank(text, { start: lineStartAt(text, start), end: start }) &&
+    isBlank(text, { start: end, end: endOfLine(text, end) })
+  );
+}
+
+/** The order in which resources come online. All others are services, which come last. */
+const startOrder = [['physical_disk', 'storage_class', 'ip_address'], ['network_name']];
+
+function startsBefore(first: string, second: string): boolean {
+  const rankOf = (keyword: string): number => [...startOrder, [keyword]].findIndex((kinds) => kinds.includes(keyword));
+  return rankOf(first) < rankOf(second);
+}
+
+/** Of two nested resources, the one that comes online later depends on the other. */
+function outOfResource(own: BlockAt, parent: BlockAt): readonly Fix[] {
+  const around = parent.block.keyword.text;
+  const resourceOf = ({ block: { keyword, label } }: BlockAt): readonly NewResource[] =>
+    label ? [{ keyword: certainBlock(keyword.text, 'group') ?? '', name: label.text }] : [];
+  const moves = movesIn(parent, (inner) => {
+    const kind = misplacedResource(inner.block.keyword.text, around);
+    if (kind === undefined) return undefined;
+    const dependency = dependOn(inner, startsBefore(around, kind) ? resourceOf(parent) : []);
+    // Two edits cannot both add the braces of a block. The fix of the keyword writes the path then.
+    const path = dependency?.length === 0 || inner.block.body ? sharePathEdits(inner) : [];
+    return dependency && reindented(inner, indentationOfBlock(parent), [...path, ...dependency]);
+  });
+  const providers = moves.flatMap(resourceOf).filter(({ keyword }) => startsBefore(keyword, around));
+  const dependency = dependOn(parent, providers);
+  if (!dependency) return [];
+  const fixes = movedOut(own, parent, `Move it out of the ${around}`, moves);
+  return fixes.map((fix) => ({ ...fix, edits: [...dependency, ...fix.edits] }));
+}
+
+function isDeclarationInCluster({ keyword: { text } }: Block): boolean {
+  return certainBlock(text, 'cluster') === undefined && certainBlock(text, undefined) !== undefined;
+}
+
+function outOfCluster(cluster: Cluster, own: BlockAt, parent: BlockAt): readonly Fix[] {
+  const indentation = indentationOfBlock(parent);
+  const moves = movesIn(parent, (inner) => {
+    if (!isDeclarationInCluster(inner.block)) return undefined;
+    return isMachine(inner.block) ? roleOfMachine(cluster, inner, indentation) : reindented(inner, indentation);
+  });
+  return movedOut(own, parent, 'Move the declarations out of the cluster', moves);
+}
+
+function outOfNode(cluster: Cluster, own: BlockAt, parent: BlockAt, name: string): readonly Fix[] {
+  const moves = movesIn(parent, (inner) =>
+    isMachine(inner.block) ? roleOfMachine(cluster, inner, indentationOfBlock(parent), writeName(name)) : undefined,
+  );
+  return movedOut(own, parent, `Give each virtual machine a role with owner = ${writeName(name)}`, moves);
+}
+
+/** Moves blocks that can name their parent, as a storage names its site. One that names another is left to the user. */
+function outOfNamed(own: BlockAt, parent: BlockAt, name: string): readonly Fix[] {
+  const around = parent.block.keyword.text;
+  const indentation = indentationOfBlock(parent);
+  const moves = movesIn(parent, (inner) => {
+    const kind = declarationNaming(inner.block.keyword.text, around);
+    if (kind === undefined || !inner.block.label) return undefined;
+    const stated = statedAttribute(inner.block, kind, around)?.value;
+    if (!stated) return reindented(inner, indentation, [setAttribute(inner, around, writeName(name))]);
+    const isSame = namesInValue(stated).join().toLowerCase() === name.toLowerCase();
+    return isSame ? reindented(inner, indentation) : undefined;
+  });
+  return movedOut(own, parent, `Move the declarations out, with ${around} = ${writeName(name)}`, moves);
+}
+
+/** Returns the fixes for a block that is known in another place; undefined if it is not. */
+export function blockMoves(cluster: Cluster, [own, parent, outer]: Nesting): readonly Fix[] | undefined {
+  const keyword = own.block.keyword.text;
+  const around = parent?.block.keyword.text;
+  const isResource = misplacedResource(keyword, around) !== undefined;
+  if (!parent) return isResource ? inOwnRole(own) : undefined;
+  if (outer) return isResource && outer.block.keyword.text === 'group' ? outOfResource(own, parent) : undefined;
+  if (around === 'cluster' && isDeclarationInCluster(own.block)) return outOfCluster(cluster, own, parent);
+  const name = parent.block.label?.text;
+  if (name === undefined) return undefined;
+  if (around === 'node' && isMachine(own.block)) return outOfNode(cluster, own, parent, name);
+  return declarationNaming(keyword, around) === undefined ? undefined : outOfNamed(own, parent, name);
+}

@@ -1,0 +1,58 @@
+/** Writes the dependency that a design stated by putting a disk, a name or an address inside a resource. */
+
+import type { Edit } from '../../language/declaration';
+import type { Attribute } from '../../language/tree';
+import { isDependsOn } from '../../model/bind/suggestions';
+import { withParentheses, writeTerm } from '../edits/dependency';
+import { insertion, removeStatement, setAttribute, type BlockAt } from '../edits/text';
+import { namesInValue } from '../queries/syntax';
+import { replaceBy } from './beside';
+
+/** A resource that the model does not have yet. */
+export interface NewResource {
+  readonly keyword: string;
+  readonly name: string;
+}
+
+/** Any one address is enough, because each is for another subnet. */
+function expressionOf(providers: readonly NewResource[], isWhole: boolean): string {
+  const addresses = providers.filter(({ keyword }) => keyword === 'ip_address');
+  const others = providers.filter((provider) => !addresses.includes(provider)).map(({ name }) => writeTerm(name));
+  if (addresses.length === 0) return others.join(' and ');
+  const anyAddress = addresses.map(({ name }) => writeTerm(name)).join(' or ');
+  const needsParentheses = addresses.length > 1 && (others.length > 0 || !isWhole);
+  return [...others, needsParentheses ? `(${anyAddress})` : anyAddress].join(' and ');
+}
+
+/**
+ * Adds providers to the dependencies of a resource, and removes `replaced`, the attribute that named them. Undefined
+ * while its dependencies cannot be read.
+ */
+export function dependOn(
+  at: BlockAt,
+  providers: readonly NewResource[],
+  replaced?: Attribute,
+): readonly Edit[] | undefined {
+  const { block, declaration } = at;
+  if (providers.length === 0) return [];
+  const written = block.items.filter((item) => item.kind === 'attribute').find(({ name }) => isDependsOn(name.text));
+  if (!written) {
+    const expression = expressionOf(providers, true);
+    return [
+      replaced ? replaceBy(at, replaced, [`depends_on = ${expression}`]) : setAttribute(at, 'depends_on', expression),
+    ];
+  }
+  const { value } = written;
+  if (!value || value.kind === 'list') return undefined;
+  const removals = replaced ? [removeStatement(declaration, replaced.span)] : [];
+  const named = new Set(namesInValue(value).map((name) => name.toLowerCase()));
+  const added = providers.filter(({ name }) => !named.has(name.toLowerCase()));
+  if (added.length === 0) return removals;
+  const { start, end } = withParentheses(declaration, value.span);
+  const needsParentheses = value.kind === 'or' && !value.parenthesized;
+  return [
+    ...(needsParentheses ? [insertion(declaration, start, '(')] : []),
+    insertion(declaration, end, `${needsParentheses ? ')' : ''} and ${expressionOf(added, false)}`),
+    ...removals,
+  ];
+}

@@ -1,0 +1,66 @@
+/** Fixes keep what the place of a block says, and advice does not lead to a word with another meaning. */
+import { expect, it } from 'vitest';
+import { errorsOf, fixText } from '../support';
+import { design } from './typed-design';
+
+/** `|` is a line break. */
+function designWith(text: string): string {
+  const declared =
+    'network Office { subnet = "10.0.0.0/24" }|disk Data { storage = SAN  volume "F:" }|disk Raw { storage = SAN }';
+  return design({ more: `${declared}|${text}`.replaceAll('|', '\n') });
+}
+
+const machine = (text: string): string => `group G { virtual_machine V { memory = 1GB  ${text} } }`;
+
+// prettier-ignore
+it.each([
+  ['site N {|  san S { kind = iscsi } # new|  server W|}', 'site N {|}|storage S { site = N  kind = iscsi } # new|server W { site = N }'],
+  ['site N {|storage S|}', 'site N {|}|storage S { site = N }'],
+  ['site N { storage S { site = N } }', 'site N { }|storage S { site = N }'],
+  ['site N { rack R { switch S } }', 'site N { }|rack R { site = N }|switch S { rack = R }'],
+  ['storage S { lun L }', 'storage S { }|disk L { storage = S }'],
+  ['vm V { ram = 1GB }', 'group V { virtual_machine V { memory = 1GB } }'],
+  ['vm V {|  host = HV1|  ram = 1GB|}', 'group V {|  owner = HV1|  virtual_machine V {|    memory = 1GB|  }|}'],
+  ['vm { ram = 1GB  name = V }', 'group V { virtual_machine V { memory = 1GB } }'],
+  ['virtual_machin V { host = HV1  memory = 1GB }', 'virtual_machine V { host = HV1  memory = 1GB }'],
+  ['node N { memory = 8GB  vm V { ram = 1GB } }', 'node N { memory = 8GB }|group V { owner = N  virtual_machine V { memory = 1GB } }'],
+  ['group G { file_server F { disk = Data } }', 'group G { file_server F { depends_on = Data }  physical_disk Data }'],
+  ['group G { file_server F { disk Data } }', 'group G { file_server F { depends_on = Data  }  physical_disk Data }'],
+  ['group G { file_server F { depends_on = Data  disk = Data } }', 'group G { file_server F { depends_on = Data }  physical_disk Data }'],
+  ['group G { physical_disk Data { service S } }', 'group G { physical_disk Data { }  generic_service S { depends_on = Data } }'],
+  ['group G { resource A  resource B  generic_service S { depends_on = A or B  disk = Data } }', 'group G { resource A  resource B  generic_service S { depends_on = (A or B) and Data }  physical_disk Data }'],
+  ['group G { file_server F { disk = Data  share "F:\\Home" } }', 'group G { file_server F { depends_on = Data }  physical_disk Data  file_share Home { path = "F:\\Home" } }'],
+  [machine('passthrough = Raw'), machine('passthrough_disk Raw')],
+  ['storage 3PAR|disk D { Storage = 3PAR }', 'storage "3PAR"|disk D { storage = "3PAR" }'],
+  ['switch 1st { }|switch 10G { uplinks = 1st }|switch C { uplinks = [1st, 10G] }', 'switch "1st" { }|switch "10G" { uplinks = ["1st"] }|switch C { uplinks = ["1st", "10G"] }'],
+  ['rack 1 { }|server S { rack = 1 }', 'rack "1" { }|server S { rack = "1" }'],
+  ['group G { resource 1st { }  resource 2nd { }  resource R { depends_on = 1st and 2nd } }', 'group G { resource "1st" { }  resource "2nd" { }  resource R { depends_on = "1st" and "2nd" } }'],
+  ['storage 3PAR|scenario S { at 0s fail storage 3PAR }', 'storage "3PAR"|scenario S { at 0s fail storage "3PAR" }'],
+  ['defaults { storage { drive_size = 3.84TB } }', 'defaults { storage { drive_size = 3576GB } }'],
+])('fixes %j', (typed, meant) => {
+  expect(fixText(designWith(typed)).text).toBe(designWith(meant));
+  expect(errorsOf(designWith(meant))).toEqual([]);
+});
+
+it('gives a role to a virtual machine that it moves out of the cluster', () => {
+  const { text } = fixText('cluster C { virtual_machine V { memory = 1GB } }', 'language/unknown-block');
+  expect(text).toBe('cluster C { }\ngroup V { virtual_machine V { memory = 1GB } }');
+});
+
+it.each([
+  ['site M|site N { storage S { site = M } }', 'with site = N.'],
+  ['group V|vm V { memory = 1GB }', 'It is only clustered inside a group.'],
+  ['replication R { destination = SAN }', 'write replica STORAGE'],
+  ['server S|replication R { destination = S  mode = async }', 'write replica STORAGE'],
+  ['server S|backup B { destination = S  site = N }', 'its destination'],
+  [machine('role = domain_controller'), 'domain_controllers'],
+  [machine('startup_delay = 120'), 'starts_after'],
+  [machine('shutdown_delay = 120'), "'shutdown_delay'. 'hacluster explain"],
+  [machine('main_workload = Mail'), 'Did you mean a workload block?'],
+  ['node N { memory = 8GB  role = backup }', "'role'. 'hacluster explain"],
+  ['group G { resource R { memory = 1GB } }', "'memory'. 'hacluster explain"],
+])('leaves %j to the user, and says %j', (typed, advice) => {
+  const text = designWith(typed);
+  expect(errorsOf(text).join()).toContain(advice);
+  expect(fixText(text).text).toBe(text);
+});
