@@ -22,7 +22,7 @@ export interface PlacedCard extends Card, Box {
 
 /**
  * - `link` is a working connection, `partial` one that only some nodes have, and `broken` one that does not work.
- * - `enforced`, `implied` and `missing` are dependencies; `unmet` is one that keeps an application down.
+ * - `enforced`, `implied`, `alternative` and `missing` are dependencies; `unmet` is one that keeps an application down.
  * - `failed` is a cable to something that has failed, `warned` one with a finding, and `proposed` its fix.
  * - `move` leads from where something was to where it is.
  */
@@ -32,6 +32,7 @@ export type LineStyle =
   | 'broken'
   | 'enforced'
   | 'implied'
+  | 'alternative'
   | 'missing'
   | 'unmet'
   | 'failed'

@@ -10,6 +10,7 @@ import type { Effect } from '../preview';
 /**
  * - `frame` (filled) and `outline` hold other cards; `bar` is a network.
  * - `row` and the gray `heading` are parts of a box, which draws their border.
+ * - `application` has a gray heading, and a `member` is one of its rows.
  * - `ghost` is the place that something has left; `moved` is its new place.
  * - `adapter` is a small card at the edge of a node; `adapter-name` is the same without an icon.
  * - `pill` marks the owner of a disk; `gate` is AND or OR; `plain` and the gray `note` have no box; `link` is text that can be clicked.
@@ -20,6 +21,8 @@ export type CardStyle =
   | 'card'
   | 'row'
   | 'heading'
+  | 'application'
+  | 'member'
   | 'frame'
   | 'outline'
   | 'bar'
@@ -63,6 +66,8 @@ export interface Card {
   /** What screen readers say in addition to the visible text. */
   readonly description?: string | undefined;
   readonly state?: ShownState | undefined;
+  /** Painted in place of the glyph of the state or effect. */
+  readonly stateText?: string | undefined;
   readonly style?: CardStyle | undefined;
   readonly bold?: boolean | undefined;
   readonly toggle?: Shape['toggle'];
@@ -106,6 +111,8 @@ const metrics: Readonly<Record<CardStyle, readonly [left: number, right: number,
   card: [29, 23, 26],
   row: [29, 23, 26],
   heading: [29, 23, 26],
+  application: [29, 23, 26],
+  member: [26, 21, 21],
   moved: [29, 23, 26],
   ghost: [29, 6, 26],
   frame: [31, 25, 30],

@@ -19,7 +19,7 @@ export interface BoxGraph extends Pick<LayoutGraph, 'hasSourcesFirst'> {
 }
 
 /** Texts wrap in a box that would be wider than `maxBoxWidth` px. */
-interface Arrangement {
+export interface Arrangement {
   readonly direction: LayoutGraph['direction'];
   readonly maxBoxWidth: number;
   readonly isCompact?: boolean;
@@ -57,11 +57,11 @@ function trivialLayout({ boxes: [upper, lower, third], arrows }: LayoutGraph): G
   };
 }
 
-async function arrange(
+export async function arrangeGraph(
   { nodes, arrows, hasSourcesFirst }: BoxGraph,
   { direction, maxBoxWidth, isCompact = false }: Arrangement,
   engine: LayoutEngine,
-) {
+): Promise<LayoutBlock & GraphLayout> {
   const blocks = nodes.map((node, index) => {
     if (typeof node === 'function') return node(maxBoxWidth);
     if (!('rows' in node)) return cardBlock(node, Math.max(36, naturalWidth(node)));
@@ -100,10 +100,10 @@ export async function graphBlock(
   engine: LayoutEngine,
 ): Promise<LayoutBlock & GraphLayout> {
   const [first, ...others] = arrangements;
-  let best = await arrange(graph, first, engine);
+  let best = await arrangeGraph(graph, first, engine);
   for (const arrangement of others) {
     if (best.width <= width) break;
-    const next = await arrange(graph, arrangement, engine);
+    const next = await arrangeGraph(graph, arrangement, engine);
     if (next.width < best.width) best = next;
   }
   return best;
@@ -124,6 +124,6 @@ export async function simpleGraphBlock(
   width: number,
   engine: LayoutEngine,
 ): Promise<LayoutBlock | undefined> {
-  const block = await arrange(graph, arrangements[0], engine);
+  const block = await arrangeGraph(graph, arrangements[0], engine);
   return isReadable(block, width) ? block : undefined;
 }

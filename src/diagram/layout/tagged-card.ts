@@ -39,7 +39,7 @@ const tagGap = 4;
 const minWidth = 104;
 const listWidth = { min: 160, max: 400, perName: 8 } as const;
 /** Widths are multiples of this, so that most keystrokes keep the layout. */
-const widthStep = 8;
+export const widthStep = 8;
 /** Tags widen their card up to this width, and then go to further lines. */
 const maxWidthForTags = 200;
 const rowInset = 2;

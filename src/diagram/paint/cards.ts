@@ -31,6 +31,8 @@ const boxes: Readonly<Record<CardStyle, BoxLook>> = {
   card: { fill: 'card', line: 'card-line', radius: 6 },
   row: { fill: 'card', line: undefined, radius: 5 },
   heading: { fill: 'block', line: undefined, radius: 5 },
+  application: { fill: 'block', line: 'card-line', radius: 6 },
+  member: { fill: 'card', line: undefined, radius: 4 },
   moved: { fill: 'moved-tint', line: 'accent', radius: 6 },
   ghost: { fill: undefined, line: 'faint', radius: 6 },
   frame: { fill: 'lane', line: 'card-line', radius: 8 },
@@ -97,7 +99,12 @@ function paintBox(card: PlacedCard): readonly Tree[] {
     const title = { x: 2.5, y: 2.5, width: width - 5, height: card.text.height - 6, rx: radius - 2 };
     return [box, element('rect', { ...title, fill: ink(titleFill), stroke: ink('warning') })];
   }
-  const isPile = toggle?.unfolded === false && line !== undefined && style !== 'ghost' && card.kind !== 'adapter';
+  const isPile =
+    toggle?.unfolded === false &&
+    line !== undefined &&
+    style !== 'ghost' &&
+    style !== 'member' &&
+    card.kind !== 'adapter';
   const inset = radius - 2;
   return isPile ? [stroke(`M${inset} 0q1-2.5 4-2.5H${width - inset - 4}q3 0 4 2.5`, line), box] : [box];
 }
@@ -137,7 +144,7 @@ function paintIcon(card: PlacedCard, { x, height }: CardText): readonly Tree[] {
   const { style, toggle, kind, width } = card;
   if (style === 'gate' || style === 'tag' || style === 'adapter-name' || style === 'line') return [];
   if (style === 'link') return toggle ? [chevron(width - 9, height / 2, toggle.unfolded ? 'up' : 'down')] : [];
-  if (toggle && (toggle.unfolded || style === 'plain'))
+  if (toggle && (toggle.unfolded || style === 'plain' || style === 'member'))
     return [chevron(x - 14, height / 2, toggle.unfolded ? 'down' : 'right')];
   return [icon(kind, x - 22, height / 2 - 8, isInverted(card) ? 'canvas' : isFormer(card) ? 'muted' : 'text', ink)];
 }
@@ -153,6 +160,10 @@ export function signOfCard({ state, effect }: Card): StateLook | undefined {
 function paintState(card: PlacedCard, { x, height }: CardText): readonly Tree[] {
   const { kind, style, width } = card;
   const look = signOfCard(card);
+  if (card.stateText !== undefined) {
+    const color = card.effect ? effectLooks[card.effect.level].color : (look?.role ?? 'muted');
+    return [label(card.stateText, width - 6, height / 2 + 4, { color, anchor: 'end' })];
+  }
   if (!look || style === 'line' || style === 'tag') return [];
   return [
     kind === 'adapter' ? noPathCross(width - 9, height / 2) : stateGlyph(look, width - x + 8, height / 2 - 7, ink),

@@ -11,6 +11,7 @@ const looks: Readonly<Record<LineStyle, readonly [color: ColorRole, width: numbe
   broken: ['faint', 1, '2 3'],
   enforced: ['edge', 1.25],
   implied: ['edge', 1.25, '4 3'],
+  alternative: ['edge', 1.25, '7 3'],
   missing: ['failed', 1.5, '2 3'],
   unmet: ['failed', 2],
   failed: ['failed', 1.25, '2 3'],

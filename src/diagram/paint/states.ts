@@ -80,6 +80,11 @@ export function stateLook(state: string | undefined): StateLook | undefined {
   return { word, glyph, ...looks[glyph] };
 }
 
+/** Whether a state has the tick. Only a run shows such a state. */
+export function isHealthy(state: string | undefined): boolean {
+  return stateLook(state)?.glyph === 'online';
+}
+
 /** Glyphs in order of severity, most severe first. */
 const bySeverity: readonly GlyphName[] = [
   ...(['failed', 'isolated', 'pending', 'partial', 'queued', 'paused', 'untested', 'offline', 'online'] as const),

@@ -51,7 +51,6 @@ export function quorumOf(input: ViewInput): { readonly card: TaggedCard; readonl
     kind: 'witness',
     name: 'Quorum',
     state: quorumState(input),
-    detail: options.isImage === true ? undefined : 'select for details',
     members,
     toggle: options.isImage === true ? undefined : { id: quorumId, unfolded },
   };

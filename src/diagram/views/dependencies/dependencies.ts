@@ -1,5 +1,7 @@
 /** The Dependencies view: small graphs that fill the width, and below them the base, which every role needs. */
 
+import { applicationsInOrder } from '../../../model/applications';
+import type { Application } from '../../../model/elements';
 import { concatenated, present, sumBy } from '../../../util/arrays';
 import { formatCount, formatNumber, formatSome } from '../../../util/text';
 import type { Diagram } from '../../diagram';
@@ -26,10 +28,11 @@ import { ruledHeading } from '../../layout/heading';
 import { legend, type LegendItem } from '../../layout/legend';
 import { tagBlocks, taggedCardBlock, widthOfBox, type TaggedCard } from '../../layout/tagged-card';
 import { stroke, swatch } from '../../paint/marks';
+import { ApplicationGraph, connectedApplications } from './application-graph';
 import { quorumOf } from './cluster-needs';
 import { dependencyInputOf, findElement, type DependencyInput } from './focus';
 import { elementOfRole } from './graph';
-import { describeNeeds, type DependencyElement } from './needs';
+import { describeNeeds, isUnmet, type DependencyElement } from './needs';
 import {
   aloneSections,
   designSections,
@@ -63,8 +66,8 @@ interface PieceBlock {
   readonly widened: (width: number) => LayoutBlock;
 }
 
-function isEmpty({ cards, pieces }: PieceSection): boolean {
-  return cards.length + pieces.length === 0;
+function isEmpty({ cards, pieces, applications = [] }: PieceSection): boolean {
+  return applications.length + cards.length + pieces.length === 0;
 }
 
 /** Lays out cards in one row or, if they do not fit, in equal columns. */
@@ -106,17 +109,20 @@ class DependencyLayout {
     const { width, options, source } = this.input;
     const sections = all.filter((section) => !isEmpty(section));
     const limit = Math.max(maxRows, 3 * Math.floor(width / 160) - 1);
-    const blocks = sections.map(async ({ title, cards, isFolded, pieces }) => {
+    const blocks = sections.map(async ({ title, cards, isFolded, pieces, applications = [], fold }) => {
+      const line = fold && cardBlock(this.#rows.sectionLine(title, fold), width);
+      if (fold?.toggle.unfolded === false) return line;
       const prompt = isFolded && options.isImage !== true ? ': select one to draw it' : '';
       const hasHeading = title !== '' && (sections.length > 1 || isFolded);
       // Beside the first piece of a run, the cards of the others matter less.
       const parts = [
         cardGrid(this.#rows.cards(title, cards, isFolded ? limit : 3 * limit, isFolded), width),
+        await this.#applications(applications),
         await this.#pieces(pieces, width),
       ];
       return stack(
         [
-          hasHeading ? ruledHeading(title + prompt, width) : undefined,
+          line ?? (hasHeading ? ruledHeading(title + prompt, width) : undefined),
           stack(source.run ? parts.toReversed() : parts, pieceGap),
         ],
         gap,
@@ -154,6 +160,7 @@ class DependencyLayout {
     const items: readonly (LegendItem | false)[] = [
       has('enforced') && { text: 'stated need', sign: 'enforced' },
       has('implied') && { text: 'implied need', sign: 'implied' },
+      has('alternative') && { text: 'alternative', sign: 'alternative' },
       has('missing') && { text: 'missing', sign: 'missing' },
       this.#rows.hasTags && { text: 'further need', sign: swatch('block', 'card-line') },
       ...selectionLegend(this.input, selectedElement !== undefined),
@@ -161,6 +168,19 @@ class DependencyLayout {
     return legend(
       items.filter((item) => item !== false),
       width,
+    );
+  }
+
+  async #applications(applications: readonly Application[]): Promise<LayoutBlock> {
+    const { input } = this;
+    const sets = connectedApplications(applications, maxPieceSize, input);
+    const graphs = sets.map((set) => new ApplicationGraph(set, this.#rows, input));
+    for (const { style } of graphs.flatMap(({ arrows }) => arrows)) this.#styles.add(style);
+    const blocks = await Promise.all(graphs.map((graph) => graph.layOut(this.engine)));
+    const rows = wrapRows(blocks, input.width, gap).map((some) => row(some, gap));
+    return stack(
+      rows.map((block) => centered(block, Math.max(block.width, input.width))),
+      pieceGap,
     );
   }
 
@@ -217,9 +237,21 @@ function summarize({ graph: { roles, base, roleCounts } }: DependencyInput): str
   return `${count === 1 ? all : count === 2 ? 'Both roles' : `All ${all}`} ${verb} ${formatSome([...base].map((one) => one.name))}`;
 }
 
+/** Names the application that all others cannot do without, directly or not. */
+function summarizeApplications({ cluster, graph }: DependencyInput): string | undefined {
+  const [first, ...others] = applicationsInOrder(cluster);
+  if (!first || others.length < 2) return undefined;
+  const lost = new Set<DependencyElement>([first]);
+  for (const application of others) {
+    if (!graph.needsOf(application).some((need) => isUnmet(need, (member) => lost.has(member)))) return undefined;
+    lost.add(application);
+  }
+  return `All other applications need ${first.name}`;
+}
+
 function sentenceOf(element: DependencyElement | undefined, input: DependencyInput): View['sentence'] {
   const needs = element ? directNeedsOf(element, input) : [];
-  if (!element || needs.length === 0) return { lead: summarize(input), rest: '.' };
+  if (!element || needs.length === 0) return { lead: summarizeApplications(input) ?? summarize(input), rest: '.' };
   const whole = describeNeeds(needs, 3);
   const brief = needs.map((need) =>
     need.kind === 'some' ? `${need.enough} of ${need.of.length} alternatives` : need.name,

@@ -20,6 +20,7 @@ import { findGroup, guestOf, membersOf } from '../../../model/guest-clusters';
 import { elementsIn, needsOf, type Need } from '../../../model/needs/needs';
 import { enforcedDependencyOf } from '../../../model/needs/shared-volumes';
 import { providersOf, providersOfPath, wholeStoragesOf } from '../../../model/needs/storage';
+import { hostVolumeOf } from '../../../model/paths';
 import { isSharePath, majorityOf } from '../../../model/quorum';
 import { storagesOf } from '../../../model/replicas';
 import { dependencyKeys, type Dependency, type Ref } from '../../../model/values';
@@ -175,7 +176,16 @@ export class DependencyGraph {
       if (need.kind !== 'disk' || own?.group !== resource.group) return [need];
       return own === resource ? this.needsOf(need) : this.#withDependencies([resource]).has(own) ? [] : [own];
     });
-    return distinct([...this.statedNeedsOf(resource), ...implied]);
+    return distinct([...this.statedNeedsOf(resource), ...implied, ...this.#mountHostsOf(resource)]);
+  }
+
+  /** Returns the disks of the same role that hold the mount points of a disk. */
+  #mountHostsOf(resource: Resource): Needs {
+    const { cluster } = this;
+    const disk = isDiskResource(resource) ? cluster.disks.get(resource.disk.key) : undefined;
+    return (disk?.volumes ?? [])
+      .flatMap((volume) => present(cluster.diskResources.get(hostVolumeOf(cluster, volume)?.disk)))
+      .filter((host) => host !== resource && host.group === resource.group);
   }
 
   #findNeeds(element: DependencyElement): Needs {

@@ -1,7 +1,7 @@
 /** Splits the Dependencies view into small graphs. No line leaves its piece: a need outside it is a tag. */
 
 import { machineOfWorkload } from '../../../model/applications';
-import { isVirtualMachine, type Disk, type Group } from '../../../model/elements';
+import { isVirtualMachine, type Application, type Disk, type Group } from '../../../model/elements';
 import { dependencyKeys } from '../../../model/values';
 import { concatenated, distinct, groupBy, ofEach, present } from '../../../util/arrays';
 import { memoize } from '../../../util/memoize';
@@ -19,6 +19,13 @@ export interface Piece {
   readonly needs: ReadonlyMap<DependencyElement, readonly DependencyNeed[]>;
 }
 
+/** The line behind which a section is folded. */
+export interface SectionFold {
+  readonly toggle: { readonly id: string; readonly unfolded: boolean };
+  /** The roles that no other section has. */
+  readonly roles: Elements;
+}
+
 export interface PieceSection {
   readonly title: string;
   /** Single cards, whose needs are tags. */
@@ -26,6 +33,9 @@ export interface PieceSection {
   /** Whether the cards stand for pieces, which a selection opens. */
   readonly isFolded: boolean;
   readonly pieces: readonly Piece[];
+  /** Those that are drawn in the graph of applications. */
+  readonly applications?: readonly Application[];
+  readonly fold?: SectionFold;
 }
 
 const maxCardsInOnePiece = 12;
@@ -143,7 +153,23 @@ function hasPinned(subject: DependencyElement, input: DependencyInput): boolean 
   return pinnedElements.has(subject) || inside.some((element) => pinnedElements.has(element));
 }
 
-/** Draws all subjects as pieces, or only the selected ones or else `first`. The other subjects are cards. */
+/** Opens all subjects, or only the selected ones or else `first`. The other subjects are cards. */
+function openSubjects(
+  subjects: Elements,
+  isOpen: boolean,
+  input: DependencyInput,
+  first?: DependencyElement,
+): Pick<PieceSection, 'cards' | 'isFolded'> & { readonly opened: Elements } {
+  if (isOpen || input.isComplete) return { cards: [], isFolded: false, opened: subjects };
+  const selected = new Set(subjects.filter((subject) => subject === input.selectedElement));
+  // An application opens with those that it needs. The loop also visits what it adds.
+  for (const subject of selected)
+    for (const need of leavesOf(input.graph.needsOf(subject))) if (need.kind === 'application') selected.add(need);
+  const pinned = selected.size > 0 ? [...selected] : subjects.filter((subject) => hasPinned(subject, input));
+  const opened = pinned.length > 0 ? pinned.slice(0, maxOpened) : present(first);
+  return { cards: subjects.filter((subject) => !opened.includes(subject)), isFolded: true, opened };
+}
+
 function sectionOf(
   title: string,
   subjects: Elements,
@@ -151,16 +177,26 @@ function sectionOf(
   input: DependencyInput,
   first?: DependencyElement,
 ): PieceSection {
-  const piecesOf = (open: Elements) => open.map((subject) => pieceOf(subject, input));
-  if (isOpen || input.isComplete) return { title, cards: [], isFolded: false, pieces: piecesOf(subjects) };
-  const selected = new Set(subjects.filter((subject) => subject === input.selectedElement));
-  // An application opens with those that it needs. The loop also visits what it adds.
-  for (const subject of selected)
-    for (const need of leavesOf(input.graph.needsOf(subject))) if (need.kind === 'application') selected.add(need);
-  const pinned = selected.size > 0 ? [...selected] : subjects.filter((subject) => hasPinned(subject, input));
-  const opened = pinned.length > 0 ? pinned.slice(0, maxOpened) : present(first);
-  const cards = subjects.filter((subject) => !opened.includes(subject));
-  return { title, cards, isFolded: true, pieces: piecesOf(opened) };
+  const { opened, ...others } = openSubjects(subjects, isOpen, input, first);
+  return { ...others, title, pieces: opened.map((subject) => pieceOf(subject, input)) };
+}
+
+/** The graph of applications comes first, and needs no title. */
+function applicationSection(all: readonly Application[], input: DependencyInput, first?: Application): PieceSection {
+  const { opened, ...others } = openSubjects(all, all.length <= maxOpenWithMembers, input, first);
+  const applications = opened.filter((subject) => subject.kind === 'application');
+  return { ...others, title: others.isFolded ? titles.applications : '', pieces: [], applications };
+}
+
+/** Folds the volumes of a design with applications, unless only they have something that is selected or found. */
+function withVolumesFold(section: PieceSection, others: readonly PieceSection[], input: DependencyInput): PieceSection {
+  const { cluster, graph, options, pinnedElements } = input;
+  if (cluster.applications.all.length === 0 || input.isComplete || options.isImage === true) return section;
+  const id = 'volumes';
+  const roles = notIn(others, concatenated(...graph.volumes.values()), input);
+  const pinned = notIn(others, [...pinnedElements], input);
+  const unfolded = input.unfolded.has(id) || notIn([section], pinned, input).length < pinned.length;
+  return { ...section, fold: { toggle: { id, unfolded }, roles } };
 }
 
 function cardSection(title: string, cards: Elements): PieceSection {
@@ -171,8 +207,11 @@ function cardSection(title: string, cards: Elements): PieceSection {
 function notIn(sections: readonly PieceSection[], elements: Elements, { graph }: DependencyInput): Elements {
   const missing = new Set(elements);
   const pieces = sections.flatMap((section) => section.pieces);
+  const applications = sections.flatMap((section) => section.applications ?? []);
   const drawn = [
     graph.base,
+    applications,
+    ...applications.map((application) => leavesOf(graph.needsOf(application))),
     ...sections.map(({ cards }) => cards),
     ...pieces.flatMap(({ subject, needs }) => [present(subject), needs.keys()]),
   ];
@@ -250,7 +289,13 @@ export function designSections(input: DependencyInput, earlier: readonly PieceSe
   const roles = concatenated(graph.roles, graph.guestRoles);
   const { frames, machines } = splitRoles(roles, input);
   const volumes = [...graph.volumes.keys()];
-  const drawn = new Set(earlier.flatMap(({ cards, pieces }) => [...cards, ...pieces.map(({ subject }) => subject)]));
+  const drawn = new Set(
+    earlier.flatMap(({ cards, pieces, applications = [] }) => [
+      ...cards,
+      ...applications,
+      ...pieces.map(({ subject }) => subject),
+    ]),
+  );
   const section = (title: string, all: Elements, limit: number): PieceSection =>
     sectionOf(
       title,
@@ -260,11 +305,14 @@ export function designSections(input: DependencyInput, earlier: readonly PieceSe
     );
   const clusters = machineClustersOf(cluster);
   const sections = [
-    section(titles.applications, cluster.applications.all, maxOpenWithMembers),
+    applicationSection(
+      cluster.applications.all.filter((application) => !drawn.has(application)),
+      input,
+    ),
     section(titles.clusters, clusters, maxOpenWithMembers),
     section(titles.frames, frames, maxOpen),
-    section(titles.volumes, volumes, maxOpen),
   ];
+  sections.push(withVolumesFold(section(titles.volumes, volumes, maxOpen), [...earlier, ...sections], input));
   const pinned = [...input.pinnedElements];
   const withoutVolume = machines.filter(
     (machine) => !leavesOf(graph.needsOf(machine)).some((need) => graph.volumes.has(need)),
@@ -297,8 +345,9 @@ export function runSections(input: DependencyInput): readonly PieceSection[] {
   );
   const section = (title: string, all: Elements): PieceSection =>
     sectionOf(title, all, all.length <= maxOpened, input, all[0]);
+  const applications = cluster.applications.all.filter(isShown);
   const sections = [
-    section(titles.applications, cluster.applications.all.filter(isShown)),
+    applicationSection(applications, input, applications[0]),
     section(titles.clusters, machineClustersOf(cluster).filter(isShown)),
     section(titles.frames, frames),
     section(titles.volumes, volumes),

@@ -1,6 +1,6 @@
 /** Fills the boxes of the Dependencies view: cards with their tags, counts for what is folded, and the marks of a selection. */
 
-import type { Group } from '../../../model/elements';
+import type { Application, Group } from '../../../model/elements';
 import { findGroup } from '../../../model/guest-clusters';
 import type { ShownState } from '../../../run/status/states';
 import { distinct, groupBy, ofEach, present } from '../../../util/arrays';
@@ -12,8 +12,9 @@ import type { BoxGraph, GraphArrow } from '../../layout/graph';
 import type { CardBox, TaggedCard, TagPart } from '../../layout/tagged-card';
 import { effectLooks } from '../../paint/effects';
 import { stateLook, worstState } from '../../paint/states';
-import { describeEffect, mergeEffects } from '../../preview';
+import { describeAffectedCount, describeEffect, mergeEffects } from '../../preview';
 import { withEffect } from '../selection';
+import { applicationCard } from './applications';
 import { boxesOf, isInPiece, type PieceArrow, type PieceNeed, type SiblingBox } from './boxes';
 import { dependencyCard, frameCard, resourceCard, stateOfElement } from './cards';
 import type { DependencyInput } from './focus';
@@ -27,7 +28,8 @@ import {
   type DependencyNeed,
   type Gate,
 } from './needs';
-import { frameOf, hasMembers, needsOfCard, type Piece } from './pieces';
+import { frameOf, hasMembers, needsOfCard, type Piece, type SectionFold } from './pieces';
+import { tierOf } from '../../../model/tiers';
 
 type Elements = readonly DependencyElement[];
 
@@ -105,6 +107,15 @@ function dimmed(card: TaggedCard): TaggedCard {
   return own === card ? card : { ...own, tags: card.tags?.map((parts) => parts.map(dim)) ?? [] };
 }
 
+interface Folding {
+  readonly shown: Elements;
+  readonly hidden: Elements;
+  /** The id of the toggle that shows more. */
+  readonly nextPageId: string;
+  /** *Show fewer*, if something is unfolded. */
+  readonly links: readonly TaggedCard[];
+}
+
 export class DependencyRows {
   /** Whether a card has got a tag for a need so far. */
   hasTags = false;
@@ -142,6 +153,37 @@ export class DependencyRows {
     return { ...card, detail: describeEffect(effect), detailColor: effectLooks[effect.level].color };
   }
 
+  /** Returns the heading of an application in the graph of applications. */
+  heading(application: Application): TaggedCard {
+    const { cluster, graph } = this.input;
+    const card = applicationCard(application, this.input);
+    const detail = card.detailColor ? card.detail : tierOf(cluster, application)?.name;
+    return this.#withTags({ ...card, detail }, undefined, graph.needsOf(application), () => true);
+  }
+
+  /** Returns the row of a member in that graph. */
+  member(element: DependencyElement): TaggedCard {
+    const { input } = this;
+    const card = this.#withTags(dependencyCard(element, input), element, needsOfCard(element, input));
+    if (element.kind === 'absent') return { ...card, state: 'failed' };
+    return { ...card, isReference: hasMembers(element) || frameOf(element, input) !== undefined };
+  }
+
+  /** Returns the line that unfolds a section. It says what a preview does to the roles that are only drawn there. */
+  sectionLine(title: string, { toggle, roles }: SectionFold): Card {
+    const { graph, preview } = this.input;
+    const members = this.#membersOf([...graph.volumes.keys(), ...roles]);
+    const line: Card = { id: toggle.id, kind: 'lane', name: title, style: 'plain', bold: true, toggle, members };
+    if (toggle.unfolded || roles.length === 0) return line;
+    const effect = preview && mergeEffects(roles.map((role) => preview.effects.get(graph.idOf(role))));
+    if (!effect) return { ...line, detail: `with ${formatCount(roles.length, 'more role')}` };
+    return {
+      ...line,
+      detail: describeAffectedCount(effect, 'more role'),
+      detailColor: effectLooks[effect.level].color,
+    };
+  }
+
   /** Returns the elements of a piece as single cards, for a piece that is too large for lines. */
   withoutLines(piece: Piece, limit: number): readonly TaggedCard[] {
     const id = piece.subject ? this.input.graph.idOf(piece.subject) : '';
@@ -165,7 +207,7 @@ export class DependencyRows {
       arrows: arrows.map((arrow) => ({
         from: nodes.indexOf(arrow.from),
         to: nodes.indexOf(arrow.to),
-        ...this.#lookOf(arrow, isDimmed),
+        ...this.lookOf(arrow, isDimmed),
       })),
     };
   }
@@ -281,17 +323,12 @@ export class DependencyRows {
   }
 
   /** Of too many elements, the affected ones come first. In a list, only affected ones are rows. */
-  #fold(
-    scope: string,
-    elements: Elements,
-    limit: number,
-    isList: boolean,
-    cardOf: (element: DependencyElement) => TaggedCard,
-  ): readonly TaggedCard[] {
+  folding(scope: string, elements: Elements, limit: number, isList: boolean): Folding {
     const { input } = this;
-    if (elements.length <= limit || input.options.unmerged === true || (input.isComplete && !isList))
-      return elements.map(cardOf);
     const pageId = (page: number): string => `merged:${scope}/${page}`;
+    const id = pageId(0);
+    if (elements.length <= limit || input.options.unmerged === true || (input.isComplete && !isList))
+      return { shown: elements, hidden: [], nextPageId: id, links: [] };
     let pages = 0;
     while (input.unfolded.has(pageId(pages))) pages += 1;
     const byEffect = groupBy(elements, input.isAffected);
@@ -300,17 +337,27 @@ export class DependencyRows {
     const count = (isList ? Math.min(input.isComplete ? Infinity : limit, affected.length) : limit) + pages * pageSize;
     const isShown = (element: DependencyElement, index: number): boolean =>
       index < count || input.pinnedElements.has(element);
-    const rows = ordered.filter(isShown).map(cardOf);
+    const shown = ordered.filter(isShown);
     const hidden = ordered.filter((element, index) => !isShown(element, index));
-    const id = pageId(0);
-    if (hidden.length <= 1) rows.push(...hidden.map(cardOf));
-    else rows.push(this.#countCard(pageId(pages), hidden, rows.length > 0, isList));
-    return pages === 0 || input.options.isImage === true
-      ? rows
-      : [...rows, { id, kind: 'lane', name: 'Show fewer', style: 'link', toggle: { id, unfolded: true } }];
+    const link: TaggedCard = { id, kind: 'lane', name: 'Show fewer', style: 'link', toggle: { id, unfolded: true } };
+    const paging = { nextPageId: pageId(pages), links: pages === 0 || input.options.isImage === true ? [] : [link] };
+    const isWorthCounting = hidden.length > 1 || limit === 0;
+    return isWorthCounting ? { ...paging, shown, hidden } : { ...paging, shown: [...shown, ...hidden], hidden: [] };
   }
 
-  #countCard(id: string, hidden: Elements, isRest: boolean, isList: boolean): TaggedCard {
+  #fold(
+    scope: string,
+    elements: Elements,
+    limit: number,
+    isList: boolean,
+    cardOf: (element: DependencyElement) => TaggedCard,
+  ): readonly TaggedCard[] {
+    const { shown, hidden, nextPageId, links } = this.folding(scope, elements, limit, isList);
+    const counts = hidden.length > 0 ? [this.countCard(nextPageId, hidden, shown.length > 0, isList)] : [];
+    return [...shown.map(cardOf), ...counts, ...links];
+  }
+
+  countCard(id: string, hidden: Elements, isRest: boolean, isList: boolean): TaggedCard {
     const { input } = this;
     const kinds = distinct(hidden.map(({ kind }) => nouns[kind] ?? 'element'));
     const noun =
@@ -352,7 +399,7 @@ export class DependencyRows {
   }
 
   /** An arrow is red if it leads to what keeps an application down. */
-  #lookOf({ needs }: PieceArrow, isDimmed: boolean): Pick<GraphArrow, 'style' | 'emphasis'> {
+  lookOf({ needs }: Pick<PieceArrow, 'needs'>, isDimmed: boolean): Pick<GraphArrow, 'style' | 'emphasis'> {
     const { input } = this;
     const isLacking = [...groupBy(needs, ({ user }) => user)].some(([user, own]) => {
       const lacking = new Set(
