@@ -2,6 +2,7 @@
 
 import type { Cluster } from '../model/cluster';
 import { present } from '../util/arrays';
+import { formatCount, paragraph as joinSentences } from '../util/text';
 import type { Diagram, DiagramOptions, ImpactDiagram, Picture } from './diagram';
 import { drawDiagram } from './draw';
 import { defaultImageWidth } from './formats/pixels';
@@ -120,8 +121,11 @@ export async function drawImage(
   const options = { view, width, show, unfolded, unmerged, previewed: preview && previewed, isSummary, isImage: true };
   const diagram = await drawDiagram(source, options, engine, preview);
   const title = titleOf(diagram);
+  const errors = source.findings?.filter(({ severity }) => severity === 'error').length ?? 0;
+  const { lead, rest } = diagram.sentence;
+  const sentence = joinSentences(errors > 0 && `The design has ${formatCount(errors, 'error')}.`, lead + rest);
   return imageOfSections(title, width, [
-    headingSection(title, caption?.sentence ?? diagram.sentence.lead + diagram.sentence.rest, caption?.moment),
+    headingSection(title, caption?.sentence ?? sentence, caption?.moment),
     ...present(diagram.impact).flatMap(impactSections),
     pictureSection(diagram),
   ]);

@@ -14,14 +14,16 @@ interface DesignParams {
 export interface FindingRow extends ShapeFinding {
   /** Id of the element whose failure shows what the finding warns of; null if there is none. */
   readonly elementToFail: string | null;
+  /** Id of the element on which the Dependencies view shows it. */
+  readonly element: string | undefined;
   /** The views that list it. */
   readonly views: readonly ViewName[];
 }
 
-/** The most severe findings for each view, and how many the design has. */
+/** The most severe findings for each view, and how many errors the design has. */
 export interface FindingsView {
   readonly listed: readonly FindingRow[];
-  readonly count: number;
+  readonly errorCount: number;
 }
 
 /** Faults with the same outcome. */

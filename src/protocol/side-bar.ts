@@ -13,6 +13,8 @@ export interface SideBarRow {
   readonly key: string;
   readonly label: string;
   readonly description: string;
+  /** For screen readers: the state of an element that is fine, outside a run. */
+  readonly unwrittenState?: string | undefined;
   /** More about it, for the tooltip. */
   readonly detail?: string | undefined;
   /** The name of a VS Code icon. */

@@ -2,7 +2,7 @@
 
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import type { ViewName } from '../../src/diagram/diagram';
+import type { Diagram } from '../../src/diagram/diagram';
 import type { ShapeFinding } from '../../src/protocol/diagram';
 import type { FindingsView, SingleFaultRow, SingleFaultsView } from '../../src/protocol/overview';
 import { formatCount } from '../../src/util/text';
@@ -157,17 +157,20 @@ export function FindingItem({ finding, fails, send }: FindingProps): VNode {
 
 interface FindingsProps {
   readonly findings: FindingsView;
-  readonly view: ViewName;
+  readonly diagram: Diagram;
   readonly send: SendFromPanel;
 }
 
 /** The most severe findings that concern a view. Errors and warnings are open, and the rest is folded. */
-export function FindingList({ findings, view, send }: FindingsProps): VNode | null {
-  if (findings.count === 0) return null;
-  const listed = findings.listed.filter(({ views }) => views.includes(view));
+export function FindingList({ findings, diagram, send }: FindingsProps): VNode | null {
+  const { view, show, shapes } = diagram;
+  const isShown = (element: string | undefined): boolean =>
+    show?.shown === undefined ||
+    (element !== undefined && shapes.some((shape) => shape.element === element && !shape.isReference));
+  const listed = findings.listed.filter(({ views, element }) => views.includes(view) && isShown(element));
+  if (listed.length === 0) return null;
   const open = listed.filter(({ severity }) => severity === 'error' || severity === 'warning');
   const folded = listed.filter((finding) => !open.includes(finding));
-  const others = findings.count - listed.length;
   const list = (some: typeof listed): VNode => (
     <ul>
       {some.map((finding, index) => (
@@ -183,7 +186,6 @@ export function FindingList({ findings, view, send }: FindingsProps): VNode | nu
           {list(folded)}
         </Fold>
       )}
-      {others > 0 && <p class="quiet">{`The Problems view lists ${formatCount(others, 'other finding')}.`}</p>}
     </section>
   );
 }

@@ -227,7 +227,7 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
           >
             {diagram && diagram.shapes.length > 0 && <SingleFaultList state={state} send={send} />}
             {lacksSwitches && <NoSwitches send={send} />}
-            {state.findings && <FindingList findings={state.findings} view={view} send={send} />}
+            {diagram && state.findings && <FindingList findings={state.findings} diagram={diagram} send={send} />}
           </DiagramColumn>
           {hasDetailsBeside && column.details}
         </div>

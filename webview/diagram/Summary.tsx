@@ -2,6 +2,8 @@
 
 import type { VNode } from 'preact';
 import type { WhatIf } from '../../src/diagram/diagram';
+import { withUnbrokenFigures } from '../../src/diagram/paint/text';
+import { formatCount } from '../../src/util/text';
 import { Button, IconButton, LinkButton } from '../shared/controls';
 import { Icon, type IconName } from '../shared/icons';
 import type { SendFromPanel } from './host';
@@ -10,15 +12,40 @@ import './summary.css';
 
 const marks: Readonly<Record<string, IconName>> = { online: 'present', pending: 'warning', failed: 'error' };
 
-function Statement({ state: { diagram, singleFaults, version = 0 } }: { readonly state: PanelState }): VNode | null {
+interface SummaryProps {
+  readonly state: PanelState;
+  readonly act: (action: PanelAction) => void;
+  readonly send: SendFromPanel;
+}
+
+function Statement({ state: { diagram, findings, singleFaults, version = 0 }, send }: SummaryProps): VNode | null {
   if (!diagram || diagram.shapes.length === 0) return null;
+  const error = findings?.listed.find(({ severity }) => severity === 'error');
+  if (findings && error)
+    return (
+      <div class="design-verdict design-errors" role="status">
+        <Icon name="error" size={20} />
+        <div>
+          <h1>{`The design has ${formatCount(findings.errorCount, 'error')}`}</h1>
+          <p class="quiet" title={error.message}>
+            <LinkButton onClick={() => send({ type: 'place', uri: error.uri, line: error.range.start.line })}>
+              {`Line ${error.range.start.line + 1}`}
+            </LinkButton>
+            {`: ${withUnbrokenFigures(error.message)}`}
+          </p>
+        </div>
+      </div>
+    );
   const { lead, rest } = diagram.sentence;
   if (diagram.view !== 'overview')
     return (
-      <p class="sentence" title={lead + rest}>
-        <b>{lead}</b>
-        {rest}
-      </p>
+      <div>
+        <p class="sentence" title={lead + rest}>
+          <b>{withUnbrokenFigures(lead)}</b>
+          {rest}
+        </p>
+        <p class="quiet">Click anything to see what its failure stops.</p>
+      </div>
     );
   const { state, title, detail } = singleFaults?.faults.verdict ?? { state: '', title: lead, detail: '' };
   const isOutdated = singleFaults !== undefined && singleFaults.version < version;
@@ -27,16 +54,10 @@ function Statement({ state: { diagram, singleFaults, version = 0 } }: { readonly
       <Icon name={marks[state] ?? 'information'} size={20} />
       <div>
         <h1>{title}</h1>
-        <p class="quiet">{detail}</p>
+        <p class="quiet">{withUnbrokenFigures(detail)}</p>
       </div>
     </div>
   );
-}
-
-interface SummaryProps {
-  readonly state: PanelState;
-  readonly act: (action: PanelAction) => void;
-  readonly send: SendFromPanel;
 }
 
 function SyntaxNotice({ state: { uri, problem }, send }: SummaryProps): VNode | null {
@@ -84,7 +105,7 @@ export function Summary(props: SummaryProps): VNode {
   return (
     <div class="above-diagram">
       {whatIf ? <WhatIfBar {...props} whatIf={whatIf} /> : <SyntaxNotice {...props} />}
-      <Statement state={props.state} />
+      <Statement {...props} />
     </div>
   );
 }

@@ -43,6 +43,10 @@ export interface NameList {
   readonly names: readonly string[];
   readonly count: number;
   readonly maxLines: number;
+  /** Returns all its elements. */
+  readonly elements: () => readonly { readonly id: string; readonly name: string }[];
+  /** The names that have the effect of the card, if not all do. They come first. */
+  readonly marked?: ReadonlySet<string>;
 }
 
 /** The content of a shape, before it has a size and a place. */
@@ -85,6 +89,8 @@ export interface TextLine extends TextStyle {
   readonly text: string;
   readonly y: number;
   readonly isDetail: boolean;
+  /** In a list: how many characters the marked names take. */
+  readonly markedLength?: number;
   readonly detail?: string | undefined;
 }
 
@@ -161,12 +167,14 @@ export const listInset = 8;
 const maxListed = 60;
 
 /** Returns the list of a merged card; undefined if it is unfolded, or not merged. */
-export function nameListOf<T>(
+export function nameListOf<T extends { readonly id: string }>(
   { members, toggle }: { readonly members: readonly T[]; readonly toggle: Shape['toggle'] },
   nameOf: (member: T) => string,
+  idOf = (member: T): string => member.id,
 ): NameList | undefined {
   if (toggle?.unfolded !== false) return undefined;
-  return { names: members.slice(0, maxListed).map(nameOf), count: members.length, maxLines: 4 };
+  const elements = () => members.map((member) => ({ id: idOf(member), name: nameOf(member) }));
+  return { elements, names: members.slice(0, maxListed).map(nameOf), count: members.length, maxLines: 4 };
 }
 
 /** Returns a card whose list has at most `maxLines`. */
@@ -175,7 +183,10 @@ export function withListLines(card: Card, maxLines: number): Card {
 }
 
 /** Fills the lines of a list with whole names. The detail of the last line counts the others. */
-function fillList({ names, count, maxLines }: NameList, width: number): readonly Pick<TextLine, 'text' | 'detail'>[] {
+function fillList(
+  { names, count, maxLines, marked }: NameList,
+  width: number,
+): readonly Pick<TextLine, 'text' | 'detail' | 'markedLength'>[] {
   const widthOf = (row: readonly string[]): number => textWidth(`${row.join(', ')},`, detailStyle);
   const rows: string[][] = [];
   for (const name of names) {
@@ -195,6 +206,7 @@ function fillList({ names, count, maxLines }: NameList, width: number): readonly
   if (rows.flat().length === 0) return [];
   return rows.map((row, index) => ({
     text: row.join(', ') + (rows[index + 1]?.length ? ',' : ''),
+    markedLength: row.filter((name) => marked?.has(name)).join(', ').length,
     detail: isComplete || index < rows.length - 1 ? undefined : more(),
   }));
 }

@@ -60,9 +60,13 @@ function isInverted({ style, name, state, effect }: PlacedCard): boolean {
   return style === 'pill' || (style === 'gate' && name !== 'AND');
 }
 
+/** A card for several roles looks like the worst of them, and marks their names. Other merged cards do not. */
+function looksPartlyAffected({ kind, effect }: Card): boolean {
+  return effect !== undefined && affectsOnlySome(effect) && kind !== 'virtual_machine' && kind !== 'group';
+}
+
 function boxWithEffect(box: BoxLook, effect: Effect, style: CardStyle | undefined): BoxLook {
   const { color, tint } = effectLooks[effect.level];
-  if (affectsOnlySome(effect)) return box;
   if (style === 'frame' && effect.level !== 'down') return { ...box, titleFill: tint };
   return { ...box, fill: tint, line: color };
 }
@@ -71,6 +75,7 @@ function boxOf(card: PlacedCard): BoxLook {
   const box = boxes[card.style ?? 'card'];
   const state = stateLook(card.state);
   if (isInverted(card)) return { ...box, fill: card.style === 'tag' ? 'failed' : 'muted', line: undefined };
+  if (looksPartlyAffected(card)) return box;
   if (card.effect) return boxWithEffect(box, card.effect, card.style);
   // The volumes in a degraded pool have the color.
   if (card.style === 'frame' && card.state === 'degraded') return box;
@@ -109,7 +114,15 @@ function paintBox(card: PlacedCard): readonly Tree[] {
   return isPile ? [stroke(`M${inset} 0q1-2.5 4-2.5H${width - inset - 4}q3 0 4 2.5`, line), box] : [box];
 }
 
-function paintLine(card: PlacedCard, x: number, { text, y, size, bold, isDetail, detail }: TextLine): Tree {
+/** The affected names of a list are underlined too, so that they do not only differ by color. */
+function paintWords({ effect }: Card, { text, size, markedLength = 0 }: TextLine): readonly (Tree | string)[] {
+  if (!effect || markedLength === 0) return [text];
+  const look = { 'font-size': size, fill: ink(effectLooks[effect.level].color), 'text-decoration': 'underline' };
+  return [element('tspan', look, [text.slice(0, markedLength)]), text.slice(markedLength)];
+}
+
+function paintLine(card: PlacedCard, x: number, line: TextLine): Tree {
+  const { text, y, size, bold, isDetail, detail } = line;
   const detailColor = card.detailColor ?? 'muted';
   const plain: ColorRole = isFormer(card) ? 'muted' : card.style === 'link' && card.toggle ? 'accent-text' : 'text';
   const color = isDetail ? detailColor : isInverted(card) ? 'canvas' : plain;
@@ -128,7 +141,7 @@ function paintLine(card: PlacedCard, x: number, { text, y, size, bold, isDetail,
   return element(
     'text',
     { ...place, y, 'font-size': size, 'font-weight': bold === true ? 600 : undefined, fill: ink(color) },
-    [text, ...(detail === undefined ? [] : [element('tspan', behind, [detail])])],
+    [...paintWords(card, line), ...(detail === undefined ? [] : [element('tspan', behind, [detail])])],
   );
 }
 
@@ -150,9 +163,10 @@ function paintIcon(card: PlacedCard, { x, height }: CardText): readonly Tree[] {
 }
 
 /** Returns the glyph of a card: that of its effect, or else that of its state. */
-export function signOfCard({ state, effect }: Card): StateLook | undefined {
+export function signOfCard(card: Card): StateLook | undefined {
+  const { state, effect } = card;
   if (!effect) return stateLook(state);
-  const isPartlyDown = effect.level === 'down' && affectsOnlySome(effect);
+  const isPartlyDown = effect.level === 'down' && looksPartlyAffected(card);
   return effectLooks[isPartlyDown ? 'partial' : effect.level].sign;
 }
 
@@ -221,6 +235,6 @@ export function paintCard(
     );
   }
   // The corner of an adapter can be that of its node, which may have a badge too.
-  if (findings && card.style !== 'tag') parts.push(paintBadge(findings, width - (card.kind === 'adapter' ? 11 : 3)));
+  if (findings) parts.push(paintBadge(findings, width - (card.kind === 'adapter' ? 11 : 3)));
   return parts;
 }

@@ -35,11 +35,18 @@ export function swatch(fill: ColorRole, line: ColorRole): (x: number, y: number)
 }
 
 /** Draws a bar of which `used` is filled, and `arrived` of that in the accent color. Both are shares of 1. */
-export function memoryBar(x: number, y: number, width: number, used: number, arrived: number): readonly Tree[] {
+export function memoryBar(
+  x: number,
+  y: number,
+  width: number,
+  used: number,
+  arrived: number,
+  fill: ColorRole = 'edge',
+): readonly Tree[] {
   const part = (share: number, color: ColorRole): readonly Tree[] =>
     share > 0 ? [filledBox(x, y, Math.max(3, Math.round(Math.min(1, share) * width)), 4, color)] : [];
   if (used > 1) return part(1, 'failed');
-  return [...part(1, 'mark'), ...part(arrived > 0 ? used : 0, 'accent'), ...part(used - arrived, 'edge')];
+  return [...part(1, 'mark'), ...part(arrived > 0 ? used : 0, 'accent'), ...part(used - arrived, fill)];
 }
 
 /** A cross at `x`, `y`: the node has no path to the disk. */

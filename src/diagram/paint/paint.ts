@@ -5,7 +5,7 @@ import { addFindings } from '../anchors';
 import type { Diagram, FindingCount, Picture, Shape } from '../diagram';
 import type { Canvas, PlacedCard } from '../layout/blocks';
 import { forcibleElements } from '../views/forcing';
-import type { ViewInput } from '../views/input';
+import { markedState, type ViewInput } from '../views/input';
 import { repairableElements } from '../views/repairs';
 import { kindNames } from '../labels';
 import { describeEffect } from '../preview';
@@ -37,6 +37,29 @@ function accessibleName(card: PlacedCard, findings: FindingCount | undefined): s
   return [...new Set(parts.filter((part) => part !== undefined && part !== ''))].join(', ');
 }
 
+/** Returns the badges of cards. That of an element is on its own card, or else on the first that stands for it. */
+function badgesOf(
+  cards: readonly PlacedCard[],
+  { findings, options, source }: ViewInput,
+): ReadonlyMap<PlacedCard, FindingCount> {
+  // In a picture, no list explains the badge of a warning or note.
+  const hasBadge = ({ severity }: FindingCount): boolean =>
+    options.isImage === true ? severity === 'error' : severity !== 'info' || !source.run;
+  const unplaced = new Map([...findings].filter(([, count]) => hasBadge(count)));
+  const badges = new Map<PlacedCard, FindingCount>();
+  const place = (card: PlacedCard, id = ''): void => {
+    const count = unplaced.get(id);
+    if (!count) return;
+    badges.set(card, addFindings(badges.get(card), count));
+    unplaced.delete(id);
+  };
+  const candidates =
+    unplaced.size > 0 ? cards.filter((card) => card.style !== 'tag' && elementsOf(card).length > 0) : [];
+  for (const card of candidates) if (card.isReference !== true) place(card, card.element);
+  for (const card of candidates) for (const { id } of unplaced.size > 0 ? elementsOf(card) : []) place(card, id);
+  return badges;
+}
+
 /** Paints a canvas, and lists its cards as shapes. */
 export function paint(
   canvas: Canvas,
@@ -47,6 +70,7 @@ export function paint(
   const { isImage = false } = options;
   const forcible = forcibleElements(input);
   const repairable = repairableElements(input);
+  const badges = badgesOf(canvas.cards, input);
   const shapes: Shape[] = [];
   const groups: Tree[] = [];
   const uses = new Map<string, number>();
@@ -88,10 +112,13 @@ export function paint(
     const isPreviewed = previewed.has(card.element ?? '') && elementsOf(card).length > 0;
     const isPassedOver = Boolean(options.search) && !isMatch && card.style !== 'frame' && card.style !== 'outline';
     const opacity = card.emphasis === 'dimmed' || (isPassedOver && matches.size > 0) ? dimmedOpacity : undefined;
-    // In a picture nothing unfolds, and no list explains the badge of a warning or note.
-    const badge = isImage && findings?.severity !== 'error' ? undefined : findings;
-    const painted = isImage ? { ...card, toggle: undefined } : card;
-    const parts = paintCard(painted, { findings: badge, isSelected: isSelected || isPreviewed, isPreviewed, isMatch });
+    const painted = { ...card, state: markedState(state, input), toggle: isImage ? undefined : toggle };
+    const parts = paintCard(painted, {
+      findings: badges.get(card),
+      isSelected: isSelected || isPreviewed,
+      isPreviewed,
+      isMatch,
+    });
     groups.push(element('g', { 'data-id': id, transform: `translate(${x} ${y})`, opacity }, parts, id));
   }
   const marks = element('g', { 'pointer-events': 'none', 'aria-hidden': 'true' }, canvas.marks, 'marks');

@@ -48,11 +48,23 @@ export function textWidth(text: string, { size, bold = false }: TextStyle): numb
   return (sum / 100) * size * otherFonts * (bold ? boldFactor : 1);
 }
 
+const unit = String.raw`(?:(?:[KMGTP]B|ms|s|min|h|d)\b|%)`;
+
 /** After a space, unless that is between a number and its unit. */
-const betweenWords = /(?<= )(?!(?<=\d )(?:[KMGTP]B|s|min|h)\b)/;
+const betweenWords = new RegExp(String.raw`(?<= )(?!(?<=\d )${unit})`);
+
+/** The same, but not within a time such as "5 min 41 s" either. */
+const betweenFigures = new RegExp(String.raw`${betweenWords.source}(?!(?<=\d ${unit} )\d)`);
+
+const spaceBeforeUnit = new RegExp(String.raw`(?<=\d) (?=${unit})`, 'g');
+
+/** For text that a browser wraps: joins each number and its unit with a no-break space. */
+export function withUnbrokenFigures(words: string): string {
+  return words.replace(spaceBeforeUnit, '\u00A0');
+}
 
 /** The possible line breaks, from the best to the worst: between words, after any space, folder, hyphen or character. */
-const breaks = [betweenWords, /(?<= )/, /(?<=[\\/])/, /(?<=[-_])/, /(?:)/u];
+const breaks = [betweenFigures, betweenWords, /(?<= )/, /(?<=[\\/])/, /(?<=[-_])/, /(?:)/u];
 
 function piecesOf(text: string, fits: (text: string) => boolean, level = 0): readonly string[] {
   const pattern = breaks[level];

@@ -15,6 +15,7 @@ import { anchorsOf, findingCounts, isOneCard } from '../anchors';
 import type { Diagram, DiagramOptions, FindingCount } from '../diagram';
 import { ids, parseId, resourceId, roleId } from '../ids';
 import type { LayoutBlock } from '../layout/blocks';
+import { isHealthy } from '../paint/states';
 import { stateViewOf, type Owners } from '../state-view';
 import { missingDependencies } from './missing-dependencies';
 
@@ -103,6 +104,11 @@ export function steadyCache<T>() {
       );
     return values;
   };
+}
+
+/** Returns the state if it gets a mark. A design is not a running cluster, so only a run marks what is fine. */
+export function markedState<State extends string>(state: State | undefined, { source }: ViewInput): State | undefined {
+  return !source.run && isHealthy(state) ? undefined : state;
 }
 
 /** Returns the group that is or contains the element. */

@@ -21,6 +21,16 @@ export interface PreviewInput extends ViewInput {
   readonly preview: FailurePreview | undefined;
 }
 
+/** Marks the names in a merged card to which its effect applies. */
+function withMarkedNames<T extends Card>(card: T, preview: FailurePreview | undefined): T {
+  const { list, effect } = card;
+  if (!list || !effect || !affectsOnlySome(effect)) return card;
+  const affected = list.elements().filter(({ id }) => preview?.effects.get(id)?.level === effect.level);
+  const marked = new Set(affected.map(({ name }) => name));
+  const names = [...new Set([...marked, ...list.names])].slice(0, list.names.length);
+  return { ...card, list: { ...list, names, marked } };
+}
+
 /** Gives a card its effect. Where color and glyph do not say everything, words replace its detail. */
 export function withEffect<T extends Card>(
   card: T,
@@ -31,7 +41,10 @@ export function withEffect<T extends Card>(
   const { level, outage_ms } = effect;
   const needsWords = level === 'partial' || level === 'untested' || outage_ms !== undefined || affectsOnlySome(effect);
   if (!needsWords || previewed.has(card.element ?? '')) return { ...card, effect };
-  return { ...card, effect, detail: describeEffect(effect), detailColor: effectLooks[level].color };
+  return withMarkedNames(
+    { ...card, effect, detail: describeEffect(effect), detailColor: effectLooks[level].color },
+    preview,
+  );
 }
 
 /** Gives the card of one or several roles on a node its effect. Roles that are off do not count. */

@@ -2,7 +2,7 @@
 
 import { joinDetails } from '../../diagram/labels';
 import { stateLook, type GlyphName } from '../../diagram/paint/states';
-import type { ViewInput } from '../../diagram/views/input';
+import { markedState, type ViewInput } from '../../diagram/views/input';
 import type { FaultKind } from '../../model/kinds';
 import { poolOfNode } from '../../model/pool-copies';
 import { elementMenu } from '../../protocol/element-menu';
@@ -86,6 +86,7 @@ export function elementRow(input: TreeInput, { id, kind, name, state }: Element,
     detail: hasError ? finding.message : undefined,
     icon: tone === 'bad' ? 'error' : (icons[kind] ?? 'circle-small'),
     tone,
+    unwrittenState: markedState(state, input) === undefined ? stateLook(state)?.word : undefined,
     menu: elementMenu(
       {
         element: id,

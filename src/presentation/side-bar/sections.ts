@@ -14,7 +14,7 @@ import {
 } from '../../diagram/views/elements';
 import { forcibleElements } from '../../diagram/views/forcing';
 import { repairableElements } from '../../diagram/views/repairs';
-import { viewInputOf, type DiagramSource } from '../../diagram/views/input';
+import { markedState, viewInputOf, type DiagramSource } from '../../diagram/views/input';
 import { shownLinks } from '../../diagram/views/overview/sites';
 import { memoryOf, roleOf, rolesOf, type Role } from '../../diagram/views/roles';
 import {
@@ -91,7 +91,9 @@ function resourceEntry(input: TreeInput, resource: Resource): TreeEntry {
 /** A role that is one virtual machine has the row of that machine. Resources that the design does not declare are left out. */
 function roleEntry(input: TreeInput, role: Role): TreeEntry {
   const { id, info, node, state, problem } = role;
-  const place = [stateLook(state).word, node && `on ${node}`].filter((word) => word !== undefined).join(' ');
+  const place = [stateLook(markedState(state, input))?.word, node && `on ${node}`]
+    .filter((word) => word !== undefined)
+    .join(' ');
   const description = joinDetails(problem ?? place, info.group ? undefined : 'not clustered');
   const own = elementRow(input, { id, kind: info.kind, name: info.name, state }, description);
   const row: SideBarRow = problem === undefined ? own : { ...own, tone: 'bad' };
@@ -151,7 +153,11 @@ function nodeEntry(input: TreeInput, node: ClusterNode, roles: readonly Role[]):
   // A node whose memory is missing or wrong has a finding that says so.
   const hasMemory = state !== 'down' && input.cluster.virtualMachines.all.length > 0 && nodeMb(node) > 0;
   const memory = hasMemory ? `${gb(usedMb)} of ${gb(nodeMb(node))} GB` : undefined;
-  const description = joinDetails(stateLook(state).word, formatCount(roles.length, 'role'), memory);
+  const description = joinDetails(
+    stateLook(markedState(state, input))?.word,
+    formatCount(roles.length, 'role'),
+    memory,
+  );
   const row = elementRow(input, { id: ids.node(node.name), kind: 'node', name: node.name, state }, description);
   return entryOf(
     row,

@@ -1,4 +1,4 @@
-/** Inlay hints: values that follow from the design but are not written in it, such as votes and default owners. */
+/** Inlay hints: values that follow from the design but are not written in it, such as default owners. */
 import { InlayHintKind, type InlayHint } from 'vscode-languageserver';
 import { describeState } from '../../analysis/failures/wording';
 import { formatSomeNames } from '../../checks/phrases';
@@ -12,7 +12,7 @@ import type { ClusterNode, Group } from '../../model/elements';
 import { formatMemory, mbPerGb } from '../../model/memory';
 import { isPlacedByLoad, possibleOwners } from '../../model/owners';
 import { countVotes, quorumSetup, type Votes } from '../../model/quorum';
-import { countOf, formatList } from '../../util/text';
+import { formatList } from '../../util/text';
 import { memoryAfterFailures, describeFreeMemory, type MemoryAfterFailure } from './free-memory';
 import type { NamedSubject } from './lookup';
 
@@ -54,28 +54,22 @@ function votesOf(cluster: Cluster): Votes {
 }
 
 function nodeHints(node: ClusterNode, votes: Votes): readonly Hint[] {
-  const total = [...votes.nodes.values()].reduce((sum, one) => sum + one, votes.witness);
-  const own = votes.nodes.get(node.key) ?? 0;
-  const witness = votes.witness > 0 ? `, ${countOf(votes.witness, 'vote')} of the witness included` : '';
-  return [
-    {
-      label: `${own} of ${countOf(total, 'vote')}`,
-      tooltip: `Votes at the start of a simulation, with all nodes that are up${witness}.`,
-    },
-  ];
+  if ((votes.nodes.get(node.key) ?? 0) > 0) return [];
+  return [{ label: 'no vote', tooltip: 'At the start of a simulation, with all nodes that are up.' }];
 }
 
-/** Shows what stays down after the failure of a node, or else the free memory, if it has virtual machines that would move. */
+/** Shows what stays down after the failure of a node, and how much memory the other nodes lack. */
 function failureHints(after: MemoryAfterFailure | undefined): readonly Hint[] {
-  if (!after || (after.needed === 0 && after.down.length === 0)) return [];
+  if (!after) return [];
   const { down, needed, free } = after;
   const left = free - needed;
   // The editor wraps lines at a decimal point, which would make "49.9 GB" read as "9 GB".
   const rounded = Math.abs(left) < mbPerGb ? left : Math.floor(left / mbPerGb) * mbPerGb;
   const effects = [
     ...(down.length > 0 ? [describeState('down', formatSomeNames(down), down.length)] : []),
-    ...(down.length === 0 || (needed > 0 && left < 0) ? [describeFreeMemory(rounded)] : []),
+    ...(needed > 0 && left < 0 ? [describeFreeMemory(rounded)] : []),
   ];
+  if (effects.length === 0) return [];
   return [
     {
       label: `if it fails: ${effects.join(', ')}`,

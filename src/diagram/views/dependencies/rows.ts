@@ -365,6 +365,7 @@ export class DependencyRows {
     const states = hidden.map((element) => stateOfElement(element, input));
     const names = hidden.slice(0, input.isComplete ? undefined : maxListed).map(({ name }) => name);
     const maxLines = names.length === hidden.length ? names.length : linesOfLongList;
+    const elements = () => hidden.map((element) => ({ id: input.graph.idOf(element), name: element.name }));
     const hasNames = isList && (input.isComplete || input.options.isImage !== true);
     const card: TaggedCard = {
       id,
@@ -379,7 +380,7 @@ export class DependencyRows {
         ...distinct(ofEach(hidden, (element) => input.graph.volumes.get(element) ?? [])),
       ]),
       toggle: { id, unfolded: false },
-      list: hasNames ? { names, count: hidden.length, maxLines } : undefined,
+      list: hasNames ? { names, count: hidden.length, maxLines, elements } : undefined,
     };
     const { preview, graph } = input;
     if (!preview) return card;

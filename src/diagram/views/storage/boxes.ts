@@ -21,6 +21,7 @@ import { withEffect } from '../selection';
 import {
   contentList,
   contentsLink,
+  describeDifferencing,
   describeSize,
   describeWitnessVote,
   formatVolumePaths,
@@ -105,8 +106,10 @@ function notesOf(owned: OwnedDisk, { role }: DiskGroup, hasPaths: boolean, input
   const notes: Note[] = paths === undefined ? [] : [[paths, 'failed']];
   const resiliency = describeResiliency(owned, input);
   const degraded = describeDegraded(owned, input);
+  const chain = describeDifferencing(input.ownership.contentsOf(owned.disk.key));
   if (resiliency !== undefined) notes.push([resiliency, 'muted']);
   if (degraded !== undefined) notes.push([degraded, 'text']);
+  if (chain !== undefined) notes.push([chain, 'text']);
   if (others.length > 0) notes.push([`used by ${someNames(others, 'role', input)}`, 'muted']);
   if (owned.kind === 'witness') notes.push([describeWitnessVote(input), 'muted']);
   return notes;
@@ -245,7 +248,7 @@ function mergedCard({ id, members: groups, toggle }: MergedEntry<DiskGroup>, inp
     members,
     toggle,
     ...countRoles(groups),
-    list: nameListOf({ members: groups, toggle }, groupName),
+    list: nameListOf({ members: groups, toggle }, groupName, (group) => (group.role ?? group).id),
     state,
     detail: joinDetails(countDisks(disks), from === undefined ? trouble?.detail : `from ${from}`, paths),
     detailColor: paths === undefined ? (from === undefined ? trouble?.detailColor : 'accent-text') : 'failed',

@@ -18,7 +18,7 @@ import { textWidth } from '../../paint/text';
 import { panelInk as ink } from '../../paint/theme';
 import { element } from '../../paint/tree';
 import { elementCard, hasWorkingPath } from '../elements';
-import type { ViewInput } from '../input';
+import { markedState, type ViewInput } from '../input';
 import { stateDetail } from '../roles';
 import { withEffect } from '../selection';
 import type { StorageColumns } from './cells';
@@ -75,8 +75,8 @@ export function storageColumnsOf({
 }
 
 /** A node above a narrow column: its name is below its state, and is upright if it is too long. */
-function narrowHead(card: Card, width: number, uprightHeight: number): LayoutBlock {
-  const look = signOfCard(card);
+function narrowHead(card: Card, width: number, uprightHeight: number, input: ViewInput): LayoutBlock {
+  const look = signOfCard({ ...card, state: markedState(card.state, input) });
   const hasIcon = width >= 38;
   const height = uprightHeight > 0 ? uprightHeight + 32 : 44;
   const style = { color: 'text', bold: true } as const;
@@ -87,7 +87,7 @@ function narrowHead(card: Card, width: number, uprightHeight: number): LayoutBlo
         ])
       : label(card.name, width / 2, 36, { ...style, anchor: 'middle' });
   const marks = [
-    ...(hasIcon ? [icon('node', width / 2 - 17, 5, 'text', ink)] : []),
+    ...(hasIcon ? [icon('node', width / 2 - (look ? 17 : 8), 5, 'text', ink)] : []),
     ...(look ? [stateGlyph(look, width / 2 + (hasIcon ? 2 : -7), 6, ink)] : []),
     name,
   ];
@@ -154,7 +154,9 @@ export function columnHeads(
   const isWide = (hasNames || hasBoxes) && (narrowest >= minWideHead || longest > narrowest - 4);
   const heads = cards.map((card, index) => {
     const width = (edges[index + 1] ?? 0) - (edges[index] ?? 0) - gap;
-    return isWide ? frame(card, width, space(0, 0)) : narrowHead(card, width, longest > narrowest - 2 ? longest : 0);
+    return isWide
+      ? frame(card, width, space(0, 0))
+      : narrowHead(card, width, longest > narrowest - 2 ? longest : 0, input);
   });
   const all = sideBySide(heads, gap);
   // With several storages, a line to the first would say nothing about the others.

@@ -1,8 +1,10 @@
 /** The contents of a disk in the Storage view: the roles that use it, and the files that unfold under it. */
 
+import { spanTouches } from '../../../language/span';
 import type { Cluster } from '../../../model/cluster';
 import { sharedVhdsOf } from '../../../model/copies';
 import { folderOf, isConfiguration, isVirtualMachine, type Disk, type VirtualMachine } from '../../../model/elements';
+import { freeSpaceOf, volumeSizeFor } from '../../../model/free-space';
 import { disksUsedBy } from '../../../model/needs/storage';
 import { hostVolumeOf } from '../../../model/paths';
 import { unqualifiedName } from '../../../model/share-names';
@@ -24,6 +26,7 @@ import { joinDetails, formatBytes, formatUsage } from '../../labels';
 import { cardBlock, row, space, stack, type LayoutBlock, markBlock } from '../../layout/blocks';
 import type { Card } from '../../layout/card';
 import { stroke, memoryBar } from '../../paint/marks';
+import type { ColorRole } from '../../paint/theme';
 import { votesOf } from '../elements';
 import type { ViewInput } from '../input';
 import type { Role, RoleInfo } from '../roles';
@@ -75,6 +78,7 @@ export interface DiskContent extends Card {
   readonly bytes: number;
   /** Whether several virtual machines attach it, as they do with a VHD Set. */
   readonly hasSeveralUsers?: boolean;
+  readonly isParent?: boolean;
 }
 
 function plainContent(id: string, kind: Card['kind'], name: string, detail: string): DiskContent {
@@ -115,6 +119,7 @@ function fileContents(machines: readonly VirtualMachine[], key: string, cluster:
       isFile: true,
       bytes: bytes ?? 0,
       hasSeveralUsers,
+      isParent: role === 'parent',
     };
   });
 }
@@ -195,22 +200,52 @@ export function describeLun({ key, values: { lun } }: Disk): string | undefined 
   return lun === undefined || key === `lun${lun}` ? undefined : `LUN ${lun}`;
 }
 
+/** Whether the files on a disk can take the space that the design wants to keep free. Capacity then asks for a larger disk. */
+export function lacksFreeSpace(
+  { values: { size } }: Disk,
+  contents: readonly DiskContent[],
+  cluster: Cluster,
+): boolean {
+  const used = sumBy(contents, ({ bytes }) => bytes);
+  return size !== undefined && volumeSizeFor(used, freeSpaceOf(cluster)) > size;
+}
+
+function fillColor(disk: Disk, contents: readonly DiskContent[], { cluster, source }: ViewInput): ColorRole {
+  const finding = source.findings?.find(
+    ({ code, place }) =>
+      code === 'storage/volume-overfull' &&
+      place.declaration === disk.declaration &&
+      spanTouches(disk.block.span, place.span.start),
+  );
+  if (finding?.severity === 'error') return 'error';
+  return finding || lacksFreeSpace(disk, contents, cluster) ? 'warning' : 'edge';
+}
+
 /** In px. */
 const fillBarSize = { maxWidth: 160, height: 7 } as const;
 
 /** Returns a bar for the share of a disk that its files take, if the design states their sizes. A run has no space for it. */
 export function fillBar(
-  { values: { size } }: Disk,
+  disk: Disk,
   contents: readonly DiskContent[],
   available: number,
-  { source }: ViewInput,
+  input: ViewInput,
 ): LayoutBlock | undefined {
+  const { size } = disk.values;
   const used = sumBy(contents, ({ bytes }) => bytes);
   const lacksSize = contents.some(({ kind, bytes }) => kind === 'vhd' && bytes === 0);
-  if (source.run || !size || used === 0 || lacksSize) return undefined;
+  if (input.source.run || !size || used === 0 || lacksSize) return undefined;
   const width = Math.min(available, fillBarSize.maxWidth);
-  // Dynamic disks may add up to more than their volume. The checks say whether that is a problem.
-  return markBlock(width, fillBarSize.height, (x, y) => memoryBar(x, y, width, Math.min(1, used / size), 0));
+  const color = fillColor(disk, contents, input);
+  return markBlock(width, fillBarSize.height, (x, y) => memoryBar(x, y, width, Math.min(1, used / size), 0, color));
+}
+
+/** Says that a disk holds a differencing chain, or the parent of one. */
+export function describeDifferencing(contents: readonly DiskContent[]): string | undefined {
+  const children = contents.filter(({ kind }) => kind === 'differencing').length;
+  const parents = contents.filter(({ isParent }) => isParent).length;
+  if (children > 0) return formatCount(children, 'differencing disk');
+  return parents > 0 ? formatCount(parents, 'parent disk') : undefined;
 }
 
 /** More shared disks are only named in the list of files. */

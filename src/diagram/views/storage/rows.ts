@@ -17,6 +17,7 @@ import { matrixInset } from './columns';
 import {
   contentList,
   contentsLink,
+  describeDifferencing,
   describeSize,
   describeWitnessVote,
   formatVolumePaths,
@@ -91,12 +92,12 @@ function rowBlock(
   const place = columns?.hasNames === false ? 'detail' : 'description';
   const titled = { ...title, bold: true, [place]: joinDetails(title[place], describePaths(row, input)) };
   const degraded = row.disks[0] && describeDegraded(row.disks[0], input);
-  const shared = isUnfolded ? [] : describeSharedFiles(contents);
-  const card = markStorageCard({ ...titled, description: joinDetails(titled.description, degraded, ...shared) }, input);
+  const files = isUnfolded ? [] : [...describeSharedFiles(contents), ...present(describeDifferencing(contents))];
+  const card = markStorageCard({ ...titled, description: joinDetails(titled.description, degraded, ...files) }, input);
   const text = layOutText(card, width, linkWidth);
   const bar = row.disks[0] && fillBar(row.disks[0].disk, contents, width - 2 * text.x, input);
   const notes = stack(
-    [...present(degraded), ...shared].map((note) => textBlock(note, 'text', width - noteIndent)),
+    [...present(degraded), ...files].map((note) => textBlock(note, 'text', width - noteIndent)),
     0,
   );
   const notesTop = text.height + (bar?.height ?? 0);

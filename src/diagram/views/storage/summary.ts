@@ -1,9 +1,11 @@
 /** The sentence above the Storage view: what has failed, moved or lacks a path, or else who owns the disks. */
 
+import { freeSpaceOf } from '../../../model/free-space';
 import { groupBy } from '../../../util/arrays';
 import { formatCount, formatList, formatNumber } from '../../../util/text';
 import { countDisks, diskNoun } from '../elements';
 import type { View } from '../input';
+import { lacksFreeSpace } from './contents';
 import { nameOrCount, type Ownership } from './ownership';
 
 function nameOwners(all: readonly (string | undefined)[]): string {
@@ -56,6 +58,17 @@ function summarizeDegraded({ disks }: Ownership): string | undefined {
   return degraded.length > 0 ? `${nameOrCount(degraded)} ${degraded.length === 1 ? 'is' : 'are'} degraded` : undefined;
 }
 
+/** Listing the files of more disks would delay the diagram after a keystroke. */
+const maxMeasured = 16;
+
+function summarizeSpace(ownership: Ownership): string | undefined {
+  const { cluster, source } = ownership.input;
+  if (source.run || ownership.disks.length > maxMeasured) return undefined;
+  const full = ownership.disks.filter(({ disk }) => lacksFreeSpace(disk, ownership.contentsOf(disk.key), cluster));
+  if (full.length === 0) return undefined;
+  return `The files on ${nameOrCount(full)} can take more than ${100 - freeSpaceOf(cluster)} % of the space`;
+}
+
 function describeOwners({ disks, input: { cluster } }: Ownership): string {
   const byOwner = groupBy(disks, ({ owner }) => owner);
   const owners = cluster.nodes.all
@@ -82,6 +95,7 @@ export function summarizeStorage(ownership: Ownership): View['sentence'] {
     describeMoves(ownership) ??
     summarizeMissingPaths(ownership) ??
     summarizeDegraded(ownership) ??
+    summarizeSpace(ownership) ??
     describeOwners(ownership);
   return { lead, rest: '.' };
 }

@@ -43,7 +43,7 @@ export function shapeFindingOf({ documents }: Design, finding: Finding): ShapeFi
 /** Returns the most severe findings for each view, without hints. */
 export function summarizeFindings({ design, findings }: Analysis): FindingsView {
   const all = severities.flatMap((severity) => findings.filter((finding) => finding.severity === severity));
-  if (all.length === 0) return { listed: [], count: 0 };
+  if (all.length === 0) return { listed: [], errorCount: 0 };
   const { cluster } = design;
   const [inOverview, inNetwork] = [
     shapesOfFindings(cluster, 'overview', all),
@@ -68,10 +68,17 @@ export function summarizeFindings({ design, findings }: Analysis): FindingsView 
     view,
     shown: new Set(all.filter((finding) => concerns(view, finding)).slice(0, maxFindings)),
   }));
+  const inDependencies = shapesOfFindings(
+    cluster,
+    'dependencies',
+    byView.flatMap(({ shown }) => [...shown]),
+  );
   const listed = all.flatMap((finding): readonly FindingRow[] => {
     const views = byView.filter(({ shown }) => shown.has(finding)).map(({ view }) => view);
     const row = views.length > 0 ? shapeFindingOf(design, finding) : undefined;
-    return row ? [{ ...row, elementToFail: elementToFail(finding) ?? null, views }] : [];
+    return row
+      ? [{ ...row, elementToFail: elementToFail(finding) ?? null, element: inDependencies(finding), views }]
+      : [];
   });
-  return { listed, count: all.length };
+  return { listed, errorCount: all.filter(({ severity }) => severity === 'error').length };
 }
