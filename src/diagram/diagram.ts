@@ -147,7 +147,6 @@ export interface ImpactPicture extends Picture {
 
 /** What a failure stops, and why. */
 export interface ImpactDiagram {
-  readonly headline: string;
   /** undefined if nothing stops but what has failed. */
   readonly picture: ImpactPicture | undefined;
   readonly notes: readonly ImpactNote[];
@@ -170,7 +169,9 @@ export interface Connection {
 export interface WhatIf {
   /** Such as "What if CSV1 fails?" */
   readonly question: string;
-  /** Why there is no answer; undefined if there is one. */
+  /** Such as "If CSV1 fails: Shop stays down." */
+  readonly answer: string | undefined;
+  /** The reason for the answer, or why there is none. */
   readonly note: string | undefined;
   /** What *Step Through* simulates. Empty if that is not possible. */
   readonly actions: readonly string[];

@@ -33,7 +33,7 @@ export async function drawDiagram(
   preview?: FailurePreview,
 ): Promise<Diagram> {
   const options = { ...wanted, width: Math.max(minWidth, Math.floor(wanted.width)) };
-  const input = { ...viewInputOf(source, options), preview };
+  const input = { ...viewInputOf(source, options), preview, afterFailure: preview?.after };
   const [name, build] = views[options.view];
   const { block, sentence, ...details } = await build(input, engine);
   const canvas: Canvas = { cards: [], lines: [], marks: [] };
@@ -52,7 +52,7 @@ export async function drawDiagram(
       preview &&
       (await drawImpact(
         source.cluster,
-        preview.impact,
+        options.isImage === true ? preview.impact : { ...preview.impact, notes: preview.otherNotes },
         { ...options, width: Math.max(minWidth - 2 * margins.side, options.detailsWidth ?? input.width) },
         engine,
       )),

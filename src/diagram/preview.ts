@@ -38,7 +38,32 @@ export interface ImpactGraph {
   readonly notes: readonly ImpactNote[];
 }
 
+export interface ShownVotes {
+  readonly present: number;
+  readonly total: number;
+  readonly needed: number;
+  /** A dynamic witness has no vote while the nodes have an odd number. */
+  readonly hasWitnessVote: boolean;
+  readonly hasQuorum: boolean;
+  /** Whether it only runs because an administrator has forced quorum. */
+  readonly isForced: boolean;
+  /** Such as "3 of 3 votes", with a word on why the figures differ from those of the design. */
+  readonly text: string;
+}
+
+/** The cluster at the end of the run of a preview. */
+export interface AfterFailure {
+  readonly votes: ShownVotes;
+  /** The disks whose owner has changed, by their keys. A disk that is lost with its owner has none. */
+  readonly diskOwners: ReadonlyMap<string, string | undefined>;
+}
+
 export interface FailurePreview extends Pick<Diagram, 'sentence'> {
+  /** Why the failure has this result, in one sentence. */
+  readonly reason: string;
+  /** The notes of the impact graph that do not repeat the reason. */
+  readonly otherNotes: readonly ImpactNote[];
+  readonly after: AfterFailure;
   readonly impact: ImpactGraph;
   /** The actions of its run. */
   readonly actions: readonly string[];

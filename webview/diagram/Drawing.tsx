@@ -12,7 +12,7 @@ import type { SendFromPanel } from './host';
 import { shapeAfterKey } from './navigation';
 import { scrollByDrag } from './pointer-drag';
 import { canDrag, DragFeedback, useRoleDrag } from './RoleDrag';
-import { changedShapes, isInHeader, leadsToPiece } from './scroll-targets';
+import { changedShapes, isInHeader } from './scroll-targets';
 import { elementOfShape, type DiagramScrolling } from './scrolling';
 import type { PanelAction } from './state';
 
@@ -152,10 +152,7 @@ export function Drawing(props: DrawingProps): VNode {
     target instanceof Element ? byId.get(target.closest('[data-id]')?.getAttribute('data-id') ?? '') : undefined;
 
   const activate = (shape: Shape | undefined, keepsOthers = false): void => {
-    if (shape && leadsToPiece(shape) && !keepsOthers) {
-      scrolling.show([{ element: shape.element }]);
-      focusShape(scrolling.shapes()[0]);
-    } else if (shape) scrolling.keep(shape);
+    if (shape) scrolling.keep(shape);
     if (shape?.toggle) act({ type: 'toggle', id: shape.toggle.id });
     if (shape?.toggle && shape.element === undefined) return;
     if (shape?.element !== undefined || !keepsOthers) act({ type: 'pick', id: shape?.element, keepsOthers });

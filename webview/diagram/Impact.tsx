@@ -2,6 +2,7 @@
 
 import type { VNode } from 'preact';
 import type { Box, ImpactDiagram, ImpactPicture, Shape } from '../../src/diagram/diagram';
+import { withUnbrokenFigures } from '../../src/diagram/paint/text';
 import type { Tree } from '../../src/diagram/paint/tree';
 import { renderDrawing } from '../shared/drawing';
 import { Icon } from '../shared/icons';
@@ -66,18 +67,16 @@ function Picture({ picture, act }: { readonly picture: ImpactPicture; readonly a
   );
 }
 
-export function Impact({ impact, act }: { readonly impact: ImpactDiagram; readonly act: Act }): VNode {
-  const { headline, picture, notes } = impact;
+export function Impact({ impact, act }: { readonly impact: ImpactDiagram; readonly act: Act }): VNode | null {
+  const { picture, notes } = impact;
+  if (!picture && notes.length === 0) return null;
   return (
     <div class="impact">
-      <p class="impact-headline" role="status">
-        {headline}
-      </p>
       {picture && <Picture picture={picture} act={act} />}
       {notes.map(({ mark, text }) => (
         <p key={text} class="impact-note">
           <Icon name={icons[mark]} size={14} />
-          {text}
+          {withUnbrokenFigures(text)}
         </p>
       ))}
     </div>

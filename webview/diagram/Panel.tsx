@@ -24,8 +24,7 @@ import { DiagramScrolling } from './scrolling';
 import { hasDrawer, initialState, reducePanel, type PanelAction } from './state';
 import { useWheelZoom, zoomItems, type ZoomChange } from './zoom';
 
-/** In px: the details beside the diagram, and what their padding, border and scroll bar take. */
-const maxDetailsWidth = 552;
+/** In px: what the padding, border and scroll bar of the details take. */
 const detailsInset = 32;
 
 function useWindowSize(): { readonly width: number; readonly height: number } {
@@ -116,10 +115,7 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
   const { uri, view, unfolded, zoom, search, selected, picked, diagram, run, problem, connection } = state;
   const size = useWindowSize();
   const layout = layoutOf(size);
-  const detailsWidth = layout.isWide ? Math.min(maxDetailsWidth, Math.floor(size.width / 2)) : size.width;
-  const hasDetailsBeside = layout.isWide && hasDrawer(state);
-  const widthAtRest = hasDetailsBeside ? size.width - detailsWidth : size.width;
-  const width = run ? layout.diagramWidth : widthAtRest;
+  const width = run ? layout.diagramWidth : size.width;
   const scale = zoom / 100;
   const onZoom = (change: ZoomChange): void => {
     scrolling.keepPlace();
@@ -134,7 +130,7 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
     search,
     selected,
     previewed: run ? [] : picked,
-    detailsWidth: Math.max(0, detailsWidth - detailsInset),
+    detailsWidth: Math.max(0, size.width - detailsInset),
     show: state.show,
   };
   const copyPicture = useImages(host);
@@ -220,16 +216,11 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
         <Simulation run={run} layout={layout} send={send} column={column} />
       ) : (
         <div class="design">
-          <DiagramColumn
-            key={`${uri} ${diagram?.view ?? ''}`}
-            {...column}
-            details={!hasDetailsBeside && column.details}
-          >
+          <DiagramColumn key={`${uri} ${diagram?.view ?? ''}`} {...column}>
             {diagram && diagram.shapes.length > 0 && <SingleFaultList state={state} send={send} />}
             {lacksSwitches && <NoSwitches send={send} />}
             {diagram && state.findings && <FindingList findings={state.findings} diagram={diagram} send={send} />}
           </DiagramColumn>
-          {hasDetailsBeside && column.details}
         </div>
       )}
     </div>

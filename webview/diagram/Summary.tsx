@@ -76,17 +76,14 @@ function SyntaxNotice({ state: { uri, problem }, send }: SummaryProps): VNode | 
 }
 
 function WhatIfBar({
-  whatIf: { question, note, actions },
+  whatIf: { question, answer, note = '', actions },
   ...props
 }: SummaryProps & { readonly whatIf: WhatIf }): VNode {
   const { state, act, send } = props;
   const isReadable = state.problem?.type !== 'unreadable';
   return (
     <div class="what-if">
-      <div role="status">
-        <h1>{question}</h1>
-        {isReadable ? <p>{note}</p> : <SyntaxNotice {...props} />}
-      </div>
+      <h1 aria-live="polite">{withUnbrokenFigures(answer ?? question)}</h1>
       {isReadable && actions.length > 0 && (
         <Button primary onClick={() => send({ type: 'stepThrough', actions })}>
           Step Through
@@ -95,6 +92,7 @@ function WhatIfBar({
       <IconButton title="Close the preview (Escape)" onClick={() => act({ type: 'pick', id: undefined })}>
         <Icon name="close" />
       </IconButton>
+      {isReadable ? <p role="status">{withUnbrokenFigures(note)}</p> : <SyntaxNotice {...props} />}
     </div>
   );
 }

@@ -15,12 +15,6 @@ function hasMembers({ element = '' }: Shape): boolean {
   return /^(application|guest_cluster|nlb_cluster):/.test(element);
 }
 
-/** Whether a click on a shape goes to the piece of its element. */
-export function leadsToPiece(shape: Shape): boolean {
-  const isRole = shape.kind === 'virtual_machine' || shape.element?.startsWith('group:') === true;
-  return shape.isReference === true && (isRole || hasMembers(shape));
-}
-
 /** Returns what to show for a shape in a view of `space` px. A selected application or cluster comes with its members, as far as they fit. */
 export function spanToShow(diagram: Diagram, shape: Shape, space: number): VerticalSpan {
   const { y, height, element } = shape;

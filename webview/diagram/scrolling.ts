@@ -1,6 +1,7 @@
 /** Keeps a shape in view while the diagram and the space for it change, until the user scrolls. */
 
 import type { Diagram, Shape } from '../../src/diagram/diagram';
+import type { VerticalSpan } from '../../src/diagram/spans';
 import { isInHeader, ownShape, scrollDistance, spanToShow } from './scroll-targets';
 
 export function elementOfShape(id: string): SVGElement | null {
@@ -15,6 +16,9 @@ interface Target {
 
 /** Space around a shape that is brought into view, in px. */
 const margin = 8;
+
+/** A clicked shape only moves if the details would cover this much of its top, in px. */
+const keptHeight = 44;
 
 export class DiagramScrolling {
   private parts: { readonly drawing: Element; readonly scroller: Element } | undefined;
@@ -115,12 +119,16 @@ export class DiagramScrolling {
     const shapes = this.shapes().filter((shape) => !isInHeader(diagram, shape));
     const [first] = shapes;
     if (!first) return;
-    if (keptAt !== undefined && scroller.scrollTop > 0) scroller.scrollTop += this.topOf(first) - keptAt;
+    if (keptAt !== undefined) scroller.scrollTop += this.topOf(first) - keptAt;
     const [view, { left, top }] = [scroller.getBoundingClientRect(), drawing.getBoundingClientRect()];
     const stepper = scroller.querySelector('.stepper')?.clientHeight ?? 0;
     const from = view.top + (diagram.headerHeight ?? 0) * scale + margin;
     const to = view.top + scroller.clientHeight - stepper - margin;
-    const spans = shapes.map((shape) => spanToShow(diagram, shape, (to - from - 1) / scale));
+    const spans = shapes.map((shape): VerticalSpan =>
+      keptAt === undefined
+        ? spanToShow(diagram, shape, (to - from - 1) / scale)
+        : [shape.y, shape.y + Math.min(shape.height, keptHeight)],
+    );
     scroller.scrollBy(
       scrollDistance(
         shapes.map(({ x, width }) => [left + x * scale, left + (x + width) * scale]),

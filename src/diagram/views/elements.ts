@@ -13,6 +13,7 @@ import { ids, machineClusterId, type MachineCluster } from '../ids';
 import type { Card } from '../layout/card';
 import type { ShapeKind } from '../diagram';
 import { joinDetails } from '../labels';
+import type { ShownVotes } from '../preview';
 import { steadyCache, type ViewInput } from './input';
 import { isDomainController, stateDetail } from './roles';
 
@@ -91,12 +92,24 @@ export interface OwnedDisk {
   readonly state: ShownState;
 }
 
+/** Returns the owner of a disk after the failure of a preview or, without one, its current owner. */
+export function ownerAfterFailure(
+  { disk, owner }: Pick<OwnedDisk, 'disk' | 'owner'>,
+  { afterFailure }: ViewInput,
+): string | undefined {
+  return afterFailure?.diskOwners.has(disk.key) ? afterFailure.diskOwners.get(disk.key) : owner;
+}
+
 /** Returns a disk with its current owner and state. */
 export function ownedDisk(disk: Disk, input: ViewInput): OwnedDisk {
   const { cluster, stateView, initialView } = input;
   const id = ids.disk(disk.name);
   const assigned = input.source.sharedDisks?.get('disk', disk.name, 'owner');
-  const owner = typeof assigned === 'string' ? assigned : stateView.ownerOfDisk(disk);
+  const current = typeof assigned === 'string' ? assigned : stateView.ownerOfDisk(disk);
+  // A preview moves no card, and in Storage the owner of such a disk is its place.
+  const isUnderOwner =
+    input.options.view === 'storage' && !disk.values.shared_volume && !stateView.guestClusterOf(disk);
+  const owner = isUnderOwner ? current : ownerAfterFailure({ disk, owner: current }, input);
   const first = initialView?.ownerOfDisk(disk);
   const isWitness = cluster.quorum?.values.witness?.key === disk.key;
   const storage = stateView.sourceStorageOf(disk);
@@ -140,19 +153,6 @@ export function countDisks(disks: readonly OwnedDisk[]): string {
   return formatCount(disks.length, diskNoun(disks));
 }
 
-interface ShownVotes {
-  readonly present: number;
-  readonly total: number;
-  readonly needed: number;
-  /** A dynamic witness has no vote while the nodes have an odd number. */
-  readonly hasWitnessVote: boolean;
-  readonly hasQuorum: boolean;
-  /** Whether it only runs because an administrator has forced quorum. */
-  readonly isForced: boolean;
-  /** Such as "3 of 3 votes", with a word on why the figures differ from those of the design. */
-  readonly text: string;
-}
-
 function countedVotes({ cluster, source, statuses }: ViewInput): Omit<ShownVotes, 'isForced' | 'text'> {
   const state = stateFor(cluster.name, source.state, source.deviations);
   const setup = quorumSetup(cluster);
@@ -187,6 +187,11 @@ export function votesOf(input: ViewInput): ShownVotes {
       ));
   const count = `${isRecounted ? 'now ' : ''}${present} of ${formatCount(total, 'vote')}`;
   return { ...votes, isForced, text: isForced ? 'forced quorum' : count };
+}
+
+/** The same, but in a preview those after the failure. */
+export function shownVotesOf(input: ViewInput): ShownVotes {
+  return input.afterFailure?.votes ?? votesOf(input);
 }
 
 /** The detail names the members, or says how many of them run. */

@@ -16,6 +16,7 @@ import type { Diagram, DiagramOptions, FindingCount } from '../diagram';
 import { ids, parseId, resourceId, roleId } from '../ids';
 import type { LayoutBlock } from '../layout/blocks';
 import { isHealthy } from '../paint/states';
+import type { AfterFailure } from '../preview';
 import { stateViewOf, type Owners } from '../state-view';
 import { missingDependencies } from './missing-dependencies';
 
@@ -60,6 +61,7 @@ export interface ViewInput {
   readonly selected: string | undefined;
   /** The same for the elements whose failure is previewed. */
   readonly previewed: ReadonlySet<string>;
+  readonly afterFailure?: AfterFailure | undefined;
   readonly matches: ReadonlySet<string>;
   /** Ids that leave their merged cards. */
   readonly pinned: ReadonlySet<string>;

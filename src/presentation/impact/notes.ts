@@ -32,14 +32,17 @@ function namesOf(elements: readonly { readonly name: string }[]): string {
   return formatSome(elements.map(({ name }) => name));
 }
 
-function isDownBefore({ outages }: Affected): boolean {
+export function isDownBefore({ outages }: Affected): boolean {
   return outages[0]?.began === null;
 }
 
-function whyDown(cluster: Cluster, run: Run): readonly string[] {
+function whyDown(cluster: Cluster, run: Run, explained: ReadonlySet<Affected>): readonly string[] {
   const result = runResult(cluster, run);
   const down = result.down.filter(
-    (affected) => !isDownBefore(affected) && !drawnReasons.has(affected.outages.at(-1)?.waits.at(-1)?.why),
+    (affected) =>
+      !explained.has(affected) &&
+      !isDownBefore(affected) &&
+      !drawnReasons.has(affected.outages.at(-1)?.waits.at(-1)?.why),
   );
   return reasonsOfDown(run, { ...result, down })
     .slice(0, maxNotes)
@@ -72,9 +75,10 @@ function redundancyNotes(cluster: Cluster, run: Run): readonly ImpactNote[] {
   return texts.map((text) => ({ mark: 'green', text }));
 }
 
-export function impactNotes(cluster: Cluster, run: Run): readonly ImpactNote[] {
+/** `explained`: the services whose reason is given elsewhere. */
+export function impactNotes(cluster: Cluster, run: Run, explained: readonly Affected[] = []): readonly ImpactNote[] {
   return [
-    ...whyDown(cluster, run).map((text) => ({ mark: 'red' as const, text })),
+    ...whyDown(cluster, run, new Set(explained)).map((text) => ({ mark: 'red' as const, text })),
     ...cautions(cluster, run).map((text) => ({ mark: 'amber' as const, text })),
     ...redundancyNotes(cluster, run),
   ];

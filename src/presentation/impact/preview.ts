@@ -8,9 +8,11 @@ import type { Run } from '../../run/trace';
 import { formatSome } from '../../util/text';
 import { describeResult } from '../result/headline';
 import { describeAction } from '../timeline/actions';
+import { clusterAfterFailure } from './after-failure';
 import { failureEffects } from './effects';
 import { impactNodes } from './nodes';
 import { impactNotes, whyNothingStops } from './notes';
+import { previewReason } from './reason';
 
 export function* previewOfRun(cluster: Cluster, run: Run): Generator<unknown, FailurePreview, undefined> {
   const actions = run.events.filter(({ kind }) => kind === 'action');
@@ -32,7 +34,9 @@ export function* previewOfRun(cluster: Cluster, run: Run): Generator<unknown, Fa
   return {
     actions: run.input.actions.map(({ text }) => text),
     sentence: { lead: `${title}: ${headline}`, rest: '.' },
+    ...previewReason(cluster, run, notes),
     effects,
+    after: clusterAfterFailure(cluster, run, effects),
     impact: { title, headline: `${headline}.`, nodes, notes },
   };
 }

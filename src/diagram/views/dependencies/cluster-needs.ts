@@ -8,7 +8,7 @@ import { ids } from '../../ids';
 import type { TaggedCard } from '../../layout/tagged-card';
 import { leavesOf, needForSome, type Undeclared } from './needs';
 import type { Piece } from './pieces';
-import { elementCard, votesOf } from '../elements';
+import { elementCard, shownVotesOf, votesOf } from '../elements';
 import type { ViewInput } from '../input';
 
 const quorumId = 'quorum';
@@ -25,7 +25,7 @@ function elementOf(card: TaggedCard): Undeclared {
 /** The cluster above its votes and the networks for its heartbeats. */
 function clusterPiece(witnessId: string, input: ViewInput): Piece {
   const { cluster } = input;
-  const { needed, hasQuorum } = votesOf(input);
+  const { needed, hasQuorum } = shownVotesOf(input);
   const subject = elementOf({
     ...elementCard(ids.cluster(cluster.name), 'cluster', cluster.name || 'Cluster', hasQuorum ? 'running' : 'down'),
     detail: formatCount(cluster.nodes.all.length, 'node'),

@@ -81,8 +81,8 @@ export async function drawImpact(
   options: ImpactOptions,
   engine: LayoutEngine,
 ): Promise<ImpactDiagram> {
-  const { title, headline, notes, nodes } = graph;
-  if (nodes.every(({ part }) => part === 'failed')) return { headline, notes, picture: undefined };
+  const { title, notes, nodes } = graph;
+  if (nodes.every(({ part }) => part === 'failed')) return { notes, picture: undefined };
   const rowOptions = {
     hasApplications: nodes.some(({ part }) => part === 'application'),
     unfolded: new Set(options.unfolded),
@@ -100,5 +100,5 @@ export async function drawImpact(
     text: describeBox(box),
     shapeIds: [...rowsOf(box, rowOptions), ...tagsOf(box)].map(({ id }) => id),
   }));
-  return { headline, notes, picture: { ...size, ...paint(canvas, input, size), items } };
+  return { notes, picture: { ...size, ...paint(canvas, input, size), items } };
 }

@@ -37,6 +37,7 @@ import {
   elementCard,
   hasWorkingPath,
   serviceCard,
+  shownVotesOf,
   storageCard,
   votesOf,
   type OwnedDisk,
@@ -71,7 +72,7 @@ function diskCard({ id, members, toggle }: MergedEntry<OwnedDisk>, input: ViewIn
     const detail = joinDetails(namesBehindCount(members, input), owned);
     return { id, members, toggle, kind, name: countDisks(members), state, detail, detailColor, ...stateDetail(state) };
   }
-  const votes = kind === 'witness' ? votesOf(input) : undefined;
+  const votes = kind === 'witness' ? shownVotesOf(input) : undefined;
   const detail =
     (votes && clusterVotes(votes)) ??
     (disk.values.clustered || input.stateView.guestClusterOf(disk) ? owned : 'not clustered');
@@ -163,10 +164,10 @@ function storageBox(storage: Storage, disks: readonly OwnedDisk[], input: ViewIn
 /** The witness with the votes of the cluster, or the votes alone. A disk witness is shown in its storage, with the votes. */
 function quorumBox(input: ViewInput, folding: Folding): LowerBox | undefined {
   const { witness, disk, model } = quorumSetup(input.cluster);
-  const { needed, hasQuorum, isForced, text: votes } = votesOf(input);
+  const { needed, hasQuorum, isForced, text: votes } = shownVotesOf(input);
   if (
     input.cluster.nodes.all.length === 0 ||
-    (disk !== undefined && folding.storage !== true && hasQuorum && !isForced)
+    (disk !== undefined && folding.storage !== true && votesOf(input).hasQuorum && !isForced)
   )
     return undefined;
   const isWitness = witness !== undefined && disk === undefined;

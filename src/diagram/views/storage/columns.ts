@@ -17,7 +17,7 @@ import { stateGlyph } from '../../paint/states';
 import { textWidth } from '../../paint/text';
 import { panelInk as ink } from '../../paint/theme';
 import { element } from '../../paint/tree';
-import { elementCard, hasWorkingPath } from '../elements';
+import { elementCard, hasWorkingPath, ownerAfterFailure } from '../elements';
 import { markedState, type ViewInput } from '../input';
 import { stateDetail } from '../roles';
 import { withEffect } from '../selection';
@@ -131,7 +131,7 @@ export function columnHeads(
   input: StorageInput,
 ): LayoutBlock {
   const { cluster } = input;
-  const owned = groupBy(input.ownership.disks, ({ owner }) => owner);
+  const owned = groupBy(input.ownership.disks, (disk) => ownerAfterFailure(disk, input));
   const gap = hasBoxes ? boxGap : hasNames ? 8 : 2;
   const cardOf = (node: ClusterNode): Card => {
     const state = input.nodeState(node);

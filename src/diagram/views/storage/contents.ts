@@ -27,7 +27,7 @@ import { cardBlock, row, space, stack, type LayoutBlock, markBlock } from '../..
 import type { Card } from '../../layout/card';
 import { stroke, memoryBar } from '../../paint/marks';
 import type { ColorRole } from '../../paint/theme';
-import { votesOf } from '../elements';
+import { shownVotesOf } from '../elements';
 import type { ViewInput } from '../input';
 import type { Role, RoleInfo } from '../roles';
 
@@ -186,7 +186,7 @@ export function formatVolumePaths(disk: Disk): string {
 }
 
 export function describeWitnessVote(input: ViewInput): string {
-  return votesOf(input).hasWitnessVote ? 'has a vote' : 'has no vote now';
+  return shownVotesOf(input).hasWitnessVote ? 'has a vote' : 'has no vote now';
 }
 
 /** Returns the size of a disk, and how much of it the files take. */

@@ -125,7 +125,7 @@ export function createDiagrams(
     const options = { ...params, previewed: running || checking ? [] : elementsToFail(cluster, params.previewed) };
     const { status, preview } = previewOf(uri, analysis, options.previewed);
     const drawn = await drawDiagram(source, options, layout, preview);
-    const diagram = { ...drawn, whatIf: whatIfOf(cluster, options, status, preview?.actions) };
+    const diagram = { ...drawn, whatIf: whatIfOf(cluster, options, status, preview) };
     return { kind: 'diagram', version, diagram, currentStep };
   };
 
