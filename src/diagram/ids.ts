@@ -30,6 +30,8 @@ export const ids = {
   replica: (owner: string, place: string) => `replica:${owner}/${place}`,
   /** Clients, the witness and servers without a switch. */
   outside: 'outside:',
+  /** The line that unfolds the volumes of the Dependencies view. */
+  volumes: 'volumes',
   scenario: (name: string) => `scenario:${name}`,
   site: (name: string) => `site:${name}`,
   /** The link between two sites, which are in the order of the file. */

@@ -36,7 +36,7 @@ describe('a resource in the Dependencies view', () => {
 
   it('has a preview that Step Through runs', async () => {
     await shape(frame, 'resource:File Data').click();
-    await frame.locator('.what-if', { hasText: 'What if File Data fails?' }).waitFor();
+    await frame.locator('.what-if', { hasText: 'If File Data fails:' }).waitFor();
     await screenshotsInThemes(window().page, 'selected failure');
     await frame.getByRole('button', { name: 'Step Through', exact: true }).click();
     await goToPhase(frame, 'Stays down');

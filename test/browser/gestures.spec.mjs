@@ -31,7 +31,7 @@ describe('a maximized diagram', () => {
     frame = await showDiagram(page, 'storage');
     await maximize();
     await shape(frame, 'node:LAB-03').click(title);
-    await asks('What if LAB-03 fails?');
+    await asks('If LAB-03 fails:');
     const role = shape(frame, 'disk:CSV1>resource:WEB-01');
     await role.hover(title);
     await page.mouse.down();
@@ -48,7 +48,7 @@ describe('a maximized diagram', () => {
     await page.keyboard.press('F2');
     await page.locator('.quick-input-widget input:focus').fill('THIRD');
     await page.keyboard.press('Enter');
-    await asks('What if THIRD fails?');
+    await asks('If THIRD fails:');
     const role = shape(frame, 'disk:CSV2>resource:BUILD-01');
     await role.click(title);
     await asks('BUILD-01');
@@ -90,7 +90,7 @@ describe('a maximized diagram', () => {
     await shape(frame, 'node:LAB-01').click(title);
     await asks('LAB-01');
     await shape(frame, 'node:LAB-02').click({ ...title, modifiers: ['Control'] });
-    await asks('What if LAB-01 and LAB-02 fail?');
+    await asks('If LAB-01 and LAB-02 fail:');
     await screenshot(page, 'gestures two nodes');
     await frame.getByRole('button', { name: 'Step Through', exact: true }).click();
     await shape(frame, 'node:LAB-01', 'down').waitFor();

@@ -21,12 +21,12 @@ function cardNames(diagram: Diagram): string {
 describe('applications in the Dependencies view', () => {
   it.each([
     [
-      {},
-      '22 more VMs, 31 VMs, APP, Accounts, CSV1, CSV2, CSV3, DB, Desktops, ERP, Ledger, NAS, RDS1, RDS2, RDS3, RDS4, RDS5, RDS6, RDS7, RDS8, Shop, WEB1, WEB2',
+      { unfolded: ['volumes'] },
+      '22 more VMs, 31 VMs, APP, Accounts, CSV1, CSV2, CSV3, DB, Desktops, Ledger, NAS, RDS1, RDS2, RDS3, RDS4, RDS5, RDS6, RDS7, RDS8, Shop, WEB1, WEB2',
     ],
     [
       { selected: 'workload:Ledger' },
-      '22 more VMs, 30 VMs, APP, Accounts, CSV1, CSV2, CSV3, DB, Desktops, ERP, Ledger, NAS, RDS1, RDS2, RDS3, RDS4, RDS5, RDS6, RDS7, RDS8, Shop, WEB1, WEB2',
+      '22 more VMs, APP, Accounts, DB, Desktops, Ledger, NAS, RDS1, RDS2, RDS3, RDS4, RDS5, RDS6, RDS7, RDS8, Shop, WEB1, WEB2',
     ],
     [{ show: 'application:Shop' }, 'APP, DB, Shop, WEB1, WEB2'],
     [{ show: 'group:DB' }, 'CSV2, DB, DB Configuration, Shop'],
@@ -81,7 +81,7 @@ describe('the Dependencies view in a run', () => {
 
 describe('a merged card', () => {
   it.each(['overview', 'dependencies', 'storage'] as const)('in %s names or counts each member once', async (name) => {
-    const cards = (await diagramOf(shop, { view: name, width: 460 })).shapes.filter(
+    const cards = (await diagramOf(shop, { view: name, width: 460, unfolded: ['volumes'] })).shapes.filter(
       ({ id, kind, toggle }) => toggle && kind === 'virtual_machine' && !id.startsWith('merged:application:'),
     );
     expect(cards).not.toEqual([]);

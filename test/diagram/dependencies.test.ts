@@ -30,6 +30,8 @@ group APP { starts_after = [SQL]  virtual_machine APP { memory = 2GB } }`;
 
 const withName = (expression: string): string => twoSubnets.replace('IP1 or IP2', expression);
 const onShare = `node A\nserver NAS\ngroup V { virtual_machine V { vhd "\\\\NAS\\VMs\\v.vhdx" } }`;
+const mounted = `${twoSubnets.replace('physical_disk Data', '$&  physical_disk Logs')}
+disk Logs { storage = SAN  volume "S:/Logs" }`;
 const luns = (machines: number): string => clusterWith({ nodes: 2, machines, volumes: 0 });
 
 function framesOf({ shapes }: Diagram): readonly string[] {
@@ -59,6 +61,7 @@ describe('the Dependencies view', () => {
     [exampleText('gpu-and-tpm'), {}, 'resource:CAD', 'CSV1', 'GPU'],
     [onShare, {}, 'root:\\\\NAS\\VMs', '', 'NAS'],
     [`${withName('Engine')}\napplication Shop { needs = SQL }`, {}, 'group:SQL', '', 'Data and East and West'],
+    [mounted, {}, 'resource:Logs', 'Data', 'SAN'],
     [luns(25), {}, 'group:VM2', '', 'LUN2'],
   ])('draws needs as lines and tags, case %#', async (text, options, id, lines, tags) => {
     const diagram = await diagramOf(text, { view, ...options });

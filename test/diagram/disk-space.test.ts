@@ -37,3 +37,23 @@ it.each([
   const bars = toSvgText(drawing).matchAll(/width="(\d+)" height="4" rx="2"/g);
   expect(Array.from(bars, ([, width]) => Number(width))).toEqual(widths);
 });
+
+it.each([
+  ['800GB', 'edge', 'owns'],
+  ['450GB', 'warning', 'The files on CSV can take more than 80 % of the space'],
+  ['200GB', 'warning', 'The files on CSV'],
+])('a disk of %s for 400 GB has a bar in the color %s', async (size, color, lead) => {
+  const { drawing, sentence } = await diagramOf(design.replace('800GB', size), { view: 'storage' });
+  expect(toSvgText(drawing)).toContain(`height="4" rx="2" fill="var(--hacd-${color})"`);
+  expect(sentence.lead).toContain(lead);
+});
+
+it.each([
+  ['disk:CSV', '1 differencing disk'],
+  ['disk:Own', '1 parent disk'],
+])('%s says without being unfolded that it has %s', async (id, words) => {
+  const text = design.replace('size = 100GB', 'kind = differencing  parent = "S:/base.vhdx"');
+  const diagram = await diagramOf(text, { view: 'storage' });
+  expect(shapeOf(diagram, id).accessibleName).toContain(words);
+  expect(toSvgText(diagram.drawing)).toContain(words);
+});

@@ -22,11 +22,17 @@ export function isTag({ id }: Shape): boolean {
   return id.startsWith('tag:');
 }
 
+/** Whether a shape is a row in the card of an application. */
+export function isMemberRow({ shapes }: Diagram, shape: Shape): boolean {
+  return shapes.some((card) => card.kind === 'application' && contains(card, shape));
+}
+
 /** Returns the shapes at the start and at the tip of each arrow. */
-export function arrowsIn({ drawing, shapes }: Diagram): readonly (readonly [Shape, Shape])[] {
+export function arrowsIn({ drawing, shapes }: Diagram, { isSolid = false } = {}): readonly (readonly [Shape, Shape])[] {
   const paths = drawing.children
     .flatMap((child) => (typeof child !== 'string' && child.key === 'lines' ? child.children : []))
-    .flatMap((path) => (typeof path === 'string' ? [] : String(path.attributes['d'])));
+    .filter((path) => typeof path !== 'string')
+    .map(({ attributes }) => (isSolid && attributes['stroke-dasharray'] ? '' : String(attributes['d'])));
   const shapeAtStart = (path = ''): Shape | undefined => {
     const [x = NaN, y = NaN] = /^M([\d.]+) ([\d.]+)/.exec(path)?.slice(1).map(Number) ?? [];
     return shapes.find(
@@ -52,7 +58,20 @@ export function needsReader(diagram: Diagram): (card: Shape) => { lines: NamedNe
     const of = isBox ? inside(shape).flatMap((row) => (isTag(row) ? [] : row.name)) : targetsOf(shape);
     return { of, enough: shape.name.startsWith('OR') ? 1 : parseInt(shape.name) || of.length };
   };
+  const rowsOf = (outer: Shape): readonly NamedNeed[] =>
+    inside(outer)
+      .filter((row, _, rows) => !isTag(row) && !rows.some((other) => contains(other, row)))
+      .map((row) => {
+        if (row.kind !== 'gate') return row.name;
+        const of = rowsOf(row);
+        return { of, enough: row.name === 'one of' ? 1 : parseInt(row.name) || of.length };
+      });
   return (card) => {
+    const rows = card.kind === 'application' ? rowsOf(card) : [];
+    if (rows.length > 0) {
+      const needed = arrowsIn(diagram, { isSolid: true }).flatMap(([from, to]) => (from === card ? to.name : []));
+      return { lines: all([...rows, ...needed]), tags: all([]) };
+    }
     const texts = inside(card).flatMap(({ accessibleName }) => /“(?!after )(.*)”/.exec(accessibleName)?.[1] ?? []);
     const tags = texts
       .join('\n')

@@ -60,7 +60,7 @@ describe('a diagram in the panel', () => {
     ['overview', 'resource:VM1', 'Virtual machine VM1, online, 4 GB, on HostB'],
     ['dependencies', 'storage:SAN1', 'Storage SAN1, online, Fibre Channel'],
     ['dependencies', 'resource:VM1', 'Virtual machine VM1, online, VM · 4 GB, needs VM1 Configuration and LUN1'],
-    ['storage', 'disk:LUN2', 'Disk LUN2, online, G: · 48 of 200 GB, owner HostA'],
+    ['storage', 'disk:LUN2', 'Disk LUN2, online, G: · 48 of 200 GB, owner HostA · 1 differencing disk'],
   ] as const)('%s names %s for screen readers', async (view, id, name) => {
     expect(shapeOf(await diagramOf(twoNodes, { view }), id).accessibleName).toBe(name);
   });

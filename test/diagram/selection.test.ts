@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Diagram, ViewName } from '../../src/diagram/diagram';
 import { panelInk } from '../../src/diagram/paint/theme';
-import type { Tree } from '../../src/diagram/paint/tree';
+import { toSvgText, type Tree } from '../../src/diagram/paint/tree';
 import { failureOutcome } from '../../src/server/features/diagram/failure-outcome';
 import { runToEnd } from '../../src/util/slices';
 import { twoSubnets } from '../support/two-subnets';
@@ -64,7 +64,7 @@ describe('a selection', () => {
     ['dependencies', 'resource:IP1', '', 'Agent Engine Name SQL', 'East'],
     ['dependencies', 'resource:IP2', '', '', 'West'],
     ['dependencies', 'disk:CSV', 'Shop VM', '', 'SAN'],
-    ['dependencies', 'resource:VM', '', 'Shop', 'CSV SAN'],
+    ['dependencies', 'resource:VM', '', 'Shop', 'SAN'],
     ['storage', 'disk:Log', 'SQL', '', 'SAN'],
     ['storage', 'disk:CSV', 'VM', '', 'SAN'],
     ['storage', 'storage:SAN', 'CSV Data Log SQL VM', '', ''],
@@ -83,8 +83,8 @@ describe('a selection', () => {
   });
 
   it.each([
-    ['disk:Log', 'CSV East Shop VM West'],
-    ['application:Shop', ''],
+    ['disk:Log', 'East West'],
+    ['application:Gone', ''],
   ])('of %s dims only what a simulated failure leaves alone: “%s”', async (selected, names) => {
     const diagram = await select(office, 'dependencies', selected);
     expect(namesPainted(diagram, ({ attributes }) => attributes['opacity'] !== undefined)).toBe(names);
@@ -98,6 +98,12 @@ describe('a selection', () => {
     ['dependencies', 'disk:Home', 'Share', 'fails: stays down', withGuest],
     ['dependencies', 'disk:CSV3', '31 VMs', 'fails: stay down', shop],
     ['overview', 'disk:CSV1', '10 VMs', 'stay down', clusterWith({ nodes: 2, machines: 20, volumes: 1 })],
+    ['dependencies', 'application:Accounts', 'Desktops', 'fails: stays down', shop],
+    ['overview', 'node:H1', 'CSV1', 'owner H2', shop],
+    ['overview', 'node:A', 'Cloud witness', '2 of 3 votes', office],
+    ['storage', 'node:A', 'A', 'owns no disk', office],
+    ['storage', 'node:A', 'B', 'owns 3 disks', office],
+    ['storage', 'node:A', 'SQL', 'moves to B', office],
     ['network', 'switch:LAN1', 'NIC1', 'fails: stays down', wrongCable],
     ['network', 'node:H1', 'Files', 'fails: stays down', wrongCable],
     ['network', 'node:A', 'SQL', 'fails: back after', office],
@@ -107,6 +113,35 @@ describe('a selection', () => {
     const { shapes } = await select(text, view, selected);
     expect(shapes.find((shape) => shape.name === name)?.accessibleName).toContain(words);
   });
+
+  it.each(['overview', 'storage', 'network'] as const)(
+    'marks the affected names of a merged card in %s',
+    async (view) => {
+      const { drawing } = await select(
+        clusterWith({ nodes: 5, machines: 30, volumes: 2 }),
+        view,
+        view === 'storage' ? 'node:HV1' : 'disk:CSV1',
+      );
+      const marked = [...toSvgText(drawing).matchAll(/underline">([^<]*)/g)].flatMap(([, names = '']) =>
+        names.split(', '),
+      );
+      const step = view === 'storage' ? 5 : 2;
+      expect(new Set(marked)).toEqual(
+        new Set(Array.from({ length: 30 / step }, (_, index) => `VM${index * step + 1}`)),
+      );
+    },
+  );
+
+  it.each(['resource:WEB1', 'resource:RDS8', 'application:Accounts', 'disk:CSV3'])(
+    'of %s moves no application',
+    async (selected) => {
+      const places = ({ shapes }: Diagram) =>
+        shapes.filter(({ kind }) => kind === 'application').map(({ x, y, width, height }) => [x, y, width, height]);
+      expect(places(await select(shop, 'dependencies', selected))).toEqual(
+        places(await diagramOf(shop, { view: 'dependencies' })),
+      );
+    },
+  );
 
   it('does not widen a card for its downtime', async () => {
     const before = await diagramOf(office, { view: 'dependencies' });

@@ -12,6 +12,7 @@ describe('text in a given width', () => {
     ['G:\\Some-folder\\os-disk.vhd', 130, ['G:\\Some-folder\\', 'os-disk.vhd']],
     ['SQL-NODE-01', 80, ['SQL-NODE-', '01']],
     ['Data 300 GB', 65, ['Data ', '300 GB']],
+    ['back after 7 min 24 s', 115, ['back after ', '7 min 24 s']],
     ['300 GB', 35, ['300 ', 'GB']],
     ['WWWW', 30, ['WW', 'WW']],
   ])('%s in %i px', (text, width, expected) => {

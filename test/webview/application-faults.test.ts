@@ -10,7 +10,10 @@ describe.skipIf(!hasBrowser)('If it fails in Dependencies (needs scripts/workben
   it('has the outcomes of the selected application', async () => {
     const page = await open(clinic, { view: 'dependencies' });
     expect(await page.locator('.single-faults').count()).toBe(0);
-    await page.locator('[data-id="application:Records"]').first().click();
+    await page
+      .locator('[data-id="application:Records"]')
+      .first()
+      .click({ position: { x: 40, y: 12 } });
     await page.getByText('Records is back after 8 min 41 s').click();
     await screenshot(page, 'application-faults');
     expect(await lastOf(page, 'simulate')).toMatchObject({ action: '0s fail node C' });

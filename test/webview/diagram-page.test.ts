@@ -137,7 +137,7 @@ describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', (
     expect(await focused(page)).toBe('resource:WEB-02');
     await page.keyboard.press('Enter');
     await page.locator('[data-id="resource:WEB-02"][aria-current="true"]').waitFor();
-    await page.getByText('What if WEB-02 fails?').waitFor();
+    await page.getByText('If WEB-02 crashes:').waitFor();
     expect(await focused(page)).toBe('resource:WEB-02');
     await page.keyboard.press('Control+Enter');
     expect(await lastOf(page, 'reveal')).toEqual({ type: 'reveal', id: 'resource:WEB-02' });
@@ -202,6 +202,16 @@ describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', (
     });
   });
 
+  it.each(['overview', 'storage'] as const)(
+    'has the errors as the headline of %s, with a link to the first',
+    async (view) => {
+      const page = await open(`group Lost { owner = N7 }\n${lab}`, { view });
+      await page.getByRole('heading', { name: 'The design has 1 error' }).waitFor();
+      await button(page, 'Line 1').click();
+      expect(await lastOf(page, 'place')).toMatchObject({ line: 0 });
+    },
+  );
+
   it('keeps the diagram in its place while a line cannot be read', async () => {
     const page = await open(lab);
     await page.locator('.single-faults li').first().waitFor();
@@ -216,7 +226,7 @@ describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', (
     const name = '<img src=x onerror=alert(1)>';
     const page = await open(lab.replace('node "LAB-01"', `node "${name}" { memory = 64GB }\nnode "LAB-01"`));
     await shape(page, `node:${name}`).click({ position: { x: 20, y: 20 } });
-    await page.getByText(`What if ${name} fails?`).waitFor();
+    await page.getByText(`If ${name} fails:`).waitFor();
     expect(await page.locator('img').count()).toBe(0);
   });
 

@@ -108,8 +108,7 @@ describe.skipIf(!hasBrowser)('zoom and scrolling (needs scripts/workbench)', () 
 
   it.each([
     ['tag', 'tag'],
-    ['member', 'application'],
-    ['member', 'its member'],
+    ['member', 'member'],
     ['volume', 'volume'],
   ])('a click on "%s" shows "%s" above the details', async (clicked, shown) => {
     const page = await open(lab, large);

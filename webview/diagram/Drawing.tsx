@@ -3,6 +3,7 @@
 import type { RefObject, VNode } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Diagram, Shape } from '../../src/diagram/diagram';
+import { ids } from '../../src/diagram/ids';
 import type { Tree } from '../../src/diagram/paint/tree';
 import { elementMenu, menuContext } from '../../src/protocol/element-menu';
 import { renderDrawing } from '../shared/drawing';
@@ -153,6 +154,9 @@ export function Drawing(props: DrawingProps): VNode {
 
   const activate = (shape: Shape | undefined, keepsOthers = false): void => {
     if (shape) scrolling.keep(shape);
+    // The last selection may have unfolded the volumes. They must not fold above the clicked card.
+    const volumes = byId.get(ids.volumes);
+    if (shape && volumes?.toggle?.unfolded && shape.y > volumes.y) act({ type: 'unfold', id: volumes.id });
     if (shape?.toggle) act({ type: 'toggle', id: shape.toggle.id });
     if (shape?.toggle && shape.element === undefined) return;
     if (shape?.element !== undefined || !keepsOthers) act({ type: 'pick', id: shape?.element, keepsOthers });

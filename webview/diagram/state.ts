@@ -53,7 +53,7 @@ export type PanelAction =
   | { readonly type: 'select' | 'show'; readonly id: string | undefined }
   | { readonly type: 'zoom'; readonly change: ZoomChange }
   | { readonly type: 'toggleActions' }
-  | { readonly type: 'toggle'; readonly id: string }
+  | { readonly type: 'toggle' | 'unfold'; readonly id: string }
   | { readonly type: 'search'; readonly search: string | undefined };
 
 export function initialState(saved: SavedPageState | undefined): PanelState {
@@ -128,6 +128,8 @@ export function reducePanel(state: PanelState, action: PanelAction): PanelState 
       const others = state.unfolded.filter((id) => id !== action.id);
       return { ...state, unfolded: others.length < state.unfolded.length ? others : [...others, action.id] };
     }
+    case 'unfold':
+      return { ...state, unfolded: [...new Set([...state.unfolded, action.id])] };
     case 'zoom':
       return { ...state, zoom: zoomAfter(state.zoom, action.change) };
     case 'toggleActions':

@@ -22,6 +22,9 @@ export interface RowGroup {
 export type MemberRow = TaggedCard | RowGroup;
 
 const minWidth = 104;
+const minWidthWithIcon = 128;
+/** A word widens its card up to this width, and then wraps. */
+const maxWidthForWords = 200;
 const inset = 2;
 const groupIndent = 8;
 const groupHeadingHeight = 15;
@@ -40,6 +43,18 @@ function widthOfRow(member: MemberRow): number {
 
 function widthOfRows(rows: readonly MemberRow[]): number {
   return rows.reduce((widest, member) => Math.max(widest, widthOfRow(member)), 0);
+}
+
+/** Returns the width at which a name only wraps after spaces and hyphens. */
+function leastWidthOf(card: Card): number {
+  return Math.max(...card.name.split(/ |(?<=[-_])/).map((name) => nameWidth({ ...card, name })));
+}
+
+function leastWidthOfRows(rows: readonly MemberRow[]): number {
+  const widths = rows.map((member) =>
+    'rows' in member ? groupIndent + leastWidthOfRows(member.rows) : leastWidthOf({ ...member, style: 'member' }),
+  );
+  return widths.reduce((widest, width) => Math.max(widest, width), 0);
 }
 
 /** The tags follow the name if they all fit there, and are below it otherwise. */
@@ -89,10 +104,16 @@ function wordsOf({ effect, state }: Card): readonly string[] {
 }
 
 export function memberCardBlock(title: Card, rows: readonly MemberRow[], maxWidth: number): LayoutBlock {
-  const heading: Card = { ...title, style: 'application', bold: true };
+  const heading: Card = {
+    ...title,
+    style: maxWidth < minWidthWithIcon ? 'application-name' : 'application',
+    bold: true,
+  };
   const widthWith = (words: string): number => nameWidth(heading) - spaceOfGlyph + textWidth(words, detailStyle);
   const wanted = Math.max(minWidth, widthWith(effectWords.down), widthOfRows(rows) + 2 * inset);
-  const width = Math.min(maxWidth, Math.ceil(wanted / widthStep) * widthStep);
+  const least = Math.min(maxWidthForWords, Math.max(leastWidthOf(heading), leastWidthOfRows(rows) + 2 * inset));
+  const roundUp = (size: number): number => Math.ceil(size / widthStep) * widthStep;
+  const width = Math.min(least > maxWidth ? roundUp(least) : maxWidth, roundUp(wanted));
   const stateText = wordsOf(heading).find((words) => widthWith(words) <= width);
   const detail = wordsOf(heading).length > 0 ? undefined : heading.detail;
   const text = layOutText({ ...heading, detail, detailPlace: 'behind' }, width);

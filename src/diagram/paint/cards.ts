@@ -32,6 +32,7 @@ const boxes: Readonly<Record<CardStyle, BoxLook>> = {
   row: { fill: 'card', line: undefined, radius: 5 },
   heading: { fill: 'block', line: undefined, radius: 5 },
   application: { fill: 'block', line: 'card-line', radius: 6 },
+  'application-name': { fill: 'block', line: 'card-line', radius: 6 },
   member: { fill: 'card', line: undefined, radius: 4 },
   moved: { fill: 'moved-tint', line: 'accent', radius: 6 },
   ghost: { fill: undefined, line: 'faint', radius: 6 },
@@ -60,9 +61,10 @@ function isInverted({ style, name, state, effect }: PlacedCard): boolean {
   return style === 'pill' || (style === 'gate' && name !== 'AND');
 }
 
-/** A card for several roles looks like the worst of them, and marks their names. Other merged cards do not. */
-function looksPartlyAffected({ kind, effect }: Card): boolean {
-  return effect !== undefined && affectsOnlySome(effect) && kind !== 'virtual_machine' && kind !== 'group';
+/** A card for several roles looks like the worst of them, and marks their names. A row has no space for names. */
+function looksPartlyAffected({ kind, style, effect }: Card): boolean {
+  const looksLikeWorst = (kind === 'virtual_machine' || kind === 'group') && style !== 'member';
+  return effect !== undefined && affectsOnlySome(effect) && !looksLikeWorst;
 }
 
 function boxWithEffect(box: BoxLook, effect: Effect, style: CardStyle | undefined): BoxLook {
@@ -152,10 +154,18 @@ function chevron(x: number, y: number, direction: keyof typeof chevrons): Tree {
   return stroke(`M${x} ${y}${chevrons[direction]}`, 'accent-text', 1.4);
 }
 
+const stylesWithoutIcon: ReadonlySet<Card['style']> = new Set([
+  'gate',
+  'tag',
+  'adapter-name',
+  'application-name',
+  'line',
+] as const);
+
 /** Returns the icon, or the chevron of something that folds. */
 function paintIcon(card: PlacedCard, { x, height }: CardText): readonly Tree[] {
   const { style, toggle, kind, width } = card;
-  if (style === 'gate' || style === 'tag' || style === 'adapter-name' || style === 'line') return [];
+  if (stylesWithoutIcon.has(style)) return [];
   if (style === 'link') return toggle ? [chevron(width - 9, height / 2, toggle.unfolded ? 'up' : 'down')] : [];
   if (toggle && (toggle.unfolded || style === 'plain' || style === 'member'))
     return [chevron(x - 14, height / 2, toggle.unfolded ? 'down' : 'right')];
@@ -179,9 +189,8 @@ function paintState(card: PlacedCard, { x, height }: CardText): readonly Tree[] 
     return [label(card.stateText, width - 6, height / 2 + 4, { color, anchor: 'end' })];
   }
   if (!look || style === 'line' || style === 'tag') return [];
-  return [
-    kind === 'adapter' ? noPathCross(width - 9, height / 2) : stateGlyph(look, width - x + 8, height / 2 - 7, ink),
-  ];
+  const glyphX = style === 'application-name' ? width - 21 : width - x + 8;
+  return [kind === 'adapter' ? noPathCross(width - 9, height / 2) : stateGlyph(look, glyphX, height / 2 - 7, ink)];
 }
 
 /** Draws the number of findings around `x`, 0: errors in a red disc, warnings in a triangle, notes as a blue "i". */

@@ -1,6 +1,6 @@
 /** The impact graph of a run, as data and as a picture. */
 import { inputOfActions } from '../../../src/cli/commands/common';
-import type { ImpactPicture } from '../../../src/diagram/diagram';
+import type { Picture } from '../../../src/diagram/diagram';
 import { countCrossings } from '../../../src/diagram/layout/crossings';
 import { inlineLayout } from '../../../src/diagram/layout/engine';
 import type { ImpactGraph } from '../../../src/diagram/preview';
@@ -25,7 +25,7 @@ export async function pictureOf(cluster: Cluster, graph: ImpactGraph, unfolded: 
   return (await drawImpact(cluster, graph, { width: detailsWidth, unfolded }, engine)).picture;
 }
 
-export function crossingsIn({ drawing }: ImpactPicture): number {
+export function crossingsIn({ drawing }: Picture): number {
   const straight = stretchesIn(drawing).filter(({ width, height }) => width * height === 0);
   return countCrossings(
     straight.map(({ x, y, width, height }) => [

@@ -126,12 +126,12 @@ describe('the tree', () => {
   });
 
   it.each([
-    [['Roles'], ['WEB | online on A', 'DB | online on B', 'My Files | online on B']],
+    [['Roles'], ['WEB | on A', 'DB | on B', 'My Files | on B']],
     [
       ['Roles', 'group:My Files'],
       ['Data | Physical Disk', 'Files | File Server'],
     ],
-    [['Nodes'], ['A | up · 1 role · 8 of 30 GB', 'B | up · 2 roles · 16 of 30 GB']],
+    [['Nodes'], ['A | 1 role · 8 of 30 GB', 'B | 2 roles · 16 of 30 GB']],
     [['Nodes', 'node:A'], ['NIC1 | to S1 · LAN']],
     [['Storage'], ['SAN | Fibre Channel', 'Far | ', 'Witness | \\\\DC\\Witness']],
     [['Storage', 'storage:SAN', 'disk:Copied'], ['Replica on Far | secondary · asynchronous · manual']],
@@ -188,8 +188,8 @@ replication Spare { destination = NAS }\nbackup Nightly { destination = NAS  int
   });
 
   it.each([
-    ['node A { memory = 32GB }', 'node A { memory = 131072 }', 'Nodes', /^A \| up · \d roles? · 1 problem$/],
-    ['owner = A  virtual', 'owner = A  priority = urgent  virtual', 'Roles', /^WEB \| online on A · 1 problem$/],
+    ['node A { memory = 32GB }', 'node A { memory = 131072 }', 'Nodes', /^A \| \d roles? · 1 problem$/],
+    ['owner = A  virtual', 'owner = A  priority = urgent  virtual', 'Roles', /^WEB \| on A · 1 problem$/],
   ])('keeps the state of an element with an error (%#)', async (old, wrong, section, expected) => {
     client.open(uri, lab.replace(old, wrong));
     expect((await lines(section))[0]).toMatch(expected);

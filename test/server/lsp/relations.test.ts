@@ -133,29 +133,21 @@ describe('inlay hints', () => {
   });
 
   it.each([
-    ['static', nodes, ['node A 1 of 2 votes', 'node B 1 of 2 votes']],
-    [
-      'weights',
-      'cluster C { version = "2008R2" }\nnode A { node_weight = 0 }\nnode B { }',
-      ['node A 0 of 1 vote', 'node B 1 of 1 vote'],
-    ],
+    ['static', nodes, []],
+    ['weights', 'cluster C { version = "2008R2" }\nnode A { node_weight = 0 }\nnode B { }', ['node A no vote']],
     [
       'with a witness',
       `cluster C { version = "2008"  quorum { witness = W } }\nnode A { }\nnode B { }\ndisk W { }`,
-      ['node A 1 of 3 votes', 'node B 1 of 3 votes'],
+      [],
     ],
-    [
-      'dynamic: one of two gives up its vote',
-      nodes.replace('2008', '2016'),
-      ['node A 1 of 1 vote', 'node B 0 of 1 vote'],
-    ],
-  ])('count votes: %s', (_, source, expected) => {
+    ['dynamic: one of two gives up its vote', nodes.replace('2008', '2016'), ['node B no vote']],
+  ])('name a node without a vote: %s', (_, source, expected) => {
     expect(hints(source)).toEqual(expected);
   });
 
   it('are those of the range', () => {
-    expect(hints(`${nodes}group G { }`, { start: { line: 2, character: 0 }, end: { line: 2, character: 9 } })).toEqual([
-      'node B 1 of 2 votes',
-    ]);
+    expect(
+      hints(`${nodes}group G { }\ngroup H { }`, { start: { line: 3, character: 0 }, end: { line: 3, character: 9 } }),
+    ).toEqual(['group G owned by A']);
   });
 });

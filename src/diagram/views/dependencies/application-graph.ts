@@ -11,21 +11,22 @@ import type { DependencyInput } from './focus';
 import { leavesOf, type DependencyElement, type DependencyNeed, type Gate } from './needs';
 import { maxRows, type DependencyRows } from './rows';
 
-/** What the cards show: their members with tags, only the names of these, or a count that unfolds. */
-type Content = 'tags' | 'names' | 'count';
+/** What the cards show: their members with tags, only the names of these, a count, or a count and what is unfolded from it. */
+type Content = 'tags' | 'names' | 'count' | 'unfolded';
 
 type Form = Arrangement & { readonly content: Content };
 
 /** From the best to the worst. */
 const forms: readonly [Form, ...Form[]] = [
   { direction: 'DOWN', maxBoxWidth: 248, content: 'tags' },
+  { direction: 'DOWN', maxBoxWidth: 200, content: 'tags', isCompact: true },
   { direction: 'DOWN', maxBoxWidth: 164, content: 'tags', isCompact: true },
   { direction: 'DOWN', maxBoxWidth: 136, content: 'names', isCompact: true },
   { direction: 'RIGHT', maxBoxWidth: 232, content: 'tags' },
   { direction: 'RIGHT', maxBoxWidth: 192, content: 'names' },
   { direction: 'RIGHT', maxBoxWidth: 144, content: 'names' },
-  { direction: 'DOWN', maxBoxWidth: 120, content: 'count', isCompact: true },
-  { direction: 'RIGHT', maxBoxWidth: 120, content: 'count' },
+  { direction: 'DOWN', maxBoxWidth: 104, content: 'count', isCompact: true },
+  { direction: 'RIGHT', maxBoxWidth: 104, content: 'count' },
 ];
 
 /** Splits applications into the sets that lines connect. A set with more than `maxLines` falls into single cards. */
@@ -77,7 +78,7 @@ function gateName({ of, enough }: Gate): string {
 
 /** One connected set of applications. */
 export class ApplicationGraph {
-  readonly arrows: readonly GraphArrow[];
+  readonly #arrows: readonly GraphArrow[];
   readonly #indexes: ReadonlyMap<DependencyNeed, number>;
 
   constructor(
@@ -86,7 +87,7 @@ export class ApplicationGraph {
     private readonly input: DependencyInput,
   ) {
     this.#indexes = new Map(applications.map((application, index) => [application, index]));
-    this.arrows = applications.flatMap((application, from) => this.#arrowsOf(application, from));
+    this.#arrows = applications.flatMap((application, from) => this.#arrowsOf(application, from));
   }
 
   /** Returns the first form that fits the width, or else the narrowest. Nothing unfolds in a picture, so it has no counts. */
@@ -100,15 +101,16 @@ export class ApplicationGraph {
       const next = await this.#arrange(form, engine);
       if (next.width < best.width) best = next;
     }
-    return best;
+    // Unfolding a card never changes the form.
+    return best.form.content === 'count' ? this.#arrange({ ...best.form, content: 'unfolded' }, engine) : best;
   }
 
-  #arrange(form: Form, engine: LayoutEngine): Promise<LayoutBlock> {
+  async #arrange(form: Form, engine: LayoutEngine): Promise<LayoutBlock & { readonly form: Form }> {
     const nodes = this.applications.map(
       (application) => (maxWidth: number) =>
         memberCardBlock(this.rows.heading(application), this.#rowsOf(application, form.content), maxWidth),
     );
-    return arrangeGraph({ nodes, arrows: this.arrows, hasSourcesFirst: false }, form, engine);
+    return { ...(await arrangeGraph({ nodes, arrows: this.#arrows, hasSourcesFirst: false }, form, engine)), form };
   }
 
   #arrowsOf(application: Application, from: number): readonly GraphArrow[] {
@@ -126,7 +128,8 @@ export class ApplicationGraph {
     const scope = graph.idOf(application);
     const needs = graph.needsOf(application).filter((need) => !this.#indexes.has(need));
     const members = distinct(leavesOf(needs));
-    const folding = this.rows.folding(scope, members, content === 'count' ? 0 : maxRows, false);
+    if (content === 'count') return members.length > 0 ? [this.rows.countCard(scope, members, false, false)] : [];
+    const folding = this.rows.folding(scope, members, content === 'unfolded' ? 0 : maxRows, false);
     const hidden = new Set(folding.hidden);
     const isShown = (need: DependencyNeed): boolean => leavesOf([need]).some((member) => !hidden.has(member));
     const rank = (need: DependencyNeed): number =>

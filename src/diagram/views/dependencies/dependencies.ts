@@ -18,6 +18,7 @@ import {
   space,
   stack,
   wrapRows,
+  type Canvas,
   type LayoutBlock,
   type LineStyle,
 } from '../../layout/blocks';
@@ -78,10 +79,9 @@ function cardGrid(cards: readonly TaggedCard[], width: number): LayoutBlock {
   return grid(cards, { width, columns: columnsFor(cards.length, width, widest, gap), gap }, taggedCardBlock);
 }
 
-/** Lays out the parts of the view, and notes their kinds of line for the legend. */
+/** Lays out the parts of the view. */
 class DependencyLayout {
   readonly #rows: DependencyRows;
-  readonly #styles = new Set<LineStyle>();
 
   constructor(
     private readonly input: DependencyInput,
@@ -154,15 +154,18 @@ class DependencyLayout {
     );
   }
 
-  legend(): LayoutBlock {
+  /** Explains the lines and tags that a block has. */
+  legend(block: LayoutBlock): LayoutBlock {
+    const canvas: Canvas = { cards: [], lines: [], marks: [] };
+    block.place(canvas, 0, 0);
     const { selectedElement, width } = this.input;
-    const has = (style: LineStyle): boolean => this.#styles.has(style);
+    const has = (style: LineStyle): boolean => canvas.lines.some((line) => line.style === style);
     const items: readonly (LegendItem | false)[] = [
-      has('enforced') && { text: 'stated need', sign: 'enforced' },
+      (has('enforced') || has('unmet')) && { text: 'stated need', sign: 'enforced' },
       has('implied') && { text: 'implied need', sign: 'implied' },
       has('alternative') && { text: 'alternative', sign: 'alternative' },
       has('missing') && { text: 'missing', sign: 'missing' },
-      this.#rows.hasTags && { text: 'further need', sign: swatch('block', 'card-line') },
+      canvas.cards.some(({ style }) => style === 'tag') && { text: 'further need', sign: swatch('block', 'card-line') },
       ...selectionLegend(this.input, selectedElement !== undefined),
     ];
     return legend(
@@ -175,7 +178,6 @@ class DependencyLayout {
     const { input } = this;
     const sets = connectedApplications(applications, maxPieceSize, input);
     const graphs = sets.map((set) => new ApplicationGraph(set, this.#rows, input));
-    for (const { style } of graphs.flatMap(({ arrows }) => arrows)) this.#styles.add(style);
     const blocks = await Promise.all(graphs.map((graph) => graph.layOut(this.engine)));
     const rows = wrapRows(blocks, input.width, gap).map((some) => row(some, gap));
     return stack(
@@ -204,7 +206,6 @@ class DependencyLayout {
     const { subject } = piece;
     const available = subject?.kind === 'group' ? width - 2 * gap : width;
     const graph = this.#rows.graph(piece, maxPieceSize);
-    for (const { style } of graph?.arrows ?? []) this.#styles.add(style === 'unmet' ? 'enforced' : style);
     const content = graph
       ? await graphBlock(graph, available, this.engine)
       : cardGrid(this.#rows.withoutLines(piece, maxPieceSize), available);
@@ -309,8 +310,9 @@ export async function dependenciesView(common: PreviewInput, engine: LayoutEngin
   const pieces = await (shown ? alone(shown, input, layout) : wholeDesign(input, layout));
   // The details of an application have its needs as they are written.
   const needs = selectedElement && selectedElement.kind !== 'application' ? directNeedsOf(selectedElement, input) : [];
+  const drawn = stack([pieces, await layout.base()], pieceGap);
   return {
-    block: stack([pieces, await layout.base(), input.source.run ? undefined : layout.legend()], pieceGap),
+    block: stack([drawn, input.source.run ? undefined : layout.legend(drawn)], pieceGap),
     sentence: sentenceOf(selectedElement ?? shown, input),
     needs: needs.length > 0 ? describeNeeds(needs, maxDescribed) : undefined,
     show: showChoices(shown, input),

@@ -192,7 +192,7 @@ function applicationSection(all: readonly Application[], input: DependencyInput,
 function withVolumesFold(section: PieceSection, others: readonly PieceSection[], input: DependencyInput): PieceSection {
   const { cluster, graph, options, pinnedElements } = input;
   if (cluster.applications.all.length === 0 || input.isComplete || options.isImage === true) return section;
-  const id = 'volumes';
+  const id = ids.volumes;
   const roles = notIn(others, concatenated(...graph.volumes.values()), input);
   const pinned = notIn(others, [...pinnedElements], input);
   const unfolded = input.unfolded.has(id) || notIn([section], pinned, input).length < pinned.length;
@@ -347,7 +347,6 @@ export function runSections(input: DependencyInput): readonly PieceSection[] {
     sectionOf(title, all, all.length <= maxOpened, input, all[0]);
   const applications = cluster.applications.all.filter(isShown);
   const sections = [
-    applicationSection(applications, input, applications[0]),
     section(titles.clusters, machineClustersOf(cluster).filter(isShown)),
     section(titles.frames, frames),
     section(titles.volumes, volumes),
@@ -355,6 +354,8 @@ export function runSections(input: DependencyInput): readonly PieceSection[] {
   sections.push(
     cardSection(titles.machines, notIn(sections, [...notableWorkloads(machines, input), ...machines], input)),
   );
+  // A row does not say where its member runs, so it does not replace a card.
+  sections.unshift(applicationSection(applications, input, applications[0]));
   return withInfrastructure(
     sections,
     [...cluster.storages.all, ...cluster.networks.all, ...cluster.servers.all].filter(isShown),

@@ -117,8 +117,6 @@ interface Folding {
 }
 
 export class DependencyRows {
-  /** Whether a card has got a tag for a need so far. */
-  hasTags = false;
   readonly #needed: ReadonlySet<string>;
 
   constructor(private readonly input: DependencyInput) {
@@ -276,7 +274,6 @@ export class DependencyRows {
       elementOfRole,
     );
     const tagged = needs.filter((need) => isShown?.(need) !== true && (need.kind === 'some' || !graph.base.has(need)));
-    this.hasTags ||= tagged.length > 0;
     const emphasis = this.#emphasisOf(card.element ?? card.id);
     const tags = [
       ...tagged.map((need) => tagParts(need, card.style === 'frame' ? 'needs ' : '')),

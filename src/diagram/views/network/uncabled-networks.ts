@@ -35,6 +35,7 @@ import {
   stateDetail,
   type Role,
 } from '../roles';
+import { withRoleEffect, type PreviewInput } from '../selection';
 
 /** More nodes, and more roles, of one network are merged. */
 const maxCards = 6;
@@ -103,7 +104,7 @@ function storageCards(network: Network, isDown: boolean, input: ViewInput): read
 }
 
 /** A role that keeps running through another network has no tick in one that is down. */
-function roleCards(scope: string, isDown: boolean, roles: readonly Role[], input: ViewInput): readonly Card[] {
+function roleCards(scope: string, isDown: boolean, roles: readonly Role[], input: PreviewInput): readonly Card[] {
   const areNamed = roles.filter(isRoleAffected).length <= maxCards;
   const keep = (role: Role): boolean => areNamed && role.isAffected;
   const rule = { scope: `roles:${scope}`, over: maxCards, keyOf: roleKey, keep };
@@ -114,7 +115,8 @@ function roleCards(scope: string, isDown: boolean, roles: readonly Role[], input
     if (card.detailColor === 'accent-text')
       return { ...card, detail: joinDetails(card.description, card.detail, address) };
     const detail = card.detailColor ? card.detail : (card.description ?? card.detail);
-    return { ...card, detail: detail && joinDetails(detail, address) };
+    const described = { ...card, detail: detail && joinDetails(detail, address) };
+    return entry.toggle ? withRoleEffect(described, entry.members, input) : described;
   });
 }
 
@@ -123,7 +125,7 @@ function formatSpeed(speed: number): string {
   return speed < 1000 ? `${formatNumber(speed)} Mbit/s` : `${speed / 1000} Gbit/s`;
 }
 
-function networkFrame(network: Network, users: readonly NetworkUser[], input: ViewInput): LayoutBlock {
+function networkFrame(network: Network, users: readonly NetworkUser[], input: PreviewInput): LayoutBlock {
   const { cluster, width } = input;
   const inner = width - 2 * padding;
   const base = networkCard(network, input);
@@ -200,7 +202,7 @@ function summarize({ cluster }: ViewInput): View['sentence'] {
 }
 
 /** Builds the Network view from the networks alone. */
-export function uncabledNetworksView(input: ViewInput): View {
+export function uncabledNetworksView(input: PreviewInput): View {
   const { cluster, width } = input;
   if (cluster.networks.all.length === 0) {
     const sentence = { lead: 'The design has no networks', rest: '.' };

@@ -200,7 +200,7 @@ export class SideBarTree implements vscode.TreeDataProvider<TreeRow> {
 
   getTreeItem(item: TreeRow): vscode.TreeItem {
     this.#followRefreshedRows();
-    const { label, description, detail, icon, tone, menu, page, children } = item.row;
+    const { label, description, unwrittenState, detail, icon, tone, menu, page, children } = item.row;
     const { None, Collapsed, Expanded } = vscode.TreeItemCollapsibleState;
     const color = colors[tone];
     const shown = new vscode.TreeItem(
@@ -210,6 +210,8 @@ export class SideBarTree implements vscode.TreeDataProvider<TreeRow> {
     shown.id = JSON.stringify([item.uri, ...item.keys]);
     shown.description = description;
     shown.tooltip = [description === '' ? label : `${label}: ${description}`, detail ?? []].flat().join('\n');
+    if (unwrittenState !== undefined)
+      shown.accessibilityInformation = { label: `${label}: ${unwrittenState} ${description}\n${detail ?? ''}`.trim() };
     shown.iconPath = new vscode.ThemeIcon(icon, color === undefined ? undefined : new vscode.ThemeColor(color));
     shown.contextValue = menu ?? '';
     if (page) shown.command = { title: label, command: pageCommands[page], arguments: [vscode.Uri.parse(item.uri)] };

@@ -69,6 +69,17 @@ describe('the failure of the selected element', () => {
     expect(services?.map(({ name, effect }) => `${name}: ${effect.level}`)).toEqual(expected);
   });
 
+  it.each([
+    ['disk:Log', 'Disk Log is unavailable.', office],
+    ['disk:CSV', 'VM stays down: disk CSV is unavailable.', office],
+    ['storage:SAN', 'VM and SQL stay down, VM because disk CSV is unavailable.', office],
+    ['application:Shop', 'Shop waited for VM.', office],
+    ['node:A', 'VM stays down: no node has enough free memory', office.replace(/(node B \{ memory = )\w+/, '$14GB')],
+  ])('%s has the reason “%s”, which no note repeats', (element, reason, text) => {
+    const outcome = outcomeOf(clusterOf(text), element);
+    expect([outcome?.reason.slice(0, reason.length), outcome?.otherNotes]).toEqual([reason, []]);
+  });
+
   it('leaves out what another failure has stopped', () => {
     const cluster = clusterOf(office.replaceAll(/\bA\b/g, '"Host A"'));
     expect(runToEnd(failureOutcome(cluster, ['resource:VM', 'node:Host A']))?.actions).toEqual(['fail node "Host A"']);
@@ -82,8 +93,9 @@ describe('the failure of the selected element', () => {
 
   it.each([
     [[], undefined, undefined],
-    [['application:Shop', 'disk:Gone'], undefined, undefined],
-    [['node:A', 'application:Shop'], 'What if A fails?', 'back after'],
+    [['application:Gone', 'disk:Gone'], undefined, undefined],
+    [['application:Shop'], 'What if Shop fails?', 'back after'],
+    [['node:A', 'application:Gone'], 'What if A fails?', 'back after'],
     [['node:A', 'node:B'], 'What if A and B fail?', 'stays down'],
     [['node:A', 'resource:VM'], 'What if A and VM fail?', 'back after'],
     [['storage:SAN', 'disk:CSV'], 'What if SAN and CSV fail?', 'stays down'],
@@ -102,7 +114,7 @@ describe('the failure of the selected element', () => {
     expect([diagram?.whatIf?.question, /back after|stays down/.exec(words)?.[0]]).toEqual([question, effect]);
   });
 
-  it.each(['application:Shop', 'disk:Gone', 'resource:Gone', 'absent:X'])('is unknown for %s', (element) => {
+  it.each(['application:Gone', 'disk:Gone', 'resource:Gone', 'absent:X'])('is unknown for %s', (element) => {
     expect(outcomeOf(clusterOf(office), element)).toBeNull();
   });
 
@@ -146,7 +158,8 @@ describe('the failure of the selected element', () => {
       expect.hasAssertions();
       for (const element of new Set(anchorsOf(cluster, view).map(({ id }) => id))) {
         const outcome = outcomeOf(cluster, element);
-        if (!outcome) continue;
+        // An application has no *Fail* in its menu.
+        if (!outcome || element.startsWith('application:')) continue;
         const run = await start(client, element);
         const shown = await client.request(runRequest, { uri, run });
         const plan = (await client.request(recoveryRequest, { uri, run }))?.recovery?.plan;

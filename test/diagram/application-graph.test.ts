@@ -1,0 +1,92 @@
+import { existsSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { toSvgText } from '../../src/diagram/paint/tree';
+import { crossingsIn } from '../presentation/impact/graphs';
+import { clusterOf } from '../support/design';
+import { clusterWith } from './designs';
+import { contentOf, diagramAfter, diagramOf } from './draw';
+import { arrowsIn } from './drawn-needs';
+import { fitProblems } from './fit';
+import { shop } from './shop';
+import { twelveApplications } from './twelve-applications';
+
+const view = 'dependencies';
+
+const folder = path.resolve(import.meta.dirname, '../../../shared/trials/editor');
+const hasDesigns = existsSync(folder);
+if (!hasDesigns) process.stderr.write(`${folder} is missing, so its graphs of applications are not measured.\n`);
+
+async function expectOneGraph(text: string, lines: number): Promise<void> {
+  const diagram = await diagramOf(text, { view, width: 540 });
+  const drawn = diagram.shapes.filter(({ kind }) => kind === 'application').map(({ name }) => name);
+  expect(drawn.sort()).toEqual(
+    clusterOf(text)
+      .applications.all.map(({ name }) => name)
+      .sort(),
+  );
+  expect([diagram.width, arrowsIn(diagram).length, crossingsIn(diagram), fitProblems(diagram)]).toEqual([
+    540,
+    lines,
+    0,
+    [],
+  ]);
+  const svg = toSvgText(diagram.drawing).replaceAll(/<[^>]*>/g, ' ');
+  expect(drawn.flatMap((name) => name.split(/[ -]/)).filter((word) => !svg.includes(word))).toEqual([]);
+}
+
+describe('the graph of applications', () => {
+  it.runIf(hasDesigns).each([
+    ['clinic', 5],
+    ['plant', 4],
+  ])('of %s has each once, with %i lines, in 540 px and without a crossing', (name, lines) =>
+    expectOneGraph(readFileSync(path.join(folder, `${name}.hacluster`), 'utf8'), lines),
+  );
+
+  it('has twelve with long names in the same way', () => expectOneGraph(twelveApplications, 11));
+
+  it.each([
+    [{}, '1 VM'],
+    [{ unfolded: ['merged:application:Warehouse Management/0'] }, 'PRD-WMSAPP-01'],
+    [{ search: 'wmsapp' }, 'PRD-WMSAPP-01'],
+    [{ isImage: true }, 'PRD-WMSAPP-01'],
+    [{ width: 1100 }, 'PRD-WMSAPP-01'],
+  ])('that is wide shows with %j the row “%s”', async (options, name) => {
+    const diagram = await diagramOf(twelveApplications, { view, ...options });
+    expect([contentOf(diagram, 'application:Warehouse Management')[0], ...fitProblems(diagram)]).toEqual([
+      `${name}: online`,
+    ]);
+  });
+
+  it.each([
+    ['Logon', [], 1, 'All other applications need Logon'],
+    ['Logon or (VM2 and VM3)', ['one of', 'Logon', 'all of', 'VM2', 'CSV1', 'VM3', 'CSV1'], 0, 'All 20 roles need'],
+  ])('draws the need “%s” as the rows %j and %i solid lines', async (needs, rows, solid, lead) => {
+    const text = `${clusterWith({ nodes: 2, machines: 20, volumes: 1 })}
+application Logon { needs = VM1 }
+application Shop { needs = ${needs} }
+application Till { needs = Shop }`;
+    const diagram = await diagramOf(text, { view });
+    const lines = (isSolid: boolean) => arrowsIn(diagram, { isSolid }).filter(([from]) => from.name === 'Shop').length;
+    expect(contentOf(diagram, 'application:Shop').map((row) => row.split(':')[0])).toEqual(rows);
+    expect([lines(false), lines(true)]).toEqual([1, solid]);
+    expect(diagram.sentence.lead).toContain(lead);
+  });
+
+  it('has the affected ones of many rows first', async () => {
+    const diagram = await diagramAfter(shop, ['0s crash virtual_machine RDS20', '0s fail server NAS'], { view });
+    expect(contentOf(diagram, 'application:Desktops').slice(0, 2)).toEqual(['one of', 'RDS20: online']);
+  });
+
+  it.each([
+    [{}, false],
+    [{ selected: 'resource:WEB1' }, false],
+    [{ unfolded: ['volumes'] }, true],
+    [{ selected: 'disk:CSV2' }, true],
+    [{ search: 'ERP' }, true],
+    [{ isImage: true }, true],
+  ])('is followed with %j by the volumes: %s', async (options, areDrawn) => {
+    const { shapes } = await diagramOf(shop, { view, ...options });
+    expect(shapes.some(({ id }) => id === 'disk:CSV1')).toBe(areDrawn);
+  });
+});
