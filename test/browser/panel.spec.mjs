@@ -120,7 +120,7 @@ describe('the diagram panel', () => {
     await focusEditor(page, name);
     await openFile(page, 'three-node-lab.hacluster');
     await page.locator('.tab', { hasText: 'Diagram: three-node-lab' }).waitFor();
-    await shape(await drawn(page, 'dependencies'), 'disk:CSV2').waitFor();
+    await shape(await drawn(page, 'dependencies'), 'application:Shop').waitFor();
   });
 
   it('follows the theme without reloading', async () => {

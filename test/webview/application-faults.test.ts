@@ -13,7 +13,7 @@ describe.skipIf(!hasBrowser)('If it fails in Dependencies (needs scripts/workben
     await page
       .locator('[data-id="application:Records"]')
       .first()
-      .click({ position: { x: 40, y: 12 } });
+      .click({ position: { x: 40, y: 20 } });
     await page.getByText('Records is back after 8 min 41 s').click();
     await screenshot(page, 'application-faults');
     expect(await lastOf(page, 'simulate')).toMatchObject({ action: '0s fail node C' });

@@ -10,7 +10,7 @@ describe.skipIf(!hasBrowser)('applications in the panel', () => {
   it('are drawn alone after a double click, until Show is All', async () => {
     const page = await open(shop, { view: 'dependencies' });
     const applications = page.locator('[data-id^="application:"]');
-    await page.locator('[data-id="application:Shop"]').dblclick({ position: { x: 40, y: 12 } });
+    await page.locator('[data-id="application:Shop"]').dblclick({ position: { x: 40, y: 20 } });
     await expect.poll(() => applications.count()).toBe(1);
     expect([await unreadable(page), await accessibilityProblems(page)]).toEqual([[], []]);
     await page.locator('.show-control select').selectOption('All');

@@ -5,7 +5,7 @@ import { hasBrowser, type Page } from './harness/browser.mjs';
 import { exampleText, lastOf, send, unreadable, usePanels } from './panel-page';
 
 const lab = exampleText('three-node-lab');
-const title = { position: { x: 40, y: 12 } };
+const title = { position: { x: 40, y: 20 } };
 
 const shape = (page: Page, id: string) => page.locator(`.drawing [data-id="${id}"]`);
 const question = (page: Page) =>
