@@ -118,7 +118,10 @@ describe('a selection', () => {
     'marks the affected names of a merged card in %s',
     async (view) => {
       const { drawing } = await select(
-        clusterWith({ nodes: 5, machines: 30, volumes: 2 }),
+        clusterWith({ nodes: 5, machines: 30, volumes: 2 }).replaceAll(
+          /network LAN \{|memory = 4GB/g,
+          '$& virtual_switches = ["LAN"] ',
+        ),
         view,
         view === 'storage' ? 'node:HV1' : 'disk:CSV1',
       );
