@@ -10,6 +10,7 @@ import type { Effect } from '../preview';
 /**
  * - `frame` (filled) and `outline` hold other cards; `bar` is a network.
  * - `row` and the gray `heading` are parts of a box, which draws their border.
+ * - `application` has a gray heading, and a `member` is one of its rows; `application-name` has no icon.
  * - `ghost` is the place that something has left; `moved` is its new place.
  * - `adapter` is a small card at the edge of a node; `adapter-name` is the same without an icon.
  * - `pill` marks the owner of a disk; `gate` is AND or OR; `plain` and the gray `note` have no box; `link` is text that can be clicked.
@@ -20,6 +21,9 @@ export type CardStyle =
   | 'card'
   | 'row'
   | 'heading'
+  | 'application'
+  | 'application-name'
+  | 'member'
   | 'frame'
   | 'outline'
   | 'bar'
@@ -40,6 +44,10 @@ export interface NameList {
   readonly names: readonly string[];
   readonly count: number;
   readonly maxLines: number;
+  /** Returns all its elements. */
+  readonly elements: () => readonly { readonly id: string; readonly name: string }[];
+  /** The names that have the effect of the card, if not all do. They come first. */
+  readonly marked?: ReadonlySet<string>;
 }
 
 /** The content of a shape, before it has a size and a place. */
@@ -63,6 +71,8 @@ export interface Card {
   /** What screen readers say in addition to the visible text. */
   readonly description?: string | undefined;
   readonly state?: ShownState | undefined;
+  /** Painted in place of the glyph of the state or effect. */
+  readonly stateText?: string | undefined;
   readonly style?: CardStyle | undefined;
   readonly bold?: boolean | undefined;
   readonly toggle?: Shape['toggle'];
@@ -80,6 +90,8 @@ export interface TextLine extends TextStyle {
   readonly text: string;
   readonly y: number;
   readonly isDetail: boolean;
+  /** In a list: how many characters the marked names take. */
+  readonly markedLength?: number;
   readonly detail?: string | undefined;
 }
 
@@ -106,6 +118,9 @@ const metrics: Readonly<Record<CardStyle, readonly [left: number, right: number,
   card: [29, 23, 26],
   row: [29, 23, 26],
   heading: [29, 23, 26],
+  application: [29, 23, 26],
+  'application-name': [8, 23, 26],
+  member: [26, 21, 21],
   moved: [29, 23, 26],
   ghost: [29, 6, 26],
   frame: [31, 25, 30],
@@ -154,12 +169,14 @@ export const listInset = 8;
 const maxListed = 60;
 
 /** Returns the list of a merged card; undefined if it is unfolded, or not merged. */
-export function nameListOf<T>(
+export function nameListOf<T extends { readonly id: string }>(
   { members, toggle }: { readonly members: readonly T[]; readonly toggle: Shape['toggle'] },
   nameOf: (member: T) => string,
+  idOf = (member: T): string => member.id,
 ): NameList | undefined {
   if (toggle?.unfolded !== false) return undefined;
-  return { names: members.slice(0, maxListed).map(nameOf), count: members.length, maxLines: 4 };
+  const elements = () => members.map((member) => ({ id: idOf(member), name: nameOf(member) }));
+  return { elements, names: members.slice(0, maxListed).map(nameOf), count: members.length, maxLines: 4 };
 }
 
 /** Returns a card whose list has at most `maxLines`. */
@@ -168,7 +185,10 @@ export function withListLines(card: Card, maxLines: number): Card {
 }
 
 /** Fills the lines of a list with whole names. The detail of the last line counts the others. */
-function fillList({ names, count, maxLines }: NameList, width: number): readonly Pick<TextLine, 'text' | 'detail'>[] {
+function fillList(
+  { names, count, maxLines, marked }: NameList,
+  width: number,
+): readonly Pick<TextLine, 'text' | 'detail' | 'markedLength'>[] {
   const widthOf = (row: readonly string[]): number => textWidth(`${row.join(', ')},`, detailStyle);
   const rows: string[][] = [];
   for (const name of names) {
@@ -188,6 +208,7 @@ function fillList({ names, count, maxLines }: NameList, width: number): readonly
   if (rows.flat().length === 0) return [];
   return rows.map((row, index) => ({
     text: row.join(', ') + (rows[index + 1]?.length ? ',' : ''),
+    markedLength: row.filter((name) => marked?.has(name)).join(', ').length,
     detail: isComplete || index < rows.length - 1 ? undefined : more(),
   }));
 }

@@ -31,6 +31,9 @@ const boxes: Readonly<Record<CardStyle, BoxLook>> = {
   card: { fill: 'card', line: 'card-line', radius: 6 },
   row: { fill: 'card', line: undefined, radius: 5 },
   heading: { fill: 'block', line: undefined, radius: 5 },
+  application: { fill: 'block', line: 'card-line', radius: 6 },
+  'application-name': { fill: 'block', line: 'card-line', radius: 6 },
+  member: { fill: 'card', line: undefined, radius: 4 },
   moved: { fill: 'moved-tint', line: 'accent', radius: 6 },
   ghost: { fill: undefined, line: 'faint', radius: 6 },
   frame: { fill: 'lane', line: 'card-line', radius: 8 },
@@ -58,9 +61,14 @@ function isInverted({ style, name, state, effect }: PlacedCard): boolean {
   return style === 'pill' || (style === 'gate' && name !== 'AND');
 }
 
+/** A card for several roles looks like the worst of them, and marks their names. A row has no space for names. */
+function looksPartlyAffected({ kind, style, effect }: Card): boolean {
+  const looksLikeWorst = (kind === 'virtual_machine' || kind === 'group') && style !== 'member';
+  return effect !== undefined && affectsOnlySome(effect) && !looksLikeWorst;
+}
+
 function boxWithEffect(box: BoxLook, effect: Effect, style: CardStyle | undefined): BoxLook {
   const { color, tint } = effectLooks[effect.level];
-  if (affectsOnlySome(effect)) return box;
   if (style === 'frame' && effect.level !== 'down') return { ...box, titleFill: tint };
   return { ...box, fill: tint, line: color };
 }
@@ -69,6 +77,7 @@ function boxOf(card: PlacedCard): BoxLook {
   const box = boxes[card.style ?? 'card'];
   const state = stateLook(card.state);
   if (isInverted(card)) return { ...box, fill: card.style === 'tag' ? 'failed' : 'muted', line: undefined };
+  if (looksPartlyAffected(card)) return box;
   if (card.effect) return boxWithEffect(box, card.effect, card.style);
   // The volumes in a degraded pool have the color.
   if (card.style === 'frame' && card.state === 'degraded') return box;
@@ -97,12 +106,25 @@ function paintBox(card: PlacedCard): readonly Tree[] {
     const title = { x: 2.5, y: 2.5, width: width - 5, height: card.text.height - 6, rx: radius - 2 };
     return [box, element('rect', { ...title, fill: ink(titleFill), stroke: ink('warning') })];
   }
-  const isPile = toggle?.unfolded === false && line !== undefined && style !== 'ghost' && card.kind !== 'adapter';
+  const isPile =
+    toggle?.unfolded === false &&
+    line !== undefined &&
+    style !== 'ghost' &&
+    style !== 'member' &&
+    card.kind !== 'adapter';
   const inset = radius - 2;
   return isPile ? [stroke(`M${inset} 0q1-2.5 4-2.5H${width - inset - 4}q3 0 4 2.5`, line), box] : [box];
 }
 
-function paintLine(card: PlacedCard, x: number, { text, y, size, bold, isDetail, detail }: TextLine): Tree {
+/** The affected names of a list are underlined too, so that they do not only differ by color. */
+function paintWords({ effect }: Card, { text, size, markedLength = 0 }: TextLine): readonly (Tree | string)[] {
+  if (!effect || markedLength === 0) return [text];
+  const look = { 'font-size': size, fill: ink(effectLooks[effect.level].color), 'text-decoration': 'underline' };
+  return [element('tspan', look, [text.slice(0, markedLength)]), text.slice(markedLength)];
+}
+
+function paintLine(card: PlacedCard, x: number, line: TextLine): Tree {
+  const { text, y, size, bold, isDetail, detail } = line;
   const detailColor = card.detailColor ?? 'muted';
   const plain: ColorRole = isFormer(card) ? 'muted' : card.style === 'link' && card.toggle ? 'accent-text' : 'text';
   const color = isDetail ? detailColor : isInverted(card) ? 'canvas' : plain;
@@ -121,7 +143,7 @@ function paintLine(card: PlacedCard, x: number, { text, y, size, bold, isDetail,
   return element(
     'text',
     { ...place, y, 'font-size': size, 'font-weight': bold === true ? 600 : undefined, fill: ink(color) },
-    [text, ...(detail === undefined ? [] : [element('tspan', behind, [detail])])],
+    [...paintWords(card, line), ...(detail === undefined ? [] : [element('tspan', behind, [detail])])],
   );
 }
 
@@ -132,20 +154,29 @@ function chevron(x: number, y: number, direction: keyof typeof chevrons): Tree {
   return stroke(`M${x} ${y}${chevrons[direction]}`, 'accent-text', 1.4);
 }
 
+const stylesWithoutIcon: ReadonlySet<Card['style']> = new Set([
+  'gate',
+  'tag',
+  'adapter-name',
+  'application-name',
+  'line',
+] as const);
+
 /** Returns the icon, or the chevron of something that folds. */
 function paintIcon(card: PlacedCard, { x, height }: CardText): readonly Tree[] {
   const { style, toggle, kind, width } = card;
-  if (style === 'gate' || style === 'tag' || style === 'adapter-name' || style === 'line') return [];
+  if (stylesWithoutIcon.has(style)) return [];
   if (style === 'link') return toggle ? [chevron(width - 9, height / 2, toggle.unfolded ? 'up' : 'down')] : [];
-  if (toggle && (toggle.unfolded || style === 'plain'))
+  if (toggle && (toggle.unfolded || style === 'plain' || style === 'member'))
     return [chevron(x - 14, height / 2, toggle.unfolded ? 'down' : 'right')];
   return [icon(kind, x - 22, height / 2 - 8, isInverted(card) ? 'canvas' : isFormer(card) ? 'muted' : 'text', ink)];
 }
 
 /** Returns the glyph of a card: that of its effect, or else that of its state. */
-export function signOfCard({ state, effect }: Card): StateLook | undefined {
+export function signOfCard(card: Card): StateLook | undefined {
+  const { state, effect } = card;
   if (!effect) return stateLook(state);
-  const isPartlyDown = effect.level === 'down' && affectsOnlySome(effect);
+  const isPartlyDown = effect.level === 'down' && looksPartlyAffected(card);
   return effectLooks[isPartlyDown ? 'partial' : effect.level].sign;
 }
 
@@ -153,10 +184,13 @@ export function signOfCard({ state, effect }: Card): StateLook | undefined {
 function paintState(card: PlacedCard, { x, height }: CardText): readonly Tree[] {
   const { kind, style, width } = card;
   const look = signOfCard(card);
+  if (card.stateText !== undefined) {
+    const color = card.effect ? effectLooks[card.effect.level].color : (look?.role ?? 'muted');
+    return [label(card.stateText, width - 6, height / 2 + 4, { color, anchor: 'end' })];
+  }
   if (!look || style === 'line' || style === 'tag') return [];
-  return [
-    kind === 'adapter' ? noPathCross(width - 9, height / 2) : stateGlyph(look, width - x + 8, height / 2 - 7, ink),
-  ];
+  const glyphX = style === 'application-name' ? width - 21 : width - x + 8;
+  return [kind === 'adapter' ? noPathCross(width - 9, height / 2) : stateGlyph(look, glyphX, height / 2 - 7, ink)];
 }
 
 /** Draws the number of findings around `x`, 0: errors in a red disc, warnings in a triangle, notes as a blue "i". */
@@ -210,6 +244,6 @@ export function paintCard(
     );
   }
   // The corner of an adapter can be that of its node, which may have a badge too.
-  if (findings && card.style !== 'tag') parts.push(paintBadge(findings, width - (card.kind === 'adapter' ? 11 : 3)));
+  if (findings) parts.push(paintBadge(findings, width - (card.kind === 'adapter' ? 11 : 3)));
   return parts;
 }
