@@ -45,7 +45,7 @@ describe('a run with the keyboard alone', () => {
     await openFile(window().page, 'sql-and-file-server.hacluster');
     await command('HA Cluster: Show Resource Dependencies');
     await drawn(window().page, 'dependencies');
-    await command('HA Cluster: Simulate Failover…');
+    await command('HA Cluster: Simulate Failover');
     await choose('SQL-NODE-01 fails');
     await step('F10', 'heartbeats');
     await step('F10', 'over to');

@@ -11,7 +11,7 @@ describe('the recovery from a lost site', () => {
   it('is listed in the result, and stepped through with one click', async () => {
     const { page } = window();
     await openFile(page, 'sql-two-sites.hacluster');
-    await runCommand(page, 'HA Cluster: Simulate Failover…');
+    await runCommand(page, 'HA Cluster: Simulate Failover');
     await pick(page, 'Site London fails');
     await page.keyboard.press('Enter');
     const frame = await drawn(page, 'overview');

@@ -41,7 +41,7 @@ describe('a restart', () => {
     designFile(folder, reserve).change('node "RESERVE" { memory = 64GB', 'node "RESERVE" { memory = 32GB');
 
     await openFile(page, small);
-    await runCommand(page, 'HA Cluster: Simulate Failover…');
+    await runCommand(page, 'HA Cluster: Simulate Failover');
     await listed(page, 'HostA fails').waitFor();
     await pick(page, 'HostA fails');
     await pickFault(page, 'Network Heartbeat fails');

@@ -37,7 +37,7 @@ describe('a paused run', () => {
   it('takes a fault from its panel', async () => {
     const { page } = window();
     await openFile(page, name);
-    await runCommand(page, 'HA Cluster: Simulate Failover…');
+    await runCommand(page, 'HA Cluster: Simulate Failover');
     await choose(page, 'VM1 crashes');
     frame = await drawn(page, 'overview');
     await headline(frame, 'VM1');
@@ -136,7 +136,7 @@ describe('the context menu of the text', () => {
     const { page } = window();
     await openFile(page, name);
     await page.keyboard.press('Shift+F10');
-    await page.getByRole('menuitem', { name: 'Simulate Failover…' }).waitFor();
+    await page.getByRole('menuitem', { name: 'Simulate Failover' }).waitFor();
     await page.getByRole('menuitem', { name: 'HA Cluster' }).hover();
     await pickFromMenu(page, 'Show Storage Ownership');
     await drawn(page, 'storage');
@@ -149,7 +149,7 @@ describe('several faults', () => {
   const chooseTwo = async () => {
     const { page } = window();
     await focusEditor(page, name);
-    await runCommand(page, 'HA Cluster: Simulate Failover…');
+    await runCommand(page, 'HA Cluster: Simulate Failover');
     await listed(page, 'HostA fails').waitFor();
     await pick(page, 'HostA fails');
     await choose(page, 'Network Heartbeat fails');

@@ -32,7 +32,7 @@ describe('finding single points of failure', () => {
   it('lists them, and says what an outage consists of', async () => {
     const { page } = window();
     await focusEditor(page, name);
-    await runCommand(page, 'HA Cluster: Find Single Points of Failure');
+    await runCommand(page, 'HA Cluster: Verify Failure Tolerance');
     const frame = panel(page);
     await frame.getByRole('heading', { name: '2 single points of failure' }).waitFor();
     await frame.getByText(/^After the loss of storage SAN1 with its 3 disks, .* stays down: disk CSV/).waitFor();

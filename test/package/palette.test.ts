@@ -13,6 +13,9 @@ const hidden = new Set(menus.commandPalette.filter(({ when }) => when === 'false
 
 describe('searching the command palette', () => {
   it.each([
+    ['what if', 'hacluster.simulateFailover'],
+    ['fail', 'hacluster.simulateFailover'],
+    ['impact', 'hacluster.showDependencies'],
     ['drain', 'hacluster.planMaintenance'],
     ['migrate', 'hacluster.moveGroup'],
     ['rto', 'hacluster.checkTargets'],
