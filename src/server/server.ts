@@ -142,7 +142,8 @@ export function serve(connection: Connection, platform: ServerPlatform): void {
   serveHighAvailability(context);
   const verdictOf = serveScenarios(context, reader);
   registerEditing({ ...context, boundary });
-  registerLanguageFeatures({ ...context, boundary, verdictOf });
+  const isSimulated = (uri: string): boolean => simulations.presentationOf(uri) !== undefined;
+  registerLanguageFeatures({ ...context, boundary, verdictOf, isSimulated });
 
   connection.onInitialize((params) => {
     client = params.capabilities;

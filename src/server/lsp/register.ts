@@ -236,7 +236,14 @@ function registerCallHierarchy({ connection, boundary }: FeatureServices, subjec
 }
 
 /** Registers features that only need the syntax tree. They do not wait for included files. */
-function registerStructure({ connection, boundary, workspace, options, verdictOf }: FeatureServices): void {
+function registerStructure({
+  connection,
+  boundary,
+  workspace,
+  options,
+  verdictOf,
+  isSimulated,
+}: FeatureServices): void {
   connection.onFoldingRanges(
     boundary.orElse<DocumentParams, FoldingRange[]>('Folding', [], ({ textDocument }) => {
       const open = workspace.get(textDocument.uri);
@@ -256,7 +263,9 @@ function registerStructure({ connection, boundary, workspace, options, verdictOf
   connection.onCodeLens(
     boundary.orElse<DocumentParams, CodeLens[]>('Code lenses', [], ({ textDocument }) => {
       const open = workspace.get(textDocument.uri);
-      return open && options().knowsMethods === true ? lensesOf(open.document, verdictOf) : [];
+      return open && options().knowsMethods === true && !isSimulated(open.uri)
+        ? lensesOf(open.document, verdictOf)
+        : [];
     }),
   );
   connection.onCodeLensResolve(resolveLens);

@@ -39,6 +39,8 @@ export interface FeatureServices {
   readonly options: () => ServerOptions;
   /** Returns the last result of a scenario as text. */
   readonly verdictOf: ScenarioResultText;
+  /** Whether a simulation of the design that contains a file is running. */
+  readonly isSimulated: (uri: string) => boolean;
 }
 
 /** Returns the current design of a file after all included files have been read. */

@@ -25,6 +25,7 @@ export interface RunningSimulation {
 interface SimulationClient {
   readonly message: (params: DebugMessageParams) => void;
   readonly currentStep: (params: StepParams) => void;
+  readonly startedOrEnded: () => void;
 }
 
 /** The running simulations. Each belongs to a debug session. */
@@ -143,6 +144,7 @@ export function createSimulations(
       client.currentStep({ uri: before.presentation.design.uri, session, currentStep: null });
       endPartnerOf(session);
     }
+    if (!before !== !presentation) client.startedOrEnded();
   };
 
   const begin = (id: string): SimulationSession => {

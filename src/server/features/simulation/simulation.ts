@@ -1,5 +1,6 @@
 /** Answers the requests that start, control, show and save simulations. */
 
+import { CodeLensRefreshRequest } from 'vscode-languageserver';
 import {
   debugMessageNotification,
   debugEndNotification,
@@ -27,13 +28,21 @@ import { createWarmUp } from './warm-up';
 
 /** Returns the running simulations, which other features show. */
 export function serveSimulation(context: ServerContext, files: FileReader): Simulations {
-  const { requests, workspace, log, options, onShutdown } = context;
+  const { connection, client, requests, workspace, log, options, onShutdown } = context;
   const traces = createTraces(workspace, files);
+  // A design has no code lenses during a run.
+  const refreshLenses = async (): Promise<void> => {
+    if (client().workspace?.codeLens?.refreshSupport === true)
+      await connection.sendRequest(CodeLensRefreshRequest.type);
+  };
   const simulations = createSimulations(
     workspace,
     {
       message: (params) => requests.notify(debugMessageNotification, params),
       currentStep: (params) => requests.notify(stepNotification, params),
+      startedOrEnded: () => {
+        refreshLenses().catch((error: unknown) => log.error(`Refreshing the code lenses: ${stackTraceOf(error)}`));
+      },
     },
     log,
     (uri, design) => traces.runOf(uri, design),

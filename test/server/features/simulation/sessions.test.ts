@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import { CodeLensRequest } from 'vscode-languageserver';
 import type { Shape } from '../../../../src/diagram/diagram';
 import { diagramRequest } from '../../../../src/protocol/diagram';
 import { isRecord } from '../../../../src/protocol/parse';
@@ -61,6 +62,16 @@ describe('a simulation in the server', () => {
     client.endDebug('one');
     expect((await shape('node:HostA'))?.state).toBe('up');
     await expect.poll(() => client.stepNotifications.at(-1)).toEqual({ uri, session: 'one', currentStep: null });
+  });
+
+  it('takes the code lenses away while it runs', async () => {
+    client = await startClient(undefined, { initializationOptions: { knowsMethods: true } });
+    client.open(uri, twoNodes);
+    const lenses = () => client.connection.sendRequest(CodeLensRequest.type, { textDocument: { uri } });
+    begin('one', ['0s fail node HostA']);
+    await expect.poll(lenses).toEqual([]);
+    client.endDebug('one');
+    await expect.poll(lenses).not.toEqual([]);
   });
 
   it('shows the disk with its new owner at the end', async () => {
