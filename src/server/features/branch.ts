@@ -1,6 +1,6 @@
 /** Answers the questions about a simulation and its branch. */
 
-import { alignedPosition, compareRuns } from '../../presentation/timeline/branch';
+import { compareRuns, positionAfterSwitch } from '../../presentation/timeline/branch';
 import { otherRunRequest, type BranchView } from '../../protocol/branch';
 import type { ServerContext } from '../requests';
 import type { Simulations } from './simulation/sessions';
@@ -17,6 +17,6 @@ export function serveBranch({ requests }: ServerContext, simulations: Simulation
     const shown = simulations.presentationIn(session);
     const other = simulations.pairOf(session).find((running) => running !== shown);
     if (!shown || !other) return null;
-    return { session: other.session, ...alignedPosition(shown.presentation, other.presentation.run) };
+    return { session: other.session, ...positionAfterSwitch(shown.presentation, other.presentation) };
   });
 }
