@@ -4,6 +4,7 @@ import { blockHeaderOf, type Declaration, type Finding, type Place } from '../la
 import type { Document } from '../language/document';
 import type { Range } from '../language/span';
 import type { Cluster } from '../model/cluster';
+import { followedEvent } from '../presentation/timeline/followed-event';
 import { waitingTimeAfter } from '../presentation/timeline/phases';
 import type { LaunchSettings } from '../protocol/simulation';
 import type { RunPosition } from '../protocol/timeline';
@@ -26,12 +27,14 @@ export interface Playback {
   readonly state: ClusterState;
   /** The current event; undefined before the first one. */
   readonly event: TraceEvent | undefined;
-  /** The current event, its cause, the cause of that cause, and so on. */
-  readonly chain: readonly TraceEvent[];
+  /** The user has asked for this event, and not for a phase that stops at it. */
+  readonly isAtEvent: boolean;
 }
 
+export type WantedPosition = RunPosition & Partial<Pick<Playback, 'isAtEvent'>>;
+
 /** Returns the playback at a step. Steps beyond the ends of the run are limited to them. */
-export function playbackAt(recording: Recording, settings: LaunchSettings, wanted: RunPosition): Playback {
+export function playbackAt(recording: Recording, settings: LaunchSettings, wanted: WantedPosition): Playback {
   const { events } = recording.run;
   const step = Math.min(Math.max(0, Math.trunc(wanted.step)), events.length);
   const event = events[step - 1];
@@ -45,8 +48,17 @@ export function playbackAt(recording: Recording, settings: LaunchSettings, wante
     isWaiting: waiting_ms !== undefined,
     state: recording.observe(step).state,
     event,
-    chain: event ? causesOf(events, event) : [],
+    isAtEvent: wanted.isAtEvent === true,
   };
+}
+
+/** Returns an event, its cause, the cause of that cause, and so on. `selected` is the id of an element. */
+export function callStackOf(playback: Playback, selected: string | undefined): readonly TraceEvent[] {
+  const { recording, settings, step, isAtEvent, event } = playback;
+  const { design, run } = recording;
+  const isByPhase = settings.stopAt === 'phase' && !isAtEvent;
+  const top = isByPhase ? (followedEvent(design.cluster, run, step, selected) ?? event) : event;
+  return top ? causesOf(run.events, top) : [];
 }
 
 /** A finished run with its indexes. It never changes. */

@@ -30,7 +30,7 @@ import {
 import { createConsole, describeConsequences, firstConsequence, injectedEvent } from './console';
 import { actionsChanged, breakpointEvent, stoppedEvent, textChanged, type StopInfo } from './events';
 import { parseLaunch, DebugUserError } from './launch';
-import { playbackAt, recordingOf, type Playback, type SessionHost } from './playback';
+import { playbackAt, recordingOf, type Playback, type SessionHost, type WantedPosition } from './playback';
 import { createRunMaker, launchedBy, type Launched, type RunCallback } from './runs';
 import { isBackwards, stepsBeforeActions, stepTarget, type Movement } from './stepping';
 
@@ -50,7 +50,7 @@ export interface Player {
   begin(): void;
   move(movement: Movement): void;
   /** Goes to a step. `reason`: why the session stops there, for the debug client. */
-  goTo(position: RunPosition, reason: 'goto' | 'pause'): void;
+  goTo(position: WantedPosition, reason: 'goto' | 'pause'): void;
   /** Presents the current position again, after the user looked at another session. */
   show(): void;
   /** Adds actions at the current time and goes to the first consequence of the last. The answer describes the consequences. */
@@ -309,7 +309,8 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
     const hit = breakpoints.nearest(step, direction);
     const isHit = hit !== undefined && (hit.step - target.step) * direction <= 0;
     const reached: BreakpointHit | undefined = isHit ? hit : undefined;
-    const next = playbackAt(recording, settings, reached ?? target);
+    const isAtEvent = isHit || movement === 'stepIn' || movement === 'stepOut';
+    const next = playbackAt(recording, settings, { ...(reached ?? target), isAtEvent });
     if (direction > 0) console.writeFrom(next, step, breakpoints.logged(step, next.step));
     pauseAt(next, stopInfoAt(next, reached));
   }

@@ -13,9 +13,16 @@ export interface ResultNote {
   readonly text: string;
 }
 
+/** The start times in the figure of a headline that the design does not state, and where to state them. */
+export interface GuessView {
+  readonly text: string;
+  readonly settings: readonly { readonly attribute: string; readonly place: ExpectationRow['place'] }[];
+}
+
 /** What the panel shows below the last phase, which has the headline. */
 export interface ResultView {
   readonly run: string;
+  readonly guess?: GuessView | undefined;
   readonly notes: readonly ResultNote[];
   /** False if the design does not say what a failure of the run does. */
   readonly isTested: boolean;

@@ -46,7 +46,7 @@ export interface TimelineBar {
   readonly text: string;
 }
 
-/** One row of the time line. `rest` stands for the roles that the run does not affect. */
+/** One row of the time line. `rest` stands for the roles without an outage that are not tested. */
 export interface TimelineRow {
   readonly kind:
     | 'application'

@@ -34,12 +34,12 @@ describe('a failover', () => {
     await showRun(page);
     await frame.getByRole('button', { name: 'Next' }).click();
     await headline(frame, 'The heartbeats of HostA are missed');
-    await debuggerAt('HostB now owns disk Witness');
+    await debuggerAt('Role VM1 is offline on HostA');
     await until('the keyboard in the panel', () => frame.locator('body').evaluate(() => document.hasFocus()));
     await page.keyboard.press('Enter');
     await headline(frame, 'VM1 and VM2 fail over to HostB');
     await frame.locator('.candidates .chosen', { hasText: 'HostB' }).waitFor();
-    await debuggerAt('Role VM2 is pending on HostB');
+    await debuggerAt('Role VM1 is pending on HostB');
     await screenshotsInThemes(window().page, 'failover');
   });
 

@@ -15,7 +15,7 @@ describe('two simulations of one design', () => {
   const simulate = async (fault, how = 'command') => {
     const { page } = window();
     await focusEditor(page, name);
-    await (how === 'F5' ? page.keyboard.press('F5') : runCommand(page, 'HA Cluster: Simulate Failover…'));
+    await (how === 'F5' ? page.keyboard.press('F5') : runCommand(page, 'HA Cluster: Simulate Failover'));
     await pickFault(page, fault);
     await page.keyboard.press('Enter');
   };
@@ -26,7 +26,7 @@ describe('two simulations of one design', () => {
     await headline(panel(page), title);
   };
   const [first, second] = [
-    ['HostA fails', 'Role VM2 is offline on HostA'],
+    ['HostA fails', 'Role VM1 is offline on HostA'],
     ['VM1 crashes', 'Role VM1 is failed on HostA'],
   ];
 

@@ -102,13 +102,13 @@ describe('the extension in the browser', () => {
 
   it('steps through a failover, and back', async () => {
     await focusEditor(page, name);
-    await runCommand(page, 'HA Cluster: Simulate Failover…');
+    await runCommand(page, 'HA Cluster: Simulate Failover');
     await listed(page, 'HostA fails').waitFor();
     await pick(page, 'HostA fails');
     await page.keyboard.press('Enter');
     await showRun(page);
     const { event } = await currentPosition(page);
-    await stepTo(page, 'stepOver');
+    await stepTo(page, 'stepInto');
     assert.equal((await stepTo(page, 'stepBack')).event, event);
     await debug(page, 'stop');
     await sessionEnded(page);

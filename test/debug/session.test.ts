@@ -167,6 +167,15 @@ describe('stepping', () => {
     expect([ended(), session.playback()?.step, session.events('stopped').length]).toEqual([false, 21, 2]);
   });
 
+  it('shows a phase at the subject of the run or the selected element, and a single event at its own', () => {
+    session.start({ ...failHostA, stopAt: 'phase' });
+    expect(session.move('next')).toBe(session.nameOf(role.offline));
+    expect(session.body('stackTrace', { selected: 'node:HostA' }).stackFrames[0]?.line).toBe(at('node "HostA"'));
+    session.ask('goToStep', { step: 8 });
+    session.move('stepIn');
+    expect(session.frames()[0]?.id).toBe(9);
+  });
+
   it('gives an injected fault a phase of its own', () => {
     session.start({ ...failHostA, stopAt: 'phase' });
     session.ask('inject', { action: 'fail network Heartbeat' });

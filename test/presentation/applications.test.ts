@@ -37,12 +37,12 @@ const labPause = 'at 0s fail server Lab;at 10m repair server Lab';
 describe('applications in a run', () => {
   // prettier-ignore
   it.each([
-    ['at 0s fail node C', clinic, 'green', 'Records is back after 8 min 41 s', 'It waited for SQL.'],
+    ['at 0s fail node C', clinic, 'green', 'Records is back after 8 min 41 s', 'Records waited for SQL.'],
     ['at 0s fail node A', clinic, 'green', 'Records keeps running', 'FE1 is back after 5 min 41 s.'],
-    ['at 0s fail node C', withOff, 'green', 'Records is back after 8 min 41 s', 'It waited for SQL.'],
+    ['at 0s fail node C', withOff, 'green', 'Records is back after 8 min 41 s', 'Records waited for SQL.'],
     ['at 0s fail node C', `${clinic}application Web { needs = SQL }`, 'green', 'Records and Web are back after 8 min 41 s', 'waited for SQL.'],
     ['at 0s fail node C', withWeb, 'green', 'Records and Web are back after outages of up to 8 min 41 s', 'Records waited for SQL.'],
-    [bothCrash, clinic, 'green', 'Records is back after 40.5 s', 'It waited for FE1.'],
+    [bothCrash, clinic, 'green', 'Records is back after 40.5 s', 'Records waited for FE1.'],
     ['at 0s fail server Lab', clinic, 'green', 'No outage', 'Every role kept running.'],
     ['at 0s fail server Lab', withLab, 'red', 'Tests stays down', 'It lacks Lab.'],
     ['at 0s fail disk One', clinic, 'red', 'Records keeps running, but FE1 stays down', 'Disk One is unavailable.'],
@@ -94,9 +94,8 @@ describe('applications in a run', () => {
   it('are only not tested in the time line if they need what is not tested', () => {
     const design = `${withLab.replace('kind = sas', 'kind = iscsi')}\nnetwork Other { role = none }`;
     const rows = runToEnd(timelineRows(...runOf(design, 'at 0s fail network Other')));
-    expect(rows.slice(0, 2)).toMatchObject([
+    expect(rows.filter(({ kind }) => kind === 'application')).toMatchObject([
       { name: 'Records', outage: 'not tested' },
-      { name: 'Tests', outage: 'none' },
     ]);
   });
 });
@@ -123,6 +122,12 @@ application Archive { needs = Old }`);
     expect(findings.map(({ message }) => message).filter((text) => text.endsWith('Tests stays down.'))).toEqual([
       'Server Lab is a single point of failure: if it fails, Tests stays down.',
     ]);
+  });
+
+  it('are not followed by services that are back at the same time', () => {
+    const design = `${clinic.replace(/^application .*$/gm, '')}\napplication Front { needs = FE1 }`;
+    const { rows } = runToEnd(simulateSingleFaults(designOf(design))).overview;
+    expect(rows.map(({ text }) => text)).toContain('Front is back after 5 min 41 s');
   });
 
   it('lead the rows of If it fails, and have their own, also in the report', () => {

@@ -293,24 +293,10 @@ describe('the result of a run', () => {
 });
 
 describe('the report of a run', () => {
-  const farm = pair('nlb_cluster Farm { members = [A, B] }');
-  const twoServices = `${headOf({ nodes: 2 })}\ngroup SQL { generic_service Engine  generic_service Agent }`;
-  const agentLost = 'at 0s fail resource Agent permanently';
-
   it.each([
-    [farm, 'at 0s fail node HV-01', /10 s.+until the failure was detected.+HV-01 missed 10 heartbeats/],
-    [farm, 'at 0s offline group A', /5 s.+until the failure was detected.+NLB cluster Farm converges/],
-    [farm, 'at 0s offline group A; at 1h move group B', /5 s.+until the failure was detected.+NLB cluster Farm/],
-    [farm, 'at 0s pause node HV-01', /–.+until the failure was detected.+No membership changed/],
-    [sales, 'at 0s fail node DR; at 1h fail node DB1', /until the failure was detected.+DB1 missed/],
-    [sales, 'at 0s fail witness; at 0s fail site London', /20 s.+until the failure was detected.+DB1 missed/],
     [sales, forced, /Data may be lost[^]+force quorum on node DR/],
-    [crowded, 'at 0s fail node HV-01', /VM down at the end.+ERP\./],
-    [twoServices, agentLost, /\b0\W+roles down at the end.+SQL is only partially online/],
-    [twoServices, agentLost, /\b0 s.+until the failure was detected\. Agent fails/],
-    [crowded, 'at 0s pause node HV-01', /Every VM that should run is running/],
     [one, 'at 0s fail node HV-01', /## Assumptions\n\n- Missed .+ \(manual: assumptions\.md#node-failure\)\n/],
-  ])('%#: has the figures and sections of its result', (design, statements, expected) => {
+  ])('%#: has the sections of its result', (design, statements, expected) => {
     expect(reportOf(runOf(design, statements))).toMatch(expected);
   });
 

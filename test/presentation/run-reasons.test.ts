@@ -26,7 +26,7 @@ describe('the sentence of a result', () => {
     ['3 roles moved to HV-02.', head + role('A') + role('B') + role('C'), [fail]],
     ['3 roles moved to HV-02.', head + role('A') + role('B') + role('C'), [fail, '1h fail resource C-Service permanently']],
     ['Every role kept running. V moved to HV-02.', head + machineGroup({ name: 'V', group: 'owner = HV-01  priority = high' }), ['0s drain node HV-01']],
-    ['It waited for V (in the longest of 2 outages).', failback, [fail, '1h repair node HV-01']],
+    ['Shop waited for V (in the longest of 2 outages).', failback, [fail, '1h repair node HV-01']],
     ['V moved to HV-02; A moved and returned.', failback, [fail, '1h repair node HV-01']],
     ['No other node can confirm that the remaining client network works: the cluster also counts L1 on HV-01 as failed.', subnets, ['0s fail network L2']],
     ['Network L1 is unavailable on HV-01, and the restart_action of I allows no failover.', address('restart_action = restart'), [unplug]],

@@ -19,9 +19,10 @@ describe.skipIf(!hasBrowser)('applications in the panel', () => {
   });
 
   it('come first in the time line, whose merged rows unfold', async () => {
-    const page = await open(shop, { view: 'dependencies', faults: ['0s fail node H3'] });
+    const design = shop + ['W', 'X', 'Y', 'Z'].map((name) => `\napplication ${name} { needs = Shop }`).join('');
+    const page = await open(design, { view: 'dependencies', faults: ['0s fail node H3'] });
     const names = async () => (await page.locator('.timeline .name').allInnerTexts()).slice(0, 4);
-    await page.getByRole('button', { name: 'Accounts, Desktops' }).click();
-    await expect.poll(names).toEqual(['Shop', 'Accounts, Desktops', 'Accounts', 'Desktops']);
+    await page.locator('.timeline').getByRole('button', { name: 'W and 3 more' }).click();
+    await expect.poll(names).toEqual(['Shop', 'W and 3 more', 'W', 'X']);
   });
 });

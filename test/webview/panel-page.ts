@@ -153,7 +153,7 @@ export function usePanels(): (design: string, settings?: PanelSettings) => Promi
     });
     await page.goto(`${served.address}/?theme=${theme}`);
     await page
-      .locator(faults ? '.timeline .bar' : '[data-id], .empty')
+      .locator(faults ? '.timeline .bar, .simulation:not(:has(.timeline)) .headline h1' : '[data-id], .empty')
       .first()
       .waitFor();
     return page;

@@ -60,10 +60,20 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
     while (await next(page)) {
       steps.push(await stepOf(page));
       expect(await page.locator('.headline.event').count()).toBe(0);
+      const [, time_ms] = await positionOf(page);
+      expect((await textsOf(page, '.stepper .current .when')).join()).toContain(`${Number(time_ms) / 1000} s`);
     }
     expect(steps).toHaveLength(count);
     await button(page, 'Back').click();
     await expect.poll(() => stepOf(page)).toBe(steps.at(-2));
+  });
+
+  it('gives the first bar to the selected element', async () => {
+    const page = await open(lab, { faults: failover });
+    const first = async () => (await textsOf(page, '.timeline .name'))[0];
+    expect(await first()).not.toBe('LAB-02');
+    await send(page, { type: 'selected', id: 'node:LAB-02' });
+    await expect.poll(first).toBe('LAB-02');
   });
 
   it('says how to recover from a lost site', async () => {
@@ -98,7 +108,11 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
   it('keeps nodes and buttons in their places, and ends with the result', async () => {
     const page = await open(lab, { faults: failover });
     const places = () =>
-      Promise.all([page.locator('[data-id="node:LAB-03"]').boundingBox(), button(page, 'Next').boundingBox()]);
+      Promise.all([
+        page.locator('[data-id="node:LAB-03"]').boundingBox(),
+        button(page, 'Next').boundingBox(),
+        page.locator('.stepper').boundingBox(),
+      ]);
     const first = await places();
     const labels: string[] = [];
     do {
@@ -106,7 +120,9 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
       expect(await places()).toEqual(first);
     } while (await next(page));
     expect(labels).toEqual(['Fails', 'Detected', 'Waits', 'Fails over', 'Available']);
-    expect((await textsOf(page, '.outage')).join(', ')).toMatch(/^none, \d min.*, \d min.*, none$/);
+    expect((await textsOf(page, '.outage')).join(', ')).toMatch(/^\d min[^,]*, \d min[^,]*$/);
+    await button(page, 'Set boot_time').click();
+    expect(await lastOf(page, 'place')).toMatchObject({ type: 'place' });
     await button(page, 'Show Change').first().click();
     expect(await lastOf(page, 'showRemedy')).toMatchObject({ remedy: 0 });
   });
@@ -115,7 +131,7 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
     const page = await open(lab, { faults: failover, size: [width, 780] });
     await button(page, /^Fails over/).click();
     await page.locator('.candidates').waitFor();
-    expect(await textsOf(page, '.candidates th')).toEqual(['LAB-03', 'LAB-01', 'LAB-02']);
+    expect(await textsOf(page, '.candidates th')).toEqual(['LAB-01', 'LAB-03', 'LAB-02']);
     expect(await unreadable(page)).toEqual([]);
   });
 

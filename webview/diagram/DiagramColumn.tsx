@@ -28,7 +28,6 @@ export function DiagramColumn(props: DiagramColumnProps): VNode {
       <div class={drawingWidth > width ? 'scroller sideways' : 'scroller'}>
         <div class="content" style={{ width: `${Math.max(width, drawingWidth)}px` }}>
           {drawing}
-          {stepper}
           <div class="below-diagram" tabIndex={-1}>
             {!hasDrawer && details}
             {children}
@@ -36,6 +35,7 @@ export function DiagramColumn(props: DiagramColumnProps): VNode {
         </div>
       </div>
       {hasDrawer && details}
+      {stepper}
     </main>
   );
 }

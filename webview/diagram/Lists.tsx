@@ -163,11 +163,12 @@ interface FindingsProps {
 
 /** The most severe findings that concern a view. Errors and warnings are open, and the rest is folded. */
 export function FindingList({ findings, view, send }: FindingsProps): VNode | null {
-  if (findings.count === 0) return null;
   const listed = findings.listed.filter(({ views }) => views.includes(view));
+  if (listed.length === 0) return null;
   const open = listed.filter(({ severity }) => severity === 'error' || severity === 'warning');
   const folded = listed.filter((finding) => !open.includes(finding));
-  const others = findings.count - listed.length;
+  // Every finding concerns the Overview.
+  const others = view === 'overview' ? findings.count - listed.length : 0;
   const list = (some: typeof listed): VNode => (
     <ul>
       {some.map((finding, index) => (
@@ -183,7 +184,7 @@ export function FindingList({ findings, view, send }: FindingsProps): VNode | nu
           {list(folded)}
         </Fold>
       )}
-      {others > 0 && <p class="quiet">{`The Problems view lists ${formatCount(others, 'other finding')}.`}</p>}
+      {others > 0 && <p class="quiet">{`and ${formatCount(others, 'more finding')}`}</p>}
     </section>
   );
 }

@@ -217,7 +217,7 @@ export function Panel({ host }: { readonly host: PanelHost }): VNode {
       </header>
       {run?.showsActions && <RunActions run={run} onClose={toggleActions} send={send} />}
       {run ? (
-        <Simulation run={run} layout={layout} send={send} column={column} />
+        <Simulation run={run} layout={layout} send={send} column={column} selected={selected} />
       ) : (
         <div class="design">
           <DiagramColumn

@@ -117,9 +117,8 @@ export class DiagramScrolling {
     if (!first) return;
     if (keptAt !== undefined && scroller.scrollTop > 0) scroller.scrollTop += this.topOf(first) - keptAt;
     const [view, { left, top }] = [scroller.getBoundingClientRect(), drawing.getBoundingClientRect()];
-    const stepper = scroller.querySelector('.stepper')?.clientHeight ?? 0;
     const from = view.top + (diagram.headerHeight ?? 0) * scale + margin;
-    const to = view.top + scroller.clientHeight - stepper - margin;
+    const to = view.top + scroller.clientHeight - margin;
     const spans = shapes.map((shape) => spanToShow(diagram, shape, (to - from - 1) / scale));
     scroller.scrollBy(
       scrollDistance(

@@ -2,6 +2,7 @@
 
 import type { ComponentChildren, VNode } from 'preact';
 import { useRef } from 'preact/hooks';
+import { formatDuration } from '../../src/diagram/labels';
 import type { PhaseView, RunView } from '../../src/protocol/timeline';
 import type { SendFromPanel } from '../diagram/host';
 import type { RunState } from '../diagram/state';
@@ -12,6 +13,8 @@ interface PhasesProps {
   readonly view: RunView;
   /** The current phase. */
   readonly phase: PhaseView;
+  readonly step: number;
+  readonly time_ms: number;
   readonly goTo: (step: number, isWaiting: boolean) => void;
 }
 
@@ -35,7 +38,12 @@ function classesOf(one: PhaseView, { view: { phases }, phase }: PhasesProps): st
   ].join(' ');
 }
 
-/** The phases in a row below the diagram. */
+/** Away from its stop, the current phase shows the time of the step. */
+function timeOf(listed: PhaseView, { phase, step, time_ms }: PhasesProps): string {
+  return listed === phase && step !== phase.stop ? formatDuration(time_ms) : listed.when;
+}
+
+/** The phases in a row at the bottom of the panel. */
 export function Stepper(props: PhasesProps & { readonly width: number }): VNode | null {
   const { view, phase, goTo, width } = props;
   if (view.phases.length < 2) return null;
@@ -49,7 +57,7 @@ export function Stepper(props: PhasesProps & { readonly width: number }): VNode 
             onClick={() => goTo(one.stop, one.isWaiting)}
           >
             <span class="phase-label">{one.label}</span>
-            <span class="when">{one.when}</span>
+            <span class="when">{timeOf(one, props)}</span>
           </button>
         </li>
       ))}
@@ -70,7 +78,7 @@ export function PhaseList(props: PhasesProps & { readonly children: ComponentChi
             onClick={() => goTo(one.stop, one.isWaiting)}
           >
             <span class="phase-label">{one.label}</span>
-            <span class="when">{one.when}</span>
+            <span class="when">{timeOf(one, props)}</span>
           </button>
           {one === phase && children}
         </li>

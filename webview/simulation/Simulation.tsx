@@ -1,8 +1,9 @@
 /** A simulation in the panel: a headline, the diagram, the phases with their explanation, and the time line. */
 
-import type { VNode } from 'preact';
+import { Fragment, type VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { formatDuration } from '../../src/diagram/labels';
+import type { GuessView } from '../../src/protocol/result';
 import type { PhaseView } from '../../src/protocol/timeline';
 import { DiagramColumn, type ColumnParts } from '../diagram/DiagramColumn';
 import type { SendFromPanel } from '../diagram/host';
@@ -45,6 +46,23 @@ function phaseOf({ view, currentStep }: RunState): PhaseView | undefined {
   return view?.phases.find(({ last }) => currentStep.step + (currentStep.isWaiting ? 1 : 0) <= last);
 }
 
+function Guess({ guess, send }: { readonly guess: GuessView; readonly send: SendFromPanel }): VNode {
+  return (
+    <div class="guess">
+      {guess.text}
+      {guess.settings.map(
+        ({ attribute, place }) =>
+          place && (
+            <Fragment key={attribute}>
+              {' '}
+              <LinkButton onClick={() => send({ type: 'place', ...place })}>{`Set ${attribute}`}</LinkButton>
+            </Fragment>
+          ),
+      )}
+    </div>
+  );
+}
+
 /** Between two stops, the headline is the current event, because that is what the diagram shows. */
 export function Headline({ run, send }: { readonly run: RunState; readonly send: SendFromPanel }): VNode {
   const { step, steps, time_ms, text, outdated } = run.currentStep;
@@ -80,6 +98,7 @@ export function Headline({ run, send }: { readonly run: RunState; readonly send:
         {run.view && (
           <div>
             <h1>{words?.headline ?? text}</h1>
+            {step === steps && run.result?.guess && <Guess guess={run.result.guess} send={send} />}
             <p>{words?.sentence ?? position}</p>
           </div>
         )}
@@ -93,10 +112,12 @@ interface SimulationProps {
   readonly layout: SimulationLayout;
   readonly send: SendFromPanel;
   readonly column: ColumnParts;
+  /** Id of the selected element. */
+  readonly selected: string | undefined;
 }
 
 /** Arranges the diagram and the parts of a simulation in one column or, if the panel is wide, in two. */
-export function Simulation({ run, layout, send, column }: SimulationProps): VNode {
+export function Simulation({ run, layout, send, column, selected }: SimulationProps): VNode {
   const { view, currentStep } = run;
   const { isWide, isCompact, diagramWidth } = layout;
   const [showsAll, setShowsAll] = useState(false);
@@ -112,20 +133,15 @@ export function Simulation({ run, layout, send, column }: SimulationProps): VNod
           : `Show All ${currentStep.steps} Events`}
     </LinkButton>
   );
-  const position = view && phase && { view, phase, step: currentStep.step, goTo };
+  const position = view && phase && { view, phase, step: currentStep.step, time_ms: currentStep.time_ms, goTo };
   const events = showsAll && <AllEvents run={run} send={send} />;
   const explanation = position && !showsAll && !isResult && (
     <PhaseExplanation key={position.phase.first} run={run} phase={position.phase} send={send} />
   );
   const footer = isResult ? <Result run={run} send={send} more={toggleAll} /> : <div class="actions">{toggleAll}</div>;
   const recovery = isResult && run.recovery && <Recovery recovery={run.recovery} send={send} />;
-  const timeline = position && (
-    <Timeline
-      {...position}
-      time_ms={currentStep.time_ms}
-      isResult={isResult}
-      onlyAffected={isCompact && !isWide && !isResult}
-    />
+  const timeline = position && view.rows.length > 0 && (
+    <Timeline {...position} selected={selected} isResult={isResult} onlyAffected={isCompact && !isWide && !isResult} />
   );
   const branch = (view ?? run.earlierView)?.branch;
   const hasDetailsBeside = isWide && column.hasDrawer;

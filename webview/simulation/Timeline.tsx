@@ -3,6 +3,7 @@
 import type { VNode } from 'preact';
 import { useMemo, useRef, useState } from 'preact/hooks';
 import type { ShapeKind } from '../../src/diagram/diagram';
+import { parseId } from '../../src/diagram/ids';
 import { placeBars, placeScale } from '../../src/diagram/timeline/bars';
 import type { RunView, TimelineRow } from '../../src/protocol/timeline';
 import { KindIcon } from '../shared/drawing';
@@ -40,18 +41,28 @@ function Scale({ axis, now }: { readonly axis: Axis; readonly now: number | unde
   );
 }
 
+/** Puts the row of the selected element first, also if it is a member of a merged row. */
+function selectedFirst(rows: readonly TimelineRow[], selected: string | undefined): readonly TimelineRow[] {
+  if (selected === undefined) return rows;
+  const { kind, key } = parseId(selected);
+  const named = rows.flatMap((row) => row.members ?? row).filter((row) => row.name.toLowerCase() === key);
+  const own = named.find((row) => row.kind === kind) ?? named.at(-1);
+  return own ? [{ ...own }, ...rows.filter((row) => row !== own)] : rows;
+}
+
 interface TimelineProps {
   readonly view: RunView;
   readonly step: number;
   readonly time_ms: number;
   readonly goTo: (step: number) => void;
+  readonly selected: string | undefined;
   readonly isResult: boolean;
   /** Leaves out the nodes and the roles that the run does not affect. */
   readonly onlyAffected: boolean;
 }
 
 /** The bars of a run, with a marker at the current step. */
-export function Timeline({ view, step, time_ms, goTo, isResult, onlyAffected }: TimelineProps): VNode {
+export function Timeline({ view, step, time_ms, goTo, selected, isResult, onlyAffected }: TimelineProps): VNode {
   const scale = useRef<HTMLDivElement>(null);
   const { width } = useViewport(scale);
   const axis = useMemo(() => shrinkAxis(axisOf(view, width), width), [view, width]);
@@ -59,12 +70,13 @@ export function Timeline({ view, step, time_ms, goTo, isResult, onlyAffected }: 
   const withMembers = (row: TimelineRow) => (unfolded.includes(row) ? [row, ...(row.members ?? [])] : [row]);
   const toggle = (row: TimelineRow): void =>
     setUnfolded(unfolded.includes(row) ? unfolded.filter((other) => other !== row) : [...unfolded, row]);
+  const all = useMemo(() => selectedFirst(view.rows, selected), [view, selected]);
   const bars = useMemo(
-    () => new Map(view.rows.flatMap(withMembers).map((row) => [row, barsOf(row, view, axis)])),
-    [view, axis, unfolded],
+    () => new Map(all.flatMap(withMembers).map((row) => [row, barsOf(row, view, axis)])),
+    [all, axis, unfolded],
   );
-  const services = view.rows.filter(({ kind }) => kind !== 'node' && (isResult || kind !== 'rest'));
-  const rows = (isResult || onlyAffected) && services.length > 0 ? services : view.rows;
+  const services = all.filter(({ kind }) => kind !== 'node' && (isResult || kind !== 'rest'));
+  const rows = (isResult || onlyAffected) && services.length > 0 ? services : all;
   const now = isResult ? undefined : time_ms;
   const onClick = ({ clientX }: MouseEvent): void => {
     const clicked_ms = axis.timeAt(clientX - (scale.current?.getBoundingClientRect().left ?? 0));

@@ -264,6 +264,8 @@ export function outcomeRow(outcome: DescribedOutcome, total?: number): string {
   const [who, time] = [format(services), formatRounded(longestInterruption(outcome))];
   if (preempted.length > 0)
     return `${lead}${who} ${services.length === 1 ? 'is' : 'are'} down for up to ${time}; ${describeServices('preempted', preempted, 2)}${end}`;
+  const ofApplications_ms = Math.max(0, ...outcome.applications.map(({ outage_ms }) => outage_ms));
+  if (applications && ofApplications_ms === longestInterruption(outcome)) return applications + end;
   const isSame = interrupted.every(({ outage_ms }) => formatRounded(outage_ms) === time);
   return `${lead}${describeState('interrupted', who, services.length)} ${isSame ? 'after' : 'within'} ${time}${end}`;
 }

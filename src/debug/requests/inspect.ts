@@ -15,7 +15,7 @@ import {
 import { isStateProperty } from '../expression/evaluate';
 import { parseExpression } from '../expression/parse';
 import { DebugUserError } from '../launch';
-import type { Recording } from '../playback';
+import { callStackOf, type Recording } from '../playback';
 import { completionsOf, evaluateInConsole, hoveredElement, isAction, explainState, type ReplCompletion } from '../repl';
 import { noVariables, scopesOf } from '../variables';
 import {
@@ -143,7 +143,9 @@ export function variableHandlers({ player, offered }: RequestContext): Handlers 
   return {
     atOnce: {
       stackTrace: (fields) => {
-        const { chain, recording } = player.playing();
+        const playback = player.playing();
+        const { recording } = playback;
+        const chain = callStackOf(playback, textArgument(fields, 'selected'));
         const events: readonly (TraceEvent | undefined)[] = chain.length > 0 ? chain : [undefined];
         const stackFrames = page(events, fields, 'startFrame', 'levels').map((event) => stackFrameOf(recording, event));
         return { body: { stackFrames, totalFrames: events.length } };

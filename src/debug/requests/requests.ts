@@ -4,11 +4,10 @@ import type { DebugProtocol } from '@vscode/debugprotocol';
 import { actionRows } from '../../presentation/timeline/actions';
 import { isRecord } from '../../protocol/parse';
 import { clusterThread } from '../../protocol/simulation';
-import type { RunPosition } from '../../protocol/timeline';
 import { countUpTo } from '../../run/history';
 import { filters, watchedSteps, watchedAt } from '../breakpoints/targets';
 import { DebugUserError } from '../launch';
-import type { Playback } from '../playback';
+import type { Playback, WantedPosition } from '../playback';
 import { movements, type Movement } from '../stepping';
 import { stackFrameOf, numberArgument, sourceArgument, textArgument, type RequestFields } from './convert';
 import type { DebugAnswer, DebugReply, Handlers, RequestContext } from './handler';
@@ -157,7 +156,7 @@ function steppingHandlers({ player }: RequestContext): Handlers {
         },
       };
     };
-  const going = (position: RunPosition, reason: 'goto' | 'pause' = 'goto'): DebugAnswer => {
+  const going = (position: WantedPosition, reason: 'goto' | 'pause' = 'goto'): DebugAnswer => {
     player.playing();
     return {
       then: () => {
@@ -171,8 +170,13 @@ function steppingHandlers({ player }: RequestContext): Handlers {
       // A run never moves on its own, so there is nothing to pause.
       pause: () => going(player.playing(), 'pause'),
       gotoTargets: (fields) => ({ body: { targets: targetsAt(player.playing(), fields) } }),
-      goto: (fields) => going({ step: numberArgument(fields, 'targetId') }),
-      goToStep: (fields) => going({ step: stepIn(fields), isWaiting: fields['isWaiting'] === true }),
+      goto: (fields) => going({ step: numberArgument(fields, 'targetId'), isAtEvent: true }),
+      goToStep: (fields) =>
+        going({
+          step: stepIn(fields),
+          isWaiting: fields['isWaiting'] === true,
+          isAtEvent: fields['isAtEvent'] === true,
+        }),
       laterActions: () => {
         const { recording, step } = player.playing();
         const actions = actionRows(recording.run, step).map(({ text, time }) => `“${text}” at ${time}`);

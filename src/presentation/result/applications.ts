@@ -6,6 +6,7 @@ import { applicationsKeptRunning } from '../../analysis/result/applications';
 import { runResult } from '../../analysis/result/result';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
+import type { Application } from '../../model/elements';
 import { applicationsOffByDesign } from '../../run/applications';
 import { outageAt } from '../../run/status/outage-steps';
 import { isImpaired } from '../../run/status/states';
@@ -16,13 +17,19 @@ import { formatSome } from '../../util/text';
 import { fittingHeadline } from '../headline-length';
 import { describeBack, describeOutageReason } from './reasons';
 
+/** Returns the applications that are down after a step, unless the design has turned them off. */
+export function applicationsDownAt(cluster: Cluster, run: Run, step: number): readonly Application[] {
+  const { services } = statusesAt(cluster, run, step);
+  const off = applicationsOffByDesign(cluster);
+  return cluster.applications.all
+    .filter((application) => isImpaired(services.ofApplication(application)))
+    .filter((application) => outageAt({ run, step }, application)?.began !== null || !off.has(application.name));
+}
+
 /** Returns `Shop is down without DB.`; empty if no application is down after the step. */
 export function describeApplicationsAt(cluster: Cluster, run: Run, step: number): string {
   const { services } = statusesAt(cluster, run, step);
-  const off = applicationsOffByDesign(cluster);
-  const open = cluster.applications.all
-    .filter((application) => isImpaired(services.ofApplication(application)))
-    .filter((application) => outageAt({ run, step }, application)?.began !== null || !off.has(application.name));
+  const open = applicationsDownAt(cluster, run, step);
   if (open.length === 0) return '';
   const down = `${formatApplications(open)} ${open.length === 1 ? 'is' : 'are'} down`;
   const named = new Set(open.map(({ name }) => name));
@@ -33,14 +40,20 @@ export function describeApplicationsAt(cluster: Cluster, run: Run, step: number)
   return `${down} without ${formatSome(causes.length > 0 ? causes : lacking)}.`;
 }
 
-/** Returns `Shop is back.` for the applications whose outage has ended after one step, and up to another. */
+/** The same, but empty if it was already said at the stop `before`. */
+export function describeApplicationsSince(cluster: Cluster, run: Run, before: number, step: number): string {
+  const now = describeApplicationsAt(cluster, run, step);
+  return before > 0 && now === describeApplicationsAt(cluster, run, before) ? '' : now;
+}
+
+/** Returns `Shop is back` for the applications whose outage has ended after one step, and up to another. */
 export function describeApplicationsBack(cluster: Cluster, run: Run, before: number, step: number): string {
   const back = cluster.applications.all.filter(
     (application) =>
       outageAt({ run, step: before }, application) &&
       !isImpaired(statusesAt(cluster, run, step).services.ofApplication(application)),
   );
-  return back.length > 0 ? `${formatApplications(back)} ${back.length === 1 ? 'is' : 'are'} back.` : '';
+  return back.length > 0 ? `${formatApplications(back)} ${back.length === 1 ? 'is' : 'are'} back` : '';
 }
 
 export interface ResultTexts {
@@ -96,7 +109,8 @@ export function leadWithApplications(
     describeState(state, formatApplications(subjects, 1), names.length) + but + loss,
   );
 
-  const who = names.length === 1 && but + loss === '' ? 'It' : names[0];
+  // A guessed start time can stand between a figure and this sentence.
+  const who = isDown && names.length === 1 && but + loss === '' ? 'It' : names[0];
   const isSameLength = affected.length > 1 && affected[0]?.outage_ms === longest?.outage_ms;
   // The reservation names one service and counts more; the headline of the services names up to two.
   const addsNothing = isRed

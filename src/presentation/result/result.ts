@@ -1,30 +1,23 @@
-/** The result of a simulation below its headline: key figures, outages and suggested changes, for the page and for a report. */
+/** The result of a simulation below its headline: outages and suggested changes, for the page and for a report. */
 
 import { isAnyApplicationDown } from '../../analysis/failures/outcome';
-import {
-  describeApplications,
-  describeState,
-  formatServiceCount,
-  formatServiceNames,
-  serviceNoun,
-} from '../../analysis/failures/wording';
+import { describeApplications } from '../../analysis/failures/wording';
 import type { TestedRemedy } from '../../analysis/remedies/remedies';
-import { runResult, type Affected, type RunResult } from '../../analysis/result/result';
-import type { Place } from '../../language/declaration';
+import { runResult, type RunResult } from '../../analysis/result/result';
+import { blockHeaderOf, type Place } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { formatMemory, runningMb } from '../../model/memory';
 import type { ExpectationRow } from '../../protocol/common';
 import type { RecoveryView, RemedyRow, ReportOptions, ResultView } from '../../protocol/result';
 import { candidatesOf } from '../../run/placements';
-import { originOf, type Run, type TraceEvent } from '../../run/trace';
-import { countOf, formatNumber, paragraph } from '../../util/text';
+import { type Run, type TraceEvent } from '../../run/trace';
+import { countOf, paragraph } from '../../util/text';
 import { describeGap } from '../assumptions';
 import {
   recoveryParts,
   reportSection,
   type ReportDocument,
-  type ReportFigure,
   type ReportSection,
   type ReportTable,
 } from '../report/document';
@@ -33,65 +26,12 @@ import { htmlReport, markdownReport } from '../report/render';
 import { candidateRows, expectationsAt } from '../timeline/event-details';
 import { describeRun } from '../timeline/story';
 import { runAssumptions } from './assumptions';
+import { describeGuessedStarts, guessedStartsText } from './guessed-starts';
 import { describeResult, formatAffected } from './headline';
-import { describeOutageRow, describeOutageReason, formatOutageTotal } from './reasons';
+import { describeOutageRow, formatOutageTotal } from './reasons';
 
 /** Maximum number of outages in a report. The rest is only counted. */
 const maxRows = 200;
-
-/** Whether an event shows that the cluster has noticed a failure. */
-function isReaction({ kind, to }: TraceEvent): boolean {
-  return kind === 'membership' || kind === 'quorum' || kind === 'placement' || (kind === 'resource' && to === 'failed');
-}
-
-/** The time from the action before the longest outage to the first reaction to it. Guest clusters have heartbeats of their own. */
-function reactionFigure({ events }: Run, { affected: [longest] }: RunResult): ReportFigure {
-  const label = 'until the failure was detected';
-  const actions = events.filter(({ kind }) => kind === 'action');
-  const from_ms = longest?.outages[0]?.from_ms ?? -1;
-  const action = actions.findLast(({ time_ms }) => time_ms <= from_ms) ?? actions[0];
-  if (!action) return { value: '–', label, why: 'The scenario has no action.' };
-  const all = events.filter((event) => isReaction(event) && originOf(events, event).time_ms === action.time_ms);
-  const ofHost = all.filter(({ subject }) => subject.cluster === undefined && !subject.kind.endsWith('_cluster'));
-  // A witness that fails with some nodes is missed at once, and they only by their heartbeats.
-  const first = ofHost.find(({ kind }) => kind === 'membership') ?? ofHost[0] ?? all[0];
-  if (!first) return { value: '–', label, why: 'No membership changed, and no role was placed.' };
-  return { value: formatRounded(first.time_ms - action.time_ms), label, why: `${first.text}.` };
-}
-
-function figuresOf(run: Run, result: RunResult): readonly ReportFigure[] {
-  const { services, affected, down, reasonOf } = result;
-  const [longest] = affected;
-  const servicesIn = (some: readonly Affected[]) => some.flatMap(({ service }) => service ?? []);
-  const withOutage = servicesIn(affected);
-  const stopped = servicesIn(down.filter(({ isPartial }) => !isPartial));
-  const partial = servicesIn(down.filter(({ isPartial }) => isPartial));
-  const atEnd = paragraph(
-    stopped.length > 0 && `${formatServiceNames(stopped)}.`,
-    partial.length > 0 && `${describeState('partial', formatServiceNames(partial), partial.length)}.`,
-  );
-  const noun = serviceNoun(services, 'VM');
-  return [
-    {
-      value: formatNumber(withOutage.length),
-      label: `of ${formatServiceCount(services, 'VM')} had an outage`,
-      why: withOutage.length > 0 ? `${formatServiceNames(withOutage)}.` : `No running ${noun} was interrupted.`,
-    },
-    {
-      value: formatOutageTotal(longest?.outage_ms ?? 0, longest?.isPartial),
-      label: longest ? `longest outage, ${longest.subject.name}` : 'longest outage',
-      why: longest
-        ? `${longest.subject.name}: ${describeOutageReason(run, longest, reasonOf(longest))}.`
-        : 'Nothing was interrupted.',
-    },
-    reactionFigure(run, result),
-    {
-      value: formatNumber(stopped.length),
-      label: `${noun}${stopped.length === 1 ? '' : 's'} down at the end`,
-      why: atEnd || `Every ${noun} that should run is running.`,
-    },
-  ];
-}
 
 /** Returns the last decision that found no node for the role with the longest outage that has such a decision as its reason. */
 function rejectedNodes(cluster: Cluster, run: Run, { affected, reasonOf }: RunResult): ResultView['wait'] {
@@ -120,8 +60,13 @@ export function resultView(
   id: ResultView['run'],
   where: (place: Place) => ExpectationRow['place'],
 ): ResultView {
+  const guess = describeGuessedStarts(cluster, run);
   return {
     run: id,
+    guess: guess && {
+      text: guess.text,
+      settings: guess.settings.map(({ element, attribute }) => ({ attribute, place: where(blockHeaderOf(element)) })),
+    },
     notes: describeResult(cluster, run).notes,
     isTested: runResult(cluster, run).outcome.untested === undefined,
     isRecovered: runResult(cluster, run).recoverySteps.length > 0,
@@ -249,15 +194,13 @@ export function resultReport(
     subtitle: `${cluster.name}, simulated for ${formatRounded(run.end_ms)}`,
     mark,
     verdict: headline,
-    sentences: [sentence, ...notes.map(({ text }) => text)],
-    figures: figuresOf(run, runResult(cluster, run)),
+    sentences: [paragraph(guessedStartsText(cluster, run), sentence), ...notes.map(({ text }) => text)],
     sections: [...(recovery ? [recoverySection(recovery)] : []), ...sectionsOf(cluster, run, remedies)],
   };
   if (format === 'markdown') return markdownReport(report, origin);
-  // The words of the result depend on its recovery.
+  // The headline of the result depends on its recovery, and its sentence is at the top of the page.
   const drawn =
-    phases?.drawn.map((phase) =>
-      recovery?.plan && phase.stop === run.events.length ? { ...phase, headline, sentence } : phase,
-    ) ?? [];
+    phases?.drawn.map((phase) => (phase.stop === run.events.length ? { ...phase, headline, sentence: '' } : phase)) ??
+    [];
   return htmlReport(report, {}, origin, phases && drawn.length > 0 ? { ...phases, drawn } : undefined);
 }

@@ -7,7 +7,7 @@ import type { Cluster } from '../../model/cluster';
 import { formatDuration, formatRounded } from '../../model/duration';
 import type { RecoveryView } from '../../protocol/result';
 import type { Run } from '../../run/trace';
-import { groupBy } from '../../util/arrays';
+import { groupBy, present } from '../../util/arrays';
 import { runToEnd } from '../../util/slices';
 import { formatCount, formatSome, paragraph } from '../../util/text';
 import {
@@ -24,6 +24,7 @@ import {
 import { recoveryLines, recoveryOutline } from '../recovery/text';
 import { describePhases } from '../timeline/story';
 import { runAssumptions } from './assumptions';
+import { guessedStartsText } from './guessed-starts';
 import { describeResult } from './headline';
 import { describeOutageRow, formatOutageTotal } from './reasons';
 import { recoveryView } from './recovery';
@@ -52,9 +53,12 @@ function eventLines({ events, end_ms, bounded }: Run, indent: number): Printout 
   return [table(rows, { numbers: [0, 1], indent }), ' '.repeat(indent) + end];
 }
 
-function resultLines(cluster: Cluster, run: Run): Printout {
+function resultLines(cluster: Cluster, run: Run, guess?: string): Printout {
   const { mark, headline, sentence, notes } = describeResult(cluster, run, findRecovery(cluster, run));
-  return [answer(mark, `${headline}.`), ...[sentence, ...notes.map(({ text }) => text)].map((text) => `  ${text}`)];
+  return [
+    answer(mark, `${headline}.`),
+    ...[...present(guess), sentence, ...notes.map(({ text }) => text)].map((text) => `  ${text}`),
+  ];
 }
 
 function outageSections(cluster: Cluster, run: Run): Printout {
@@ -130,7 +134,7 @@ export function runText(cluster: Cluster, run: Run, file: string, caveats: Print
     ...caveats,
   ];
   const inTerminal = (): Printout => [
-    ...resultLines(cluster, run),
+    ...resultLines(cluster, run, guessedStartsText(cluster, run)),
     ...phaseSection(cluster, run),
     ...details(formatCount(run.events.length, 'event'), section('Events:', eventLines(run, 2))),
     ...details('outages', outageSections(cluster, run)),

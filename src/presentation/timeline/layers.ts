@@ -11,7 +11,7 @@ import { distinct, groupBy } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
 import { formatCount, formatSome, paragraph } from '../../util/text';
 import { fittingHeadline } from '../headline-length';
-import { describeApplicationsAt } from '../result/applications';
+import { describeApplicationsBack, describeApplicationsSince } from '../result/applications';
 import { isOwnerChange, phasesOf, phaseStop, type Phase } from './phases';
 
 /** Maximum number of stops after one action. The roles that are declared first get theirs. */
@@ -53,7 +53,13 @@ function describeState(subjects: readonly Pick<Subject, 'name'>[], state: string
 }
 
 /** `starts`: those since the stop before. There is nothing to show if none of their resources is online any more. */
-function describeLayer(cluster: Cluster, run: Run, stop: number, starts: readonly Start[]): LayerView | undefined {
+function describeLayer(
+  cluster: Cluster,
+  run: Run,
+  before: number,
+  stop: number,
+  starts: readonly Start[],
+): LayerView | undefined {
   const statuses = shownStatusesAt(cluster, run, stop);
   const isOnline = (subject: Subject): boolean => statuses.of(subject)?.state === 'online';
   const online = starts.map(({ event }) => event.subject).filter(isOnline);
@@ -70,6 +76,7 @@ function describeLayer(cluster: Cluster, run: Run, stop: number, starts: readonl
   const nodes = distinct(starts.flatMap(({ event }) => event.node ?? []));
   const where = nodes.length === 1 ? ` on ${nodes.join()}` : '';
   const clauses = [
+    describeApplicationsBack(cluster, run, before, stop),
     describeState(roles.filter(isOnline), `available${where}`),
     describeState(starting, `starting${where}`),
   ];
@@ -80,7 +87,10 @@ function describeLayer(cluster: Cluster, run: Run, stop: number, starts: readonl
       describeState(online, 'online', 1),
       `${formatCount(online.length, 'resource')} came online`,
     ),
-    sentence: paragraph(describeApplicationsAt(cluster, run, stop), ...clauses.map((one) => one && `${one}.`)),
+    sentence: paragraph(
+      describeApplicationsSince(cluster, run, before, stop),
+      ...clauses.map((one) => one && `${one}.`),
+    ),
   };
 }
 
@@ -104,7 +114,7 @@ function layersOfEpisode(cluster: Cluster, run: Run, phases: readonly [Phase, ..
   return stops.flatMap((stop, index) => {
     const before = Math.max(stops[index - 1] ?? 0, phaseStop(run, { step: stop }, -1).step);
     const since = starts.filter(({ event }) => before < event.id && event.id <= stop);
-    return describeLayer(cluster, run, stop, since) ?? [];
+    return describeLayer(cluster, run, before, stop, since) ?? [];
   });
 }
 

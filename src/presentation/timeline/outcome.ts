@@ -10,7 +10,7 @@ import { statusesAt } from '../../run/status/statuses';
 import { subjectKey, type Outage, type Run, type Subject } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { formatSome } from '../../util/text';
-import { describeApplicationsAt } from '../result/applications';
+import { applicationsDownAt } from '../result/applications';
 import { cautionsIn, describeResult, describeStop, withVerb } from '../result/headline';
 import { describeBack } from '../result/reasons';
 import { isClusterStop, type Phase } from './phases';
@@ -67,11 +67,13 @@ export function describeOutcome(cluster: Cluster, run: Run, first: number, last:
   if (stop) return { ...describeStop(cluster, run, stop, stillDown, last), state: 'failed' };
   const [caution] = cautionsIn(cluster, run, first, last);
   const isPartly = (down.length > 0 && runsInPart) || subjectsIn(cluster, outages).length > down.length;
-  if (down.length > 0 || describeApplicationsAt(cluster, run, last) !== '')
+  const applications = applicationsDownAt(cluster, run, last);
+  if (down.length > 0 || applications.length > 0)
     return {
       label: isPartly ? 'Partly back' : 'Down',
       state: 'failed',
-      headline: stillDown || 'Every role is running',
+      headline:
+        stillDown || `${formatApplications(applications)} ${applications.length === 1 ? 'is' : 'are'} still down`,
       sentence: caution?.text ?? '',
     };
   if ([...untestedSteps(run, cluster).values()].some((step) => step <= last))

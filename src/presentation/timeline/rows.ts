@@ -1,10 +1,11 @@
 /**
- * The rows of the time line: the applications, each device, node, replica, role and other service that a run affects, and
- * one for the rest. Many rows that are alike are merged.
+ * The rows of the time line: each application, device, node, replica, role and other service that a run affects. The
+ * subject of the run comes first. Many rows that are alike are merged.
  */
 
 import { runResult, untestedSteps, type RunResult } from '../../analysis/result/result';
 import { shownStatusesAt } from '../../analysis/result/statuses';
+import { runSubject, subjectRole } from '../../analysis/result/subject';
 import { stateLook, worstState } from '../../diagram/paint/states';
 import type { Cluster } from '../../model/cluster';
 import { isVirtualMachine, type Group } from '../../model/elements';
@@ -181,17 +182,15 @@ function mergedBars(members: readonly Row[]): readonly TimelineBar[] {
   });
 }
 
-/** Returns one row for several. It names the one that changes last. */
+/** Returns one row for several. It names the first one with the longest outage. */
 function mergedRow(rows: readonly Row[]): Row {
-  const lastStep = ({ bars }: Row): number => bars.at(-1)?.step ?? 0;
-  const slowest = rows.reduce((last, row) => (lastStep(row) > lastStep(last) ? row : last));
+  const slowest = rows.reduce((found, row) => ((row.outage_ms ?? 0) > (found.outage_ms ?? 0) ? row : found));
   if (rows.length === 1) return slowest;
-  const longest = rows.reduce((max, { outage_ms = 0 }) => Math.max(max, outage_ms), 0);
+  const longest = slowest.outage_ms ?? 0;
   return {
     ...slowest,
     bars: mergedBars(rows),
     name: rows.length === 2 ? rows.map(({ name }) => name).join(', ') : shortListOf([slowest.name], 1, rows.length),
-    outage_ms: slowest.outage_ms === undefined ? undefined : longest,
     isLongest: rows.some(({ outage_ms = 0 }) => formatOutageTotal(outage_ms) !== formatOutageTotal(longest)),
     isPartial: rows.every(({ isPartial }) => isPartial),
   };
@@ -246,12 +245,12 @@ function stepsEndingOutages({ recoverySteps, affected, reasonOf }: RunResult): R
   return steps;
 }
 
-/** An application is down during its outages. Those without one share a row, or two if some are not tested. */
+/** An application is down during its outages. One without an outage only has a row if it is not tested or may lose data. */
 function applicationRows(
   cluster: Cluster,
   run: Run,
   lossOf: (subject: Subject) => Pick<Row, 'mayLoseData'>,
-): readonly TimelineRow[] {
+): readonly Row[] {
   const outages = groupBy(
     run.outages.filter(({ subject }) => subject.kind === 'application'),
     ({ subject }) => subject.name,
@@ -268,15 +267,20 @@ function applicationRows(
   });
   const isDown = ({ name }: Row): boolean => outages.has(name);
   const others = rows.filter((row) => !isDown(row));
+  const first = runResult(cluster, run).applications[0]?.subject.name;
   return [
-    ...merged(run, rows.filter(isDown), maxRows.application),
-    ...merged(run, others.filter(endsUntested), 1),
+    ...rows.filter(({ name }) => name === first),
     ...merged(
       run,
-      others.filter((row) => !endsUntested(row)),
+      rows.filter((row) => isDown(row) && row.name !== first),
+      maxRows.application - 1,
+    ),
+    ...merged(
+      run,
+      others.filter((row) => endsUntested(row) || row.mayLoseData),
       1,
     ),
-  ].map(withOutage);
+  ];
 }
 
 /** Computes the rows in slices. Takes time proportional to the size of the design and the number of changes. */
@@ -335,6 +339,11 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
   const awaited = distinct(
     run.outages.flatMap(({ subject, waits }) => (subject.kind === 'application' ? (waits.at(-1)?.members ?? []) : [])),
   );
+  const subject = runSubject(cluster, run)?.subject;
+  const role = subjectRole(cluster, run);
+  // The row of a virtual machine has the name of its role.
+  const isSubject = ({ kind, name }: Row): boolean =>
+    kind === subject?.kind && name === (kind === 'virtual_machine' ? role : subject)?.name;
   const affected = [
     ...merged(run, affectedRows('switch'), maxRows.device),
     ...merged(run, affectedRows('adapter'), maxRows.device),
@@ -346,7 +355,7 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
       run,
       roles.filter((row) => isAffected(row) && !isInGuests(row)),
       maxRows.role,
-      awaited.length <= maxRows.application ? awaited : [],
+      [...present(role?.name), ...(awaited.length <= maxRows.application ? awaited : [])],
     ),
     ...merged(
       run,
@@ -358,10 +367,11 @@ export function* timelineRows(cluster: Cluster, run: Run): Generator<undefined, 
       run,
       workloads.map(({ name }) => serviceRow('workload', name)),
       maxRows.workload,
+      present(subject?.name),
     ),
   ];
-  const rest = [others.filter(endsUntested), others.filter((row) => !endsUntested(row))]
-    .filter((rows) => rows.length > 0)
-    .map((rows): Row => ({ ...foldedRow(rows), kind: 'rest' }));
-  return [...applicationRows(cluster, run, lossOf), ...[...affected, ...rest].map(withOutage)];
+  const untested = others.filter(endsUntested);
+  const rest: readonly Row[] = untested.length > 0 ? [{ ...foldedRow(untested), kind: 'rest' }] : [];
+  const rows = [...applicationRows(cluster, run, lossOf), ...affected, ...rest];
+  return distinct([...rows.filter(isSubject), ...rows]).map(withOutage);
 }

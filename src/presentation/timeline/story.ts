@@ -10,7 +10,8 @@ import { statusesAt, downSubjectsOf } from '../../run/status/statuses';
 import { eventOf, formOf, subjectKey, subjectOf, type Outage, type Run, type TraceEvent } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { countOf, formatList, formatSome, paragraph } from '../../util/text';
-import { describeApplicationsAt, describeApplicationsBack } from '../result/applications';
+import { fittingHeadline } from '../headline-length';
+import { describeApplicationsBack, describeApplicationsSince } from '../result/applications';
 import { withVerb } from '../result/headline';
 import { actionVerbs, describeAction, describeRefused, subjectName, verbOf } from './actions';
 import { describeGuestStops, describePauses, pausesAt } from './interruptions';
@@ -154,6 +155,8 @@ function isHostMembership({ kind, subject }: TraceEvent): boolean {
   return kind === 'membership' && subject.kind === 'node' && subject.cluster === undefined;
 }
 
+const anyReaction = 'The cluster reacts';
+
 function describeDetection(context: Context): PhaseWords {
   const { events } = context;
   const removed = events.filter(isHostMembership).map(({ subject }) => subject.name);
@@ -162,8 +165,10 @@ function describeDetection(context: Context): PhaseWords {
   const takeovers = [...groupBy(owners, ({ node = '' }) => node)].map(
     ([node, disks]) => `${node} takes ${formatList(disks.map(({ subject }) => subject.name))}`,
   );
+  const change = first ? fittingHeadline(first.text, anyReaction) : anyReaction;
+  const reaction = events.some(isClusterStop) ? 'The cluster stops' : change;
   const parts = [
-    removed.length === 0 && first ? `${first.text}.` : undefined,
+    removed.length === 0 && first && first.text !== reaction ? `${first.text}.` : undefined,
     describeGuestStops(context.run, events),
     owners.length > 0 && owners.length <= 2 ? `${formatList(takeovers)}.` : undefined,
     ...events
@@ -173,7 +178,6 @@ function describeDetection(context: Context): PhaseWords {
     describeLosses(context),
   ];
   const gone = [...new Set(removed)];
-  const reaction = events.some(isClusterStop) ? 'The cluster stops' : 'The cluster reacts';
   return {
     label: 'Detected',
     state: 'isolated',
@@ -329,6 +333,15 @@ function formatTimeOfPhase(context: Context, label: string): string {
   return label === 'Still available' || (label === 'Available' && isLater) ? `at ${time}` : time;
 }
 
+/** Adds what has changed for the applications since the stop `before`. Nothing else changes in a wait, so a return is its title. */
+function withApplications({ cluster, run, phase }: Context, before: number, words: PhaseWords): PhaseWords {
+  const down = describeApplicationsSince(cluster, run, before, phase.stop);
+  const back = phase.kind === 'outcome' ? '' : describeApplicationsBack(cluster, run, before, phase.stop);
+  if (back && phase.waiting_ms !== undefined)
+    return { ...words, headline: back, sentence: paragraph(down, `${words.headline}.`, words.sentence) };
+  return { ...words, sentence: paragraph(back && `${back}.`, down, words.sentence) };
+}
+
 /** Returns the phases of a run in words. The last one is the result of the whole run. */
 export function describePhases(
   cluster: Cluster,
@@ -345,13 +358,12 @@ export function describePhases(
     const own = result && kind === 'outcome' ? result : describers[kind](context);
     const label = labelOfPhase(context, own);
     const when = formatTimeOfPhase(context, label);
-    const applications = namesApplications ? describeApplicationsAt(cluster, run, stop) : '';
     const before = phases[index - 1]?.stop ?? 0;
-    const back = namesApplications && kind !== 'outcome' && describeApplicationsBack(cluster, run, before, stop);
+    const words = result ?? (namesApplications ? withApplications(context, before, own) : own);
     const votes = (kind === 'detected' ? describeVotes : describeDynamicQuorum)(cluster, run, before, stop);
     return {
-      ...(result ?? own),
-      sentence: paragraph(result?.sentence ?? paragraph(back, applications, own.sentence), votes),
+      ...words,
+      sentence: paragraph(words.sentence, votes),
       label,
       when,
       first,

@@ -1,8 +1,10 @@
 /** Assembles the data that the panel receives once for each run: its phases with their decisions, and the time line. */
 
+import { subjectRole } from '../../analysis/result/subject';
 import type { Cluster } from '../../model/cluster';
 import type { DecisionView, RunView } from '../../protocol/timeline';
 import type { Run, TraceEvent } from '../../run/trace';
+import { distinct } from '../../util/arrays';
 import { runToEnd } from '../../util/slices';
 import { actionRows } from './actions';
 import { candidateRows } from './event-details';
@@ -14,7 +16,10 @@ import { describePhases, describeRun } from './story';
 const maxDecisions = 3;
 
 function decisionsIn(cluster: Cluster, run: Run, events: readonly TraceEvent[]): readonly DecisionView[] {
-  const first = events.filter(({ kind }) => kind === 'placement').slice(0, maxDecisions);
+  const role = subjectRole(cluster, run);
+  const placements = events.filter(({ kind }) => kind === 'placement');
+  const ofSubject = placements.filter(({ subject }) => subject.name === role?.name);
+  const first = distinct([...ofSubject, ...placements]).slice(0, maxDecisions);
   return first.flatMap((event) => {
     const { id, subject } = event;
     const candidates = candidateRows(cluster, run, event);

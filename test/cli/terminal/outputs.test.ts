@@ -40,7 +40,7 @@ describe('a terminal of 80 columns shows', () => {
     expect(await screen(['simulate', lab, '--at', '0s fail node LAB-03'])).toMatchInlineSnapshot(`
       "
       √ Shop is back after 6 min 31 s.
-        It waited for SQL-01. Orders, which took longest, started after its virtual
+        Shop waited for SQL-01. Orders, which took longest, started after its virtual
         machine. SQL-01 moved to LAB-02.
 
       What happens:

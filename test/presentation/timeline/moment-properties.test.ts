@@ -7,7 +7,7 @@ import { stateLook } from '../../../src/diagram/paint/states';
 import { formatRounded } from '../../../src/model/duration';
 import { faultKinds } from '../../../src/model/kinds';
 import { layerStop } from '../../../src/presentation/timeline/layers';
-import { isOwnerChange, waitingTimeAfter } from '../../../src/presentation/timeline/phases';
+import { isOwnerChange, phasesOf, waitingTimeAfter } from '../../../src/presentation/timeline/phases';
 import { runViewOf } from '../../../src/presentation/timeline/view';
 import type { RunPosition, TimelineRow } from '../../../src/protocol/timeline';
 import { historyOf } from '../../../src/run/history';
@@ -105,6 +105,14 @@ const laws: Readonly<Record<string, (ran: Ran, withOneFault: Ran) => void>> = {
       const stopBefore = (own: Ran) => stepsOf(own).findLast((other) => other.step < step)?.step;
       const hasSameStart = phase !== undefined || stopBefore(ran) === stopBefore(withOneFault);
       if (same && hasSameStart && step < lastAction && !isUnnoticed) expect(words).toBe(same.words);
+    }
+  },
+
+  'no phase between an action and its outcome repeats a sentence of the one before': ({ run, view }) => {
+    const sentences = view.phases.map(({ sentence }) => sentence.split(/(?<=\.) /).filter(Boolean));
+    for (const [index, { kind, first }] of phasesOf(run).slice(0, -1).entries()) {
+      if (kind === 'outcome' || run.events[first - 1]?.kind === 'action') continue;
+      expect(sentences[index]?.filter((sentence) => sentences[index - 1]?.includes(sentence))).toEqual([]);
     }
   },
 

@@ -209,11 +209,11 @@ describe('the last phase', () => {
 describe('the rows of the time line', () => {
   // prettier-ignore
   const table: readonly (readonly [Design, actions: string, rows: readonly string[]])[] = [
-    ['lab', '0s fail node LAB-02', ['LAB-02: down', 'WEB-02: online …', 'BUILD-01: online …', 'WEB-01, SQL-01: online none']],
-    ['lab', '0s fail witness', ['WEB-01 and 3 more: online none']],
+    ['lab', '0s fail node LAB-02', ['BUILD-01: online …', 'LAB-02: down', 'WEB-02: online …']],
+    ['lab', '0s fail witness', []],
     ['unswitched', '0s fail network LAN', ['VM1, VM2: not tested not tested']],
-    ['twoNodes', '0s fail workload "Order entry"', ['Order entry: failed stays down', 'VM1, VM2: online none']],
-    ['twoNodes', '0s fail node HostA, 2m fail witness', ['HostA: down', 'HostB: up, but no quorum', 'Quorum: 1 of 3 votes', 'VM1: down stays down', 'VM2: down stays down']],
+    ['twoNodes', '0s fail workload "Order entry"', ['Order entry: failed stays down']],
+    ['twoNodes', '0s fail node HostA, 2m fail witness', ['VM1: down stays down', 'HostA: down', 'HostB: up, but no quorum', 'Quorum: 1 of 3 votes', 'VM2: down stays down']],
   ];
   it.each(table)('of %s with “%s” end as expected', (design, actions, expected) => {
     const rows = runToEnd(timelineRows(clusters[design], runIn(design, actions)));
@@ -226,19 +226,18 @@ describe('the rows of the time line', () => {
     const actions = campus.nodes.all.slice(0, 7).map(({ name }) => `0s fail node ${name}`);
     const rows = runToEnd(timelineRows(campus, runOf(campus, actions)));
     expect(rows.map(({ name, members }) => [name, members?.length])).toEqual([
-      ['CAMPUS-07 and 6 more', 7],
-      ['INTRANET-01 and 5 more', 6],
       ['CRM-DB', undefined],
-      ['INTRANET-02 and 8 more', 9],
+      ['CAMPUS-01 and 6 more', 7],
+      ['MAIL-01 and 5 more', 6],
     ]);
   });
 
   it('show each outage in a merged row', () => {
     const nodes = campus.nodes.all.slice(0, 4).map(({ name }) => name);
     const actions = nodes.flatMap((name, at) => [`${2 * at}h fail node ${name}`, `${2 * at + 1}h repair node ${name}`]);
-    const [row] = runToEnd(timelineRows(campus, runOf(campus, actions)));
+    const row = runToEnd(timelineRows(campus, runOf(campus, actions))).find(({ kind }) => kind === 'node');
     const down = row?.bars.filter(({ state }) => state === 'partial_online').map(({ text }) => text);
-    expect([row?.name, down]).toEqual(['CAMPUS-04 and 3 more', nodes.map((name) => `${name} down`)]);
+    expect([row?.name, down]).toEqual(['CAMPUS-01 and 3 more', nodes.map((name) => `${name} down`)]);
   });
 });
 

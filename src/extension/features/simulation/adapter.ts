@@ -44,6 +44,14 @@ function withoutSources(response: StackTrace): StackTrace {
   return { ...response, body: { ...response.body, stackFrames } };
 }
 
+function withSelection(
+  request: vscode.DebugProtocolMessage,
+  selected: string | undefined,
+): vscode.DebugProtocolMessage {
+  if (!isRecord(request) || request['command'] !== 'stackTrace' || !isRecord(request['arguments'])) return request;
+  return { ...request, arguments: { ...request['arguments'], selected } };
+}
+
 /** The message with which a session ends. Sent here if the server has stopped and cannot send it. */
 const terminated: vscode.DebugProtocolMessage & DebugProtocol.Event = { seq: 0, type: 'event', event: 'terminated' };
 
@@ -62,6 +70,8 @@ class ServerAdapter extends vscode.Disposable implements vscode.DebugAdapter {
   /** The server has stopped, so there is no session left to end. */
   private isGone = false;
   private lastStop: Stop | undefined;
+  /** Id of the element that the user has selected during this session. The call stack follows it. */
+  private selected: string | undefined;
   private readonly keyboard: ConsoleKeyboard;
   readonly onDidSendMessage = this.sent.event;
 
@@ -75,9 +85,12 @@ class ServerAdapter extends vscode.Disposable implements vscode.DebugAdapter {
     super(() => {
       this.end();
     });
-    const { server } = services;
+    const { selection, server } = services;
     this.keyboard = createConsoleKeyboard(session, () => this.showsText);
     this.listening = [
+      selection.onDidChange(({ element }) => {
+        this.selected = element;
+      }),
       server.on(debugMessageNotification, (params) => {
         if (params.session === session && isMessage(params.message)) this.pass(params.message);
       }),
@@ -93,7 +106,10 @@ class ServerAdapter extends vscode.Disposable implements vscode.DebugAdapter {
     const { log, server } = this.services;
     this.keyboard.onClientMessage(message);
     void guard(log, 'send a request to the simulation', () =>
-      server.notify(debugMessageNotification, { session: this.session, message }),
+      server.notify(debugMessageNotification, {
+        session: this.session,
+        message: withSelection(message, this.selected),
+      }),
     );
   }
 

@@ -323,6 +323,6 @@ async function showWhy(session: vscode.DebugSession, subject: unknown): Promise<
     placeHolder: sentence,
     ignoreFocusOut: true,
   });
-  if (picked?.step !== undefined) await requestFromSession(session, 'goToStep', { step: picked.step });
+  if (picked?.step !== undefined) await requestFromSession(session, 'goToStep', { step: picked.step, isAtEvent: true });
   if (picked?.reason !== undefined) void vscode.window.showInformationMessage(picked.reason);
 }

@@ -1,0 +1,105 @@
+import { describe, expect, it } from 'vitest';
+import { guessedStartsText, describeGuessedStarts } from '../../../src/presentation/result/guessed-starts';
+import { describeResult } from '../../../src/presentation/result/headline';
+import { resultReport } from '../../../src/presentation/result/result';
+import { positionAfterSwitch } from '../../../src/presentation/timeline/branch';
+import { followedEvent } from '../../../src/presentation/timeline/followed-event';
+import { phasesOf } from '../../../src/presentation/timeline/phases';
+import { runViewOf } from '../../../src/presentation/timeline/view';
+import type { RunPosition } from '../../../src/protocol/timeline';
+import type { Run } from '../../../src/run/trace';
+import { guestDesign } from '../../simulation/guests-support';
+import { headOf } from '../../simulation/support';
+import { runOf } from '../../support/result';
+import { identity } from './support';
+
+const head = headOf({ version: '2022', nodes: 4 });
+const failure = 'at 0s fail node HV-01';
+const machine = (name: string, more = '', owner = 'HV-01') =>
+  `group ${name} { owner = ${owner}  virtual_machine ${name} { memory = 2GB  ${more} } }\n`;
+const eight = Array.from({ length: 8 }, (_, index) => machine(`M${index}`, index === 4 ? 'boot_time = 2m' : '')).join(
+  '',
+);
+const sql = (more = '') => `group DB { owner = HV-01  resource Engine { type = "SQL Server"  ${more} } }\n`;
+
+describe('the subject of a run', () => {
+  it.each([
+    ['', 'M4', 'M4'],
+    ['application Shop { needs = M5 }', 'Shop', 'M5'],
+    [
+      'application Mail { needs = M1 }  application Web { needs = Shop }  application Shop { needs = M0 and M4 }',
+      'Web',
+      'M4',
+    ],
+  ])('%#: has the first bar, the first decision and the text cursor', (applications, first, role) => {
+    const [cluster, run] = runOf(`${head}\n${eight}${applications}`, failure);
+    const { rows, phases } = runViewOf(cluster, run, identity);
+    expect(rows[0]?.name).toBe(first);
+    expect(phases.flatMap(({ decisions }) => decisions)[0]?.question).toContain(role);
+    for (const { stop } of phases) {
+      expect(followedEvent(cluster, run, stop)?.subject.name).toBe(role);
+      expect(followedEvent(cluster, run, stop, 'resource:M2')?.subject.name).toBe('M2');
+    }
+  });
+
+  it('leaves the text cursor to the next one of the result until it is affected', () => {
+    const design = `${head}\n${eight}${machine('Late', 'boot_time = 9m', 'HV-02')}`;
+    const [cluster, run] = runOf(design, `${failure}; at 1m fail node HV-02`);
+    const names = phasesOf(run).map(({ stop }) => followedEvent(cluster, run, stop)?.subject.name);
+    expect([names[0], names.at(-1)]).toEqual(['M4', 'Late']);
+  });
+
+  it('gives its title to the wait in which it is back', () => {
+    const design = guestDesign({ version: '2022', hosts: [1, 2, 3], group: 'owner = A' });
+    const { phases } = runViewOf(...runOf(`${design}\napplication Shop { needs = App }`, failure), identity);
+    expect(phases.find(({ isWaiting }) => isWaiting)?.headline).toBe('Shop is back');
+    expect(phases.filter(({ sentence }) => sentence.includes('Shop is down'))).toHaveLength(1);
+  });
+});
+
+describe('a guessed start time', () => {
+  it.each([
+    [sql(), failure, 'That counts 2 s for the start of Engine.'],
+    [`${sql()}application Shop { needs = Engine }`, failure, 'That counts 2 s for the start of Engine.'],
+    [sql('online_time = 2s'), failure, undefined],
+    [sql(), 'at 0s fail resource Engine permanently', undefined],
+    [machine('A'), failure, 'That counts 1 min for the boot of A.'],
+    [machine('A', 'workload Web { online_time = 9s }'), failure, 'That counts 1 min for the boot of A.'],
+    [`${machine('A')}defaults { virtual_machine { boot_time = 1m } }`, failure, undefined],
+    [machine('A'), 'at 0s save virtual_machine A; at 1m start virtual_machine A', undefined],
+    [eight, failure, undefined],
+    [
+      `${machine('A')}${machine('B', '', 'HV-02')}application Shop { needs = A or B }`,
+      failure,
+      'The outage of A counts 1 min for its boot.',
+    ],
+  ])('%#: is named if the subject has waited for it', (design, actions, text) => {
+    expect(describeGuessedStarts(...runOf(`${head}\n${design}`, actions))?.text).toBe(text);
+  });
+
+  it('is named with its attribute in a saved page', () => {
+    const simulated = runOf(`${head}\n${sql()}`, failure);
+    expect(guessedStartsText(...simulated)).toContain('To replace this guess, set online_time.');
+    expect(resultReport(...simulated, [], { format: 'html', origin: '' })).toContain(guessedStartsText(...simulated));
+  });
+});
+
+it('does not count a node that fails later among those to which roles have moved', () => {
+  const { sentence } = describeResult(...runOf(`${head}\n${eight}`, `${failure}; at 5m fail node HV-02`));
+  expect(sentence).toMatch(/8 roles moved to HV-0[34] and HV-0[34]\./);
+});
+
+it('keeps every step of a run when switching to its branch and back', () => {
+  const [, original] = runOf(`${head}\n${eight}`, failure);
+  const [, branch] = runOf(`${head}\n${eight}`, `${failure}; at 1m repair node HV-01`);
+  const at = (run: Run, position: RunPosition) => ({
+    ...position,
+    run,
+    time_ms: run.events[position.step - 1]?.time_ms ?? 0,
+  });
+  for (const { id: step } of original.events) {
+    const left = at(original, { step });
+    const there = positionAfterSwitch(left, at(branch, { step: phasesOf(branch)[0]?.stop ?? 0 }));
+    expect(positionAfterSwitch(at(branch, there), left).step).toBe(step);
+  }
+});
