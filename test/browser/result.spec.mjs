@@ -20,7 +20,7 @@ describe('the result of a run', () => {
     const { page, folder } = window();
     designFile(folder, name).change('node "RESERVE" { memory = 64GB', 'node "RESERVE" { memory = 32GB');
     await openFile(page, name);
-    await runCommand(page, 'HA Cluster: Simulate Failover…');
+    await runCommand(page, 'HA Cluster: Simulate Failover');
     await pick(page, 'WARD-1');
     await page.keyboard.press('Enter');
     frame = await drawn(page, 'overview');
@@ -67,5 +67,11 @@ describe('the result of a run', () => {
     await page.keyboard.press('Enter');
     const file = path.join(folder, 'node-in-reserve-result.html');
     await until('the report', () => existsSync(file) && /Phase 1 of.*Outages<\/h2>/s.test(readFileSync(file, 'utf8')));
+    const report = await until('its tab', async () => {
+      for (const shown of page.frames()) if (await shown.locator('#phases').count()) return shown;
+      return undefined;
+    });
+    await report.getByRole('button', { name: 'Next' }).click();
+    await report.locator('.phase.current h3', { hasText: 'heartbeats' }).waitFor();
   });
 });

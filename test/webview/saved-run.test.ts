@@ -59,6 +59,20 @@ describe.skipIf(!hasBrowser)('a saved run (needs scripts/workbench)', () => {
     expect(await page.locator('.phase:visible .now').allTextContents()).toEqual(['4 min 20 s']);
   });
 
+  it('follows the arrow keys', async () => {
+    const page = await open();
+    for (const key of ['ArrowRight', 'ArrowRight', 'ArrowLeft', 'Shift+ArrowRight']) await page.keyboard.press(key);
+    expect(await shownIn(page)).toEqual([headlines[1]]);
+  });
+
+  it.each([1280, 390])('opens with its whole picture in view, at a width of %i px', async (width) => {
+    const page = await browser.newPage({ viewport: { width, height: 720 } });
+    await page.goto(pathToFileURL(file).href);
+    const box = await page.locator('.image:visible > svg').boundingBox();
+    expect(box && box.x + box.width).toBeLessThanOrEqual(width);
+    expect(box && box.y + box.height).toBeLessThanOrEqual(720);
+  });
+
   it.each(['on paper', 'without scripts'])('shows all phases and no buttons %s', async (where) => {
     const page = await open(where === 'on paper');
     if (where === 'on paper') await page.emulateMedia({ media: 'print' });

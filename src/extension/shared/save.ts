@@ -65,9 +65,9 @@ export function reportOptions(target: vscode.Uri, version: string): ReportOption
   };
 }
 
-/** Shows an HTML report in a tab. It cannot run scripts or load files, and has a content security policy of its own. */
+/** Shows an HTML report in a tab. It cannot load files. Its content security policy allows only the script that steps through a run. */
 function showHtmlReport(target: vscode.Uri, html: string): void {
-  const options = { enableScripts: false, enableFindWidget: true, localResourceRoots: [] };
+  const options = { enableScripts: true, enableForms: false, enableFindWidget: true, localResourceRoots: [] };
   const { webview } = vscode.window.createWebviewPanel(
     reportPanelType,
     fileNameOfUri(target),

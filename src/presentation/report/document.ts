@@ -67,21 +67,12 @@ export function recoveryParts(views: readonly StepView[], followUps: readonly Fo
   return { steps, sections };
 }
 
-/** A number at the top of a report. */
-export interface ReportFigure {
-  readonly value: string;
-  readonly label: string;
-  /** How the number is calculated. */
-  readonly why: string;
-}
-
 /** The first lines of a report. */
 interface ReportSummary {
   readonly mark: 'green' | 'amber' | 'red';
   readonly verdict: string;
   /** The first follows the verdict; the others are a list below it. */
   readonly sentences: readonly string[];
-  readonly figures?: readonly ReportFigure[];
 }
 
 export interface ReportDocument extends ReportSummary {

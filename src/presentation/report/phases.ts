@@ -19,6 +19,8 @@ export interface DrawnPhase extends PhaseView {
   readonly number: number;
   readonly time_ms: number;
   readonly image: Tree;
+  /** For a phone. */
+  readonly narrowImage: Tree;
 }
 
 export interface ReportPhases {
@@ -28,7 +30,10 @@ export interface ReportPhases {
 }
 
 /** The width of a report's text, in px. */
-const width = 766;
+const widths = { wide: 766, narrow: 366 } as const;
+
+/** What a window of 720 px leaves for a diagram. It is folded to this height, as in the panel. */
+const height = 440;
 
 /** Draws the Overview of each phase. `pause` lets other work run between two diagrams. */
 export async function drawPhases(
@@ -44,9 +49,16 @@ export async function drawPhases(
     if (number >= reportLimits.phases && number < timeline.phases.length) continue;
     const { stop: step, isWaiting } = phase;
     const source = sourceInRun(cluster, [], run, { step, state: historyOf(run).at(step) });
-    const diagram = await drawDiagram(source, { view: 'overview', width, isImage: true }, layout);
+    const draw = async (width: number): Promise<Tree> =>
+      imageOf(await drawDiagram(source, { view: 'overview', width, height }, layout));
     const time_ms = isWaiting ? waitingTimeAfter(run, step) : eventOf(run.events, step)?.time_ms;
-    drawn.push({ ...phase, number, time_ms: time_ms ?? 0, image: imageOf(diagram) });
+    drawn.push({
+      ...phase,
+      number,
+      time_ms: time_ms ?? 0,
+      image: await draw(widths.wide),
+      narrowImage: await draw(widths.narrow),
+    });
     await pause?.();
   }
   return { timeline, drawn };

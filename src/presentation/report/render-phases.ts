@@ -61,13 +61,14 @@ function decisionTrees({ question, candidates }: DecisionView): readonly Tree[] 
 }
 
 function phaseTree(phase: DrawnPhase, timeline: RunTimeline, axis: Axis): Tree {
-  const { number, label, when, headline, sentence, image, decisions } = phase;
+  const { number, label, when, headline, sentence, image, narrowImage, decisions } = phase;
   return h('article', { class: 'phase' }, [
     h('p', { class: 'lead' }, [`Phase ${number} of ${timeline.phases.length} · ${label} · ${when}`]),
     h('h3', {}, [headline]),
     h('p', {}, [sentence]),
-    h('div', { class: 'image' }, [image]),
-    timelineTree(phase, timeline, axis),
+    h('div', { class: 'image wide' }, [image]),
+    h('div', { class: 'image narrow' }, [narrowImage]),
+    ...(timeline.rows.length > 0 ? [timelineTree(phase, timeline, axis)] : []),
     ...decisions.flatMap(decisionTrees),
   ]);
 }
@@ -79,14 +80,16 @@ export function phasesTree({ timeline, drawn }: ReportPhases): Tree {
   const omission = `The run has ${formatNumber(count)} phases. This report shows the first ${drawn.length - 1} and the result.`;
   const options = drawn.map(({ number, label, when }) => h('option', {}, [`${number}. ${label} · ${when}`]));
   return h('section', { id: 'phases' }, [
-    h('h2', { id: 's1' }, [`1 ${phasesTitle}`]),
-    ...(drawn.length < count ? [h('p', { class: 'lead' }, [omission])] : []),
-    h('div', { class: 'stepper' }, [
-      h('button', { type: 'button' }, ['Back']),
-      h('button', { type: 'button' }, ['Next']),
-      h('select', { 'aria-label': 'Phase' }, options),
-      h('span', { role: 'status' }, ['']),
+    h('div', { class: 'phases-head' }, [
+      h('h2', { id: 's1' }, [`1 ${phasesTitle}`]),
+      h('div', { class: 'stepper' }, [
+        h('button', { type: 'button' }, ['Back']),
+        h('button', { type: 'button' }, ['Next']),
+        h('select', { 'aria-label': 'Phase' }, options),
+        h('span', { role: 'status' }, ['']),
+      ]),
     ]),
+    ...(drawn.length < count ? [h('p', { class: 'lead' }, [omission])] : []),
     ...drawn.map((phase) => phaseTree(phase, timeline, axis)),
   ]);
 }

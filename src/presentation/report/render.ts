@@ -5,7 +5,7 @@ import type { Instruction } from '../../protocol/result';
 import { unique, present } from '../../util/arrays';
 import { reportLimits } from '../../util/limits';
 import { capitalised, formatNumber } from '../../util/text';
-import type { ReportDocument, ReportFigure, ReportSection, ReportTable } from './document';
+import type { ReportDocument, ReportSection, ReportTable } from './document';
 import type { ReportDiagrams } from './diagrams';
 import type { ReportPhases } from './phases';
 import { phasesTitle, phasesTree } from './render-phases';
@@ -115,10 +115,6 @@ function sectionTree(
   ]);
 }
 
-function figureTree({ value, label, why }: ReportFigure): Tree {
-  return h('div', {}, [h('b', {}, [value]), h('span', {}, [label]), h('p', {}, [withUnits(why)])]);
-}
-
 function coverTrees({ description, facts }: NonNullable<ReportDocument['cover']>): readonly Tree[] {
   const cells = facts.map(([label, text]) => h('p', {}, [h('span', {}, [label]), text]));
   return [h('div', { class: 'facts' }, [...cells, '']), ...(description ? [h('p', {}, [description])] : [])];
@@ -147,7 +143,7 @@ export function htmlReport(
   origin: string,
   phases?: ReportPhases,
 ): string {
-  const { kind, name, subtitle, cover, mark, verdict, sentences, figures = [], sections } = report;
+  const { kind, name, subtitle, cover, mark, verdict, sentences, sections } = report;
   const [sentence = '', ...list] = sentences;
   const titles = [...present(phases && phasesTitle), ...sections.map(({ title }) => title)];
   const firstSection = phases ? 2 : 1;
@@ -164,7 +160,6 @@ export function htmlReport(
       h('h1', { class: mark }, [verdict]),
       ...(sentence ? [h('p', {}, [sentence])] : []),
       ...listTrees(list),
-      ...(figures.length > 0 ? [h('div', { class: 'figures' }, figures.map(figureTree))] : []),
       ...(cover
         ? [
             h('div', { class: 'cover' }, [
@@ -253,7 +248,7 @@ function contentsLine({ title }: ReportSection, index: number): string {
 
 /** Writes a report as Markdown. `origin` says what it was made of and when. */
 export function markdownReport(report: ReportDocument, origin: string): string {
-  const { kind, name, subtitle, cover, verdict, sentences, figures = [], sections } = report;
+  const { kind, name, subtitle, cover, verdict, sentences, sections } = report;
   const [sentence = '', ...list] = sentences;
   return [
     `# ${plain(name)}: ${kind}`,
@@ -264,10 +259,7 @@ export function markdownReport(report: ReportDocument, origin: string): string {
     ...(cover?.description ? [plain(cover.description), ''] : []),
     `**${plain(verdict)}.** ${plain(sentence)}`.trimEnd(),
     '',
-    // With the same marker, this list and the figures would be one list.
     ...(list.length > 0 ? [...list.map((text) => `* ${plain(text)}`), ''] : []),
-    ...figures.map(({ value, label, why }) => `- **${plain(value)}** ${plain(label)}. ${plain(why)}`),
-    ...(figures.length > 0 ? [''] : []),
     ...(cover?.sections.flatMap((section) => sectionLines(section, 2)) ?? []),
     ...(cover ? ['## Contents', '', ...sections.map(contentsLine), ''] : []),
     ...sections.flatMap((section) => sectionLines(section, 2)),

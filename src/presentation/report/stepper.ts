@@ -20,9 +20,16 @@ function move(distance) {
 back.addEventListener('click', () => move(-1));
 next.addEventListener('click', () => move(1));
 list.addEventListener('change', () => move(0));
+document.addEventListener('keydown', (event) => {
+  const distance = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+  const isModified = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
+  if (!distance || isModified || event.target.closest('.scroll') || section.getBoundingClientRect().bottom < 0) return;
+  event.preventDefault();
+  move(distance);
+});
 section.classList.add('stepping');
 show(0);
 `;
 
 /** The content security policy allows only the script with this hash. A test shows the new hash after a change. */
-export const stepperHash = 'sha256-2iPhlS0ZnkHaaSf8eLeEQEVFbZWPTA2cV4sIQU2xq28=';
+export const stepperHash = 'sha256-+sOqdgMHGyIfEXFswIq2B7Ech3XXV//hCAbS5DA4xAo=';

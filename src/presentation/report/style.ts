@@ -51,12 +51,6 @@ dt { font-weight: 600; }
 .facts ~ h1 { margin-top: 14px; font-size: 21px; line-height: 26px; }
 .contents a { color: inherit; text-decoration: none; white-space: nowrap; }
 .contents a:hover { text-decoration: underline; }
-.figures { display: grid; grid-auto-flow: column; grid-auto-columns: minmax(0, 1fr); margin: 20px 0; border: 1px solid var(--line); border-radius: 8px; }
-.figures div { display: grid; grid-row: span 3; grid-template-rows: subgrid; padding: 10px 14px; overflow-wrap: anywhere; }
-.figures div + div { border-left: 1px solid var(--line); }
-.figures b { display: block; font-size: 16px; line-height: 24px; font-weight: 600; }
-.figures span { font-size: 12px; line-height: 16px; }
-.figures p { margin: 8px 0 6px; color: var(--muted); font-size: 11px; line-height: 16px; }
 .image { overflow-x: auto; margin: 12px 0; padding: 8px; border-radius: 8px; background: #fff; }
 .image svg { display: block; min-width: 640px; max-width: 100%; height: auto; margin: auto; }
 summary { margin-bottom: 12px; font-size: 12px; font-weight: 600; cursor: pointer; }
@@ -95,9 +89,6 @@ ul { margin: 0 0 12px; padding-left: 18px; font-size: 12px; line-height: 18px; }
 }
 @media screen and (max-width: 760px) {
   header { flex-direction: column; gap: 0; }
-  .figures { grid-auto-flow: row; grid-template-columns: repeat(2, minmax(0, 1fr)); }
-  .figures div:nth-child(odd) { border-left: 0; }
-  .figures div:nth-child(n + 3) { border-top: 1px solid var(--line); }
 }
 @page { size: A4; margin: 14mm; @bottom-right { content: counter(page) " / " counter(pages); color: #616161; font: 10px system-ui, sans-serif; } }
 @media print {
@@ -123,22 +114,25 @@ ul { margin: 0 0 12px; padding-left: 18px; font-size: 12px; line-height: 18px; }
   .scroll, .image { overflow: visible; }
   .image svg { min-width: 0; }
   thead { display: table-header-group; }
-  table:not(:has(tr:nth-child(11))), tr, p, ul, li, dd, .figures { break-inside: avoid; }
+  table:not(:has(tr:nth-child(11))), tr, p, ul, li, dd { break-inside: avoid; }
   * { print-color-adjust: exact; }
 }
 `;
 
 /** For the phases of a run. Only a screen hides those that are not current. */
 export const phasesStyle = `
-.stepper { display: none; position: sticky; top: 0; z-index: 1; gap: 8px; padding: 8px 0; background: var(--page); }
+.stepper { display: none; gap: 8px; min-width: 0; }
 .stepper :is(button, select) { min-width: 72px; padding: 4px 12px; border: 1px solid var(--muted); border-radius: 4px; background: var(--page); color: inherit; font: inherit; cursor: pointer; }
 .stepper button + button { border-color: var(--accent); background: var(--accent); color: var(--page); }
 .stepper button[aria-disabled="true"] { opacity: 0.4; cursor: default; }
 .stepper [role="status"] { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
 .phase { margin: 8px 0 28px; break-inside: avoid; }
-.phase > .lead, .phase h3 { margin: 0 0 2px; }
+.phase > p, .phase h3 { min-height: 20px; margin: 0 0 2px; }
+.phase .image { margin: 4px 0 8px; padding: 0; }
+.phase .image svg { min-width: 0; }
+.phase .narrow { display: none; }
 .timeline { overflow-x: auto; font-size: 11px; line-height: 14px; break-inside: avoid; }
-.timeline > div { display: grid; grid-template-columns: 130px minmax(440px, 1fr) 100px; gap: 8px; align-items: center; min-height: 22px; }
+.timeline > div { display: grid; grid-template-columns: 130px minmax(0, 1fr) 100px; gap: 8px; align-items: center; min-height: 22px; }
 .timeline > :first-child { color: var(--muted); }
 .bars { position: relative; align-self: stretch; white-space: nowrap; }
 .bars > * { position: absolute; top: calc(50% - 8px); height: 16px; }
@@ -155,7 +149,22 @@ export const phasesStyle = `
   .phase svg { max-height: 220mm; }
 }
 @media screen {
+  .layout { padding-block: 0; }
+  main { padding-top: 16px; border-block: 0; border-radius: 0; }
+  header { padding-bottom: 8px; }
+  h1 { margin-top: 12px; }
+  .stepping h2 { margin: 0; padding: 0; border: 0; }
+  .stepping .phases-head { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: 4px 16px; position: sticky; top: 0; z-index: 1; padding: 6px 0; border-bottom: 2px solid var(--muted); background: var(--page); }
   .stepping .stepper { display: flex; }
-  .stepping .phase:not(.current) { display: none; }
+  .stepping .phase:not(.current), .stepping .phase > .lead { display: none; }
+}
+@media screen and (max-width: 640px) {
+  main { padding-inline: 12px; }
+  h1 { font-size: 19px; line-height: 24px; }
+  .stepper :is(button, select) { min-width: 56px; padding-inline: 8px; }
+  .phase .wide { display: none; }
+  .phase .narrow { display: block; }
+  .timeline > div { grid-template-columns: minmax(0, 1fr) auto; gap: 0 8px; }
+  .bars { grid-area: 2 / 1 / 3 / 3; height: 22px; }
 }
 `;
