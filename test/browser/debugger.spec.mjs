@@ -63,7 +63,7 @@ describe('the views of the debugger', () => {
     await page.keyboard.press('Escape');
     await page.keyboard.press('Enter');
     await page.locator('.repl .monaco-list-row', { hasText: 'HostB loses power' }).first().waitFor();
-    await topFrame(page, 'Role VM1 is offline on HostB');
+    await topFrame(page, 'LUN1 stops on HostB');
     await screenshot(page, 'debugger console');
     // What is typed next goes to the console, not into the design.
     await until('the keyboard in the console', () => input.evaluate((element) => element.matches('.focused')));

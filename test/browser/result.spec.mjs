@@ -68,7 +68,15 @@ describe('the result of a run', () => {
     const file = path.join(folder, 'node-in-reserve-result.html');
     await until('the report', () => existsSync(file) && /Phase 1 of.*Outages<\/h2>/s.test(readFileSync(file, 'utf8')));
     const report = await until('its tab', async () => {
-      for (const shown of page.frames()) if (await shown.locator('#phases').count()) return shown;
+      // VS Code replaces frames while it loads a page.
+      for (const shown of page.frames())
+        if (
+          await shown
+            .locator('#phases')
+            .count()
+            .catch(() => 0)
+        )
+          return shown;
       return undefined;
     });
     await report.getByRole('button', { name: 'Next' }).click();

@@ -22,7 +22,7 @@ describe.skipIf(!hasBrowser)('applications in the panel', () => {
     const design = shop + ['W', 'X', 'Y', 'Z'].map((name) => `\napplication ${name} { needs = Shop }`).join('');
     const page = await open(design, { view: 'dependencies', faults: ['0s fail node H3'] });
     const names = async () => (await page.locator('.timeline .name').allInnerTexts()).slice(0, 4);
-    await page.locator('.timeline').getByRole('button', { name: 'W and 3 more' }).click();
+    await page.locator('.timeline button:has-text("W and 3 more")').click();
     await expect.poll(names).toEqual(['Shop', 'W and 3 more', 'W', 'X']);
   });
 });

@@ -11,7 +11,7 @@ import { formatMemory, runningMb } from '../../model/memory';
 import type { ExpectationRow } from '../../protocol/common';
 import type { RecoveryView, RemedyRow, ReportOptions, ResultView } from '../../protocol/result';
 import { candidatesOf } from '../../run/placements';
-import { type Run, type TraceEvent } from '../../run/trace';
+import type { Run, TraceEvent } from '../../run/trace';
 import { countOf, paragraph } from '../../util/text';
 import { describeGap } from '../assumptions';
 import {

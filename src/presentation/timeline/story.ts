@@ -10,7 +10,7 @@ import { statusesAt, downSubjectsOf } from '../../run/status/statuses';
 import { eventOf, formOf, subjectKey, subjectOf, type Outage, type Run, type TraceEvent } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { countOf, formatList, formatSome, paragraph } from '../../util/text';
-import { fittingHeadline } from '../headline-length';
+import { fitsHeadline } from '../headline-length';
 import { describeApplicationsBack, describeApplicationsSince } from '../result/applications';
 import { withVerb } from '../result/headline';
 import { actionVerbs, describeAction, describeRefused, subjectName, verbOf } from './actions';
@@ -155,8 +155,6 @@ function isHostMembership({ kind, subject }: TraceEvent): boolean {
   return kind === 'membership' && subject.kind === 'node' && subject.cluster === undefined;
 }
 
-const anyReaction = 'The cluster reacts';
-
 function describeDetection(context: Context): PhaseWords {
   const { events } = context;
   const removed = events.filter(isHostMembership).map(({ subject }) => subject.name);
@@ -165,10 +163,11 @@ function describeDetection(context: Context): PhaseWords {
   const takeovers = [...groupBy(owners, ({ node = '' }) => node)].map(
     ([node, disks]) => `${node} takes ${formatList(disks.map(({ subject }) => subject.name))}`,
   );
-  const change = first ? fittingHeadline(first.text, anyReaction) : anyReaction;
+  const isFirstTitle = first !== undefined && fitsHeadline(first.text) && !events.some(isClusterStop);
+  const change = isFirstTitle ? first.text : 'The cluster reacts';
   const reaction = events.some(isClusterStop) ? 'The cluster stops' : change;
   const parts = [
-    removed.length === 0 && first && first.text !== reaction ? `${first.text}.` : undefined,
+    removed.length === 0 && first && !isFirstTitle ? `${first.text}.` : undefined,
     describeGuestStops(context.run, events),
     owners.length > 0 && owners.length <= 2 ? `${formatList(takeovers)}.` : undefined,
     ...events
