@@ -31,19 +31,26 @@ export interface AntiAffinity {
   /** A role stays offline rather than break it. */
   readonly isEnforced: boolean;
   readonly separates: 'nodes' | 'fault domains';
+  /** Undefined for a class. */
+  readonly rule: AffinityRule | undefined;
 }
 
 /** Returns a function for the classes and rules that keep a group apart from others. A soft rule about fault domains only ranks nodes. */
 export function antiAffinitiesOf(cluster: Cluster): (group: Group) => readonly AntiAffinity[] {
   const rulesOf = affinityRulesOf(cluster);
   const isEnforced = cluster.settings?.values.cluster_enforced_anti_affinity === true;
-  const ofClass = (name: string): AntiAffinity => ({ name: name.toLowerCase(), isEnforced, separates: 'nodes' });
+  const ofClass = (name: string): AntiAffinity => ({
+    name: name.toLowerCase(),
+    isEnforced,
+    separates: 'nodes',
+    rule: undefined,
+  });
   const ofRule = (rule: AffinityRule): readonly AntiAffinity[] => {
     const name = `\n${rule.key}`;
     const isStrict = isStrictRule(cluster, rule);
     if (rule.values.kind === 'different_node')
-      return [{ name, isEnforced: isEnforced || isStrict, separates: 'nodes' }];
-    return isStrict ? [{ name, isEnforced: true, separates: 'fault domains' }] : none;
+      return [{ name, isEnforced: isEnforced || isStrict, separates: 'nodes', rule }];
+    return isStrict ? [{ name, isEnforced: true, separates: 'fault domains', rule }] : none;
   };
   return ({ key, values }) => {
     const classes = values.anti_affinity_class_names?.map(ofClass) ?? none;

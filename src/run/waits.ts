@@ -1,4 +1,5 @@
 /** What a service waits for while it is down. The engine records each change of it. */
+import { areSameCauses, type Cause } from './causes';
 
 /** Reasons that end by themselves. A service only has one of them at the end of a run that was cut short. */
 const temporaryReasons = [
@@ -94,6 +95,8 @@ export interface Reason {
   readonly event?: number | undefined;
   /** The obstacle in detail, such as why a replica does not take over, as the end of a sentence. */
   readonly detail?: string | undefined;
+  /** What in the design is behind it. If nodes refuse a role for different reasons, each is listed. */
+  readonly causes?: readonly Cause[] | undefined;
 }
 
 /** A reason, from a time until the next one or the end of the outage. */
@@ -117,8 +120,14 @@ function areEqual(one: readonly string[] = none, other: readonly string[] = none
   return one === other || (one.length === other.length && one.every((name, index) => name === other[index]));
 }
 
-function isSameReason(one: Reason, { why, event, names, members }: Reason): boolean {
-  return one.why === why && one.event === event && areEqual(one.names, names) && areEqual(one.members, members);
+function isSameReason(one: Reason, { why, event, names, members, causes }: Reason): boolean {
+  return (
+    one.why === why &&
+    one.event === event &&
+    areEqual(one.names, names) &&
+    areEqual(one.members, members) &&
+    areSameCauses(one.causes, causes)
+  );
 }
 
 /** The reasons of all services in a run, by the numbers of their subjects. */
@@ -151,6 +160,6 @@ export class WaitLog {
   }
 }
 
-function waitFrom({ why, names, members, event, detail }: Reason, from_ms: number): Wait {
-  return { why, names, event, detail, members, from_ms };
+function waitFrom({ why, names, members, event, detail, causes }: Reason, from_ms: number): Wait {
+  return { why, names, event, detail, members, causes, from_ms };
 }

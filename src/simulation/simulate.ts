@@ -1,6 +1,6 @@
 /** The main loop of a run, and its result. */
 import type { Cluster } from '../model/cluster';
-import type { ClusterNode } from '../model/elements';
+import type { ClusterNode, Group } from '../model/elements';
 import type { MissingCopies } from '../model/needs/data';
 import { allOutagesOf, type RunOutages } from '../run/applications';
 import type { RunInput, TimedAction } from '../run/input';
@@ -8,10 +8,12 @@ import { isRecurring, type RunRecord } from '../run/outages';
 import { checkExpectations, type RunLimit } from '../run/outcome';
 import type { ClusterState } from '../run/state';
 import type { Run, TraceEvent } from '../run/trace';
+import type { Reason } from '../run/waits';
 import { work } from '../run/work';
 import { distinct } from '../util/arrays';
 import { mapProgress, runToEnd } from '../util/slices';
 import { planActions } from './actions';
+import { whyNotDrained } from './cluster/drain';
 import { possibleInterventions, type Intervention } from './cluster/interventions';
 import { nextMoveForMemory, type MoveForMemory } from './cluster/memory-moves';
 import { balancePeriodically } from './cluster/load-balancing';
@@ -223,6 +225,13 @@ export class StepwiseRun {
     const { engine } = this.#started;
     const node = engine.nodes.get(key);
     return node !== undefined && whyPoolRefusesDrain(engine, node) !== undefined;
+  }
+
+  /** Returns why a role is still on a node that was drained. */
+  whyLeftBehind({ key }: Group): Reason | undefined {
+    const { engine } = this.#started;
+    const group = engine.groups.get(key);
+    return group && whyNotDrained(engine, group);
   }
 
   isPoweredOff({ key }: ClusterNode): boolean {

@@ -1,6 +1,8 @@
 /** Reads a saved trace, and validates every value in it. */
 
 import type { Position } from '../../language/span';
+import { allKinds } from '../../model/kinds';
+import { causeCodes, type Cause, type Setting } from '../../run/causes';
 import { eventCodes } from '../../run/event-codes';
 import {
   rankReasonWords,
@@ -261,12 +263,20 @@ const events: Reader<readonly SavedEvent[]> = (value, path) => {
   return read;
 };
 
+const causeOfWait = object<Cause>({
+  code: exactly(...causeCodes),
+  nodes: optional(list(text)),
+  name: optional(text),
+  setting: optional(object<Setting>({ kind: exactly(...allKinds), name: text, attribute: optional(text) })),
+});
+
 const wait = object<Wait>({
   why: exactly(...waitReasons),
   names: optional(list(text)),
   event: optional(whole),
   detail: optional(text),
   members: optional(list(text)),
+  causes: optional(list(causeOfWait)),
   from_ms: time,
 });
 

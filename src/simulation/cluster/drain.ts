@@ -1,7 +1,8 @@
 /** Nodes are drained, paused and resumed. */
+import type { Reason } from '../../run/waits';
 import { formatList } from '../../util/text';
 import { cancelIncomingMoves, cancelQueuedMigrations } from '../groups/live-migration';
-import { mayMove, moveGroup, type MoveOrder } from '../groups/moves';
+import { mayMove, moveGroup, whyNotMoved, type MoveOrder } from '../groups/moves';
 import { inPlacementOrder, isActive, isPending } from '../questions/groups';
 import { isUp, takesGroups } from '../questions/nodes';
 import { whyPoolRefusesDrain } from '../questions/pools';
@@ -63,6 +64,11 @@ function isAtRest(group: GroupRun): boolean {
 function drainOrder(group: GroupRun, { subject }: NodeRun): MoveOrder {
   const why = `Role ${group.subject.name} moves to another node: ${subject.name} is being drained`;
   return { target: undefined, mode: modeOf(group), text: why, mayQueue: true };
+}
+
+/** Returns why a drain leaves a group on its owner; undefined if it could move now. */
+export function whyNotDrained(engine: Engine, group: GroupRun): Reason | undefined {
+  return group.owner?.paused ? whyNotMoved(engine, group, drainOrder(group, group.owner)) : undefined;
 }
 
 /** Moves a group to another node. If none can take it, it is tried again when memory becomes free. */

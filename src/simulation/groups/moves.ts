@@ -4,10 +4,12 @@
  */
 import { isConnected } from '../../model/networks';
 import { missingSwitch } from '../../model/virtual-switches';
-import type { WaitReason } from '../../run/waits';
+import { isRefusalCode } from '../../run/causes';
+import type { WaitReason, Reason } from '../../run/waits';
 import { newRivalOn } from '../placement/affinity';
 import { placeGroup, recordPlacement, rejectionOf, whyNoOtherNode, type Placement } from '../placement/placement';
-import { describeRejection } from '../placement/unplaced';
+import { refusalCauses } from '../placement/refusals';
+import { describeRejection, whyUnplaced } from '../placement/unplaced';
 import { drawbackOf, inContact } from '../questions/networks';
 import { hasLostAllContact, isUp, waitsToJoin } from '../questions/nodes';
 import { addressObstacle, liveObstacle, networkObstacle, suitsProcessors } from '../questions/obstacles';
@@ -168,6 +170,23 @@ function planMove(engine: Engine, group: GroupRun, order: MoveOrder): Plan | Ref
   if (lost) return { why: lost.text, reason: lost.why };
   const obstacle = live ? obstacleToLiveMigration(engine, group, target, order.mayQueue ?? false) : undefined;
   return obstacle ?? { target, live, placement };
+}
+
+/** Returns why no node takes the group in a move to the best possible one; undefined if nodes are not the obstacle. */
+export function whyNotMoved(engine: Engine, group: GroupRun, order: MoveOrder): Reason | undefined {
+  const plan = planMove(engine, group, order);
+  const { owner } = group;
+  if (!('why' in plan) || !owner) return undefined;
+  if (plan.placement) return whyUnplaced(engine, group, plan.placement);
+  if (plan.reason === undefined) return undefined;
+  if (plan.reason !== 'other_processors' && !isRefusalCode(plan.reason)) return { why: 'failed', detail: plan.why };
+  const placement = placeForMove(engine, group, order, true);
+  const refusals = engine.nodeList.flatMap((node) => {
+    const rejection = rejectionOf(group, placement, node);
+    const why = rejection && rejection !== 'ranked_lower' ? rejection : liveObstacle(engine, group, owner, node)?.why;
+    return why ? { node, why } : [];
+  });
+  return { why: plan.reason, causes: refusalCauses(engine, group, refusals) };
 }
 
 /** Checks whether the group could be moved now. */

@@ -260,6 +260,14 @@ function needsAtLeastAsMuch(engine: Engine, group: GroupRun, other: GroupRun): b
   );
 }
 
+/** Returns the reason of a group that needs at least as much as one without a node. Their causes can differ. */
+function whyAlsoUnplaced(engine: Engine, group: GroupRun, ofOther: Reason): Reason {
+  const why = ofOther.why === 'preempted' ? 'memory' : ofOther.why;
+  if (!ofOther.causes) return { why };
+  const placement = placeGroup(engine, group, { trigger: 'start', tried: noNodes });
+  return { why, causes: whyUnplaced(engine, group, placement).causes };
+}
+
 /**
  * Groups that run on a node that is drained or has lost their network, and have found no other so far. They compete
  * with waiting groups for free memory, so `retryWaitingGroups` (consequences.ts) lets them take turns by priority.
@@ -291,7 +299,7 @@ export function placeWaitingGroups(engine: Engine, cause?: number, stuck = noStu
     if (stuck.groups.has(group) || groupsLackingMemory.has(group)) continue;
     const unplaced = turnedDown.find((other) => needsAtLeastAsMuch(engine, group, other))?.unplaced;
     if (unplaced) {
-      setUnplaced(engine, group, unplaced.why === 'preempted' ? { why: 'memory' } : unplaced);
+      setUnplaced(engine, group, whyAlsoUnplaced(engine, group, unplaced));
       continue;
     }
     placeOrQueue(engine, group, why);

@@ -37,11 +37,16 @@ const noRivals: RivalNodes = { avoided: new Set(), excluded: new Set() };
  * Returns the nodes on which the group would meet a rival, now or after its move (*Group Common Properties*). A move to
  * a named node obeys only what is enforced.
  */
-export function nodesOfRivals(engine: Engine, group: GroupRun, obeys: 'all' | 'enforced' = 'all'): RivalNodes {
-  if (group.part.antiAffinityClasses.length === 0) return noRivals;
+export function nodesOfRivals(
+  engine: Engine,
+  group: GroupRun,
+  obeys: 'all' | 'enforced' = 'all',
+  classes = group.part.antiAffinityClasses,
+): RivalNodes {
+  if (classes.length === 0) return noRivals;
   const avoided = new Set<NodeRun>();
   const excluded = new Set<NodeRun>();
-  for (const { members, isEnforced, separates } of group.part.antiAffinityClasses) {
+  for (const { members, isEnforced, separates } of classes) {
     if (!isEnforced && obeys === 'enforced') continue;
     const nodes = isEnforced ? excluded : avoided;
     for (const key of members) {

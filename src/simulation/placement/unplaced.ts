@@ -1,13 +1,15 @@
 /** Why a placement has found no node for a group. */
+import { areSameCauses } from '../../run/causes';
 import { rejectionTexts } from '../../run/rejections';
 import type { Rejection } from '../../run/trace';
 import { placementReasons, type PlacementReason, type Reason } from '../../run/waits';
 import { neededMb } from '../questions/groups';
-import { availableMb } from '../questions/nodes';
+import { availableMb, isUp } from '../questions/nodes';
 import { reachesSource, whyNoPartner, whyNotPrimary } from '../questions/replicas';
 import type { Engine } from '../state/engine';
 import type { GroupRun, NodeRun } from '../state/records';
 import { rejectionOf, type Placement } from './placement';
+import { refusalCauses, type NodeRefusal } from './refusals';
 
 /** Why a node cannot take a role, to follow the name of the node. */
 export function describeRejection(reason: Rejection): string {
@@ -34,7 +36,9 @@ const noMemory: Reason = { why: 'memory' };
 
 /** Returns why a placement that was just made has found no node. What keeps a failover partner out says more than other replicas. */
 export function whyUnplaced(engine: Engine, group: GroupRun, placement: Placement): Reason {
-  if (placement.lackingMemory.length > 0) return noMemory;
+  const { length: fullNodes } = placement.lackingMemory;
+  if (fullNodes > 0 && fullNodes === engine.nodeList.filter(isUp).length) return noMemory;
+  const refusals: NodeRefusal[] = [];
   const { owners } = group.part;
   let [closest, detail]: [PlacementReason, string | undefined] = ['down', undefined];
   let ofPartner: string | undefined;
@@ -45,17 +49,24 @@ export function whyUnplaced(engine: Engine, group: GroupRun, placement: Placemen
     const ofReplica = mayOwn && rejection === 'not_possible_owner' ? whyNotPrimary(engine, group, node) : undefined;
     const own = rejection ?? whyNotTaken(group, node);
     const why = !mayOwn ? 'not_possible_owner' : ofReplica === undefined ? own : 'no_replica';
+    refusals.push({ node, why });
     if (placementReasons.indexOf(why) < placementReasons.indexOf(closest)) [closest, detail] = [why, ofReplica];
     if (group.part.hasReplicas && isFailoverPartner(engine, group, node))
       ofPartner ??= `${node.subject.name} has all data, but ${describeRejection(mayOwn ? own : 'not_possible_owner')}`;
   }
-  return { why: closest, detail: detail && (ofPartner ?? whyNoPartner(engine, group) ?? detail) };
+  if (fullNodes > 0) return { why: 'memory', causes: refusalCauses(engine, group, refusals) };
+  return {
+    why: closest,
+    detail: detail && (ofPartner ?? whyNoPartner(engine, group) ?? detail),
+    causes: closest === 'threshold' || closest === 'isolated' ? undefined : refusalCauses(engine, group, refusals),
+  };
 }
 
 /** Notes why a group has no node. One that was preempted keeps that reason while it finds no memory. */
 export function setUnplaced(engine: Engine, group: GroupRun, reason: Reason): void {
-  if (reason.why === 'memory' && group.queued && group.unplaced?.why === 'preempted') return;
-  const isNew = group.unplaced?.why !== reason.why;
-  group.unplaced = reason;
+  const { unplaced, queued } = group;
+  const staysPreempted = reason.why === 'memory' && queued && unplaced?.why === 'preempted';
+  const isNew = (!staysPreempted && unplaced?.why !== reason.why) || !areSameCauses(unplaced.causes, reason.causes);
+  group.unplaced = staysPreempted ? { ...unplaced, causes: reason.causes } : reason;
   if (isNew) engine.changedSubjects.push(group.subject);
 }

@@ -3,11 +3,13 @@ import { isConfiguration, type GuestCluster } from '../../model/elements';
 import { wholeStoragesOf } from '../../model/needs/storage';
 import { shouldRun } from '../../model/owners';
 import { quorumSetup } from '../../model/quorum';
+import type { Cause } from '../../run/causes';
 import { isTemporary, type Reason, type WaitReason } from '../../run/waits';
 import { memoize } from '../../util/memoize';
 import type { Engine, GuestRun } from '../state/engine';
 import type { GroupRun, LocalMachine, MachineRun, NodeRun, ResourceRun } from '../state/records';
 import type { DiskPart } from '../structure/structure';
+import { manualFailoverSetting, processorCause, quorumCauses, storageCause } from './causes';
 import { cannotAuthenticate, lacksDomainForWitness } from './domain';
 import {
   allProvidersOf,
@@ -60,31 +62,49 @@ export function whyStopped(engine: Engine): Reason {
   const waiting = engine.nodeList.filter(waitsToJoin);
   const lacksDomain = (node: NodeRun): boolean =>
     lacksDomainForWitness(engine, node) || cannotAuthenticate(engine, node);
-  if (!waiting.some(lacksDomain)) return { why: 'quorum' };
+  if (!waiting.some(lacksDomain)) return { why: 'quorum', causes: quorumCauses(engine) };
   const { sides } = divideIntoSides(engine, waiting, (left, right) => inContact(engine, left, right));
   const tallies = sides.map((side) => tallyOf(engine, side, canAccessWitness(engine, side, false)));
-  return { why: tallies.some(({ present, needed }) => present >= needed) ? 'no_domain' : 'quorum' };
+  if (tallies.some(({ present, needed }) => present >= needed)) return { why: 'no_domain' };
+  return { why: 'quorum', causes: quorumCauses(engine) };
 }
 
 const namesOfDisk = memoize((disk: DiskPart): readonly string[] => [describeDisk(disk)]);
+
+/** Returns the causes of some lost disks, if each has one. */
+function causesOfLost(host: Engine, lost: readonly DiskPart[]): readonly Cause[] | undefined {
+  let causes: Cause[] | undefined;
+  for (const disk of lost) {
+    const cause = storageCause(host, disk);
+    if (!cause) return undefined;
+    (causes ??= []).push(cause);
+  }
+  return causes;
+}
 
 /** Returns the reason for disks that are lost: their replicas are taking over, wait for an administrator, or cannot help. */
 function whyLost(host: Engine, lost: readonly DiskPart[]): Reason {
   const [first] = lost;
   // A failed storage keeps thousands of virtual machines down, each for one disk.
   if (first && !first.replica && lost.every((disk) => disk === first))
-    return { why: 'disk', names: namesOfDisk(first) };
+    return { why: 'disk', names: namesOfDisk(first), causes: causesOfLost(host, [first]) };
   const sets = lost.flatMap(({ key }) => {
     const set = host.faults.disks.has(key) ? undefined : host.infrastructure.replicatedDisks.get(key);
     return set && host.faults.withoutSource.has(key) && isCopyWorking(host, set, set.destination) ? set : [];
   });
   const gone = lost.filter(({ key }) => !sets.some(({ disk }) => disk.key === key));
-  if (gone.length > 0) return { why: 'disk', names: [...new Set(gone.map(describeDisk))] };
+  if (gone.length > 0)
+    return { why: 'disk', names: [...new Set(gone.map(describeDisk))], causes: causesOfLost(host, gone) };
   const names = [...new Set(lost.map(describeDisk))];
   const idle = sets.filter(({ takeover }) => !takeover);
   if (idle.length === 0) return { why: 'takeover', names };
   const detail = idle.map(whyNotAutomatic).find((why) => why !== undefined);
-  return detail === undefined ? { why: 'disk', names } : { why: 'no_replica', names, detail };
+  if (detail === undefined) return { why: 'disk', names };
+  const causes = idle.map(({ disk, destination }): Cause => ({
+    code: 'no_replica',
+    setting: manualFailoverSetting(disk.provider?.name ?? '', destination),
+  }));
+  return { why: 'no_replica', names, detail, causes };
 }
 
 /** Returns a reason if some resources need storage that no node can use. */
@@ -163,6 +183,10 @@ function whyFailed(engine: Engine, resource: ResourceRun, owner: NodeRun): Reaso
     };
   const elsewhere = halted === 'given_up' && why !== 'no_domain' ? group.unplaced : undefined;
   if (elsewhere && decisive.has(elsewhere.why) && !isBrokenOnAllOwners(engine, resource)) return elsewhere;
+  if (why === 'other_processors' && resource.savedOn)
+    return { why, names, causes: [processorCause(resource.savedOn, owner)] };
+  if (why === 'memory' && elsewhere?.causes?.some(({ code }) => code === 'memory'))
+    return { why, names, causes: elsewhere.causes };
   if (why !== 'disk') return { why, names, event: faultOnOwner };
   const missing = missingOn(engine, resource, owner);
   const isFileOfProvider = isConfiguration(part.resource) && !lostSharedDisk(engine, resource, owner);
@@ -304,7 +328,7 @@ export function whyGuestIsDown(host: Engine, run: GuestRun): Reason | undefined 
     const { witness } = quorumSetup(engine.cluster);
     const isUnreachable = engine.nodeList.some(({ powered }) => powered) && !canAccessWitness(engine, engine.nodeList);
     const names = witness !== undefined && isUnreachable ? [witness] : undefined;
-    return { why: 'guest_quorum', names, event: engine.stoppedIn };
+    return { why: 'guest_quorum', names, event: engine.stoppedIn, causes: quorumCauses(engine) };
   }
   const ofMembers = whyNoMemberServes(host, run);
   if (ofMembers?.why === 'too_few_hosts') return ofMembers;

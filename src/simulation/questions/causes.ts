@@ -1,0 +1,115 @@
+/** The settings behind a loss of quorum or storage, and behind processors that do not match. */
+import { resiliencyNames } from '../../model/pools';
+import { processorDifference } from '../../model/processors';
+import { quorumSetup } from '../../model/quorum';
+import { siteOf } from '../../model/sites';
+import type { Cause, Setting } from '../../run/causes';
+import { replicaSubject } from '../../run/subjects';
+import type { Engine } from '../state/engine';
+import type { ReplicaRun } from '../state/infrastructure';
+import type { NodeRun } from '../state/records';
+import type { DiskPart } from '../structure/structure';
+import { inContact } from './networks';
+import { isUp, waitsToJoin } from './nodes';
+import { divideIntoSides, isWitnessWorking, tallyOf } from './quorum';
+import { hasPathToDisk, isDiskWorking } from './storage';
+
+/** Returns the name of a site if it has failed. */
+function lostSite({ cluster, faults }: Engine, key: string | undefined): string | undefined {
+  return key !== undefined && faults.locations.has(`site ${key}`) ? cluster.sites.get(key)?.name : undefined;
+}
+
+function causeOfLostWitness(engine: Engine, witness: Setting): Cause {
+  const { cluster, structure } = engine;
+  const { witnessServer, witnessShare } = structure.infrastructure;
+  const storage = cluster.disks.get(quorumSetup(cluster).disk)?.values.storage ?? witnessShare[0]?.storage;
+  const holder = witnessServer ?? cluster.storages.get(storage?.key);
+  const ofHolder = holder && lostSite(engine, siteOf(cluster, holder));
+  if (ofHolder) return { code: 'witness_site', name: ofHolder, setting: witness };
+  const name = lostSite(engine, cluster.settings?.values.witness_site?.key);
+  if (name === undefined) return { code: 'witness_lost', setting: witness };
+  return { code: 'witness_site', name, setting: { kind: 'cluster', name: cluster.name, attribute: 'witness_site' } };
+}
+
+function hasWeight({ node }: NodeRun): boolean {
+  return node.values.node_weight !== 0;
+}
+
+/** Returns a cause if the vote of a witness is all that some nodes lack. */
+function witnessCause(engine: Engine, side: readonly NodeRun[]): Cause | undefined {
+  const { cluster, nodeList } = engine;
+  const setting: Setting = { kind: 'witness', name: cluster.name, attribute: 'witness' };
+  const isHalf = 2 * side.filter(hasWeight).length === nodeList.filter(hasWeight).length;
+  if (quorumSetup(cluster).witness === undefined) return isHalf ? { code: 'no_witness', setting } : undefined;
+  if (isWitnessWorking(engine)) return undefined;
+  const withWitness = tallyOf(engine, side, true);
+  return isHalf || withWitness.present === withWitness.needed ? causeOfLostWitness(engine, setting) : undefined;
+}
+
+/** Returns a cause if some nodes would be a majority with a vote for each of them. */
+function weightCause(engine: Engine, side: readonly NodeRun[]): Cause | undefined {
+  const nodes = side.filter((node) => !hasWeight(node)).map(({ subject }) => subject.name);
+  const [name] = nodes;
+  const hasWitness = quorumSetup(engine.cluster).witness !== undefined && isWitnessWorking(engine);
+  const lostVotes = engine.nodeList.filter((node) => hasWeight(node) && !side.includes(node)).length;
+  if (name === undefined || side.length + Number(hasWitness) <= lostVotes) return undefined;
+  return { code: 'no_vote', nodes, setting: { kind: 'node', name, attribute: 'node_weight' } };
+}
+
+function majorityCause(engine: Engine): Cause | undefined {
+  const { cluster, nodeList } = engine;
+  const sites = nodeList.filter(hasWeight).map(({ node }) => siteOf(cluster, node));
+  const largest = cluster.sites.all.find(({ key }) => 2 * sites.filter((site) => site === key).length > sites.length);
+  const name = lostSite(engine, largest?.key);
+  return name === undefined ? undefined : { code: 'majority_site', name, setting: { kind: 'site', name } };
+}
+
+/** Returns why the remaining nodes have no quorum; undefined if simply too many have failed. */
+export function quorumCauses(engine: Engine): readonly Cause[] | undefined {
+  const waiting = engine.nodeList.filter(waitsToJoin);
+  const [side] = divideIntoSides(engine, waiting, (left, right) => inContact(engine, left, right)).sides;
+  if (!side) return undefined;
+  const cause = witnessCause(engine, side) ?? weightCause(engine, side) ?? majorityCause(engine);
+  return cause && [cause];
+}
+
+/** Returns why a disk is unavailable; undefined if it or its storage has failed by itself. */
+export function storageCause(engine: Engine, disk: DiskPart): Cause | undefined {
+  const { cluster, faults, structure } = engine;
+  const storage = cluster.storages.get(disk.storage?.key);
+  if (!storage || disk.replica || faults.disks.has(disk.key)) return undefined;
+  const { kind, name, key, values } = storage;
+  const site = lostSite(engine, siteOf(cluster, storage));
+  if (site !== undefined) return { code: 'storage_site', name: site, setting: { kind, name, attribute: 'site' } };
+  if (faults.storages.has(key)) return undefined;
+  if (faults.pools.has(key)) return { code: 'pool_quorum', name, setting: { kind, name } };
+  const lostKey = disk.volumes.find((volume) => faults.volumes.has(volume));
+  const lost = structure.pools
+    .find((pool) => pool.storage.key === key)
+    ?.volumes.find((volume) => volume.disk.key === lostKey);
+  if (lost) {
+    const setting: Setting = { kind: 'disk', name: lost.disk.name, attribute: 'resiliency' };
+    return { code: 'resiliency', name: resiliencyNames[lost.resiliency], setting };
+  }
+  if (!isDiskWorking(engine, disk) || engine.nodeList.some((node) => isUp(node) && hasPathToDisk(engine, node, disk)))
+    return undefined;
+  return { code: 'storage_paths', name, setting: { kind, name, attribute: values.nodes ? 'nodes' : 'networks' } };
+}
+
+/** Returns the setting that keeps a replica of a disk or availability group from taking over by itself, if there is one. */
+export function manualFailoverSetting(replicated: string, { settings }: ReplicaRun): Setting | undefined {
+  if (settings.isSynchronous && settings.isAutomatic) return undefined;
+  const { name } = replicaSubject(replicated, settings.name);
+  return { kind: 'replica', name, attribute: settings.isSynchronous ? 'failover_mode' : 'mode' };
+}
+
+/** Returns why a virtual machine that has run on one node cannot continue on the processors of another. */
+export function processorCause(from: NodeRun, { node }: NodeRun): Cause {
+  const code = processorDifference(from.node, node) === 'manufacturer' ? 'processor_vendor' : 'processor_generation';
+  return {
+    code,
+    nodes: [node.name],
+    name: from.node.name,
+    setting: { kind: 'node', name: node.name, attribute: code },
+  };
+}
