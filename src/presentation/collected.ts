@@ -1,5 +1,5 @@
 /** The answer to whether a collected cluster would survive a failure right now. */
-import { describeReason } from '../analysis/failures/losses';
+import { describeReason, reasonKey } from '../analysis/failures/losses';
 import { isFatal, type Outcome } from '../analysis/failures/outcome';
 import { servicesOf } from '../analysis/failures/services';
 import { FailureSimulator } from '../analysis/failures/simulator';
@@ -91,7 +91,7 @@ export function collectedAssumptions({ cluster, design, health }: CollectedClust
 }
 
 function describeLoss({ lost }: Outcome): string {
-  const alike = lost.filter(({ why }) => why === lost[0]?.why);
+  const [alike = []] = groupBy(lost, reasonKey).values();
   const services = alike.map(({ service }) => service);
   return `${describeDown(services, alike)} because ${describeReason(alike)}`;
 }

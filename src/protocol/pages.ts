@@ -1,10 +1,20 @@
 /** The messages and rows that all pages share. Pages import this file at run time, so it declares no requests. */
 
+/** A link to an element or to one of its attributes. */
+export interface SettingLink {
+  readonly label: string;
+  readonly kind: string;
+  readonly name: string;
+  readonly attribute?: string | undefined;
+}
+
 /** A sentence, and the state whose glyph is shown beside it. */
 export interface PageVerdictView {
   readonly state: 'online' | 'failed' | 'pending';
   readonly title: string;
   readonly detail: string;
+  /** The settings that `detail` blames. */
+  readonly links?: readonly SettingLink[];
 }
 
 /** Any message between a page and the extension. */
@@ -39,6 +49,8 @@ export interface AssumptionFix {
   readonly action: (typeof assumptionActions)[number];
   readonly kind: string;
   readonly name: string;
+  /** For `goToText`: the attribute whose line is shown. */
+  readonly attribute?: string | undefined;
 }
 
 /** The buttons of an open question. */

@@ -17,6 +17,8 @@ export interface ResultNote {
 export interface ResultView {
   readonly run: string;
   readonly notes: readonly ResultNote[];
+  /** The lines of the design that keep services down. */
+  readonly links?: readonly { readonly label: string; readonly uri: string; readonly line: number }[];
   /** False if the design does not say what a failure of the run does. */
   readonly isTested: boolean;
   /** An administrator has stepped in. */

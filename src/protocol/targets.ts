@@ -1,5 +1,6 @@
 /** The page *Targets*: whether everything that has a tier is back in time, and what would help. */
 import type { Assumption } from './assumptions';
+import type { SettingLink } from './pages';
 import type { QuestionView } from './questions';
 import type { ToleranceVerdict } from './tolerance';
 
@@ -19,6 +20,8 @@ export interface TargetCase {
   /** The terms of the downtime. `share`: from 0 to 1. */
   readonly parts: readonly { readonly text: string; readonly share: number }[];
   readonly text: string;
+  /** The settings behind a missed target. */
+  readonly links?: readonly SettingLink[];
   /** With their times; empty if there is nothing to step through. */
   readonly actions: readonly string[];
 }

@@ -6,7 +6,7 @@ import { NotificationType, RequestType } from 'vscode-jsonrpc';
 import type { Assumption } from './assumptions';
 import type { AvailabilityView, RateRefusal, TypedRate } from './availability';
 import type { OutdatedParams, StopParams, Refusal } from './jobs';
-import type { AssumptionFix, PlaceMessage } from './pages';
+import type { AssumptionFix, PlaceMessage, SettingLink } from './pages';
 import type { QuestionView } from './questions';
 
 /** Elements that can fail, as `hacluster verify --kinds` names them. The compiler holds this to `FaultKind` of the model. */
@@ -85,6 +85,8 @@ export interface ToleranceVerdict {
   readonly state: string;
   readonly title: string;
   readonly detail: string;
+  /** The settings that `detail` blames. */
+  readonly links?: readonly SettingLink[];
 }
 
 /** The single points of failure, the worst first. */

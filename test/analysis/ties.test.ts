@@ -126,17 +126,21 @@ describe('verdicts about a TPM or a device', () => {
   ])('maintenance counts the losses of a second failure by reason (%#)', (groups, text) => {
     const cluster = clusterOf(withGpus(groups));
     const plan = runToEnd(planMaintenance(cluster, { order: undefined, update_ms: 600_000 }));
-    expect(layOut(maintenanceText(cluster, plan))).toContain(`fails meanwhile, ${text}`);
+    expect(layOut(maintenanceText(cluster, plan))).toMatch(new RegExp(`fails during the maintenance of \\w, ${text}`));
   });
 
   it.each([
     [withGpus([cad]), true, 'it is shut down, and starts on the other node'],
-    [withGpus([cad, render]), false, 'needs another node with a free device'],
+    [
+      withGpus([cad, render]),
+      false,
+      'CAD and Render cannot move because no node that could run them has a free device',
+    ],
     [withGpus([desktop]), false, 'the certificates of its virtual TPM are only on its first owner'],
     [
       withGpus([desktop, machine('Two', 'owner = A', localTpm)]),
       false,
-      'They are off while their nodes restart: the certificates of their',
+      'Desktop and Two cannot move because the certificates of their',
     ],
     [withGpus([outside]), false, 'is shut down with its node'],
   ])('maintenance gives the reason (%#)', (design, isPossible, text) => {

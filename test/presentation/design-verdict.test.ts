@@ -9,6 +9,7 @@ import { verifyTolerance } from '../../src/analysis/tolerance/verify';
 import { failureVerdicts } from '../../src/presentation/side-bar/verdicts';
 import { designVerdict } from '../../src/presentation/tolerance/design-verdict';
 import { verdictOnFailures } from '../../src/presentation/tolerance/single-faults';
+import { verdictView } from '../../src/presentation/tolerance/verdict';
 import { runToEnd } from '../../src/util/slices';
 import { visibleCell, visibleColumns } from '../../webview/tolerance/visible';
 import { clusterOf } from '../support/design';
@@ -48,7 +49,7 @@ const cases: readonly (readonly [name: string, design: string, mark: string, hea
   ['a node that need not be tolerated', designWith({ settings: 'tolerates = 0', nodes: ['', ''], memory: '20GB' }), 'amber', 'Does not survive the loss of N1 or N2', /^If N1/],
   ['fewer nodes than promised', designWith({ settings: 'tolerates = 2', memory: '20GB' }), 'red', 'Does not survive the loss of N1 and N2 together', /^If N1 and N2 fail/],
   ['two even sites', designWith({ nodes: [north, south], rest: sites }), 'green', 'Survives any one node or site', /^The longest/],
-  ['two uneven sites', designWith({ nodes: [north, north, south], rest: sites }), 'amber', 'Survives any one node. The loss of North needs an administrator', /^If site North fails, 2 VMs stay down because the cluster has lost quorum; manual steps recover them\.$/],
+  ['two uneven sites', designWith({ nodes: [north, north, south], rest: sites }), 'amber', 'Survives any one node. The loss of North needs an administrator', /^If site North fails, 2 VMs stay down because the cluster has lost quorum: most of its votes are in the lost site North; manual steps recover them\.$/],
   ['a machine outside the cluster', designWith({ rest: 'virtual_machine L { host = N3  memory = 1GB }' }), 'amber', 'Survives any one node, except 1 VM that is not protected: L', /^The longest/],
   ['long names of nodes', designWith({ nodes: ['', ''], memory: '20GB', rest: onArray }).replaceAll(/N(\d)/g, 'FRANKFURT-HYPERV-PROD-0$1'), 'red', 'Does not survive the loss of FRANKFURT-HYPERV-PROD-01 or 2 other failures', /^If FRANKFURT/],
   ['long names outside the cluster', designWith({ rest: ['Print', 'Backup'].map((name) => `virtual_machine ${name}-Frankfurt { host = N3  memory = 1GB }`).join('\n') }), 'amber', 'Survives any one node, but 2 VMs are not protected', /^The longest/],
@@ -69,6 +70,14 @@ const examples = readdirSync('examples')
   .filter(([, text]) => !/^include /m.test(text));
 
 describe('the verdict on a design', () => {
+  it('links to the element that it blames', () => {
+    const rest = 'affinity_rule Apart { kind = different_node  groups = [A, B] }';
+    const { verdict } = verdictsOf(designWith({ nodes: ['', ''], rest }));
+    expect(verdictView(verdict).links).toEqual([
+      { kind: 'affinity_rule', name: 'Apart', label: 'affinity rule Apart' },
+    ]);
+  });
+
   it('names a network with adapters that was failed as a whole', () => {
     const adapter = 'adapter P { switch = S  networks = [LAN] }';
     const rest = `${onArray}\nswitch S\nnetwork LAN { role = cluster_and_client }`;

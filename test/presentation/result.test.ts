@@ -129,7 +129,7 @@ describe('the result of a run', () => {
       `${siteLost}; at 5m force failover of AG to DR`,
       'red',
       'The cluster stopped: 1 of 3 votes, 2 needed',
-      'Without the votes of DB1 and DB2, it has no quorum. Sales stays down.',
+      'Most of its votes are in the lost site London. Without the votes of DB1 and DB2, it has no quorum. Sales stays down.',
       '“force failover of AG to DR” was refused. Role Sales cannot be moved: the cluster is not running.',
     ],
     [
@@ -145,7 +145,7 @@ describe('the result of a run', () => {
       'at 0s fail disk "A disk"',
       'red',
       'A and SQL stay down',
-      'A: disk A disk is unavailable. SQL: the guest cluster has no quorum while A is down.',
+      'A: disk A disk is unavailable. SQL: the guest cluster has lost quorum: it has no witness.',
     ],
     [
       pair(`server DC\n${database(witness)}`),
@@ -197,7 +197,7 @@ describe('the result of a run', () => {
       forced,
       'red',
       'Lab stays down, and data may be lost in Sales',
-      'No remaining node is a possible owner. Sales moved to DR.',
+      'DR is not a possible owner of LabAG. Sales moved to DR.',
       'Sales was forced to fail over to a replica that may lack data.',
       'An administrator forced quorum and the failover.',
     ],

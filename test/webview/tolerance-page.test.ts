@@ -139,6 +139,15 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
     expect(overflows).toEqual([0, 0]);
   });
 
+  it('links the cause below the verdict to its setting', async () => {
+    const setting = { kind: 'node', name: 'B', attribute: 'virtual_switches' };
+    const detail = 'If A fails, WEB stays down because B has no virtual switch DMZ.';
+    const links = [{ ...setting, label: 'virtual_switches of B' }];
+    const page = await open({ ...table, verdict: { ...table.verdict, detail, links } });
+    await page.getByRole('button', { name: 'Go to virtual_switches of B' }).click();
+    await expect.poll(() => sentByTab(page)).toContainEqual({ type: 'fix', fix: { action: 'goToText', ...setting } });
+  });
+
   it('sends the fix of an assumption', async () => {
     const fix = { action: 'setSite', kind: 'storage', name: 'SAN' } as const;
     const page = await open({ ...table, assumptions: [{ text: 'SAN has no site.', advice: '', untested: 0, fix }] });

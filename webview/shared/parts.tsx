@@ -1,6 +1,8 @@
 /** The parts that all pages share: the verdict, the state of the calculation, and messages in place of a result. */
 import type { ComponentChildren, VNode } from 'preact';
 import type { Refusal } from '../../src/protocol/jobs';
+import type { SettingLink } from '../../src/protocol/pages';
+import { SettingLinks } from './SettingLinks';
 import { IconButton, LinkButton } from './controls';
 import { Icon } from './icons';
 import { StateGlyph } from './drawing';
@@ -11,16 +13,22 @@ export interface PageVerdict {
   readonly state: string;
   readonly title: string;
   readonly detail: string;
+  readonly links?: readonly SettingLink[];
 }
 
 /** The answer in one sentence, with its reason below. Every page begins with it. */
-export function VerdictLine({ verdict: { state, title, detail } }: { readonly verdict: PageVerdict }): VNode {
+export function VerdictLine({ verdict: { state, title, detail, links } }: { readonly verdict: PageVerdict }): VNode {
   return (
     <div class="answer" role="status">
       {state === 'pending' ? <Icon name="warning" size={20} /> : <StateGlyph state={state} size={20} />}
       <div>
         <h2>{title}</h2>
-        {detail !== '' && <p>{detail}</p>}
+        {detail !== '' && (
+          <p>
+            {detail}
+            <SettingLinks links={links} />
+          </p>
+        )}
       </div>
     </div>
   );

@@ -109,6 +109,11 @@ export function Result({ run: { currentStep, view, result, remedies, recovery },
   const passed = expectations.filter(({ state }) => state === 'passed').length;
   return (
     <div class="result">
+      {result?.links?.map(({ label, uri, line }) => (
+        <p key={label}>
+          <LinkButton onClick={() => send({ type: 'place', uri, line })}>{`Go to ${label}`}</LinkButton>
+        </p>
+      ))}
       {notes.length > 0 && (
         <ul class="rows notes">
           {notes.map(({ mark, text }) => (

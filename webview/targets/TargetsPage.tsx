@@ -3,6 +3,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import type { TargetCase, TargetCell, TargetOffer, TargetRow, TargetSection } from '../../src/protocol/targets';
 import { Assumptions } from '../shared/Assumptions';
 import { Questions } from '../shared/Questions';
+import { SettingLinks } from '../shared/SettingLinks';
 import { Button, LinkButton } from '../shared/controls';
 import { StateGlyph } from '../shared/drawing';
 import { Icon } from '../shared/icons';
@@ -36,7 +37,7 @@ function Figure(cell: TargetCell): VNode {
   );
 }
 
-function Case({ title, parts, text, actions, onStep }: TargetCase & { readonly onStep: () => void }): VNode {
+function Case({ title, parts, text, links, actions, onStep }: TargetCase & { readonly onStep: () => void }): VNode {
   return (
     <div>
       <header>
@@ -52,7 +53,12 @@ function Case({ title, parts, text, actions, onStep }: TargetCase & { readonly o
           ))}
         </ol>
       )}
-      {text !== '' && <p>{text}</p>}
+      {(text !== '' || links) && (
+        <p>
+          {text}
+          <SettingLinks links={links} />
+        </p>
+      )}
     </div>
   );
 }

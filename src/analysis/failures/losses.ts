@@ -2,15 +2,18 @@
 import type { Cluster } from '../../model/cluster';
 import { isService } from '../../model/elements';
 import { findGroup } from '../../model/guest-clusters';
+import { isRefusalCode, refusalReasons, type Cause, type Setting } from '../../run/causes';
 import { lostResourcesOfPartialRole } from '../../run/partial-roles';
 import { downSubjectsOf } from '../../run/status/statuses';
 import { subjectKey, type Outage, type Run } from '../../run/trace';
-import { isTemporary, type Wait, type WaitReason } from '../../run/waits';
-import { distinct, groupBy } from '../../util/arrays';
+import { isTemporary, type Wait, type WaitReason, type Reason } from '../../run/waits';
+import { distinct, groupBy, present } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
 import { shortListOf } from '../../util/text';
+import { clauseKey, describeCauses } from './causes';
 import { downReasonOf, downReasonTexts, type DownReason } from './reasons';
 import type { Service } from './services';
+import { distinctSettings, withoutLines, type Cite } from './settings';
 
 /** A role that is down. If it is partially online, `lost` and `left` divide its services. */
 interface Part {
@@ -26,10 +29,13 @@ export interface Loss {
   readonly why: DownReason;
   /** The reason as the engine has it, which can be more exact. */
   readonly exactWhy?: WaitReason | undefined;
-  /** With the exact reason `failed`: why the resource fails, such as an address outside its subnet. */
+  /** Why a resource fails, such as an address outside its subnet, or why a replica does not take over. */
   readonly detail?: string | undefined;
   /** With the reason `disk`: what it lacks, such as `disk LUN1`. */
   readonly missing?: readonly string[] | undefined;
+  /** The resource that fails, or takes too long. */
+  readonly resource?: string | undefined;
+  readonly causes?: readonly Cause[] | undefined;
   /** What is down of a service that still runs in part: roles of a guest cluster, or the role itself. */
   readonly parts?: readonly Part[] | undefined;
 }
@@ -56,13 +62,42 @@ export function obstacleDuring({ waits }: Outage): Wait | undefined {
 export function lossIn(run: Run, service: Service, obstacle?: Wait): Loss {
   const wait = openOutageOf(run, service)?.waits.at(-1) ?? obstacle;
   if (!wait) throw new Error(`The simulation has recorded no reason why ${service.name} is down.`);
+  return lossFor(service, wait);
+}
+
+export function lossFor(service: Service, { why, detail, names, causes }: Reason): Loss {
   return {
     service,
-    why: downReasonOf(wait.why),
-    exactWhy: wait.why,
-    detail: wait.why === 'failed' ? wait.detail : undefined,
-    missing: wait.why === 'disk' ? wait.names : undefined,
+    why: downReasonOf(why),
+    exactWhy: why,
+    detail: why === 'failed' || why === 'no_replica' ? detail : undefined,
+    missing: why === 'disk' ? names : undefined,
+    resource: why === 'failed' || why === 'timeout' ? names?.[0] : undefined,
+    causes,
   };
+}
+
+/** Returns the longest wait of some outages that does not end by itself; undefined if they only took time. */
+export function longestObstacle(outages: readonly Outage[]): Wait | undefined {
+  let longest: Wait | undefined;
+  let longest_ms = 0;
+  for (const { waits, to_ms } of outages)
+    for (const [index, wait] of waits.entries()) {
+      const ms = (waits[index + 1]?.from_ms ?? to_ms ?? Infinity) - wait.from_ms;
+      if (isTemporary(wait.why) || ms <= longest_ms) continue;
+      longest = wait;
+      longest_ms = ms;
+    }
+  return longest;
+}
+
+/**
+ * Returns the one word that is reported for a loss. Its `why` is `memory` whenever more memory would help, but memory
+ * is not blamed while a node that has enough is refused for another reason.
+ */
+export function blamedReason({ why, causes = [] }: Loss): DownReason {
+  const other = causes.map(({ code }) => code).find((code) => code !== 'memory');
+  return why === 'memory' && other && isRefusalCode(other) ? downReasonOf(refusalReasons[other]) : why;
 }
 
 /** Adds to a loss which roles are down, if its service still runs in part at the end of the run. */
@@ -126,26 +161,101 @@ const pluralTexts: Readonly<Partial<Record<DownReason, string>>> = {
 const exactTexts: Readonly<Partial<Record<WaitReason, string>>> = {
   other_processors: 'a saved state cannot be restored on other processors',
   no_partner: 'no other node can confirm that the remaining client network works',
-  failed: 'a resource has failed and does not start again',
-  timeout: 'a resource needs longer to start than its pending timeout',
 };
 
-/** Returns the reason of the first loss, to follow the names of all: `disk LUN1 is unavailable`, `clients cannot reach them`. */
-export function describeReason(losses: readonly Omit<Loss, 'service'>[]): string {
-  const why = losses[0]?.why;
-  if (!why) return '';
+/** These follow the name of a resource. */
+const resourceTexts: Readonly<Partial<Record<WaitReason, string>>> = {
+  failed: 'has failed and does not start again',
+  timeout: 'needs longer to start than its pending timeout',
+};
+
+/** The reasons that follow from one attribute: of the service, its resource or the cluster. */
+const ownSettings: Readonly<Partial<Record<string, Required<Omit<Setting, 'name'>>>>> = {
+  local_tpm: { kind: 'virtual_machine', attribute: 'virtual_tpm' },
+  tied_by_device: { kind: 'virtual_machine', attribute: 'assigned_devices' },
+  no_device: { kind: 'virtual_machine', attribute: 'assigned_devices' },
+  too_few_processors: { kind: 'virtual_machine', attribute: 'processors' },
+  not_clustered: { kind: 'virtual_machine', attribute: 'host' },
+  threshold: { kind: 'group', attribute: 'failover_threshold' },
+  no_auto_start: { kind: 'group', attribute: 'priority' },
+  timeout: { kind: 'resource', attribute: 'online_time' },
+  no_domain: { kind: 'cluster', attribute: 'domain_controllers' },
+};
+
+function ownSetting({ service, resource }: Loss, why: string): Setting | undefined {
+  const own = ownSettings[why];
+  if (!own) return undefined;
+  const names: Partial<Record<Setting['kind'], string | undefined>> = {
+    virtual_machine: service.machine?.name,
+    group: service.group?.name,
+    resource,
+    cluster: 'the cluster',
+  };
+  const name = names[own.kind];
+  return name === undefined ? undefined : { ...own, name };
+}
+
+function causesOf(loss: Loss): readonly Cause[] {
+  return (loss.causes ?? []).map((cause) =>
+    cause.setting ? cause : { ...cause, setting: ownSetting(loss, cause.code) },
+  );
+}
+
+/** Returns the settings that the reasons of some losses are about. */
+export function settingsBehind(losses: readonly Loss[]): readonly Setting[] {
+  return distinctSettings(
+    losses.flatMap((loss) =>
+      loss.causes
+        ? causesOf(loss).flatMap(({ setting }) => present(setting))
+        : present(ownSetting(loss, loss.exactWhy ?? loss.why)),
+    ),
+  );
+}
+
+/** Returns the causes of a loss, unless the text of its reason says as much. */
+function furtherCauses({ why, causes = [] }: Loss): readonly Cause[] {
+  const isSaid = why === 'no_replica' || causes.every(({ code }) => code === why && code in ownSettings);
+  return isSaid ? [] : causes;
+}
+
+/** Is equal for losses that one sentence explains. */
+export function reasonKey(loss: Loss): string {
+  return [loss.why, loss.detail, ...distinct(furtherCauses(loss).map(clauseKey))].join(';');
+}
+
+function describeWithoutCauses(why: DownReason, losses: readonly Loss[]): string {
+  const common = <T>(valueOf: (loss: Loss) => T): T | undefined => {
+    const values = distinct(losses.map(valueOf));
+    return values.length === 1 ? values[0] : undefined;
+  };
   const missing = why === 'disk' ? distinct(losses.flatMap((loss) => loss.missing ?? [])) : [];
   if (missing.length > 0) return `${shortListOf(missing, 3)} ${missing.length === 1 ? 'is' : 'are'} unavailable`;
-  const details = distinct(losses.map(({ detail }) => detail));
-  if (details.length === 1 && details[0]) return details[0];
-  const texts = distinct(losses.map((loss) => loss.exactWhy && exactTexts[loss.exactWhy]));
-  if (texts.length === 1 && texts[0]) return texts[0];
-  return (losses.length > 1 ? pluralTexts[why] : undefined) ?? downReasonTexts[why];
+  const detail = common((loss) => loss.detail);
+  if (detail) return why === 'no_replica' ? `${downReasonTexts[why]}: ${detail}` : detail;
+  const exactWhy = common((loss) => loss.exactWhy);
+  const ofResource = exactWhy && resourceTexts[exactWhy];
+  if (ofResource)
+    return `${common(({ resource }) => resource && `resource ${resource}`) ?? 'a resource'} ${ofResource}`;
+  return (
+    (exactWhy && exactTexts[exactWhy]) ?? (losses.length > 1 ? pluralTexts[why] : undefined) ?? downReasonTexts[why]
+  );
+}
+
+/** Returns the reason of the first loss, to follow the names of all: `disk LUN1 is unavailable`, `B has no virtual switch DMZ`. */
+export function describeReason(losses: readonly Loss[], cite: Cite = withoutLines): string {
+  const [first] = losses;
+  if (!first) return '';
+  const key = reasonKey(first);
+  const alike = losses.filter((loss) => reasonKey(loss) === key);
+  if (furtherCauses(first).length === 0) return describeWithoutCauses(first.why, losses) + cite(settingsBehind(alike));
+  const causes = alike.flatMap(causesOf);
+  if (causes.some(({ code }) => isRefusalCode(code))) return describeCauses(causes, alike.length, cite);
+  return `${describeWithoutCauses(first.why, alike)}: ${describeCauses(causes, alike.length, cite)}`;
 }
 
 /** Says why a forced failover does not bring some services back; empty without any. */
 export function describeFutileFailover(losses: readonly Loss[] = []): string {
-  const sentences = [...groupBy(losses, ({ why }) => why).values()].map((some) => {
+  const sentences = [...groupBy(losses, reasonKey).values()].map((some) => {
     const names = some.map(({ service }) => service.name);
     return `A forced failover would not bring back ${shortListOf(names, 3)}: ${describeReason(some)}.`;
   });

@@ -1,10 +1,11 @@
 /** An outcome in words, in three lengths: a cell, a row and a headline. Findings, commands, pages and reports use these. */
 import { formatRounded } from '../../model/duration';
 import { elementKinds, locationKinds, type FaultKind } from '../../model/kinds';
+import type { Setting } from '../../run/causes';
 import { distinct, groupBy, present } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber, formatSome } from '../../util/text';
 import type { Fault } from './faults';
-import { describeReason, type Loss } from './losses';
+import { describeReason, reasonKey, settingsBehind, type Loss } from './losses';
 import {
   isAnyApplicationDown,
   lostApplications,
@@ -16,6 +17,7 @@ import {
   type Outcome,
 } from './outcome';
 import type { Service, ServiceKind } from './services';
+import type { Cite } from './settings';
 
 /** What each kind of service is called. */
 export const serviceNouns: Readonly<Record<ServiceKind, string>> = {
@@ -155,11 +157,12 @@ export function formatLost(losses: readonly Loss[], max?: number): string {
 export function describeByReason(
   losses: readonly Loss[],
   describe: (services: readonly Service[], reason: string) => string,
+  cite?: Cite,
 ): readonly string[] {
-  return [...groupBy(losses, ({ why }) => why).values()].map((some) =>
+  return [...groupBy(losses, reasonKey).values()].map((some) =>
     describe(
       some.map(({ service }) => service),
-      describeReason(some),
+      describeReason(some, cite),
     ),
   );
 }
@@ -274,8 +277,14 @@ export function outcomeHeadline(outcome: Outcome, total?: number): string {
   const [first] = lost;
   if (!first) return '';
   if (faults.length === 0) return `${first.service.name} is down because ${describeReason([first])}`;
-  const isSame = lost.every(({ why }) => why === first.why);
+  const isSame = lost.every((loss) => reasonKey(loss) === reasonKey(first));
   const example = isSame ? '' : `, ${formatLost([first])} for example`;
   const who = describeDown(down, lost, (some) => formatServices(some, total));
   return `${describeCondition(outcome)}, ${who}${example} because ${describeReason(isSame ? lost : [first])}${describeStepsAndData(outcome, '; ')}`;
+}
+
+/** Returns the settings behind the reason that {@link outcomeHeadline} gives. */
+export function headlineSettings({ lost }: Outcome): readonly Setting[] {
+  const [alike = []] = groupBy(lost, reasonKey).values();
+  return settingsBehind(alike);
 }

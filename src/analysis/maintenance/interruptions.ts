@@ -9,7 +9,7 @@ import { replicaSubject } from '../../run/subjects';
 import type { Outage, Run, TraceEvent } from '../../run/trace';
 import type { WaitReason } from '../../run/waits';
 import { groupBy } from '../../util/arrays';
-import { lossIn, withParts } from '../failures/losses';
+import { lossIn, withParts, blamedReason, longestObstacle, lossFor, type Loss } from '../failures/losses';
 import type { DownReason } from '../failures/reasons';
 import { findService, type Service } from '../failures/services';
 import type { HostUpdate } from './update-host';
@@ -55,6 +55,8 @@ export interface PlannedOutage {
   readonly waitsForHost: boolean;
   /** Why it is still down at the end; undefined if it returns. */
   readonly staysDown: DownReason | undefined;
+  /** What keeps it down; undefined if it only takes time to move. */
+  readonly cause: Loss | undefined;
   /** Whether it does not return, but is partially online at the end. */
   readonly isPartial: boolean;
 }
@@ -215,13 +217,15 @@ export function interruptionsIn(
     const spans = ({ started_ms, resumed_ms }: HostUpdate): boolean =>
       outage.from_ms < started_ms && (outage.to_ms ?? end_ms) >= resumed_ms;
     const loss = outage.to_ms === null ? withParts(cluster, run, lossIn(run, service)) : undefined;
+    const obstacle = longestObstacle([outage]);
     found.set(key, {
       service,
       why,
       ms: (before?.ms ?? 0) + ms,
       during: [...during, { host, ms: (earlier?.ms ?? 0) + ms }],
       waitsForHost: before?.waitsForHost === true || (why !== 'reconnect' && steps.some(spans)),
-      staysDown: loss?.why,
+      staysDown: loss && blamedReason(loss),
+      cause: loss ?? before?.cause ?? (obstacle && lossFor(service, obstacle)),
       isPartial: loss?.parts?.every(({ isPartial }) => isPartial) ?? false,
     });
   }

@@ -11,6 +11,7 @@ import type { TimedAction } from '../../run/input';
 import { endState, type ClusterState } from '../../run/state';
 import type { Run } from '../../run/trace';
 import { StepwiseRun } from '../../simulation/simulate';
+import { unique } from '../../util/arrays';
 import { mapProgress } from '../../util/slices';
 import { outageLengthsIn } from '../failures/applications';
 import type { Loss } from '../failures/losses';
@@ -29,7 +30,7 @@ import {
 import { missingMb, proposeMoves } from './memory-moves';
 import { missedRtosIn, type MissedRto } from './missed-targets';
 import { savePeriodsIn, saveTimeBetween, type SaveTime } from './save-time';
-import { SecondFailures, type StepRisks } from './second-failure';
+import { SecondFailures, isUnacceptable, type StepRisks } from './second-failure';
 import {
   bringHostBack,
   machineNames,
@@ -103,6 +104,31 @@ const graveReasons: readonly InterruptionReason[] = ['quorum', 'storage', 'stuck
 /** Checks whether an interruption makes a plan impossible. */
 function preventsPlan({ why, waitsForHost, staysDown }: PlannedOutage): boolean {
   return waitsForHost || staysDown !== undefined || graveReasons.includes(why);
+}
+
+/** Returns why a plan has an outage: what a drain cannot move, and what is down for another reason. Each service has one entry. */
+export function outageCauses(plan: Maintenance): Readonly<Record<'unmoved' | 'down', readonly Loss[]>> {
+  const { steps, breakdowns, downAtRest, interrupted } = plan;
+  // The plan itself stops roles only for a drain that lacks memory.
+  const outages = interrupted.filter((outage) => preventsPlan(outage) && outage.cause?.exactWhy !== 'stopped');
+  const ofBreakdowns = outages.filter(({ why }) => breakdowns.some(({ kind }) => kind === why));
+  const causesOf = (some: readonly PlannedOutage[]): readonly Loss[] => some.flatMap(({ cause }) => cause ?? []);
+  const refusals = new Set(steps.flatMap((step) => step.refusals));
+  const all = unique(
+    [...downAtRest, ...causesOf(ofBreakdowns), ...refusals, ...causesOf(outages)],
+    ({ service }) => service,
+  );
+  return { unmoved: all.filter((loss) => refusals.has(loss)), down: all.filter((loss) => !refusals.has(loss)) };
+}
+
+/**
+ * Checks whether a possible plan needs no caution. A role without virtual machines cannot move without an interruption.
+ * A volume that one failed drive would stop has a single copy of its newest data.
+ */
+export function isGoodPlan(cluster: Cluster, { interrupted, missedRtos, steps }: Maintenance): boolean {
+  const isRisky = ({ risk, repairRisk, driveRisk }: MaintenanceStep): boolean =>
+    driveRisk !== undefined || isUnacceptable(cluster, risk) || isUnacceptable(cluster, repairRisk);
+  return missedRtos.length === 0 && interrupted.every(({ why }) => why === 'moved') && !steps.some(isRisky);
 }
 
 /** Returns how long no second node may fail, ms. */

@@ -1,4 +1,5 @@
 /** Whether a second node may fail while one is in maintenance. */
+import type { Cluster } from '../../model/cluster';
 import { domainControllersOf } from '../../model/needs/needs';
 import { witnessNeedsDomain } from '../../model/quorum';
 import type { TimedAction } from '../../run/input';
@@ -27,6 +28,11 @@ export interface SecondFailureRisk extends Outcome {
   readonly needsWitness: boolean;
   /** When the cluster has a reserve again, ms from the start of the plan. */
   readonly until_ms: number;
+}
+
+/** A node in maintenance uses up the one failure that most designs tolerate, so a second one only counts if it can cost data. */
+export function isUnacceptable({ tolerates }: Cluster, risk: SecondFailureRisk | undefined): boolean {
+  return risk !== undefined && (tolerates > 1 || risk.dataAtRisk.length > 0);
 }
 
 export interface StepRisks {

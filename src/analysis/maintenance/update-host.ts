@@ -13,6 +13,8 @@ import type { ClusterState } from '../../run/state';
 import { replicaSubject } from '../../run/subjects';
 import type { TraceEvent } from '../../run/trace';
 import type { StepwiseRun } from '../../simulation/simulate';
+import { lossFor, type Loss } from '../failures/losses';
+import { findService } from '../failures/services';
 import { freeMemoryIn, groupMemoryMb } from '../placement/snapshot';
 import type { MemoryMove } from './memory-moves';
 
@@ -59,8 +61,8 @@ export interface HostUpdate {
   readonly rolesAtShutdown: readonly GroupMove[];
   /** The groups of stuck virtual machines that a node could have taken with more free memory. */
   readonly lackingMemory: readonly Group[];
-  /** The roles that are left behind, although only anti-affinity keeps them off another node. */
-  readonly keptApart: readonly string[];
+  /** Why the drain has left services behind. */
+  readonly refusals: readonly Loss[];
   /** Stuck virtual machines and roles that are off until the host is back. */
   readonly off: readonly string[];
   /** Groups that the cluster stops to free memory for others. */
@@ -141,14 +143,22 @@ function performMoves(cluster: Cluster, run: StepwiseRun, moves: readonly Memory
   });
 }
 
-/** Checks whether a node was refused for a group for a reason. */
-function isRejectedFor(why: 'memory' | 'affinity', events: readonly TraceEvent[], { name }: Group): boolean {
+/** Checks whether a node was refused for a group because of its memory. */
+function isRejectedForMemory(events: readonly TraceEvent[], { name }: Group): boolean {
   return events.some(
     (event) =>
       event.kind === 'placement' &&
       event.subject.name === name &&
-      candidatesOf(event).some(({ rejected_by }) => rejected_by === why),
+      candidatesOf(event).some(({ rejected_by }) => rejected_by === 'memory'),
   );
+}
+
+function refusalsOf(cluster: Cluster, run: StepwiseRun, group: Group): readonly Loss[] {
+  const reason = run.whyLeftBehind(group);
+  if (!reason) return [];
+  return [group, ...machinesOf(group)]
+    .flatMap((element) => findService(cluster, element) ?? [])
+    .map((service) => lossFor(service, reason));
 }
 
 /** Returns the groups that were preempted by others. */
@@ -319,8 +329,8 @@ export function takeHostDown(
     failovers: failovers.map(moveOf),
     movedFirst: movedFirst.map(moveOf),
     stuck,
-    lackingMemory: left.filter((group) => isStuck(group) && isRejectedFor('memory', events, group)),
-    keptApart: left.filter((group) => isRejectedFor('affinity', events, group)).map(({ name }) => name),
+    lackingMemory: left.filter((group) => isStuck(group) && isRejectedForMemory(events, group)),
+    refusals: left.flatMap((group) => refusalsOf(cluster, run, group)),
     stuckRoles: roles.filter((role) => !movedRoles.includes(role)).map(({ name }) => name),
   };
 

@@ -11,29 +11,35 @@ import {
   type MaintenanceRun,
   simulateMaintenance,
 } from '../maintenance/plan';
-import { SecondFailures } from '../maintenance/second-failure';
+import { SecondFailures, isUnacceptable } from '../maintenance/second-failure';
 import { cautiousCluster } from './cautious-cluster';
 import { openQuestions } from './open-questions';
 import type { Consequence, OpenQuestion } from './question';
 import type { Trial, Work } from './trials';
+
+/** Which second failures raise a question. */
+type Risks = 'all' | 'unacceptable';
 
 /** Tries second failures on a variant, in the steps in which the plan survives them. */
 function* furtherRisk(
   plan: Maintenance,
   simulator: FailureSimulator,
   { run, updates, breakdowns }: MaintenanceRun,
+  risks: Risks,
 ): Work<Consequence | undefined> {
   const secondFailures = new SecondFailures(simulator, run);
   for (const [done, update] of updates.entries()) {
     if (plan.steps.some(({ host, risk }) => host === update.host && risk)) continue;
     const work = secondFailures.risksOf(update, waitingFor(update, simulator.cluster, run, updates, breakdowns));
     const { risk } = yield* mapProgress(work, () => ({ done, total: updates.length }));
-    if (risk) return { kind: 'secondFailure', host: update.host, risk };
+    if (risk && (risks === 'all' || isUnacceptable(simulator.cluster, risk)))
+      return { kind: 'secondFailure', host: update.host, risk };
   }
   return undefined;
 }
 
-export function* maintenanceQuestions(
+function* questionsAbout(
+  risks: Risks,
   cluster: Cluster,
   request: MaintenanceRequest,
   plan: Maintenance,
@@ -54,7 +60,26 @@ export function* maintenanceQuestions(
     // Other owners change who is moved, and so who is interrupted.
     const isComparable = !open.some(({ owners }) => owners);
     if (isComparable && further.length > 0) return { kind: 'interrupted', services: distinct(further) };
-    return yield* furtherRisk(plan, simulator, variant);
+    return yield* furtherRisk(plan, simulator, variant, risks);
   };
   return yield* openQuestions(cluster, { trials: [trial], judgesTimes: true, isOneRun: true });
+}
+
+/** Checks whether only a second failure depends on a question, and the plan would be good with that risk too. */
+export function isAboutAcceptedRisk(cluster: Cluster, question: OpenQuestion): boolean {
+  if (question.kind !== 'guess' || question.consequence.kind !== 'secondFailure') return false;
+  return !isUnacceptable(cluster, question.consequence.risk);
+}
+
+export function* maintenanceQuestions(
+  cluster: Cluster,
+  request: MaintenanceRequest,
+  plan: Maintenance,
+): Work<readonly OpenQuestion[]> {
+  const questions = yield* questionsAbout('all', cluster, request, plan);
+  if (questions.length === 0 || !questions.every((question) => isAboutAcceptedRisk(cluster, question)))
+    return questions;
+  // The search stops at the first consequence of a guess, which can hide a graver one.
+  const graver = yield* questionsAbout('unacceptable', cluster, request, plan);
+  return graver.length > 0 ? graver : questions;
 }

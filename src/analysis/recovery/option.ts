@@ -5,6 +5,7 @@ import type { Backup, Disk, Element, Replica, Server, Storage, Vhd, Group } from
 import type { FaultKind } from '../../model/kinds';
 import type { Targets } from '../../model/tiers';
 import type { TimedAction } from '../../run/input';
+import type { Loss } from '../failures/losses';
 import type { UntestedFaults } from '../failures/outcome';
 
 /** These words are part of the JSON output. */
@@ -70,6 +71,8 @@ export interface RecoveryOption {
   /** With these, `simulate` shows the downtime. Undefined if that is calculated, or has no end. */
   readonly actions?: readonly TimedAction[] | undefined;
   readonly copy?: Copy | undefined;
+  /** What keeps it, or the service that it waits for, from failing over at once. */
+  readonly obstacle?: Loss | undefined;
   /** Why the copy does not start. */
   readonly cannotStart?: 'memory' | 'cut_off' | 'local_tpm' | 'devices' | undefined;
   /** Bytes of memory that the server lacks for the turn of the replica. */

@@ -14,8 +14,9 @@ import { groupBy, sumBy } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
 import { runToEnd } from '../../util/slices';
 import { repairTimeOf } from '../availability/rates';
-import { outageLengthsIn } from '../failures/applications';
+import { outageLengthsIn, serviceOfMember } from '../failures/applications';
 import { recoversWithItsMembers } from '../failures/group-traits';
+import { longestObstacle, lossFor } from '../failures/losses';
 import { findService } from '../failures/services';
 import type { FailureSimulator, FailureOutcome } from '../failures/simulator';
 import { findAffectedMembers } from './affected';
@@ -197,6 +198,15 @@ export class SimulatedRecovery {
     return largestFigure([read.lossOf(member), ...replicas.map((one) => lossOfReplica(one))]);
   }
 
+  /** A role of a guest cluster has no reasons of its own. It has those of the guest cluster while that lacks quorum. */
+  #outagesOf(member: Member): readonly Outage[] {
+    const own = this.#outages.get(subjectKey(subjectOfMember(member)));
+    if (own) return own;
+    const service = serviceOfMember(this.simulator.cluster, member);
+    const ofService = (service && this.#outages.get(subjectKey(service))) ?? [];
+    return ofService.filter(({ waits }) => waits.some(({ why }) => why === 'guest_quorum'));
+  }
+
   /** `needed`: the option of what the member consists of. */
   withoutRepair(member: Member, read: ReadRun, needed = keepsRunning): RecoveryOption {
     const { cluster } = this.simulator;
@@ -204,19 +214,18 @@ export class SimulatedRecovery {
     if (member.kind === 'virtual_machine' && ms + dataLoss.ms === 0) return keepsRunning;
     const isAutomatic = read === this.#failed;
     const waiting = needed.waitsFor && needed.downtime.ms >= ms ? needed.waitsFor : member;
+    const outages = this.#outagesOf(waiting);
+    const obstacle = longestObstacle(outages);
+    const service = obstacle?.causes && serviceOfMember(cluster, waiting);
     const own: RecoveryOption = {
       method: ms === 0 ? 'none' : isAutomatic ? 'automatic' : 'administrator',
       downtime: { ms },
       dataLoss,
       parts: isAutomatic
-        ? partsOf(
-            read,
-            member,
-            partsBeforeStart(this.#outages.get(subjectKey(subjectOfMember(waiting))) ?? []),
-            'start',
-          )
+        ? partsOf(read, member, partsBeforeStart(outages), 'start')
         : partsOf(read, member, [{ kind: 'reaction', ms: reactionTimeOf(cluster) }], 'steps'),
       actions: read.run.input.actions,
+      obstacle: service && lossFor(service, obstacle),
       waitsFor: waiting === member ? undefined : waiting,
     };
     return withLossOf(own, needed);

@@ -7,7 +7,7 @@ import { formatMemory, bytesPerMb } from '../../model/memory';
 import type { Scope, TierHolder } from '../../model/tiers';
 import { distinct } from '../../util/arrays';
 import { formatCount, formatList, formatSome, paragraph } from '../../util/text';
-import type { Loss } from '../failures/losses';
+import { describeReason, type Loss } from '../failures/losses';
 import type { Service } from '../failures/services';
 import {
   describeByReason,
@@ -63,6 +63,11 @@ export function describeUntilRepair(losses: readonly Loss[]): string {
   const describe = (some: readonly Service[], why: string): string =>
     `Until a repair, ${describeDown(some, losses, formatServiceNames)}: ${why}.`;
   return paragraph(...describeByReason(losses, describe));
+}
+
+/** Returns `G is down because the guest cluster has lost quorum: it has no witness.`; undefined if it only takes time. */
+export function describeObstacle({ obstacle }: RecoveryOption): string | undefined {
+  return obstacle && `${obstacle.service.name} is down because ${describeReason([obstacle])}.`;
 }
 
 export function describeLostCopy(

@@ -1,6 +1,7 @@
 /** `hacluster compare`: compares a design with a cluster or another design. */
 
 import path from 'node:path';
+import { blamedReason } from '../../analysis/failures/losses';
 import type { Interruption } from '../../analysis/failures/outcome';
 import {
   consequencesOf,
@@ -98,7 +99,7 @@ function faultsOf({ node, outcome }: Consequence): readonly string[] {
 }
 
 function regressionJson(regression: Consequence): unknown {
-  const lost = regression.outcome?.lost.map(({ service, why }) => ({ ...namedJson(service), why }));
+  const lost = regression.outcome?.lost.map((loss) => ({ ...namedJson(loss.service), why: blamedReason(loss) }));
   return { faults: faultsOf(regression), lost };
 }
 

@@ -1,4 +1,5 @@
 /** `hacluster maintenance`: plans updates of all nodes. */
+import { blamedReason } from '../../analysis/failures/losses';
 import type { PlannedOutage } from '../../analysis/maintenance/interruptions';
 import {
   planMaintenance,
@@ -14,6 +15,7 @@ import { maintenanceSettingsOf } from '../../model/maintenance';
 import { describeImpossible, describeWarnings } from '../../presentation/maintenance/advice';
 import { maintenanceText } from '../../presentation/maintenance/text';
 import { questionViews } from '../../presentation/questions/view';
+import { citeLines } from '../../presentation/settings';
 import type { QuestionView } from '../../protocol/questions';
 import { runToEnd } from '../../util/slices';
 import { printedOutcome, formatJson, type CommandOutcome, type MaintenanceCall, type OnProgress } from '../call';
@@ -22,7 +24,7 @@ import { hostNamed, notRunOutcome, questionJson, runWithProgress, withDesignErro
 
 function riskJson({ host, down, lost }: NonNullable<MaintenanceStep['risk']>): unknown {
   const vms = down.filter(({ machine }) => machine).length;
-  return { host, vms, groups: down.length - vms, why: lost[0]?.why };
+  return { host, vms, groups: down.length - vms, why: lost[0] && blamedReason(lost[0]) };
 }
 
 function moveReport({ machine, to, mode, ms }: MaintenanceMove): object {
@@ -109,7 +111,7 @@ export function maintenanceCommand(call: MaintenanceCall, stdin: Uint8Array, onP
     questionViews(cluster, runToEnd(maintenanceQuestions(cluster, request, plan)));
   const texts = {
     json: () => formatJson({ ...report(plan), open_questions: questions().map(questionJson) }),
-    text: () => withDesignErrors(maintenanceText(cluster, plan, questions()), design),
+    text: () => withDesignErrors(maintenanceText(cluster, plan, questions(), citeLines(design)), design),
     scenario: () => maintenanceScenario(cluster, plan),
     powershell: () => maintenanceChecklist(cluster, plan, describeWarnings(plan)),
   };

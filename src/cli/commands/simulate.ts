@@ -11,6 +11,7 @@ import { stepInstruction } from '../../presentation/recovery/recovery';
 import { situationAfter } from '../../presentation/recovery/situation';
 import { describeResult } from '../../presentation/result/headline';
 import { runText } from '../../presentation/result/text';
+import { citeLines } from '../../presentation/settings';
 import type { QuestionView } from '../../protocol/questions';
 import type { RunInput } from '../../run/input';
 import type { Run } from '../../run/trace';
@@ -68,7 +69,7 @@ export async function simulateCommand(call: SimulateCall, stdin: Uint8Array): Pr
   const text =
     format === 'json'
       ? runJson(cluster, result, questions, locatorOf(documents))
-      : runText(cluster, result, file, withDesignErrors(questionLines(questions), design));
+      : runText(cluster, result, file, withDesignErrors(questionLines(questions), design), citeLines(design));
   return withOutputFile(printedOutcome(text, isSuccess), output);
 }
 

@@ -14,6 +14,7 @@ import type { Design } from '../../model/design';
 import { tierHoldersOf } from '../../model/tiers';
 import { describeErrors } from '../../presentation/assumptions';
 import { questionViews } from '../../presentation/questions/view';
+import { citeLines } from '../../presentation/settings';
 import { offerOf } from '../../presentation/targets/offers';
 import { targetsView, resultsByRow } from '../../presentation/targets/table';
 import { targetsText } from '../../presentation/targets/text';
@@ -113,6 +114,10 @@ export function targetsCommand(
   const output =
     format === 'json'
       ? formatJson(targetsJson(cluster, found, errors, questions))
-      : targetsText(targetsView(cluster, found, errors, questions), createOfferFinder(design, found, onProgress));
+      : targetsText(
+          targetsView(cluster, found, errors, questions),
+          createOfferFinder(design, found, onProgress),
+          citeLines(design),
+        );
   return printedOutcome(output, statusWith(found.status, errors) === 'met');
 }

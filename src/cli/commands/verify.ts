@@ -1,5 +1,6 @@
 /** `hacluster verify`: lists the combinations of faults that a design or a collected cluster does not survive, and the moves that fail. */
 
+import { blamedReason } from '../../analysis/failures/losses';
 import { servicesOf } from '../../analysis/failures/services';
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import { tryMoves, type MoveTest } from '../../analysis/moves/moves';
@@ -28,6 +29,7 @@ import {
   type Printout,
 } from '../../presentation/printout';
 import { questionViews } from '../../presentation/questions/view';
+import { citeLines } from '../../presentation/settings';
 import { verificationText } from '../../presentation/tolerance/text';
 import { formatAction } from '../../presentation/verdict';
 import type { QuestionView } from '../../protocol/questions';
@@ -70,7 +72,7 @@ function verificationJson({ simulator, verification, moves, questions }: Verifie
     tolerates,
     counterexamples: counterexamples.map((one) => ({
       faults: one.faults.map(namedJson),
-      lost: one.lost.map(({ service, why }) => ({ ...namedJson(service), why })),
+      lost: one.lost.map((loss) => ({ ...namedJson(loss.service), why: blamedReason(loss) })),
       not_tested: one.notTested.map(namedJson),
       placement_exists: hasPlacement(simulator, one) ?? null,
       from: one.isAfterSettling ? 'settled' : 'as_written',
@@ -222,6 +224,6 @@ export function verifyCommand(call: VerifyCall, stdin: Uint8Array, onProgress: O
   const text =
     call.format === 'json'
       ? formatJson(verificationJson(verified, describeErrors(findings)))
-      : verificationText(simulator, verification, moves, call.file, findings, questions);
+      : verificationText(simulator, verification, moves, call.file, findings, questions, citeLines(design));
   return outcomeOf(text, verified, call);
 }

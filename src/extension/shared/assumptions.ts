@@ -11,9 +11,10 @@ import type { Services } from './services';
 /** Validates a fix that a page has sent. */
 export function parseAssumptionFix(value: unknown): AssumptionFix | undefined {
   if (!isRecord(value)) return undefined;
-  const { kind, name } = value;
+  const { kind, name, attribute } = value;
   const action = assumptionActions.find((one) => one === value['action']);
-  return action && typeof kind === 'string' && typeof name === 'string' ? { action, kind, name } : undefined;
+  if (!action || typeof kind !== 'string' || typeof name !== 'string') return undefined;
+  return { action, kind, name, ...(typeof attribute === 'string' && { attribute }) };
 }
 
 /** Why the checks can have no fix for a single point of failure. */

@@ -1,5 +1,6 @@
 /** The content of the page *Plan Maintenance*. */
-import { timeWithoutReserve, type Maintenance, type MaintenanceStep } from '../../analysis/maintenance/plan';
+import { settingsBehind } from '../../analysis/failures/losses';
+import { isGoodPlan, outageCauses, type Maintenance, type MaintenanceStep } from '../../analysis/maintenance/plan';
 import { machineNames } from '../../analysis/maintenance/update-host';
 import { outageHeadline } from '../../interchange/export/checklist';
 import type { Cluster } from '../../model/cluster';
@@ -9,8 +10,11 @@ import type { MaintenanceStepView, MaintenanceView, NameList } from '../../proto
 import type { QuestionView } from '../../protocol/questions';
 import { countOf, paragraph } from '../../util/text';
 import { pageVerdictWithQuestions } from '../questions/verdict';
+import { settingLinks } from '../settings';
 import { describeAdvice, describeDriveRisk, describeResiliencyAdvice } from './advice';
 import { afterApplications, formatMissedRtos } from './applications';
+import { describePlanCauses } from './causes';
+import { riskLines } from './risks';
 import {
   catchUpLabel,
   describeDisplaced,
@@ -130,25 +134,21 @@ function ticksOf(start: string, end_ms: number): MaintenanceView['ticks'] {
   }));
 }
 
-/** A possible plan is only green if it interrupts nothing and always survives a second failure. */
-export function stateOfPossiblePlan(plan: Maintenance): PageVerdictView['state'] {
-  return plan.interrupted.length === 0 && timeWithoutReserve(plan) === 0 ? 'online' : 'pending';
-}
-
-function maintenanceVerdict(plan: Maintenance, start: string): PageVerdictView {
+function maintenanceVerdict(cluster: Cluster, plan: Maintenance, start: string): PageVerdictView {
   const { steps, isPossible } = plan;
-  if (!isPossible)
-    return {
-      state: 'failed',
-      title: outageHeadline(plan),
-      detail: afterApplications(plan, `${describeObstacles(plan)[0] ?? ''}.`),
-    };
+  if (!isPossible) {
+    const { down, unmoved } = outageCauses(plan);
+    const links = settingLinks(settingsBehind([...down, ...unmoved]));
+    const sentences = [...describeObstacles(plan).slice(0, 1), ...describePlanCauses(plan)];
+    const detail = afterApplications(plan, `${sentences.join('. ')}.`);
+    return { state: 'failed', title: outageHeadline(plan), detail, ...(links.length > 0 && { links }) };
+  }
   const nodes =
     steps.length === 1 ? 'The node is' : steps.length === 2 ? 'Both nodes are' : `All ${steps.length} nodes are`;
   return {
-    state: stateOfPossiblePlan(plan),
+    state: isGoodPlan(cluster, plan) ? 'online' : 'pending',
     title: `${nodes} updated by ${clock(start, steps.at(-1)?.to_ms ?? 0)}${formatMissedRtos(plan)}`,
-    detail: afterApplications(plan, describeOutcome(plan, 'VM')),
+    detail: paragraph(afterApplications(plan, describeOutcome(plan, 'VM')), ...riskLines(plan, 'VM')),
   };
 }
 
@@ -163,7 +163,10 @@ export function maintenanceView(
   const obstacles = plan.isPossible ? [] : describeObstacles(plan).slice(1);
   return {
     part: 'maintenance',
-    verdict: pageVerdictWithQuestions(maintenanceVerdict(plan, start), questions),
+    verdict: pageVerdictWithQuestions(
+      maintenanceVerdict(cluster, plan, start),
+      questions.filter(({ keepsMark }) => !keepsMark),
+    ),
     questions,
     obstacles: obstacles.length > 0 ? `${obstacles.join('. ')}.` : null,
     advice: paragraph(...describeAdvice(plan).map((advice) => `${advice}.`), describeResiliencyAdvice(plan)) || null,

@@ -2,11 +2,10 @@
 import { possibleFaults } from '../../analysis/failures/faults';
 import { untestedAmong } from '../../analysis/failures/untested';
 import { describeReason } from '../../analysis/failures/losses';
-import type { DownReason } from '../../analysis/failures/reasons';
 import type { Service, ServiceKind } from '../../analysis/failures/services';
 import { describeByReason, describeDown, serviceNouns } from '../../analysis/failures/wording';
 import type { PlannedOutage, InterruptionReason } from '../../analysis/maintenance/interruptions';
-import { timeWithoutReserve, type Maintenance, type MaintenanceStep } from '../../analysis/maintenance/plan';
+import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
 import type { MemoryMove } from '../../analysis/maintenance/memory-moves';
 import type { SaveTime } from '../../analysis/maintenance/save-time';
 import type { SecondFailureRisk } from '../../analysis/maintenance/second-failure';
@@ -17,13 +16,12 @@ import { formatRounded } from '../../model/duration';
 import type { Network } from '../../model/elements';
 import { formatMemory, mbPerGb, runningMb } from '../../model/memory';
 import { carriesHeartbeats } from '../../model/networks';
-import { startingMachines } from '../../model/owners';
 import { isPool } from '../../model/pools';
 import { namesWithSeveralAddresses } from '../../model/reconnect';
 import { availabilityGroupOf } from '../../model/replicas';
 import { isStated } from '../../model/stated';
 import { changingSubnet } from '../../model/subnet-changes';
-import { hasDevices, tieOf } from '../../model/ties';
+import { hasDevices } from '../../model/ties';
 import { hasLiveMigration, lacksDomainForLiveMigration } from '../../model/workgroup';
 import type { Assumption } from '../../protocol/assumptions';
 import { groupBy } from '../../util/arrays';
@@ -142,30 +140,21 @@ export function isSavedForPriority(cluster: Cluster, { why, service }: PlannedOu
   );
 }
 
-function reasonFor(services: readonly unknown[], why: DownReason): string {
-  return describeReason(services.map(() => ({ why })));
-}
-
-function describeStuck(cluster: Cluster, { group, machine }: Service, alike: readonly PlannedOutage[]): string {
+function describeStuck({ group, machine }: Service): string {
   if (!group) {
     return machine && hasDevices(machine)
       ? 'A virtual machine with an assigned device that is not clustered is shut down with its node, and starts when the node is back.'
       : 'A virtual machine that is not clustered is saved when its node shuts down, and restored when the node is back.';
   }
-  const machines = startingMachines(group);
-  const tie = tieOf(cluster, machines);
-  const off = alike.length > 1 ? 'They are off while their nodes restart' : 'It is off while its node restarts';
-  if (tie) return `${off}: ${reasonFor(alike, tie)}.`;
-  if (!machines.some(hasDevices)) return explanations.stuck;
-  return 'A virtual machine with an assigned device needs another node with a free device and enough memory. Without one, it stops when its node shuts down.';
+  return explanations.stuck;
 }
 
 /** Explains interruptions that have one cause. */
 function explanationOf(cluster: Cluster, alike: readonly [PlannedOutage, ...PlannedOutage[]]): string {
   const [interruption] = alike;
   const { why, staysDown, service } = interruption;
-  if (staysDown) return `The outage does not end: ${reasonFor(alike, staysDown)}.`;
-  if (why === 'stuck') return describeStuck(cluster, service, alike);
+  if (staysDown) return `The outage does not end: ${describeReason(alike.flatMap(({ cause }) => cause ?? []))}.`;
+  if (why === 'stuck') return describeStuck(service);
   if (why === 'saved' && lacksDomainForLiveMigration(cluster))
     return 'Without a domain, live migration needs Windows Server 2025. A virtual machine goes offline to move.';
   if (why === 'saved' && !cluster.profile.drains)
@@ -220,27 +209,25 @@ function countServices(kinds: readonly ServiceKind[], machine: MachineWord, isMo
   );
 }
 
-/** Says in one sentence how many services a possible plan interrupts, and for how long no second node may fail. */
+/** Says in one sentence how many services a possible plan interrupts. */
 export function describeOutcome(plan: Maintenance, machine: MachineWord): string {
   const sums = new Map<Service, number>();
   for (const { service, ms } of plan.interrupted) sums.set(service, (sums.get(service) ?? 0) + ms);
-  const exposed_ms = timeWithoutReserve(plan);
-  const risk = `for ${formatSeconds(exposed_ms)} a second failure would keep roles down`;
-  if (sums.size === 0) return `No role is interrupted${exposed_ms > 0 ? `, but ${risk}` : ''}.`;
+  if (sums.size === 0) return 'No role is interrupted.';
   const services = countServices(
     [...sums.keys()].map(({ kind }) => kind),
     machine,
   );
   const longest = formatSeconds([...sums.values()].reduce((one, other) => Math.max(one, other)));
   const length = sums.size === 1 ? `is interrupted for ${longest}` : `are interrupted for up to ${longest}`;
-  return `${services} ${length}${exposed_ms > 0 ? `, and ${risk}` : ''}.`;
+  return `${services} ${length}.`;
 }
 
 /** Maximum number of other critical nodes to name. */
 const maxNamed = 3;
 
 /** Says what happens if a second node fails during the maintenance of the first, and why, without a period. */
-export function describeRisk(risk: SecondFailureRisk, machine: MachineWord): string {
+export function describeRisk(risk: SecondFailureRisk, machine: MachineWord, when = 'meanwhile'): string {
   const { host, others, lost, isAdditional, needsWitness } = risk;
   const count = (services: readonly Service[]): string =>
     countServices(
@@ -251,7 +238,7 @@ export function describeRisk(risk: SecondFailureRisk, machine: MachineWord): str
   const losses = describeByReason(lost, (services, why) => `${describeDown(services, lost, count)}: ${why}`);
   const more =
     others.length > 0 ? `; ${others.length > maxNamed ? 'other nodes' : formatList(others)} must not fail either` : '';
-  return `If ${host} fails meanwhile, ${losses.join('; ')}${more}${needsWitness ? '. The witness must not fail or restart either' : ''}`;
+  return `If ${host} fails ${when}, ${losses.join('; ')}${more}${needsWitness ? '. The witness must not fail or restart either' : ''}`;
 }
 
 /** Returns the first of the fastest networks for live migrations. */

@@ -1,27 +1,19 @@
 /** The text of `hacluster maintenance`: the verdict, the steps, the interruptions and the assumptions. */
-import { worstFirst } from '../../analysis/failures/outcome';
+import { withoutLines, type Cite } from '../../analysis/failures/settings';
 import type { PlannedOutage } from '../../analysis/maintenance/interruptions';
-import type { Maintenance, MaintenanceStep } from '../../analysis/maintenance/plan';
+import { isGoodPlan, type Maintenance, type MaintenanceStep } from '../../analysis/maintenance/plan';
 import { outageHeadline } from '../../interchange/export/checklist';
 import type { Cluster } from '../../model/cluster';
 import type { QuestionView } from '../../protocol/questions';
-import { distinct, groupBy, present, sumBy } from '../../util/arrays';
-import { capitalised, formatCount, formatList, formatSome } from '../../util/text';
+import { groupBy, sumBy } from '../../util/arrays';
+import { capitalised, formatCount, formatList } from '../../util/text';
 import { assumptionLines } from '../assumptions';
-import {
-  answer,
-  heading,
-  markOfState,
-  section,
-  table,
-  withoutExtraEmptyLines,
-  type Part,
-  type Printout,
-} from '../printout';
+import { answer, section, table, withoutExtraEmptyLines, variants, type Part, type Printout } from '../printout';
 import { questionLines } from '../questions/verdict';
 import { describeAdvice, describeResiliencyAdvice } from './advice';
 import { afterApplications, formatMissedRtos } from './applications';
-import { stateOfPossiblePlan } from './plan';
+import { describePlanCauses } from './causes';
+import { riskLines } from './risks';
 import {
   catchUpLabel,
   describeDisplaced,
@@ -30,7 +22,6 @@ import {
   describeLeftOut,
   describeFailovers,
   describeMoves,
-  describeRisk,
   formatInterruption,
   formatSeconds,
   groupInterruptions,
@@ -97,31 +88,6 @@ export function stepLines({ breakdowns }: Maintenance, step: MaintenanceStep): r
   ];
 }
 
-/** Names the steps in which a second failure keeps roles down, and describes the worst. */
-function secondFailureLines({ steps, breakdowns }: Maintenance): readonly string[] {
-  const risks = steps
-    .filter(({ host }) => !breakdowns.some((one) => one.host === host))
-    .flatMap(({ host, risk, repairRisk }) =>
-      [...present(risk), ...present(repairRisk)].map((one) => ({ host, risk: one })),
-    );
-  const [worst] = risks.toSorted((one, other) => worstFirst(one.risk, other.risk));
-  if (!worst) return [];
-  const needsWitness = risks.some(({ risk }) => risk.needsWitness);
-  return [
-    `A second failure can keep roles down during the maintenance of ${formatSome(distinct(risks.map(({ host }) => host)))}.`,
-    `  Worst case, for ${worst.host}: ${describeRisk({ ...worst.risk, needsWitness }, 'virtual machine')}.`,
-  ];
-}
-
-/** Says what must not fail during a plan: a second node, or a drive. */
-export function riskLines(plan: Maintenance): readonly string[] {
-  const exposed = plan.steps.filter(({ driveRisk }) => driveRisk);
-  const volumes = formatSome(distinct(exposed.flatMap(({ driveRisk }) => driveRisk?.volumes ?? [])));
-  const hosts = formatSome(exposed.map(({ host }) => host));
-  const ofDrives = `One failed drive in another node can stop ${volumes} during the maintenance of ${hosts}.`;
-  return [...secondFailureLines(plan), ...(exposed.length > 0 ? [ofDrives] : [])];
-}
-
 function headingOf({ staysDown, isPartial }: PlannedOutage): string {
   if (isPartial) return 'Only partially online';
   return staysDown ? 'Stays down' : 'Interrupted';
@@ -138,31 +104,42 @@ function interruptedLines({ explanation, interruptions }: InterruptionGroup): re
   return [...lines, `  ${explanation}`];
 }
 
-function verdictLines(plan: Maintenance, hasQuestions: boolean): readonly (Line | Part)[] {
+function verdictLines(
+  cluster: Cluster,
+  plan: Maintenance,
+  hasQuestions: boolean,
+  cite: Cite,
+): readonly (Line | Part)[] {
   const { steps, isPossible } = plan;
   const [obstacle = '', ...others] = describeObstacles(plan);
+  const causeLines = (lines: Cite): Printout => describePlanCauses(plan, lines).map((cause) => `${cause}.`);
   if (!isPossible)
     return [
       answer('red', `${outageHeadline(plan)}.`),
       afterApplications(plan, `${obstacle}.`),
+      variants(
+        () => causeLines(withoutLines),
+        () => causeLines(cite),
+      ),
       ...section(
         'Also:',
         others.map((one) => `  ${one}.`),
       ),
-      '',
-      heading('What to do:'),
-      ...describeAdvice(plan).map((one) => `  ${one}.`),
-      steps.some(({ shortage }) => shortage?.movesHelp) && '  To plan these moves, add --move-first.',
+      ...section(
+        'What to do:',
+        describeAdvice(plan).flatMap((advice) => [`  ${advice}.`, '  To plan these moves, add --move-first.']),
+      ),
     ];
   if (steps.length === 0) return [answer('amber', 'No node is up, so there is nothing to plan.')];
   const nodes =
     steps.length === 1 ? 'The node is' : steps.length === 2 ? 'Both nodes are' : `All ${steps.length} nodes are`;
   return [
     answer(
-      hasQuestions ? 'amber' : markOfState(stateOfPossiblePlan(plan)),
+      !hasQuestions && isGoodPlan(cluster, plan) ? 'green' : 'amber',
       `${nodes} updated after ${formatSeconds(steps.at(-1)?.to_ms ?? 0)}${formatMissedRtos(plan)}.`,
     ),
     afterApplications(plan, describeOutcome(plan, 'virtual machine')),
+    ...riskLines(plan, 'virtual machine'),
   ];
 }
 
@@ -171,9 +148,15 @@ export function maintenanceText(
   cluster: Cluster,
   plan: Maintenance,
   questions: readonly QuestionView[] = [],
+  cite = withoutLines,
 ): Printout {
   const lines: readonly (Line | Part)[] = [
-    ...verdictLines(plan, questions.length > 0),
+    ...verdictLines(
+      cluster,
+      plan,
+      questions.some(({ keepsMark }) => !keepsMark),
+      cite,
+    ),
     ...questionLines(questions),
     '',
     ...stepTable(cluster, plan),
@@ -181,7 +164,7 @@ export function maintenanceText(
     ...plan.steps.flatMap((step) => stepLines(plan, step)),
     plan.steps.some(({ returned_ms, to_ms }) => to_ms > returned_ms) &&
       `The next node must wait for the ${catchUpLabel(cluster, 'storage repair')}.`,
-    ...riskLines(plan),
+    ...(plan.isPossible ? [] : riskLines(plan, 'virtual machine')),
     describeResiliencyAdvice(plan),
     ...groupInterruptions(cluster, plan).flatMap(interruptedLines),
     describeDisplaced(plan),

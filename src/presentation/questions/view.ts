@@ -2,6 +2,7 @@
 import { formatFailed, formatServices } from '../../analysis/failures/wording';
 import { colocationsAmong } from '../../analysis/questions/colocations';
 import { type Choice, countedValue, type GuessedValue, triedValue } from '../../analysis/questions/guesses';
+import { isAboutAcceptedRisk } from '../../analysis/questions/maintenance';
 import { placementRulesOf } from '../../analysis/questions/placement-rules';
 import type {
   CautiousMiss,
@@ -198,6 +199,7 @@ function guessView(cluster: Cluster, question: GuessQuestion): QuestionView {
     names,
     question: guess.question(namesInQuestion(cluster, question, names), names.length === 1 ? 'does' : 'do'),
     ...detailsOf(cluster, question, kind),
+    ...(isAboutAcceptedRisk(cluster, question) && { keepsMark: true }),
   };
 }
 

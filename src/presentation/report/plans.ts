@@ -15,7 +15,8 @@ import { reportLimits } from '../../util/limits';
 import { capitalised, formatCount, formatList, formatNumber, paragraph } from '../../util/text';
 import { availabilityView } from '../availability';
 import { maintenanceView } from '../maintenance/plan';
-import { riskLines, stepLines } from '../maintenance/text';
+import { riskLines } from '../maintenance/risks';
+import { stepLines } from '../maintenance/text';
 import { moveTests } from './acceptance';
 import { reportSection, type ReportSection } from './document';
 import { namesOrCount } from './members';
@@ -82,7 +83,7 @@ function* updateParts(simulator: FailureSimulator, known: readonly string[]): Se
     view.advice,
     ...plan.steps.flatMap((step) => stepLines(plan, step)),
     ...interrupted,
-    paragraph(...riskLines(plan).map((line) => line.trim())),
+    !plan.isPossible && paragraph(...riskLines(plan, 'VM')),
     view.displaced,
     `The plan assumes a start at ${start}, and ${updateMinutes} min to update and restart a node.`,
     ...textsWithout(view.assumptions, known),

@@ -33,6 +33,7 @@ import {
   describeOutageReason,
   describeResiliencyWait,
   reasonsOfDown,
+  describeStopCause,
 } from './reasons';
 import {
   describeAsynchronousPrimaries,
@@ -273,9 +274,10 @@ function describeRed(
   const brief = describeDown(1);
   if (stop) {
     const words = describeStop(cluster, run, stop, down.length > 0 && !recovery ? headline : '');
+    const cause = describeStopCause(result);
     return recovery
-      ? { ...words, headline, brief, sentence: `${words.headline}.`, more: [] }
-      : { ...words, brief: 'The cluster stopped', more: [] };
+      ? { ...words, headline, brief, sentence: paragraph(`${words.headline}.`, cause), more: [] }
+      : { ...words, brief: 'The cluster stopped', sentence: paragraph(cause, words.sentence), more: [] };
   }
   if (down.length === 0) {
     const sentence = `${capitalised(downReasonTexts.quorum)}.`;

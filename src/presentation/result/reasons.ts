@@ -1,17 +1,20 @@
 /** The reason of an outage in words: why something stays down, or how it came back. */
 
-import { describeReason } from '../../analysis/failures/losses';
+import { describeCauses } from '../../analysis/failures/causes';
+import { describeReason, reasonKey, settingsBehind, type Loss } from '../../analysis/failures/losses';
 import { downReasonTexts } from '../../analysis/failures/reasons';
+import { withoutLines } from '../../analysis/failures/settings';
 import { describeState } from '../../analysis/failures/wording';
 import type { OutageReason } from '../../analysis/result/reasons';
 import type { Affected, RunResult } from '../../analysis/result/result';
 import { formatRounded } from '../../model/duration';
+import type { Setting } from '../../run/causes';
 import { totalDuration, outageReasons } from '../../run/outages';
 import type { RemainingService } from '../../run/partial-roles';
 import { eventOf, formOf, type Outage, type Run } from '../../run/trace';
-import type { PlacementReason, Wait } from '../../run/waits';
+import { isPlacementReason, type PlacementReason, type Wait } from '../../run/waits';
 import { distinct, groupBy } from '../../util/arrays';
-import { formatSome } from '../../util/text';
+import { formatSome, capitalised } from '../../util/text';
 
 type Reason<Kind> = Extract<OutageReason, { readonly kind: Kind }>;
 
@@ -29,9 +32,9 @@ function whyDown(run: Run, reasons: readonly [Reason<'down'>, ...Reason<'down'>[
   const losses = reasons.flatMap(({ loss }) => loss ?? []);
   const [{ wait }] = reasons;
   if (losses.length === 0) return 'the workload does not start again';
-  if (wait.why === 'guest_quorum' && losses.length === 1) return whyNoGuestQuorum(run, wait);
-  // The reason of a resource that fails is its detail.
-  const detail = wait.detail && wait.why !== 'failed' ? `: ${wait.detail}` : '';
+  const lacksWitness = wait.causes?.some(({ code }) => code === 'no_witness');
+  if (wait.why === 'guest_quorum' && losses.length === 1 && !lacksWitness) return whyNoGuestQuorum(run, wait);
+  const detail = wait.detail && losses[0]?.detail === undefined ? `: ${wait.detail}` : '';
   if (wait.why !== 'preempted') return describeReason(losses) + detail;
   const preemptors = distinct(reasons.flatMap((reason) => reason.wait.names ?? []));
   return `${losses.length === 1 ? 'it was' : 'they were'} preempted by ${formatSome(preemptors)}, and ${describeReason(losses)}`;
@@ -123,12 +126,31 @@ export function reasonsOfDown(
   const textOf = (one: Affected): string => describeOutageReason(run, one, reasonOf(one));
   const keyOf = (one: Affected): string => {
     const reason = reasonOf(one);
-    return reason.kind === 'down' && reason.wait.why === 'preempted' ? 'preempted' : textOf(one);
+    if (reason.kind !== 'down' || !reason.loss) return textOf(one);
+    const { wait, loss } = reason;
+    const sharesText = wait.why === 'preempted' || (isPlacementReason(wait.why) && wait.causes);
+    return sharesText ? `${wait.why} ${reasonKey(loss)}` : textOf(one);
   };
   return [...groupBy(down, keyOf).values()].map((some) => {
     const [first, ...others] = some.map(reasonOf).filter((reason) => reason.kind === 'down');
     return [first ? whyDown(run, [first, ...others]) : textOf(some[0]), some];
   });
+}
+
+function lossesOf({ down, reasonOf }: RunResult): readonly Loss[] {
+  return down.map(reasonOf).flatMap((reason) => (reason.kind === 'down' ? (reason.loss ?? []) : []));
+}
+
+/** Returns the settings that keep services down at the end of a run. */
+export function settingsOfResult(result: RunResult): readonly Setting[] {
+  return settingsBehind(lossesOf(result));
+}
+
+/** Returns `It has no witness.`, to follow the votes of a stopped cluster. Those already name a witness that has failed. */
+export function describeStopCause(result: RunResult): string | undefined {
+  const { causes = [] } = lossesOf(result).find(({ why }) => why === 'quorum') ?? {};
+  const further = causes.filter(({ code }) => code !== 'witness_lost');
+  return further.length > 0 ? `${capitalised(describeCauses(further, 1, withoutLines))}.` : undefined;
 }
 
 /** Returns the total length of some outages, `none`, `stays down` or `partially online`. */

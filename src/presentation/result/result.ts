@@ -20,6 +20,7 @@ import { candidatesOf } from '../../run/placements';
 import { originOf, type Run, type TraceEvent } from '../../run/trace';
 import { countOf, formatNumber, paragraph } from '../../util/text';
 import { describeGap } from '../assumptions';
+import { linksToSettings } from '../links';
 import {
   recoveryParts,
   reportSection,
@@ -34,7 +35,7 @@ import { candidateRows, expectationsAt } from '../timeline/event-details';
 import { describeRun } from '../timeline/story';
 import { runAssumptions } from './assumptions';
 import { describeResult, formatAffected } from './headline';
-import { describeOutageRow, describeOutageReason, formatOutageTotal } from './reasons';
+import { describeOutageRow, describeOutageReason, formatOutageTotal, settingsOfResult } from './reasons';
 
 /** Maximum number of outages in a report. The rest is only counted. */
 const maxRows = 200;
@@ -123,6 +124,7 @@ export function resultView(
   return {
     run: id,
     notes: describeResult(cluster, run).notes,
+    links: linksToSettings((place) => where(place) ?? undefined, cluster, settingsOfResult(runResult(cluster, run))),
     isTested: runResult(cluster, run).outcome.untested === undefined,
     isRecovered: runResult(cluster, run).recoverySteps.length > 0,
     expectations: expectationsAt(cluster, run, run.events.length, where),

@@ -1,5 +1,6 @@
 /** The text of `hacluster simulate`. A terminal begins with the result and the phases, and a pipe with all events. */
 
+import { withoutLines } from '../../analysis/failures/settings';
 import { findRecovery } from '../../analysis/recovery/recovery';
 import { runResult, type Affected } from '../../analysis/result/result';
 import { untestedScenario } from '../../analysis/result/untested';
@@ -22,10 +23,11 @@ import {
   type Printout,
 } from '../printout';
 import { recoveryLines, recoveryOutline } from '../recovery/text';
+import { describeLinks, settingLinks } from '../settings';
 import { describePhases } from '../timeline/story';
 import { runAssumptions } from './assumptions';
 import { describeResult } from './headline';
-import { describeOutageRow, formatOutageTotal } from './reasons';
+import { describeOutageRow, formatOutageTotal, settingsOfResult } from './reasons';
 import { recoveryView } from './recovery';
 import { describeUntestedScenario } from './untested';
 
@@ -114,7 +116,13 @@ function recoverySections(view: RecoveryView | null, file: string): Printout {
  * Formats a run. `file` is the name of the design, for the command that writes its runbook. `caveats` are its open
  * questions and errors, which a terminal gets before the search for a recovery.
  */
-export function runText(cluster: Cluster, run: Run, file: string, caveats: Printout = []): Printout {
+export function runText(
+  cluster: Cluster,
+  run: Run,
+  file: string,
+  caveats: Printout = [],
+  cite = withoutLines,
+): Printout {
   const recovery = (): RecoveryView | null => runToEnd(recoveryView(cluster, run));
   const assumptions = runAssumptions(cluster, run).map(({ text, page }) => `  ${text} See docs/${page}`);
   const inPipe = (): Printout => [
@@ -131,6 +139,7 @@ export function runText(cluster: Cluster, run: Run, file: string, caveats: Print
   ];
   const inTerminal = (): Printout => [
     ...resultLines(cluster, run),
+    ...describeLinks(settingLinks(settingsOfResult(runResult(cluster, run))), cite).map((line) => `  ${line}`),
     ...phaseSection(cluster, run),
     ...details(formatCount(run.events.length, 'event'), section('Events:', eventLines(run, 2))),
     ...details('outages', outageSections(cluster, run)),

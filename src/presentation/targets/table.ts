@@ -1,7 +1,8 @@
 /** The tables of the page *Targets*: a row for those that fare alike, with the sum of its downtime. */
 import { formatFailed } from '../../analysis/failures/wording';
 import type { CautiousMiss, OpenQuestion } from '../../analysis/questions/question';
-import type { DowntimePart, MissingFact, RecoveryOption } from '../../analysis/recovery/option';
+import { isMissed, type DowntimePart, type MissingFact, type RecoveryOption } from '../../analysis/recovery/option';
+import { settingsOfMiss } from '../../analysis/targets/causes';
 import { copiesLostIn, incompleteCopiesIn } from '../../analysis/targets/lost-copies';
 import {
   alikeResults,
@@ -25,6 +26,7 @@ import {
   targetOf,
   optionOfLoss,
   describeCopyObstacle,
+  describeObstacle,
 } from '../../analysis/targets/wording';
 import { formatBytes } from '../../diagram/labels';
 import type { Cluster } from '../../model/cluster';
@@ -36,6 +38,7 @@ import { formatList, paragraph } from '../../util/text';
 import { describeWhyUntested } from '../assumptions';
 import { withQuestions } from '../questions/verdict';
 import { questionViews } from '../questions/view';
+import { settingLinks } from '../settings';
 import { withIgnoredValues } from '../tolerance/design-verdict';
 import { verdictView } from '../tolerance/verdict';
 import { formatAction } from '../verdict';
@@ -108,7 +111,12 @@ function describeFact(cluster: Cluster, missing: MissingFact): string {
   );
 }
 
-function caseOf(cluster: Cluster, { holder, scope }: UnjudgedResult, worst: WorstCase): TargetCase {
+function caseOf(cluster: Cluster, result: UnjudgedResult, worst: WorstCase): TargetCase {
+  const { holder, scope } = result;
+  const missed = figureNames.filter(
+    (figure) => result[figure].fault === worst.fault && isMissed(result[figure].status),
+  );
+  const settings = missed.flatMap((figure) => settingsOfMiss(cluster, holder, result[figure], figure));
   const { option, actions } = worst;
   const facts = figureNames.flatMap((figure) => factsOf(worst, figure));
   return {
@@ -119,12 +127,14 @@ function caseOf(cluster: Cluster, { holder, scope }: UnjudgedResult, worst: Wors
     })),
     text: paragraph(
       option.method === 'none' && facts.length === 0 ? 'It is not interrupted.' : describeOption(option),
+      missed.includes('downtime') && describeObstacle(option),
       describeUntilRepair(lossesUntilRepair(cluster, holder, worst)),
       ...distinct(copiesLostIn(cluster, holder, worst).map((lost) => describeLostCopy(lost, worst))),
       ...incompleteCopiesIn(cluster, holder, worst).map(describeIncompleteCopy),
       describeLoss(option),
       ...distinct(facts.map((fact) => describeFact(cluster, fact))),
     ),
+    ...(settings.length > 0 && { links: settingLinks(settings) }),
     actions: (option.actions ?? actions).map(formatAction),
   };
 }

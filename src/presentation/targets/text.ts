@@ -1,9 +1,11 @@
 /** The page *Targets* as text, for a terminal and a report. */
+import { withoutLines, type Cite } from '../../analysis/failures/settings';
 import type { TargetCase, TargetCell, TargetRow, TargetsView, TargetOffer } from '../../protocol/targets';
 import { paragraph } from '../../util/text';
 import { assumptionLines } from '../assumptions';
 import { answer, deferred, listItems, markOfState, section, table, variants, type Printout } from '../printout';
 import { questionLines } from '../questions/verdict';
+import { describeLinks } from '../settings';
 
 export const targetColumns = ['Name', 'Tier', 'Downtime', 'RTO', 'Data loss up to', 'RPO', 'Result'];
 
@@ -20,8 +22,13 @@ export function formatSum({ parts }: TargetCase): string {
   return parts.map(({ text }) => text).join(' + ');
 }
 
-function caseLines(missed: TargetCase): readonly string[] {
-  return ['', `  ${missed.title}`, ...[formatSum(missed), missed.text].filter(Boolean).map((line) => `    ${line}`)];
+function caseLines(missed: TargetCase, cite: Cite): Printout {
+  const indented = (lines: readonly string[]): Printout => lines.filter(Boolean).map((line) => `    ${line}`);
+  const links = variants(
+    () => [],
+    () => indented(describeLinks(missed.links ?? [], cite)),
+  );
+  return ['', `  ${missed.title}`, ...indented([formatSum(missed), missed.text]), links];
 }
 
 function offerLines(whom: string, offers: readonly TargetOffer[], indent = ''): readonly string[] {
@@ -34,6 +41,7 @@ function offerLines(whom: string, offers: readonly TargetOffer[], indent = ''): 
 export function targetsText(
   { verdict, questions = [], facts, sections, requires, assumptions }: TargetsView,
   findOffers: (key: string) => readonly TargetOffer[] = () => [],
+  cite = withoutLines,
 ): Printout {
   const mark = markOfState(verdict.state);
   const results = (belowRow: (row: TargetRow) => Printout): Printout => [
@@ -41,7 +49,10 @@ export function targetsText(
     ...sections.flatMap(({ title, remark, rows }) =>
       section(`${title}${remark && ` (${remark})`}:`, [
         table(rows.map(targetCells), { head: targetColumns }),
-        ...rows.flatMap((row) => [...missedCases([row]).flatMap(caseLines), ...belowRow(row)]),
+        ...rows.flatMap((row) => [
+          ...missedCases([row]).flatMap((missed) => caseLines(missed, cite)),
+          ...belowRow(row),
+        ]),
       ]),
     ),
     ...section('What these times require:', listItems(requires)),

@@ -17,6 +17,7 @@ import {
   formatServiceNames,
   formatServices,
   outcomeHeadline,
+  headlineSettings,
 } from '../../analysis/failures/wording';
 import type { ApplicationLoss } from '../../analysis/tolerance/application-losses';
 import { undeclaredKinds } from '../../analysis/tolerance/required';
@@ -27,6 +28,7 @@ import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import { elementKinds, locationKinds, type FaultKind } from '../../model/kinds';
 import { mustSurvive } from '../../model/must-survive';
+import type { Setting } from '../../run/causes';
 import { distinct, unique } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber, paragraph, formatSome } from '../../util/text';
 import { fittingHeadline } from '../headline-length';
@@ -68,6 +70,8 @@ export interface DesignVerdict {
   readonly survived?: string | undefined;
   /** `the loss of SAN`; undefined if no failure keeps a service down. */
   readonly notSurvived?: string;
+  /** The settings that the sentence blames. */
+  readonly settings?: readonly Setting[];
 }
 
 /** More elements are counted. */
@@ -205,7 +209,11 @@ function verdictOnServices(cluster: Cluster, tested: TestedFailures): DesignVerd
     const down = describeServices('atRest', atRest.down, maxNamed);
     const headline = fittingHeadline(down, describeServices('atRest', atRest.down));
     const brief = [`${formatServiceCount(atRest.down, 'VM')} cannot run`, formatServiceNames(atRest.down)] as const;
-    return verdict('red', `is not fully online: ${down}`, [outcomeHeadline(atRest)], { headline, brief });
+    return verdict('red', `is not fully online: ${down}`, [outcomeHeadline(atRest)], {
+      headline,
+      brief,
+      settings: headlineSettings(atRest),
+    });
   }
   if (servicesOf(cluster).length === 0 && fatal.length === 0)
     return verdict('none', 'runs no virtual machine or role, so it has nothing to lose', [], {
@@ -270,6 +278,7 @@ function verdictOnServices(cluster: Cluster, tested: TestedFailures): DesignVerd
       notSurvived,
       brief,
       shorter: denials,
+      settings: headlineSettings(worst),
       ...(survivesOne && { survived }),
     });
   }
@@ -289,7 +298,13 @@ function verdictOnServices(cluster: Cluster, tested: TestedFailures): DesignVerd
     ? [`, but not ${losses[0]}`, ...(named.length > 1 ? [`, but not ${counted}`] : [])]
     : [`. ${describeState('administrator', counted, named.length)}`];
   const shorter = [...ends.map((end) => lead + end), ...denials];
-  return verdict(mark, predicate, clauses, { survived, notSurvived, shorter, brief: [`Survives ${survived}`, rest] });
+  return verdict(mark, predicate, clauses, {
+    survived,
+    notSurvived,
+    settings: headlineSettings(worst),
+    shorter,
+    brief: [`Survives ${survived}`, rest],
+  });
 }
 
 /** Returns `Shop stays down after the loss of site North`, and two shorter forms; nothing if no application does. */

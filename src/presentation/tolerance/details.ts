@@ -1,6 +1,6 @@
 /** The explanation of one cell of the table of failure tolerance. Its faults are simulated again for that. */
 import type { Fault } from '../../analysis/failures/faults';
-import { describeReason } from '../../analysis/failures/losses';
+import { describeReason, settingsBehind } from '../../analysis/failures/losses';
 import { type Outcome, allDown, outageOf, worstEffectFirst, type Effect } from '../../analysis/failures/outcome';
 import type { Service } from '../../analysis/failures/services';
 import { FailureSimulator, type FailureOutcome } from '../../analysis/failures/simulator';
@@ -25,8 +25,9 @@ import { candidatesOf } from '../../run/placements';
 import { endState } from '../../run/state';
 import { declaredSubjects } from '../../run/subjects';
 import type { Outage, Run, Subject } from '../../run/trace';
+import { unique } from '../../util/arrays';
 import { formatSome, capitalised, formatCount, formatList } from '../../util/text';
-import { linksTo, type LineOf } from '../links';
+import { linksTo, linksToSettings, type LineOf } from '../links';
 import { outageSteps } from '../outage-steps';
 import { describeWhyUntested } from '../assumptions';
 import { faultLabel, faultName, formatAction } from '../verdict';
@@ -170,6 +171,8 @@ export function toleranceDetails(
     effect?.level === 'down' && !isApplication
       ? describeDown([service], outcome.lost)
       : effect && describeEffect(service.name, 1, effect);
+  const settings = settingsBehind(outcome.lost.filter((loss) => loss.service === service));
+  const links = [...linksToSettings(lineOf, cluster, settings), ...linksOf(cluster, faults, service, lineOf)];
   return {
     title: `${what}${outcome.isAfterSettling ? ` ${afterSettling}` : ''}: ${result ?? unaffected}`,
     sentences: untested
@@ -185,7 +188,7 @@ export function toleranceDetails(
     actions: run.input.actions.map(formatAction),
     name: capitalised(run.input.actions.map(({ text }) => text).join(', ')),
     scenario: scenarioOf(cluster, outcome, service, effect),
-    links: linksOf(cluster, faults, service, lineOf),
+    links: unique(links, ({ label }) => label),
     service: service.name,
     sets: describeSets(results, position),
   };

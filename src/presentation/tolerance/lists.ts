@@ -1,6 +1,6 @@
 /** The single points of failure and the availability: both follow from the results of failure tolerance. */
 import type { Fault } from '../../analysis/failures/faults';
-import { describeReason } from '../../analysis/failures/losses';
+import { describeReason, blamedReason } from '../../analysis/failures/losses';
 import { worstFirst } from '../../analysis/failures/outcome';
 import { describeDown, outcomeRow } from '../../analysis/failures/wording';
 import { singlePointAdvice } from '../../analysis/rules/design/single-point-of-failure';
@@ -37,7 +37,7 @@ function pointFact(results: ToleranceResults, { columns }: TableGrouping, point:
   const [first] = lost;
   const column = first && columns.find((one) => one.includes(first.service.position));
   const advice = singlePointAdvice(cluster, fault, lost);
-  const isShortage = fault.kind === 'node' && lost.some(({ why }) => why === 'memory');
+  const isShortage = fault.kind === 'node' && lost.some((loss) => blamedReason(loss) === 'memory');
   const isAccepted = results.isAccepted(fault);
   const action = isShortage ? 'fixCapacity' : advice === undefined || isAccepted ? undefined : 'acceptPoint';
   return {

@@ -1,4 +1,5 @@
 /** Single faults in a few words: the verdict on the design, and a row for each fault or for those that end alike. */
+import { blamedReason } from '../../analysis/failures/losses';
 import {
   isAnyApplicationDown,
   type ApplicationCase,
@@ -98,7 +99,7 @@ function describePlacement({ isAfterSettling, lostAsWritten }: SingleFault): str
 
 /** Other reasons follow from what has failed. Steps and lost data take the place of a reason. */
 function describeShortage({ lost, unprotected, recovery, dataAtRisk }: SingleFault): string {
-  const isMemory = lost.length > 0 && unprotected.length === 0 && lost.every(({ why }) => why === 'memory');
+  const isMemory = lost.length > 0 && unprotected.length === 0 && lost.every((loss) => blamedReason(loss) === 'memory');
   return isMemory && !recovery && dataAtRisk.length === 0 ? ': not enough memory' : '';
 }
 

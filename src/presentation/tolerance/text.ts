@@ -1,27 +1,15 @@
 /** The result of `hacluster verify` as text: the verdict first, then the counterexamples. */
-import { isAnyApplicationDown, type Outcome } from '../../analysis/failures/outcome';
-import type { Service } from '../../analysis/failures/services';
+import { withoutLines } from '../../analysis/failures/settings';
 import type { FailureSimulator } from '../../analysis/failures/simulator';
-import {
-  describeApplications,
-  describeState,
-  namesLosingData,
-  afterSettling,
-  describeByReason,
-  describeDown,
-  describeServices,
-  formatServiceNames,
-} from '../../analysis/failures/wording';
 import type { MoveTest } from '../../analysis/moves/moves';
-import { hasPlacement } from '../../analysis/tolerance/shortage';
-import { worseAfterSettling, type Verification } from '../../analysis/tolerance/verify';
+import type { Verification } from '../../analysis/tolerance/verify';
 import { isCabledNetwork, possibleFaults } from '../../analysis/failures/faults';
 import type { Finding } from '../../language/declaration';
 import type { Cluster } from '../../model/cluster';
 import { faultKinds, type FaultKind } from '../../model/kinds';
 import type { Assumption } from '../../protocol/assumptions';
 import type { QuestionView } from '../../protocol/questions';
-import { formatSome, formatCount, formatList, formatNumber } from '../../util/text';
+import { formatCount, formatList, formatNumber } from '../../util/text';
 import {
   assumed,
   assumptionLines,
@@ -33,88 +21,22 @@ import {
 } from '../assumptions';
 import { formatTolerated } from '../capacity/sentences';
 import { moveFailureTexts } from '../moves';
-import { answer, heading, quoteArgument, section, unwrapped, withoutExtraEmptyLines, type Printout } from '../printout';
+import { answer, section, withoutExtraEmptyLines, variants, type Printout } from '../printout';
 import { questionLines, withQuestions } from '../questions/verdict';
-import { describeUncountedMemory, describeUnprotected, formatAction, formatFault } from '../verdict';
+import { describeUncountedMemory, describeUnprotected } from '../verdict';
+import { describeRest, maxShown, separateEntries, sharedEntries } from './counterexamples';
 import { designVerdict, describeApplicationLosses, type DesignVerdict, type TestedFailures } from './design-verdict';
 import { formatFailureSets } from './verdict';
-
-/** Maximum number of counterexamples or moves in a list, and of services that are named for one reason. */
-const maxShown = 20;
-const maxNames = 12;
-
-function describeRest({ length }: readonly unknown[], noun: string): readonly string[] {
-  return length > maxShown ? [`… and ${formatCount(length - maxShown, noun)} more. --format json lists all.`] : [];
-}
-
-/** Says whether the placement policy or the design is the cause of missing memory. */
-function describePlacement(simulator: FailureSimulator, counterexample: Outcome): readonly string[] {
-  if (!counterexample.lost.some(({ why }) => why === 'memory')) return [];
-  const exists = hasPlacement(simulator, counterexample);
-  if (exists === undefined)
-    return ['It is unknown whether another placement would fit, because the search took too long.'];
-  return exists
-    ? [
-        'The remaining nodes have enough memory for all of them, but the placement policy of the cluster does not find it.',
-      ]
-    : [];
-}
-
-function commandLine({ actions }: Outcome, file: string | undefined): Printout {
-  if (file === undefined) return [];
-  const options = actions.map((action) => `--at ${quoteArgument(formatAction(action))}`);
-  return [unwrapped(['    To see it: hacluster simulate', quoteArgument(file), ...options].join(' '))];
-}
-
-function worseLines(worse: Outcome, file: string | undefined): Printout {
-  return [
-    `    It is worse ${afterSettling}: ${describeServices('down', worse.down, maxNames)}.`,
-    ...commandLine(worse, file),
-  ];
-}
-
-function counterexampleLines(
-  simulator: FailureSimulator,
-  one: Outcome,
-  ordered: boolean,
-  file: string | undefined,
-  isFirst: boolean,
-): Printout {
-  const faults = one.faults.map(formatFault);
-  const loss = `After the loss of ${ordered ? faults.join(', then ') : formatList(faults)}`;
-  const start = one.isAfterSettling
-    ? afterSettling
-    : `from the placement as ${file === undefined ? 'collected' : 'written'}`;
-  const title = faults.length === 0 ? 'Without any failure' : simulator.starts.length > 1 ? `${loss}, ${start}` : loss;
-  const names = (services: readonly Service[]): string => formatServiceNames(services, maxNames);
-  const isAnyPartial = one.lost.some(({ parts }) => parts);
-  const lost = describeByReason(
-    one.lost,
-    (services, why) => `${isAnyPartial ? describeDown(services, one.lost, names) : names(services)}: ${why}`,
-  );
-  const worse = worseAfterSettling(simulator, one, ordered);
-  const losing = namesLosingData(one);
-  const details = [
-    ...(isAnyApplicationDown(one) ? [`${describeApplications(one.applications, maxNames)}.`] : []),
-    ...lost,
-    ...(losing.length > 0 ? [`${describeState('data', formatSome(losing, maxNames), losing.length)}.`] : []),
-    ...describePlacement(simulator, one),
-  ];
-  return [
-    `  ${title}:`,
-    ...details.map((line) => `    ${line}`),
-    // After the first command, only those with their own times say anything new.
-    ...(one.actions.some(({ time_ms }) => isFirst || time_ms > 0) ? commandLine(one, file) : []),
-    ...(worse ? worseLines(worse, file) : []),
-  ];
-}
 
 function moveLines(moves: readonly MoveTest[]): Printout {
   const lines = moves.flatMap(({ group, to, why }) =>
     why ? [`  ${group.name} on ${to.name}: ${moveFailureTexts[why][1]}`] : [],
   );
   const sum = `${formatCount(moves.length, 'move')} tested, ${formatNumber(lines.length)} failed.`;
-  return [...section('Moves that fail:', [...lines.slice(0, maxShown), ...describeRest(lines, 'move')]), sum];
+  return [
+    ...section('Moves that fail:', [...lines.slice(0, maxShown), ...describeRest(lines.slice(maxShown), 'move')]),
+    sum,
+  ];
 }
 
 function testedIn(cluster: Cluster, verification: Verification): TestedFailures {
@@ -208,14 +130,24 @@ export function verificationText(
   source: string | CollectedText,
   findings: readonly Finding[] = [],
   questions: readonly QuestionView[] = [],
+  cite = withoutLines,
 ): Printout {
   const { cluster } = simulator;
   const { counterexamples, checked, inconclusive, survived, failures, kinds, ordered } = verification;
   const file = typeof source === 'string' ? source : undefined;
   const collected = typeof source === 'string' ? undefined : source;
-  const shown = counterexamples
-    .slice(0, maxShown)
-    .flatMap((one, index) => counterexampleLines(simulator, one, ordered, file, index === 0));
+  const listing = { simulator, ordered, file };
+  const lead = withoutExtraEmptyLines([
+    ...(collected?.answer ?? verdictLines(simulator, verification, questions)),
+    ...describeErrors(findings),
+    ...questionLines(questions),
+  ]);
+  const belowHeading = (entries: Printout): Printout => [...lead, ...section('What stays down:', entries)];
+  const inTerminal = (): Printout => {
+    const entries = sharedEntries(listing, counterexamples, cite);
+    return collected ? belowHeading(entries) : [...lead.slice(0, 1), ...entries, '', ...lead.slice(1)];
+  };
+  const withCauses = variants(() => belowHeading(separateEntries(listing, counterexamples)), inTerminal);
   const isChecked = hasTriedFailures(verification);
   const failedMoves = (moves ?? []).filter(({ why }) => why !== undefined).length;
   const ofMoves = `${formatNumber(failedMoves)} of ${formatCount(moves?.length ?? 0, 'move')} in ${cluster.name} ${failedMoves === 1 ? 'fails' : 'fail'}.`;
@@ -226,12 +158,8 @@ export function verificationText(
   const sum = `Checked ${share}${sets}: ${formatNumber(survived)} survived.`;
   const lines = withoutExtraEmptyLines([
     ...(failedMoves > 0 && counterexamples.length === 0 ? [answer('red', ofMoves)] : []),
-    ...(collected?.answer ?? verdictLines(simulator, verification, questions)),
-    ...describeErrors(findings),
-    ...(questions.length > 0 ? [...questionLines(questions), ''] : []),
-    ...(shown.length > 0
-      ? ['', heading('What stays down:'), ...shown, ...describeRest(counterexamples, 'counterexample'), '']
-      : []),
+    ...(counterexamples.length > 0 ? [withCauses] : lead),
+    ...(collected || counterexamples.length + questions.length > 0 ? [''] : []),
     ...(isChecked ? [sum] : []),
     ...(isChecked && counterexamples.length === 0 && verification.unprotected.length > 0
       ? ['What is not protected can stay down without failing this check.']

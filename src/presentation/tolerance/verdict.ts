@@ -17,6 +17,7 @@ import { distinct, groupBy } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber } from '../../util/text';
 import { assumed, designAssumptions, redundantData, skippedKinds, untestedFailures } from '../assumptions';
 import { withQuestions } from '../questions/verdict';
+import { settingLinks } from '../settings';
 import { designVerdict, type DesignVerdict } from './design-verdict';
 
 /** The results of a verification so far, and what the user searches for in them. */
@@ -77,8 +78,13 @@ export function untestedIn({ cluster, plan, found, failures }: ToleranceResults)
 const states = { green: 'online', amber: 'pending', red: 'failed', none: 'offline' } as const;
 
 /** Returns a verdict as the head of a page shows it. */
-export function verdictView({ mark, headline, sentence }: DesignVerdict): ToleranceVerdict {
-  return { state: states[mark], title: headline, detail: sentence };
+export function verdictView({ mark, headline, sentence, settings = [] }: DesignVerdict): ToleranceVerdict {
+  return {
+    state: states[mark],
+    title: headline,
+    detail: sentence,
+    ...(settings.length > 0 && { links: settingLinks(settings) }),
+  };
 }
 
 /** Returns the verdict on the design, or the state of the work on it. */

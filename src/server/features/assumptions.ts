@@ -1,8 +1,10 @@
 /** Answers the buttons beside assumptions and single points of failure with the quick fixes of the checks, or with the place to edit. */
+import { placeOfSetting } from '../../analysis/failures/settings';
 import { elementOfLinkFindings, singlePointCode } from '../../analysis/rules/design/single-point-of-failure';
 import { siteFixes } from '../../analysis/rules/design/site-missing';
 import { blockHeaderOf, type Finding, type Fix, type Place } from '../../language/declaration';
 import { collectionOfKind } from '../../model/kinds';
+import { settingOfLink } from '../../presentation/settings';
 import { assumptionEditsRequest } from '../../protocol/assumptions';
 import type { AssumptionFix } from '../../protocol/pages';
 import { placedEdits, plannedFiles, rangeIn } from '../lsp/edits';
@@ -21,8 +23,14 @@ function fixesOf(findings: readonly Finding[], test: (finding: Finding) => boole
   return findings.filter(test).flatMap(({ fixes }) => fixes);
 }
 
-function offerOf({ design, findings }: Analysis, { action, kind, name }: AssumptionFix): Offer | undefined {
+function offerOf({ design, findings }: Analysis, fix: AssumptionFix): Offer | undefined {
   const { cluster } = design;
+  const { action, kind, name } = fix;
+  const setting = action === 'goToText' ? settingOfLink(fix) : undefined;
+  if (setting) {
+    const written = placeOfSetting(cluster, setting);
+    return written && { question: '', fixes: [], place: written };
+  }
   const known = kinds.find((one) => one === kind);
   const ofLink = kind === 'link' ? elementOfLinkFindings(cluster) : undefined;
   const element = known ? collectionOfKind(cluster, known).get(name.toLowerCase()) : (ofLink ?? cluster.settings);

@@ -5,6 +5,7 @@ import { findService, servicesOf, type Service } from '../../../src/analysis/fai
 import { planMaintenance, type Maintenance } from '../../../src/analysis/maintenance/plan';
 import { maintenanceScenario } from '../../../src/interchange/export/maintenance';
 import type { Cluster } from '../../../src/model/cluster';
+import { describePlanCauses } from '../../../src/presentation/maintenance/causes';
 import { describeObstacles, groupInterruptions } from '../../../src/presentation/maintenance/sentences';
 import { memberOutagesIn } from '../../../src/run/applications';
 import { inputOfScenario, type TimedAction } from '../../../src/run/input';
@@ -96,6 +97,9 @@ describe('a maintenance plan', () => {
         expectSameOutages(cluster, plan, run);
         expect(run.verdicts.every(({ passed }) => passed)).toBe(plan.interrupted.every(({ staysDown }) => !staysDown));
         expect(describeObstacles(plan).length === 0).toBe(plan.isPossible);
+        // A breakdown and a refused drain have their own texts.
+        const { length: causes } = [...describePlanCauses(plan), ...plan.breakdowns, ...plan.refusedDrains];
+        expect(causes === 0 && !plan.isCutOff).toBe(plan.isPossible);
         for (const { explanation, interruptions } of groupInterruptions(cluster, plan)) {
           const blamed = explanation.includes('priority = low') ? interruptions : [];
           expect(blamed.filter(({ service }) => service.group?.values.priority !== 'low')).toEqual([]);

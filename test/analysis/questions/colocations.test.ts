@@ -190,3 +190,15 @@ it.each([
   expect(plan.steps.filter(({ risk }) => risk)).toEqual([]);
   expect(questions.map(({ attribute }) => attribute).join()).toBe(asked);
 });
+
+it.each([
+  [1, '√'],
+  [2, '!'],
+])('with tolerates = %i, a question about a second failure gives maintenance the mark %s', async (tolerates, mark) => {
+  const roles = Array.from('ABC', (node) => vm(`V${node}`, `owner = ${node}`, 'memory = 23GB'));
+  const text = design('ABC', `${roles.join('')}\nserver DC`)
+    .replaceAll('memory_reserve = 8GB', '')
+    .replace('domain_controllers = []', `domain_controllers = [DC]  tolerates = ${tolerates}`);
+  const { stdout } = await run(['maintenance', '-'], text, { columns: 200, hasColor: false });
+  expect(stdout).toMatch(new RegExp(`^${mark} .*Set memory_reserve`, 's'));
+});

@@ -181,7 +181,7 @@ describe('the message only promises steps that the simulation has found', () => 
       'no possible owner is left',
       rackDesign().replace('"Generic Service"', '"Generic Service"  possible_owners = [A, B]'),
       'rack R1',
-      /down\. Cause: [^.]*\. Distribute .* Forcing quorum would not bring back Files: no remaining node is a possible owner\.$/,
+      /down\. Cause: [^.]*\. Distribute .* Forcing quorum would not bring back Files: D and E are not possible owners of Service\.$/,
     ],
     [
       'steps help only some',

@@ -143,7 +143,7 @@ describe('verify', () => {
         (all, at) => `${all} virtual_switches = [LAN${at === '1' ? '' : ', DMZ'}] `,
       ),
       { failures: 2 },
-      ['HV-02 HV-03: VM3 memory', 'HV-02 HV-04: VM4 memory', 'HV-03 HV-04: VM4 memory'],
+      ['HV-02 HV-03: VM3 no_network', 'HV-02 HV-04: VM4 no_network', 'HV-03 HV-04: VM4 no_network'],
       7,
       1,
     ],

@@ -75,7 +75,7 @@ describe('hacluster maintenance', () => {
     const third = 'node "C" { memory = 32GB }\n';
     const { stdout } = await run(['maintenance', put(folder, 'full.hacluster', full + other + third)]);
     expect(stdout).toMatch(
-      /^A second failure can keep roles down during the maintenance of A 1, B and C\.\n {2}Worst case, for A 1: If B fails meanwhile, 1 virtual machine stays down: no node has enough free memory; C must not fail either\.$/m,
+      /^For 1 h 8 min, while A 1, B or C is updated, a second failure would keep roles down\. If B fails during the maintenance of A 1, 1 virtual machine stays down: no node has enough free memory; C must not fail either\.$/m,
     );
   });
 
@@ -157,7 +157,7 @@ describe('hacluster maintenance', () => {
       'the same for one that is not clustered',
       smallDesign(2, [], 'virtual_machine P { host = H1  memory = 8GB }'),
       1,
-      ['Announce the outage of P', savedRate],
+      ['P is down because it is not clustered', savedRate],
       ['While H1'],
     ],
     [
@@ -221,7 +221,7 @@ describe('hacluster maintenance', () => {
     const old = put(folder, 'r2.hacluster', design.replace('"2022"', witness));
     const { stdout } = await run(['maintenance', old]);
     expect(stdout).toContain('  VM to B\n');
-    expect(stdout).toMatch(/^Both nodes are updated after .*\.\nNo role is interrupted, but /);
+    expect(stdout).toMatch(/^Both nodes are updated after .*\.\nNo role is interrupted\./);
     expect(stdout).not.toContain('Afterwards');
   });
 
@@ -238,7 +238,9 @@ group FS { owner = B  physical_disk D  ip_address IP  network_name FILES { depen
 `;
     const { stdout, status } = await run(['maintenance', put(folder, 'files.hacluster', design + files)]);
     expect(stdout).toMatch(/^Interrupted: FS \(\d+ s\)\.\n {2}Roles without virtual machines cannot move live/m);
-    expect(stdout).toContain('If B fails meanwhile, 1 virtual machine and 1 other role stay down: ');
+    expect(stdout).toContain(
+      'If B fails during the maintenance of A 1, 1 virtual machine and 1 other role stay down: ',
+    );
     expect(status).toBe(0);
   });
 
@@ -276,7 +278,9 @@ group FS { owner = B  physical_disk D  ip_address IP  network_name FILES { depen
   it('updates asynchronous replicas, then synchronous ones, then the primary', async () => {
     const { stdout } = await run(['maintenance', 'examples/availability-group.hacluster']);
     expect(stdout.match(/(?<=^ {2})\w+(?= +\d)/gm)).toEqual(['DR', 'DB2', 'DB1']);
-    expect(stdout).toContain('1 role is interrupted for 16 s, and for 1 h 40 min a second failure');
+    expect(stdout).toContain(
+      '1 role is interrupted for 16 s.\nFor 1 h 40 min, while DB2 or DB1 is updated, a second failure',
+    );
     expect(stdout).toContain('Before DB1, fail over Sales to DB2, in SQL Server.');
     expect(stdout).toContain('Move availability groups only in SQL Server.');
     expect(stdout).not.toMatch(/0 virtual machines|live migration/);

@@ -149,7 +149,7 @@ disk D { storage = S  volume "D:" }
 group FS { owner = A  physical_disk D  ip_address IP  network_name FILES { depends_on = IP }  file_server Server { depends_on = FILES and D } }
 `;
     const { stdout, status } = await run(['verify', put(folder, 'files.hacluster', files), '--failures', '2']);
-    expect(stdout).toContain('After the loss of node A:\n    FS: the cluster has lost quorum\n');
+    expect(stdout).toContain('After the loss of node A:\n    FS: the cluster has lost quorum: it has no witness\n');
     expect(status).toBe(1);
   });
 

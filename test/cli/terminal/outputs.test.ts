@@ -64,7 +64,9 @@ describe('a terminal of 80 columns shows', () => {
     expect(await screen(['simulate', '-', '--at', '0s fail site Main'], twoSites)).toMatchInlineSnapshot(`
       "
       × Sales stays down until an administrator acts.
-        The cluster stopped: 1 of 3 votes, 2 needed.
+        The cluster stopped: 1 of 3 votes, 2 needed. Most of its votes are in the
+        lost site Main.
+        See site Main (line 2).
 
       What happens:
          0 s  Main fails. SQL1 and SQL2 lose power. Sales stops.

@@ -74,3 +74,16 @@ ${machine('B')}
     await expect.poll(texts, { timeout: 20_000 }).toContainEqual(expect.stringMatching(written));
   });
 });
+
+describe('the link to a setting', () => {
+  const text = `${design}affinity_rule Apart { kind = different_node }\ndisk Data {\n  resiliency = two_way_mirror\n}\n`;
+
+  it.each<readonly [Omit<AssumptionFix, 'action'>, number | undefined]>([
+    [{ kind: 'affinity_rule', name: 'Apart' }, 7],
+    [{ kind: 'disk', name: 'Data', attribute: 'resiliency' }, 9],
+    [{ kind: 'disk', name: 'Data', attribute: 'size' }, 8],
+    [{ kind: 'disk', name: 'Removed' }, undefined],
+  ])('%j leads to line %s', async (setting, line) => {
+    expect((await editsOf(text, { action: 'goToText', ...setting }))?.place.line).toBe(line);
+  });
+});

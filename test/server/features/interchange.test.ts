@@ -264,7 +264,7 @@ group "SQL" {
         verdict: {
           state: 'failed',
           title: 'As built, the failure of HV01 stops SQL',
-          detail: 'As designed, it does not. SQL stays down because no remaining node is a possible owner.',
+          detail: 'As designed, it does not. SQL stays down because HV02 is not a possible owner of SQL.',
         },
         failures: [{ node: 'HV01', actions: ['0s fail node HV01'], b: [{ state: 'failed' }] }],
         settings: expect.arrayContaining([

@@ -43,7 +43,7 @@ describe('the answers of Plan Maintenance', () => {
       designWith([20, 20, 20]),
       {},
       'This plan has an outage',
-      /^VM1, VM2 and VM3 are off while a node restarts\.$/,
+      /^VM1, VM2 and VM3 are off while a node restarts\. While HV-01 is off, the other nodes lack 192 MB of memory\.$/,
     ],
   ])('%s', (_, design, values, title, detail) => {
     expect(viewOf(design, values).verdict).toMatchObject({ title, detail: expect.stringMatching(detail) as string });
@@ -80,7 +80,7 @@ describe('the answers of Plan Maintenance', () => {
         returning: 'what was drained or is off',
         savingInReturn: 'restoring V2 takes 8 min 33 s',
       },
-      expect.stringMatching(/^While H1 is off, the other nodes lack .* stop virtual machines\.$/) as string,
+      null,
     ],
     [
       'the saving of a low priority',
@@ -92,7 +92,7 @@ describe('the answers of Plan Maintenance', () => {
       'the saving of what is not clustered',
       smallDesign(2, [], 'virtual_machine P { host = H1  memory = 8GB }'),
       { savingInDrain: 'saving P takes 1 min 43 s', savingInReturn: 'restoring P takes 1 min 43 s' },
-      expect.stringMatching(/^Announce the outage of P/) as string,
+      null,
     ],
   ])('shows %s in a step', (_, text, step, advice) => {
     expect(viewOf(withSettings(designOf(text), 'move_first = true'), { order: ['H1'] })).toMatchObject({

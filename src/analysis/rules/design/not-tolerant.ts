@@ -11,7 +11,7 @@ import { startingMachines } from '../../../model/owners';
 import { tieOf } from '../../../model/ties';
 import { groupBy } from '../../../util/arrays';
 import { formatList, paragraph } from '../../../util/text';
-import { describeReason, type Loss } from '../../failures/losses';
+import { describeReason, reasonKey, type Loss } from '../../failures/losses';
 import type { Outcome } from '../../failures/outcome';
 import type { DownReason } from '../../failures/reasons';
 import { servicesOf, type Service, type Unprotected } from '../../failures/services';
@@ -102,7 +102,8 @@ function findingOf(cluster: Cluster, first: Unexplained, otherCount: number, cau
   if (!why || !place) return [];
   const unprotected =
     first.faults.length > 0 && reasonsOfUnprotected.has(why) ? describeUnprotected(cluster) : undefined;
-  const losses = unprotected ? first.allLost : first.lost.filter((loss) => loss.why === why);
+  const [alike = []] = groupBy(first.lost, reasonKey).values();
+  const losses = unprotected ? first.allLost : alike;
   const services = losses.map(({ service }) => service);
   const advice =
     (why === 'no_device' ? adviceOnTiedRole(cluster, services) : undefined) ??

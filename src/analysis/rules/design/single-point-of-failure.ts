@@ -105,7 +105,9 @@ function describeCause(point: Point): string {
   const { lost, left } = point;
   const reasons = new Set(lost.map(({ why }) => why));
   const isSaidLater = helpsOnlySome(point) && left.some(({ why }) => reasons.has(why));
-  return isSaidLater ? '' : `Cause: ${describeReason(lost)}.`;
+  // The finding has its own advice on the votes.
+  const losses = lost.map((loss) => (loss.why === 'quorum' ? { ...loss, causes: undefined } : loss));
+  return isSaidLater ? '' : `Cause: ${describeReason(losses)}.`;
 }
 
 /** Returns `An administrator can bring back A. B stays down until the repair: no node has enough free memory.` */
