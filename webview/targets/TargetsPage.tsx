@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import type { TargetCase, TargetCell, TargetRow, TargetSection } from '../../src/protocol/targets';
 import { Assumptions } from '../shared/Assumptions';
 import { Questions } from '../shared/Questions';
+import { SettingLinks } from '../shared/SettingLinks';
 import { LinkButton } from '../shared/controls';
 import { StateGlyph } from '../shared/drawing';
 import { Icon } from '../shared/icons';
@@ -37,7 +38,7 @@ function Figure(cell: TargetCell): VNode {
   );
 }
 
-function Case({ title, parts, text, actions, onStep }: TargetCase & { readonly onStep: () => void }): VNode {
+function Case({ title, parts, text, links, actions, onStep }: TargetCase & { readonly onStep: () => void }): VNode {
   return (
     <div>
       <header>
@@ -53,7 +54,12 @@ function Case({ title, parts, text, actions, onStep }: TargetCase & { readonly o
           ))}
         </ol>
       )}
-      {text !== '' && <p>{text}</p>}
+      {(text !== '' || links) && (
+        <p>
+          {text}
+          <SettingLinks links={links} />
+        </p>
+      )}
     </div>
   );
 }

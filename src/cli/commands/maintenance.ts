@@ -1,4 +1,5 @@
 /** `hacluster maintenance`: plans updates of all nodes. */
+import { blamedReason } from '../../analysis/failures/losses';
 import type { PlannedOutage } from '../../analysis/maintenance/interruptions';
 import {
   planMaintenance,
@@ -25,6 +26,7 @@ import {
   type OfferSearch,
   withQuestionCount,
 } from '../../presentation/remedies/offers';
+import { citeLines } from '../../presentation/settings';
 import type { QuestionView } from '../../protocol/questions';
 import { runToEnd } from '../../util/slices';
 import { printedOutcome, formatJson, type CommandOutcome, type MaintenanceCall, type OnProgress } from '../call';
@@ -34,7 +36,7 @@ import { checkRemedyOptions, CommandRemedies } from './remedies';
 
 function riskJson({ host, down, lost }: NonNullable<MaintenanceStep['risk']>): unknown {
   const vms = down.filter(({ machine }) => machine).length;
-  return { host, vms, groups: down.length - vms, why: lost[0]?.why };
+  return { host, vms, groups: down.length - vms, why: lost[0] && blamedReason(lost[0]) };
 }
 
 function moveReport({ machine, to, mode, ms }: MaintenanceMove): object {
@@ -145,7 +147,7 @@ export function maintenanceCommand(call: MaintenanceCall, stdin: Uint8Array, onP
     questionViews(cluster, runToEnd(maintenanceQuestions(cluster, request, plan)));
   const texts = {
     json: () => formatJson({ ...report(plan), open_questions: questions().map(questionJson), ...remedies.json() }),
-    text: () => [...withDesignErrors(maintenanceText(cluster, plan, questions()), design), ...remedies.text()],
+    text: () => [...withDesignErrors(maintenanceText(cluster, plan, questions(), citeLines(design)), design), ...remedies.text()],
     scenario: () => maintenanceScenario(cluster, plan),
     powershell: () => maintenanceChecklist(cluster, plan, describeWarnings(plan)),
   };

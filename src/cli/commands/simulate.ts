@@ -12,6 +12,7 @@ import { situationAfter } from '../../presentation/recovery/situation';
 import { runRemedies } from '../../presentation/remedies/run';
 import { describeResult } from '../../presentation/result/headline';
 import { runText } from '../../presentation/result/text';
+import { citeLines } from '../../presentation/settings';
 import type { QuestionView } from '../../protocol/questions';
 import type { RunInput } from '../../run/input';
 import type { Run } from '../../run/trace';
@@ -88,7 +89,7 @@ export async function simulateCommand(
   const text =
     format === 'json'
       ? formatJson({ ...runJson(cluster, result, questions, locatorOf(documents)), ...remedies.json() })
-      : [...runText(cluster, result, file, withDesignErrors(questionLines(questions), design)), ...remedies.text()];
+      : [...runText(cluster, result, file, withDesignErrors(questionLines(questions), design), citeLines(design)), ...remedies.text()];
   return withOutputFile(printedOutcome(text, isSuccess), output);
 }
 

@@ -13,6 +13,7 @@ import { describeErrors } from '../../presentation/assumptions';
 import { questionViews } from '../../presentation/questions/view';
 import { offerRemedies } from '../../presentation/remedies/offers';
 import { targetsHeadline } from '../../presentation/remedies/pages';
+import { citeLines } from '../../presentation/settings';
 import { targetsView } from '../../presentation/targets/table';
 import { targetsText } from '../../presentation/targets/text';
 import { assumptionsOfTargets, describeRequirements, statusWith } from '../../presentation/targets/verdict';
@@ -90,6 +91,6 @@ export function targetsCommand(call: TargetsCall, stdin: Uint8Array, onProgress:
   const output =
     format === 'json'
       ? formatJson({ ...targetsJson(cluster, found, errors, questions), ...remedies.json() })
-      : [...targetsText(targetsView(cluster, found, errors, questions)), ...remedies.text()];
+      : [...targetsText(targetsView(cluster, found, errors, questions), citeLines(design)), ...remedies.text()];
   return printedOutcome(output, statusWith(found.status, errors) === 'met');
 }

@@ -1,5 +1,6 @@
 /** `hacluster verify`: lists the combinations of faults that a design or a collected cluster does not survive, and the moves that fail. */
 
+import { blamedReason } from '../../analysis/failures/losses';
 import { servicesOf } from '../../analysis/failures/services';
 import { FailureSimulator } from '../../analysis/failures/simulator';
 import { tryMoves } from '../../analysis/moves/moves';
@@ -31,6 +32,7 @@ import {
 } from '../../presentation/printout';
 import { questionViews } from '../../presentation/questions/view';
 import { type HeadlineOf, offerRemedies } from '../../presentation/remedies/offers';
+import { citeLines } from '../../presentation/settings';
 import { verificationText } from '../../presentation/tolerance/text';
 import { formatAction } from '../../presentation/verdict';
 import type { QuestionView } from '../../protocol/questions';
@@ -71,7 +73,7 @@ function verificationJson({ simulator, verification, moves, questions }: Verifie
     tolerates,
     counterexamples: counterexamples.map((one) => ({
       faults: one.faults.map(namedJson),
-      lost: one.lost.map(({ service, why }) => ({ ...namedJson(service), why })),
+      lost: one.lost.map((loss) => ({ ...namedJson(loss.service), why: blamedReason(loss) })),
       not_tested: one.notTested.map(namedJson),
       placement_exists: hasPlacement(simulator, one) ?? null,
       from: one.isAfterSettling ? 'settled' : 'as_written',
@@ -238,6 +240,6 @@ export function verifyCommand(call: VerifyCall, stdin: Uint8Array, onProgress: O
   const text =
     call.format === 'json'
       ? formatJson({ ...verificationJson(verified, describeErrors(findings)), ...remedies.json() })
-      : [...verificationText(simulator, verification, moves, call.file, findings, questions), ...remedies.text()];
+      : [...verificationText(simulator, verification, moves, call.file, findings, questions, citeLines(design)), ...remedies.text()];
   return outcomeOf(text, verified, call);
 }

@@ -11,6 +11,7 @@ import type { RecoveryView, ReportOptions, ResultView } from '../../protocol/res
 import { candidatesOf } from '../../run/placements';
 import type { Run, TraceEvent } from '../../run/trace';
 import { paragraph } from '../../util/text';
+import { linksToSettings } from '../links';
 import {
   recoveryParts,
   reportSection,
@@ -25,7 +26,7 @@ import { describeRun } from '../timeline/story';
 import { runAssumptions } from './assumptions';
 import { describeGuessedStarts, guessedStartsText } from './guessed-starts';
 import { describeResult } from './headline';
-import { describeOutageRow, formatOutageTotal } from './reasons';
+import { describeOutageRow, formatOutageTotal, settingsOfResult } from './reasons';
 
 /** Maximum number of outages in a report. The rest is only counted. */
 const maxRows = 200;
@@ -65,6 +66,7 @@ export function resultView(
       settings: guess.settings.map(({ element, attribute }) => ({ attribute, place: where(blockHeaderOf(element)) })),
     },
     notes: describeResult(cluster, run).notes,
+    links: linksToSettings((place) => where(place) ?? undefined, cluster, settingsOfResult(runResult(cluster, run))),
     isTested: runResult(cluster, run).outcome.untested === undefined,
     isRecovered: runResult(cluster, run).recoverySteps.length > 0,
     expectations: expectationsAt(cluster, run, run.events.length, where),

@@ -1,9 +1,11 @@
 /** The page *Targets* as text, for a terminal and a report. */
+import { withoutLines, type Cite } from '../../analysis/failures/settings';
 import type { TargetCase, TargetCell, TargetRow, TargetsView } from '../../protocol/targets';
 import { paragraph } from '../../util/text';
 import { assumptionLines } from '../assumptions';
 import { answer, listItems, markOfState, section, table, variants, type Printout } from '../printout';
 import { questionLines } from '../questions/verdict';
+import { describeLinks } from '../settings';
 
 export const targetColumns = ['Name', 'Tier', 'Downtime', 'RTO', 'Data loss up to', 'RPO', 'Result'];
 
@@ -20,8 +22,13 @@ export function formatSum({ parts }: TargetCase): string {
   return parts.map(({ text }) => text).join(' + ');
 }
 
-function caseLines(missed: TargetCase): readonly string[] {
-  return ['', `  ${missed.title}`, ...[formatSum(missed), missed.text].filter(Boolean).map((line) => `    ${line}`)];
+function caseLines(missed: TargetCase, cite: Cite): Printout {
+  const indented = (lines: readonly string[]): Printout => lines.filter(Boolean).map((line) => `    ${line}`);
+  const links = variants(
+    () => [],
+    () => indented(describeLinks(missed.links ?? [], cite)),
+  );
+  return ['', `  ${missed.title}`, ...indented([formatSum(missed), missed.text]), links];
 }
 
 export function targetsText({
@@ -31,7 +38,7 @@ export function targetsText({
   sections,
   requires,
   assumptions,
-}: TargetsView): Printout {
+}: TargetsView, cite = withoutLines): Printout {
   const mark = markOfState(verdict.state);
   return [
     variants(
@@ -42,7 +49,7 @@ export function targetsText({
     ...sections.flatMap(({ title, remark, rows }) =>
       section(`${title}${remark && ` (${remark})`}:`, [
         table(rows.map(targetCells), { head: targetColumns }),
-        ...missedCases(rows).flatMap(caseLines),
+...missedCases(rows).flatMap((missed) => caseLines(missed, cite)),
       ]),
     ),
     ...section('What these times require:', listItems(requires)),
