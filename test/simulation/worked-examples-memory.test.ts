@@ -347,16 +347,15 @@ describe('worked examples of memory, preemption and waiting groups', () => {
 });
 
 describe('groups whose node is down when a run begins', () => {
-  it.each(['2008', '2008R2', '2012', '2025'])('go to another one if they should run, in %s', (version) => {
+  it.each(['2008', '2008R2', '2012', '2025'])('are already on another one if they should run, in %s', (version) => {
     const groups = [
       service('S', 'owner = HV-01  failover_threshold = 0'),
       service('T', 'owner = HV-01  state = offline'),
     ];
     const design = designOf({ version, nodes: 3, groups }).replace('"HV-01" {', '"HV-01" { state = down ');
     const run = runOf(clusterOf(design), []);
-    expect(run.events.filter(({ cause }) => cause === null).map(({ subject }) => subject.name)).toEqual(['S']);
-    expect(run.events.filter(({ kind }) => kind === 'placement').map(({ subject }) => subject.name)).toEqual(['S']);
-    expectEvents(run.events.slice(-1), ['group S, to online, on HV-02']);
+    expect(['S', 'T'].map((name) => run.initial.get('group', name, 'owner'))).toEqual(['HV-02', 'HV-01']);
+    expect([run.events, run.outages]).toEqual([[], []]);
   });
 });
 

@@ -245,7 +245,7 @@ export interface MaintenanceRun extends Pick<
   readonly updates: readonly (HostUpdate & Pick<MaintenanceStep, 'shortage'>)[];
 }
 
-/** Live migration needs the domain. A controller that cannot run on its owner first has to start elsewhere. */
+/** Live migration needs the domain. A controller that does not fit on its owner first has to start elsewhere. */
 function runUntilDomain({ cluster, atRest }: FailureSimulator): StepwiseRun {
   const { events } = atRest.run;
   const run = new StepwiseRun(cluster);

@@ -9,8 +9,8 @@ import type { ResourceState } from '../../run/trace';
 import { placeGroup, rejectionOf } from '../placement/placement';
 import { nodeListOf } from '../placement/policies';
 import { updateReservation } from '../placement/reservations';
-import { hasProvidersOnline, staysOffline } from '../questions/groups';
-import { isUp, uncommittedMb } from '../questions/nodes';
+import { hasProvidersOnline, inPlacementOrder, neededMb, staysOffline } from '../questions/groups';
+import { availableMb, isUp, uncommittedMb } from '../questions/nodes';
 import { obstacleOf, type Obstacle } from '../questions/obstacles';
 import { canUse, missingFile } from '../questions/storage';
 import type { Engine } from '../state/engine';
@@ -27,7 +27,7 @@ export const groupsInSlice = 200;
 
 /** The start of the groups of a cluster. */
 interface GroupsAtStart extends Pick<Start, 'groupStart' | 'stranded' | 'problems'> {
-  /** The positions of the owners that were selected for groups without a declared one; -1 if there is no node. */
+  /** The positions of the owners that were selected for groups without a running one; -1 if there is no node. */
   readonly selectedOwners: ReadonlyMap<GroupPart, number>;
 }
 
@@ -36,7 +36,7 @@ interface GroupsAtStart extends Pick<Start, 'groupStart' | 'stranded' | 'problem
  * reserved on its declared owner but not used yet. Afterwards, the nodes have their loads.
  */
 export function* startGroups(engine: Engine): Generator<undefined, GroupsAtStart> {
-  const placed = placeGroupsWithoutOwner(engine);
+  const placed = [...placeGroupsWithoutOwner(engine), ...placeGroupsOfDownNodes(engine)];
   const unobstructed: GroupPart[] = [];
   const checked: GroupRun[] = [];
   for (const part of engine.running ? engine.structure.groups.values() : []) {
@@ -78,6 +78,27 @@ function placeGroupsWithoutOwner(engine: Engine): readonly GroupRun[] {
     updateReservation(group);
   }
   return groups;
+}
+
+/** The groups of a node that is down have failed over before the run. Returns those that have found a node. */
+function placeGroupsOfDownNodes(engine: Engine): readonly GroupRun[] {
+  const down = engine.running ? engine.nodeList.filter((node) => !isUp(node)) : [];
+  const groups = down
+    .flatMap((node) => [...node.groups])
+    .filter(({ part, resources }) => part.owner >= 0 && resources.some(({ wanted }) => wanted));
+  const placed: GroupRun[] = [];
+  for (const group of inPlacementOrder(engine, groups)) {
+    const { target } = placeGroup(engine, group, { trigger: 'node failure' });
+    // Before 2012, the policy also selects a node without enough memory.
+    if (!target || neededMb(group) > availableMb(group, target)) continue;
+    if (group.part.parts.some((part) => missingFile(engine, part, target) !== undefined)) continue;
+    group.owner?.groups.delete(group);
+    group.owner = target;
+    target.groups.add(group);
+    updateReservation(group);
+    placed.push(group);
+  }
+  return placed;
 }
 
 /**
