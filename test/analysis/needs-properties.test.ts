@@ -15,10 +15,10 @@ import { failsWith } from '../../src/model/needs/failures';
 import { areNeedsMet, type NeededElement } from '../../src/model/needs/needs';
 import { carriesClients } from '../../src/model/networks';
 import { runToEnd } from '../../src/util/slices';
+import { expectCompared } from '../support/compared';
 import { clusterOf, designOf } from '../support/design';
 import { hasFixedCases, propertyRuns } from '../support/property-runs';
 import { anyDesign, anyDesignWithInfrastructure } from './any-design';
-import { hasLateController } from './late-controller';
 
 const designs = fc.oneof(anyDesign, anyDesignWithInfrastructure);
 
@@ -123,16 +123,14 @@ describe('the description of needs', () => {
       const all = [...declarationsOf(text)];
       return fc.tuple(fc.constant(text), fc.shuffledSubarray(all, { minLength: all.length }));
     });
+    let compared = 0;
     const property = fc.property(pairs, ([text, shuffled]) => {
       const simulators = [text, shuffled.join('\n')].map((one) => new FailureSimulator(clusterOf(one)));
-      const isLate = simulators.some(({ cluster }) => hasLateController(cluster));
-      const outcomeOf = (simulator: FailureSimulator, fault: Fault) =>
-        isLate ? simulator.failAt([fault], Math.max(...simulator.starts)) : simulator.fail([fault]);
       for (const kind of faultKinds) {
         const [one, other] = simulators.map((simulator) => {
           const named = assumptionsOf(simulator.cluster, [kind]).withUnsuitableHosts.map(({ name }) => name);
           return possibleFaults(simulator.cluster, [kind]).every((fault) =>
-            outcomeOf(simulator, fault).down.every(({ name }) => named.includes(name)),
+            simulator.fail([fault]).down.every(({ name }) => named.includes(name)),
           );
         });
         const isNamed = simulators.every(({ cluster }) => {
@@ -143,9 +141,12 @@ describe('the description of needs', () => {
           if (removesByNumber) return true;
           return dependingOnWitnessOwner.length > 0 || nodeWithoutVote !== undefined || withoutOwner.length > 0;
         });
-        if (!isNamed) expect([kind, one]).toEqual([kind, other]);
+        if (isNamed) continue;
+        if (kind === 'node') compared += 1;
+        expect([kind, one]).toEqual([kind, other]);
       }
     });
     fc.assert(property, { numRuns: propertyRuns(40) });
+    expectCompared(compared, 25);
   });
 });

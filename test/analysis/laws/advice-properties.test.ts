@@ -31,6 +31,7 @@ import { hostVolumeOf, resolvePath } from '../../../src/model/paths';
 import { endState } from '../../../src/run/state';
 import { sumBy } from '../../../src/util/arrays';
 import { runToEnd } from '../../../src/util/slices';
+import { expectCompared } from '../../support/compared';
 import { designOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
 import { ruleExamples } from '../../support/rule-pages';
@@ -136,19 +137,22 @@ function worseFailures(original: Cluster, changed: Cluster, correctsError: boole
 const errorsIn = (findings: readonly Finding[]): readonly string[] =>
   findings.filter(({ severity }) => severity === 'error').map(({ code }) => code);
 
+/** If the roles do not fit on their owners, any change of timing decides where they start. */
+function hasVerdict(findings: readonly Finding[]): boolean {
+  return !findings.some(blocksDesign) && !errorsIn(findings).includes('capacity/node-overcommitted');
+}
+
 /** Applies each advice alone, and lists what has become worse. */
 function harmsOf(design: Design, advice: readonly Advice[]): readonly string[] {
   const findings = checkDesign(design);
   // Text that cannot be read has no verdict, and hides the errors in it.
   const isUnread = findings.some(blocksDesign);
-  // If the roles do not fit on their owners, any change of timing decides where they start.
-  const hasVerdict = !isUnread && !errorsIn(findings).includes('capacity/node-overcommitted');
   return advice.flatMap(({ title, edits }) => {
     const changed = designOf(design.documents.map((document) => editedDocument(document, edits).text()).join('\n'));
     const errors = errorsIn(checkDesign(changed)).filter((code) => !isUnread || code.startsWith('language/'));
     const newErrors = errors.filter((code) => !errorsIn(findings).includes(code)).map((code) => `new error ${code}`);
     const correctsError = errors.length < errorsIn(findings).length;
-    const worse = hasVerdict ? worseFailures(design.cluster, changed.cluster, correctsError) : [];
+    const worse = hasVerdict(findings) ? worseFailures(design.cluster, changed.cluster, correctsError) : [];
     return [...newErrors, ...worse].map((harm) => `${title}: ${harm}`);
   });
 }
@@ -175,6 +179,7 @@ function remedies(design: Design, choices: readonly number[]): readonly Advice[]
 
 describe('advice does no harm', () => {
   it('in a random design', () => {
+    let compared = 0;
     // Nodes come first among the faults, and have the most remedies.
     const faults = fc.array(fc.oneof(fc.nat(3), fc.nat(40)), { minLength: 1, maxLength: 2 });
     const property = fc.property(anyDesignWithMistakes, faults, fc.nat(), (text, chosen, choice) => {
@@ -182,9 +187,12 @@ describe('advice does no harm', () => {
       // Each advice takes a run for every element, so a design gets only one.
       const advice = choice % 3 === 0 ? remedies(design, chosen) : preferredFixes(design);
       const at = Math.floor(choice / 3) % advice.length;
+      if (advice.length > 0 && hasVerdict(checkDesign(design)) && !isFatal(new FailureSimulator(design.cluster).atRest))
+        compared += 1;
       expect(harmsOf(design, advice.slice(at, at + 1))).toEqual([]);
     });
     fc.assert(property, { numRuns: propertyRuns(60) });
+    expectCompared(compared, 10);
   });
 
   it.each(ruleExamples())('in the example of $code', ({ incorrect }) => {
@@ -210,15 +218,18 @@ describe('capacity keeps the targets', () => {
     ['tight targets', anyDesignWithTightTargets, 30],
     ['sites and copies', anyDesignWithTargets.map(([text]) => text), 4],
   ])('with its nodes, in a design with %s', (_, designs, runs) => {
+    let compared = 0;
     const property = fc.property(designs, (text) => {
       const design = designOf(text);
       const needed = runToEnd(hostsNeeded(design.cluster, sizingRequest(design.cluster)));
       expect(needed.lostTargets.length > 0 && (needed.count ?? 0) < design.cluster.nodes.all.length).toBe(false);
       const used = runToEnd(useNodes(design, needed));
-      if ('design' in used && needed.lostTargets.length === 0)
-        expect(newMisses(text, used.design.documents[0]?.text() ?? '')).toEqual([]);
+      if (!('design' in used) || needed.lostTargets.length > 0) return;
+      compared += 1;
+      expect(newMisses(text, used.design.documents[0]?.text() ?? '')).toEqual([]);
     });
     fc.assert(property, { numRuns: propertyRuns(runs) });
+    expectCompared(compared, runs / 2);
   });
 
   it('with more virtual machines', () => {

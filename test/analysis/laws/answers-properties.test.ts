@@ -12,6 +12,7 @@ import { clusterReport } from '../../../src/presentation/report/content';
 import { failureVerdicts } from '../../../src/presentation/side-bar/verdicts';
 import { verdictOnFailures } from '../../../src/presentation/tolerance/single-faults';
 import { runToEnd } from '../../../src/util/slices';
+import { expectCompared } from '../../support/compared';
 import { designOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
 import { singleFaultTable, tableOutcomes } from '../../support/tolerance';
@@ -24,6 +25,7 @@ function keysOf(some: readonly Pick<Outcome, 'faults'>[]): ReadonlySet<string> {
 }
 
 it('a design has one answer', () => {
+  let compared = 0;
   const property = fc.property(anyDesign, (text) => {
     const design = designOf(text);
     const { cluster } = design;
@@ -44,6 +46,7 @@ it('a design has one answer', () => {
       `C ${verdict.predicate}`,
     ]);
     if (isFatal(simulator.atRest)) return;
+    compared += 1;
 
     // The command also fails what the lists of single failures leave out.
     const listed = keysOf(failures.results);
@@ -62,4 +65,5 @@ it('a design has one answer', () => {
     }
   });
   fc.assert(property, { numRuns: propertyRuns(15) });
+  expectCompared(compared, 8);
 });

@@ -8,6 +8,7 @@ import { checkDesign } from '../../../src/checks/check';
 import { faultKinds, type FaultKind } from '../../../src/model/kinds';
 import { quorumSetup } from '../../../src/model/quorum';
 import { runToEnd } from '../../../src/util/slices';
+import { expectCompared } from '../../support/compared';
 import { clusterOf, designOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
 import { newNames, renamed, reordered } from './changes';
@@ -60,6 +61,7 @@ function balancingMoves(text: string): string {
 }
 
 it('reordering changes no verdict while memory is not short', () => {
+  const compared = { byKind: 0, byFailure: 0 };
   const property = fc.property(anyDesignAndChoices, ([text, choices]) => {
     const copy = reordered(text, choices);
     const [before, after] = [verdictsOn(text), verdictsOn(copy)];
@@ -99,8 +101,11 @@ it('reordering changes no verdict while memory is not short', () => {
         [...verdicts.failures].filter(([name, { kind }]) => !isNamedTie(name, kind) && !isNamedGuest(name, kind)),
       ),
     });
+    compared[isByNumber ? 'byKind' : 'byFailure'] += 1;
     if (isByNumber) expect(fatalAmong(kinds, withoutTies(after))).toEqual(fatalAmong(kinds, withoutTies(before)));
     else expect(statesIn(withoutTies(after))).toEqual(statesIn(withoutTies(before)));
   });
   fc.assert(property, { numRuns: propertyRuns(15) });
+  expectCompared(compared.byKind + compared.byFailure, 8);
+  expectCompared(compared.byFailure, 4);
 });

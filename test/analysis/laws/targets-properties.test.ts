@@ -20,6 +20,7 @@ import { targetStatuses, worstStatus, type TargetStatus } from '../../../src/ana
 import { faultKinds, locationKinds } from '../../../src/model/kinds';
 import { totalDuration } from '../../../src/run/outages';
 import { groupBy, sumBy } from '../../../src/util/arrays';
+import { expectCompared } from '../../support/compared';
 import { designOf, editedDesign, clusterOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
 import { targetsVerdictOf } from '../../support/targets';
@@ -27,12 +28,17 @@ import { anyDesignWithTargets } from './any-targets';
 import { assumed, errorsIn, newNames, omissionsIn, renamed, reordered } from './changes';
 import { shuffled } from './verdicts';
 
+/** A design counts as compared if `check` expects anything of it. */
 function law(title: string, runs: number, check: (text: string, choices: readonly number[]) => void): void {
   it(title, () => {
+    let compared = 0;
     const property = fc.property(anyDesignWithTargets, ([text, choices]) => {
+      const before = expect.getState().assertionCalls;
       check(text, choices);
+      if (expect.getState().assertionCalls > before) compared += 1;
     });
     fc.assert(property, { numRuns: propertyRuns(runs) });
+    expectCompared(compared, Math.floor(runs / 2));
   });
 }
 
@@ -71,6 +77,10 @@ function isLocationRepairedSooner(text: string, less: string): boolean {
   );
 }
 
+function nodesNamedIn(text: string): number {
+  return assumptionsOf(clusterOf(text), ['node']).withoutSiteNetworks.length;
+}
+
 law('no target is met because a fact is left out', 8, (text, choices) => {
   const byAttribute = groupBy(shuffled(omissionsIn(text), choices), ({ what }) => what);
   const met = rowsWith(text, 'met');
@@ -81,7 +91,7 @@ law('no target is met because a fact is left out', 8, (text, choices) => {
   for (const [{ what, text: less }] of shuffled([...byAttribute.values()], choices).slice(0, 3)) {
     if (what.endsWith('.mttr') && isLocationRepairedSooner(text, less)) continue;
     const isNamed = what === 'server.memory' || (assumed.test(what) && assumptionsIn(less) !== assumptionsIn(text));
-    const namesNode = assumptionsOf(clusterOf(less), ['node']).withoutSiteNetworks.length > 0;
+    const namesNode = nodesNamedIn(less) > nodesNamedIn(text);
     if (!isNamed && !namesNode && errorsIn(less) <= errorsIn(text))
       expect(
         rowsWith(less, 'met').filter((row) => !met.includes(row)),
