@@ -51,6 +51,10 @@ const gaps: Readonly<Record<UntestedFaults['missing'], Gap>> = {
     why: (names, verb) => `${names} ${verb} no files`,
     advice: 'Add a vhd to a virtual machine, or a path to a resource or share.',
   },
+  storage: {
+    why: (names) => `the design has no storage for ${names}`,
+    advice: 'Add a storage with its site or rack, and a Cluster Shared Volume on it.',
+  },
   database_storage: {
     why: (names) => `${names} can be on a disk that nothing else uses`,
     advice: 'Set path in a resource, or storage in a guest cluster. Keep replicas on different storages.',

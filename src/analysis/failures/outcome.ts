@@ -37,6 +37,7 @@ export interface UntestedFaults {
     | 'address_network'
     | 'subnet_adapter'
     | 'files'
+    | 'storage'
     | 'database_storage'
     | 'cables'
     | 'site'

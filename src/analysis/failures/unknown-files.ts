@@ -6,7 +6,14 @@ import { guestDisks } from '../../model/guest-clusters';
 import type { FaultKind } from '../../model/kinds';
 import { failsWith } from '../../model/needs/failures';
 import { domainControllersOf } from '../../model/needs/needs';
-import { lacksFiles, onlyPlaceOf, providerKey, providersOf, providersOfWitness } from '../../model/needs/storage';
+import {
+  isOnShare,
+  lacksFiles,
+  onlyPlaceOf,
+  providerKey,
+  providersOf,
+  providersOfWitness,
+} from '../../model/needs/storage';
 import { sharedPlacesOf } from '../../model/needs/unnamed-files';
 import { reaches } from '../../model/owners';
 import { isPool } from '../../model/pools';
@@ -159,4 +166,22 @@ export function unknownShares(cluster: Cluster, kinds: readonly FaultKind[]): re
     ([resource]) => resource.kind === 'virtual_machine' && !onlyPlaceOf(cluster, resource),
   );
   return possibleFaults(cluster, kinds).map((fault) => ({ faults: [fault], ...filesGap(machines) }));
+}
+
+/** Checks whether the design has no storage that could hold the files of a clustered virtual machine. */
+function lacksStorage(cluster: Cluster, { machine, group }: Service, hasPlaces: boolean): boolean {
+  if (!machine || !group) return false;
+  if (cluster.storages.all.length === 0) return !isOnShare(cluster, machine);
+  return !hasPlaces && lacksFiles(cluster, machine) && !group.resources.some(isDiskResource);
+}
+
+/** A storage that the design leaves out can be in any of the sites or racks over which the nodes are spread. */
+export function unknownStorage(cluster: Cluster, kinds: readonly FaultKind[]): readonly UntestedFaults[] {
+  const isPart = (nodes: readonly unknown[]): boolean => nodes.length > 0 && nodes.length < cluster.nodes.all.length;
+  const faults = possibleFaults(cluster, kinds).filter(
+    (fault) => fault.kind === 'link' || isPart(failsWith(cluster, fault).nodes),
+  );
+  const hasPlaces = placesForFiles(cluster).some(({ kind }) => kind !== 'server');
+  const services = servicesOf(cluster).filter((service) => lacksStorage(cluster, service, hasPlaces));
+  return faults.map((fault) => ({ faults: [fault], missing: 'storage', elements: services, services }));
 }

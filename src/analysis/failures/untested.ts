@@ -11,7 +11,7 @@ import { faultsKey, possibleFaults, type Fault } from './faults';
 import type { UntestedFaults } from './outcome';
 import { servicesOf, storageUserOf, type Service } from './services';
 import { unknownDatabaseSites, unknownDatabases } from './unknown-databases';
-import { unknownFiles, unknownFilesInPools, unknownShares } from './unknown-files';
+import { unknownFiles, unknownFilesInPools, unknownShares, unknownStorage } from './unknown-files';
 import { unknownAddressNodes, unknownCables, unknownNetworks } from './unknown-networks';
 
 /** A node without a site or rack can be in any, and so can a rack without a site. Their votes and memory matter to all services. */
@@ -79,6 +79,7 @@ const searches: readonly (readonly [Search, readonly FaultKind[]])[] = [
   [unknownNetworks, ['network', 'switch', 'adapter', 'site', 'rack']],
   [unknownCables, ['switch']],
   [unknownAddressNodes, ['node', 'site', 'rack']],
+  [unknownStorage, ['site', 'rack', 'link']],
   [unknownFiles, ['node']],
   [unknownFiles, ['disk', 'storage', 'server', 'switch', 'site', 'rack', 'link']],
   [unknownFilesInPools, ['node', 'link']],

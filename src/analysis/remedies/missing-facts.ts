@@ -185,6 +185,8 @@ const finders: Readonly<Record<UntestedFaults['missing'], FactFinder>> = {
   cables: switchCables,
   site: locations('site'),
   rack: locations('rack'),
+  // A storage takes more than one choice.
+  storage: () => [],
   // The language cannot say which adapter the cluster uses.
   subnet_adapter: () => [],
 };
