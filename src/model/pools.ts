@@ -155,9 +155,9 @@ export function volumeSurvives(
 }
 
 /** A pool of Storage Spaces Direct with its volumes. */
-export interface Pool extends PoolServers {
+export interface Pool<Volume = Disk> extends PoolServers {
   readonly storage: Storage;
-  readonly volumes: readonly { readonly disk: Disk; readonly resiliency: Resiliency }[];
+  readonly volumes: readonly { readonly disk: Volume; readonly resiliency: Resiliency }[];
 }
 
 /** Returns the pools of a design; `nodes` are all nodes. */

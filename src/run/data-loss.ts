@@ -7,7 +7,7 @@ import { type ChangedReplicaState, DestroyedData, kindsWithData } from '../model
 import { withShareHosts } from '../model/needs/data-places';
 import type { FailingElement } from '../model/needs/failures';
 import { elementsBackFirst } from '../model/needs/needs';
-import { storageKeysOf } from '../model/needs/storage';
+import { providerKey, storageKeysOf } from '../model/needs/storage';
 import { distinct, ofEach } from '../util/arrays';
 import { formatSome } from '../util/text';
 import { allOutagesOf, memberOfSubject, memberOutagesIn, type RunOutages } from './applications';
@@ -28,8 +28,8 @@ export function failoversOf(
 ): readonly TraceEvent[] {
   if (owner.kind === 'server') return [];
   return failovers.filter(({ subject: { kind, name } }) =>
-    kind === 'disk'
-      ? storageKeysOf(cluster, owner).has(name.toLowerCase())
+    kind === 'disk' || kind === 'storage'
+      ? storageKeysOf(cluster, owner).has(providerKey({ kind, key: name.toLowerCase() }))
       : kind === owner.kind && name === owner.name,
   );
 }

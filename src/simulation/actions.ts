@@ -9,10 +9,11 @@ import { subjectOf, type Subject } from '../run/trace';
 import { failDevice, repairDevice, restartDevice } from './cluster/devices';
 import { drainNode, pauseNode, resumeNode } from './cluster/drain';
 import {
+  crashClusterService,
   disconnectClusterNetworks,
   healPartition,
   partitionNodes,
-  reconnectClusterNetworks,
+  rejoinNode,
   setDiskFault,
   setDomainFault,
   setLinkFault,
@@ -73,7 +74,8 @@ const actions: Readonly<Record<ActionId, readonly [Timing, Handler]>> = {
   'fail node': ['fault', onNode((engine, node, cause) => failNode(engine, node, cause))],
   'repair node': ['fault', onNode(repairNode)],
   'isolate node': ['fault', onNode(disconnectClusterNetworks)],
-  'rejoin node': ['reconnection', onNode(reconnectClusterNetworks)],
+  'crash cluster_service': ['fault', onNode(crashClusterService)],
+  'rejoin node': ['reconnection', onNode(rejoinNode)],
   'stop node': ['order', onNode(stopNode)],
   'start node': ['order', onNode(startNode)],
   'shutdown node': ['order', onNode((engine, node, cause) => shutDownHost(engine, node, false, cause))],

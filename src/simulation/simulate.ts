@@ -125,9 +125,9 @@ function endRun({ engine, initial, end }: StartedRun, input: RunInput, { bounded
     .map(({ text }) => text);
   const missingCopies: MissingCopies = (storage, disk, node) => {
     const pool = engine.structure.pools.find((candidate) => candidate.storage === storage);
-    if (pool && !disk) return countMissingDrives(engine, pool, node);
-    const volume = pool?.volumes.find((candidate) => candidate.disk.name === disk?.name);
-    return pool && volume ? copiesMissingOnDrives(engine, pool, volume, node) : 0;
+    const volume = pool?.volumes.find((candidate) => candidate.disk.name === (disk ?? storage).name);
+    if (!pool) return 0;
+    return volume ? copiesMissingOnDrives(engine, pool, volume, node) : countMissingDrives(engine, pool, node);
   };
   const recorded = {
     cluster,

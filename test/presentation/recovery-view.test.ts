@@ -50,19 +50,19 @@ describe('what to do about a run', () => {
     [
       guests,
       'at 0s fail disk D1',
-      'Forcing quorum in G, on a member that still runs, may help. That is not simulated. Repair disk D1.',
+      'Forcing quorum in G, on a member that still runs, may help. That is not simulated. Repair disk D1. Afterwards, start the virtual machines that are still off.',
     ],
     [
       manual,
       'at 0s fail disk CSV1; at 0s fail node N1',
       'ERP and Sales stay down; an administrator can bring back Sales. Data may be lost',
-      'ERP still stays down: disk CSV1 is unavailable. Repair disk CSV1.',
+      'ERP still stays down: disk CSV1 is unavailable. Repair disk CSV1. Afterwards, start the virtual machines that are still off.',
     ],
     [
       manual.replaceAll('ERP', 'Bookkeeping'),
       'at 0s fail disk CSV1; at 0s fail node N1',
       '2 services stay down. Data may be lost',
-      'Bookkeeping still stays down: disk CSV1 is unavailable. Repair disk CSV1.',
+      'Bookkeeping still stays down: disk CSV1 is unavailable. Repair disk CSV1. Afterwards, start the virtual machines that are still off.',
     ],
   ])('case %#', (design, statements, ...words) => {
     const view = runToEnd(recoveryView(...runOf(design, statements)));

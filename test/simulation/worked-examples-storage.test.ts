@@ -50,7 +50,7 @@ const examples: readonly Example[] = [
     says: 'a virtual machine outside any group is paused while its host is no member and so lacks its shared volume',
     design: outside,
     lines: [
-      'at 0s isolate node HV-01',
+      'at 0s crash cluster_service on node HV-01',
       'expect X serving at 19s',
       'expect X offline at 20s',
       'at 2m rejoin node HV-01',

@@ -229,8 +229,10 @@ function lostInPools(cluster: Cluster, { nodes, hasWitness }: FailedElements): r
     const left = pool.servers.filter((server) => !isMissing(server));
     const hasQuorum = left.length >= neededInPool(pool, isWitnessLeft);
     const lost = pool.volumes.filter(({ resiliency }) => !hasQuorum || !volumeWorks(resiliency, pool, lacking));
-    const disks = lost.map(({ disk }) => disk).filter((disk) => !usableReplicaOf(cluster, disk));
-    return [...disks, ...(hasQuorum ? [] : [pool.storage])].map(providerKey);
+    const disks = lost
+      .map(({ disk }) => disk)
+      .filter((disk) => disk.kind !== 'disk' || !usableReplicaOf(cluster, disk));
+    return [...disks.map(({ key }) => key), ...(hasQuorum ? [] : [providerKey(pool.storage)])];
   });
 }
 

@@ -1,5 +1,6 @@
 /** Whether one failed drive in another node would stop a volume of a pool while a node is in maintenance. */
 import type { Cluster } from '../../model/cluster';
+import { withImpliedVolume } from '../../model/implied/volume';
 import { poolsOf } from '../../model/pools';
 import { statusesAt } from '../../run/status/statuses';
 import type { Run } from '../../run/trace';
@@ -17,15 +18,17 @@ export interface DriveRisk {
 
 /** Reads the health of the volumes just before the host starts again; undefined if all survive a failed drive then. */
 export function driveRiskOf(cluster: Cluster, run: Run, { started_ms }: HostUpdate): DriveRisk | undefined {
-  const pools = poolsOf(cluster, cluster.nodes.all);
+  const pools = poolsOf(cluster, cluster.nodes.all).map((pool) => withImpliedVolume(cluster, pool));
   if (pools.length === 0) return undefined;
   const step = run.events.findLastIndex(({ time_ms }) => time_ms < started_ms) + 1;
   const { infrastructure } = statusesAt(cluster, run, step);
   const exposed = pools.flatMap(({ storage, servers, volumes }) =>
     volumes.flatMap(({ disk }) => {
       const { criticalNodes } = infrastructure.pools.healthOf(storage, disk);
-      const isExposed = criticalNodes.length > 0 && infrastructure.diskState(disk) === 'degraded';
-      return isExposed ? { name: disk.name, criticalNodes, poolSize: servers.length } : [];
+      const state = disk.kind === 'disk' ? infrastructure.diskState(disk) : infrastructure.storageState(storage);
+      const isExposed = criticalNodes.length > 0 && state === 'degraded';
+      const name = disk.kind === 'disk' ? disk.name : `the volumes of ${storage.name}`;
+      return isExposed ? { name, criticalNodes, poolSize: servers.length } : [];
     }),
   );
   const [first] = exposed;

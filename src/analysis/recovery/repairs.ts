@@ -9,11 +9,25 @@ import { StepwiseRun } from '../../simulation/simulate';
 import type { Service } from '../failures/services';
 import { timeAfter } from '../failures/simulator';
 import { runResult } from '../result/result';
-import { findRecoveryInSlices, isCutShort, isForced, preferPlanned, type Recovery, servicesDownIn } from './recovery';
+import {
+  findRecoveryInSlices,
+  isCutShort,
+  isForced,
+  lossesIn,
+  preferPlanned,
+  type Recovery,
+  servicesDownIn,
+} from './recovery';
 import { interventionAction, interventionsAt } from './steps';
 
 /** The verb that undoes each verb of a failure. */
 const undoingVerbs: Readonly<Record<string, string>> = { fail: 'repair', disconnect: 'connect', isolate: 'rejoin' };
+
+/** The failures whose repair differs in more than the verb. */
+const undoingForms: Readonly<Record<string, string>> = {
+  partition: 'heal partition',
+  'crash cluster_service': 'rejoin node',
+};
 
 /** Returns the action that undoes a failure; undefined if the action is none, or if it does not last. */
 function repairOf({ phrase, text }: TimedAction, time_ms: number): TimedAction | undefined {
@@ -24,7 +38,7 @@ function repairOf({ phrase, text }: TimedAction, time_ms: number): TimedAction |
   }
   const [verb = '', ...rest] = phrase.form.split(' ');
   const undoing = undoingVerbs[verb];
-  const form = phrase.form === 'partition' ? 'heal partition' : undoing && [undoing, ...rest].join(' ');
+  const form = undoingForms[phrase.form] ?? (undoing && [undoing, ...rest].join(' '));
   if (form === undefined) return undefined;
   const slots = phrase.form === 'partition' ? [] : phrase.arguments;
   const repair = { ...phrase, form, verb: form.split(' ')[0] ?? form, options: [], arguments: slots };
@@ -62,6 +76,15 @@ export interface Repairs {
   readonly mayLoseData: boolean;
   /** How many roles only start at the end of their retry period after a repair, unless they are brought online. */
   readonly awaitRetry: number;
+  /** Whether virtual machines wait for their storage. After a long repair, they may not start by themselves. */
+  readonly mayLeaveMachinesOff: boolean;
+  /** Whether virtual machines can have been failed over to Hyper-V Replica meanwhile. */
+  readonly hasReplicas: boolean;
+}
+
+/** Returns the virtual machines that wait for their storage at the end of a run. */
+export function machinesWithoutStorage(cluster: Cluster, run: Run): readonly Service[] {
+  return lossesIn(cluster, run).flatMap(({ service, why }) => (service.machine && why === 'disk' ? service : []));
 }
 
 /** Returns the roles that a retry period keeps down after a time. */
@@ -170,6 +193,8 @@ function* fewestRepairs(
     needSteps: found.flatMap((one) => (one.needsSteps ? one.failures : [])),
     mayLoseData: found.some(({ mayLoseData }) => mayLoseData),
     awaitRetry: new Set(found.flatMap(({ retrying }) => retrying)).size,
+    mayLeaveMachinesOff: machinesWithoutStorage(cluster, run).some(goal.includes),
+    hasReplicas: cluster.replications.all.length > 0,
   };
 }
 

@@ -54,7 +54,16 @@ const forms = [
     since: '2012',
   },
   { id: 'isolate node', pattern: 'isolate node NODE', doc: 'The node loses all cluster networks.' },
-  { id: 'rejoin node', pattern: 'rejoin node NODE', doc: 'The node is connected to its cluster networks again.' },
+  {
+    id: 'crash cluster_service',
+    pattern: 'crash cluster_service on node NODE',
+    doc: 'The node leaves the cluster as with `isolate node`, but keeps its networks. From 2016 on, its virtual machines on file shares keep serving during the resiliency period. The crash lasts until `rejoin node`.',
+  },
+  {
+    id: 'rejoin node',
+    pattern: 'rejoin node NODE',
+    doc: 'The node is connected to its cluster networks again, and a crashed cluster service starts again.',
+  },
   { id: 'fail disk', pattern: 'fail disk DISK', doc: 'The disk fails.' },
   { id: 'repair disk', pattern: 'repair disk DISK', doc: 'The disk is repaired.' },
   { id: 'fail storage', pattern: 'fail storage STORAGE', doc: 'The storage fails, with all its disks.' },

@@ -162,7 +162,7 @@ export class DestroyedData {
     if (place.kind === 'storage' && isPool(place)) {
       // Files that are not named can be on any of its volumes.
       const { all, only } = sharedPlacesOf(cluster);
-      if (!disk && only === place)
+      if (!disk && only === place && !all.includes(place))
         return all.some((volume) => volume.kind === 'disk' && this.#isPlaceLost(place, volume));
       const pool = serversOf(cluster, place);
       const lacking: LackingCopies = (node) => (failed.has(node) ? allCopies : this.missingCopies(place, disk, node));

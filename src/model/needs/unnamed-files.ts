@@ -3,15 +3,20 @@ import { distinct } from '../../util/arrays';
 import type { Cluster } from '../cluster';
 import type { Disk, Storage } from '../elements';
 import { guestDisks } from '../guest-clusters';
+import { isPool } from '../pools';
 import { isSharePath } from '../quorum';
 import { storagesOf } from '../replicas';
 import { shareOfPath } from '../shares';
 
 export interface SharedPlaces {
-  /** The Cluster Shared Volumes and file shares of the host cluster, except witnesses. A storage of kind `smb` without disks is one share. */
+  /** The Cluster Shared Volumes and file shares of the host cluster, except witnesses. A storage of kind `smb` without disks is one share, and such a pool is one volume. */
   readonly all: readonly (Disk | Storage)[];
   /** The only one of them, or else the only storage that has any. */
   readonly only: Disk | Storage | undefined;
+}
+
+export function isPoolWithoutVolumes(cluster: Cluster, storage: Storage): boolean {
+  return isPool(storage) && !cluster.disks.all.some((disk) => storagesOf(cluster, disk).includes(storage));
 }
 
 function findPlaces(cluster: Cluster): SharedPlaces {
@@ -28,8 +33,9 @@ function findPlaces(cluster: Cluster): SharedPlaces {
     (disk) => !reserved.has(disk.key) && (disk.values.shared_volume || smb.some((storage) => isOn(disk, storage))),
   );
   const shares = smb.filter((one) => !listed.includes(one.key) && !disks.all.some((disk) => isOn(disk, one)));
-  const all = [...volumes, ...shares];
-  const [storage, other] = distinct([...volumes.flatMap((disk) => storagesOf(cluster, disk)), ...shares]);
+  const pools = storages.all.filter((storage) => isPoolWithoutVolumes(cluster, storage));
+  const all = [...volumes, ...shares, ...pools];
+  const [storage, other] = distinct([...volumes.flatMap((disk) => storagesOf(cluster, disk)), ...shares, ...pools]);
   return { all, only: all.length === 1 ? all[0] : other ? undefined : storage };
 }
 

@@ -13,6 +13,7 @@ function formatBroken({ phrase: { form, arguments: slots } }: TimedAction): stri
   if (form === 'fail adapter') return `adapter ${first} of ${second}`;
   if (form === 'fail drive') return `a drive of ${first}`;
   if (form === 'isolate node') return `the networks of ${first}`;
+  if (form === 'crash cluster_service') return `the cluster service of ${first}`;
   if (form === 'disconnect site') return `the link between ${first} and ${second}`;
   if (verb === 'disconnect' || verb === 'partition') return `the connection between ${first} and ${second}`;
   return `${kind} ${first}`;
@@ -24,14 +25,20 @@ function formatFailures(failures: readonly TimedAction[], any: boolean): string 
     : formatList(failures.map(formatBroken));
 }
 
+/** The last step of the repair of a storage. */
+export function describeMachineStart(hasReplicas: boolean): string {
+  return `Afterwards, start the virtual machines that are still off${hasReplicas ? ', unless their replicas run' : ''}.`;
+}
+
 /** Says what is left to do after some repairs; empty if nothing. */
-function describeRest({ failures, any, needSteps, awaitRetry }: Repairs): string {
+function describeRest({ failures, any, needSteps, awaitRetry, mayLeaveMachinesOff, hasReplicas }: Repairs): string {
   const after =
     needSteps.length === failures.length ? 'After that' : `After the repair of ${formatFailures(needSteps, any)}`;
   const online = awaitRetry === 1 ? 'the role online, or it waits for its' : 'the roles online, or they wait for their';
   return paragraph(
     awaitRetry > 0 && `Then bring ${online} retry period.`,
     needSteps.length > 0 && `${after}, an administrator still has to act: simulate the repair to see the steps.`,
+    mayLeaveMachinesOff && describeMachineStart(hasReplicas),
   );
 }
 
@@ -59,5 +66,7 @@ export function mergeRepairs(all: readonly Repairs[]): Repairs | undefined {
     needSteps: all.flatMap(({ needSteps }) => needSteps),
     mayLoseData: all.some(({ mayLoseData }) => mayLoseData),
     awaitRetry: Math.max(...all.map(({ awaitRetry }) => awaitRetry)),
+    mayLeaveMachinesOff: all.some(({ mayLeaveMachinesOff }) => mayLeaveMachinesOff),
+    hasReplicas: all.some(({ hasReplicas }) => hasReplicas),
   };
 }

@@ -7,7 +7,7 @@ import { describeByReason, describeDown, describeServices, formatServiceNames } 
 import { describeFutileQuorum, domainAdvice } from '../../analysis/obstacles';
 import type { Progress } from '../../analysis/progress';
 import type { Recovery } from '../../analysis/recovery/recovery';
-import { findRepairsInstead, type Repairs } from '../../analysis/recovery/repairs';
+import { findRepairsInstead, machinesWithoutStorage, type Repairs } from '../../analysis/recovery/repairs';
 import {
   type CopyCase,
   destroyedWithoutCopy,
@@ -35,7 +35,7 @@ import { formatFaults, maxNames, namesWithVerb } from '../recovery/instruction';
 import { describeGuestQuorum, describeLeftDown, describeMissingAddresses } from '../recovery/left-down';
 import { missingNodes } from '../recovery/quorum';
 import { describeRecovery } from '../recovery/recovery';
-import { describeRepairsInstead, mergeRepairs } from '../recovery/repairs';
+import { describeMachineStart, describeRepairsInstead, mergeRepairs } from '../recovery/repairs';
 import { mergeSituations, situationAfter, type Situation } from '../recovery/situation';
 import { formatFault } from '../verdict';
 import { copyChapters } from './copies';
@@ -85,6 +85,7 @@ function procedureOf(
           describeLeftDown(cluster, run),
           describeFutileFailover(failure.despiteFailover),
           describeRepair(cluster, cases, failure.fault, `Repair ${formatFault(failure.fault)}.`),
+          machinesWithoutStorage(cluster, run).length > 0 && describeMachineStart(cluster.replications.all.length > 0),
         )
       : '';
   const instead = runToEnd(findRepairsInstead(cluster, failed, recovery));

@@ -28,6 +28,7 @@ export const actionVerbs: Readonly<Record<string, readonly [words: string, state
 };
 
 export function verbOf({ action }: TraceEvent): (typeof actionVerbs)[string] | undefined {
+  if (action?.phrase.form === 'crash cluster_service') return ['loses its cluster service', 'isolated'];
   if (action?.phrase.form === 'fail drive') return ['loses a drive', 'failed'];
   if (action?.phrase.form === 'repair drive') return ['gets a new drive', 'pending'];
   if (action?.phrase.form === 'fail resource on node')

@@ -2,6 +2,7 @@
 
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Disk, Storage } from '../../model/elements';
+import type { ImpliedVolume } from '../../model/implied/volume';
 import {
   healthyVolume,
   lackingAtStart,
@@ -52,9 +53,10 @@ export function volumesOf({ code, details }: TraceEvent): readonly string[] {
   return code === 'degraded' || code === 'healthy' ? namesIn(details?.volumes) : [];
 }
 
-function healthAtStart(cluster: Cluster, storage: Storage, disk: Disk): VolumeHealth {
+function healthAtStart(cluster: Cluster, storage: Storage, disk: Disk | ImpliedVolume): VolumeHealth {
   const pool = serversOf(cluster, storage);
-  return volumeHealth(disk.values.resiliency ?? defaultResiliency(pool), pool, lackingAtStart(cluster));
+  const stated = disk.kind === 'disk' ? disk.values.resiliency : undefined;
+  return volumeHealth(stated ?? defaultResiliency(pool), pool, lackingAtStart(cluster));
 }
 
 export class PoolStatuses {
@@ -70,7 +72,7 @@ export class PoolStatuses {
   });
 
   /** Returns the health of a disk in a storage. It only means something while the disk works. */
-  healthOf(storage: Storage | undefined, disk: Disk): VolumeHealth {
+  healthOf(storage: Storage | undefined, disk: Disk | ImpliedVolume): VolumeHealth {
     if (!storage || !isPool(storage)) return healthyVolume;
     const last = this.#eventsOf(storage).findLast((event) => volumesOf(event).includes(disk.name));
     if (!last) return healthAtStart(this.#moment.cluster, storage, disk);

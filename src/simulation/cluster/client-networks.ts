@@ -1,6 +1,7 @@
 /** Virtual machines on a node that has lost one of their networks: they move live, or clients cannot reach them. */
 import { isAtLeast } from '../../language/schema/version';
 import type { Network } from '../../model/elements';
+import { effectiveNetworks, describeNetwork } from '../../model/implied/network';
 import { carriesClients } from '../../model/networks';
 import { formatList } from '../../util/text';
 import {
@@ -38,7 +39,8 @@ function whyUnnecessary(engine: Engine, group: GroupRun): string | undefined {
   const { owner, live } = group;
   if (!owner || !live) return undefined;
   const { lostNetwork, target } = live;
-  if (lostNetwork && hasNetwork(engine, owner, lostNetwork)) return `network ${lostNetwork.name} is available again`;
+  if (lostNetwork && hasNetwork(engine, owner, lostNetwork))
+    return `${describeNetwork(lostNetwork)} is available again`;
   return networkObstacle(engine, group, target)?.text;
 }
 
@@ -52,7 +54,9 @@ function groupsCutOff({ cutOffMachines, resources }: Engine): ReadonlySet<GroupR
 
 /** Returns the groups on nodes that lack a network which virtual machines may use. */
 function groupsOnNodesWithoutNetwork(engine: Engine): readonly GroupRun[] {
-  const networks = engine.cluster.networks.all.filter((one) => carriesClients(one) || one.values.virtual_switches);
+  const networks = effectiveNetworks(engine.cluster).filter(
+    (one) => carriesClients(one) || one.values.virtual_switches,
+  );
   return engine.nodeList
     .filter((node) => neverHasClients(engine, node) || firstLostNetwork(engine, [networks], node))
     .flatMap(({ groups }) => [...groups]);
@@ -152,7 +156,7 @@ function reportStay(engine: Engine, group: GroupRun, network: Network, cause: nu
   engine.groupsWithoutNetwork.add(group);
   const { subject } = group;
   const node = group.owner?.subject.name ?? '';
-  const text = `Role ${subject.name} stays on ${node} without network ${network.name}: ${why}`;
+  const text = `Role ${subject.name} stays on ${node} without ${describeNetwork(network)}: ${why}`;
   record(engine, {
     kind: 'group',
     code: 'not_placed',
@@ -187,7 +191,7 @@ function reportCutOff(
     text:
       why === undefined || neverHasClients(engine, owner)
         ? `Clients cannot reach ${names}: ${describeMissingNetwork(engine, owner, network)}`
-        : `Role ${group.subject.name} stays on ${node} without network ${network.name}: ${why}; clients cannot reach ${names}`,
+        : `Role ${group.subject.name} stays on ${node} without ${describeNetwork(network)}: ${why}; clients cannot reach ${names}`,
     details: neverHasClients(engine, owner) ? undefined : ruleDetails['leaves-lost-network'],
     sets: cutOffSettings(engine, found, true),
   });
@@ -228,7 +232,7 @@ export function leaveLostNetwork(engine: Engine, group: GroupRun, retried = 0): 
     else reportCutOff(engine, group, lacking, cause, why);
     return;
   }
-  const text = `Role ${group.subject.name} moves to ${target.subject.name}: ${owner.subject.name} has lost network ${network.name}`;
+  const text = `Role ${group.subject.name} moves to ${target.subject.name}: ${owner.subject.name} has lost ${describeNetwork(network)}`;
   const sets = cutOffSettings(engine, lacking, true);
   const event = recordPlacement(engine, group, { ...placement, rule: 'leaves-lost-network' }, { cause, text, sets });
   if (sets.length > 0) engine.clientAccessChanged = event;

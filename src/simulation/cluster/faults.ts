@@ -7,6 +7,7 @@ import { heartbeatNetworks } from '../../model/heartbeats';
 import { collectionOfKind, type LocationKind } from '../../model/kinds';
 import { describeLink, type SiteLink } from '../../model/links';
 import { failsWith } from '../../model/needs/failures';
+import { providerKey } from '../../model/needs/storage';
 import { carriesHeartbeats, isConnected, networksFailingWith } from '../../model/networks';
 import { quorumSetup } from '../../model/quorum';
 import { subjectOf } from '../../run/trace';
@@ -134,16 +135,27 @@ export function disconnectClusterNetworks(engine: Engine, node: NodeRun, cause: 
   engine.consequences.networkChanged(engine, cause, true);
 }
 
-/** Connects the node to every cluster network again, including those it was disconnected from by name. */
-export function reconnectClusterNetworks(engine: Engine, node: NodeRun, cause: number): void {
+/** Ends the heartbeats of the node. It keeps its networks. */
+export function crashClusterService(engine: Engine, node: NodeRun, cause: number): void {
+  if (node.hasServiceCrashed || !node.powered || node.service === 'stopped') {
+    refuseOnNode(engine, node, cause, 'is not running its cluster service');
+    return;
+  }
+  node.hasServiceCrashed = true;
+  engine.consequences.networkChanged(engine, cause, true);
+}
+
+/** Ends a crash of the cluster service, and connects the node to every cluster network again, however it has lost them. */
+export function rejoinNode(engine: Engine, node: NodeRun, cause: number): void {
   const { withoutNetworks, links } = engine.faults;
   const lost = heartbeatNetworks(engine.cluster, node.node)
     .map((network) => linkKey(node.node.key, network))
     .filter((key) => links.has(key));
-  if (!withoutNetworks.has(node.node.key) && lost.length === 0) {
+  if (!withoutNetworks.has(node.node.key) && lost.length === 0 && !node.hasServiceCrashed) {
     refuseOnNode(engine, node, cause, 'has not lost any of its cluster networks');
     return;
   }
+  node.hasServiceCrashed = false;
   withoutNetworks.delete(node.node.key);
   for (const key of lost) links.delete(key);
   engine.consequences.networkChanged(engine, cause, true);
@@ -205,6 +217,8 @@ export function setDiskFault(engine: Engine, key: string, failed: boolean, cause
 
 /** Lets the storage fail with all its disks, or repairs it. */
 export function setStorageFault(engine: Engine, key: string, failed: boolean, cause: number): void {
+  const impliedVolume = providerKey({ kind: 'storage', key });
+  if (!failed && restoreVolume(engine, impliedVolume, cause) && !engine.faults.storages.has(key)) return;
   const subject = subjectOf('storage', engine.cluster.storages.get(key)?.name ?? key);
   const refusal = { kind: 'storage', subject, cause, text: describeUnchanged(subject.name, failed) } as const;
   if (!changeFault(engine, engine.faults.storages, key, failed, refusal)) return;

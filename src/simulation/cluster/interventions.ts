@@ -107,7 +107,9 @@ function forcedQuorums(engine: Engine): readonly ForcedQuorum[] {
   const primaries = [...engine.infrastructure.availabilityGroups.values()].map(
     ({ group }) => engine.groups.of(group).owner,
   );
-  const candidates = engine.nodeList.filter((node) => isReady(node) && node.excludedAs !== 'isolated');
+  const candidates = engine.nodeList.filter(
+    (node) => isReady(node) && node.excludedAs !== 'isolated' && !node.hasServiceCrashed,
+  );
   const ofMachines = engine.cluster.networks.all.filter(({ values }) => values.virtual_switches);
   const serving = candidates.filter(
     (node) => reachesOutside(engine, node) || ofMachines.some((network) => hasLink(engine, node, network)),

@@ -65,7 +65,20 @@ function reachesCluster(engine: Engine, node: NodeRun): boolean {
   return members.length > 0 && members.every((member) => inContact(engine, node, member));
 }
 
+function hasCrashedService(node: NodeRun): boolean {
+  return node.hasServiceCrashed;
+}
+
+/** Stops the cluster if the service has crashed on all its members, so that none is left to miss the others. */
+function stopsWithoutService(engine: Engine, cause: number): boolean {
+  const members = voters(engine);
+  if (members.length === 0 || !members.every(hasCrashedService)) return false;
+  stopCluster(engine, cause, [tallyOf(engine, [], false)]);
+  return true;
+}
+
 function whatPreventsJoining(engine: Engine, node: NodeRun): string {
+  if (node.hasServiceCrashed) return 'run its cluster service';
   if (!mayBeMember(engine, node)) return 'access the disk witness, which has the only vote';
   return cannotAuthenticate(engine, node) ? 'reach a domain controller' : 'communicate with every cluster member';
 }
@@ -205,7 +218,9 @@ function resolvePartition(engine: Engine, heartbeat: Heartbeat, cause: number): 
   const { sides, pruned } = divideIntoSides(engine, members, areTogether, answers);
   if (sides.length < 2) return undefined;
   const { winner: majority, tallies, race } = arbitrate(engine, sides);
-  const forced = engine.forcedQuorum ? sides.find((side) => side.some((node) => node === engine.coreOwner)) : undefined;
+  const forced = engine.forcedQuorum
+    ? sides.find((side) => side.some((node) => node === engine.coreOwner && !node.hasServiceCrashed))
+    : undefined;
   const winner = majority ?? forced;
   if (race) {
     const rivals = rivalsOf(engine, sides, winner);
@@ -230,12 +245,10 @@ function resolvePartition(engine: Engine, heartbeat: Heartbeat, cause: number): 
         continue;
       }
       const someOf = staying.some((one) => answers(node, one)) ? 'all of ' : '';
-      const text = missedText(
-        engine,
-        node,
-        heartbeat,
-        `is removed from the cluster membership: it cannot communicate with ${someOf}${others}`,
-      );
+      const why = node.hasServiceCrashed
+        ? 'its cluster service has crashed'
+        : `it cannot communicate with ${someOf}${others}`;
+      const text = missedText(engine, node, heartbeat, `is removed from the cluster membership: ${why}`);
       last = loseMembership(engine, node, tally, removeMember(engine, node, cause, text, details));
     }
   }
@@ -267,7 +280,7 @@ function regroup(engine: Engine, since: number, heartbeat: Heartbeat, cause: num
   const cut = detectContacts(engine, since) ? resolvePartition(engine, heartbeat, cause) : undefined;
   const last = cut ?? dead;
   if (last !== undefined) noteChoice(engine, 'vote-highest-number', voteless);
-  if (last === 'stopped') return cause;
+  if (last === 'stopped' || stopsWithoutService(engine, last ?? cause)) return cause;
   if (last !== undefined && stopsForUndetected(engine, last)) return cause;
   if (last !== undefined || isWitnessDue) noteVoteChange(engine, last ?? cause);
   if (last === undefined) return cause;
@@ -294,7 +307,7 @@ function planQuarantines(engine: Engine, removed: readonly NodeRun[], cause: num
 /** Updates which members cannot communicate. Returns the pairs separated at this instant. */
 function updateContacts(engine: Engine, members: readonly NodeRun[], cause: number): readonly [NodeRun, NodeRun][] {
   const { lostContacts } = engine;
-  if (lostContacts.size === 0 && !hasNetworkFaults(engine)) return [];
+  if (lostContacts.size === 0 && !hasNetworkFaults(engine) && !members.some(hasCrashedService)) return [];
   const parted: [NodeRun, NodeRun][] = [];
   // This includes members that have failed: they are missed for that alone.
   for (const [key, { nodes }] of lostContacts) if (inContact(engine, ...nodes)) endLostContact(engine, key);
@@ -349,6 +362,7 @@ export function reviewContact(engine: Engine, cause: number): void {
     formCluster(engine, cause);
     return;
   }
+  if (stopsWithoutService(engine, cause)) return;
   const before = engine.lostContacts.size;
   const members = membersUp(engine);
   const parted = updateContacts(engine, members, cause);

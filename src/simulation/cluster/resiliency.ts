@@ -142,7 +142,10 @@ function isolate(engine: Engine, node: NodeRun, kept: readonly GroupRun[], tally
   node.excludedAs = 'isolated';
   setStopping(engine, node, false);
   endDrain(engine, node);
-  const text = `${node.subject.name} is isolated: its partition has ${tally.present} of ${tally.votes} votes`;
+  const why = node.hasServiceCrashed
+    ? 'its cluster service has crashed'
+    : `its partition has ${tally.present} of ${tally.votes} votes`;
+  const text = `${node.subject.name} is isolated: ${why}`;
   const id = setNodeState(engine, node, 'isolated', cause, text, { details: { ...tally } });
   for (const group of [...node.incoming]) if (group.live) cancelLiveMigration(engine, group, id);
   for (const group of kept) {
@@ -154,7 +157,8 @@ function isolate(engine: Engine, node: NodeRun, kept: readonly GroupRun[], tally
   for (const group of others.toSorted(inFileOrder)) terminateGroup(engine, group, id);
   const longest = Math.max(...kept.map((group) => resiliencyPeriod(engine, group)));
   node.isolationEnd = schedule(engine, longest, afterGroups(engine), () => {
-    stopWithoutQuorum(engine, node, id, `${node.subject.name} was isolated for too long and stops its cluster service`);
+    const end = node.hasServiceCrashed ? 'is down' : 'stops its cluster service';
+    stopWithoutQuorum(engine, node, id, `${node.subject.name} was isolated for too long and ${end}`);
   });
   return id;
 }
@@ -173,7 +177,9 @@ export function loseMembership(engine: Engine, node: NodeRun, tally: Tally, caus
   node.service = 'waiting';
   const kept = resilientGroups(engine, node);
   if (kept.length > 0) return isolate(engine, node, kept, tally, cause);
-  const text = `${node.subject.name} stops its cluster service: its partition has ${tally.present} of ${tally.votes} votes, ${countWithVerb(tally.needed)} needed`;
+  const text = node.hasServiceCrashed
+    ? `${node.subject.name} is down: its cluster service has crashed`
+    : `${node.subject.name} stops its cluster service: its partition has ${tally.present} of ${tally.votes} votes, ${countWithVerb(tally.needed)} needed`;
   return stopWithoutQuorum(engine, node, cause, text, { details: { ...tally } });
 }
 

@@ -8,7 +8,7 @@ import { roleState } from '../../run/subjects';
 import { subjectOf } from '../../run/trace';
 import { formatList } from '../../util/text';
 import { reachesServer } from '../questions/domain';
-import { hasNetworkFaults, inContact, reachesOutside } from '../questions/networks';
+import { hasNetworkFaults, canCommunicate, reachesOutside } from '../questions/networks';
 import { nodeOfShareHost } from '../questions/nodes';
 import { isAccessible, pathKey } from '../questions/storage';
 import { ruleDetails } from '../rules';
@@ -50,7 +50,7 @@ function reachesHost(engine: Engine, node: NodeRun, host: ShareHost): boolean {
   const member = engine.cluster.virtualMachines.get(memberWith(engine, host)?.toLowerCase());
   const serving = scaleOutRoleOf(engine, host) ? node : nodeOfShareHost(engine, member ?? host);
   if (!serving || serving === node) return true;
-  return reachesOutside(engine, node) && reachesOutside(engine, serving) && inContact(engine, node, serving);
+  return reachesOutside(engine, node) && reachesOutside(engine, serving) && canCommunicate(engine, node, serving);
 }
 
 /** Returns the last event about a host, its group or its volumes; null if it is unavailable from the start. */

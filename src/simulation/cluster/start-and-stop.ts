@@ -64,6 +64,8 @@ export function repairNode(engine: Engine, node: NodeRun, cause: number): void {
   else bootNode(engine, node, cause);
 }
 
+const staysCrashed = 'has a crashed cluster service, which only “rejoin node” starts again';
+
 /** Switches the host on; its cluster service starts after `boot_ms`. */
 function bootNode(engine: Engine, node: NodeRun, cause: number, boot_ms = node.node.values.boot_time): void {
   node.powered = true;
@@ -99,6 +101,7 @@ function cancelStop(engine: Engine, node: NodeRun, cause: number): void {
 export function startNode(engine: Engine, node: NodeRun, cause: number): void {
   if (node.isShutDown) bootNode(engine, node, cause);
   else if (!node.powered) refuseOnNode(engine, node, cause, 'has no power: its cluster service cannot start');
+  else if (node.hasServiceCrashed) refuseOnNode(engine, node, cause, staysCrashed);
   else if (isBooting(node))
     refuseOnNode(engine, node, cause, 'is still booting: its cluster service starts afterwards');
   else if (node.shuttingDown)
@@ -117,6 +120,7 @@ export function startNode(engine: Engine, node: NodeRun, cause: number): void {
 /** Starts the cluster without quorum, on this node and all nodes that wait. */
 export function forceQuorum(engine: Engine, node: NodeRun, cause: number): void {
   if (!node.powered) refuseOnNode(engine, node, cause, 'has no power: its cluster service cannot start');
+  else if (node.hasServiceCrashed) refuseOnNode(engine, node, cause, staysCrashed);
   else if (engine.running && isUp(node))
     refuseOnNode(engine, node, cause, 'does not need to force quorum: the cluster is running');
   else if (engine.running)

@@ -26,7 +26,7 @@ import {
   hasNetwork,
   hasNetworkFaults,
   hasNoClusterNetwork,
-  inContact,
+  canCommunicate,
   reachesOutside,
 } from '../questions/networks';
 import { hostOf, isUp, nodeOfShareHost, takesGroups } from '../questions/nodes';
@@ -91,7 +91,7 @@ function reachClients(host: Engine, location: MemberLocation): boolean {
  */
 function areInContact(host: Engine, left: MemberLocation, right: MemberLocation): boolean {
   if (lackSiteLink(host, left.host.node, right.host.node)) return false;
-  if (left.networks.length === 0 || right.networks.length === 0) return inContact(host, left.host, right.host);
+  if (left.networks.length === 0 || right.networks.length === 0) return canCommunicate(host, left.host, right.host);
   const shared = left.networks.filter((network) => right.networks.includes(network));
   if (shared.length === 0) return !hasNoNetwork(host, left) && !hasNoNetwork(host, right);
   return shared.some((network) => hasAnyNetwork(host, left, [network]) && hasAnyNetwork(host, right, [network]));

@@ -3,6 +3,7 @@ import { fabricBlocks } from '../../language/schema/fabric';
 import { isAtLeast } from '../../language/schema/version';
 import type { Network } from '../../model/elements';
 import { attachments, heartbeatNetworks } from '../../model/heartbeats';
+import { isImpliedNetwork, describeNetwork } from '../../model/implied/network';
 import { carriesClients, carriesHeartbeats, isConnected } from '../../model/networks';
 import { ofClients } from '../../model/virtual-switches';
 import type { Rejection } from '../../run/trace';
@@ -76,7 +77,7 @@ export function hasNetworkFaults({ faults }: Engine): boolean {
  * by design and each has a working network. A node without declared cluster networks is only affected by isolation,
  * partitions and the links between sites.
  */
-export function inContact(engine: Engine, left: NodeRun, right: NodeRun): boolean {
+export function canCommunicate(engine: Engine, left: NodeRun, right: NodeRun): boolean {
   if (left === right || !hasNetworkFaults(engine)) return true;
   const { faults, cluster } = engine;
   if (faults.withoutNetworks.has(left.node.key) || faults.withoutNetworks.has(right.node.key)) return false;
@@ -87,6 +88,11 @@ export function inContact(engine: Engine, left: NodeRun, right: NodeRun): boolea
   const shared = own.filter((key) => other.includes(key));
   if (shared.length > 0) return shared.some((key) => shareNetwork(engine, left, right, key));
   return own.some((key) => isRouted(engine, left, key)) && other.some((key) => isRouted(engine, right, key));
+}
+
+/** Checks whether the cluster services of two running nodes can communicate. */
+export function inContact(engine: Engine, left: NodeRun, right: NodeRun): boolean {
+  return left === right || (!left.hasServiceCrashed && !right.hasServiceCrashed && canCommunicate(engine, left, right));
 }
 
 /** Checks whether a network works on a node and leads to the routers, which a direct cable does not. */
@@ -164,12 +170,19 @@ export function clientLoss(engine: Engine, node: NodeRun, network: Network): Net
 }
 
 /** Returns a client network of a node that has lost all of them; only in a design with adapters, or if it is isolated. */
-export function lostClientNetworks(engine: Engine, node: NodeRun): Network | undefined {
+function lostClientNetworks(engine: Engine, node: NodeRun): Network | undefined {
   if (!hasNetworkFaults(engine)) return undefined;
   const { hasAdapters, clientNetworks } = engine.structure.infrastructure;
   const networks =
     hasAdapters || engine.faults.withoutNetworks.has(node.node.key) ? clientNetworks[node.position] : undefined;
   return networks?.some((network) => hasNetwork(engine, node, network)) ? undefined : networks?.[0];
+}
+
+/** Returns the network whose faults decide for an IP address that has none of its own. */
+export function networkOfUnplacedAddress(engine: Engine, node: NodeRun): Network | undefined {
+  if (!hasNetworkFaults(engine)) return undefined;
+  const networks = engine.structure.infrastructure.clientNetworks[node.position];
+  return networks?.find(isImpliedNetwork) ?? lostClientNetworks(engine, node);
 }
 
 /**
@@ -219,7 +232,7 @@ export function missingClientNetwork(
 
 /** Returns `HV-01 has lost network LAN`, or that the node never had a way to clients. */
 export function describeMissingNetwork(engine: Engine, node: NodeRun, network: Network): string {
-  const lack = neverHasClients(engine, node) ? 'no adapter that leads to clients' : `lost network ${network.name}`;
+  const lack = neverHasClients(engine, node) ? 'no adapter that leads to clients' : `lost ${describeNetwork(network)}`;
   return `${node.subject.name} has ${lack}`;
 }
 
@@ -252,7 +265,7 @@ interface Drawback {
 export function drawbackOf(engine: Engine, { machines }: GroupRun, node: NodeRun): Drawback | undefined {
   const lost = lostProtectedNetwork(engine, machines, node);
   if (!lost) return undefined;
-  const text = `${node.subject.name} has lost network ${lost.name}`;
+  const text = `${node.subject.name} has lost ${describeNetwork(lost)}`;
   return { rejection: 'no_network', rule: 'leaves-lost-network', text };
 }
 

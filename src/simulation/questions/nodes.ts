@@ -17,8 +17,8 @@ export function isFailedMember(node: NodeRun): boolean {
 }
 
 /** Checks whether the cluster service of the node waits to join or form the cluster, and may. */
-export function waitsToJoin({ powered, service, excludedAs }: NodeRun): boolean {
-  return powered && service === 'waiting' && excludedAs !== 'quarantined';
+export function waitsToJoin({ powered, service, excludedAs, hasServiceCrashed }: NodeRun): boolean {
+  return powered && service === 'waiting' && excludedAs !== 'quarantined' && !hasServiceCrashed;
 }
 
 /** Checks whether the cluster service of the node has stopped for lack of quorum, and has yet to start again. */

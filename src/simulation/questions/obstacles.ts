@@ -3,6 +3,7 @@
  * a virtual machine from moving there live.
  */
 import { isConfiguration, type VirtualMachine } from '../../model/elements';
+import { describeNetwork } from '../../model/implied/network';
 import { isOnShare } from '../../model/needs/storage';
 import { lacksProcessors, logicalProcessorsOf, processorDifference } from '../../model/processors';
 import { hasDevices, missingDevice } from '../../model/ties';
@@ -16,7 +17,7 @@ import type { GroupRun, NodeRun, ResourceRun } from '../state/records';
 import type { ResourcePart } from '../structure/groups';
 import { cannotAuthenticate, lacksDomain } from './domain';
 import { isActive, neededMb, usedMb } from './groups';
-import { clientLoss, hasNetworkFaults, inContact, lostClientNetworks, lostProtectedNetwork } from './networks';
+import { clientLoss, hasNetworkFaults, inContact, networkOfUnplacedAddress, lostProtectedNetwork } from './networks';
 import { availableMb, freeMb, haveLostContact, isUp, takesGroups, uncommittedMb } from './nodes';
 import { whyNotPrimary, type FailoverMode } from './replicas';
 import { canUse, describeDisk, hasPathToDisk, lostSharedDisk, missingFile, restrictedShares } from './storage';
@@ -226,12 +227,12 @@ export function addressObstacle(engine: Engine, { part }: ResourceRun, node: Nod
   // The first test nearly always fails at once, so most starts do not have to read `resource`.
   if (hasLostOnlyClients(engine, node) && resource.kind === 'ip_address')
     return { reason: 'network', text: `${node.subject.name} has no working client network` };
-  const lost = lostClientNetworks(engine, node);
-  const network = part.network ?? (lost && resource.kind === 'ip_address' ? lost : undefined);
+  const assumed = networkOfUnplacedAddress(engine, node);
+  const network = part.network ?? (assumed && resource.kind === 'ip_address' ? assumed : undefined);
   if (!network) return undefined;
   const loss = clientLoss(engine, node, network);
   if (loss === undefined) return undefined;
-  const text = `network ${network.name} is unavailable on ${node.subject.name}`;
+  const text = `${describeNetwork(network)} is unavailable on ${node.subject.name}`;
   if (loss === 'lost') return { reason: 'network', text };
   const why = loss === 'no-partner' ? ': no other node can confirm its connection' : '';
   return { reason: 'network', text: `${text}${why}`, details: ruleDetails[loss] };
@@ -331,7 +332,7 @@ interface LiveObstacle {
 /** Returns an obstacle if the node has lost a protected network of a running virtual machine (KB 4558514). */
 export function networkObstacle(engine: Engine, { machines }: GroupRun, node: NodeRun): LiveObstacle | undefined {
   const lost = hasNetworkFaults(engine) ? lostProtectedNetwork(engine, machines.filter(isActive), node) : undefined;
-  return lost && { why: 'no_network', text: `${node.subject.name} has lost network ${lost.name}` };
+  return lost && { why: 'no_network', text: `${node.subject.name} has lost ${describeNetwork(lost)}` };
 }
 
 /** Returns why a TPM or device keeps a group from moving live. Its virtual machine can have started during the migration. */

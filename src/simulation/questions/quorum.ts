@@ -16,7 +16,7 @@ import type { NodeRun } from '../state/records';
 import type { DiskPart } from '../structure/structure';
 import { lacksDomainForWitness, reachesServer } from './domain';
 import { areSitesDisconnected, losesTie } from './links';
-import { inContact, reachesOutside } from './networks';
+import { canCommunicate, reachesOutside } from './networks';
 import { isUp, membersUp, nodeOfShareHost } from './nodes';
 import { canUse, diskOf, isBehindFailedLink, isDiskWorking } from './storage';
 
@@ -121,6 +121,10 @@ export function divideIntoSides(
   return { sides, pruned };
 }
 
+function canVote({ powered, hasServiceCrashed }: NodeRun): boolean {
+  return powered && !hasServiceCrashed;
+}
+
 /** How many votes there are, are present and are needed. */
 export interface Tally {
   readonly votes: number;
@@ -161,7 +165,7 @@ export function canAccessWitness(engine: Engine, nodes: readonly NodeRun[], need
   // I/O that is held for a failed link wins no vote.
   const canLock = (node: NodeRun, part: DiskPart): boolean =>
     canUse(engine, node, part) && !isBehindFailedLink(engine, node, part);
-  if (disk !== undefined) return nodes.some((node) => node.powered && canLock(node, diskOf(engine, disk)));
+  if (disk !== undefined) return nodes.some((node) => canVote(node) && canLock(node, diskOf(engine, disk)));
   if (dynamic && !engine.running && !nodes.some(({ hasLatestConfiguration }) => hasLatestConfiguration)) return false;
   const { witnessServer: server, witnessShare } = engine.structure.infrastructure;
   const [host] = witnessShare.flatMap(({ provider }) => nodeOfShareHost(engine, provider) ?? []);
@@ -170,9 +174,9 @@ export function canAccessWitness(engine: Engine, nodes: readonly NodeRun[], need
     if (!witnessShare.every((part) => canLock(node, part))) return false;
     if (areSitesDisconnected(engine, siteOf(engine.cluster, node.node), site)) return false;
     if (server) return reachesServer(engine, node, server);
-    return node === host || (reachesOutside(engine, node) && (!host || inContact(engine, node, host)));
+    return node === host || (reachesOutside(engine, node) && (!host || canCommunicate(engine, node, host)));
   };
-  return nodes.some((node) => node.powered && reaches(node) && !(needsDomain && lacksDomainForWitness(engine, node)));
+  return nodes.some((node) => canVote(node) && reaches(node) && !(needsDomain && lacksDomainForWitness(engine, node)));
 }
 
 /**
@@ -305,7 +309,13 @@ export interface Arbitration {
 /** Counts the votes of each side: the one with a majority of the last count continues. */
 export function arbitrate(engine: Engine, sides: readonly PartitionSide[]): Arbitration {
   const { side: withWitness, race } = witnessSide(engine, sides);
-  const tallies = new Map(sides.map((side) => [side, tallyOf(engine, side, side === withWitness)]));
+  const tallyOfSide = (side: PartitionSide): Tally =>
+    tallyOf(
+      engine,
+      side.filter((node) => !node.hasServiceCrashed),
+      side === withWitness,
+    );
+  const tallies = new Map(sides.map((side) => [side, tallyOfSide(side)]));
   const winner = sides.find((side) => {
     const tally = tallies.get(side);
     return tally !== undefined && tally.present >= tally.needed;

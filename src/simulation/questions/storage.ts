@@ -167,7 +167,9 @@ export function describeDisk({ provider, key }: DiskPart): string {
 export function isOnBlockStorage({ cluster }: Engine, { part }: ResourceRun): boolean {
   if (!part.machine) return false;
   const isBlockStorage = (one: StorageProvider): boolean =>
-    one.kind === 'disk' && cluster.storages.get(one.values.storage?.key)?.values.kind !== 'smb';
+    one.kind === 'storage'
+      ? isPool(one)
+      : one.kind === 'disk' && cluster.storages.get(one.values.storage?.key)?.values.kind !== 'smb';
   if (providersOf(cluster, part.machine).some(isBlockStorage)) return true;
   if (!lacksFiles(cluster, part.machine)) return false;
   return !onlyPlaceOf(cluster, part.machine) || sharedPlacesOf(cluster).all.some(isBlockStorage);

@@ -94,6 +94,7 @@ function nodeRun(
     quarantineEnd: undefined,
     drain: undefined,
     isInMaintenanceMode: startsInMaintenanceMode(cluster, node),
+    hasServiceCrashed: false,
     drainedGroups: noGroups,
     migrations: 0,
     migrationsRevision: 0,

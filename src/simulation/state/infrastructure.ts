@@ -1,7 +1,7 @@
 /** The state of the optional parts of a design during a run: devices, storage paths, replicas and the domain. */
 import type { Connectivity } from '../../model/cabling';
 import type { Adapter, ClusterNode, Replica, Server, Switch } from '../../model/elements';
-import type { Pool } from '../../model/pools';
+import type { EffectivePool } from '../../model/implied/volume';
 import type { Stall } from '../../run/outages';
 import type { ReplicaState, Subject } from '../../run/trace';
 import type { GroupPart } from '../structure/groups';
@@ -132,7 +132,7 @@ export interface InfrastructureState {
 
 /** A capacity drive of a pool that has failed. */
 export interface FailedDrive {
-  readonly pool: Pool;
+  readonly pool: EffectivePool;
   readonly server: ClusterNode;
   isReplaced: boolean;
   /** Its data is on other drives again, so it no longer counts. */

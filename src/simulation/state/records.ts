@@ -66,6 +66,8 @@ export interface NodeRun extends Load {
   drain: Drain | undefined;
   /** Its drives in a pool take no writes, from the end of a drain until it is resumed. */
   isInMaintenanceMode: boolean;
+  /** From `crash cluster_service` until `rejoin node`. */
+  hasServiceCrashed: boolean;
   /** Groups that drains have moved away since it was paused. */
   drainedGroups: readonly GroupRun[];
 

@@ -2,8 +2,8 @@
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
 import type { ClusterNode } from '../../model/elements';
+import { volumeNames, type EffectivePool } from '../../model/implied/volume';
 import { poolSpace, poolsWithReplicas } from '../../model/pool-space';
-import type { Pool } from '../../model/pools';
 import { isStated } from '../../model/stated';
 import type { EventDraft } from '../../run/recorder';
 import { subjectOf } from '../../run/trace';
@@ -26,7 +26,7 @@ import type { NodeRun } from '../state/records';
 type DriveEvent = Pick<EventDraft, 'code' | 'cause' | 'text' | 'details'>;
 
 /** Records an event about the drives of one node. */
-function recordOnServer(engine: Engine, { storage }: Pool, server: ClusterNode, event: DriveEvent): number {
+function recordOnServer(engine: Engine, { storage }: EffectivePool, server: ClusterNode, event: DriveEvent): number {
   return record(engine, { ...event, kind: 'storage', subject: subjectOf('storage', storage.name), node: server.name });
 }
 
@@ -56,7 +56,7 @@ function refuseOnDrives(engine: Engine, { subject }: NodeRun, cause: number, why
 }
 
 /** Ends the repair of a server whose outdated copies all belonged to destroyed volumes. */
-function abandonRepair(engine: Engine, pool: Pool, server: ClusterNode, cause: number): void {
+function abandonRepair(engine: Engine, pool: EffectivePool, server: ClusterNode, cause: number): void {
   const key = pathKey(server.key, pool.storage.key);
   cancel(engine.poolRepairs.get(key)?.task);
   engine.poolRepairs.delete(key);
@@ -65,7 +65,7 @@ function abandonRepair(engine: Engine, pool: Pool, server: ClusterNode, cause: n
 }
 
 /** Marks the volumes for which the failed drives alone are too many. Returns the event, or `cause` if there is none. */
-function destroyVolumes(engine: Engine, pool: Pool, cause: number): number {
+function destroyVolumes(engine: Engine, pool: EffectivePool, cause: number): number {
   const { destroyedVolumes, outdatedCopies } = engine;
   const lost = pool.volumes.filter(
     (volume) => !destroyedVolumes.has(volume.disk.key) && lacksTooManyDrives(engine, pool, volume),
@@ -83,7 +83,7 @@ function destroyVolumes(engine: Engine, pool: Pool, cause: number): number {
     code: 'volumes_destroyed',
     subject: subjectOf('storage', name),
     cause,
-    text: `Pool ${name} has lost the data of ${formatSome(volumes)}: too many drives have failed`,
+    text: `Pool ${name} has lost the data of ${formatSome(volumeNames(lost))}: too many drives have failed`,
     details: { volumes, ...ruleDetails['failed-drives'] },
   });
   for (const server of outdatedServers)
@@ -137,16 +137,16 @@ export function replaceDrive(engine: Engine, node: NodeRun, cause: number): void
   engine.poolsChanged = recordOnServer(engine, drive.pool, node.node, { code: 'drive_replaced', cause, text });
 }
 
-/** Carries out `repair disk` for a volume that failed drives have destroyed. Returns false for any other disk. */
+/** Repairs a volume that failed drives have destroyed. Returns false for any other disk. */
 export function restoreVolume(engine: Engine, key: string, cause: number): boolean {
   if (!engine.destroyedVolumes.has(key)) return false;
   for (const pool of engine.structure.pools) {
     const volume = pool.volumes.find(({ disk }) => disk.key === key);
     if (!volume) continue;
     if (lacksTooManyDrives(engine, pool, volume)) {
-      const { name } = volume.disk;
+      const { kind, name } = volume.disk;
       const text = `${name} cannot be repaired until the failed drives of pool ${pool.storage.name} are replaced and rebuilt`;
-      recordRefusal(engine, { kind: 'disk', subject: subjectOf('disk', name), cause, text });
+      recordRefusal(engine, { kind, subject: subjectOf(kind, name), cause, text });
     } else {
       engine.destroyedVolumes.delete(key);
       engine.poolsChanged = cause;
@@ -156,13 +156,14 @@ export function restoreVolume(engine: Engine, key: string, cause: number): boole
 }
 
 /** Returns the free space of a pool as a number of whole drives; undefined unless drives and volumes state their sizes. */
-function freeDriveCount(cluster: Cluster, { storage }: Pool): number | undefined {
+function freeDriveCount(cluster: Cluster, { storage }: EffectivePool): number | undefined {
   const pool = poolsWithReplicas(cluster).find((candidate) => candidate.storage === storage);
-  const space = pool?.volumes.every(({ disk }) => disk.values.size !== undefined) ? poolSpace(pool) : undefined;
+  if (!pool || pool.volumes.length === 0) return undefined;
+  const space = pool.volumes.every(({ disk }) => disk.values.size !== undefined) ? poolSpace(pool) : undefined;
   return space && Math.floor((space.raw - space.footprint) / space.driveSize);
 }
 
-function hasFreeSpace({ cluster, failedDrives }: Engine, pool: Pool): boolean {
+function hasFreeSpace({ cluster, failedDrives }: Engine, pool: EffectivePool): boolean {
   const used = failedDrives.filter((drive) => drive.pool === pool && drive.usesFreeSpace).length;
   return used < (freeDriveCount(cluster, pool) ?? 0);
 }
@@ -193,7 +194,7 @@ function endRebuild(engine: Engine, drive: FailedDrive, cause: number): void {
     record(engine, {
       kind: 'disk',
       code: 'rebuilt',
-      subject: subjectOf('disk', disk.name),
+      subject: subjectOf(disk.kind, disk.name),
       cause: event,
       text: `${disk.name} is rebuilt from outdated copies, and may lack the last writes`,
       details: { may_lose_data: true },
@@ -231,7 +232,7 @@ function suspendRebuild(engine: Engine, drive: FailedDrive, waitsFor: string, ca
 }
 
 /** Starts the rebuilds that can run, and suspends the others. */
-export function reviewRebuilds(engine: Engine, pool: Pool, cause: number): void {
+export function reviewRebuilds(engine: Engine, pool: EffectivePool, cause: number): void {
   for (const drive of engine.failedDrives) {
     if (drive.pool !== pool || drive.isRebuilt) continue;
     const waitsFor = rebuildWaitsFor(engine, drive);

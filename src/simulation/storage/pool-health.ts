@@ -1,6 +1,6 @@
 /** Reports which working volumes of a pool are degraded, and whether the next failed drive can stop them. */
+import type { EffectivePool } from '../../model/implied/volume';
 import { formatCriticalNodes, healthyVolume, volumeHealth, type VolumeHealth } from '../../model/pool-copies';
-import type { Pool } from '../../model/pools';
 import { subjectOf } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { formatSome } from '../../util/text';
@@ -20,7 +20,7 @@ function describeHealth(volumes: readonly string[], { isDegraded, criticalNodes 
 }
 
 /** Records one event for all volumes that have the same new health. */
-export function reviewHealth(engine: Engine, pool: Pool, cause: number): void {
+export function reviewHealth(engine: Engine, pool: EffectivePool, cause: number): void {
   const changed = pool.volumes.flatMap((volume) => {
     const { disk, resiliency } = volume;
     if (engine.faults.volumes.has(disk.key)) return [];

@@ -1,8 +1,9 @@
 /** Pools of Storage Spaces Direct: their quorum, volumes and repairs. */
 import { formatDuration } from '../../model/duration';
 import type { ClusterNode } from '../../model/elements';
+import { volumeNames, type EffectivePool } from '../../model/implied/volume';
 import { lackingAtStart, volumeHealth } from '../../model/pool-copies';
-import { neededInPool, racksOfVolume, type Pool } from '../../model/pools';
+import { neededInPool, racksOfVolume } from '../../model/pools';
 import type { EventDraft } from '../../run/recorder';
 import { subjectOf } from '../../run/trace';
 import { countWithVerb, formatList } from '../../util/text';
@@ -30,13 +31,13 @@ interface PoolTally {
   readonly needed: number;
 }
 
-function poolTally(engine: Engine, pool: Pool): PoolTally {
+function poolTally(engine: Engine, pool: EffectivePool): PoolTally {
   const witness = reachesWitness(engine, membersUp(engine));
   const present = pool.servers.filter((server) => isServerAvailable(engine, pool, server)).length;
   return { present, needed: neededInPool(pool, witness) };
 }
 
-function describeTally({ servers }: Pool, { present, needed }: PoolTally): string {
+function describeTally({ servers }: EffectivePool, { present, needed }: PoolTally): string {
   return `${present} of ${servers.length} nodes are available, ${countWithVerb(needed)} needed`;
 }
 
@@ -72,7 +73,7 @@ export function poolLossesAtStart(engine: Engine): readonly StartLoss[] {
  * Returns the text of an event about the quorum of a pool. If a pool has none yet when the cluster forms, groups wait
  * for it.
  */
-function quorumText(engine: Engine, pool: Pool, tally: PoolTally, isLost: boolean): string {
+function quorumText(engine: Engine, pool: EffectivePool, tally: PoolTally, isLost: boolean): string {
   const { name } = pool.storage;
   const count = describeTally(pool, tally);
   if (!isLost) return `Pool ${name} has quorum again: ${count}`;
@@ -81,7 +82,7 @@ function quorumText(engine: Engine, pool: Pool, tally: PoolTally, isLost: boolea
 }
 
 /** Records whether the pool has quorum. Returns the event if that has changed. */
-function reviewQuorum(engine: Engine, pool: Pool, cause: number): number | undefined {
+function reviewQuorum(engine: Engine, pool: EffectivePool, cause: number): number | undefined {
   const { name, key } = pool.storage;
   const tally = poolTally(engine, pool);
   const isLost = tally.present < tally.needed;
@@ -104,13 +105,13 @@ function reviewQuorum(engine: Engine, pool: Pool, cause: number): number | undef
 }
 
 /** Returns the servers in use whose copies of these volumes are not repaired yet. */
-function outdatedServers(engine: Engine, pool: Pool, volumes: readonly PoolVolume[]): readonly ClusterNode[] {
+function outdatedServers(engine: Engine, pool: EffectivePool, volumes: readonly PoolVolume[]): readonly ClusterNode[] {
   return pool.servers.filter(
     (server) => isServerInUse(engine, pool, server) && hasOutdatedCopies(engine, server, volumes),
   );
 }
 
-function lossText(engine: Engine, pool: Pool, volumes: readonly PoolVolume[]): string {
+function lossText(engine: Engine, pool: EffectivePool, volumes: readonly PoolVolume[]): string {
   const names = (servers: readonly ClusterNode[]): string => formatList(servers.map(({ name }) => name));
   const missing = pool.servers.filter((server) => !isServerInUse(engine, pool, server));
   const behind = outdatedServers(engine, pool, volumes);
@@ -120,11 +121,11 @@ function lossText(engine: Engine, pool: Pool, volumes: readonly PoolVolume[]): s
     ...(behind.length > 0 ? [`before ${names(behind)} ${behind.length > 1 ? 'are' : 'is'} repaired`] : []),
     ...(damaged.length > 0 ? [`after a drive failure in ${names(damaged)}`] : []),
   ];
-  return `Pool ${pool.storage.name} cannot provide ${formatList(volumes.map(({ disk }) => disk.name))} ${formatList(reasons)}`;
+  return `Pool ${pool.storage.name} cannot provide ${formatList(volumeNames(volumes))} ${formatList(reasons)}`;
 }
 
 /** What is written to a volume makes its copies outdated on the servers that are not in use (rule `repair-first`). */
-function markOutdatedCopies(engine: Engine, pool: Pool, volume: PoolVolume): void {
+function markOutdatedCopies(engine: Engine, pool: EffectivePool, volume: PoolVolume): void {
   const { repair_time } = pool.storage.values;
   if (repair_time === 0) return;
   for (const server of pool.servers)
@@ -144,7 +145,7 @@ export function startPools(engine: Engine): void {
 }
 
 /** Records which volumes have all their data. Returns the event if that has changed. */
-function reviewVolumes(engine: Engine, pool: Pool, cause: number): number | undefined {
+function reviewVolumes(engine: Engine, pool: EffectivePool, cause: number): number | undefined {
   const { faults } = engine;
   const { name } = pool.storage;
   const lost: PoolVolume[] = [];
@@ -159,9 +160,7 @@ function reviewVolumes(engine: Engine, pool: Pool, cause: number): number | unde
   for (const { disk } of back) faults.volumes.delete(disk.key);
   if (lost.length + back.length === 0) return undefined;
   const text =
-    lost.length > 0
-      ? lossText(engine, pool, lost)
-      : `Pool ${name} can provide ${formatList(back.map(({ disk }) => disk.name))} again`;
+    lost.length > 0 ? lossText(engine, pool, lost) : `Pool ${name} can provide ${formatList(volumeNames(back))} again`;
   const subject = subjectOf('storage', name);
   const isByRacks =
     lost.some(({ resiliency }) => racksOfVolume(resiliency, pool)) && outdatedServers(engine, pool, lost).length === 0;
@@ -173,15 +172,21 @@ function reviewVolumes(engine: Engine, pool: Pool, cause: number): number | unde
  * Returns the end of a sentence that names the volumes whose newest data is on servers that are missing; empty if there
  * are none.
  */
-function exceptionText(engine: Engine, pool: Pool, server: ClusterNode): string {
+function exceptionText(engine: Engine, pool: EffectivePool, server: ClusterNode): string {
   const left = pool.volumes.filter((volume) => engine.outdatedCopies.has(copyKey(server, volume)));
   const missing = pool.servers.filter((other) => !isServerInUse(engine, pool, other));
   if (left.length === 0 || missing.length === 0) return '';
-  return `, except for ${formatList(left.map(({ disk }) => disk.name))}: this needs ${formatList(missing.map(({ name }) => name))}`;
+  return `, except for ${formatList(volumeNames(left))}: this needs ${formatList(missing.map(({ name }) => name))}`;
 }
 
 /** Begins to repair these copies on a server, or continues. */
-function repair(engine: Engine, pool: Pool, server: ClusterNode, copies: readonly string[], cause: number): void {
+function repair(
+  engine: Engine,
+  pool: EffectivePool,
+  server: ClusterNode,
+  copies: readonly string[],
+  cause: number,
+): void {
   const { storage } = pool;
   const subject = subjectOf('storage', storage.name);
   const key = pathKey(server.key, storage.key);
@@ -217,7 +222,7 @@ function repair(engine: Engine, pool: Pool, server: ClusterNode, copies: readonl
  * Repairs outdated copies on servers that have returned, while the pool can provide the volume: they are read from the
  * other servers. An interrupted repair continues later.
  */
-function reviewRepairs(engine: Engine, pool: Pool, cause: number): void {
+function reviewRepairs(engine: Engine, pool: EffectivePool, cause: number): void {
   const { outdatedCopies, poolRepairs, faults } = engine;
   for (const server of pool.servers) {
     const key = pathKey(server.key, pool.storage.key);
@@ -248,7 +253,7 @@ function reviewRepairs(engine: Engine, pool: Pool, cause: number): void {
  * Reviews the quorum of a pool, its volumes, its repairs and its rebuilds. Returns the last event after which disks may
  * have failed or returned. While the cluster is stopped, the pool only suspends its work.
  */
-export function reviewPool(engine: Engine, pool: Pool, cause: number): number | undefined {
+export function reviewPool(engine: Engine, pool: EffectivePool, cause: number): number | undefined {
   const quorum = engine.running ? reviewQuorum(engine, pool, cause) : undefined;
   const hasQuorum = engine.running && !engine.faults.pools.has(pool.storage.key);
   const change = (hasQuorum ? reviewVolumes(engine, pool, quorum ?? cause) : undefined) ?? quorum;

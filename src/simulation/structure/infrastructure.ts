@@ -14,6 +14,7 @@ import {
   type Storage,
   type VirtualMachine,
 } from '../../model/elements';
+import { effectiveNetworks } from '../../model/implied/network';
 import { domainControllersOf } from '../../model/needs/needs';
 import { reconnectTimeOf } from '../../model/reconnect';
 import { isShareHost, providersBehind, providersOfWitness, type StorageProvider } from '../../model/needs/storage';
@@ -121,7 +122,7 @@ export function infrastructureOf(
   groups: readonly GroupPart[],
 ): Infrastructure {
   const connectivity = new Connectivity(cluster);
-  const forClients = cluster.networks.all.filter(carriesClients);
+  const forClients = effectiveNetworks(cluster).filter(carriesClients);
   const domainControllers = domainControllersOf(cluster);
   const design = cluster.host ?? cluster;
   const canLoseDomain = design.domainLoss !== undefined || domainControllersOf(design).length > 0;

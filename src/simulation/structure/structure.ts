@@ -6,10 +6,11 @@ import { affinityRulesOf, antiAffinitiesOf } from '../../model/affinity';
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, VirtualMachine, Workload } from '../../model/elements';
 import { guestDisks } from '../../model/guest-clusters';
+import { withImpliedVolume, type EffectivePool } from '../../model/implied/volume';
 import { isShareHost, providerKey, type StorageProvider } from '../../model/needs/storage';
 import { sharedPlacesOf } from '../../model/needs/unnamed-files';
 import { machinesOf, reaches } from '../../model/owners';
-import { defaultResiliency, poolsOf, type Pool } from '../../model/pools';
+import { defaultResiliency, poolsOf } from '../../model/pools';
 import { usableReplicaOf } from '../../model/replicas';
 import { isShare } from '../../model/shares';
 import { hasDevices } from '../../model/ties';
@@ -39,7 +40,7 @@ export interface Structure {
   /** Virtual machines outside any group, on a host of this cluster. */
   readonly localMachines: readonly VirtualMachine[];
   readonly ungroupedDisks: readonly UngroupedDiskPart[];
-  readonly pools: readonly Pool[];
+  readonly pools: readonly EffectivePool[];
   readonly infrastructure: Infrastructure;
   /** Whether there may be a file share that some nodes cannot access. */
   readonly hasRestrictedShares: boolean;
@@ -285,7 +286,7 @@ function workloadParts(cluster: Cluster, subjectNumbers: SubjectNumbers): Worklo
 }
 
 /** Returns the pools of a design. The replica of a disk is a volume of the pool that it is in. */
-function poolsWithReplicas(cluster: Cluster, nodes: readonly ClusterNode[]): readonly Pool[] {
+function poolsWithReplicas(cluster: Cluster, nodes: readonly ClusterNode[]): readonly EffectivePool[] {
   return poolsOf(cluster, nodes).map((pool) => {
     const replicas = replicatedDisksOf(cluster)
       .filter(({ other }) => other === pool.storage)
@@ -293,7 +294,7 @@ function poolsWithReplicas(cluster: Cluster, nodes: readonly ClusterNode[]): rea
         disk: { ...disk, key: replicaVolumeKey(disk.key) },
         resiliency: disk.values.resiliency ?? defaultResiliency(pool),
       }));
-    return { ...pool, volumes: [...pool.volumes, ...replicas] };
+    return withImpliedVolume(cluster, { ...pool, volumes: [...pool.volumes, ...replicas] });
   });
 }
 

@@ -67,13 +67,15 @@ it.each([
 it.each([
   ['at 0s fail drive on node N1', [], true],
   ['at 0s fail node N2', [], true],
-  ['at 0s drain node N2; at 20m fail drive on node N1', ['V'], true],
-  ['at 0s fail node N2; at 10m repair node N2; at 15m fail drive on node N1', ['V'], true],
+  ['at 0s drain node N2; at 20m fail drive on node N1', ['V'], false],
+  ['at 0s fail node N2; at 10m repair node N2; at 15m fail drive on node N1', ['V'], false],
   ['at 0s fail drive on node N1; at 0s fail drive on node N2', ['V'], false],
-])('in a pool without volumes, “%s” leaves %j untested, and keeps the data: %s', (actions, names, keepsData) => {
+])('in a pool without volumes, “%s” stops %j, and keeps the data: %s', (actions, names, keepsData) => {
   const text = `cluster C { version = "2022"  quorum { witness = "//Files/Witness" } }
     node N1 { memory = 64GB }  node N2 { memory = 64GB }  storage Pool { kind = storage_spaces_direct }
     group V { owner = N1  virtual_machine V { memory = 1GB } }`;
   const { outcome, failedExpectations } = runResult(...runOf(text, `${actions}; expect no data loss`));
-  expect([outcome.notTested.map(({ name }) => name), failedExpectations === 0]).toEqual([names, keepsData]);
+  expect([outcome.down.map(({ name }) => name), failedExpectations === 0]).toEqual([names, keepsData]);
+  const withOtherPlace = runResult(...runOf(`${text}  storage NAS { kind = smb }`, actions));
+  expect(withOtherPlace.outcome.notTested.map(({ name }) => name)).toEqual(names);
 });

@@ -228,7 +228,9 @@ group FS { owner = HV-01  physical_disk D { possible_owners = [HV-01, HV-02] }  
       ['off: HV-02, group not_possible_owner', 'until resumed_ms'],
     ],
   ])('warns of a second failure that is not survived: %s', (_, text, expected) => {
-    const cluster = clusterOf([headOf({ nodes: 4, version: '2022' }), text].join('\n'));
+    const cluster = clusterOf(
+      [headOf({ nodes: 4, version: '2022', cluster: 'auto_balancer_mode = off' }), text].join('\n'),
+    );
     const [step] = runToEnd(planMaintenance(cluster, { order: ['HV-01'], update_ms })).steps;
     const say = (when: string, risk: MaintenanceStep['risk']): readonly string[] =>
       risk ? [`${when}: ${risk.host}, ${risk.lost.map(({ service, why }) => `${service.kind} ${why}`).join()}`] : [];

@@ -68,7 +68,8 @@ describe('a shorter resiliency period', () => {
       // Nodes in different sites can miss 20 heartbeats, others 10.
       ['fail rack R1', '1 min 52 s', '42 s'],
       ['fail site North', '1 min 52 s', '42 s'],
-      ['isolate node HV-01', '1 min 32 s', '22 s'],
+      ['isolate node HV-01', '1 min 52 s', '42 s'],
+      ['crash cluster_service on node HV-01', '1 min 32 s', '22 s'],
     ].flatMap(([action = '', outage = '', seconds = '']): (readonly [string, Plan, Tried['rows']])[] => [
       [
         action,

@@ -87,7 +87,19 @@ export const reversibleActions: readonly ReversibleAction[] = [
     },
     mayEnd: true,
   },
-  { action: 'isolate node', reverse: 'rejoin node', changed: 'is already isolated', normal: 'is not isolated' },
+  {
+    action: 'isolate node',
+    reverse: 'rejoin node',
+    changed: 'is already isolated',
+    normal: 'is not isolated',
+    alsoBy: ['crash cluster_service'],
+  },
+  {
+    action: 'crash cluster_service',
+    reverse: 'rejoin node',
+    changed: 'has already lost its cluster service',
+    normal: 'is running its cluster service',
+  },
   {
     action: 'disconnect storage',
     reverse: 'connect storage',

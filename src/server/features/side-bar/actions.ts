@@ -40,6 +40,7 @@ const patterns: Readonly<Record<string, Partial<Record<ElementAction, string>>>>
 const nodeRepairs: Readonly<Record<string, string>> = {
   'fail node': 'repair node {}',
   'isolate node': 'rejoin node {}',
+  'crash cluster_service': 'rejoin node {}',
   'stop node': 'start node {}',
   'shutdown node': 'start node {}',
 };

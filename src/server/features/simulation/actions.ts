@@ -224,16 +224,23 @@ export function linkChoices(
   );
 }
 
-/** Nodes can lose all cluster networks. */
+/** Nodes can lose all cluster networks, or only their cluster service. */
 export function isolationChoices(
   performed: readonly ActionPhrase[],
   nodes: readonly ClusterNode[],
 ): readonly FaultChoice[] {
-  return nodes.map(({ name }) =>
-    lastPerformed(performed, ['isolate node', 'rejoin node'], [name]) === 'isolate node'
-      ? choice(`rejoin node ${writeName(name)}`, `${name} is connected to all cluster networks again`, 'partition')
-      : choice(`isolate node ${writeName(name)}`, `${name} is isolated from all cluster networks`, 'partition'),
-  );
+  return nodes.flatMap(({ name }) => {
+    const node = writeName(name);
+    const last = lastPerformed(performed, ['isolate node', 'crash cluster_service', 'rejoin node'], [name]);
+    if (last === 'isolate node')
+      return choice(`rejoin node ${node}`, `${name} is connected to all cluster networks again`, 'partition');
+    if (last === 'crash cluster_service')
+      return choice(`rejoin node ${node}`, `The cluster service of ${name} starts again`, 'partition');
+    return [
+      choice(`isolate node ${node}`, `${name} is isolated from all cluster networks`, 'partition'),
+      choice(`crash cluster_service on node ${node}`, `${name} loses its cluster service in a crash`, 'partition'),
+    ];
+  });
 }
 
 interface Part {

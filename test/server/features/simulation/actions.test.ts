@@ -49,6 +49,7 @@ const examples: Readonly<Record<string, readonly [action: string, ...before: rea
   'resume node': ['resume node HostA failback', 'drain node HostA'],
   'drain node': ['drain node HostA'],
   'isolate node': ['isolate node HostA'],
+  'crash cluster_service': ['crash cluster_service on node HostA'],
   'rejoin node': ['rejoin node HostA', 'isolate node HostA'],
   'fail disk': ['fail disk Data'],
   'repair disk': ['repair disk Data', 'fail disk Data'],
