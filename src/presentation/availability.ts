@@ -20,6 +20,7 @@ import type { Subject } from '../run/trace';
 import { distinct, groupBy, present, sumBy } from '../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber, formatSome, paragraph, withArticle } from '../util/text';
 import { assumed, assumptionLines, designAssumptions, skippedKinds, untestedFailures } from './assumptions';
+import { noServicesVerdict } from './no-services';
 import { answer, markOfState, table, type Part, type Printout } from './printout';
 import { questionLines } from './questions/verdict';
 import { formatFault } from './verdict';
@@ -147,8 +148,7 @@ function describeUncounted(cluster: Cluster, { notCounted }: Availability): stri
 function availabilityVerdict(cluster: Cluster, availability: Availability): ToleranceVerdict {
   const { subjects, rated, notCounted, untested } = availability;
   const longest_ms = subjects.reduce((longest, { downtime_ms }) => Math.max(longest, downtime_ms), 0);
-  if (subjects.length === 0)
-    return { state: 'offline', title: 'Nothing to lose', detail: 'The design runs no virtual machine or role.' };
+  if (subjects.length === 0) return noServicesVerdict(cluster);
   const never = subjects.filter(({ contributions }) => contributions.some(({ faults }) => faults.length === 0));
   if (never.length > 0) {
     const title = describeState('atRest', formatSome(never.map(({ subject }) => subject.name)), never.length);

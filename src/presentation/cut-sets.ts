@@ -17,6 +17,7 @@ import type { FaultKind } from '../model/kinds';
 import { distinct, groupBy } from '../util/arrays';
 import { capitalised, formatList } from '../util/text';
 import { assumptionLines, designAssumptions, redundantData, untestedFailures, wholeNetworks } from './assumptions';
+import { describeNoServices } from './no-services';
 import { answer, heading, type Printout } from './printout';
 import { designVerdict } from './tolerance/design-verdict';
 import { formatFailureSets } from './tolerance/verdict';
@@ -92,7 +93,7 @@ function applicationLines(found: AllCutSets): Printout {
 /** Formats the cut sets that all services share, the further ones of alike services, and those of applications. */
 export function allCutSetsText(cluster: Cluster, found: AllCutSets, kinds: readonly FaultKind[]): Printout {
   const { alike } = found;
-  if (alike.length === 0) return [answer('amber', 'The design runs no virtual machine or role.')];
+  if (alike.length === 0) return [answer('amber', `The design ${describeNoServices(cluster)}.`)];
   if (faultsWithoutCabledNetworks(cluster, kinds).length === 0) return nothingFails(kinds);
   const all = alike.flatMap(({ services }) => services);
   const sets = distinct([...alike, ...found.applications].flatMap((one) => one.sets));

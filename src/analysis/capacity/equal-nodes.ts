@@ -14,6 +14,7 @@ import { siteOf } from '../../model/sites';
 import { withoutDevices } from '../../model/ties';
 import { groupBy } from '../../util/arrays';
 import { withOwners } from '../placement/with-owners';
+import { withChosenHosts } from './chosen-hosts';
 import { locationsWithNodes, unlocatedNodes, type Tolerance } from './tolerance';
 
 /** Returns the node with the most memory for virtual machines. */
@@ -194,7 +195,7 @@ export function equalNodes(design: Cluster, tolerance: Tolerance): EqualNodes {
     const nodes = [...existing.filter((node) => !removed.includes(node)), ...added.map(({ node }) => node)].map(
       (node, index) => resized(node, index + 1, size),
     );
-    return withOtherNodes(unplaced, nodes, added);
+    return withChosenHosts(withOtherNodes(unplaced, nodes, added));
   };
   return { minCount: existing.length - removable.length, build };
 }

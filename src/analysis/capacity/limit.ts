@@ -15,6 +15,7 @@ import { FailureSimulator, type FailureOutcome } from '../failures/simulator';
 import { freeMemoryIn, groupMemoryMb, type FreeMemory } from '../placement/snapshot';
 import { inPart, type Progress } from '../progress';
 import { findCounterexample, verifyTolerance } from '../tolerance/verify';
+import { withChosenHosts } from './chosen-hosts';
 import { compareLoss, type WorseLoss } from './location-losses';
 import { otherKinds, type Tolerance } from './tolerance';
 
@@ -91,7 +92,8 @@ function* firstCounterexample(
  */
 export function createLimitFinder(tolerance: Tolerance): LimitFinder {
   let suspect: readonly Fault[] = [];
-  return function* (cluster, given) {
+  return function* (variant, given) {
+    const cluster = given ? variant : withChosenHosts(variant);
     const part = `Failures with ${countOf(cluster.nodes.all.length, 'node')}`;
     const kept = tolerance.kept ?? [];
     yield { part, done: 0, total: cluster.nodes.all.length };

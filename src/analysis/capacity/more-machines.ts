@@ -15,6 +15,7 @@ import { initiallyRunningMachines } from '../failures/services';
 import { FailureSimulator, stateAtStart } from '../failures/simulator';
 import { ownerIn, placementSnapshot } from '../placement/snapshot';
 import type { Progress } from '../progress';
+import { withChosenHosts } from './chosen-hosts';
 import { proposeDistributions } from './distribution';
 import { createExtender, extraNames, type MachineSize, type ExtraOwners } from './extra-machines';
 import { createLimitFinder, type CapacityLimit } from './limit';
@@ -149,7 +150,7 @@ function withoutOwners(count: number): ExtraOwners {
 
 /** Returns the nodes on which the cluster has placed the extra virtual machines. */
 function ownersChosen(before: Cluster, extended: Cluster, count: number): readonly ClusterNode[] {
-  const state = stateAtStart(new FailureSimulator(extended).atRest.run);
+  const state = stateAtStart(new FailureSimulator(withChosenHosts(extended)).atRest.run);
   return extraNames(before, count).flatMap((name) => {
     const group = extended.groups.get(name.toLowerCase());
     return before.nodes.get(group && ownerIn(state, group)) ?? [];
@@ -199,7 +200,8 @@ function* fitMachines(
   const asItIs = yield* findLimit(cluster);
   if (asItIs || maxCount <= 0) return { ...none, survives: !asItIs, limit: asItIs };
 
-  const snapshot = placementSnapshot(cluster, stateAtStart(new FailureSimulator(cluster).atRest.run));
+  const hosted = withChosenHosts(cluster);
+  const snapshot = placementSnapshot(hosted, stateAtStart(new FailureSimulator(hosted).atRest.run));
   const needsMb = vmMemory / bytesPerMb + machineOverheadMb;
   const losses = plannedLosses(cluster, request);
   const { bound, evenly, candidates } = proposeDistributions(snapshot, { needsMb, maxCount, losses });
@@ -209,7 +211,7 @@ function* fitMachines(
 
   function simulatorWith(owners: ExtraOwners): FailureSimulator {
     if (lastSurvivor && isSameList(lastSurvivor.owners, owners)) return lastSurvivor.simulator;
-    return new FailureSimulator(extend(owners));
+    return new FailureSimulator(withChosenHosts(extend(owners)));
   }
 
   function* failureWith(owners: ExtraOwners): Generator<Progress, Obstacle | undefined, undefined> {

@@ -3,6 +3,7 @@ import type { Cluster } from '../../model/cluster';
 import { isOtherRole, type Group, type VirtualMachine } from '../../model/elements';
 import type { StorageUser } from '../../model/needs/storage';
 import { possibleOwners, shouldRun, startingMachines } from '../../model/owners';
+import { lacksHost, machinesWithoutHost } from '../../model/unclustered';
 import type { Subject } from '../../run/trace';
 import { memoize } from '../../util/memoize';
 
@@ -35,7 +36,7 @@ export function initiallyRunningMachines({ groups, virtualMachines }: Cluster): 
   const clustered = new Set(groups.all.flatMap((group) => startingMachines(group)));
   return virtualMachines.all.filter((machine) => {
     const { group, values } = machine;
-    return group === '' ? values.state === 'running' && values.host !== undefined : clustered.has(machine);
+    return group === '' ? values.state === 'running' : clustered.has(machine);
   });
 }
 
@@ -61,7 +62,7 @@ function createIndex(cluster: Cluster): ServiceIndex {
     byName.set(kind, (byName.get(kind) ?? new Map<string, Service>()).set(name, service));
   };
   for (const machine of initiallyRunningMachines(cluster))
-    add('virtual_machine', machine.name, cluster.groups.get(machine.group), machine);
+    if (!lacksHost(machine)) add('virtual_machine', machine.name, cluster.groups.get(machine.group), machine);
   for (const group of cluster.groups.all) if (isOtherRole(group) && shouldRun(group)) add('group', group.name, group);
   for (const { name } of cluster.guestClusters.all) add('guest_cluster', name);
   for (const { name } of cluster.nlbClusters.all) add('nlb_cluster', name);
@@ -74,6 +75,18 @@ const indexOf = memoize(createIndex);
 export function servicesOf(cluster: Cluster): readonly Service[] {
   return indexOf(cluster).all;
 }
+
+/** Returns the virtual machines without a role and a host. They are not among {@link servicesOf}, because no run has them. */
+export const servicesWithoutHost = memoize((cluster: Cluster): readonly Service[] =>
+  machinesWithoutHost(cluster).map((machine, index) => ({
+    kind: machine.kind,
+    name: machine.name,
+    position: servicesOf(cluster).length + index,
+    group: undefined,
+    machine,
+    unprotected: 'not_clustered',
+  })),
+);
 
 /** Returns the service that a subject of a run is; undefined if it is none, such as a workload or a virtual machine that is off. */
 export function findService(cluster: Cluster, { kind, name }: Subject): Service | undefined {
@@ -93,7 +106,7 @@ export function storageUserOf(
  * left that survives.
  */
 export function exemptServices(cluster: Cluster): readonly Service[] {
-  const all = servicesOf(cluster);
+  const all = [...servicesOf(cluster), ...servicesWithoutHost(cluster)];
   const unprotected = all.filter((service) => service.unprotected !== undefined);
   return unprotected.length === all.length
     ? []

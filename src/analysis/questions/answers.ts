@@ -70,7 +70,8 @@ export function answerWithValue(design: Design, open: OpenGuess, text: string): 
   if (!schema) return { edits: [] };
   const { cluster } = design;
   if (schema.type === 'reference' && text === '') return { edits: placeInNewSite(design, open) };
-  const value = readTyped(text, schema, { cluster, keyword: first.kind, candidates: cluster.sites.all });
+  const { all: candidates } = schema.type === 'reference' && schema.to === 'node' ? cluster.nodes : cluster.sites;
+  const value = readTyped(text, schema, { cluster, keyword: first.kind, candidates });
   if ('refused' in value) return value;
   const limitedBy = schema.type === 'size' && open.guess.counted ? schema.atMost?.attribute : undefined;
   return {

@@ -12,6 +12,7 @@ import { sitesOfNodes } from '../../model/sites';
 import { type AnyElement, isStated } from '../../model/stated';
 import { changingSubnet } from '../../model/subnet-changes';
 import { reactionTimeOf } from '../../model/tiers';
+import { machinesWithoutHost } from '../../model/unclustered';
 import type { Ref } from '../../model/values';
 import { timings } from '../../simulation/rules';
 import { distinct, groupBy, present } from '../../util/arrays';
@@ -187,6 +188,20 @@ export const guesses: readonly Guess[] = [
     elements: unplacedWitnessServers,
     choice: { ...inAnySite.choice, advice: 'Set site in a server of that name.' },
     question: (names) => `A guest cluster has its witness on ${names}. In which site is that?`,
+  }),
+  guess({
+    attribute: 'host',
+    about: 'survival',
+    elements: machinesWithoutHost,
+    alternatives: ({ nodes }) =>
+      nodes.all.filter(({ values }) => values.state !== 'down').map((node) => ({ value: refTo(node) })),
+    choice: {
+      counted: 'Without a role and a host, a virtual machine can be on any node',
+      otherwise: 'On at least one of them',
+      advice: 'Set host in the virtual machine, or put it in a group to make it highly available.',
+      options: ({ nodes }) => nodes.all.map(({ name }) => ({ label: name, text: name })),
+    },
+    question: (names, does) => `On which node ${does} ${names} run?`,
   }),
   guess({
     attribute: 'virtual_tpm',

@@ -1,7 +1,7 @@
 /** One option to recover from a failure, with its downtime and its loss of data, and how it compares with a target. */
 import type { Member } from '../../model/applications';
 import type { Copy, DataHolder } from '../../model/copies';
-import type { Backup, Disk, Element, Replica, Server, Storage, Vhd, Group } from '../../model/elements';
+import type { Backup, Disk, Element, Replica, Server, Storage, Vhd, Group, VirtualMachine } from '../../model/elements';
 import type { FaultKind } from '../../model/kinds';
 import type { Targets } from '../../model/tiers';
 import type { TimedAction } from '../../run/input';
@@ -21,6 +21,7 @@ export type MissingFact =
   | { readonly kind: 'data_size'; readonly element: Server | Element<'availability_group'> }
   | { readonly kind: 'protected_by'; readonly element: Server }
   | { readonly kind: 'owner' | 'state'; readonly element: Group }
+  | { readonly kind: 'host'; readonly element: VirtualMachine }
   | { readonly kind: 'files'; readonly element: DataHolder }
   /** These wait for each other. */
   | { readonly kind: 'cycle'; readonly members: readonly Member[] }

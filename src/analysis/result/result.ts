@@ -32,6 +32,7 @@ import type { Service } from '../failures/services';
 import { FailureSimulator, nodesLostIn } from '../failures/simulator';
 import { untestedAmong } from '../failures/untested';
 import { awaitedMembers } from './applications';
+import { startingForms } from './late-starts';
 import { poolLossesIn } from './pool-losses';
 import { endsOutageOfFailure, movesPendingRole, outageReason, type OutageReason } from './reasons';
 
@@ -108,8 +109,6 @@ function refusedActions(run: Run): readonly RefusedAction[] {
     return action ? [{ action, refusal }] : [];
   });
 }
-
-const startingForms = ['online group', 'online resource', 'start virtual_machine'];
 
 /** Checks whether a move is made during an outage after a failure that it, or a later move, ends. */
 function isMoveToRecover({ events, outages }: Run, move: TraceEvent): boolean {

@@ -16,6 +16,7 @@ import {
   type TierHolder,
   tierHoldersOf,
 } from '../../model/tiers';
+import { lacksHost } from '../../model/unclustered';
 import type { TimedAction } from '../../run/input';
 import { distinct, present } from '../../util/arrays';
 import { type Fault, isCabledNetwork, possibleFaults } from '../failures/faults';
@@ -131,8 +132,12 @@ export function judgeFigure(
   return status === 'met' && lacksDomain ? { status: 'unknown', doubt: { kind: 'domain', back } } : { status };
 }
 
-/** A role with `no_auto_start` is simulated as offline, but may be meant to run. */
+/** A virtual machine without a host and a role with `no_auto_start` are simulated as offline, but may be meant to run. */
 function doubtAtRest(cluster: Cluster, holder: TierHolder): MissingFact | undefined {
+  const unplaced = [...membersBehind(cluster, holder)]
+    .filter((member) => member.kind === 'virtual_machine')
+    .find(lacksHost);
+  if (unplaced) return { kind: 'host', element: unplaced };
   const isOff = holder.kind === 'virtual_machine' && holder.values.state !== 'running';
   const role = holder.kind === 'application' || isOff ? undefined : roleOfOwner(cluster, holder);
   return role && !shouldRun(role) && role.values.state === undefined ? { kind: 'state', element: role } : undefined;
@@ -187,7 +192,7 @@ class WorstCases {
       const doubt = doubtAtRest(cluster, holder);
       const targets = tier ? targetsOfHolder(cluster, holder, tier, scope) : { rto_ms: Infinity, rpo_ms: Infinity };
       const downtime: WorstCase = doubt ? { ...unaffected, status: 'unknown', doubt } : unaffected;
-      return { holder, tier, scope, targets, downtime, dataLoss: unaffected };
+      return { holder, tier, scope, targets, downtime, dataLoss: doubt?.kind === 'host' ? downtime : unaffected };
     });
     this.addOutcome(atRest, undefined);
   }
@@ -236,6 +241,7 @@ class WorstCases {
       if (option === keepsRunning && !plan.domainBack) continue;
       if (row.tier) judged.push(option);
       for (const figure of figures) {
+        if (row[figure].doubt?.kind === 'host') continue;
         const { status, doubt } = judgeFigure(plan, row.holder, figure, row.targets);
         const next = { status, doubt, option, fault, actions };
         if (fault && row.tier && isMissed(status)) this.missedAfter.add(fault);

@@ -154,6 +154,8 @@ export function describeMissing(missing: MissingFact): string {
       return unsaid(`which backup holds the data of ${missing.element.name}`);
     case 'owner':
       return unsaid(`on which node ${missing.element.name} is set up`);
+    case 'host':
+      return unsaid(`on which node ${missing.element.name} runs`);
     case 'state':
       return unsaid(`whether ${missing.element.name} runs, which has the priority no_auto_start`);
     case 'cycle':

@@ -5,6 +5,7 @@ import { machineMb, nodeMb } from '../../model/memory';
 import { domainControllersOf } from '../../model/needs/needs';
 import { storageKeysOf } from '../../model/needs/storage';
 import { quorumSetup } from '../../model/quorum';
+import { withChosenHosts } from '../capacity/chosen-hosts';
 import { isCabledNetwork, possibleFaults, type Fault } from '../failures/faults';
 import { isFatal, isUntested, type Outcome } from '../failures/outcome';
 import type { Service } from '../failures/services';
@@ -119,10 +120,11 @@ function* failuresOnceStarted(
 
 /** Simulates each single failure of some kinds, and up to `nodes` nodes at once. */
 export function* assessSafety(
-  cluster: Cluster,
+  design: Cluster,
   nodes: number,
   kinds: readonly FaultKind[] = faultKinds,
 ): Generator<Progress, Safety, undefined> {
+  const cluster = withChosenHosts(design);
   const simulator = new FailureSimulator(cluster);
   const { services, atRest } = simulator;
   const tested =

@@ -26,6 +26,7 @@ import {
 } from '../../presentation/printout';
 import { describeScenarioQuestion, scenarioQuestionViews } from '../../presentation/questions/scenarios';
 import { assumedOfDesign, assumedOfRestarts } from '../../presentation/result/assumptions';
+import { caveatsOfRun } from '../../presentation/result/caveats';
 import { describeRefusal, describeResult } from '../../presentation/result/headline';
 import { describeUntestedScenario } from '../../presentation/result/untested';
 import type { Run } from '../../run/trace';
@@ -49,6 +50,7 @@ function withNotes(cluster: Cluster, run: Run, result: ScenarioResult, strict: b
     ...runResult(cluster, run).refused.map(describeRefusal),
     ...(result.passed ? assumedOfDesign(cluster, run) : []),
     ...assumedOfRestarts(run),
+    ...caveatsOfRun(cluster, run),
     ...result.expectations.flatMap(({ text, note }) => (note === undefined ? [] : `expect ${text}: ${note}`)),
   ];
   return {

@@ -19,6 +19,7 @@ import {
   undeclaredFailures,
 } from '../../presentation/assumptions';
 import { collectedAssumptions, collectedVerdict, describeHealth } from '../../presentation/collected';
+import { describeNoServices } from '../../presentation/no-services';
 import {
   answer,
   listItems,
@@ -105,7 +106,7 @@ function whyStrictFails(cluster: Cluster, verification: Verification, moves: num
   const { checked, untested, kinds, applicationLosses } = verification;
   if (applicationLosses.length > 0) return `${formatSome(lostApplicationNames(verification))} can stay down`;
   if (checked + moves === 0) return 'nothing was tested';
-  if (servicesOf(cluster).length === 0) return 'the design runs no virtual machine or role';
+  if (servicesOf(cluster).length === 0) return `the design ${describeNoServices(cluster)}`;
   if (untested.length + undeclaredKinds(cluster, kinds).length > 0) return 'some failures are not tested';
   return startWarnings(cluster).length > 0 ? 'a role may be unable to start' : undefined;
 }

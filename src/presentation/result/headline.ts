@@ -24,6 +24,7 @@ import { isClusterStop } from '../timeline/phases';
 import { describeWhyUntested } from '../assumptions';
 import { fittingHeadline } from '../headline-length';
 import { leadWithApplications, type ResultTexts } from './applications';
+import { caveatsOfRun } from './caveats';
 import { describeMoved, isOnlyMove } from './moved';
 import {
   describeAfterOutage,
@@ -408,5 +409,6 @@ export function describeResult(cluster: Cluster, run: Run, recovery?: Recovery):
     ? leadWithApplications(cluster, run, recovery, words, reservationOf(cluster, run))
     : words;
   const site = runResult(cluster, run).isClusterRunning ? siteKeepingQuorum(cluster, run) : undefined;
-  return { ...words, ...texts, sentence: paragraph(site && `Site ${site.name} kept quorum.`, texts.sentence) };
+  const notes = [...words.notes, ...caveatsOfRun(cluster, run).map((text): ResultNote => ({ mark: 'amber', text }))];
+  return { ...words, ...texts, notes, sentence: paragraph(site && `Site ${site.name} kept quorum.`, texts.sentence) };
 }

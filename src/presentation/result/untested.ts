@@ -3,6 +3,7 @@ import { untestedScenario } from '../../analysis/result/untested';
 import type { Cluster } from '../../model/cluster';
 import type { Run } from '../../run/trace';
 import { describeWhyUntested } from '../assumptions';
+import { describeNoServices } from '../no-services';
 
 /** Returns undefined if the scenario is tested, or if an expectation fails. */
 export function describeUntestedScenario(cluster: Cluster, run: Run): string | undefined {
@@ -18,6 +19,6 @@ export function describeUntestedScenario(cluster: Cluster, run: Run): string | u
   if (found.kind === 'may_not_start')
     return `${expectation} only holds if all roles can start. ${found.warning.message}`;
   return found.kind === 'no_services'
-    ? `${expectation} cannot fail, because the design runs no virtual machine or role.`
+    ? `${expectation} cannot fail, because the design ${describeNoServices(cluster)}.`
     : `${expectation} cannot fail, because what it names never runs. Start it in the design or in the scenario.`;
 }

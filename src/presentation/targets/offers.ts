@@ -78,6 +78,7 @@ const questions = {
   data_size: [(name: string) => `How much data has to be restored for ${name}?`, '500 GB, or 0 GB for none'],
   protected_by: [(name: string) => `In which backup is ${name}?`, ''],
   owner: [(name: string) => `On which node is ${name} set up?`, ''],
+  host: [(name: string) => `On which node does ${name} run?`, ''],
   state: [(name: string) => `Is ${name} normally online or offline?`, 'online'],
 } as const;
 
@@ -89,7 +90,7 @@ export function isAttributeFact(fact: MissingFact): fact is AttributeFact {
 
 /** Returns the elements that the field of a fact can name. */
 export function choicesOfFact({ backups, nodes, sites }: Cluster, { kind }: AttributeFact) {
-  return (kind === 'protected_by' ? backups : kind === 'owner' ? nodes : sites).all;
+  return (kind === 'protected_by' ? backups : kind === 'owner' || kind === 'host' ? nodes : sites).all;
 }
 
 /** Returns the missing attributes by their questions. Elements with one name share a question. */

@@ -7,7 +7,7 @@ import {
   worstOutcome,
   type UntestedFaults,
 } from '../../analysis/failures/outcome';
-import { servicesOf, type Service } from '../../analysis/failures/services';
+import { servicesWithoutHost, servicesOf, type Service } from '../../analysis/failures/services';
 import {
   describeServices,
   describeState,
@@ -30,6 +30,7 @@ import { mustSurvive } from '../../model/must-survive';
 import { distinct, unique } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber, paragraph, formatSome } from '../../util/text';
 import { fittingHeadline } from '../headline-length';
+import { describeNoServices } from '../no-services';
 import { describeUnprotected } from '../verdict';
 
 /** What was simulated, and its results. */
@@ -207,6 +208,10 @@ function verdictOnServices(cluster: Cluster, tested: TestedFailures): DesignVerd
     const brief = [`${formatServiceCount(atRest.down, 'VM')} cannot run`, formatServiceNames(atRest.down)] as const;
     return verdict('red', `is not fully online: ${down}`, [outcomeHeadline(atRest)], { headline, brief });
   }
+  if (servicesOf(cluster).length === 0 && servicesWithoutHost(cluster).length > 0 && fatal.length === 0)
+    return verdict('amber', `${describeNoServices(cluster)}, so nothing is protected`, [], {
+      brief: ['Nothing is protected', ''],
+    });
   if (servicesOf(cluster).length === 0 && fatal.length === 0)
     return verdict('none', 'runs no virtual machine or role, so it has nothing to lose', [], {
       brief: ['No roles yet', ''],

@@ -16,6 +16,7 @@ import type { ToleranceTable, ToleranceVerdict } from '../../protocol/tolerance'
 import { distinct, groupBy } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatNumber } from '../../util/text';
 import { assumed, designAssumptions, redundantData, skippedKinds, untestedFailures } from '../assumptions';
+import { noServicesVerdict } from '../no-services';
 import { withQuestions } from '../questions/verdict';
 import { designVerdict, type DesignVerdict } from './design-verdict';
 
@@ -86,8 +87,7 @@ export function toleranceVerdict(results: ToleranceResults): ToleranceVerdict {
   const { cluster, plan, failures, done, state, downtimes } = results;
   if (typeof state === 'object')
     return { state: 'failed', title: 'Could not verify the design', detail: state.problem };
-  if (plan.services.length === 0)
-    return { state: 'offline', title: 'Nothing to lose', detail: 'The design runs no virtual machine or role.' };
+  if (plan.services.length === 0) return noServicesVerdict(cluster);
   if (plan.total === 0)
     return { state: 'offline', title: 'Nothing can fail', detail: 'Select other kinds of elements.' };
   // The nodes that the design should tolerate fail last, just before the downtimes are estimated.

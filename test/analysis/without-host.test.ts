@@ -1,0 +1,69 @@
+/** A virtual machine without a role and a host. */
+import { expect, it } from 'vitest';
+import { capacityRequest, findCapacity } from '../../src/analysis/capacity/more-machines';
+import { exemptServices } from '../../src/analysis/failures/services';
+import { answerWithValue } from '../../src/analysis/questions/answers';
+import { openGuesses } from '../../src/analysis/questions/guesses';
+import { noServicesVerdict } from '../../src/presentation/no-services';
+import { describeResult } from '../../src/presentation/result/headline';
+import { runToEnd } from '../../src/util/slices';
+import { clusterOf, designOf, editedDesign } from '../support/design';
+import { answersOf, capacityOf } from '../support/questions';
+import { runOf } from '../support/result';
+import { targetsVerdictOf } from '../support/targets';
+
+function design(machine: string): string {
+  return `cluster C { version = "2022"  domain_controllers = []  quorum { witness = "account" } }
+    defaults { node { memory = 64GB  memory_reserve = 4GB } }  node A  node B
+    group WEB { owner = A  virtual_machine WEB { memory = 40GB } }
+    virtual_machine SQL { ${machine} }`;
+}
+
+it.each([
+  ['memory = 8GB', ['SQL'], [], 2],
+  ['memory = 48GB', ['SQL'], ['host'], 3],
+  ['memory = 48GB  state = off', [], [], 2],
+])('with “%s”, %j is not protected, %j is asked, and %i nodes are needed', (machine, names, asked, count) => {
+  const cluster = clusterOf(design(machine));
+  expect(exemptServices(cluster).map(({ name }) => name)).toEqual(names);
+  expect(answersOf(cluster).ofSurvival.map(({ attribute }) => attribute)).toEqual(asked);
+  expect(capacityOf(cluster).needed.count).toBe(count);
+});
+
+it('is tried on every node', () => {
+  const text = design('memory = 48GB').replace('node A', 'node A { memory = 256GB }');
+  expect(answersOf(clusterOf(text)).ofSurvival).toMatchObject([{ question: 'On which node does SQL run?' }]);
+});
+
+it('gets the node of the answer', () => {
+  const before = designOf(design('memory = 48GB'));
+  const answers = openGuesses(before.cluster, 'host').map((open) => answerWithValue(before, open, 'B'));
+  const { cluster } = editedDesign(
+    before,
+    answers.flatMap((answer) => ('edits' in answer ? answer.edits : [])),
+  );
+  expect(cluster.virtualMachines.get('sql')?.values.host?.name).toBe('B');
+});
+
+it('leaves less memory for further virtual machines', () => {
+  const moreBeside = (machine: string): number => {
+    const own = designOf(design(machine));
+    return runToEnd(findCapacity(own, capacityRequest(own.cluster, { vmMemory: 2 ** 32 }))).more;
+  };
+  expect(moreBeside('memory = 8GB')).toBe(moreBeside('memory = 8GB  state = off') - 2);
+});
+
+it('has unknown targets, and so has its application', () => {
+  const { results } = targetsVerdictOf(`${design('memory = 8GB  tier = T')}
+    tier T { rto = 1h }  application Shop { needs = SQL  tier = T }`);
+  const rows = results.map(({ holder, status }) => `${holder.name} ${status}`);
+  expect(new Set(rows)).toEqual(new Set(['Shop unknown', 'SQL unknown']));
+});
+
+it('is named by a run, and if nothing else runs', () => {
+  const { notes } = describeResult(...runOf(design('memory = 8GB'), 'at 0s fail node B'));
+  expect(notes).toMatchObject([{ text: 'This run leaves out SQL, which has neither a role nor a host.' }]);
+  expect(noServicesVerdict(clusterOf('cluster C  virtual_machine SQL { memory = 8GB }')).detail).toBe(
+    'The design has neither a role nor a host for SQL.',
+  );
+});
