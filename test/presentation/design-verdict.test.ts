@@ -36,6 +36,8 @@ const onArray = String.raw`storage SAN
 disk CSV { storage = SAN  shared_volume = true  volume "C:\ClusterStorage\Volume1" }
 group D { virtual_machine D { memory = 1GB  vhd "C:\ClusterStorage\Volume1\d.vhdx" } }`;
 const sites = 'site North\nsite South';
+const replicated = `storage NorthSAN { site = North }  storage SouthSAN { site = South }
+disk CSV { storage = NorthSAN  shared_volume = true  replica SouthSAN }`;
 const [north, south] = ['site = North', 'site = South'];
 
 // prettier-ignore
@@ -47,7 +49,8 @@ const cases: readonly (readonly [name: string, design: string, mark: string, hea
   ['too little memory and one array', designWith({ nodes: ['', ''], memory: '20GB', rest: onArray }), 'red', 'Does not survive the loss of N1 or N2, nor of SAN', /^If N\d fails/],
   ['a node that need not be tolerated', designWith({ settings: 'tolerates = 0', nodes: ['', ''], memory: '20GB' }), 'amber', 'Does not survive the loss of N1 or N2', /^If N1/],
   ['fewer nodes than promised', designWith({ settings: 'tolerates = 2', memory: '20GB' }), 'red', 'Does not survive the loss of N1 and N2 together', /^If N1 and N2 fail/],
-  ['two even sites', designWith({ nodes: [north, south], rest: sites }), 'green', 'Survives any one node or site', /^The longest/],
+  ['two sites without storage', designWith({ nodes: [north, south], rest: sites }), 'green', 'Survives any one node', /^The longest/],
+  ['two even sites', designWith({ nodes: [north, south], rest: `${sites}\n${replicated}` }), 'green', 'Survives any one node or site', /^The longest/],
   ['two uneven sites', designWith({ nodes: [north, north, south], rest: sites }), 'amber', 'Survives any one node. The loss of North needs an administrator', /^If site North fails, 2 VMs stay down because the cluster has lost quorum; manual steps recover them\.$/],
   ['a machine outside the cluster', designWith({ rest: 'virtual_machine L { host = N3  memory = 1GB }' }), 'amber', 'Survives any one node, except 1 VM that is not protected: L', /^The longest/],
   ['long names of nodes', designWith({ nodes: ['', ''], memory: '20GB', rest: onArray }).replaceAll(/N(\d)/g, 'FRANKFURT-HYPERV-PROD-0$1'), 'red', 'Does not survive the loss of FRANKFURT-HYPERV-PROD-01 or 2 other failures', /^If FRANKFURT/],

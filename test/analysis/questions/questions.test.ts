@@ -210,7 +210,7 @@ function guestListener(stated: string): string {
   const site = (name: string, subnet: number): string => `site ${name}
     network ${name}LAN { subnet = "10.${subnet}.0.0/24"  site = ${name}  virtual_switches = ["${name}"] }
     node ${name}Host { site = ${name}  memory = 128GB }
-    group ${name}SQL { owner = ${name}Host  preferred_owners = [${name}Host]  auto_failback = true  anti_affinity_class_names = ["SQL"]  virtual_machine ${name}SQL { memory = 8GB  reconnect_time = 0s } }`;
+    group ${name}SQL { owner = ${name}Host  preferred_owners = [${name}Host]  auto_failback = true  anti_affinity_class_names = ["SQL"]  virtual_machine ${name}SQL { memory = 8GB  reconnect_time = 0s  vhd "//NAS/VMs/${name}.vhdx" } }`;
   return `cluster C { version = "2022"  auto_balancer_mode = off  domain_controllers = []  quorum { witness = "hosts" } }
     network Heartbeat { role = cluster }
     ${site('East', 1)}
