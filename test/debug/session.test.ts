@@ -57,7 +57,7 @@ describe('starting', () => {
   });
 
   it('stops at the first effect of the first action, also if something fails from the start', () => {
-    const other = sessionOver(() => `${text}\nvirtual_machine Huge { host = HostB  memory = 1TB }`);
+    const other = sessionOver(() => `${text}\ngroup Huge { owner = HostB  virtual_machine Huge { memory = 1TB } }`);
     other.start(failHostA);
     expect(other.frames()[0]?.name).toBe(other.nameOf(host.fails));
     expect(other.move('stepBack')).not.toBe(beforeStart);
