@@ -47,7 +47,8 @@ describe('a shorter resiliency period', () => {
       // Nodes in different sites can miss 20 heartbeats, others 10.
       ['fail rack R1', '1 min 52 s'],
       ['fail site North', '1 min 52 s'],
-      ['isolate node HV-01', '1 min 32 s'],
+      ['isolate node HV-01', '1 min 52 s'],
+      ['crash cluster_service on node HV-01', '1 min 32 s'],
     ].flatMap(([action = '', outage = '']): (readonly [string, Plan, Rows])[] => [
       [action, { scenario: `at 0s ${action}` }, [[`${shorten} 4 min to 10 s`, outage]]],
       [
