@@ -114,6 +114,7 @@ import { fileAttachedTwice } from './rules/storage/file-attached-twice';
 import { folderUnavailable } from './rules/storage/folder-unavailable';
 import { guidAmbiguous } from './rules/storage/guid-ambiguous';
 import { guidMismatch } from './rules/storage/guid-mismatch';
+import { mirroredInRack } from './rules/storage/mirrored-in-rack';
 import { mountPointDependency } from './rules/storage/mount-point-dependency';
 import { mountPointGroup } from './rules/storage/mount-point-group';
 import { mountPointUnclustered } from './rules/storage/mount-point-unclustered';
@@ -234,6 +235,7 @@ export const allRules: readonly Rule[] = [
   guidAmbiguous,
   mountPointGroup,
   mountPointUnclustered,
+  mirroredInRack,
   mountPointDependency,
   sharedDiskGroups,
   openOnSeveralNodes,

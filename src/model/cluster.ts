@@ -102,6 +102,8 @@ export interface Cluster {
   readonly bound: readonly BoundDeclaration[];
   /** Set to try a design that lists no domain controller: every fault that could take the last one does. */
   readonly domainLoss?: DomainLoss | undefined;
+  /** Set to try the other order of roles with the same priority. No source says which one Windows uses. */
+  readonly movesSmallestFirst?: true | undefined;
   /** Only for a collected cluster. */
   readonly condition?: Condition;
   /** In the model of a guest cluster: the design that declares it, in which its paths and needs are looked up. */

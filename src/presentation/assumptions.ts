@@ -1,5 +1,5 @@
 /** What a verdict assumes and which failures it leaves out: a short sentence for each, with its fix. */
-import { assumptionsOf, evenlyDividedLinks, missingSites } from '../analysis/failures/assumptions';
+import { assumptionsOf, evenlyDividedLinks, missingSites, type Assumptions } from '../analysis/failures/assumptions';
 import { isCabledNetwork, isRedundant, type Fault } from '../analysis/failures/faults';
 import type { UntestedFaults } from '../analysis/failures/outcome';
 import { undeclaredKinds } from '../analysis/tolerance/required';
@@ -68,6 +68,10 @@ export function assumed(text: string): Assumption {
   return { text, advice: '', untested: 0, fix: null };
 }
 
+export function shown(assumption: Assumption): Assumption {
+  return { ...assumption, isShown: true };
+}
+
 /** Returns a sentence about something that an answer does not cover. */
 export function leftOut(text: string): Assumption {
   return { ...assumed(text), isLeftOut: true };
@@ -125,7 +129,7 @@ export function neededWithoutSite(cluster: Cluster): readonly Assumption[] {
       `${names} ${choose('has no site, so it counts', 'have no site, so they count')} as running after the loss of any site.`,
     'Set site.',
     setSite,
-  );
+  ).map(shown);
 }
 
 export function startingAsPlaced(withoutOwner: readonly Named[]): readonly Assumption[] {
@@ -137,6 +141,43 @@ export function startingAsPlaced(withoutOwner: readonly Named[]): readonly Assum
   );
 }
 
+/**
+ * What a verdict rests on is either tried, as an open question about the loss of a kind, or shown with the verdict. Only
+ * what cannot make an answer look better may be folded.
+ */
+type Treatment = { readonly triedWith: FaultKind } | 'shown' | 'folded';
+
+const treatments: Readonly<Record<keyof Assumptions, Treatment>> = {
+  changingSubnet: 'shown',
+  removesByNumber: 'shown',
+  stretchedNetworks: 'shown',
+  withoutSiteNetworks: 'shown',
+  withoutVirtualSwitch: 'shown',
+  withFurtherServices: 'shown',
+  sites: { triedWith: 'site' },
+  siteOfUncabledWitness: 'shown',
+  losingData: 'shown',
+  withoutRack: { triedWith: 'rack' },
+  undeclaredComputers: 'shown',
+  fitsOnlyAsPlaced: 'shown',
+  withoutOwner: 'shown',
+  withUnsuitableHosts: 'shown',
+  withoutFiles: 'folded',
+  onLocalDrives: 'shown',
+  withoutSharedStorage: 'shown',
+  uncabledServers: 'shown',
+  withoutSwitches: 'shown',
+  takingDomain: 'shown',
+  nodeWithoutVote: 'shown',
+  dependingOnWitnessOwner: 'folded',
+};
+
+interface AssumptionOptions {
+  /** The kinds of failures for which the answer looks for open questions. */
+  readonly tried?: readonly FaultKind[];
+  readonly withoutOwner?: readonly Named[];
+}
+
 /** The findings of the design list the others. */
 const maxIgnored = 5;
 
@@ -145,7 +186,7 @@ export function designAssumptions(
   cluster: Cluster,
   kinds: readonly FaultKind[],
   maxFaults = Infinity,
-  withoutOwner: readonly Named[] = [],
+  { tried = [], withoutOwner = [] }: AssumptionOptions = {},
 ): readonly Assumption[] {
   const found = assumptionsOf(cluster, kinds, maxFaults);
   const { sites, nodeWithoutVote } = found;
@@ -154,138 +195,149 @@ export function designAssumptions(
     `${names} ${choose('has', 'have')} no ${kind}, so no failure of a ${kind} affects ${choose('it', 'them')}.`;
   const [warning, ...otherWarnings] = startWarnings(cluster);
   const more = otherWarnings.length > 0 ? ` and ${otherWarnings.length} more` : '';
-  return [
-    ...ignoredValues(cluster)
-      .slice(0, maxIgnored)
-      .map(({ text, message }) => ({ ...assumed(`'${text}' is ignored.`), advice: message })),
-    ...(warning ? [assumed(`Roles count as able to start despite this warning${more}: ${warning.message}`)] : []),
-    ...inOtherSubnet(cluster, found.changingSubnet),
-    ...(found.removesByNumber
+  const sentences: Readonly<Record<keyof Assumptions, readonly Assumption[]>> = {
+    changingSubnet: inOtherSubnet(cluster, found.changingSubnet),
+    removesByNumber: found.removesByNumber
       ? [assumed('If two nodes lose only each other, the one that is declared later counts as leaving the cluster.')]
-      : []),
-    ...about(
+      : [],
+    stretchedNetworks: about(
       found.stretchedNetworks,
       (names, choose) =>
         `${names} ${choose('has no site, so it counts', 'have no site, so they count')} as reaching every site.`,
       'Set site in the network, or networks in each node.',
     ),
-    ...about(
+    withoutSiteNetworks: about(
       found.withoutSiteNetworks,
       (names, choose) =>
         `${names} ${choose('has no site, so it counts', 'have no site, so they count')} as in the subnet of no site.`,
       'Set site in each node.',
     ),
-    ...about(
+    withoutVirtualSwitch: about(
       found.withoutVirtualSwitch,
       (names, choose) =>
         `${names} ${choose('names no virtual switch, so it counts', 'name no virtual switch, so they count')} as able to run on nodes that lack one.`,
       'Set virtual_switches in the virtual machine.',
     ),
-    ...about(
+    withFurtherServices: about(
       found.withFurtherServices,
       (names) => `Only the virtual machines of ${names} are tested, and not the services beside them.`,
       'Give those services a role of their own.',
     ),
-    ...about(
-      sites.storages,
-      (names, choose) =>
-        `${names} ${choose('has', 'have')} no site, so ${choose('it counts', 'they count')} as mirrored between the sites.`,
-      'Set site in the storage.',
-      setSite,
-    ),
-    ...about(
-      sites.witness === undefined ? [] : [settings],
-      () => 'The witness counts as in a third place.',
-      'Set witness_site in the cluster.',
-      setSite,
-    ),
-    ...about(
+    sites: [
+      ...about(
+        sites.storages,
+        (names, choose) =>
+          `${names} ${choose('has', 'have')} no site, so ${choose('it counts', 'they count')} as mirrored between the sites.`,
+        'Set site or mirrored in the storage.',
+        setSite,
+      ),
+      ...about(
+        sites.witness === undefined ? [] : [settings],
+        () => 'The witness counts as in a third place.',
+        'Set witness_site in the cluster.',
+        setSite,
+      ),
+      ...about(sites.devices, outside('site'), 'Set site.', setSite),
+    ],
+    siteOfUncabledWitness: about(
       found.siteOfUncabledWitness === undefined ? [] : [{ kind: 'site', name: found.siteOfUncabledWitness }],
       (name) => `The other sites count as reaching the witness, even if the networks or switches of ${name} fail.`,
       'Declare its computer as a server, with its site and switch.',
       () => goTo(settings),
     ),
-    ...about(
+    losingData: about(
       found.losingData,
       (names, choose) =>
         `The asynchronous ${choose('replica', 'replicas')} of ${names} can take over without an administrator. That counts as survived, although the last writes may be lost.`,
       'Make the replica synchronous, or set failover_mode = manual.',
     ),
-    ...about(sites.devices, outside('site'), 'Set site.', setSite),
-    ...about(found.withoutRack, outside('rack'), 'Set rack.'),
-    ...about(
+    withoutRack: about(found.withoutRack, outside('rack'), 'Set rack.'),
+    undeclaredComputers: about(
       found.undeclaredComputers.map((name) => ({ kind: 'server', name })),
       (names) => `No failure affects the shares of ${names}, which the design does not declare.`,
       'Correct the path, or declare a server of that name.',
       () => null,
     ),
-    ...about(
+    fitsOnlyAsPlaced: about(
       found.fitsOnlyAsPlaced ? [settings] : [],
       () => 'Little memory is spare after a failure, so this holds for the owners that the simulation chose.',
       'Set owner in each group.',
     ),
-    ...startingAsPlaced(
+    withoutOwner: startingAsPlaced(
       found.fitsOnlyAsPlaced ? [] : unique([...found.withoutOwner, ...withoutOwner], ({ name }) => name),
     ),
-    ...about(
+    withUnsuitableHosts: about(
       found.withUnsuitableHosts,
       (names, choose) =>
         `Some nodes lack a network or storage of ${names}, so this holds for the nodes that the simulation chose for ${choose('its', 'their')} members.`,
       'Set possible_owners in each member.',
     ),
-    ...about(
+    withoutFiles: about(
       found.withoutFiles,
       (names, choose) =>
         `${names} ${choose('names no files, so it counts', 'name no files, so they count')} as on ${sharedPlacesOf(cluster).only?.name ?? ''}.`,
       gaps.files.advice,
     ),
-    ...about(
+    onLocalDrives: about(
       found.onLocalDrives,
       (names, choose) =>
         `${names} ${choose('names no storage, so its', 'name no storage, so their')} data counts as on local drives.`,
       '',
       () => null,
     ),
-    ...about(
+    withoutSharedStorage: about(
       found.withoutSharedStorage,
       (names, choose) =>
         `${names} ${choose('has no shared storage, but its', 'have no shared storage, but their')} data counts as reachable from every node.`,
       'Add a physical_disk to the role, or set path.',
     ),
-    ...about(
+    uncabledServers: about(
       found.uncabledServers,
       (names, choose) => `No failure of a switch cuts off ${names}, which ${choose('names', 'name')} none.`,
       'Set switch in the server.',
     ),
-    ...about(
+    withoutSwitches: about(
       found.withoutSwitches,
       (names, choose) =>
         `${names} ${choose('counts', 'count')} as connected to every switch that carries ${choose('its', 'their')} networks.`,
       'Set switches in the storage.',
     ),
-    ...about(
+    takingDomain: about(
       found.takingDomain,
       (names, choose) =>
         `Without ${choose('', 'any one of ')}${names}, no domain controller is left: open connections count as working, new ones can fail.`,
       'Add a domain controller elsewhere.',
       () => goTo(settings),
     ),
-    ...about(
+    nodeWithoutVote: about(
       nodeWithoutVote === undefined ? [] : [{ kind: 'node', name: nodeWithoutVote }],
       (name) => `Without a witness, one node has no vote: here ${name}, but the cluster can choose another.`,
       'Add a witness.',
       () => goTo(settings),
     ),
-    ...about(
-      kinds.includes('link') ? evenlyDividedLinks(cluster) : [],
-      (names) => `If the link ${names} fails, either site can keep quorum. Verdicts take the worse outcome.`,
-      '',
-      () => null,
-    ),
-    ...about(
+    dependingOnWitnessOwner: about(
       found.dependingOnWitnessOwner,
       (names) =>
         `Without a domain controller, no other node can take over the witness of ${names || 'the cluster'}. If a node can fail together with a domain controller, it is assumed to own the witness.`,
+      '',
+      () => null,
+    ),
+  };
+  const isShown = (treatment: Treatment): boolean =>
+    typeof treatment === 'object' ? !tried.includes(treatment.triedWith) : treatment === 'shown';
+  // The cast is safe, because the table has exactly these keys.
+  const fields = Object.keys(treatments) as (keyof Assumptions)[];
+  return [
+    ...ignoredValues(cluster)
+      .slice(0, maxIgnored)
+      .map(({ text, message }) => ({ ...assumed(`'${text}' is ignored.`), advice: message })),
+    ...(warning ? [assumed(`Roles count as able to start despite this warning${more}: ${warning.message}`)] : []).map(
+      shown,
+    ),
+    ...fields.flatMap((field) => (isShown(treatments[field]) ? sentences[field].map(shown) : sentences[field])),
+    ...about(
+      kinds.includes('link') ? evenlyDividedLinks(cluster) : [],
+      (names) => `If the link ${names} fails, either site can keep quorum. Verdicts take the worse outcome.`,
       '',
       () => null,
     ),
@@ -390,16 +442,21 @@ function assumptionItems(assumptions: readonly Assumption[]): Printout {
   );
 }
 
-/** Returns the list that ends the text of a command. A terminal shows what was not tested, and counts the rest. */
+export function shownAssumptionLines(assumptions: readonly Assumption[]): Printout {
+  return section('This relies on:', assumptionItems(assumptions.filter(({ isShown }) => isShown)));
+}
+
+/** Returns the list that ends the text of a command. A terminal shows what the answer relies on or leaves out, and counts the rest. */
 export function assumptionLines(assumptions: readonly Assumption[]): Printout {
   if (assumptions.length === 0) return [];
   const title = 'What this assumes:';
   const notTested = assumptions.filter(({ untested, isLeftOut }) => untested > 0 || isLeftOut);
-  const others = assumptions.filter((assumption) => !notTested.includes(assumption));
+  const others = assumptions.filter((assumption) => !assumption.isShown && !notTested.includes(assumption));
   return [
     variants(
       () => section(title, assumptionItems(assumptions)),
       () => [
+        ...shownAssumptionLines(assumptions),
         ...section('Not tested:', assumptionItems(notTested)),
         ...details(formatCount(others.length, 'assumption'), section(title, assumptionItems(others))),
       ],

@@ -13,6 +13,8 @@ export interface Assumption {
   readonly untested: number;
   /** Whether it names something else that the answer does not cover, such as a whole kind of failure. */
   readonly isLeftOut?: true;
+  /** It can make the answer look better, and no open question tries it. So it is never folded. */
+  readonly isShown?: true;
   readonly fix: AssumptionFix | null;
 }
 

@@ -174,6 +174,8 @@ export interface DifferentFailureView {
 
 /** The verdicts of two designs. */
 export interface DesignsView {
+  /** The open questions that only one of the designs has. */
+  readonly questions?: readonly string[];
   readonly rows: readonly ComparedRow[];
   readonly failures: readonly DifferentFailureView[];
   readonly assumptions: readonly Assumption[];

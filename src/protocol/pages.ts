@@ -50,6 +50,10 @@ export const answerActions = [
   'noDomain',
   'setSites',
   'keepApart',
+  'setLocations',
+  'setMirrored',
+  'raisePriority',
+  'addMemory',
 ] as const;
 
 /** The answer to the question about an attribute of some elements. */
@@ -58,7 +62,7 @@ export interface QuestionAnswer {
   readonly attribute: string;
   readonly kind: string;
   readonly names: readonly string[];
-  /** The value that was typed, the selected computers, the sites of new domain controllers, a site for each network that is not in all, or `failback`. */
+  /** The value that was typed, the selected computers, the sites of new domain controllers, a site or rack for each name, the roles to raise, the GB to add, or `failback`. */
   readonly texts: readonly string[];
 }
 

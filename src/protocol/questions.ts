@@ -13,6 +13,13 @@ export type AnswerForm =
   | { readonly kind: 'computers'; readonly sites: readonly string[] }
   /** `withFailback`: the question is about other nodes than the design has, so a class may not be enough. */
   | { readonly kind: 'apart'; readonly withFailback: boolean }
+  /** The sites or racks of the design. */
+  | { readonly kind: 'locations'; readonly locations: readonly string[] }
+  /** No fact answers the question. The `offer` is a change that ends it; null if none was found. */
+  | {
+      readonly kind: 'change';
+      readonly offer: (Pick<QuestionAnswer, 'action' | 'texts'> & { readonly label: string }) | null;
+    }
   | { readonly kind: 'sites'; readonly sites: readonly string[] };
 
 /** What lists show of any question. */

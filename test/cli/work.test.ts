@@ -68,7 +68,7 @@ describe('the work', () => {
         "verify | 2 starts | 6 runs | 401 events",
         "targets | 7 starts | 34 runs | 11612 events",
         "availability | 2 starts | 41 runs | 7879 events",
-        "maintenance | 4 starts | 20 runs | 5808 events",
+        "maintenance | 5 starts | 22 runs | 6246 events",
         "capacity | 16 starts | 33 runs | 1833 events",
         "report | 13 starts | 53 runs | 6072 events",
         "capacity in two sites | 14 starts | 127 runs | 14359 events",

@@ -11,6 +11,8 @@ import { targetsOfDesign } from '../../src/analysis/targets/misses';
 import { verifyRequired } from '../../src/analysis/tolerance/required';
 import type { Cluster } from '../../src/model/cluster';
 import { questionViews } from '../../src/presentation/questions/view';
+import type { QuestionAnswer } from '../../src/protocol/pages';
+import type { QuestionView } from '../../src/protocol/questions';
 import { runToEnd } from '../../src/util/slices';
 
 const usual = {
@@ -125,4 +127,39 @@ storage Pool { kind = storage_spaces_direct  ${pool} }
 disk CSV { storage = Pool  shared_volume = true  ${volume}  volume "C:/ClusterStorage/V" }
 group WEB { virtual_machine WEB { memory = 8GB  vhd "C:/ClusterStorage/V/WEB.vhdx" } }
 `;
+}
+
+/** Two nodes in two sites or racks, whose loss the design has to survive. `equipment` declares SAN, DC1 and DC2. */
+export function twoLocations(kind: string, equipment: string): string {
+  return `cluster C { version = "2022"  must_survive = [node, ${kind}]  domain_controllers = [DC1, DC2]  quorum { witness = "account" } }
+${kind} East
+${kind} West
+node E { memory = 128GB  ${kind} = East }
+node W { memory = 128GB  ${kind} = West }
+${equipment}
+disk CSV { storage = SAN  shared_volume = true  volume "C:/ClusterStorage/V" }
+group WEB { owner = E  virtual_machine WEB { memory = 8GB  vhd "C:/ClusterStorage/V/WEB.vhdx" } }
+`;
+}
+
+/** Each node has 100 GB for virtual machines of these sizes, which are named `V` with the numbers of the node and their own. */
+export function fullNodes(sizes: readonly (readonly number[])[], version = '2022', role = ''): string {
+  const blocks = sizes.flatMap((own, node) => [
+    `node N${node}`,
+    ...own.map(
+      (gb, index) =>
+        `group V${node}${index} { owner = N${node}  ${role}  virtual_machine V${node}${index} { memory = ${gb}GB } }`,
+    ),
+  ]);
+  return `cluster C { version = "${version}"  domain_controllers = [DC] }
+server DC
+defaults { node { memory = 108GB  memory_reserve = 8GB } }
+${blocks.join('\n')}
+`;
+}
+
+/** Returns the answer that confirms what was counted for a location, or that takes the offer of a question. */
+export function confirmingAnswer({ form, kind }: QuestionView): Pick<QuestionAnswer, 'action' | 'texts'> | undefined {
+  if (form.kind === 'locations') return { action: kind === 'storage' ? 'setMirrored' : 'setValue', texts: [] };
+  return form.kind === 'change' && form.offer ? form.offer : undefined;
 }

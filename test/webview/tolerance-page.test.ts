@@ -12,6 +12,7 @@ import type { FromTolerancePage, ToTolerancePage, ToleranceTable } from '../../s
 import { headOf, machineGroup, nodeName } from '../simulation/support';
 import { stretched } from '../simulation/infrastructure-designs';
 import { clusterOf } from '../support/design';
+import { answersOf, fullNodes, twoLocations } from '../support/questions';
 import { harbor } from '../support/targets';
 import { tableOutcomes } from '../support/tolerance';
 import { hasBrowser, type Page } from './harness/browser.mjs';
@@ -145,6 +146,34 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
     await page.getByText('What this assumes 1 assumption').click();
     await page.getByRole('button', { name: 'Set Site…' }).click();
     await expect.poll(() => sentByTab(page)).toContainEqual({ type: 'fix', fix });
+  });
+
+  it('shows an assumption without a click, and sends the answers about locations and the order', async () => {
+    const designs = [
+      twoLocations('site', 'storage SAN\nserver DC1\nserver DC2'),
+      fullNodes([
+        [40, 16],
+        [25, 25],
+        [20, 20, 20, 5],
+      ]),
+    ];
+    const questions = designs.flatMap((text) => answersOf(clusterOf(text)).ofSurvival);
+    const assumptions = [{ text: 'NAS names no switch.', advice: '', untested: 0, isShown: true, fix: null }] as const;
+    const page = await open({ ...table, questions, assumptions }, undefined, 500);
+    await page.getByText('NAS names no switch.').waitFor();
+    await screenshot(page, 'tolerance-questions');
+    expect(await overflowOf(page)).toBe(0);
+    await page.getByText('It is mirrored').click();
+    await page.getByRole('combobox', { name: 'DC2' }).selectOption('West');
+    await page.getByRole('button', { name: 'Set', exact: true }).last().click();
+    await page.getByRole('button', { name: 'Raise the Priority' }).click();
+    await expect
+      .poll(async () => (await sentByTab(page)).slice(-3))
+      .toMatchObject([
+        { answer: { action: 'setMirrored', names: ['SAN'] } },
+        { answer: { action: 'setLocations', texts: ['', 'West'] } },
+        { answer: { action: 'raisePriority', texts: ['V00'] } },
+      ]);
   });
 
   it('sends typed failure rates, and keeps one that is refused in its field', async () => {

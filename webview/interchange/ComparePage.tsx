@@ -260,6 +260,7 @@ function Content(props: PartProps): VNode {
   const [differing, placed] = [countOfRows(settings), countOfRows(state)];
   return (
     <>
+      <Warnings title="Open questions" texts={designs.questions ?? []} />
       <Designs {...props} designs={designs} />
       {differing + placed > 0 ? (
         <Fold

@@ -1,4 +1,4 @@
-/** The folded list below a verdict: what it assumes and what was not tested, each with its fix. */
+/** The list below a verdict: what it assumes and what was not tested, each with its fix. */
 import { createContext, type VNode } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { Assumption } from '../../src/protocol/assumptions';
@@ -55,16 +55,36 @@ function Row({ assumption: { text, advice, fix } }: { readonly assumption: Assum
   );
 }
 
-/** Shows nothing for an empty list. */
-export function Assumptions({ assumptions }: { readonly assumptions: readonly Assumption[] }): VNode | null {
-  if (assumptions.length === 0) return null;
+function Rows({ assumptions }: { readonly assumptions: readonly Assumption[] }): VNode {
   return (
-    <Fold class="assumed" title="What this assumes" count={summaryOf(assumptions)}>
-      <ul>
-        {assumptions.map((one) => (
-          <Row key={one.text} assumption={one} />
-        ))}
-      </ul>
-    </Fold>
+    <ul>
+      {assumptions.map((assumption) => (
+        <Row key={assumption.text} assumption={assumption} />
+      ))}
+    </ul>
+  );
+}
+
+/** What the answer relies on is always visible, and the rest is folded. */
+export function Assumptions({ assumptions }: { readonly assumptions: readonly Assumption[] }): VNode {
+  const shown = assumptions.filter(({ isShown }) => isShown);
+  const folded = assumptions.filter(({ isShown }) => !isShown);
+  return (
+    <>
+      {shown.length > 0 && (
+        <div class="assumed" role="group" aria-label="What this relies on">
+          <Rows assumptions={shown} />
+        </div>
+      )}
+      {folded.length > 0 && (
+        <Fold
+          class="assumed"
+          title={shown.length > 0 ? 'What else this assumes' : 'What this assumes'}
+          count={summaryOf(folded)}
+        >
+          <Rows assumptions={folded} />
+        </Fold>
+      )}
+    </>
   );
 }

@@ -115,6 +115,29 @@ function ApartForm({ withFailback, view, answer }: FormProps<'apart'>): VNode {
   );
 }
 
+interface SelectForEachProps {
+  readonly names: readonly string[];
+  readonly options: readonly { readonly value: string; readonly label: string }[];
+  readonly chosen: readonly string[];
+  readonly onChange: (chosen: string[]) => void;
+}
+
+function SelectForEach({ names, options, chosen, onChange }: SelectForEachProps): VNode {
+  return (
+    <div class="question-form">
+      {names.map((name, index) => (
+        <SelectField
+          key={name}
+          label={name}
+          value={chosen[index] ?? ''}
+          options={options}
+          onChange={(value) => onChange(chosen.with(index, value))}
+        />
+      ))}
+    </div>
+  );
+}
+
 function SitesForm({ sites, view: { names }, answer }: FormProps<'sites'>): VNode {
   const [chosen, setChosen] = useState(names.map(() => ''));
   const options = [
@@ -123,23 +146,49 @@ function SitesForm({ sites, view: { names }, answer }: FormProps<'sites'>): VNod
   ];
   return (
     <>
-      <div class="question-form">
-        {names.map((name, index) => (
-          <SelectField
-            key={name}
-            label={name}
-            value={chosen[index] ?? ''}
-            options={options}
-            onChange={(site) => setChosen(chosen.with(index, site))}
-          />
-        ))}
-      </div>
+      <SelectForEach names={names} options={options} chosen={chosen} onChange={setChosen} />
       <div class="question-form">
         <Button primary disabled={!chosen.some(Boolean)} onClick={() => answer('setSites', ...chosen)}>
           Set
         </Button>
         <LinkButton onClick={() => answer('setSites')}>They reach every site</LinkButton>
       </div>
+    </>
+  );
+}
+
+function LocationsForm({ locations, view: { attribute, kind, names }, answer }: FormProps<'locations'>): VNode {
+  const [chosen, setChosen] = useState(names.map(() => ''));
+  const options = [
+    { value: '', label: `select a ${attribute}` },
+    ...locations.map((name) => ({ value: name, label: name })),
+  ];
+  const subject = names.length > 1 ? 'They are' : 'It is';
+  return (
+    <>
+      <SelectForEach names={names} options={options} chosen={chosen} onChange={setChosen} />
+      <div class="question-form">
+        <Button primary disabled={!chosen.some(Boolean)} onClick={() => answer('setLocations', ...chosen)}>
+          Set
+        </Button>
+        {kind === 'storage' && <LinkButton onClick={() => answer('setMirrored')}>{`${subject} mirrored`}</LinkButton>}
+        <LinkButton onClick={() => answer('setValue', '')}>{`${subject} elsewhere`}</LinkButton>
+      </div>
+    </>
+  );
+}
+
+function ChangeForm({ offer, view, answer }: FormProps<'change'>): VNode {
+  return (
+    <>
+      {offer?.action !== 'addMemory' && <p>{view.advice}</p>}
+      {offer && (
+        <div class="question-form">
+          <Button primary onClick={() => answer(offer.action, ...offer.texts)}>
+            {offer.label}
+          </Button>
+        </div>
+      )}
     </>
   );
 }
@@ -156,6 +205,8 @@ function Question({ view }: { readonly view: QuestionView }): VNode {
       {form.kind === 'choice' && <ChoiceForm {...form} view={view} answer={answer} />}
       {form.kind === 'computers' && <ComputersForm {...form} view={view} answer={answer} />}
       {form.kind === 'apart' && <ApartForm {...form} view={view} answer={answer} />}
+      {form.kind === 'locations' && <LocationsForm {...form} view={view} answer={answer} />}
+      {form.kind === 'change' && <ChangeForm {...form} view={view} answer={answer} />}
       {form.kind === 'sites' && <SitesForm {...form} view={view} answer={answer} />}
     </li>
   );

@@ -40,12 +40,13 @@ function contentOf(row: ToleranceRow | undefined, cell: VisibleCell | undefined)
   const { worst, text, title, dataLoss, late } = cell;
   const warning = dataLoss ? 'may lose data' : late && 'above RTO';
   const { tone } = worst;
+  const remark = warning ?? (worst.isAfterSettling && 'if roles moved');
   const content = (
     <span class="verdict">
       {warning && tone === 'restarts' ? <Icon name="warning" /> : <StateGlyph state={glyphs[tone]} />}
-      {warning ? (
+      {remark ? (
         <span class="loses-data">
-          {text} <small>{warning}</small>
+          {text} <small>{remark}</small>
         </span>
       ) : (
         text

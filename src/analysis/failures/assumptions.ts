@@ -42,7 +42,7 @@ import { tieOf } from '../../model/ties';
 import { hasSwitch } from '../../model/virtual-switches';
 import { structureOf } from '../../simulation/structure/structure';
 import { distinct, ofEach, unique } from '../../util/arrays';
-import { elementsFailedBy, isAssumedMirrored, possibleFaults } from './faults';
+import { elementsFailedBy, spansSites, possibleFaults } from './faults';
 import { initiallyRunningMachines } from './services';
 import { isMemoryTight } from './tight-memory';
 import { databasesOnLocalDrives, instancesWithoutStorage } from './unknown-databases';
@@ -74,17 +74,25 @@ export function missingSites(cluster: Cluster): MissingSites {
     providers.some((one) => one.kind !== 'server' || siteOf(cluster, one) !== undefined);
   const devices = hasSites ? [...cluster.switches.all, ...cluster.servers.all] : [];
   return {
-    storages: cluster.storages.all.filter((storage) => isAssumedMirrored(cluster, storage)),
+    storages: cluster.storages.all.filter((storage) => !storage.values.mirrored && spansSites(cluster, storage)),
     witness: hasSites && !isPlaced ? witnessShareOf(cluster) : undefined,
     devices: devices.filter((one) => !providers.some((own) => own === one) && siteOf(cluster, one) === undefined),
   };
+}
+
+export type Equipment = Storage | Switch | Server;
+
+/** Returns the storages, switches and servers that are in one place. A pool is where its nodes are. */
+export function equipmentOf({ storages, switches, servers }: Cluster): readonly Equipment[] {
+  const arrays = storages.all.filter((storage) => !isPool(storage) && !storage.values.mirrored);
+  return [...arrays, ...switches.all, ...servers.all];
 }
 
 /** What a verdict about some kinds of faults assumes. */
 export interface Assumptions {
   readonly sites: MissingSites;
   /** Elements that count as outside every rack. */
-  readonly withoutRack: readonly (Storage | Switch | Server)[];
+  readonly withoutRack: readonly Equipment[];
   /** Computers with shares in use that are not declared, and so never fail. */
   readonly undeclaredComputers: readonly string[];
   /** Virtual machines that others need or that may be unable to leave their node, and whose node the order of the file decides. */
@@ -287,11 +295,10 @@ export function evenlyDividedLinks(cluster: Cluster): readonly SiteLink[] {
 
 /** Returns what a verdict about some kinds of faults assumes, of which at most `maxFaults` happen together. */
 export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[], maxFaults = Infinity): Assumptions {
-  const { nodes, storages, switches, servers, guestClusters, quorum } = cluster;
+  const { nodes, storages, servers, guestClusters, quorum } = cluster;
   const hasRacks = kinds.includes('rack') && nodes.all.some(({ values }) => values.rack);
   const hasStorage = kinds.includes('storage') || kinds.includes('disk');
   const hasSwitches = canFailSwitch(cluster, kinds);
-  const standing = [...storages.all.filter((storage) => !isPool(storage)), ...switches.all, ...servers.all];
   const needingDomain = [{ kind: 'cluster', name: cluster.name, quorum } as const, ...guestClusters.all].filter(
     (one) => one.quorum !== undefined && witnessNeedsDomain(cluster, one.quorum),
   );
@@ -304,7 +311,7 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[], max
       kinds.includes('site') || kinds.includes('link')
         ? missingSites(cluster)
         : { storages: [], witness: undefined, devices: [] },
-    withoutRack: hasRacks ? standing.filter(({ values }) => !values.rack) : [],
+    withoutRack: hasRacks ? equipmentOf(cluster).filter(({ values }) => !values.rack) : [],
     undeclaredComputers: undeclaredComputers(cluster, kinds),
     fitsOnlyAsPlaced,
     withoutOwner: losesNodes ? placedByOrder(cluster, kinds) : [],

@@ -157,7 +157,7 @@ export function repairAction(fault: Fault, time_ms: number): TimedAction {
 }
 
 /** Checks whether a storage names no site although its nodes are in several. It then counts as mirrored between them. */
-export function isAssumedMirrored(cluster: Cluster, storage: Storage): boolean {
+export function spansSites(cluster: Cluster, storage: Storage): boolean {
   if (isPool(storage) || siteOf(cluster, storage) !== undefined) return false;
   const nodes = cluster.nodes.all.filter((node) => reaches(node, storage));
   return new Set(nodes.flatMap((node) => siteOf(cluster, node) ?? [])).size > 1;

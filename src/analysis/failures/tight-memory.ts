@@ -1,12 +1,17 @@
-/** Finds out whether the memory that a failure leaves may only suffice with some owners of the roles. */
+/** Finds out whether the memory that a failure leaves may only suffice with some owners of the roles, or in some order. */
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
 import { type FaultKind, locationKinds } from '../../model/kinds';
 import { nodeMb } from '../../model/memory';
 import { unclusteredMb } from '../../model/unclustered';
-import { sumBy } from '../../util/arrays';
+import { sumBy, groupBy } from '../../util/arrays';
+import { createReach } from '../placement/reach';
 import { groupMemoryMb } from '../placement/snapshot';
 import { elementsFailedBy, possibleFaults } from './faults';
+
+function largestFirst({ nodes }: Cluster): readonly ClusterNode[] {
+  return nodes.all.filter(({ values }) => values.state === 'up').sort((left, right) => nodeMb(right) - nodeMb(left));
+}
 
 /** Returns the nodes that remain after the loss of the largest ones, and after that of each site or rack. */
 function remainingNodes(
@@ -14,9 +19,7 @@ function remainingNodes(
   kinds: readonly FaultKind[],
   failures: number,
 ): readonly (readonly ClusterNode[])[] {
-  const nodes = cluster.nodes.all
-    .filter(({ values }) => values.state === 'up')
-    .sort((left, right) => nodeMb(right) - nodeMb(left));
+  const nodes = largestFirst(cluster);
   const locations = possibleFaults(
     cluster,
     locationKinds.filter((kind) => kinds.includes(kind)),
@@ -37,5 +40,25 @@ export function isMemoryTight(cluster: Cluster, kinds: readonly FaultKind[], fai
   return remainingNodes(cluster, kinds, failures).some((nodes) => {
     const spareMb = sumBy(nodes, (node) => nodeMb(node) - outsideMb(node)) - neededMb;
     return spareMb >= 0 && spareMb < largestMb * (nodes.length - 1);
+  });
+}
+
+/** Checks whether the roles that fail over first can leave none of its nodes to a later one. */
+export function canRunOutOfMemory(cluster: Cluster, kinds: readonly FaultKind[], failures: number): boolean {
+  const roles = cluster.groups.all;
+  const neededMb = sumBy(roles, groupMemoryMb);
+  const outsideMb = unclusteredMb(cluster);
+  const reachOf = createReach(cluster, () => undefined);
+  const afterLocations = remainingNodes(cluster, kinds, 0).map((nodes) => ({ nodes, further: failures - 1 }));
+  const losses = [{ nodes: largestFirst(cluster), further: failures }, ...afterLocations];
+  return [...groupBy(roles, (role) => reachOf(role).nodes)].some(([able, alike]) => {
+    const largestMb = alike.reduce((most, role) => Math.max(most, groupMemoryMb(role)), 0);
+    if (largestMb === 0 || able.length < 2) return false;
+    return losses.some(({ nodes, further }) => {
+      const own = nodes.filter((node) => able.includes(node));
+      const left = own.slice(Math.max(0, Math.min(further, own.length - 1)));
+      const spareMb = sumBy(left, (node) => nodeMb(node) - outsideMb(node)) - neededMb;
+      return left.length > 0 && spareMb < largestMb * (left.length - 1);
+    });
   });
 }

@@ -1,6 +1,6 @@
 /** The edits that write the answer to an open question into a design. */
 import { keepApartEdits } from '../../checks/edits/keep-apart';
-import { addBlocks, addDefault, withValues } from '../../checks/edits/new-blocks';
+import { addBlocks, addDefault, withValues, defaultsBeside } from '../../checks/edits/new-blocks';
 import { type FormEdit, removeAssumption } from '../../checks/edits/properties/attributes';
 import { readTyped } from '../../checks/edits/properties/typed-values';
 import { attributeIn } from '../../checks/edits/text';
@@ -8,16 +8,19 @@ import { UnusedValues } from '../../checks/edits/unused-values';
 import { redundantSetsOf, setsOfRoles } from '../../checks/queries/redundancy';
 import type { Edit } from '../../language/declaration';
 import { attributeSchema, blocks } from '../../language/schema/schema';
-import { bytesOf, writeDuration, writeSize } from '../../language/schema/units';
+import { bytesOf, writeDuration, writeSize, sizeUnits } from '../../language/schema/units';
 import { writeName } from '../../language/tokens';
+import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
-import type { Network } from '../../model/elements';
-import { locationKinds } from '../../model/kinds';
+import type { Network, ClusterNode } from '../../model/elements';
+import { locationKinds, type LocationKind } from '../../model/kinds';
 import { carriesClients, isConnected } from '../../model/networks';
-import { siteOf } from '../../model/sites';
-import { isAssumed } from '../../model/stated';
-import { groupBy, present } from '../../util/arrays';
+import { siteOf, sitesOfNodes } from '../../model/sites';
+import { isAssumed, isStated } from '../../model/stated';
+import { groupBy, present, unique } from '../../util/arrays';
+import { higherPriority } from './failover-order';
 import { countedValue, type GuessedElement, type OpenGuess } from './guesses';
+import { locationsOfNodes } from './locations';
 import { placementRulesOf } from './placement-rules';
 
 function stateValue(element: GuessedElement, attribute: string, written: string): readonly Edit[] {
@@ -58,18 +61,62 @@ function stateOrDeclare(design: Design, open: OpenGuess, written: string): reado
   return [...stateForAll(design, declared, written), ...addBlocks(design, servers)];
 }
 
-function placeInNewSite(design: Design, open: OpenGuess): readonly Edit[] {
-  const name = new UnusedValues(design.cluster).name('Elsewhere');
-  return [...stateOrDeclare(design, open, name), ...addBlocks(design, [{ keyword: 'site', label: name }])];
+/** Returns a site or rack without nodes. A rack without a site would leave the loss of sites untested. */
+function newLocation(cluster: Cluster, wanted: LocationKind, hasSite: boolean, unused = new UnusedValues(cluster)) {
+  const keyword = hasSite || cluster.sites.all.length === 0 ? wanted : 'site';
+  return { keyword, label: unused.name('Elsewhere') };
 }
 
-/** Gives all elements of a question the value that the user has typed or selected. No site means a new one. */
+function placeElsewhere(design: Design, open: OpenGuess): readonly Edit[] {
+  const { guess, elements } = open;
+  const hasSite = (element: GuessedElement): boolean => isStated(design.cluster, element, 'site');
+  const locationOf = (element: GuessedElement) =>
+    newLocation(design.cluster, guess.locationKind ?? 'site', hasSite(element));
+  return [...groupBy(elements, (element) => locationOf(element).keyword).values()].flatMap((alike) => {
+    const location = locationOf(alike[0]);
+    const attribute = guess.locationKind ? location.keyword : guess.attribute;
+    const edits = stateOrDeclare(design, { guess: { ...guess, attribute }, elements: alike }, location.label);
+    return [...edits, ...addBlocks(design, [location])];
+  });
+}
+
+/** `locations` has the name of a site or rack by the name of each element that gets one. */
+export function placeEquipment(
+  design: Design,
+  open: OpenGuess,
+  locations: ReadonlyMap<string, string>,
+): readonly Edit[] {
+  return [...groupBy(open.elements, ({ name }) => locations.get(name))].flatMap(([location, elements]) =>
+    location === undefined ? [] : stateOrDeclare(design, { ...open, elements }, writeName(location)),
+  );
+}
+
+export function stateMirrors({ elements }: OpenGuess): readonly Edit[] {
+  return elements.flatMap((element) => (element.kind === 'storage' ? stateValue(element, 'mirrored', 'true') : []));
+}
+
+export function raisePriorities({ cluster }: Design, names: readonly string[]): readonly Edit[] {
+  return names
+    .flatMap((name) => cluster.groups.get(name.toLowerCase()) ?? [])
+    .flatMap((role) => present(higherPriority(role)).flatMap((priority) => stateValue(role, 'priority', priority)));
+}
+
+/** Changes the memory of each node where it is written, which can be in `defaults`. */
+export function addMemory(design: Design, gb: number): readonly Edit[] {
+  const holderOf = (node: ClusterNode) =>
+    (attributeIn(node.block, 'memory') ? undefined : defaultsBeside(design, node.declaration, 'node')) ?? node;
+  return unique(design.cluster.nodes.all, (node) => holderOf(node).block).flatMap((node) =>
+    withValues(holderOf(node), { memory: writeSize((node.values.memory ?? 0) + gb * sizeUnits.GB) }),
+  );
+}
+
+/** Gives all elements of a question the value that the user has typed or selected. No site or rack means a new one. */
 export function answerWithValue(design: Design, open: OpenGuess, text: string): FormEdit {
   const [first] = open.elements;
   const schema = first && attributeSchema(blocks[first.kind], open.guess.attribute);
   if (!schema) return { edits: [] };
   const { cluster } = design;
-  if (schema.type === 'reference' && text === '') return { edits: placeInNewSite(design, open) };
+  if (schema.type === 'reference' && text === '') return { edits: placeElsewhere(design, open) };
   const value = readTyped(text, schema, { cluster, keyword: first.kind, candidates: cluster.sites.all });
   if ('refused' in value) return value;
   const limitedBy = schema.type === 'size' && open.guess.counted ? schema.atMost?.attribute : undefined;
@@ -120,7 +167,15 @@ export function keepRolesApart({ cluster }: Design, names: readonly string[], wi
   });
 }
 
-/** Adds a server in each of the sites, and lists them. Without any, it adds one that no failure of a site takes down. */
+/** Targets also judge the destruction of a new location, so there the domain needs two to be out of the way. */
+function locationsOfControllers(cluster: Cluster, unused: UnusedValues) {
+  if (sitesOfNodes(cluster).length + locationsOfNodes(cluster, 'rack').length === 0) return [];
+  return Array.from({ length: cluster.tiers.all.length > 0 ? 2 : 1 }, () =>
+    newLocation(cluster, 'rack', false, unused),
+  );
+}
+
+/** Adds a server in each of the sites, and lists them. Without any, they are outside the sites and racks of the nodes. */
 export function addDomainControllers(design: Design, sites: readonly string[]): FormEdit {
   const ofServers = design.cluster.bound.flatMap(({ defaults }) => present(defaults.blocks.get('server')));
   if (ofServers.some(({ block }) => locationKinds.some((kind) => attributeIn(block, kind))))
@@ -129,10 +184,14 @@ export function addDomainControllers(design: Design, sites: readonly string[]): 
         'A new server would get its location from defaults. Add a server with its real site, and select it as the domain controller.',
     };
   const unused = new UnusedValues(design.cluster);
-  const places = sites.length > 0 ? sites.map((site) => ({ site: writeName(site) })) : [{}];
+  const elsewhere = sites.length === 0 ? locationsOfControllers(design.cluster, unused) : [];
+  const outside = elsewhere.length > 0 ? elsewhere.map(({ keyword, label }) => ({ [keyword]: label })) : [{}];
+  const places = sites.length > 0 ? sites.map((site) => ({ site: writeName(site) })) : outside;
   const servers = places.map((attributes) => ({ keyword: 'server' as const, label: unused.name('DC1'), attributes }));
   const names = servers.map(({ label }) => label);
-  return { edits: [...listDomainControllers(design, names), ...addBlocks(design, servers)] };
+  return {
+    edits: [...listDomainControllers(design, names), ...addBlocks(design, [...servers, ...elsewhere])],
+  };
 }
 
 /**

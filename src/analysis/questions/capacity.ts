@@ -40,6 +40,7 @@ function* losesTarget({ targets, built }: HostsNeeded, open: readonly OpenGuess[
 function aboutDesign(cluster: Cluster, question: OpenQuestion): OpenQuestion | undefined {
   if (question.kind === 'subnets') return question;
   const { guess, elements: triedOn } = question;
+  if (guess.locationKind || guess.attribute === 'priority') return question;
   // On fewer nodes, a class can be too little to keep roles apart.
   const roles = triedOn.flatMap(({ kind, name }) =>
     kind === 'group' ? present(cluster.groups.get(name.toLowerCase())) : [],
@@ -63,15 +64,16 @@ export function* capacityQuestions(
     const simulator = new FailureSimulator(cautious);
     const limit = yield* findLimit(cautious, simulator);
     const lacksMemory = limit ? limit.why === 'memory' : yield* losesTarget(needed, open.filter(isAboutMemory));
-    if (lacksMemory) return { kind: 'nodes', count };
-    return limit && { kind: 'down', outcome: simulator.evaluate(simulator.run(limit.actions), limit.after) };
+    const outcome = limit && simulator.evaluate(simulator.run(limit.actions), limit.after);
+    if (lacksMemory) return { kind: 'nodes', count, outcome };
+    return outcome && { kind: 'down', outcome };
   };
   // A design that gets these nodes keeps its owners, if it survives with them.
   const withStatedOwners = (unplaced: Cluster): Cluster =>
     withOwners(unplaced, ({ key }) => unplaced.nodes.get(cluster.groups.get(key)?.values.owner?.key));
   const trialWithOwners: Trial = function* (open) {
     const tried = open.filter((guess) => !isAboutMemory(guess) && !guess.owners);
-    if (tried.length === 0) return undefined;
+    if (tried.length === 0 || tried.some(({ guess }) => guess.attribute === 'priority')) return undefined;
     const simulator = new FailureSimulator(withStatedOwners(cautiousCluster(built, tried)));
     const limit = yield* findLimit(simulator.cluster, simulator);
     if (!limit || (yield* findLimit(withStatedOwners(built)))) return undefined;
@@ -79,7 +81,7 @@ export function* capacityQuestions(
   };
   const trials = cluster.groups.all.some(({ values }) => values.owner) ? [trial, trialWithOwners] : [trial];
   const given = chosen.reserve === undefined ? [] : ['memory_reserve'];
-  const questions = yield* openQuestions(built, { trials, judgesTimes: false, given });
+  const questions = yield* openQuestions(built, { trials, covers: needed, judgesTimes: false, given });
   return questions.flatMap((question) => present(aboutDesign(cluster, question)));
 }
 

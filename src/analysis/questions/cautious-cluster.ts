@@ -5,7 +5,7 @@ import type { Disk, Group, Resource, VirtualMachine } from '../../model/elements
 import { withNodes } from '../../model/paths';
 import { groupBy, present } from '../../util/arrays';
 import { memoize } from '../../util/memoize';
-import { type GuessedElement, type GuessedValue, type OpenGuess, refTo, triedValue } from './guesses';
+import { type Change, type GuessedElement, type OpenGuess, refTo, triedValue } from './guesses';
 import { unplacedWitnessServers } from './witness-servers';
 
 function mapCollection<E extends GuessedElement & { readonly key: string }>(
@@ -15,25 +15,21 @@ function mapCollection<E extends GuessedElement & { readonly key: string }>(
   return collectionOf(all.map((element) => change(element)));
 }
 
-interface Change {
-  readonly element: GuessedElement;
-  readonly attribute: string;
-  readonly value: GuessedValue;
-}
-
 export function changesOf(cluster: Cluster, tried: OpenGuess): readonly Change[] {
   const { guess, elements, owners } = tried;
+  if (tried.changes) return tried.changes;
   if (owners) return [...owners].map(([element, node]) => ({ element, attribute: 'owner', value: refTo(node) }));
   return elements.flatMap((element) =>
     present(triedValue(cluster, tried, element)).map((value) => ({ element, attribute: guess.attribute, value })),
   );
 }
 
-/** Returns the cluster with cautious values in its settings, nodes, storages, replicas, servers, roles, resources and workloads. */
+/** Returns the cluster with cautious values in its settings, nodes, storages, replicas, switches, servers, roles, resources and workloads. */
 export function cautiousCluster(cluster: Cluster, open: readonly OpenGuess[]): Cluster {
   const changes = open.flatMap((tried) => changesOf(cluster, tried));
   const domainLoss = open.find((tried) => tried.domainLoss)?.domainLoss ?? cluster.domainLoss;
-  if (changes.length === 0 && domainLoss === cluster.domainLoss) return cluster;
+  const movesSmallestFirst = open.find((tried) => tried.movesSmallestFirst)?.movesSmallestFirst;
+  if (changes.length === 0 && domainLoss === cluster.domainLoss && !movesSmallestFirst) return cluster;
   const byBlock = groupBy(changes, ({ element }) => element.block);
   const changed = <E extends GuessedElement>(original: E): E =>
     (byBlock.get(original.block) ?? [])
@@ -68,10 +64,12 @@ export function cautiousCluster(cluster: Cluster, open: readonly OpenGuess[]): C
   return {
     ...cluster,
     domainLoss,
+    movesSmallestFirst,
     settings: cluster.settings && changed(cluster.settings),
     nodes,
     paths: withNodes(cluster.paths, nodes.all),
     storages: mapCollection(cluster.storages, changed),
+    switches: mapCollection(cluster.switches, changed),
     disks: mapCollection(cluster.disks, changedDisk),
     servers: collectionOf([...cluster.servers.all, ...witnesses].map(changed)),
     groups: mapCollection(cluster.groups, changedRole),

@@ -3,7 +3,9 @@ import { durationUnits, sizeUnits } from '../../language/schema/units';
 import type { BlockName } from '../../language/schema/schema';
 import { isAtLeast } from '../../language/schema/version';
 import type { Cluster, DomainLoss } from '../../model/cluster';
-import { type ClusterNode, isSqlServer, type Site, type Storage, type VirtualMachine } from '../../model/elements';
+import { type ClusterNode, isSqlServer, type Storage, type VirtualMachine, type Group } from '../../model/elements';
+import { type FaultKind, type LocationKind, locationKinds } from '../../model/kinds';
+import type { Location } from '../../model/locations';
 import { bytesPerMb, recommendedReserve } from '../../model/memory';
 import { namesWithSeveralAddresses } from '../../model/reconnect';
 import { poolsOf } from '../../model/pools';
@@ -18,6 +20,8 @@ import { distinct, groupBy, present } from '../../util/arrays';
 import { capitalised } from '../../util/text';
 import { missingSites } from '../failures/assumptions';
 import { initiallyRunningMachines } from '../failures/services';
+import { canRunOutOfMemory } from '../failures/tight-memory';
+import { groupMemoryMb } from '../placement/snapshot';
 import {
   colocationsAmong,
   oneInEachLocation,
@@ -26,7 +30,7 @@ import {
   rolesOfSets,
   colocationsOf,
 } from './colocations';
-import { unplacedWitnessServers } from './witness-servers';
+import { equipmentWithout, locationsOfNodes, possibleLocations } from './locations';
 
 export interface GuessedElement extends AnyElement {
   readonly kind: BlockName;
@@ -36,12 +40,28 @@ export interface GuessedElement extends AnyElement {
 /** A size in bytes, a time in ms, a switch, a keyword, or the name of an element. */
 export type GuessedValue = number | boolean | string | Ref;
 
+export interface Change {
+  readonly element: GuessedElement;
+  readonly attribute: string;
+  readonly value: GuessedValue;
+}
+
+/** The failures that an answer is about: their kinds, and how many of them happen together. */
+export interface Coverage {
+  readonly kinds: readonly FaultKind[];
+  readonly failures: number;
+}
+
 /** One way to try a guess that has no single cautious value. */
 interface Alternative {
   readonly value?: GuessedValue;
   readonly owners?: Owners;
   readonly domainLoss?: DomainLoss;
   readonly isAsDesigned?: true;
+  /** Where `elements` are put. Only the faults that affect it need a trial. */
+  readonly location?: Location;
+  readonly elements?: readonly GuessedElement[];
+  readonly movesSmallestFirst?: true;
 }
 
 /** For a question that is answered by selecting one of a few values. */
@@ -59,8 +79,12 @@ export interface Guess<E extends GuessedElement = GuessedElement> {
   readonly attribute: string;
   /** A guess about `memory` or `survival` is tried for every answer, and one about a `time` for those that judge times. */
   readonly about: 'memory' | 'survival' | 'time';
-  /** The elements that can state the attribute. They are all of one kind. */
+  /** The elements that can state the attribute. */
   elements(cluster: Cluster): readonly E[];
+  /** Saves the trial for an answer that the guess cannot change. */
+  canMatter?(cluster: Cluster, covers: Coverage): boolean;
+  /** Set if the attribute is the site or rack of equipment. */
+  readonly locationKind?: LocationKind;
   cautious?(element: E, cluster: Cluster): GuessedValue | undefined;
   /** In place of one cautious value: what is tried in turn. `isOneRun`: for a scenario or a maintenance plan. */
   alternatives?(cluster: Cluster, elements: readonly E[], isOneRun: boolean): readonly Alternative[];
@@ -97,7 +121,7 @@ function needsTpm({ values }: VirtualMachine): boolean {
   return values.generation === 2 && /\bwin(?:dows)?\s*11\b/i.test(values.guest_os ?? '');
 }
 
-export function refTo({ name, key, declaration, block }: Site | ClusterNode): Ref {
+export function refTo({ name, key, declaration, block }: Location | ClusterNode): Ref {
   return { name, key, place: { declaration, span: block.header } };
 }
 
@@ -105,6 +129,15 @@ function mayChangeSubnet(cluster: Cluster): readonly VirtualMachine[] {
   const machines = initiallyRunningMachines(cluster);
   const withReplica = machines.filter((machine) => hasReplicaElsewhere(cluster, machine));
   return distinct([...changingSubnet(cluster, machines), ...withReplica]);
+}
+
+/** Returns the roles that have the same priority as a smaller one. */
+export function rolesAfterSmaller({ groups, profile }: Cluster): readonly Group[] {
+  const roles = groups.all.filter((role) => groupMemoryMb(role) > 0);
+  return [...groupBy(roles, ({ values }) => profile.priorities && values.priority).values()].flatMap((alike) => {
+    const smallestMb = alike.reduce((least, role) => Math.min(least, groupMemoryMb(role)), Infinity);
+    return alike.filter((role) => groupMemoryMb(role) > smallestMb);
+  });
 }
 
 const minute = durationUnits.m;
@@ -122,22 +155,23 @@ function powerOn(elements: Guess['elements']): Guess {
   };
 }
 
-/** The part of a row that asks for the site of a witness. */
-const inAnySite: Pick<Guess, 'about' | 'alternatives'> & { readonly choice: Choice } = {
-  about: 'survival',
-  alternatives: (cluster) =>
-    sitesOfNodes(cluster).flatMap((name) =>
-      present(cluster.sites.get(name.toLowerCase())).map((site) => ({ value: refTo(site) })),
-    ),
-  choice: {
-    counted: 'We counted on a third site',
-    otherwise: 'If it is in a site of the nodes',
-    options: ({ sites }) => [
-      ...sites.all.map(({ name }) => ({ label: name, text: name })),
-      { label: 'Another Site', text: '' },
+function locationOfEquipment(kind: LocationKind): Guess {
+  return guess({
+    attribute: kind,
+    about: 'survival',
+    locationKind: kind,
+    elements: (cluster) => equipmentWithout(cluster, kind),
+    canMatter: (_, { kinds }) => kinds.includes(kind) || (kind === 'site' && kinds.includes('link')),
+    alternatives: (cluster, elements) => [
+      { isAsDesigned: true },
+      ...locationsOfNodes(cluster, kind).flatMap((location) => {
+        const inside = elements.filter((element) => possibleLocations(cluster, kind, element).includes(location));
+        return inside.length > 0 ? { location, value: refTo(location), elements: inside } : [];
+      }),
     ],
-  },
-};
+    question: (names, does) => `In which ${kind} ${does === 'does' ? 'is' : 'are'} ${names}?`,
+  });
+}
 
 /** To add a guess, add a row here, and one to the table in docs/simulation.md#cautious-values. */
 export const guesses: readonly Guess[] = [
@@ -176,18 +210,24 @@ export const guesses: readonly Guess[] = [
     question: (names, does) => `${capitalised(does)} ${names} keep the copies of the data in different racks?`,
   }),
   guess({
-    ...inAnySite,
     attribute: 'witness_site',
+    about: 'survival',
+    alternatives: (cluster) =>
+      sitesOfNodes(cluster).flatMap((name) =>
+        present(cluster.sites.get(name.toLowerCase())).map((site) => ({ value: refTo(site) })),
+      ),
+    choice: {
+      counted: 'We counted on a third site',
+      otherwise: 'If it is in a site of the nodes',
+      options: ({ sites }) => [
+        ...sites.all.map(({ name }) => ({ label: name, text: name })),
+        { label: 'Another Site', text: '' },
+      ],
+    },
     elements: (cluster) => (missingSites(cluster).witness === undefined ? [] : present(cluster.settings)),
     question: () => 'In which site is the file share witness?',
   }),
-  guess({
-    ...inAnySite,
-    attribute: 'site',
-    elements: unplacedWitnessServers,
-    choice: { ...inAnySite.choice, advice: 'Set site in a server of that name.' },
-    question: (names) => `A guest cluster has its witness on ${names}. In which site is that?`,
-  }),
+  ...locationKinds.map(locationOfEquipment),
   guess({
     attribute: 'virtual_tpm',
     about: 'survival',
@@ -243,6 +283,16 @@ export const guesses: readonly Guess[] = [
     question: (names) => `What keeps ${names} apart?`,
   }),
   guess({
+    attribute: 'priority',
+    about: 'survival',
+    elements: rolesAfterSmaller,
+    canMatter: (cluster, { kinds, failures }) => canRunOutOfMemory(cluster, kinds, failures),
+    isGuessedIfStated: true,
+    // Neither order is always the worse one, so the other guesses are tried with both.
+    alternatives: () => [{ isAsDesigned: true }, { movesSmallestFirst: true }],
+    question: (names, does) => `${capitalised(does)} ${names} fail over before the smaller VMs?`,
+  }),
+  guess({
     attribute: 'boot_time',
     about: 'time',
     elements: initiallyRunningMachines,
@@ -289,6 +339,8 @@ export interface OpenGuess extends Alternative {
   readonly elements: readonly GuessedElement[];
   /** For a size: the part of the way from the counted to the cautious value that is tried. Left out: all of it. */
   readonly share?: number;
+  /** A remedy that is tried in place of cautious values. */
+  readonly changes?: readonly Change[];
   /** The same guess for each of its alternatives. */
   readonly alternatives?: readonly OpenGuess[];
 }

@@ -56,5 +56,7 @@ export function* maintenanceQuestions(
     if (isComparable && further.length > 0) return { kind: 'interrupted', services: distinct(further) };
     return yield* furtherRisk(plan, simulator, variant);
   };
-  return yield* openQuestions(cluster, { trials: [trial], judgesTimes: true, isOneRun: true });
+  // One node is updated, and a second one fails.
+  const covers = { kinds: ['node'], failures: 2 } as const;
+  return yield* openQuestions(cluster, { trials: [trial], covers, judgesTimes: true, isOneRun: true });
 }

@@ -5,15 +5,19 @@ import { distinct } from '../../util/arrays';
 import { FailureSimulator } from '../failures/simulator';
 import { simulatorOf } from '../result/result';
 import { cautiousCluster } from './cautious-cluster';
-import { type OpenGuess, openGuesses } from './guesses';
+import { orderQuestion } from './failover-order';
+import { type OpenGuess, openGuesses, type Coverage } from './guesses';
+import { locationQuestions } from './location-questions';
+import { holdsWitness } from './locations';
 import type { Consequence, GuessQuestion, OpenQuestion } from './question';
 import { hasAddress, needsSubnetInTime, subnetQuestions } from './subnets';
-import { decisiveGuesses, type Trial, withAlternatives, type Work } from './trials';
+import { decisiveGuesses, type Trial, wholeTrial, type Work } from './trials';
 
 /** A green answer of any command. */
 export interface Answer {
   /** One for each part of the answer. */
   readonly trials: readonly Trial[];
+  readonly covers: Coverage;
   readonly judgesTimes: boolean;
   /** It comes from one run, in which only some elements fail, and can be repaired. */
   readonly isOneRun?: true;
@@ -53,6 +57,15 @@ function ignoringMemoryOfPlacements(trial: Trial): Trial {
   };
 }
 
+/** The other order also leads to other nodes. What lacks something else than memory there is not settled by a priority. */
+function ignoringNodesOfOrder(trial: Trial): Trial {
+  return function* (open) {
+    const consequence = yield* trial(open);
+    if (consequence?.kind !== 'down' || !open.some(({ movesSmallestFirst }) => movesSmallestFirst)) return consequence;
+    return consequence.outcome.lost.some(({ why }) => why === 'memory') ? consequence : undefined;
+  };
+}
+
 /** Each part of a guess costs a trial. With more, the question is about all of them. */
 const maxParts = 8;
 
@@ -64,8 +77,7 @@ function* withDecisiveParts(cluster: Cluster, question: GuessQuestion, answer: A
   const decisive: Pick<GuessQuestion, 'elements' | 'consequence'>[] = [];
   for (const elements of parts) {
     const open = [...together, guessToTry(cluster, { guess, elements }, answer.isOneRun)];
-    let consequence: Consequence | undefined;
-    for (const trial of answer.trials) consequence ??= yield* withAlternatives(trial)(open);
+    const consequence = yield* wholeTrial(answer.trials)(open);
     if (consequence) decisive.push({ elements, consequence });
   }
   const [first] = decisive;
@@ -76,13 +88,25 @@ function* withDecisiveParts(cluster: Cluster, question: GuessQuestion, answer: A
 
 export function* openQuestions(cluster: Cluster, answer: Answer): Work<readonly OpenQuestion[]> {
   const { judgesTimes, isOneRun, changesSite = () => true, given = [] } = answer;
-  const trials = answer.trials.map(ignoringMemoryOfPlacements);
+  const trials = answer.trials.map(ignoringMemoryOfPlacements).map(ignoringNodesOfOrder);
   const all = openGuesses(cluster)
     .filter(({ guess }) => (judgesTimes || guess.about !== 'time') && !given.includes(guess.attribute))
+    .filter(({ guess }) => guess.canMatter?.(cluster, answer.covers) ?? true)
     .map((open) => guessToTry(cluster, open, isOneRun));
   const needsSubnet = (role: Group): boolean => (judgesTimes ? needsSubnetInTime(cluster, role) : hasAddress(role));
   const questions: OpenQuestion[] = [...subnetQuestions(cluster, (role) => changesSite(role) && needsSubnet(role))];
-  for (const question of yield* decisiveGuesses(all, trials))
-    questions.push(yield* withDecisiveParts(cluster, question, { ...answer, trials }));
+  const decisive = yield* decisiveGuesses(all, trials);
+  const isAsked = (attribute: string): boolean => decisive.some(({ guess }) => guess.attribute === attribute);
+  for (const question of decisive) {
+    if (question.guess.locationKind) {
+      // The question about the witness also asks where its server is.
+      const isWitnessAsked = question.guess.locationKind === 'site' && isAsked('witness_site');
+      const elements = question.elements.filter((element) => !isWitnessAsked || !holdsWitness(cluster, element));
+      questions.push(...(yield* locationQuestions({ ...question, elements }, wholeTrial(trials))));
+    } else if (question.guess.attribute === 'priority') {
+      const harmless = all.filter(({ guess }) => guess.about === 'memory' && !isAsked(guess.attribute));
+      questions.push(yield* orderQuestion(cluster, question, harmless, wholeTrial(trials)));
+    } else questions.push(yield* withDecisiveParts(cluster, question, { ...answer, trials }));
+  }
   return questions;
 }

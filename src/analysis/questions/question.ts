@@ -1,5 +1,5 @@
 /** An open question: something that a design leaves out, and that decides a green answer. */
-import type { Network } from '../../model/elements';
+import type { Group, Network } from '../../model/elements';
 import type { ExpectationVerdict } from '../../run/trace';
 import type { Fault } from '../failures/faults';
 import type { Outcome } from '../failures/outcome';
@@ -26,7 +26,7 @@ export type Consequence =
   /** The worst miss comes first. */
   | { readonly kind: 'missed'; readonly misses: readonly [CautiousMiss, ...CautiousMiss[]] }
   /** An expectation of a scenario fails. */
-  | { readonly kind: 'expectation'; readonly verdict: ExpectationVerdict }
+  | { readonly kind: 'expectation'; readonly verdict: ExpectationVerdict; readonly outcome?: Outcome }
   /** The maintenance plan has an outage, or one that is longer than an RTO. */
   | { readonly kind: 'maintenance'; readonly missed?: MissedRto }
   /** The maintenance plan interrupts further services. */
@@ -34,7 +34,11 @@ export type Consequence =
   /** While `host` is updated, the failure of another node is no longer survived. */
   | { readonly kind: 'secondFailure'; readonly host: string; readonly risk: SecondFailureRisk }
   /** `count` nodes are too few. */
-  | { readonly kind: 'nodes'; readonly count: number };
+  | { readonly kind: 'nodes'; readonly count: number; readonly outcome?: Outcome | undefined };
+
+/** A change after which an answer holds in either order: the next higher priority, or more memory in each node. */
+export type OrderRemedy =
+  { readonly kind: 'priority'; readonly roles: readonly Group[] } | { readonly kind: 'memory'; readonly gb: number };
 
 export interface GuessQuestion extends OpenGuess {
   readonly kind: 'guess';
@@ -43,6 +47,7 @@ export interface GuessQuestion extends OpenGuess {
   readonly triedOn?: OpenGuess['elements'];
   /** The other guesses that the consequence needs. */
   readonly together: readonly OpenGuess[];
+  readonly remedy?: OrderRemedy | undefined;
 }
 
 /** Asks whether some client subnets reach every site. */

@@ -2,6 +2,7 @@
 import { partsOfMember } from '../../model/applications';
 import type { Cluster } from '../../model/cluster';
 import type { Group } from '../../model/elements';
+import type { FaultKind } from '../../model/kinds';
 import { siteOf } from '../../model/sites';
 import type { TimedExpectation } from '../../run/input';
 import { nodeOfOwner } from '../../run/subjects';
@@ -12,6 +13,7 @@ import { ownerIn } from '../placement/snapshot';
 import { simulatorOf } from '../result/result';
 import { untestedScenario } from '../result/untested';
 import { cautiousCluster } from './cautious-cluster';
+import type { Coverage } from './guesses';
 import { openQuestions } from './open-questions';
 import type { OpenQuestion } from './question';
 import type { Trial, Work } from './trials';
@@ -54,21 +56,45 @@ function expectationsWithOtherOwners({ input, initial }: Run, variant: Cluster):
   });
 }
 
+/** The actions whose effect depends on where equipment is. */
+const kindOfAction: Readonly<Record<string, FaultKind>> = {
+  'fail site': 'site',
+  'fail rack': 'rack',
+  'disconnect site': 'link',
+  partition: 'link',
+};
+
+/** A scenario can take any number of nodes. */
+function coverageOf({ input }: Run): Coverage {
+  return { kinds: input.actions.flatMap(({ phrase }) => kindOfAction[phrase.form] ?? []), failures: Infinity };
+}
+
 /** Runs the scenario again with cautious values. A scenario that fails or proves nothing has no questions. */
 export function* scenarioQuestions(cluster: Cluster, run: Run): Work<readonly OpenQuestion[]> {
   const { verdicts, input } = run;
   if (verdicts.length === 0 || verdicts.some(({ passed }) => !passed) || untestedScenario(cluster, run)) return [];
   const trial: Trial = function* (open) {
     const variant = cautiousCluster(cluster, open);
-    const expectations = open.some(({ owners }) => owners)
-      ? expectationsWithOtherOwners(run, variant)
-      : input.expectations;
+    const isReordered = open.some(({ movesSmallestFirst }) => movesSmallestFirst);
+    const expectations =
+      isReordered || open.some(({ owners }) => owners) ? expectationsWithOtherOwners(run, variant) : input.expectations;
     const slices = simulateInSlices(variant, { ...input, expectations });
     const cautious = yield* mapProgress(slices, () => ({ done: 0, total: 1 }));
     const verdict = cautious.verdicts.find(({ passed }) => !passed);
-    return verdict && { kind: 'expectation', verdict };
+    if (!verdict || !isReordered) return verdict && { kind: 'expectation', verdict };
+    // Otherwise the order has only led to other nodes, which the later actions treat differently.
+    const lacksMemory = cautious.outages.some(({ waits }) =>
+      waits.some(({ why }) => why === 'memory' || why === 'preempted'),
+    );
+    return lacksMemory ? { kind: 'expectation', verdict, outcome: simulatorOf(variant).evaluate(cautious) } : undefined;
   };
   const moved = rolesChangingSite(cluster, run);
   const changesSite = ({ name }: Group): boolean => moved.has(name);
-  return yield* openQuestions(cluster, { trials: [trial], judgesTimes: true, isOneRun: true, changesSite });
+  return yield* openQuestions(cluster, {
+    trials: [trial],
+    covers: coverageOf(run),
+    judgesTimes: true,
+    isOneRun: true,
+    changesSite,
+  });
 }

@@ -2,48 +2,78 @@
 import type { Cluster } from '../../model/cluster';
 import { type FaultKind, locationKinds } from '../../model/kinds';
 import { mustSurvive } from '../../model/must-survive';
-import { present } from '../../util/arrays';
+import { present, distinct } from '../../util/arrays';
 import { type Fault, possibleFaults } from '../failures/faults';
-import { isFatal, type Outcome } from '../failures/outcome';
+import { isFatal, type Outcome, lostApplications } from '../failures/outcome';
 import { servicesOf } from '../failures/services';
 import { FailureSimulator } from '../failures/simulator';
+import { simulatorOf } from '../result/result';
 import { verifyRequired } from '../tolerance/required';
 import { type DesignFailures, findNotTolerated } from '../tolerance/single-faults';
 import { checkSets, type Verification, type VerifyRequest, verifyTolerance } from '../tolerance/verify';
 import { cautiousCluster } from './cautious-cluster';
+import { affectsLocation } from './locations';
 import { openQuestions } from './open-questions';
 import type { OpenQuestion } from './question';
 import type { Trial, Work } from './trials';
 
+/** An application can need a server that no service needs. */
+function* firstLossAmong(
+  cluster: Cluster,
+  variant: FailureSimulator,
+  faults: readonly Fault[],
+): Work<Outcome | undefined> {
+  for (const fault of faults) {
+    yield { done: 0, total: 1 };
+    const outcome = variant.fail([fault]);
+    const { length } = lostApplications(outcome);
+    if (isFatal(outcome) || (length > 0 && length > lostApplications(simulatorOf(cluster).downAfter(fault)).length))
+      return outcome;
+  }
+  return undefined;
+}
+
+/** What an answer calls survived: up to `atOnce` of the faults together, and up to `nodes` nodes. */
+interface Survived {
+  readonly faults: readonly Fault[];
+  readonly atOnce: number;
+  readonly nodes: number;
+}
+
 /** `findLoss` returns one of the failures that the answer calls survived, if a variant does not survive it. */
 function* survivalQuestions(
   cluster: Cluster,
+  { faults, atOnce, nodes }: Survived,
   findLoss: (variant: FailureSimulator) => Work<Outcome | undefined>,
 ): Work<readonly OpenQuestion[]> {
   if (servicesOf(cluster).length === 0) return [];
   const trial: Trial = function* (open) {
     const simulator = new FailureSimulator(cautiousCluster(cluster, open));
-    const outcome = isFatal(simulator.atRest) ? simulator.atRest : yield* findLoss(simulator);
+    if (isFatal(simulator.atRest)) return { kind: 'down', outcome: simulator.atRest };
+    const location = open.find((tried) => tried.location)?.location;
+    const ofLocation = location ? faults.filter((fault) => affectsLocation(fault, location)) : [];
+    let outcome = yield* firstLossAmong(cluster, simulator, ofLocation);
+    if (!location || atOnce > 1) outcome ??= yield* findLoss(simulator);
     return outcome && { kind: 'down', outcome };
   };
-  return yield* openQuestions(cluster, { trials: [trial], judgesTimes: false });
+  const covers = { kinds: distinct(faults.map(({ kind }) => kind)), failures: Math.max(atOnce, nodes) };
+  return yield* openQuestions(cluster, { trials: [trial], covers, judgesTimes: false });
 }
 
 /** Returns the questions of `hacluster verify`. */
 export function* verificationQuestions(cluster: Cluster, verification: Verification): Work<readonly OpenQuestion[]> {
   const { counterexamples, survived, kinds, failures, combinesOnlyNodes } = verification;
   if (survived === 0) return [];
-  if (counterexamples.length > 0) {
-    const atOnce = combinesOnlyNodes ? 1 : failures;
-    return yield* toleranceQuestions(cluster, possibleFaults(cluster, kinds), atOnce, counterexamples);
-  }
+  const faults = possibleFaults(cluster, kinds);
+  const atOnce = combinesOnlyNodes ? 1 : failures;
+  if (counterexamples.length > 0) return yield* toleranceQuestions(cluster, faults, atOnce, counterexamples);
   const requests: readonly VerifyRequest[] = combinesOnlyNodes
     ? [
         { ...verification, kinds: ['node'] },
         { ...verification, kinds: kinds.filter((kind) => kind !== 'node'), failures: 1 },
       ]
     : [verification];
-  return yield* survivalQuestions(cluster, function* (simulator) {
+  return yield* survivalQuestions(cluster, { faults, atOnce, nodes: failures }, function* (simulator) {
     for (const request of requests) {
       const [loss] = (yield* verifyTolerance(simulator, request, true)).counterexamples;
       if (loss) return loss;
@@ -61,6 +91,14 @@ export function* requiredQuestions(simulator: FailureSimulator): Work<readonly O
 /** The verdict on a design names these kinds as survived. */
 const namedKinds: readonly FaultKind[] = ['node', ...locationKinds];
 
+function missesRequirement(cluster: Cluster, fatalSets: readonly (readonly Fault[])[]): boolean {
+  return fatalSets.some(
+    (set) =>
+      (set.length <= Math.max(1, cluster.tolerates) && set.every(({ kind }) => kind === 'node')) ||
+      (set.length === 1 && set.every((fault) => mustSurvive(cluster, fault))),
+  );
+}
+
 /** Returns the questions of the verdict on some faults, which have failed alone and up to `failures` at once. */
 export function* toleranceQuestions(
   cluster: Cluster,
@@ -70,10 +108,7 @@ export function* toleranceQuestions(
 ): Work<readonly OpenQuestion[]> {
   const fatalSets = outcomes.filter(isFatal).map((outcome) => outcome.faults);
   const fatalAlone = fatalSets.filter(({ length }) => length === 1).flat();
-  const losesNodes = fatalSets.some(
-    (set) => set.length <= Math.max(1, cluster.tolerates) && set.every(({ kind }) => kind === 'node'),
-  );
-  if (losesNodes || fatalAlone.some((fault) => mustSurvive(cluster, fault))) return [];
+  if (missesRequirement(cluster, fatalSets)) return [];
 
   const hasNodes = faults.some(({ kind }) => kind === 'node');
   const atOnce = fatalSets.reduce((most, { length }) => Math.min(most, Math.max(1, length - 1)), failures);
@@ -83,13 +118,17 @@ export function* toleranceQuestions(
     (fault) => !fatalKinds.has(fault.kind) && (isNamed(fault) || mustSurvive(cluster, fault)),
   );
   if (survived.length === 0) return [];
-  return yield* survivalQuestions(cluster, function* (simulator) {
-    for (const { result } of checkSets(simulator, survived, atOnce, { provesNodes: true })) {
-      if (typeof result === 'object') return result;
-      yield { done: 0, total: 1 };
-    }
-    return hasNodes ? yield* findNotTolerated(simulator) : undefined;
-  });
+  return yield* survivalQuestions(
+    cluster,
+    { faults: survived, atOnce, nodes: cluster.tolerates },
+    function* (simulator) {
+      for (const { result } of checkSets(simulator, survived, atOnce, { provesNodes: true })) {
+        if (typeof result === 'object') return result;
+        yield { done: 0, total: 1 };
+      }
+      return hasNodes ? yield* findNotTolerated(simulator) : undefined;
+    },
+  );
 }
 
 /** Returns the questions of the verdict that the side bar and the report give on failures. */
@@ -99,4 +138,11 @@ export function failureQuestions(
 ): Work<readonly OpenQuestion[]> {
   const faults = results.map(({ fault }) => fault);
   return toleranceQuestions(cluster, faults, 1, [atRest, ...results, ...present(notTolerated)]);
+}
+
+/** Returns the kinds of locations whose loss {@link toleranceQuestions} tries with the equipment that has none. */
+export function triedLocationKinds(cluster: Cluster, outcomes: readonly Outcome[]): readonly FaultKind[] {
+  const fatal = outcomes.filter(isFatal).map(({ faults }) => faults);
+  if (missesRequirement(cluster, fatal)) return [];
+  return locationKinds.filter((kind) => !fatal.some(([fault, second]) => !second && fault?.kind === kind));
 }

@@ -18,6 +18,7 @@ import { figureNames } from '../targets/misses';
 import { judgeFigure, type TargetResult, type TargetsVerdict } from '../targets/targets';
 import { cautiousCluster } from './cautious-cluster';
 import type { OpenGuess } from './guesses';
+import { affectsLocation } from './locations';
 import { openQuestions } from './open-questions';
 import type { CautiousMiss, GuessQuestion, OpenQuestion, Consequence } from './question';
 import type { Owners } from './colocations';
@@ -82,6 +83,12 @@ function dependsOnOwners({ kind, key }: Fault, owners: Owners): boolean {
   return kind !== 'disk' && kind !== 'storage';
 }
 
+function isRelevant(fault: Fault, { owners, location, movesSmallestFirst }: OpenGuess): boolean {
+  if (location) return affectsLocation(fault, location);
+  if (movesSmallestFirst) return fault.kind !== 'disk';
+  return !owners || dependsOnOwners(fault, owners);
+}
+
 /** Holds the results that are met today to their targets again, with cautious values. */
 class TargetTrials {
   /** The faults of the scopes in which a target is met. */
@@ -118,13 +125,15 @@ class TargetTrials {
   }
 
   *run(open: readonly OpenGuess[], faults: readonly Fault[]): Work<Consequence | undefined> {
+    const relevant = faults.filter((fault) => open.every((tried) => isRelevant(fault, tried)));
+    if (relevant.length === 0) return undefined;
     const simulator = this.#simulatorWith(open);
     const downToday = new Set(this.today.atRest.down.map(({ position }) => position));
     const atRest = narrowOutcome(simulator.atRest, ({ position }) => !downToday.has(position));
     if (atRest.down.length > 0) return { kind: 'down', outcome: atRest };
 
     const misses: (readonly CautiousMiss[])[] = [];
-    for (const fault of faults.filter((own) => open.every(({ owners }) => !owners || dependsOnOwners(own, owners)))) {
+    for (const fault of relevant) {
       const met = this.#met.get(scopeOf(this.today.cluster, fault)) ?? [];
       for (const plan of yield* this.#plansAfter(simulator, fault)) misses.push(missesIn(plan, fault, met));
     }
@@ -157,7 +166,8 @@ const maxNamedMisses = 20;
 /** A question comes from the first failure that shows it. The later ones, and other alternatives, show who else would be late. */
 function* completed(trials: TargetTrials, question: GuessQuestion): Work<GuessQuestion> {
   const { guess, together, consequence: first } = question;
-  if (guess.about === 'memory' || first.kind !== 'missed' || first.misses.length > maxNamedMisses) return question;
+  if (guess.about === 'memory' || guess.attribute === 'priority') return question;
+  if (first.kind !== 'missed' || first.misses.length > maxNamedMisses) return question;
   const faults = trials.faults.slice(trials.faults.indexOf(first.misses[0].fault));
   const misses: (readonly CautiousMiss[])[] = [];
   for (const tried of question.alternatives?.filter(({ isAsDesigned }) => !isAsDesigned) ?? [question]) {
@@ -181,8 +191,9 @@ export function* targetQuestions(
       (open) =>
         trials.run(open, [fault]),
   );
+  const covers = { kinds: distinct(trials.faults.map(({ kind }) => kind)), failures: 1 };
   const questions: OpenQuestion[] = [];
-  for (const question of yield* openQuestions(simulator.cluster, { trials: parts, judgesTimes: true }))
+  for (const question of yield* openQuestions(simulator.cluster, { trials: parts, covers, judgesTimes: true }))
     questions.push(question.kind === 'guess' ? yield* completed(trials, question) : question);
   return questions;
 }

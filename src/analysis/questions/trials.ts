@@ -8,15 +8,33 @@ export type Work<T> = Generator<Progress, T, undefined>;
 /** Calculates an answer, or a part of it, again with cautious values; undefined if it holds. */
 export type Trial = (open: readonly OpenGuess[]) => Work<Consequence | undefined>;
 
+/** A witness without a site is tried in the same site as the equipment without one. */
+function inSameSite(open: readonly OpenGuess[], tried: readonly OpenGuess[]): readonly OpenGuess[] {
+  const site = tried.find(({ location }) => location?.kind === 'site')?.location;
+  if (!site) return tried;
+  const isThere = ({ value, location }: OpenGuess): boolean =>
+    !location && typeof value === 'object' && value.key === site.key;
+  return tried.map((guess, index) => open[index]?.alternatives?.find(isThere) ?? guess);
+}
+
+/** Returns a trial of all parts of an answer, each with all alternatives. */
+export function wholeTrial(parts: readonly Trial[]): Trial {
+  return function* (open) {
+    let consequence: Consequence | undefined;
+    for (const trial of parts) consequence ??= yield* withAlternatives(trial)(open);
+    return consequence;
+  };
+}
+
 /** Repeats a trial with each further alternative of each guess, until the answer breaks. */
-export function withAlternatives(trial: Trial): Trial {
+function withAlternatives(trial: Trial): Trial {
   return function* (open) {
     const first = open.map((guess) => guess.alternatives?.[0] ?? guess);
     const others = open.flatMap(({ alternatives = [] }, index) =>
       alternatives.slice(1).map((alternative) => first.with(index, alternative)),
     );
     for (const tried of [first, ...others]) {
-      const changing = tried.filter(({ isAsDesigned }) => !isAsDesigned);
+      const changing = inSameSite(open, tried).filter(({ isAsDesigned }) => !isAsDesigned);
       const consequence = changing.length > 0 ? yield* trial(changing) : undefined;
       if (consequence) return consequence;
     }

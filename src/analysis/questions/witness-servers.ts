@@ -16,7 +16,7 @@ function undeclaredServers(blocks: readonly string[]): readonly Server[] {
 }
 
 /** Returns the name of the computer with the witness share, unless something else than a server provides that. */
-function witnessComputerOf(cluster: Cluster, { quorum }: Pick<Cluster, 'quorum'>): string | undefined {
+export function witnessComputerOf(cluster: Cluster, { quorum }: Pick<Cluster, 'quorum'>): string | undefined {
   const witness = quorum?.values.model === 'node_majority' ? undefined : quorum?.values.witness;
   const path = witness && resolvePath(cluster, witness.text);
   const [provider] = providersOfWitness(cluster, quorum);

@@ -1,10 +1,11 @@
 /** Verifies what a design says it must survive. */
 import type { Cluster } from '../../model/cluster';
-import { requiredKinds } from '../../model/must-survive';
+import { requiredKinds, mustSurvive } from '../../model/must-survive';
 import { distinct } from '../../util/arrays';
-import { possibleFaults } from '../failures/faults';
-import { isFatal } from '../failures/outcome';
+import { possibleFaults, type Fault } from '../failures/faults';
+import { isFatal, type UntestedFaults } from '../failures/outcome';
 import type { FailureSimulator } from '../failures/simulator';
+import { untestedAmong } from '../failures/untested';
 import type { Progress } from '../progress';
 import { verifyTolerance, type Verification, type VerifyRequest } from './verify';
 
@@ -17,6 +18,20 @@ interface VerifyChoices extends Pick<VerifyRequest, 'ordered'> {
 export function undeclaredKinds(cluster: Cluster, chosen: VerifyRequest['kinds'] = []): VerifyRequest['kinds'] {
   return distinct([...(requiredKinds(cluster) ?? []), ...chosen]).filter(
     (kind) => possibleFaults(cluster, [kind]).length === 0,
+  );
+}
+
+/** Checks whether `tolerates` or `must_survive` asks for the loss of some elements together. */
+export function isRequired(cluster: Cluster, faults: readonly Fault[]): boolean {
+  if (faults.every(({ kind }) => kind === 'node')) return faults.length <= cluster.tolerates;
+  return faults.length === 1 && faults.every((fault) => mustSurvive(cluster, fault));
+}
+
+/** Returns the sets of several nodes whose loss the design should tolerate, but does not describe. */
+export function untestedNodeSets(cluster: Cluster): readonly UntestedFaults[] {
+  if (cluster.tolerates < 2) return [];
+  return untestedAmong(cluster, possibleFaults(cluster, ['node'])).filter(
+    ({ faults }) => faults.length > 1 && isRequired(cluster, faults),
   );
 }
 

@@ -190,7 +190,7 @@ export function problemJson({ kind, name, node, state, isOutage }: Problem): unk
 }
 
 /** Returns an entry of `open_questions`. */
-export function questionJson(view: QuestionView): unknown {
+export function questionJson(view: QuestionView): object {
   const { attribute, kind, names } = view;
   return { attribute, subjects: names.map((name) => ({ kind, name })), text: describeQuestion(view) };
 }

@@ -52,6 +52,8 @@ import {
   type Part,
   type Printout,
 } from '../../presentation/printout';
+import { type OneSidedQuestion, oneSidedQuestions, withDesignNames } from '../../presentation/questions/compare';
+import { pageVerdictWithQuestions, questionLines } from '../../presentation/questions/verdict';
 import type { Assumption } from '../../protocol/assumptions';
 import { countOf, formatCount, formatSome } from '../../util/text';
 import {
@@ -72,7 +74,7 @@ import {
   refuseInputAsOutput,
   standardInput,
 } from '../io/read';
-import { namedJson, notRunOutcome, problemJson, runWithProgress, withOutputFile } from './common';
+import { namedJson, notRunOutcome, problemJson, runWithProgress, withOutputFile, questionJson } from './common';
 import { compareWithList } from './update';
 
 /** A design with such an error can be compared: the value is missing on one side. */
@@ -201,12 +203,15 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
     const found = runWithProgress(compareSafety(first, second, options), 'Failures', onProgress);
     return withErrorsOfDesigns(found, designs);
   };
+  const findQuestions = (safety: SafetyComparison | undefined): readonly OneSidedQuestion[] =>
+    safety && areDesigns ? runWithProgress(oneSidedQuestions(safety), 'Open questions', onProgress) : [];
   if (call.format === 'text') {
     const safety = areDesigns ? findSafety() : undefined;
+    const questions = findQuestions(safety);
     const consequences = safety ? [] : findConsequences();
     const textWith = (names: SideNames): Printout => {
       const outcome = safety
-        ? designsText(safety, names)
+        ? designsText(safety, names, questions)
         : { lines: consequenceLines(consequences, sidesOf(names, [a, b]), incomplete), assumptions };
       return compareText(names, [a, b], comparison, outcome);
     };
@@ -238,6 +243,7 @@ export function compareCommand(call: CompareCall, stdin: Uint8Array, onProgress:
       other_ms,
     })),
     without_memory: incomplete,
+    open_questions: findQuestions(safety).map((view) => ({ ...questionJson(view), only_in: view.side })),
     ...(real.health && {
       not_survived: regressions.map(regressionJson),
       problems: real.health.problems.map(problemJson),
@@ -331,8 +337,8 @@ function consequenceLines(
   return [...new Set(lines)];
 }
 
-function designsText(safety: SafetyComparison, names: SideNames): OutcomeText {
-  const { state, title, detail } = designsVerdict(safety, names);
+function designsText(safety: SafetyComparison, names: SideNames, questions: readonly OneSidedQuestion[]): OutcomeText {
+  const { state, title, detail } = pageVerdictWithQuestions(designsVerdict(safety, names), questions);
   const { rows, failures, assumptions } = designsView(safety, names);
   const cells = rows.map(({ label, a, b }) => [label, a.text, b.text]);
   const different = failures.map(({ kind, name, text }) => `  ${kind} ${name}: ${text}`);
@@ -340,6 +346,7 @@ function designsText(safety: SafetyComparison, names: SideNames): OutcomeText {
   const lines = [
     answer(markOfState(state), `${title}.`),
     detail,
+    ...questionLines(withDesignNames(questions, names)),
     '',
     table(cells, { head: ['', names.a, names.b] }),
     ...section('Failures that end differently:', different.slice(0, maxShown.failures)),

@@ -85,6 +85,13 @@ export const storageBlocks = {
         unknownIfAbsent: 'place',
         doc: 'Rack of the storage.',
       },
+      mirrored: {
+        label: 'Mirrored',
+        position: 10,
+        type: 'boolean',
+        default: false,
+        doc: 'Whether the storage is mirrored between the sites and racks of its nodes, and keeps running without any one of them. With site, it is mirrored between the racks of that site. It cannot be combined with rack.',
+      },
       drives: {
         label: 'Drives per node',
         section: 'Storage Spaces Direct',

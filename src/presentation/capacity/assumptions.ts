@@ -111,7 +111,7 @@ export function nodeAssumptions(cluster: Cluster, needed: HostsNeeded): readonly
       ? [leftOut(`The nodes are not counted for the loss of a ${formatList(ignored, 'or')}.`)]
       : []),
     ...skippedKinds(undeclaredKinds(cluster), 'the design declares none'),
-    ...(kinds.length > 0 ? designAssumptions(owned, kinds, needed.failures) : []),
+    ...(kinds.length > 0 ? designAssumptions(owned, kinds, needed.failures, { tried: kinds }) : []),
     ...untestedFailures(untestedAmong(cluster, possibleFaults(cluster, distinct([...needed.kinds, ...unlocated])))),
   ];
 }

@@ -29,7 +29,15 @@ import type { Assumption } from '../../protocol/assumptions';
 import { groupBy } from '../../util/arrays';
 import { formatCount, formatList, formatSome } from '../../util/text';
 import { timings } from '../../simulation/rules';
-import { atNewAddress, inOtherSubnet, assumed, kindsOfPlaces, skippedKinds, untestedFailures } from '../assumptions';
+import {
+  atNewAddress,
+  inOtherSubnet,
+  assumed,
+  kindsOfPlaces,
+  skippedKinds,
+  untestedFailures,
+  shown,
+} from '../assumptions';
 import type { MachineWord } from '../capacity/sentences';
 
 export const megabitsPerGigabit = 1000;
@@ -305,7 +313,7 @@ export function maintenanceAssumptions(cluster: Cluster, { steps }: Maintenance)
   };
   const isSaved = steps.some(({ savingInDrain, savingInReturn }) => savingInDrain ?? savingInReturn);
   return [
-    ...inOtherSubnet(cluster, changingSubnet(cluster, [...moved])),
+    ...inOtherSubnet(cluster, changingSubnet(cluster, [...moved])).map(shown),
     ...atNewAddress(cluster, namesWithSeveralAddresses(cluster)),
     ...(modes.has('live') ? [live] : []),
     ...(isSaved ? [assumed(savedRate)] : []),

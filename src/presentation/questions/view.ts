@@ -1,6 +1,8 @@
 /** An open question in words, with the form for its answer. */
+import { lostApplications } from '../../analysis/failures/outcome';
 import { formatFailed, formatServices } from '../../analysis/failures/wording';
 import { colocationsAmong } from '../../analysis/questions/colocations';
+import { higherPriority } from '../../analysis/questions/failover-order';
 import { type Choice, countedValue, type GuessedValue, triedValue } from '../../analysis/questions/guesses';
 import { placementRulesOf } from '../../analysis/questions/placement-rules';
 import type {
@@ -9,16 +11,18 @@ import type {
   GuessQuestion,
   OpenQuestion,
   SubnetQuestion,
+  OrderRemedy,
 } from '../../analysis/questions/question';
 import { describeCopyObstacle, targetOf } from '../../analysis/targets/wording';
 import { setsOfRoles } from '../../checks/queries/redundancy';
 import { attributeSchema, blocks } from '../../language/schema/schema';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration, formatRoundedUp } from '../../model/duration';
+import { collectionOfKind, type LocationKind } from '../../model/kinds';
 import { bytesPerMb, formatMemory } from '../../model/memory';
 import { sitesOfNodes } from '../../model/sites';
 import type { QuestionView } from '../../protocol/questions';
-import { distinct, unique } from '../../util/arrays';
+import { distinct, unique, groupBy } from '../../util/arrays';
 import { formatCount, formatList, formatSome, paragraph } from '../../util/text';
 
 function describeMiss({ result, figure, option }: CautiousMiss, when: string): string {
@@ -60,6 +64,8 @@ function describeConsequence(consequence: Consequence, when = ` after the loss o
   if (consequence.kind === 'interrupted') return `${formatServices(consequence.services)} would be interrupted.`;
   if (consequence.kind === 'nodes') return `${formatCount(consequence.count, 'node')} would not be enough.`;
   const { down, faults } = consequence.outcome;
+  if (down.length === 0)
+    return `${formatSome(lostApplications(consequence.outcome).map(({ name }) => name))} would stay down${when}.`;
   if (faults.length === 0) return `${formatServices(down)} would not start.`;
   return `${formatServices(down)} would stay down${when}.`;
 }
@@ -144,6 +150,58 @@ function domainDetails(cluster: Cluster, question: GuessQuestion): Details {
   };
 }
 
+function locationDetails(cluster: Cluster, question: GuessQuestion, location: LocationKind, kind: string): Details {
+  const [example = question] = question.alternatives ?? [];
+  const names = example.elements.map(({ name }) => name);
+  const condition = `If ${formatSome(names)} ${names.length === 1 ? 'is' : 'are'} in ${example.location?.name ?? ''}`;
+  const undeclared = question.elements
+    .map(({ name }) => name)
+    .filter((name) => kind === 'server' && !cluster.servers.get(name.toLowerCase()));
+  return {
+    reason: paragraph(
+      undeclared.length > 0 && `A guest cluster has its witness on ${formatSome(undeclared)}.`,
+      kind === 'storage'
+        ? `We counted on a mirror between the ${location}s.`
+        : `We counted on a ${location} without nodes.`,
+      `${condition}${describeTogether(question)}, ${describeConsequence(question.consequence)}`,
+    ),
+    advice: paragraph(
+      undeclared.length > 0 ? `Set ${location} in a server of that name.` : adviceOf(question, kind),
+      kind === 'storage' && `For a storage that spans the ${location}s, set mirrored = true.`,
+    ),
+    form: { kind: 'locations', locations: collectionOfKind(cluster, location).all.map(({ name }) => name) },
+  };
+}
+
+const maxAdvisedRoles = 20;
+
+function orderAdvice(remedy: OrderRemedy | undefined): Omit<Details, 'reason'> {
+  if (!remedy) return { advice: 'Leave more memory free on the nodes.', form: { kind: 'change', offer: null } };
+  if (remedy.kind === 'memory') {
+    const offer = { label: `Add ${remedy.gb} GB to Each Node`, action: 'addMemory', texts: [`${remedy.gb}`] } as const;
+    return { advice: `Give each node ${remedy.gb} GB more memory.`, form: { kind: 'change', offer } };
+  }
+  const settings = [...groupBy(remedy.roles, higherPriority)].map(
+    ([priority = '', roles]) =>
+      `priority = ${priority} in ${formatSome(
+        roles.map(({ name }) => name),
+        maxAdvisedRoles,
+      )}`,
+  );
+  const texts = remedy.roles.map(({ name }) => name);
+  return {
+    advice: `Set ${settings.join(', and ')}.`,
+    form: { kind: 'change', offer: { label: 'Raise the Priority', action: 'raisePriority', texts } },
+  };
+}
+
+function orderDetails(question: GuessQuestion): Details {
+  return {
+    reason: `If not${describeTogether(question)}, ${describeConsequence(question.consequence)}`,
+    ...orderAdvice(question.remedy),
+  };
+}
+
 const inOneDomain = { node: 'on one node', rack: 'in one rack', site: 'in one site' } as const;
 
 function colocationDetails(cluster: Cluster, question: GuessQuestion): Details {
@@ -182,7 +240,9 @@ function namesInQuestion(cluster: Cluster, { guess }: GuessQuestion, names: read
 }
 
 function detailsOf(cluster: Cluster, question: GuessQuestion, kind: string): Details {
-  const { attribute, choice } = question.guess;
+  const { attribute, choice, locationKind } = question.guess;
+  if (locationKind) return locationDetails(cluster, question, locationKind, kind);
+  if (attribute === 'priority') return orderDetails(question);
   if (attribute === 'domain_controllers') return domainDetails(cluster, question);
   if (attribute === 'anti_affinity_class_names') return colocationDetails(cluster, question);
   return choice ? choiceDetails(cluster, question, choice, kind) : valueDetails(cluster, question, kind);
@@ -221,6 +281,6 @@ export function questionViews(cluster: Cluster, questions: readonly OpenQuestion
     question.kind === 'guess' ? guessView(cluster, question) : subnetView(cluster, question),
   );
   return unique(views, ({ kind, attribute, form, question }) =>
-    form.kind === 'apart' ? question : `${kind} ${attribute}`,
+    form.kind === 'apart' || form.kind === 'locations' ? question : `${kind} ${attribute}`,
   );
 }

@@ -9,6 +9,7 @@ import { sizingRequest, withUpgradeChosen, type ExplainedSizing } from '../../an
 import { grow } from '../../analysis/capacity/storage';
 import { withGrownMemory } from '../../analysis/capacity/totals';
 import { missingSites } from '../../analysis/failures/assumptions';
+import { spansSites } from '../../analysis/failures/faults';
 import { replicaMemoryOn } from '../../analysis/recovery/copy-uses';
 import { dataItemsOf } from '../../analysis/recovery/plan/damage';
 import type { CopyCase } from '../../analysis/runbook';
@@ -205,7 +206,6 @@ function storageItems(cluster: Cluster, ordered: Cluster, needed: HostsNeeded | 
     const bytes = sumBy(byHolder.get(holder) ?? [], (space) => space.bytes);
     return bytes > 0 ? `${formatAsSold(bytes)} usable` : 'size not stated';
   };
-  const { storages: mirrored } = missingSites(cluster);
   return distinct([...cluster.storages.all, ...byHolder.keys()]).map((holder): OrderItem => {
     const size = [usableOn(holder)];
     if (holder === undefined) return { name: 'Drives of the nodes, together', size };
@@ -221,7 +221,7 @@ function storageItems(cluster: Cluster, ordered: Cluster, needed: HostsNeeded | 
     return {
       ...item,
       size: [...size, ...(isStated(cluster, holder, 'kind') ? [storageKinds[holder.values.kind]] : []), ...logs],
-      conditions: mirrored.includes(holder)
+      conditions: spansSites(cluster, holder)
         ? ['Keeps running without any one site: mirror it, with this size in each.']
         : [],
     };

@@ -2,10 +2,11 @@
 import { sparedWithoutOwner } from '../../analysis/result/spared-roles';
 import type { Cluster } from '../../model/cluster';
 import { subnetChangeFinder } from '../../model/subnet-changes';
+import type { Assumption } from '../../protocol/assumptions';
 import type { Run } from '../../run/trace';
 import { assumptionsIn, type RuleId } from '../../simulation/rules';
 import { append } from '../../util/arrays';
-import { designAssumptions, inOtherSubnet, startingAsPlaced } from '../assumptions';
+import { designAssumptions, inOtherSubnet, startingAsPlaced, shown } from '../assumptions';
 
 function movedToOtherSubnet(cluster: Cluster, run: Run): Cluster['virtualMachines']['all'] {
   const owners = new Map<string, unknown[]>();
@@ -22,19 +23,26 @@ function movedToOtherSubnet(cluster: Cluster, run: Run): Cluster['virtualMachine
 /** What fails with these depends on facts that a design can leave out. */
 const kindsWithContents = ['site', 'rack', 'storage'] as const;
 
-/** Returns the sentences about what a run assumes in place of what the design leaves out. */
-export function assumedOfDesign(cluster: Cluster, run: Run): readonly string[] {
+function assumptionsOfDesign(cluster: Cluster, run: Run): readonly Assumption[] {
   const kinds = kindsWithContents.filter((kind) =>
     run.input.actions.some(({ phrase }) => phrase.form === `fail ${kind}`),
   );
   // The number of failures only matters if they take the domain together.
   const maxFaults = run.events.some(({ code }) => code === 'domain_lost') ? Infinity : 1;
   const spared = sparedWithoutOwner(cluster, run);
-  const assumptions =
-    kinds.length > 0
-      ? designAssumptions(cluster, kinds, maxFaults, spared)
-      : [...inOtherSubnet(cluster, movedToOtherSubnet(cluster, run)), ...startingAsPlaced(spared)];
-  return assumptions.map(({ text }) => text);
+  return kinds.length > 0
+    ? designAssumptions(cluster, kinds, maxFaults, { withoutOwner: spared })
+    : [...inOtherSubnet(cluster, movedToOtherSubnet(cluster, run)).map(shown), ...startingAsPlaced(spared)];
+}
+
+/** Returns the sentences about what a run assumes in place of what the design leaves out. */
+export function assumedOfDesign(cluster: Cluster, run: Run): readonly string[] {
+  return assumptionsOfDesign(cluster, run).map(({ text }) => text);
+}
+
+/** Returns those of them that are shown with the result. */
+export function shownAssumptions(cluster: Cluster, run: Run): readonly Assumption[] {
+  return assumptionsOfDesign(cluster, run).filter(({ isShown }) => isShown);
 }
 
 /** Returns the sentence about restarts without `boot_time`, if a run has any. */

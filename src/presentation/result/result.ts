@@ -32,7 +32,7 @@ import type { ReportPhases } from '../report/phases';
 import { htmlReport, markdownReport } from '../report/render';
 import { candidateRows, expectationsAt } from '../timeline/event-details';
 import { describeRun } from '../timeline/story';
-import { runAssumptions } from './assumptions';
+import { runAssumptions, shownAssumptions } from './assumptions';
 import { describeResult, formatAffected } from './headline';
 import { describeOutageRow, describeOutageReason, formatOutageTotal } from './reasons';
 
@@ -122,7 +122,10 @@ export function resultView(
 ): ResultView {
   return {
     run: id,
-    notes: describeResult(cluster, run).notes,
+    notes: [
+      ...describeResult(cluster, run).notes,
+      ...shownAssumptions(cluster, run).map(({ text }) => ({ mark: 'amber' as const, text })),
+    ],
     isTested: runResult(cluster, run).outcome.untested === undefined,
     isRecovered: runResult(cluster, run).recoverySteps.length > 0,
     expectations: expectationsAt(cluster, run, run.events.length, where),

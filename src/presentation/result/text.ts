@@ -10,6 +10,7 @@ import type { Run } from '../../run/trace';
 import { groupBy } from '../../util/arrays';
 import { runToEnd } from '../../util/slices';
 import { formatCount, formatSome, paragraph } from '../../util/text';
+import { shownAssumptionLines } from '../assumptions';
 import {
   answer,
   deferred,
@@ -23,7 +24,7 @@ import {
 } from '../printout';
 import { recoveryLines, recoveryOutline } from '../recovery/text';
 import { describePhases } from '../timeline/story';
-import { runAssumptions } from './assumptions';
+import { runAssumptions, shownAssumptions } from './assumptions';
 import { describeResult } from './headline';
 import { describeOutageRow, formatOutageTotal } from './reasons';
 import { recoveryView } from './recovery';
@@ -138,7 +139,11 @@ export function runText(cluster: Cluster, run: Run, file: string, caveats: Print
     deferred(() => recoverySections(recovery(), file)),
     ...repeatedSection(run),
     ...expectedSection(cluster, run),
-    ...details(formatCount(assumptions.length, 'assumption'), section('Assumptions:', assumptions)),
+    ...details(
+      formatCount(assumptions.length, 'assumption'),
+      section('Assumptions:', assumptions),
+      shownAssumptionLines(shownAssumptions(cluster, run)),
+    ),
   ];
   return [variants(inPipe, inTerminal)];
 }

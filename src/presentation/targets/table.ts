@@ -1,7 +1,7 @@
 /** The tables of the page *Targets*: a row for those that fare alike, with the sum of its downtime. */
 import { formatFailed } from '../../analysis/failures/wording';
 import type { CautiousMiss, OpenQuestion } from '../../analysis/questions/question';
-import type { DowntimePart, MissingFact, RecoveryOption } from '../../analysis/recovery/option';
+import { type DowntimePart, type MissingFact, type RecoveryOption, isMissed } from '../../analysis/recovery/option';
 import { copiesLostIn, incompleteCopiesIn } from '../../analysis/targets/lost-copies';
 import {
   alikeResults,
@@ -98,8 +98,10 @@ function describeLoss(option: RecoveryOption): string | undefined {
   return `${option.losesWith?.member.name ?? 'It'} loses what ${what}.`;
 }
 
-function describeFact(cluster: Cluster, missing: MissingFact): string {
-  if (missing.kind === 'not_tested') return `${describeMissing(missing)} ${describeWhyUntested(missing.untested)}`;
+/** A failure after which a target is known to be missed was tested, although not all of its effects are known. */
+function describeFact(cluster: Cluster, missing: MissingFact, isKnownMiss: boolean): string {
+  if (missing.kind === 'not_tested')
+    return `${isKnownMiss ? 'It can be worse:' : describeMissing(missing)} ${describeWhyUntested(missing.untested)}`;
   const mayBeEmpty = missing.kind === 'protected_by' && !domainControllersOf(cluster).includes(missing.element);
   const otherwise = mayBeEmpty ? ', or data_size = 0GB if it holds no data' : '';
   return paragraph(
@@ -108,7 +110,11 @@ function describeFact(cluster: Cluster, missing: MissingFact): string {
   );
 }
 
-function caseOf(cluster: Cluster, { holder, scope }: UnjudgedResult, worst: WorstCase): TargetCase {
+function caseOf(cluster: Cluster, result: UnjudgedResult, worst: WorstCase): TargetCase {
+  const { holder, scope } = result;
+  const isKnownMiss = figureNames.some(
+    (figure) => result[figure].fault === worst.fault && isMissed(result[figure].status),
+  );
   const { option, actions } = worst;
   const facts = figureNames.flatMap((figure) => factsOf(worst, figure));
   return {
@@ -123,7 +129,7 @@ function caseOf(cluster: Cluster, { holder, scope }: UnjudgedResult, worst: Wors
       ...distinct(copiesLostIn(cluster, holder, worst).map((lost) => describeLostCopy(lost, worst))),
       ...incompleteCopiesIn(cluster, holder, worst).map(describeIncompleteCopy),
       describeLoss(option),
-      ...distinct(facts.map((fact) => describeFact(cluster, fact))),
+      ...distinct(facts.map((fact) => describeFact(cluster, fact, isKnownMiss))),
     ),
     actions: (option.actions ?? actions).map(formatAction),
   };

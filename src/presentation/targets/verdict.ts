@@ -24,7 +24,7 @@ import { hasDevices } from '../../model/ties';
 import type { Assumption } from '../../protocol/assumptions';
 import { distinct, groupBy, present } from '../../util/arrays';
 import { capitalised, formatCount, formatList, formatSome, paragraph } from '../../util/text';
-import { assumed, designAssumptions, neededWithoutSite } from '../assumptions';
+import { assumed, designAssumptions, neededWithoutSite, shown } from '../assumptions';
 import { fittingHeadline } from '../headline-length';
 import { destinationName } from '../recovery/copies';
 import { namesWithVerb } from '../recovery/instruction';
@@ -182,7 +182,8 @@ export function leadingVerdict(
   const losesNode = failures.results.some(
     (result) => result.fault.kind === 'node' && (isFatal(result) || isUntested(result)),
   );
-  if (targets.mark === 'red' || (tolerance.mark !== 'red' && !losesNode)) return withIgnoredValues(cluster, targets);
+  if (targets.mark === 'red' || (tolerance.mark !== 'red' && !tolerance.hasUntestedRequirement && !losesNode))
+    return withIgnoredValues(cluster, targets);
   const [[label], joint] = [targets.brief, targets.mark === 'green' ? 'but' : 'and'];
   const rest = `${joint} ${tolerance.predicate}`;
   return {
@@ -232,13 +233,15 @@ export function assumptionsBesideRequirements(cluster: Cluster, found: TargetsVe
         ]
       : []),
     ...(withTpm.length > 0
-      ? [assumed(`The certificates for the virtual TPM of ${formatHolders(withTpm)} are kept with the copies.`)]
+      ? [assumed(`The certificates for the virtual TPM of ${formatHolders(withTpm)} are kept with the copies.`)].map(
+          shown,
+        )
       : []),
     ...present(found.withoutBootTime).map(assumedBootTime),
     ...withoutMemory.map(({ kind, name }) =>
-      settable(`${name} has enough memory for its replicas.`, 'memory', kind, name),
+      shown(settable(`${name} has enough memory for its replicas.`, 'memory', kind, name)),
     ),
     ...(kinds.disaster.includes('site') ? neededWithoutSite(cluster) : []),
-    ...designAssumptions(cluster, distinct([...kinds.component, ...kinds.disaster]), 1),
+    ...designAssumptions(cluster, distinct([...kinds.component, ...kinds.disaster]), 1, { tried: kinds.disaster }),
   ];
 }

@@ -19,7 +19,7 @@ import {
   outcomeHeadline,
 } from '../../analysis/failures/wording';
 import type { ApplicationLoss } from '../../analysis/tolerance/application-losses';
-import { undeclaredKinds } from '../../analysis/tolerance/required';
+import { undeclaredKinds, isRequired } from '../../analysis/tolerance/required';
 import { partsAmong } from '../../analysis/tolerance/single-faults';
 import { ignoredValues } from '../../checks/ignored-values';
 import { startWarnings } from '../../checks/start-warnings';
@@ -53,7 +53,7 @@ export interface TestedFailures {
 export interface DesignVerdict {
   /**
    * Red: it does not survive `tolerates` or `must_survive`. Amber: only the loss of something else keeps a service
-   * down, or one is not protected. None: there is nothing to judge.
+   * down, one is not protected, or a required failure is not tested. None: there is nothing to judge.
    */
   readonly mark: 'green' | 'amber' | 'red' | 'none';
   /** `Survives any one node, but not the loss of SAN`, or `Survives any one node. The loss of London needs an administrator` */
@@ -68,6 +68,7 @@ export interface DesignVerdict {
   readonly survived?: string | undefined;
   /** `the loss of SAN`; undefined if no failure keeps a service down. */
   readonly notSurvived?: string;
+  readonly hasUntestedRequirement?: true;
 }
 
 /** More elements are counted. */
@@ -215,25 +216,8 @@ function verdictOnServices(cluster: Cluster, tested: TestedFailures): DesignVerd
   const condition = failures && startWarnings(cluster).length > 0 ? ' if all roles can start' : '';
   const survived = failures && failures + condition;
   const ofNodes = fatal.filter((one) => isOfNodes(one) && one.faults.length <= Math.max(1, cluster.tolerates));
-  const isRequired = ({ faults }: Pick<Outcome, 'faults'>): boolean =>
-    faults.length === 1 && faults.every((fault) => mustSurvive(cluster, fault));
-  const ofRequired = fatal.filter(isRequired);
-  const isMissed = (ofNodes.length > 0 && cluster.tolerates > 0) || ofRequired.length > 0;
-  const open = tested.untested.filter(isRequired).flatMap(({ faults }) => faults);
-  const undeclared = formatList(undeclaredKinds(cluster), 'or');
-  if (!isMissed && undeclared !== '') {
-    const brief = ['Not tested', `no ${undeclared} is declared`] as const;
-    return verdict('red', `must survive any one ${undeclared}, but declares none`, [], { survived, brief });
-  }
-  if (!isMissed && open.length > 0) {
-    const loss = `the loss of ${formatAlternatives(open, all)}`;
-    const shorter = [`Must survive ${formatCount(open.length, 'failure that is', 'failures that are')} not tested`];
-    return verdict('red', `must survive ${loss}, which is not tested`, [], {
-      survived,
-      shorter,
-      brief: ['Not tested', loss],
-    });
-  }
+  const ofRequired = fatal.filter(({ faults }) => isRequired(cluster, faults));
+  const isMissed = ofRequired.length > 0;
   const named = namedAmong(cluster, [ofNodes, ofRequired].find(({ length }) => length > 0) ?? fatal);
   const worst = worstOutcome(named);
   const except = unprotected.length > 0 ? `except for ${formatServiceCount(unprotected, 'VM')}` : '';
@@ -292,6 +276,30 @@ function verdictOnServices(cluster: Cluster, tested: TestedFailures): DesignVerd
   return verdict(mark, predicate, clauses, { survived, notSurvived, shorter, brief: [`Survives ${survived}`, rest] });
 }
 
+/** A required failure that is not tested is the headline, unless another one is not survived. */
+function verdictOnRequirements(cluster: Cluster, tested: TestedFailures): DesignVerdict {
+  const found = verdictOnServices(cluster, tested);
+  if (found.mark === 'red' || cluster.nodes.all.length === 0 || servicesOf(cluster).length === 0) return found;
+  const { survived, notSurvived } = found;
+  const clauses = notSurvived ? [`It does not survive ${notSurvived}`] : [];
+  const common = { survived, ...(notSurvived && { notSurvived }), hasUntestedRequirement: true } as const;
+  const undeclared = formatList(undeclaredKinds(cluster), 'or');
+  if (undeclared !== '') {
+    const brief = ['Not tested', `no ${undeclared} is declared`] as const;
+    return verdict('amber', `must survive any one ${undeclared}, but declares none`, clauses, { ...common, brief });
+  }
+  const open = tested.untested.filter(({ faults }) => isRequired(cluster, faults));
+  if (open.length === 0) return found;
+  const singles = open.filter(({ faults }) => faults.length === 1);
+  const loss = `the loss of ${formatLost(singles.length > 0 ? singles : open.slice(0, 1), tested.faults)}`;
+  const shorter = [`Must survive ${formatCount(open.length, 'failure that is', 'failures that are')} not tested`];
+  return verdict('amber', `must survive ${loss}, which is not tested`, clauses, {
+    ...common,
+    shorter,
+    brief: ['Not tested', loss],
+  });
+}
+
 /** Returns `Shop stays down after the loss of site North`, and two shorter forms; nothing if no application does. */
 export function describeApplicationLosses({
   applicationLosses = [],
@@ -311,7 +319,7 @@ export function describeApplicationLosses({
 
 /** An application that stays down makes the verdict amber. */
 function verdictWithApplications(cluster: Cluster, tested: TestedFailures): DesignVerdict {
-  const ofServices = verdictOnServices(cluster, tested);
+  const ofServices = verdictOnRequirements(cluster, tested);
   const {
     mark,
     headline,

@@ -17,7 +17,9 @@ import {
   formatServiceNames,
   outcomeRow,
 } from '../../analysis/failures/wording';
+import { triedLocationKinds } from '../../analysis/questions/survival';
 import { applicationLossesIn } from '../../analysis/tolerance/application-losses';
+import { untestedNodeSets } from '../../analysis/tolerance/required';
 import {
   partsOfPoints,
   type DesignFailures,
@@ -44,7 +46,7 @@ export function verdictOnFailures(cluster: Cluster, { atRest, results, notTolera
     failures: 1,
     fatal: [atRest, ...results, ...present(notTolerated)].filter(isFatal),
     outcomes: results,
-    untested: untestedFaultsIn(results),
+    untested: [...untestedFaultsIn(results), ...untestedNodeSets(cluster)],
     unprotected: exemptServices(cluster),
     applicationLosses: results.flatMap(applicationLossesIn),
   });
@@ -61,10 +63,12 @@ export function assumptionsOfFailures(
   { results, redundant, skipped }: SingleFaults,
 ): readonly Assumption[] {
   return [
-    ...designAssumptions(cluster, distinct(results.map(({ fault }) => fault.kind)), 1),
+    ...designAssumptions(cluster, distinct(results.map(({ fault }) => fault.kind)), 1, {
+      tried: triedLocationKinds(cluster, results),
+    }),
     ...redundantData(cluster, redundant),
     ...kindsWithTooMany(skipped),
-    ...untestedFailures(untestedFaultsIn(results)),
+    ...untestedFailures([...untestedFaultsIn(results), ...untestedNodeSets(cluster)]),
   ];
 }
 

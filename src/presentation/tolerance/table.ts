@@ -6,6 +6,7 @@ import {
   worstOutcome,
   type Effect,
   type Outcome,
+  allDown,
 } from '../../analysis/failures/outcome';
 import type { Service } from '../../analysis/failures/services';
 import { includesAll } from '../../analysis/failures/untested';
@@ -75,6 +76,7 @@ function cellOf(
   const who = services.length > 0 ? formatServices(services) : formatApplications(applications);
   const losing = subjectsOf(effects.filter(({ mayLoseData }) => mayLoseData)).flat();
   const late = subjectsOf(effects.filter(({ missedRto_ms }) => missedRto_ms !== undefined)).flat();
+  const isAfterSettling = worst.every((effect) => effect.isAfterSettling);
   const isBack = level === 'interrupted';
   return {
     column,
@@ -86,8 +88,9 @@ function cellOf(
       (level === 'down' && services.length > 0
         ? describeDown(services, lost)
         : describeEffect(who, worst.length, effects[0])) +
-      (worst.every((one) => one.isAfterSettling) ? `, ${afterSettling}` : '') +
+      (isAfterSettling ? `, ${afterSettling}` : '') +
       describeFromCopies(worst),
+    ...(isAfterSettling && !isBack && { isAfterSettling }),
     ...(late.length > 0 && {
       late: `${formatServiceNames(late, maxNames)} ${describeStatus('missed', late.length, 'the RTO')}`,
     }),
@@ -112,6 +115,14 @@ function partOf(outcome: Outcome, isUntested: boolean): number {
   ].indexOf(true);
 }
 
+/** The cells of a row can be from two placements. Only the services of the worse one are down at the same time. */
+function countDownTogether(outcome: TableOutcome): number {
+  const down = new Set(allDown(outcome).map(({ position }) => position));
+  return outcome.effects
+    .filter(({ level }) => level !== 'interrupted')
+    .filter(({ service, isAfterSettling }) => down.has(service) || isAfterSettling === outcome.isAfterSettling).length;
+}
+
 function rowsOf(results: ToleranceResults, { rows, columns }: TableGrouping): readonly ToleranceRow[] {
   const { cluster } = results;
   const columnOf = new Map(columns.flatMap((column, position) => column.map((service) => [service, position])));
@@ -134,7 +145,7 @@ function rowsOf(results: ToleranceResults, { rows, columns }: TableGrouping): re
       failures: alike.length,
       name: alike.length > 1 ? count : names || 'No failure',
       detail: alike.length > 1 ? `such as ${names}` : (kind ?? ''),
-      down: isUntested ? null : first.effects.filter(({ level }) => level !== 'interrupted').length,
+      down: isUntested ? null : countDownTogether(first),
       recovery: first.recovery ? outcomeRow(first) : '',
       cells: [...byColumn].flatMap(([column, effects]) =>
         column === undefined ? [] : cellOf(results, first, column, effects),

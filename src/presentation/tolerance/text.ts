@@ -13,6 +13,7 @@ import {
   formatServiceNames,
 } from '../../analysis/failures/wording';
 import type { MoveTest } from '../../analysis/moves/moves';
+import { triedLocationKinds } from '../../analysis/questions/survival';
 import { hasPlacement } from '../../analysis/tolerance/shortage';
 import { worseAfterSettling, type Verification } from '../../analysis/tolerance/verify';
 import { isCabledNetwork, possibleFaults } from '../../analysis/failures/faults';
@@ -151,7 +152,7 @@ function verdictLines(
       ...(applications ? [`${applications}.`] : []),
     ];
   }
-  if (mark !== 'red' && services.length > 0) {
+  if (mark !== 'red' && !verdict.hasUntestedRequirement && services.length > 0) {
     if (failures === 0)
       return [answer('amber', 'No failures were simulated. Use --failures 1 to simulate each single failure.')];
     if (checked === 0) return [answer('amber', `The design has no ${formatList(kinds, 'or')} that can fail.`)];
@@ -180,7 +181,7 @@ export function verificationAssumptions(
   const { counterexamples, failures, kinds, untested } = verification;
   const isBlamedOnBalancer = counterexamples.some(({ isAfterSettling }) => isAfterSettling) && simulator.isBalanced;
   return [
-    ...designAssumptions(cluster, kinds, failures),
+    ...designAssumptions(cluster, kinds, failures, { tried: triedLocationKinds(cluster, counterexamples) }),
     ...redundantData(
       cluster,
       counterexamples.flatMap(({ faults }) => (faults.length === 1 ? faults : [])),

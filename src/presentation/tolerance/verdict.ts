@@ -3,9 +3,11 @@ import { elementsFailedBy, possibleFaults, type Fault } from '../../analysis/fai
 import { isFatal, type UntestedFaults } from '../../analysis/failures/outcome';
 import { exemptServices } from '../../analysis/failures/services';
 import { includesAll, untestedAmong } from '../../analysis/failures/untested';
+import { triedLocationKinds } from '../../analysis/questions/survival';
 import { applicationLossesIn } from '../../analysis/tolerance/application-losses';
 import type { Downtimes } from '../../analysis/tolerance/downtimes';
 import type { EffectsPlan, TableOutcome } from '../../analysis/tolerance/effects';
+import { isRequired } from '../../analysis/tolerance/required';
 import type { Cluster } from '../../model/cluster';
 import { elementKinds } from '../../model/kinds';
 import { providerKey } from '../../model/needs/storage';
@@ -70,7 +72,8 @@ export function formatFailureSets(count: number, failures: number, faults: reado
 export function untestedIn({ cluster, plan, found, failures }: ToleranceResults): readonly UntestedFaults[] {
   const failing = found.filter(isFatal);
   return untestedAmong(cluster, plan.faults).filter(
-    ({ faults }) => faults.length <= failures && !failing.some((one) => includesAll(faults, one)),
+    ({ faults }) =>
+      (faults.length <= failures || isRequired(cluster, faults)) && !failing.some((one) => includesAll(faults, one)),
   );
 }
 
@@ -122,7 +125,9 @@ export function toleranceAssumptions(results: ToleranceResults): readonly Assump
   const { cluster, plan } = results;
   if (plan.services.length === 0) return [];
   return [
-    ...designAssumptions(cluster, distinct(plan.faults.map(({ kind }) => kind))),
+    ...designAssumptions(cluster, distinct(plan.faults.map(({ kind }) => kind)), Infinity, {
+      tried: triedLocationKinds(cluster, results.found),
+    }),
     ...redundantData(cluster, possibleFaults(cluster, ['storage', 'disk'])),
     ...unselectedKinds(results),
     ...plan.alone.map((kind) =>

@@ -7,12 +7,17 @@ import {
   listDomainControllers,
   placeSubnets,
   selectDomainControllers,
+  addMemory,
+  placeEquipment,
+  raisePriorities,
+  stateMirrors,
 } from '../../analysis/questions/answers';
-import { openGuesses } from '../../analysis/questions/guesses';
+import { openGuesses, type OpenGuess } from '../../analysis/questions/guesses';
 import { inLineBreaksOf } from '../../checks/edits/new-blocks';
 import type { FormEdit } from '../../checks/edits/properties/attributes';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
+import { collectionOfKind } from '../../model/kinds';
 import { unplacedSubnets } from '../../model/subnet-changes';
 import type { QuestionAnswer } from '../../protocol/pages';
 import { answerQuestionRequest, type AnswerResult } from '../../protocol/questions';
@@ -29,9 +34,21 @@ function possibleControllers({ servers, virtualMachines }: Cluster) {
     .map(({ kind, name }) => ({ label: name, description: kind === 'server' ? 'server' : 'virtual machine' }));
 }
 
-function subnetEdits(design: Design, { names, texts }: QuestionAnswer): FormEdit {
+function selectedLocations({ names, texts }: QuestionAnswer): ReadonlyMap<string, string> {
+  return new Map(names.flatMap((name, index) => (texts[index] ? [[name, texts[index]] as const] : [])));
+}
+
+function locationEdits(design: Design, open: OpenGuess, answer: QuestionAnswer): FormEdit {
+  const kind = open.guess.locationKind;
+  const locations = selectedLocations(answer);
+  const areKnown =
+    kind && [...locations.values()].every((name) => collectionOfKind(design.cluster, kind).get(name.toLowerCase()));
+  return areKnown ? { edits: placeEquipment(design, open, locations) } : planOutdated;
+}
+
+function subnetEdits(design: Design, answer: QuestionAnswer): FormEdit {
   const { cluster } = design;
-  const sites = new Map(names.flatMap((name, index) => (texts[index] ? [[name, texts[index]] as const] : [])));
+  const sites = selectedLocations(answer);
   const areKnown = [...sites.values()].every((site) => cluster.sites.get(site.toLowerCase()));
   return areKnown && unplacedSubnets(cluster).length > 0 ? { edits: placeSubnets(design, sites) } : planOutdated;
 }
@@ -56,7 +73,15 @@ export function answerEdits(design: Design, answer: QuestionAnswer): FormEdit {
     case 'setValue':
       return answerWithValue(design, open, texts[0] ?? '');
     case 'keepValue':
-      return open.guess.choice ? planOutdated : { edits: answerAsCounted(open) };
+      return open.guess.about === 'survival' ? planOutdated : { edits: answerAsCounted(open) };
+    case 'setLocations':
+      return locationEdits(design, open, answer);
+    case 'setMirrored':
+      return { edits: stateMirrors(open) };
+    case 'raisePriority':
+      return { edits: raisePriorities(design, texts) };
+    case 'addMemory':
+      return /^\d{1,6}$/.test(texts[0] ?? '') ? { edits: addMemory(design, Number(texts[0])) } : planOutdated;
     case 'selectComputers':
       return { edits: selectDomainControllers(design, texts) };
     case 'noDomain':

@@ -45,6 +45,8 @@ import {
 } from '../../presentation/compare';
 import { atStart, designNames, designsVerdict, unnamedDesigns } from '../../presentation/compare-designs';
 import { designsView, withErrorsOfDesigns } from '../../presentation/compare-table';
+import { oneSidedQuestions, withDesignNames } from '../../presentation/questions/compare';
+import { describeQuestion, pageVerdictWithQuestions } from '../../presentation/questions/verdict';
 import { formatAction } from '../../presentation/verdict';
 import type {
   CompareParams,
@@ -300,7 +302,12 @@ export function* compareDesign(design: Design, compared: Compared): Generator<Pr
     else {
       const found = yield* compareSafety(cluster, other, { differsOnlyInPlacement: differsOnlyInPlacement(settings) });
       const safety = withErrorsOfDesigns(found, [design, ...present(otherDesign)]);
-      outcome = { ...noOutcome, verdict: designsVerdict(safety, names), designs: designsView(safety, names) };
+      const questions = withDesignNames(yield* oneSidedQuestions(safety), names).map(describeQuestion);
+      outcome = {
+        ...noOutcome,
+        verdict: pageVerdictWithQuestions(designsVerdict(safety, names), questions),
+        designs: { ...designsView(safety, names), questions },
+      };
     }
     const { verdict, failures, designs, causes } = outcome;
     const assumptions = b.health ? affinityAssumptions(b.health, other).map(({ text }) => text) : [];

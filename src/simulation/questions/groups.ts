@@ -36,11 +36,20 @@ function byPriority({ part: left }: GroupRun, { part: right }: GroupRun): number
   return right.priority - left.priority || right.memoryMb - left.memoryMb || left.position - right.position;
 }
 
+function smallestFirst({ part: left }: GroupRun, { part: right }: GroupRun): number {
+  return left.memoryMb - right.memoryMb || left.position - right.position;
+}
+
+function byPriorityThenSmallest(left: GroupRun, right: GroupRun): number {
+  return right.part.priority - left.part.priority || smallestFirst(left, right);
+}
+
 /**
  * Returns the order in which groups are placed: from 2012 on by priority, then memory, then the file; before by the
  * file alone.
  */
-export function placementOrder({ profile }: Cluster): PlacementOrder {
+export function placementOrder({ profile, movesSmallestFirst }: Cluster): PlacementOrder {
+  if (movesSmallestFirst) return profile.priorities ? byPriorityThenSmallest : smallestFirst;
   return profile.priorities ? byPriority : inFileOrder;
 }
 

@@ -41,6 +41,7 @@ import {
   type Needs,
   type UndeclaredNeeds,
 } from './dependencies';
+import { startPosition } from './start-order';
 import type { DiskPart, DiskParts, MachinePart } from './structure';
 
 const none: readonly never[] = [];
@@ -202,7 +203,7 @@ export class ResourcePart {
     this.subject = subjectOf('resource', resource.name);
     this.subjectNumber = subjectNumbers.numberOf(this.subject);
     this.#disks = disks;
-    this.rank = { class: 'resource', group: group.position, resource: position };
+    this.rank = { class: 'resource', group: startPosition(cluster, group.group, group.position), resource: position };
     this.needs = needs[position];
     this.providers = providers[position] ?? none;
     this.dependents = dependents[position] ?? none;

@@ -1,14 +1,21 @@
 /** Law 2: a design that says less never looks safer. The schema says which attributes are unknown if they are absent. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { stateAfterStart } from '../../../src/analysis/placement/after-start';
 import { ownerIn } from '../../../src/analysis/placement/snapshot';
+import { verificationQuestions } from '../../../src/analysis/questions/survival';
+import { verifyTolerance } from '../../../src/analysis/tolerance/verify';
 import { checkDesign } from '../../../src/checks/check';
 import type { UnknownFact } from '../../../src/language/schema/types';
 import type { FaultKind } from '../../../src/model/kinds';
+import { questionViews } from '../../../src/presentation/questions/view';
+import { verificationAssumptions } from '../../../src/presentation/tolerance/text';
 import { groupBy } from '../../../src/util/arrays';
+import { runToEnd } from '../../../src/util/slices';
 import { clusterOf, designOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
+import { twoLocations } from '../../support/questions';
 import { assumed, errorsIn, omissionsIn } from './changes';
 import { anyDesignAndChoices, shuffled, verdictsOn } from './verdicts';
 
@@ -44,6 +51,27 @@ function storageErrorsIn(text: string): number {
     .length;
 }
 
+/** Returns the questions and assumptions that `verify` prints in a terminal without `--verbose`. */
+function visibleCaveats(text: string, kind: FaultKind): readonly string[] {
+  const cluster = clusterOf(text);
+  const simulator = new FailureSimulator(cluster);
+  const verification = runToEnd(verifyTolerance(simulator, { failures: 1, kinds: [kind], ordered: false }));
+  const questions = questionViews(cluster, runToEnd(verificationQuestions(cluster, verification)));
+  const shown = verificationAssumptions(simulator, verification, questions).filter(({ isShown }) => isShown);
+  return [...questions.map(({ question }) => question), ...shown.map((assumption) => assumption.text)];
+}
+
+/** In these, one location decides the verdict. They have few other facts, so several orders reach it. */
+const examples = ['site', 'rack'].flatMap((kind) =>
+  [`${kind} = East`, 'mirrored = true'].flatMap((storage) => {
+    const text = twoLocations(
+      kind,
+      `storage SAN { ${storage} }\nserver DC1 { ${kind} = West }\nserver DC2 { ${kind} = West }`,
+    );
+    return [[0], [1, 0], [2, 1, 0]].map((choices): [[string, number[]]] => [[text, choices]]);
+  }),
+);
+
 it('a service that stayed down still does, or is not tested, when a fact is left out', () => {
   const property = fc.property(anyDesignAndChoices, ([text, choices]) => {
     const byAttribute = groupBy(shuffled(omissionsIn(text), choices), ({ what }) => what);
@@ -58,16 +86,15 @@ it('a service that stayed down still does, or is not tested, when a fact is left
       const after = verdictsOn(less, { kinds: kindsOf[fact], includes: isFatal });
       const lookingSafer = [...after.failures].flatMap(([failure, { kind, down, notTested }]) => {
         const was = before.failures.get(failure);
-        const added = after
-          .assumptionsOn(kind)
-          .filter((assumption) => !before.assumptionsOn(kind).includes(assumption));
-        const isNamed = added.some((assumption) => assumed.test(what) || assumption.includes('no virtual switch, so'));
-        if (!was || isNamed) return [];
-        const back = was.down.filter((name) => !down.includes(name) && !notTested.includes(name));
+        const back = (was?.down ?? []).filter((name) => !down.includes(name) && !notTested.includes(name));
+        if (back.length === 0) return [];
+        const known = visibleCaveats(text, kind);
+        const added = visibleCaveats(less, kind).filter((caveat) => !known.includes(caveat));
+        if (added.some((caveat) => assumed.test(what) || caveat.includes('no virtual switch, so'))) return [];
         return back.map((name) => `without ${what}, ${name} survives ${failure}`);
       });
       expect(lookingSafer, less).toEqual([]);
     }
   });
-  fc.assert(property, { numRuns: propertyRuns(20) });
+  fc.assert(property, { numRuns: propertyRuns(20) + examples.length, examples });
 });

@@ -5,9 +5,9 @@ import { alikeResults } from '../../../src/analysis/targets/misses';
 import { findTargetRemedies } from '../../../src/analysis/targets/remedies';
 import { checkTargets } from '../../../src/analysis/targets/targets';
 import { checkDesign } from '../../../src/checks/check';
-import { designAssumptions } from '../../../src/presentation/assumptions';
 import { clusterReport } from '../../../src/presentation/report/content';
 import { simulateForReport } from '../../../src/presentation/report/report';
+import { assumptionsOfTargets } from '../../../src/presentation/targets/verdict';
 import { writeAction } from '../../../src/run/input';
 import { TargetsPlanner } from '../../../src/server/features/targets';
 import { runToEnd } from '../../../src/util/slices';
@@ -17,11 +17,12 @@ import { repairTimeOf } from '../../../src/analysis/availability/rates';
 import { possibleFaults } from '../../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { targetStatuses, worstStatus, type TargetStatus } from '../../../src/analysis/recovery/option';
-import { faultKinds, locationKinds } from '../../../src/model/kinds';
+import { locationKinds } from '../../../src/model/kinds';
 import { totalDuration } from '../../../src/run/outages';
 import { groupBy, sumBy } from '../../../src/util/arrays';
 import { designOf, editedDesign, clusterOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
+import { answersOf } from '../../support/questions';
 import { targetsVerdictOf } from '../../support/targets';
 import { anyDesignWithTargets } from './any-targets';
 import { assumed, errorsIn, newNames, omissionsIn, renamed, reordered } from './changes';
@@ -71,16 +72,22 @@ function isLocationRepairedSooner(text: string, less: string): boolean {
   );
 }
 
+/** Returns the questions and assumptions that `targets` prints in a terminal without `--verbose`. */
+function visibleCaveats(text: string): string {
+  const cluster = clusterOf(text);
+  const shown = assumptionsOfTargets(cluster, targetsVerdictOf(text)).filter(({ isShown }) => isShown);
+  return [
+    ...answersOf(cluster).ofTargets.map(({ question }) => question),
+    ...shown.map((assumption) => assumption.text),
+  ].join();
+}
+
 law('no target is met because a fact is left out', 8, (text, choices) => {
   const byAttribute = groupBy(shuffled(omissionsIn(text), choices), ({ what }) => what);
   const met = rowsWith(text, 'met');
-  const assumptionsIn = (design: string) =>
-    designAssumptions(clusterOf(design), faultKinds)
-      .map((named) => named.text)
-      .join();
   for (const [{ what, text: less }] of shuffled([...byAttribute.values()], choices).slice(0, 3)) {
     if (what.endsWith('.mttr') && isLocationRepairedSooner(text, less)) continue;
-    const isNamed = what === 'server.memory' || (assumed.test(what) && assumptionsIn(less) !== assumptionsIn(text));
+    const isNamed = what === 'server.memory' || (assumed.test(what) && visibleCaveats(less) !== visibleCaveats(text));
     const namesNode = assumptionsOf(clusterOf(less), ['node']).withoutSiteNetworks.length > 0;
     if (!isNamed && !namesNode && errorsIn(less) <= errorsIn(text))
       expect(

@@ -5,10 +5,11 @@ import { writeName } from '../../../src/language/tokens';
 import type { Cluster } from '../../../src/model/cluster';
 import { copiesOf } from '../../../src/model/copies';
 import type { Design } from '../../../src/model/design';
-import { isSqlServer, type VirtualMachine } from '../../../src/model/elements';
+import { isSqlServer, type VirtualMachine, type Server, type Storage, type Switch } from '../../../src/model/elements';
 import { bytesPerMb, recommendedReserve } from '../../../src/model/memory';
 import { homeNodesOf } from '../../../src/model/needs/data-places';
 import { providersOfWitness } from '../../../src/model/needs/storage';
+import { reaches } from '../../../src/model/owners';
 import { isPool } from '../../../src/model/pools';
 import { isSharePath } from '../../../src/model/quorum';
 import { siteOf, sitesOfNodes } from '../../../src/model/sites';
@@ -62,7 +63,23 @@ function possibleControllers(cluster: Cluster) {
   ];
 }
 
-/** `choice` selects the domain controller and the site of the witness. `withTimes`: for an answer that judges times. */
+/** Equipment without a location is put into the site of one node or, in a design without sites, into its rack. */
+function locationOf(cluster: Cluster, element: Storage | Switch | Server, choice: number): Record<string, string> {
+  const sites = sitesOfNodes(cluster);
+  const site = sites[choice % sites.length];
+  const nodes = cluster.nodes.all.filter((node) => element.kind !== 'storage' || reaches(node, element));
+  const rack = nodes[choice % nodes.length]?.values.rack;
+  if (
+    element.values.rack ||
+    providersOfWitness(cluster, cluster.quorum).some((provider) => provider === element && provider.kind === 'server')
+  )
+    return {};
+  if (site !== undefined && nodes.some((node) => siteOf(cluster, node) === site.toLowerCase()))
+    return { site: writeName(site) };
+  return rack && cluster.sites.all.length === 0 ? { rack: writeName(rack.name) } : {};
+}
+
+/** `choice` selects the domain controller, and the location of the witness and the equipment. `withTimes`: for an answer that judges times. */
 export function withCautiousText(design: Design, choice: number, withTimes = true): Design {
   const { cluster } = design;
   const { nodes, servers, virtualMachines, workloads, resources, storages, disks, quorum, settings } = cluster;
@@ -90,7 +107,11 @@ export function withCautiousText(design: Design, choice: number, withTimes = tru
         memory_reserve: size(Math.max(node.values.memory_reserve, recommendedReserve(node.values.memory ?? 0))),
       }),
     ),
-    ...servers.all.flatMap((server) => write(server, { boot_time: '5m' })),
+    ...servers.all.flatMap((server) => write(server, { boot_time: '5m', ...locationOf(cluster, server, choice) })),
+    ...[
+      ...cluster.switches.all,
+      ...storages.all.filter((storage) => !isPool(storage) && !storage.values.mirrored),
+    ].flatMap((element) => write(element, locationOf(cluster, element, choice))),
     ...virtualMachines.all.flatMap((machine) => write(machine, valuesOfMachine(cluster, machine))),
     ...storages.all
       .filter(isPool)

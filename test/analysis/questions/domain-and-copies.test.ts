@@ -15,7 +15,7 @@ const vm = (name: string, role = ''): string =>
 
 const design = (nodes: string, rest: string, settings = 'quorum { witness = "account" }'): string =>
   `cluster Lab { version = "2022"  ${settings} }  defaults { node { memory = 64GB } }  ${nodes}
-  storage SAN { kind = sas  mttr = 1d }  disk CSV { storage = SAN  shared_volume = true  volume "C:/ClusterStorage/V" }
+  storage SAN { kind = sas  mirrored = true  mttr = 1d }  disk CSV { storage = SAN  shared_volume = true  volume "C:/ClusterStorage/V" }
   ${rest}\n`;
 
 describe('a design that lists no domain controller', () => {
@@ -64,9 +64,9 @@ describe('a virtual machine with a copy', () => {
   ])('has %s', async (_, site, copy, rto, asked) => {
     const text = design(
       'site Home { mttr = 10m }  site Away  node A { site = Home }  node B { site = Home }  node C { site = Away }',
-      `server Far { ${site} }  server DC  ${copy}  tier T { rto = 1h  disaster_rto = ${rto}  disaster_rpo = 1d }
+      `server Far { ${site} }  server DC { site = Home }  server DC2 { site = Away }  ${copy}  tier T { rto = 1h  disaster_rto = ${rto}  disaster_rpo = 1d }
       ${vm('V', 'owner = A  tier = T  protected_by = [Copy]')}`,
-      'domain_controllers = [DC]',
+      'domain_controllers = [DC, DC2]',
     );
     expect(await askedBy('targets', text)).toEqual(asked);
   });

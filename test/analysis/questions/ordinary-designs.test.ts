@@ -9,7 +9,7 @@ import type { QuestionView } from '../../../src/protocol/questions';
 import { answerEdits } from '../../../src/server/features/questions';
 import { unique } from '../../../src/util/arrays';
 import { designOf, editedDesign } from '../../support/design';
-import { answersOf, capacityOf, maintenanceOf } from '../../support/questions';
+import { answersOf, capacityOf, maintenanceOf, confirmingAnswer } from '../../support/questions';
 
 const folder = path.resolve(import.meta.dirname, '../../../../shared/trials/sceptic/ordinary');
 const hasDesigns = existsSync(folder);
@@ -35,7 +35,10 @@ it.runIf(hasDesigns)('an ordinary design has at most three questions, and one ro
     const questions = questionsOf(design);
     expect.soft(questions.length, file).toBeLessThanOrEqual(3);
     for (const question of questions) {
-      const change = answerEdits(design, { ...question, ...likelyAnswer(design, question) });
+      const change = answerEdits(design, {
+        ...question,
+        ...(confirmingAnswer(question) ?? likelyAnswer(design, question)),
+      });
       if ('refused' in change) throw new Error(change.refused);
       design = editedDesign(design, change.edits);
     }

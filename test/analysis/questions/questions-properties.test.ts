@@ -25,6 +25,9 @@ import {
   type GuessingOptions,
   maintenanceOf,
   poolInRacks,
+  confirmingAnswer,
+  fullNodes,
+  twoLocations,
 } from '../../support/questions';
 import { anyDesignWithTargets } from '../laws/any-targets';
 import { withCautiousText } from './cautious-text';
@@ -57,6 +60,44 @@ const anyPoolInRacks = fc
     fc.constantFrom('', 'resiliency = two_way_mirror'),
   )
   .map(([racks, volume]) => poolInRacks(racks, '', volume));
+
+const anyUnplacedEquipment = fc.constantFrom('site', 'rack').chain((kind) => {
+  const place = fc.constantFrom('', `${kind} = East`, `${kind} = West`);
+  return fc
+    .tuple(fc.constantFrom('', 'mirrored = true'), place, place)
+    .map(([storage, first, second]) =>
+      twoLocations(kind, `storage SAN { ${storage} }\nserver DC1 { ${first} }\nserver DC2 { ${second} }`),
+    );
+});
+
+const anySizes = fc.array(fc.tuple(fc.constantFrom(32, 40, 48), fc.constantFrom(8, 16, 24)), {
+  minLength: 3,
+  maxLength: 4,
+});
+
+const anyFullNodes = fc
+  .tuple(anySizes, fc.constantFrom(['2022', ''], ['2022', 'priority = high'], ['2008R2', '']))
+  .map(([sizes, [version, role]]) => fullNodes(sizes, version, role));
+
+// Before 2012, roles move in the order of the file, so the text can state the other order.
+it('a design that survives asks about the order exactly if it fails with the smallest role first', () => {
+  const isAskedIfItMatters = (sizes: readonly (readonly number[])[], version: string): void => {
+    const { survives, ofSurvival } = answersOf(clusterOf(fullNodes(sizes, version)));
+    fc.pre(survives);
+    const reversed = answersOf(
+      clusterOf(
+        fullNodes(
+          sizes.map((own) => own.toReversed()),
+          version,
+        ),
+      ),
+    );
+    expect(ofSurvival.map(({ attribute }) => attribute)).toEqual(reversed.survives ? [] : ['priority']);
+  };
+  fc.assert(fc.property(anySizes, fc.constantFrom('2008', '2008R2'), isAskedIfItMatters), {
+    numRuns: propertyRuns(60),
+  });
+});
 
 /** Each checks that one answer, if it is green without a question, is still green with the cautious values. */
 const laws = Object.entries({
@@ -122,7 +163,11 @@ const asCounted: Readonly<Record<string, string>> = {
 };
 
 /** These answers change the design. */
-const changing: Readonly<Record<string, string>> = { failover_mode: 'manual', anti_affinity_class_names: '' };
+const changing: Readonly<Record<string, string>> = {
+  failover_mode: 'manual',
+  anti_affinity_class_names: '',
+  priority: '',
+};
 
 const actions = {
   value: 'keepValue',
@@ -130,11 +175,15 @@ const actions = {
   computers: 'noDomain',
   sites: 'setSites',
   apart: 'keepApart',
+  locations: 'setLocations',
+  change: 'addMemory',
 } as const;
 
 describe.each([
   ['with little to spare', anyTightDesign, 60],
   ['with a pool in racks', anyPoolInRacks, 12],
+  ['with equipment in no location', anyUnplacedEquipment, 12],
+  ['with full nodes', anyFullNodes, 12],
   ['of any kind', anyDesignWithTargets.map(([text]) => text), 30],
 ])('a random design %s', (_, anyText, runs) => {
   it.each(laws)('stays green in %s with the cautious values, if it has no open question', (_name, staysGreen) => {
@@ -162,7 +211,12 @@ describe.each([
       const today = answersOf(design.cluster);
       for (const question of [...today.ofSurvival, ...today.ofTargets]) {
         const texts = present(asCounted[question.attribute] ?? changing[question.attribute]);
-        const change = answerEdits(design, { ...question, action: actions[question.form.kind], texts });
+        const change = answerEdits(design, {
+          ...question,
+          action: actions[question.form.kind],
+          texts,
+          ...confirmingAnswer(question),
+        });
         const { cluster } = editedDesign(design, 'edits' in change ? change.edits : []);
         const after = answersOf(cluster);
         const askedAgain = [...after.ofSurvival, ...after.ofTargets]

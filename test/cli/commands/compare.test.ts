@@ -83,6 +83,7 @@ Settings: 25 the same, 1 different.
       interruptions: [],
       longer_interruptions: [],
       without_memory: [],
+      open_questions: [],
     });
   });
 

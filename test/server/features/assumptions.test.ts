@@ -35,7 +35,11 @@ function applied(text: string, files: readonly PlannedFile[] = []): string {
 
 describe('the fix of an assumption', () => {
   it.each<readonly [AssumptionFix, number, readonly string[]]>([
-    [{ action: 'setSite', kind: 'storage', name: 'Mirror' }, 5, ['Mirror { site = North }', 'Mirror { site = South }']],
+    [
+      { action: 'setSite', kind: 'storage', name: 'Mirror' },
+      5,
+      ['Mirror { site = North }', 'Mirror { site = South }', 'Mirror { mirrored = true }'],
+    ],
     [{ action: 'setSite', kind: 'cluster', name: 'C' }, 0, ['witness_site = North', 'witness_site = South']],
     [{ action: 'goToText', kind: 'switch', name: 'Core' }, 6, []],
   ])('%j', async (fix, line, written) => {

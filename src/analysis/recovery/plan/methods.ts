@@ -87,7 +87,9 @@ function whatIsLeftOn(destroyed: DestroyedData, copy: Copy, element: Destination
           : undefined,
     };
   }
-  const mayBeInside = faults.some(({ kind }) => kind === 'site') && siteOf(cluster, element) === undefined;
+  const isMirrored = element.kind === 'storage' && element.values.mirrored;
+  const mayBeInside =
+    !isMirrored && faults.some(({ kind }) => kind === 'site') && siteOf(cluster, element) === undefined;
   const isWithNodes = holdsData(cluster, element) || (element.kind === 'storage' && (isPool(element) || !mayBeInside));
   if (isWithNodes && destroyed.isDestroyed(element)) return undefined;
   const isCutOff =

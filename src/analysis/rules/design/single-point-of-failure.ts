@@ -14,7 +14,7 @@ import { failsWith } from '../../../model/needs/failures';
 import { distinct, present } from '../../../util/arrays';
 import { capitalised, formatList, paragraph } from '../../../util/text';
 import { faultKinds, type FaultKind } from '../../../model/kinds';
-import { isAssumedMirrored, type Fault } from '../../failures/faults';
+import { spansSites, type Fault } from '../../failures/faults';
 import { describeFutileFailover, describeReason, type Loss } from '../../failures/losses';
 import { allDown, lostApplications, narrowOutcome, worstFirst } from '../../failures/outcome';
 import type { DownReason } from '../../failures/reasons';
@@ -233,8 +233,8 @@ function describeLimits(storage: Point, location: Point): string {
 /** It also names the sites and racks of the storage, which have no finding for the same services. */
 function storageFinding(cluster: Cluster, point: Point, locations: readonly Point[]): readonly Finding[] {
   const storage = cluster.storages.get(point.fault.key);
-  // `storage/site-missing` asks about a storage that counts as mirrored.
-  if (!storage || point.lost.length === 0 || isAssumedMirrored(cluster, storage)) return [];
+  // A storage that spans the sites is mirrored, or `storage/site-missing` asks about it.
+  if (!storage || point.lost.length === 0 || spansSites(cluster, storage)) return [];
   const around = locations.filter((one) => one.lost.length > 0 && isInside(cluster, point, one));
   const names = around.map(({ fault }) => `${fault.kind} ${fault.name}`);
   const futile = point.recovery && around[0] ? describeLimits(point, around[0]) : '';

@@ -3,7 +3,7 @@
  * then rests on an assumption.
  */
 import { analysisFinding } from '../../../checks/codes';
-import { setAttribute, type BlockAt } from '../../../checks/edits/text';
+import { attributeIn, setAttribute, type BlockAt } from '../../../checks/edits/text';
 import { hasSyntaxErrors, writtenValueOf } from '../../../checks/queries/syntax';
 import { blockHeaderOf, type Finding, type Fix } from '../../../language/declaration';
 import { writeName } from '../../../language/tokens';
@@ -15,11 +15,16 @@ import { missingSites } from '../../failures/assumptions';
 /** Only the user knows where an element is, so none of the fixes is preferred. */
 export function siteFixes({ sites }: Cluster, element: BlockAt, attribute: string): readonly Fix[] {
   if (hasSyntaxErrors(element.declaration)) return [];
-  return sites.all.map(({ name }) => ({
+  const fixes = sites.all.map(({ name }) => ({
     title: `Set ${attribute} to ${name}`,
     preferred: false,
     edits: [setAttribute(element, attribute, writeName(name))],
   }));
+  if (element.block.keyword.text !== 'storage' || attributeIn(element.block, 'rack')) return fixes;
+  return [
+    ...fixes,
+    { title: 'Set mirrored to true', preferred: false, edits: [setAttribute(element, 'mirrored', 'true')] },
+  ];
 }
 
 /** Reports each element whose missing site the simulation fills in with an assumption. */
@@ -29,7 +34,7 @@ export function sitesMissing(cluster: Cluster): readonly Finding[] {
   const ofStorages = storages.map((storage) =>
     analysisFinding('storage/site-missing', {
       message: `Storage ${storage.name} has no site, so it counts as mirrored between the sites.`,
-      detail: 'It survives the failure of any of them. If it is in one site, set site.',
+      detail: 'It survives the failure of any of them. If it is in one site, set site. Otherwise set mirrored = true.',
       place: blockHeaderOf(storage),
       fixes: siteFixes(cluster, storage, 'site'),
     }),

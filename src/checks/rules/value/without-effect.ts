@@ -110,6 +110,11 @@ const ofStorage: Conditions<'storage'> = [
     reason: 'Storage Spaces Direct uses the adapters of its nodes, and has no paths',
   },
   {
+    attributes: ['mirrored'],
+    applies: isPool,
+    reason: 'Storage Spaces Direct is where its nodes are, and each volume has its own resiliency',
+  },
+  {
     attributes: ['rack_aware'],
     applies: (storage, cluster) => {
       const { racks, faultDomains } = serversOf(cluster, storage);

@@ -1,0 +1,54 @@
+import { expect, it } from 'vitest';
+import { FailureSimulator } from '../../src/analysis/failures/simulator';
+import { designFailures } from '../../src/analysis/tolerance/single-faults';
+import { designVerdict } from '../../src/presentation/tolerance/design-verdict';
+import { assumptionsOfFailures } from '../../src/presentation/tolerance/single-faults';
+import { possibleFaults } from '../../src/analysis/failures/faults';
+import { runToEnd } from '../../src/util/slices';
+import { run } from '../cli/run';
+import { clusterOf } from '../support/design';
+import { fullNodes, twoLocations } from '../support/questions';
+import { singleFaultTable } from '../support/tolerance';
+
+it.each([
+  [1, 'green', 'Survives any one node'],
+  [2, 'amber', 'Must survive the loss of N0 and N1 together, which is not tested'],
+])('an untested pair of nodes with tolerates = %i is %s', (tolerates, mark, headline) => {
+  const cluster = { ...clusterOf(fullNodes([[8], [], []])), tolerates };
+  const faults = possibleFaults(cluster, ['node']);
+  const tested = { faults, failures: 2, fatal: [], untested: [{ faults: faults.slice(0, 2) }], unprotected: [] };
+  expect(designVerdict(cluster, tested)).toMatchObject({ mark, headline });
+});
+
+it.each([
+  ['folded where it is tried', 'mirrored = true', []],
+  ['shown where it is not tried', 'site = East', ['DC1 and DC2 have no site, so no failure of a site affects them.']],
+])('a missing site is %s', (_, storage, expected) => {
+  const cluster = clusterOf(twoLocations('site', `storage SAN { ${storage} }\nserver DC1\nserver DC2`));
+  const assumptions = assumptionsOfFailures(cluster, runToEnd(designFailures(new FailureSimulator(cluster))));
+  expect(assumptions.filter(({ isShown }) => isShown).map(({ text }) => text)).toEqual(expected);
+});
+
+it('a row of the table counts one placement, and marks the cells of the other', () => {
+  const text = fullNodes([[66, 22], [18]]).replace('[DC]', '[DC]  quorum { witness = "account" }');
+  const rows = singleFaultTable(clusterOf(text)).rows.filter(({ detail }) => detail === 'node');
+  expect(rows.map(({ down }) => down)).toEqual([1, 1]);
+  expect(rows.flatMap(({ cells }) => cells).some(({ isAfterSettling }) => isAfterSettling)).toBe(true);
+});
+
+it('a failure that misses a target is not also called untested', async () => {
+  const text = `cluster C { version = "2022"  quorum { witness = "account" } }
+    switch Core
+    network LAN
+    network Heartbeat { role = cluster }
+    defaults { node { memory = 64GB  adapter Front { switch = Core  networks = [LAN] }  adapter Back { networks = [Heartbeat] } } }
+    node East
+    node West
+    storage SAN { kind = iscsi }
+    disk CSV { storage = SAN  shared_volume = true  volume "C:/ClusterStorage/V" }
+    tier Gold { rto = 10m }
+    group WEB { owner = East  tier = Gold  virtual_machine WEB { memory = 8GB  vhd "C:/ClusterStorage/V/a.vhdx" } }`;
+  const { stdout } = await run(['targets', '-'], text);
+  expect(stdout).toContain('It can be worse: SAN names no network.');
+  expect(stdout).not.toContain('is not tested');
+});
