@@ -62,7 +62,9 @@ function* questionsAbout(
     if (isComparable && further.length > 0) return { kind: 'interrupted', services: distinct(further) };
     return yield* furtherRisk(plan, simulator, variant, risks);
   };
-  return yield* openQuestions(cluster, { trials: [trial], judgesTimes: true, isOneRun: true });
+  // One node is updated, and a second one fails.
+  const covers = { kinds: ['node'], failures: 2 } as const;
+  return yield* openQuestions(cluster, { trials: [trial], covers, judgesTimes: true, isOneRun: true });
 }
 
 /** Checks whether only a second failure depends on a question, and the plan would be good with that risk too. */

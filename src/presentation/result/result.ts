@@ -23,7 +23,7 @@ import type { ReportPhases } from '../report/phases';
 import { htmlReport, markdownReport } from '../report/render';
 import { candidateRows, expectationsAt } from '../timeline/event-details';
 import { describeRun } from '../timeline/story';
-import { runAssumptions } from './assumptions';
+import { runAssumptions, shownAssumptions } from './assumptions';
 import { describeGuessedStarts, guessedStartsText } from './guessed-starts';
 import { describeResult } from './headline';
 import { describeOutageRow, formatOutageTotal, settingsOfResult } from './reasons';
@@ -65,7 +65,10 @@ export function resultView(
       text: guess.text,
       settings: guess.settings.map(({ element, attribute }) => ({ attribute, place: where(blockHeaderOf(element)) })),
     },
-    notes: describeResult(cluster, run).notes,
+    notes: [
+      ...describeResult(cluster, run).notes,
+      ...shownAssumptions(cluster, run).map(({ text }) => ({ mark: 'amber' as const, text })),
+    ],
     links: linksToSettings((place) => where(place) ?? undefined, cluster, settingsOfResult(runResult(cluster, run))),
     isTested: runResult(cluster, run).outcome.untested === undefined,
     isRecovered: runResult(cluster, run).recoverySteps.length > 0,

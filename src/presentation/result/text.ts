@@ -11,6 +11,7 @@ import type { Run } from '../../run/trace';
 import { groupBy, present } from '../../util/arrays';
 import { runToEnd } from '../../util/slices';
 import { formatCount, formatSome, paragraph } from '../../util/text';
+import { shownAssumptionLines } from '../assumptions';
 import {
   answer,
   deferred,
@@ -25,7 +26,7 @@ import {
 import { recoveryLines, recoveryOutline } from '../recovery/text';
 import { describeLinks, settingLinks } from '../settings';
 import { describePhases } from '../timeline/story';
-import { runAssumptions } from './assumptions';
+import { runAssumptions, shownAssumptions } from './assumptions';
 import { guessedStartsText } from './guessed-starts';
 import { describeResult } from './headline';
 import { describeOutageRow, formatOutageTotal, settingsOfResult } from './reasons';
@@ -151,7 +152,11 @@ export function runText(
     deferred(() => recoverySections(recovery(), file)),
     ...repeatedSection(run),
     ...expectedSection(cluster, run),
-    ...details(formatCount(assumptions.length, 'assumption'), section('Assumptions:', assumptions)),
+    ...details(
+      formatCount(assumptions.length, 'assumption'),
+      section('Assumptions:', assumptions),
+      shownAssumptionLines(shownAssumptions(cluster, run)),
+    ),
   ];
   return [variants(inPipe, inTerminal)];
 }

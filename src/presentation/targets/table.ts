@@ -101,8 +101,10 @@ function describeLoss(option: RecoveryOption): string | undefined {
   return `${option.losesWith?.member.name ?? 'It'} loses what ${what}.`;
 }
 
-function describeFact(cluster: Cluster, missing: MissingFact): string {
-  if (missing.kind === 'not_tested') return `${describeMissing(missing)} ${describeWhyUntested(missing.untested)}`;
+/** A failure after which a target is known to be missed was tested, although not all of its effects are known. */
+function describeFact(cluster: Cluster, missing: MissingFact, isKnownMiss: boolean): string {
+  if (missing.kind === 'not_tested')
+    return `${isKnownMiss ? 'It can be worse:' : describeMissing(missing)} ${describeWhyUntested(missing.untested)}`;
   const mayBeEmpty = missing.kind === 'protected_by' && !domainControllersOf(cluster).includes(missing.element);
   const otherwise = mayBeEmpty ? ', or data_size = 0GB if it holds no data' : '';
   return paragraph(
@@ -117,6 +119,7 @@ function caseOf(cluster: Cluster, result: UnjudgedResult, worst: WorstCase): Tar
     (figure) => result[figure].fault === worst.fault && isMissed(result[figure].status),
   );
   const settings = missed.flatMap((figure) => settingsOfMiss(cluster, holder, result[figure], figure));
+  const isKnownMiss = missed.length > 0;
   const { option, actions } = worst;
   const facts = figureNames.flatMap((figure) => factsOf(worst, figure));
   return {
@@ -132,7 +135,7 @@ function caseOf(cluster: Cluster, result: UnjudgedResult, worst: WorstCase): Tar
       ...distinct(copiesLostIn(cluster, holder, worst).map((lost) => describeLostCopy(lost, worst))),
       ...incompleteCopiesIn(cluster, holder, worst).map(describeIncompleteCopy),
       describeLoss(option),
-      ...distinct(facts.map((fact) => describeFact(cluster, fact))),
+      ...distinct(facts.map((fact) => describeFact(cluster, fact, isKnownMiss))),
     ),
     ...(settings.length > 0 && { links: settingLinks(settings) }),
     actions: (option.actions ?? actions).map(formatAction),

@@ -2,6 +2,7 @@
 import { withoutLines } from '../../analysis/failures/settings';
 import type { FailureSimulator } from '../../analysis/failures/simulator';
 import type { MoveTest } from '../../analysis/moves/moves';
+import { triedLocationKinds } from '../../analysis/questions/survival';
 import type { Verification } from '../../analysis/tolerance/verify';
 import { isCabledNetwork, possibleFaults } from '../../analysis/failures/faults';
 import type { Finding } from '../../language/declaration';
@@ -73,7 +74,7 @@ function verdictLines(
       ...(applications ? [`${applications}.`] : []),
     ];
   }
-  if (mark !== 'red' && services.length > 0) {
+  if (mark !== 'red' && !verdict.hasUntestedRequirement && services.length > 0) {
     if (failures === 0)
       return [answer('amber', 'No failures were simulated. Use --failures 1 to simulate each single failure.')];
     if (checked === 0) return [answer('amber', `The design has no ${formatList(kinds, 'or')} that can fail.`)];
@@ -102,7 +103,7 @@ export function verificationAssumptions(
   const { counterexamples, failures, kinds, untested } = verification;
   const isBlamedOnBalancer = counterexamples.some(({ isAfterSettling }) => isAfterSettling) && simulator.isBalanced;
   return [
-    ...designAssumptions(cluster, kinds, failures),
+    ...designAssumptions(cluster, kinds, failures, { tried: triedLocationKinds(cluster, counterexamples) }),
     ...redundantData(
       cluster,
       counterexamples.flatMap(({ faults }) => (faults.length === 1 ? faults : [])),

@@ -1,9 +1,9 @@
 /** The laws for recovery targets, on random designs with a tier and copies. */
 import { assumptionsOf } from '../../../src/analysis/failures/assumptions';
 import { targetsNotMet } from '../../../src/analysis/rules/design/target-not-met';
-import { designAssumptions } from '../../../src/presentation/assumptions';
 import { clusterReport } from '../../../src/presentation/report/content';
 import { simulateForReport } from '../../../src/presentation/report/report';
+import { assumptionsOfTargets } from '../../../src/presentation/targets/verdict';
 import { writeAction } from '../../../src/run/input';
 import { TargetsPlanner } from '../../../src/server/features/targets';
 import { runToEnd } from '../../../src/util/slices';
@@ -13,12 +13,13 @@ import { repairTimeOf } from '../../../src/analysis/availability/rates';
 import { possibleFaults } from '../../../src/analysis/failures/faults';
 import { FailureSimulator } from '../../../src/analysis/failures/simulator';
 import { targetStatuses, worstStatus, type TargetStatus } from '../../../src/analysis/recovery/option';
-import { faultKinds, locationKinds } from '../../../src/model/kinds';
+import { locationKinds } from '../../../src/model/kinds';
 import { totalDuration } from '../../../src/run/outages';
 import { groupBy, sumBy } from '../../../src/util/arrays';
 import { expectCompared } from '../../support/compared';
 import { designOf, clusterOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
+import { answersOf } from '../../support/questions';
 import { remediesOfTargets } from '../../support/remedies';
 import { targetsVerdictOf } from '../../support/targets';
 import { anyDesignWithTargets } from './any-targets';
@@ -78,16 +79,22 @@ function nodesNamedIn(text: string): number {
   return assumptionsOf(clusterOf(text), ['node']).withoutSiteNetworks.length;
 }
 
+/** Returns the questions and assumptions that `targets` prints in a terminal without `--verbose`. */
+function visibleCaveats(text: string): string {
+  const cluster = clusterOf(text);
+  const shown = assumptionsOfTargets(cluster, targetsVerdictOf(text)).filter(({ isShown }) => isShown);
+  return [
+    ...answersOf(cluster).ofTargets.map(({ question }) => question),
+    ...shown.map((assumption) => assumption.text),
+  ].join();
+}
+
 law('no target is met because a fact is left out', 8, (text, choices) => {
   const byAttribute = groupBy(shuffled(omissionsIn(text), choices), ({ what }) => what);
   const met = rowsWith(text, 'met');
-  const assumptionsIn = (design: string) =>
-    designAssumptions(clusterOf(design), faultKinds)
-      .map((named) => named.text)
-      .join();
   for (const [{ what, text: less }] of shuffled([...byAttribute.values()], choices).slice(0, 3)) {
     if (what.endsWith('.mttr') && isLocationRepairedSooner(text, less)) continue;
-    const isNamed = what === 'server.memory' || (assumed.test(what) && assumptionsIn(less) !== assumptionsIn(text));
+    const isNamed = what === 'server.memory' || (assumed.test(what) && visibleCaveats(less) !== visibleCaveats(text));
     const namesNode = nodesNamedIn(less) > nodesNamedIn(text);
     if (!isNamed && !namesNode && errorsIn(less) <= errorsIn(text))
       expect(
