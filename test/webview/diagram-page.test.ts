@@ -206,7 +206,7 @@ describe.skipIf(!hasBrowser)('the page of a design (needs scripts/workbench)', (
     'has the errors as the headline of %s, with a link to the first',
     async (view) => {
       const page = await open(`group Lost { owner = N7 }\n${lab}`, { view });
-      await page.getByRole('heading', { name: 'The design has 1 error' }).waitFor();
+      await page.locator('h1:has-text("The design has 1 error")').waitFor();
       await button(page, 'Line 1').click();
       expect(await lastOf(page, 'place')).toMatchObject({ line: 0 });
     },

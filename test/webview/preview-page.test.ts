@@ -70,7 +70,7 @@ describe.skipIf(!hasBrowser)('a preview (needs scripts/workbench)', () => {
     ['storage', 'node:H2', 540],
   ] as const)('in %s does not move %s in %d px', async (view, id, width) => {
     const page = await open(shop, { view, size: [width, 780] });
-    const box = shape(page, id).locator('rect').first();
+    const box = page.locator(`.drawing [data-id="${id}"] rect`).first();
     const center = async () => {
       const { x = NaN, y = NaN, width: across = 0, height = 0 } = (await box.boundingBox()) ?? {};
       return [x + across / 2, y + height / 2];

@@ -12,7 +12,7 @@ export interface Locator {
   }): Promise<void>;
   fill(text: string): Promise<void>;
   selectOption(label: string): Promise<unknown>;
-  dblclick(): Promise<void>;
+  dblclick(options?: { position: { x: number; y: number } }): Promise<void>;
   focus(): Promise<void>;
   first(): Locator;
   last(): Locator;
