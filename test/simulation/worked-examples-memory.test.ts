@@ -375,3 +375,9 @@ it('names the node on which a group stays and preempts another', () => {
   const run = runOf(clusterOf(beside('high')), ['1m start virtual_machine W']);
   expectInOrder(run, ['placed, group K, on HV-01: stays on HV-01 and preempts L']);
 });
+
+it('a group without an owner starts on its only possible owner, even if that is paused', () => {
+  const cluster = clusterOf(`cluster C { version = "2008R2" }  node A  node B { state = paused }
+    group G { generic_service S { possible_owners = [B] } }`);
+  expect(runOf(cluster, []).initial.get('group', 'G', 'owner')).toBe('B');
+});

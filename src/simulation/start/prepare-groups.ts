@@ -73,7 +73,9 @@ function placeGroupsWithoutOwner(engine: Engine): readonly GroupRun[] {
       group.part.preferred.includes(node.position) && rejectionOf(group, placement, node) === undefined;
     const hasDevices = ({ node }: NodeRun): boolean =>
       missingDevice(node, startingMachines(group.part.group)) === undefined;
-    group.owner = target ? (nodes.find(isPreferred) ?? target) : (nodes.find(hasDevices) ?? nodes[0]);
+    const mayOwn = (node: NodeRun): boolean => group.part.mayOwn[node.position] === 1 && hasDevices(node);
+    if (target) group.owner = nodes.find(isPreferred) ?? target;
+    else group.owner = nodes.find(mayOwn) ?? nodes.find(hasDevices) ?? nodes[0];
     group.owner?.groups.add(group);
     updateReservation(group);
   }
