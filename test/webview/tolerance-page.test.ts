@@ -164,7 +164,7 @@ describe.skipIf(!hasBrowser)('the page of failure tolerance in a browser (needs 
     await screenshot(page, 'tolerance-questions');
     expect(await overflowOf(page)).toBe(0);
     await page.getByText('It is mirrored').click();
-    await page.getByRole('combobox', { name: 'DC2' }).selectOption('West');
+    await page.locator('.open-questions select').last().selectOption('West');
     await page.getByRole('button', { name: 'Set', exact: true }).last().click();
     await page.getByRole('button', { name: 'Raise the Priority' }).click();
     await expect
