@@ -51,7 +51,9 @@ export function needsReader(diagram: Diagram): (card: Shape) => { lines: NamedNe
   const arrows = arrowsIn(diagram);
   const inside = (outer: Shape) => diagram.shapes.filter((shape) => contains(outer, shape));
   const targetsOf = (shape: Shape): readonly NamedNeed[] =>
-    arrows.filter(([from]) => from === shape || (from.kind !== 'application' && contains(from, shape))).map(([, to]) => meaningOf(to));
+    arrows
+      .filter(([from]) => from === shape || (from.kind !== 'application' && contains(from, shape)))
+      .map(([, to]) => meaningOf(to));
   const meaningOf = (shape: Shape): NamedNeed => {
     const isBox = shape.id.startsWith('box:');
     if (!isBox && shape.kind !== 'gate') return shape.name;

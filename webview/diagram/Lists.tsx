@@ -171,8 +171,6 @@ export function FindingList({ findings, diagram, send }: FindingsProps): VNode |
   if (listed.length === 0) return null;
   const open = listed.filter(({ severity }) => severity === 'error' || severity === 'warning');
   const folded = listed.filter((finding) => !open.includes(finding));
-  // Every finding concerns the Overview.
-  const others = view === 'overview' ? findings.count - listed.length : 0;
   const list = (some: typeof listed): VNode => (
     <ul>
       {some.map((finding, index) => (
@@ -188,7 +186,6 @@ export function FindingList({ findings, diagram, send }: FindingsProps): VNode |
           {list(folded)}
         </Fold>
       )}
-      {others > 0 && <p class="quiet">{`and ${formatCount(others, 'more finding')}`}</p>}
     </section>
   );
 }

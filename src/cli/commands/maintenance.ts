@@ -147,7 +147,10 @@ export function maintenanceCommand(call: MaintenanceCall, stdin: Uint8Array, onP
     questionViews(cluster, runToEnd(maintenanceQuestions(cluster, request, plan)));
   const texts = {
     json: () => formatJson({ ...report(plan), open_questions: questions().map(questionJson), ...remedies.json() }),
-    text: () => [...withDesignErrors(maintenanceText(cluster, plan, questions(), citeLines(design)), design), ...remedies.text()],
+    text: () => [
+      ...withDesignErrors(maintenanceText(cluster, plan, questions(), citeLines(design)), design),
+      ...remedies.text(),
+    ],
     scenario: () => maintenanceScenario(cluster, plan),
     powershell: () => maintenanceChecklist(cluster, plan, describeWarnings(plan)),
   };

@@ -89,7 +89,10 @@ export async function simulateCommand(
   const text =
     format === 'json'
       ? formatJson({ ...runJson(cluster, result, questions, locatorOf(documents)), ...remedies.json() })
-      : [...runText(cluster, result, file, withDesignErrors(questionLines(questions), design), citeLines(design)), ...remedies.text()];
+      : [
+          ...runText(cluster, result, file, withDesignErrors(questionLines(questions), design), citeLines(design)),
+          ...remedies.text(),
+        ];
   return withOutputFile(printedOutcome(text, isSuccess), output);
 }
 

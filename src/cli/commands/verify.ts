@@ -241,6 +241,9 @@ export function verifyCommand(call: VerifyCall, stdin: Uint8Array, onProgress: O
   const text =
     call.format === 'json'
       ? formatJson({ ...verificationJson(verified, describeErrors(findings)), ...remedies.json() })
-      : [...verificationText(simulator, verification, moves, call.file, findings, questions, citeLines(design)), ...remedies.text()];
+      : [
+          ...verificationText(simulator, verification, moves, call.file, findings, questions, citeLines(design)),
+          ...remedies.text(),
+        ];
   return outcomeOf(text, verified, call);
 }

@@ -31,14 +31,10 @@ function caseLines(missed: TargetCase, cite: Cite): Printout {
   return ['', `  ${missed.title}`, ...indented([formatSum(missed), missed.text]), links];
 }
 
-export function targetsText({
-  verdict,
-  questions = [],
-  facts,
-  sections,
-  requires,
-  assumptions,
-}: TargetsView, cite = withoutLines): Printout {
+export function targetsText(
+  { verdict, questions = [], facts, sections, requires, assumptions }: TargetsView,
+  cite = withoutLines,
+): Printout {
   const mark = markOfState(verdict.state);
   return [
     variants(
@@ -49,7 +45,7 @@ export function targetsText({
     ...sections.flatMap(({ title, remark, rows }) =>
       section(`${title}${remark && ` (${remark})`}:`, [
         table(rows.map(targetCells), { head: targetColumns }),
-...missedCases(rows).flatMap((missed) => caseLines(missed, cite)),
+        ...missedCases(rows).flatMap((missed) => caseLines(missed, cite)),
       ]),
     ),
     ...section('What these times require:', listItems(requires)),
