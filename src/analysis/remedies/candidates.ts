@@ -6,7 +6,7 @@ import { addedAddresses, addedDevices, addedNetworks, addedStoragePaths } from '
 import type { RemedyContext, RemedyKind } from './context';
 import { betterCopies, fasterRecovery } from './copies';
 import { addedControllers } from './domain';
-import { correctionsOfCauses, fixesOfFindings } from './fixes';
+import { correctionsOfCauses, fixesOfFindings, highAvailability } from './fixes';
 import { addPossibleOwner, moveOtherGroup, preferOtherOwner } from './owners';
 import { editKey, type Remedy, remedyCosts } from './remedy';
 import { addedDiskReplicas, fasterReplicas } from './replicas';
@@ -29,6 +29,7 @@ const allKinds: readonly RemedyKind[] = [
   processorCompatibility,
   softerAffinity,
   addPossibleOwner,
+  highAvailability,
   addedAddresses,
   enableRestart,
   raiseFailoverThreshold,

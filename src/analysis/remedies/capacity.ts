@@ -16,10 +16,11 @@ import {
   serverMemoryGb,
 } from '../../model/memory';
 import { machinesOf } from '../../model/owners';
-import { isPool } from '../../model/pools';
+import { isPool, poolsOf } from '../../model/pools';
 import { resiliencyChanges } from '../../model/resiliency';
 import type { Candidate } from '../../run/trace';
 import { distinct, sumBy } from '../../util/arrays';
+import { paragraph } from '../../util/text';
 import { type AffectedGroup, type RemedyKind, worstAffected } from './context';
 import { attributePrices } from './prices';
 import type { Remedy } from './remedy';
@@ -141,7 +142,14 @@ export function addOwnerNode(
 export const anotherNode: RemedyKind = ({ design, affected, runs }) => {
   if (runs.length === 0) return [];
   const { name, edits } = addOwnerNode(design, distinct(affected.flatMap(({ group }) => group.resources)));
-  return [
-    { title: `Add node ${name}`, cost: 'hardware', price: 'Each further node is a server to buy and license.', edits },
-  ];
+  const { cluster } = design;
+  // The resiliency of volumes that the design leaves out cannot be kept, and its default changes with the third node.
+  const getsThirdCopy = poolsOf(cluster, cluster.nodes.all).some(
+    ({ servers, volumes }) => servers.length === 2 && volumes.length === 0,
+  );
+  const price = paragraph(
+    'Each further node is a server to buy and license.',
+    getsThirdCopy && 'The volumes of the pool must be created again, as three-way mirrors.',
+  );
+  return [{ title: `Add node ${name}`, cost: 'hardware', price, edits }];
 };

@@ -4,6 +4,7 @@ import { editedDocument } from '../../checks/fix';
 import type { Edit, Fix } from '../../language/declaration';
 import { createDesignReader, type Design } from '../../model/design';
 import type { FaultKind } from '../../model/kinds';
+import { groupBy } from '../../util/arrays';
 import type { Fault } from '../failures/faults';
 import type { Progress } from '../progress';
 import { HarmFinder } from './harm';
@@ -11,14 +12,14 @@ import { HarmFinder } from './harm';
 /** With more virtual machines, trying many changes takes too long. */
 export const maxTestedMachines = 1000;
 
-function errorCodes(design: Design): ReadonlySet<string> {
-  return new Set(errorFindings(design).map(({ code }) => code));
+function errorsByCode(design: Design): ReadonlyMap<string, readonly unknown[]> {
+  return groupBy(errorFindings(design), ({ code }) => code);
 }
 
 /** Tries changes of one design. */
 export class ChangeTester {
   readonly #reader = createDesignReader();
-  #errors: ReadonlySet<string> | undefined;
+  #errors: ReadonlyMap<string, readonly unknown[]> | undefined;
   #harms: HarmFinder | undefined;
 
   constructor(readonly design: Design) {}
@@ -28,9 +29,10 @@ export class ChangeTester {
     return this.#reader.read(base.documents.map((document) => editedDocument(document, edits)));
   }
 
-  /** Checks whether a changed design has a kind of error that the original does not have. */
+  /** Checks whether a changed design has more errors of some kind than the original. */
   hasNewErrors(changed: Design): boolean {
-    return [...errorCodes(changed)].some((code) => !(this.#errors ??= errorCodes(this.design)).has(code));
+    const countBefore = (code: string): number => (this.#errors ??= errorsByCode(this.design)).get(code)?.length ?? 0;
+    return [...errorsByCode(changed)].some(([code, { length }]) => length > countBefore(code));
   }
 
   /** Checks whether a changed design is less safe against a single failure. That simulates each of them. */
@@ -47,7 +49,7 @@ export class ChangeTester {
     return (this.#harms ??= new HarmFinder(this.design.cluster)).acceptedHarm(cluster, accepted, progress);
   }
 
-  /** Returns the fix if it causes no new kind of error. */
+  /** Returns the fix if it causes no new error. */
   safeFix(title: string, edits: readonly Edit[]): readonly Fix[] {
     return this.hasNewErrors(this.apply(edits)) ? [] : [{ title, preferred: false, edits }];
   }

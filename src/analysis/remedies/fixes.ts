@@ -142,3 +142,12 @@ export const correctionsOfCauses: RemedyKind = ({ design, cluster, runs }) =>
         ),
       ),
   );
+
+/** This fix moves a whole block, so its price does not follow from attributes. */
+export const highAvailability: RemedyKind = ({ findings }) => {
+  const price = 'A clustered VM needs quorum, and memory on another node.';
+  const changes = findings()
+    .filter(({ code }) => code === 'vm/not-highly-available')
+    .flatMap(({ fixes }) => fixes.map(({ title, edits }): Remedy => ({ title, cost: 'setting', price, edits })));
+  return aloneAndTogether('group', changes);
+};

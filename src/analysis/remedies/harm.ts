@@ -2,13 +2,16 @@
 import type { Cluster } from '../../model/cluster';
 import { type FaultKind, faultKinds } from '../../model/kinds';
 import { subjectKey } from '../../run/trace';
+import { mapProgress } from '../../util/slices';
 import { faultsKey, possibleFaults, type Fault } from '../failures/faults';
-import { isFatal, isUntested, needingRepair } from '../failures/outcome';
+import { allDown, isFatal, isUntested, needingRepair } from '../failures/outcome';
 import { SurvivalProof } from '../failures/proof';
 import { exemptServices, servicesOf } from '../failures/services';
 import { FailureSimulator } from '../failures/simulator';
 import type { Progress } from '../progress';
 import { worstWithRecovery } from '../tolerance/recoverable';
+import { findNotTolerated } from '../tolerance/single-faults';
+import { findCounterexample } from '../tolerance/verify';
 
 /** Checks whether a changed design still runs every service, and still protects those that were protected. */
 export function keepsServices(original: Cluster, changed: Cluster): boolean {
@@ -24,12 +27,18 @@ export function keepsServices(original: Cluster, changed: Cluster): boolean {
 interface Weakness {
   readonly isNotSurvived: boolean;
   readonly needsRepair: boolean;
+  /** The number of services that stay down. */
+  readonly down: number;
 }
 
 function* weaknessOf(simulator: FailureSimulator, fault: Fault, progress: Progress): Generator<Progress, Weakness> {
   yield progress;
   const [outcome] = yield* worstWithRecovery(simulator, simulator.outcomes([fault]), progress);
-  return { isNotSurvived: isFatal(outcome) || isUntested(outcome), needsRepair: needingRepair(outcome).length > 0 };
+  return {
+    isNotSurvived: isFatal(outcome) || isUntested(outcome),
+    needsRepair: needingRepair(outcome).length > 0,
+    down: allDown(outcome).length,
+  };
 }
 
 /** Compares changed designs with one original, whose failures are simulated only once. */
@@ -41,7 +50,8 @@ export class HarmFinder {
 
   /**
    * Returns the failures of the `accepted` kinds that are no longer survived, but need no repair. Undefined if the failure
-   * of any other element of the original is no longer survived, or newly needs a repair.
+   * of any other element of the original is no longer survived, keeps more down or newly needs a repair, or if
+   * fewer nodes may fail at once.
    */
   *acceptedHarm(
     changed: Cluster,
@@ -58,17 +68,19 @@ export class HarmFinder {
     for (const fault of possibleFaults(changed, faultKinds)) {
       const key = faultsKey([fault]);
       const [original, known] = [originals.get(key), this.#known.get(key)];
-      if (!original || (known?.isNotSurvived && known.needsRepair)) continue;
+      if (!original || (known?.needsRepair && known.down === before.services.length)) continue;
       if (fault.kind === 'node' && proofs?.every((proof) => proof.addsNoLoss([fault]))) continue;
       const is = yield* weaknessOf(after, fault, progress);
       if (!is.isNotSurvived && !is.needsRepair) continue;
       const was = known ?? (yield* weaknessOf(before, original, progress));
       this.#known.set(key, was);
       if (is.needsRepair && !was.needsRepair) return undefined;
-      if (!is.isNotSurvived || was.isNotSurvived) continue;
+      if (!is.isNotSurvived || (was.isNotSurvived && is.down <= was.down)) continue;
       if (!accepted.includes(fault.kind)) return undefined;
       harmed.push(fault);
     }
-    return harmed;
+    if (!(yield* mapProgress(findNotTolerated(after), () => progress))) return harmed;
+    const failedBefore = yield* mapProgress(findCounterexample(before, this.original.tolerates), () => progress);
+    return failedBefore && harmed;
   }
 }

@@ -1,8 +1,13 @@
 /** Remedies that add a witness, or move it. The names of the witnesses are placeholders. */
-import { withValues } from '../../checks/edits/new-blocks';
+import { addBlocks, withValues } from '../../checks/edits/new-blocks';
 import { setQuorum } from '../../checks/edits/quorum';
+import { UnusedValues } from '../../checks/edits/unused-values';
 import { guestSplitOf } from '../../checks/queries/quorum';
-import { writeString } from '../../language/tokens';
+import type { Edit } from '../../language/declaration';
+import { writeName, writeString } from '../../language/tokens';
+import type { Design } from '../../model/design';
+import type { ClusterSettings } from '../../model/elements';
+import { siteOf } from '../../model/sites';
 import { present } from '../../util/arrays';
 import { elementsFailedBy } from '../failures/faults';
 import { faultsOf, type RemedyKind } from './context';
@@ -19,14 +24,34 @@ const shareWitness = {
   model: 'node_and_file_share_majority',
   witness: writeString(String.raw`\\fileserver\witness`),
   place: 'a file share in a third place',
-  price: 'That needs a file share that does not fail with the nodes. Enter its name in the design.',
+  price: 'That needs a file share that does not fail with the nodes or their site. Enter its name in the design.',
 } as const;
 
+/** Sets the witness. If the design has sites, a share gets one without nodes. */
+function setWitness(
+  design: Design,
+  settings: ClusterSettings,
+  kind: typeof cloudWitness | typeof shareWitness,
+): readonly Edit[] {
+  const { cluster } = design;
+  const { quorum, sites, nodes } = cluster;
+  const edits = setQuorum({ element: settings, quorum }, kind.model, kind.witness);
+  if (kind === cloudWitness || sites.all.length === 0)
+    return [...edits, ...withValues(settings, { witness_site: undefined })];
+  const third = sites.all.find(({ key }) => nodes.all.every((node) => siteOf(cluster, node) !== key));
+  const label = third?.name ?? new UnusedValues(cluster).name('Elsewhere');
+  return [
+    ...withValues(settings, { witness_site: writeName(label) }),
+    ...edits,
+    ...(third ? [] : addBlocks(design, [{ keyword: 'site', label }])),
+  ];
+}
+
 /** Adds a file share witness to a cluster without a witness. Unlike a disk witness, it needs no shared storage. */
-export const addedWitness: RemedyKind = ({ cluster: { settings, quorum, profile } }) => {
-  const { model, witness, price } = shareWitness;
+export const addedWitness: RemedyKind = ({ design, cluster: { settings, quorum, profile } }) => {
+  const { model, price } = shareWitness;
   if (!settings || quorum?.values.witness || !profile.quorumModels.includes(model)) return [];
-  const edits = setQuorum({ element: settings, quorum }, model, witness);
+  const edits = setWitness(design, settings, shareWitness);
   return [{ title: 'Use a file share witness on another server', cost: 'setting', price, series: 'witness', edits }];
 };
 
@@ -38,13 +63,9 @@ export const witnessElsewhere: RemedyKind = (context) => {
     elementsFailedBy(cluster, faultsOf(context)).hasWitness ||
     runs.some(({ outcome }) => outcome.lost.some(({ why }) => why === 'quorum'));
   if (!settings || !quorum?.values.witness || !mayBeLost) return [];
-  const { model, witness, place, price } = profile.quorumModels.includes(cloudWitness.model)
-    ? cloudWitness
-    : shareWitness;
-  const edits = [
-    ...setQuorum({ element: settings, quorum }, model, witness),
-    ...withValues(settings, { witness_site: undefined }),
-  ];
+  const kind = profile.quorumModels.includes(cloudWitness.model) ? cloudWitness : shareWitness;
+  const { place, price } = kind;
+  const edits = setWitness(context.design, settings, kind);
   return [{ title: `Move the witness to ${place}`, cost: 'setting', price, series: 'witness', edits }];
 };
 

@@ -1,5 +1,6 @@
 /** `hacluster fix`: applies the preferred fixes of findings. */
 
+import { isSimulationCode } from '../../checks/codes';
 import { fixAll, type AppliedFix } from '../../checks/fix';
 import { allRules } from '../../checks/rules';
 import type { Finding } from '../../language/declaration';
@@ -71,7 +72,8 @@ function fixText(
 /** `hacluster fix`: applies preferred fixes until there are none left, in the file and its includes. Only `--write` changes files. */
 export function fixCommand(call: FixCall, stdin: Uint8Array): CommandOutcome {
   const { file, rule, apply, write, format } = call;
-  if (apply === undefined) refuseUnknownRule(rule);
+  // Only --apply runs the rules that need simulations.
+  if (apply === undefined || !isSimulationCode(rule ?? '')) refuseUnknownRule(rule);
   if (write) refuseStandardInput([file], 'fix --write');
   const source = readSource(file, stdin);
   const errors = binaryErrors([source]);

@@ -1,4 +1,6 @@
 /** The remedies of any answer in words, each with the files that it changes. */
+import { possibleFaults } from '../../analysis/failures/faults';
+import { untestedAmong } from '../../analysis/failures/untested';
 import type { Progress } from '../../analysis/progress';
 import type { Work } from '../../analysis/questions/trials';
 import { maxTestedMachines } from '../../analysis/remedies/change-tester';
@@ -11,10 +13,12 @@ import {
 } from '../../analysis/remedies/search';
 import type { Cluster } from '../../model/cluster';
 import type { Design } from '../../model/design';
+import { requiredKinds } from '../../model/must-survive';
 import type { ChangedFile, RemedyView } from '../../protocol/remedies';
 import { distinct } from '../../util/arrays';
 import { mapProgress } from '../../util/slices';
 import { formatCount, formatNumber, formatSome, paragraph } from '../../util/text';
+import { describeGap } from '../assumptions';
 import { formatFaults } from '../recovery/instruction';
 
 export interface RemedyOffer {
@@ -33,9 +37,15 @@ function isTooLarge({ virtualMachines }: Cluster): boolean {
 
 /** `lastResort`: what is left to do if no change helps. */
 export function describeNoRemedy(cluster: Cluster, lastResort?: string): string {
-  return isTooLarge(cluster)
-    ? `Changes are only tried for up to ${formatNumber(maxTestedMachines)} virtual machines.`
-    : paragraph('No change was found that helps.', lastResort);
+  if (isTooLarge(cluster))
+    return `Changes are only tried for up to ${formatNumber(maxTestedMachines)} virtual machines.`;
+  // A change is not offered if its result would be "not tested".
+  const required = possibleFaults(cluster, requiredKinds(cluster) ?? []);
+  const [gap] = required.flatMap((fault) => untestedAmong(cluster, [fault]));
+  return paragraph(
+    'No change was found that helps.',
+    lastResort ?? (gap && `More can be tried in a complete design: ${describeGap(gap)}.`),
+  );
 }
 
 export const lastResortOfMaintenance = 'Announce the outage.';

@@ -35,7 +35,7 @@ function inTwo(kind: 'rack' | 'site', rest: string): string {
     'ABCD',
     (name, index) => `node ${name} { memory = 72GB  memory_reserve = 8GB  ${kind} = L${index % 2} }`,
   );
-  const text = [`${kind} L0`, `${kind} L1`, ...nodes, rest].join('\n');
+  const text = [`${kind} L0`, `${kind} L1`, ...nodes, 'storage SAN { mirrored = true }', rest].join('\n');
   return design('', text);
 }
 

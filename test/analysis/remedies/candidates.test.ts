@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { faultKinds } from '../../../src/model/kinds';
 import { pageRemedies } from '../../../src/presentation/remedies/pages';
 import { designOf } from '../../support/design';
-import { keptApart, remediesIn } from '../../support/remedies';
+import { keptApart, remediesIn, remediesOfScenario } from '../../support/remedies';
 
 interface Parts {
   readonly cluster?: string;
@@ -84,4 +84,34 @@ it.each([
   ],
 ])('offers nothing for %s', (_, text) => {
   expect(remediesIn(pageRemedies(designOf(text), tolerance))).toEqual([]);
+});
+
+it('states the third site of a witness before Windows Server 2016', () => {
+  const text = twoNodes({
+    cluster: 'must_survive = [site]  witness_site = East  quorum { witness = "//FS/W" }',
+    a: 'site = East',
+    b: 'site = West',
+    more: 'site East\nsite West\nstorage S { mirrored = true }',
+  });
+  const [first] = remediesIn(pageRemedies(designOf(text.replace('2025', '2012R2')), tolerance));
+  expect(first?.text).toContain('witness_site = Elsewhere');
+});
+
+it('offers a role for a virtual machine that a drain leaves behind', () => {
+  const more = `storage S\ndisk D { storage = S  shared_volume = true  volume "C:/ClusterStorage/D" }
+virtual_machine Till { host = A  memory = 1GB  vhd "C:/ClusterStorage/D/t.vhdx" }`;
+  const [first] = remediesIn(pageRemedies(designOf(twoNodes({ more })), { page: 'maintenance', order: undefined }));
+  expect(first).toMatchObject({ title: 'Make Till highly available', passes: true });
+});
+
+it('breaks no expectation that holds', () => {
+  const withLine = (line: string) => remediesOfScenario(`${keptApart}scenario S {\n at 0s fail node A\n ${line}\n}`);
+  expect(withLine('')).not.toEqual([]);
+  expect(withLine('expect WEB1 not online')).toEqual([]);
+});
+
+it('names the price of a third node for a pool without volumes', () => {
+  const more =
+    'storage S { kind = storage_spaces_direct }\nscenario S { at 0s fail node A  at 1m fail drive on node B }';
+  expect(remediesOfScenario(twoNodes({ more }))[0]?.remark).toContain('must be created again');
 });

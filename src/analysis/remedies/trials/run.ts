@@ -71,6 +71,7 @@ export function runTrial(today: SimulatedRun): RemedyTrial<SimulatedRun> {
       const before = resultOf(earlier);
       const after = resultOf(later);
       return (
+        earlier.run.verdicts.some(({ passed }, index) => passed && !later.run.verdicts[index]?.passed) ||
         after.down.length > before.down.length ||
         after.refused.length > before.refused.length ||
         after.dataLoss.length > before.dataLoss.length ||

@@ -36,13 +36,14 @@ function isUntested(result: TargetResult, figure: FigureName): boolean {
   );
 }
 
-/** A figure may grow as long as it meets its target. */
+/** A figure may grow as long as it meets its target. A miss must not become untested. */
 function isWorse(before: TargetResult, after: TargetResult | undefined): boolean {
   if (!after) return true;
   return figureNames.some((figure) => {
     const gain = gainOf(before, after, figure);
     const hasGrown = rankOf(after[figure].option, figure) > rankOf(before[figure].option, figure);
-    return gain < 0 || (gain === 0 && hasGrown && after[figure].status !== 'met');
+    if (gain > 0) return isUntested(after, figure);
+    return gain < 0 || (hasGrown && after[figure].status !== 'met');
   });
 }
 
@@ -50,7 +51,7 @@ function byKey({ results }: TargetsVerdict): ReadonlyMap<string, TargetResult> {
   return new Map(results.map((result) => [resultKey(result), result]));
 }
 
-/** Tries the worst failure of each cause, and checks whether it then does less harm. A miss must not merely become untested. */
+/** Tries the worst failure of each cause, and checks whether it then does less harm. */
 function* mayHelp(before: TargetsVerdict, changed: Cluster): Work<boolean> {
   const misses = missesByCause(before).flatMap((alike) =>
     figureNames
@@ -62,7 +63,7 @@ function* mayHelp(before: TargetsVerdict, changed: Cluster): Work<boolean> {
   return misses.some(({ figure, alike, fault }) =>
     alike.some((result) => {
       const now = result[figure].fault === fault && after.get(resultKey(result));
-      return now && gainOf(result, now, figure) > 0 && !isUntested(now, figure);
+      return now && gainOf(result, now, figure) > 0;
     }),
   );
 }
