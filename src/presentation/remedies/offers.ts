@@ -44,7 +44,7 @@ export function describeNoRemedy(cluster: Cluster, lastResort?: string): string 
   const [gap] = required.flatMap((fault) => untestedAmong(cluster, [fault]));
   return paragraph(
     'No change was found that helps.',
-    lastResort ?? (gap && `More can be tried in a complete design: ${describeGap(gap)}.`),
+    lastResort ?? (gap && `Not every change can be judged, because ${describeGap(gap)}.`),
   );
 }
 
@@ -68,7 +68,7 @@ function describeRemedy<Answer>(
 ): string {
   const left = new Set(failingNames(answer));
   const helped = distinct(failingNames(before)).filter((name) => !left.has(name));
-  const partial = helped.length > 0 ? `It only helps ${formatSome(helped)}.` : 'It only helps in part.';
+  const partial = helped.length > 0 ? `It is only enough for ${formatSome(helped)}.` : 'It is only a first step.';
   return paragraph(
     !passes(answer) && partial,
     harmed.length > 0 && `If ${formatFaults(harmed)} fails, roles can then stay down until an administrator acts.`,

@@ -107,7 +107,7 @@ virtual_machine Till { host = A  memory = 1GB  vhd "C:/ClusterStorage/D/t.vhdx" 
 it('breaks no expectation that holds', () => {
   const withLine = (line: string) => remediesOfScenario(`${keptApart}scenario S {\n at 0s fail node A\n ${line}\n}`);
   expect(withLine('')).not.toEqual([]);
-  expect(withLine('expect WEB1 not online')).toEqual([]);
+  expect(withLine('expect WEB1 owned by A')).toEqual([]);
 });
 
 it('names the price of a third node for a pool without volumes', () => {
