@@ -16,6 +16,7 @@ import { findGroup } from '../model/guest-clusters';
 import { collectionOfKind } from '../model/kinds';
 import { allOf, elementsIn, elementsLacking, isNeedMet, type Need } from '../model/needs/needs';
 import { shouldRun, startingMachines } from '../model/owners';
+import { lacksHost } from '../model/unclustered';
 import { distinct, groupBy, isSameList, ofEach } from '../util/arrays';
 import { memoize } from '../util/memoize';
 import { gapsOf, outagesOf, type RunRecord, shouldServe } from './outages';
@@ -48,14 +49,30 @@ export function isOffByDesign(cluster: Cluster, member: Member): boolean {
   return unit.kind === 'virtual_machine' && !shouldServe(cluster, unit);
 }
 
-/** Returns the names of the applications that cannot serve because the design has members turned off. */
-export const applicationsOffByDesign = memoize((cluster: Cluster): ReadonlySet<string> => {
+function applicationsLacking(cluster: Cluster, isOff: (part: Member) => boolean): readonly string[] {
   const isOn = cachedByMember(cluster, (member): boolean =>
     member.kind === 'application'
       ? isNeedMet(needOfApplication(cluster, member), isOn)
-      : !partsOfMember(member).some((part) => isOffByDesign(cluster, part)),
+      : !partsOfMember(member).some(isOff),
   );
-  return new Set(cluster.applications.all.filter((one) => !isOn(one)).map(({ name }) => name));
+  return cluster.applications.all.filter((one) => !isOn(one)).map(({ name }) => name);
+}
+
+/** Returns the names of the applications that cannot serve because the design has members turned off, or without a host. */
+export const applicationsOffByDesign = memoize(
+  (cluster: Cluster): ReadonlySet<string> =>
+    new Set(applicationsLacking(cluster, (part) => isOffByDesign(cluster, part))),
+);
+
+/** Returns those of them that only lack hosts. They should serve, but no run can test them. */
+export const applicationsWithoutHost = memoize((cluster: Cluster): readonly string[] => {
+  const turnedOff = new Set(
+    applicationsLacking(cluster, (part) => {
+      const unit = unitOfMember(cluster, part);
+      return isOffByDesign(cluster, part) && !(unit?.kind === 'virtual_machine' && lacksHost(unit));
+    }),
+  );
+  return [...applicationsOffByDesign(cluster)].filter((name) => !turnedOff.has(name));
 });
 
 /** A server can be cut off from some of its applications only. */

@@ -2,13 +2,15 @@
 import { expect, it } from 'vitest';
 import { capacityRequest, findCapacity } from '../../src/analysis/capacity/more-machines';
 import { exemptServices } from '../../src/analysis/failures/services';
+import { canRunOutOfMemory } from '../../src/analysis/failures/tight-memory';
 import { answerWithValue } from '../../src/analysis/questions/answers';
 import { openGuesses } from '../../src/analysis/questions/guesses';
+import { maintenanceView } from '../../src/presentation/maintenance/plan';
 import { noServicesVerdict } from '../../src/presentation/no-services';
 import { describeResult } from '../../src/presentation/result/headline';
 import { runToEnd } from '../../src/util/slices';
 import { clusterOf, designOf, editedDesign } from '../support/design';
-import { answersOf, capacityOf } from '../support/questions';
+import { answersOf, capacityOf, maintenanceOf } from '../support/questions';
 import { runOf } from '../support/result';
 import { targetsVerdictOf } from '../support/targets';
 
@@ -66,4 +68,49 @@ it('is named by a run, and if nothing else runs', () => {
   expect(noServicesVerdict(clusterOf('cluster C  virtual_machine SQL { memory = 8GB }')).detail).toBe(
     'The design has neither a role nor a host for SQL.',
   );
+});
+
+it.each([
+  ['WEB and SQL', '', 'amber', 'No role is interrupted, but Shop is not tested', ['host']],
+  ['WEB or SQL', '', 'green', 'No outage', []],
+  ['WEB and SQL', 'state = off', 'green', 'No outage', []],
+])('an application that needs %s, with “%s”, makes a run %s', (needs, state, mark, headline, asked) => {
+  const text = `${design(`memory = 8GB  ${state}`)}  application Shop { needs = ${needs} }`;
+  expect(describeResult(...runOf(text, 'at 0s fail node B'))).toMatchObject({ mark, headline });
+  expect(answersOf(clusterOf(text)).ofSurvival.map(({ attribute }) => attribute)).toEqual(asked);
+});
+
+it.each([
+  [[21, 21], ['host']],
+  [[11, 11, 11, 11], ['host']],
+  [[8, 8], []],
+])('several with %j GB are also tried on different nodes', (sizes, asked) => {
+  const machines = sizes.map((gb, index) => `virtual_machine U${index} { memory = ${gb}GB }`);
+  const nodes = design('memory = 1GB  state = off').replace('node A', 'node A { memory = 256GB }  node N');
+  const { ofSurvival } = answersOf(clusterOf([nodes, ...machines].join('\n')));
+  expect(ofSurvival.map(({ attribute }) => attribute)).toEqual(asked);
+});
+
+it.each([
+  [8, false],
+  [48, true],
+])('with %i GB, the order of failovers can matter: %s', (gb, expected) => {
+  expect(canRunOutOfMemory(clusterOf(design(`memory = ${gb}GB`)), ['node'], 1)).toBe(expected);
+});
+
+it.each([
+  [64, 'No node works.'],
+  [256, 'On at least one of them'],
+])('beside a node with %i GB, the question says “%s”', (gb, expected) => {
+  const text = design('memory = 48GB').replace('node A', `node A { memory = ${gb}GB }`);
+  expect(answersOf(clusterOf(text)).ofSurvival[0]?.reason).toContain(expected);
+});
+
+it.each(['DC', 'SQL'])('is off during maintenance, which asks for its host, with the domain controller %s', (name) => {
+  const cluster = clusterOf(`${design('memory = 8GB').replace('[]', () => `[${name}]`)}  server DC`);
+  const { plan, questions } = maintenanceOf(cluster);
+  const { state, detail } = maintenanceView(cluster, plan).verdict;
+  expect(state).toBe('pending');
+  expect(detail).toMatch(/^SQL is off while its node restarts\./);
+  expect(questions.map(({ attribute }) => attribute)).toEqual(['host']);
 });

@@ -51,3 +51,8 @@ it('the recovery names the cluster service', () => {
   const view = runToEnd(recoveryView(...runOf(design({ more: '' }), crash)));
   expect(view?.repairs).toBe('Repair the cluster service of A.');
 });
+
+it.each(['at 1m fail node A; at 2m repair node A', 'at 1m restart node A'])('“%s” ends the crash', (boot) => {
+  const { isClusterRunning, down } = runResult(...runOf(design({ more: '' }), `${crash}; ${boot}`));
+  expect([isClusterRunning, down]).toEqual([true, []]);
+});

@@ -7,15 +7,23 @@ import { sumBy } from '../../util/arrays';
 import { groupMemoryMb } from '../placement/snapshot';
 import { withMachineValues } from './variants';
 
+export type Hosts = ReadonlyMap<VirtualMachine, ClusterNode>;
+
+export function possibleHosts({ nodes }: Cluster): readonly ClusterNode[] {
+  return nodes.all.filter(({ values }) => values.state !== 'down');
+}
+
 /** The largest goes first, each to the node with the most free memory. */
-function chooseHosts(cluster: Cluster, machines: readonly VirtualMachine[]): ReadonlyMap<VirtualMachine, ClusterNode> {
+export function chooseHosts(
+  cluster: Cluster,
+  machines: readonly VirtualMachine[],
+  nodes = possibleHosts(cluster),
+): Hosts {
   const outsideMb = unclusteredMb(cluster);
-  const candidates = cluster.nodes.all
-    .filter(({ values }) => values.state !== 'down')
-    .map((node) => {
-      const roles = cluster.groups.all.filter(({ values }) => values.owner?.key === node.key);
-      return { node, freeMb: nodeMb(node) - outsideMb(node) - sumBy(roles, groupMemoryMb) };
-    });
+  const candidates = nodes.map((node) => {
+    const roles = cluster.groups.all.filter(({ values }) => values.owner?.key === node.key);
+    return { node, freeMb: nodeMb(node) - outsideMb(node) - sumBy(roles, groupMemoryMb) };
+  });
   const hosts = new Map<VirtualMachine, ClusterNode>();
   for (const machine of machines.toSorted((left, right) => machineMb(right) - machineMb(left))) {
     const [emptiest] = candidates.toSorted((left, right) => right.freeMb - left.freeMb);

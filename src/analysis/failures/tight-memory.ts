@@ -2,8 +2,8 @@
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode } from '../../model/elements';
 import { type FaultKind, locationKinds } from '../../model/kinds';
-import { nodeMb } from '../../model/memory';
-import { unclusteredMb } from '../../model/unclustered';
+import { nodeMb, machineMb } from '../../model/memory';
+import { unclusteredMb, machinesWithoutHost } from '../../model/unclustered';
 import { sumBy, groupBy } from '../../util/arrays';
 import { createReach } from '../placement/reach';
 import { groupMemoryMb } from '../placement/snapshot';
@@ -46,7 +46,7 @@ export function isMemoryTight(cluster: Cluster, kinds: readonly FaultKind[], fai
 /** Checks whether the roles that fail over first can leave none of its nodes to a later one. */
 export function canRunOutOfMemory(cluster: Cluster, kinds: readonly FaultKind[], failures: number): boolean {
   const roles = cluster.groups.all;
-  const neededMb = sumBy(roles, groupMemoryMb);
+  const neededMb = sumBy(roles, groupMemoryMb) + sumBy(machinesWithoutHost(cluster), machineMb);
   const outsideMb = unclusteredMb(cluster);
   const reachOf = createReach(cluster, () => undefined);
   const afterLocations = remainingNodes(cluster, kinds, 0).map((nodes) => ({ nodes, further: failures - 1 }));

@@ -5,6 +5,7 @@
 import type { Cluster } from '../../model/cluster';
 import type { ClusterNode, Group } from '../../model/elements';
 import { availabilityGroupOf, hasAvailabilityGroup } from '../../model/replicas';
+import { machinesWithoutHost } from '../../model/unclustered';
 import { hasLiveMigration } from '../../model/workgroup';
 import { applicationsOffByDesign } from '../../run/applications';
 import type { TimedAction } from '../../run/input';
@@ -126,6 +127,7 @@ export function outageCauses(plan: Maintenance): Readonly<Record<'unmoved' | 'do
  * A volume that one failed drive would stop has a single copy of its newest data.
  */
 export function isGoodPlan(cluster: Cluster, { interrupted, missedRtos, steps }: Maintenance): boolean {
+  if (machinesWithoutHost(cluster).length > 0) return false;
   const isRisky = ({ risk, repairRisk, driveRisk }: MaintenanceStep): boolean =>
     driveRisk !== undefined || isUnacceptable(cluster, risk) || isUnacceptable(cluster, repairRisk);
   return missedRtos.length === 0 && interrupted.every(({ why }) => why === 'moved') && !steps.some(isRisky);

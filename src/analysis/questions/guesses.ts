@@ -31,6 +31,7 @@ import {
   rolesOfSets,
   colocationsOf,
 } from './colocations';
+import { hostsToTry } from './hosts';
 import { equipmentWithout, locationsOfNodes, possibleLocations } from './locations';
 
 export interface GuessedElement extends AnyElement {
@@ -56,6 +57,8 @@ export interface Coverage {
 /** One way to try a guess that has no single cautious value. */
 interface Alternative {
   readonly value?: GuessedValue;
+  /** In place of one value for all elements: a value for each, or a remedy. */
+  readonly changes?: readonly Change[];
   readonly owners?: Owners;
   readonly domainLoss?: DomainLoss;
   readonly isAsDesigned?: true;
@@ -70,6 +73,8 @@ export interface Choice {
   /** What was counted, and the condition for the cautious value, as sentences begin. */
   readonly counted: string;
   readonly otherwise: string;
+  /** Replaces `otherwise` if every alternative for this number of elements breaks the answer. */
+  readonly always?: (count: number) => string;
   /** What to write, if naming the attribute does not say it. */
   readonly advice?: string;
   /** Each `text` is a value as a user would type it. */
@@ -233,11 +238,14 @@ export const guesses: readonly Guess[] = [
     attribute: 'host',
     about: 'survival',
     elements: machinesWithoutHost,
-    alternatives: ({ nodes }) =>
-      nodes.all.filter(({ values }) => values.state !== 'down').map((node) => ({ value: refTo(node) })),
+    alternatives: (cluster, machines) =>
+      hostsToTry(cluster, machines).map((hosts) => ({
+        changes: Array.from(hosts, ([element, node]) => ({ element, attribute: 'host', value: refTo(node) })),
+      })),
     choice: {
       counted: 'Without a role and a host, a virtual machine can be on any node',
       otherwise: 'On at least one of them',
+      always: (count) => `${count === 1 ? 'No node' : 'No placement that we tried'} works. For example`,
       advice: 'Set host in the virtual machine, or put it in a group to make it highly available.',
       options: ({ nodes }) => nodes.all.map(({ name }) => ({ label: name, text: name })),
     },
@@ -354,8 +362,6 @@ export interface OpenGuess extends Alternative {
   readonly elements: readonly GuessedElement[];
   /** For a size: the part of the way from the counted to the cautious value that is tried. Left out: all of it. */
   readonly share?: number;
-  /** A remedy that is tried in place of cautious values. */
-  readonly changes?: readonly Change[];
   /** The same guess for each of its alternatives. */
   readonly alternatives?: readonly OpenGuess[];
 }

@@ -86,6 +86,11 @@ function* withDecisiveParts(cluster: Cluster, question: GuessQuestion, answer: A
   return { ...question, ...guessToTry(cluster, { guess, elements }, answer.isOneRun), consequence: first.consequence };
 }
 
+function* breaksAlways({ alternatives = [] }: GuessQuestion, trial: Trial): Work<boolean> {
+  for (const alternative of alternatives) if (!(yield* trial([alternative]))) return false;
+  return alternatives.length > 0;
+}
+
 export function* openQuestions(cluster: Cluster, answer: Answer): Work<readonly OpenQuestion[]> {
   const { judgesTimes, isOneRun, changesSite = () => true, given = [] } = answer;
   const trials = answer.trials.map(ignoringMemoryOfPlacements).map(ignoringNodesOfOrder);
@@ -106,7 +111,9 @@ export function* openQuestions(cluster: Cluster, answer: Answer): Work<readonly 
     } else if (question.guess.attribute === 'priority') {
       const harmless = all.filter(({ guess }) => guess.about === 'memory' && !isAsked(guess.attribute));
       questions.push(yield* orderQuestion(cluster, question, harmless, wholeTrial(trials)));
-    } else questions.push(yield* withDecisiveParts(cluster, question, { ...answer, trials }));
+    } else if (question.guess.choice?.always && (yield* breaksAlways(question, wholeTrial(trials))))
+      questions.push({ ...question, breaksAlways: true });
+    else questions.push(yield* withDecisiveParts(cluster, question, { ...answer, trials }));
   }
   return questions;
 }

@@ -47,6 +47,8 @@ export interface GuessQuestion extends OpenGuess {
   readonly triedOn?: OpenGuess['elements'];
   /** The other guesses that the consequence needs. */
   readonly together: readonly OpenGuess[];
+  /** Every alternative that was tried breaks the answer. */
+  readonly breaksAlways?: true;
   readonly remedy?: OrderRemedy | undefined;
 }
 

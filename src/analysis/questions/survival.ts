@@ -2,11 +2,13 @@
 import type { Cluster } from '../../model/cluster';
 import { type FaultKind, locationKinds } from '../../model/kinds';
 import { mustSurvive } from '../../model/must-survive';
+import { applicationsWithoutHost } from '../../run/applications';
 import { present, distinct } from '../../util/arrays';
 import { type Fault, possibleFaults } from '../failures/faults';
 import { isFatal, type Outcome, lostApplications } from '../failures/outcome';
 import { servicesOf } from '../failures/services';
 import { FailureSimulator } from '../failures/simulator';
+import { untestedAmong } from '../failures/untested';
 import { simulatorOf } from '../result/result';
 import { verifyRequired } from '../tolerance/required';
 import { type DesignFailures, findNotTolerated } from '../tolerance/single-faults';
@@ -47,16 +49,19 @@ function* survivalQuestions(
   findLoss: (variant: FailureSimulator) => Work<Outcome | undefined>,
 ): Work<readonly OpenQuestion[]> {
   if (servicesOf(cluster).length === 0) return [];
+  const tested = faults.filter((fault) => fault.kind === 'node' || untestedAmong(cluster, [fault]).length === 0);
   const trial: Trial = function* (open) {
     const simulator = new FailureSimulator(cautiousCluster(cluster, open));
     if (isFatal(simulator.atRest)) return { kind: 'down', outcome: simulator.atRest };
     const location = open.find((tried) => tried.location)?.location;
-    const ofLocation = location ? faults.filter((fault) => affectsLocation(fault, location)) : [];
+    const ofLocation = location ? tested.filter((fault) => affectsLocation(fault, location)) : [];
     let outcome = yield* firstLossAmong(cluster, simulator, ofLocation);
     if (!location || atOnce > 1) outcome ??= yield* findLoss(simulator);
+    if (applicationsWithoutHost(simulator.cluster).length < applicationsWithoutHost(cluster).length)
+      outcome ??= yield* firstLossAmong(cluster, simulator, tested);
     return outcome && { kind: 'down', outcome };
   };
-  const covers = { kinds: distinct(faults.map(({ kind }) => kind)), failures: Math.max(atOnce, nodes) };
+  const covers = { kinds: distinct(tested.map(({ kind }) => kind)), failures: Math.max(atOnce, nodes) };
   return yield* openQuestions(cluster, { trials: [trial], covers, judgesTimes: false });
 }
 

@@ -6,7 +6,7 @@
 import { isDriveAction } from '../../language/schema/actions';
 import type { Cluster } from '../../model/cluster';
 import { faultKinds } from '../../model/kinds';
-import { applicationsOffByDesign, memberOutagesIn } from '../../run/applications';
+import { applicationsOffByDesign, memberOutagesIn, applicationsWithoutHost } from '../../run/applications';
 import { dataLossIn } from '../../run/data-loss';
 import { historyOf } from '../../run/history';
 import { totalDuration } from '../../run/outages';
@@ -272,7 +272,7 @@ function computeResult(cluster: Cluster, run: Run): RunResult {
   const { isClusterRunning, untested } = outcome;
   const isClean =
     dataLoss.length + recoverySteps.length + refused.length + downAtStart.length + failedExpectations === 0;
-  const isComplete = !untested && !isCutShort;
+  const isComplete = !untested && !isCutShort && applicationsWithoutHost(cluster).length === 0;
   return {
     outcome,
     mark:

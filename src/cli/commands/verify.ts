@@ -36,6 +36,7 @@ import { type HeadlineOf, offerRemedies } from '../../presentation/remedies/offe
 import { citeLines } from '../../presentation/settings';
 import { verificationText } from '../../presentation/tolerance/text';
 import { formatAction } from '../../presentation/verdict';
+import { describeUntestedApplications } from '../../presentation/without-host';
 import type { QuestionView } from '../../protocol/questions';
 import { distinct } from '../../util/arrays';
 import { formatSome } from '../../util/text';
@@ -108,6 +109,8 @@ function verificationJson({ simulator, verification, moves, questions }: Verifie
 function whyStrictFails(cluster: Cluster, verification: Verification, moves: number): string | undefined {
   const { checked, untested, kinds, applicationLosses } = verification;
   if (applicationLosses.length > 0) return `${formatSome(lostApplicationNames(verification))} can stay down`;
+  const [withoutHost] = describeUntestedApplications(cluster);
+  if (withoutHost !== undefined) return withoutHost;
   if (checked + moves === 0) return 'nothing was tested';
   if (servicesOf(cluster).length === 0) return `the design ${describeNoServices(cluster)}`;
   if (untested.length + undeclaredKinds(cluster, kinds).length > 0) return 'some failures are not tested';

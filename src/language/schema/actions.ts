@@ -57,7 +57,7 @@ const forms = [
   {
     id: 'crash cluster_service',
     pattern: 'crash cluster_service on node NODE',
-    doc: 'The node leaves the cluster as with `isolate node`, but keeps its networks. From 2016 on, its virtual machines on file shares keep serving during the resiliency period. The crash lasts until `rejoin node`.',
+    doc: 'The node leaves the cluster as with `isolate node`, but keeps its networks. From 2016 on, its virtual machines on file shares keep serving during the resiliency period. The crash lasts until `rejoin node` or a boot.',
   },
   {
     id: 'rejoin node',

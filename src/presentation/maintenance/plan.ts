@@ -148,7 +148,7 @@ function maintenanceVerdict(cluster: Cluster, plan: Maintenance, start: string):
   return {
     state: isGoodPlan(cluster, plan) ? 'online' : 'pending',
     title: `${nodes} updated by ${clock(start, steps.at(-1)?.to_ms ?? 0)}${formatMissedRtos(plan)}`,
-    detail: paragraph(afterApplications(plan, describeOutcome(plan, 'VM')), ...riskLines(plan, 'VM')),
+    detail: paragraph(afterApplications(plan, describeOutcome(cluster, plan, 'VM')), ...riskLines(plan, 'VM')),
   };
 }
 

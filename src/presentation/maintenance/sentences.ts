@@ -1,4 +1,5 @@
 /** The sentences about a maintenance plan that the command line, the page and the script share. */
+import { possibleHosts } from '../../analysis/capacity/chosen-hosts';
 import { possibleFaults } from '../../analysis/failures/faults';
 import { untestedAmong } from '../../analysis/failures/untested';
 import { describeReason } from '../../analysis/failures/losses';
@@ -22,10 +23,11 @@ import { availabilityGroupOf } from '../../model/replicas';
 import { isStated } from '../../model/stated';
 import { changingSubnet } from '../../model/subnet-changes';
 import { hasDevices } from '../../model/ties';
+import { machinesWithoutHost } from '../../model/unclustered';
 import { hasLiveMigration, lacksDomainForLiveMigration } from '../../model/workgroup';
 import type { Assumption } from '../../protocol/assumptions';
 import { groupBy } from '../../util/arrays';
-import { formatCount, formatList, formatSome } from '../../util/text';
+import { formatCount, formatList, formatSome, paragraph } from '../../util/text';
 import { timings } from '../../simulation/rules';
 import {
   atNewAddress,
@@ -37,6 +39,7 @@ import {
   shown,
 } from '../assumptions';
 import type { MachineWord } from '../capacity/sentences';
+import { describeUntestedApplications } from '../without-host';
 
 export const megabitsPerGigabit = 1000;
 
@@ -217,8 +220,7 @@ function countServices(kinds: readonly ServiceKind[], machine: MachineWord, isMo
   );
 }
 
-/** Says in one sentence how many services a possible plan interrupts. */
-export function describeOutcome(plan: Maintenance, machine: MachineWord): string {
+function describeInterruptedCount(plan: Maintenance, machine: MachineWord): string {
   const sums = new Map<Service, number>();
   for (const { service, ms } of plan.interrupted) sums.set(service, (sums.get(service) ?? 0) + ms);
   if (sums.size === 0) return 'No role is interrupted.';
@@ -229,6 +231,21 @@ export function describeOutcome(plan: Maintenance, machine: MachineWord): string
   const longest = formatSeconds([...sums.values()].reduce((one, other) => Math.max(one, other)));
   const length = sums.size === 1 ? `is interrupted for ${longest}` : `are interrupted for up to ${longest}`;
   return `${services} ${length}.`;
+}
+
+/** Says what a possible plan interrupts. Its run has no virtual machine without a host. */
+export function describeOutcome(cluster: Cluster, plan: Maintenance, machine: MachineWord): string {
+  const names = machinesWithoutHost(cluster).map(({ name }) => name);
+  const counted = describeInterruptedCount(plan, machine);
+  if (names.length === 0) return counted;
+  const when = plan.steps.length < possibleHosts(cluster).length ? 'if' : 'while';
+  const off = names.length === 1 ? `is off ${when} its node restarts` : `are off ${when} their nodes restart`;
+  const [applications] = describeUntestedApplications(cluster);
+  return paragraph(
+    `${formatSome(names)} ${off}.`,
+    applications && `${applications}.`,
+    plan.interrupted.length > 0 && counted,
+  );
 }
 
 /** Maximum number of other critical nodes to name. */

@@ -138,7 +138,7 @@ function verdictLines(
       !hasQuestions && isGoodPlan(cluster, plan) ? 'green' : 'amber',
       `${nodes} updated after ${formatSeconds(steps.at(-1)?.to_ms ?? 0)}${formatMissedRtos(plan)}.`,
     ),
-    afterApplications(plan, describeOutcome(plan, 'virtual machine')),
+    afterApplications(plan, describeOutcome(cluster, plan, 'virtual machine')),
     ...riskLines(plan, 'virtual machine'),
   ];
 }

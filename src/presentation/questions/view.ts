@@ -132,8 +132,9 @@ function valueDetails(cluster: Cluster, question: GuessQuestion, kind: string): 
 }
 
 function choiceDetails(cluster: Cluster, question: GuessQuestion, choice: Choice, kind: string): Details {
+  const condition = (question.breaksAlways && choice.always?.(question.elements.length)) ?? choice.otherwise;
   return {
-    reason: `${choice.counted}. ${choice.otherwise}${describeTogether(question)}, ${describeConsequence(question.consequence)}`,
+    reason: `${choice.counted}. ${condition}${describeTogether(question)}, ${describeConsequence(question.consequence)}`,
     advice: choice.advice ?? adviceOf(question, kind),
     form: { kind: 'choice', options: choice.options(cluster) },
   };

@@ -2,7 +2,8 @@
 import { machinesStartingLate, startAttempts_ms } from '../../analysis/result/late-starts';
 import type { Cluster } from '../../model/cluster';
 import { formatDuration } from '../../model/duration';
-import { machinesWithoutHost } from '../../model/unclustered';
+import { domainControllersOf } from '../../model/needs/needs';
+import { machinesWithoutHost, lacksHost } from '../../model/unclustered';
 import type { Run } from '../../run/trace';
 import { formatSome } from '../../util/text';
 
@@ -18,8 +19,10 @@ function describeLateStarts(run: Run): readonly string[] {
 function describeMissingHosts(cluster: Cluster): readonly string[] {
   const names = machinesWithoutHost(cluster).map(({ name }) => name);
   if (names.length === 0) return [];
+  const hasController = domainControllersOf(cluster).some((one) => one.kind === 'virtual_machine' && lacksHost(one));
   return [
     `This run leaves out ${formatSome(names)}, which ${names.length === 1 ? 'has' : 'have'} neither a role nor a host.`,
+    ...(hasController ? ['A domain controller without a host counts as always available.'] : []),
   ];
 }
 

@@ -11,6 +11,7 @@ import { runResult, type Affected, type Mark, type RunResult } from '../../analy
 import type { Cluster } from '../../model/cluster';
 import { formatRounded } from '../../model/duration';
 import type { ResultNote } from '../../protocol/result';
+import { applicationsWithoutHost } from '../../run/applications';
 import { historyOf } from '../../run/history';
 import { lostResourcesOfPartialRole, remainingServicesOf } from '../../run/partial-roles';
 import { endState } from '../../run/state';
@@ -23,6 +24,7 @@ import { capitalised, countOf, formatCount, formatList, formatSome, paragraph } 
 import { isClusterStop } from '../timeline/phases';
 import { describeWhyUntested } from '../assumptions';
 import { fittingHeadline } from '../headline-length';
+import { describeUntestedApplications } from '../without-host';
 import { leadWithApplications, type ResultTexts } from './applications';
 import { caveatsOfRun } from './caveats';
 import { describeMoved, isOnlyMove } from './moved';
@@ -180,6 +182,7 @@ function cautionsOfRun(cluster: Cluster, run: Run, result: RunResult): readonly 
   const limit = run.bounded ? 'at the maximum number of events' : `after ${formatRounded(run.end_ms)}`;
   const failed = run.verdicts.find(({ passed }) => !passed);
   const brief = describeFailedExpectations(run, result);
+  const [withoutHost, notTested = ''] = describeUntestedApplications(cluster);
   return [
     ...cautionsIn(cluster, run),
     ...[...describeLosingData(result.outcome), ...describeResumed(run, result.dataLoss)].map((text) => ({
@@ -189,6 +192,7 @@ function cautionsOfRun(cluster: Cluster, run: Run, result: RunResult): readonly 
     ...(untested
       ? [{ brief: 'a failure is not tested', text: describeWhyUntested(untested), isAboutUntested: true as const }]
       : []),
+    ...(withoutHost ? [{ brief: notTested, text: `${withoutHost}. Expectations count such a VM as off.` }] : []),
     ...(late.length > 0
       ? [{ brief: 'not everything ran at the start', text: `${withVerb(late, 'is', 'are')} down before any failure.` }]
       : []),
@@ -372,7 +376,8 @@ function describeServicesOfRun(cluster: Cluster, run: Run, recovery: Recovery | 
   const words = { mark, sentence: paragraph(first.text, describeMoved(moved)), notes: notesOf(others) };
   if (first.isAboutUntested)
     return { ...words, label: 'Not tested', headline: 'The design does not say what this failure does' };
-  const headline = fittingHeadline(`${back}, but ${first.brief}`, `All roles are back, but ${first.brief}`);
+  const known = affected.length === 0 && applicationsWithoutHost(cluster).length > 0 ? 'No role is interrupted' : back;
+  const headline = fittingHeadline(`${known}, but ${first.brief}`, `All roles are back, but ${first.brief}`);
   const { recoverySteps, dataLoss, refused } = result;
   const [longest] = affected;
   if (recoverySteps.length === 0 || refused.length > 0 || !longest || isForcedWithoutOutage(run, recoverySteps))

@@ -140,7 +140,10 @@ export function verdictOnTargets(found: TargetsVerdict, errors: readonly string[
   const [missing] = status === 'unknown' ? missingFactsOf(worst) : [];
   const others = results.filter((result) => result.status !== simulated);
   const unjudged = [...found.notJudged.map(({ holder }) => holder), ...found.withoutTarget];
-  const areOthersMet = others.length > 0 && others.every((result) => statusWith(result.status, errors) === 'met');
+  const hidesUnknown =
+    mark === 'red' && worst.some(({ downtime, dataLoss }) => [downtime.status, dataLoss.status].includes('unknown'));
+  const areOthersMet =
+    !hidesUnknown && others.length > 0 && others.every((result) => statusWith(result.status, errors) === 'met');
   return {
     mark: condition ? 'amber' : mark,
     headline: fittingHeadline(full, paragraph(counted, verb, failure), paragraph(counted, verb)),

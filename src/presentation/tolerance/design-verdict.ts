@@ -34,6 +34,7 @@ import { capitalised, formatCount, formatList, formatNumber, paragraph, formatSo
 import { fittingHeadline } from '../headline-length';
 import { describeNoServices } from '../no-services';
 import { describeUnprotected } from '../verdict';
+import { describeUntestedApplications } from '../without-host';
 
 /** What was simulated, and its results. */
 export interface TestedFailures {
@@ -337,7 +338,7 @@ export function describeApplicationLosses({
   return [`${state} after the loss of ${loss}`, possibly, `${formatCount(names.length, 'application')} can stay down`];
 }
 
-/** An application that stays down makes the verdict amber. */
+/** An application that stays down or is not tested makes the verdict amber. */
 function verdictWithApplications(cluster: Cluster, tested: TestedFailures): DesignVerdict {
   const ofServices = verdictOnRequirements(cluster, tested);
   const {
@@ -346,7 +347,8 @@ function verdictWithApplications(cluster: Cluster, tested: TestedFailures): Desi
     predicate,
     brief: [label, rest],
   } = ofServices;
-  const [full, named = '', counted = ''] = describeApplicationLosses(tested);
+  const losses = describeApplicationLosses(tested);
+  const [full, named = '', counted = ''] = losses.length > 0 ? losses : describeUntestedApplications(cluster);
   if (full === undefined || mark === 'red' || mark === 'none') return ofServices;
   const joint = mark === 'green' ? ', but ' : '. ';
   const whole = [headline + joint + full, headline + joint + named] as const;

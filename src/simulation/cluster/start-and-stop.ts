@@ -64,12 +64,13 @@ export function repairNode(engine: Engine, node: NodeRun, cause: number): void {
   else bootNode(engine, node, cause);
 }
 
-const staysCrashed = 'has a crashed cluster service, which only “rejoin node” starts again';
+const staysCrashed = 'has a crashed cluster service, which only “rejoin node” or a boot starts again';
 
 /** Switches the host on; its cluster service starts after `boot_ms`. */
 function bootNode(engine: Engine, node: NodeRun, cause: number, boot_ms = node.node.values.boot_time): void {
   node.powered = true;
   node.isShutDown = false;
+  node.hasServiceCrashed = false;
   const back = (): void => {
     node.bootEnd = undefined;
     for (const local of engine.localMachines) if (local.host === node) startLocalMachine(engine, local, cause);

@@ -7,7 +7,7 @@ import { hasSwitch, missingSwitch, networksOfSwitch } from '../../model/virtual-
 import { causeCodes, isRefusalCode, type Cause, type Setting } from '../../run/causes';
 import type { WaitReason } from '../../run/waits';
 import { groupBy, present } from '../../util/arrays';
-import { manualFailoverSetting, processorCause } from '../questions/causes';
+import { manualFailoverSetting, processorCause, pathSetting } from '../questions/causes';
 import { neededMb } from '../questions/groups';
 import { availableMb, isUp } from '../questions/nodes';
 import { replicaOn } from '../questions/replicas';
@@ -66,8 +66,7 @@ const pathCause: CauseFinder = (engine, group, node) => {
     (own) => !hasPathToDisk(engine, node, own),
   );
   const storage = engine.cluster.storages.get(disk?.storage?.key);
-  const attribute = storage?.values.nodes ? 'nodes' : 'networks';
-  const setting = storage && { kind: storage.kind, name: storage.name, attribute };
+  const setting = storage && pathSetting(storage);
   return disk && { code: 'no_path', name: describeDisk(disk), setting };
 };
 

@@ -1,4 +1,5 @@
 /** The settings behind a loss of quorum or storage, and behind processors that do not match. */
+import type { Storage } from '../../model/elements';
 import { resiliencyNames } from '../../model/pools';
 import { processorDifference } from '../../model/processors';
 import { quorumSetup } from '../../model/quorum';
@@ -78,7 +79,7 @@ export function storageCause(engine: Engine, disk: DiskPart): Cause | undefined 
   const { cluster, faults, structure } = engine;
   const storage = cluster.storages.get(disk.storage?.key);
   if (!storage || disk.replica || faults.disks.has(disk.key)) return undefined;
-  const { kind, name, key, values } = storage;
+  const { kind, name, key } = storage;
   const site = lostSite(engine, siteOf(cluster, storage));
   if (site !== undefined) return { code: 'storage_site', name: site, setting: { kind, name, attribute: 'site' } };
   if (faults.storages.has(key)) return undefined;
@@ -93,7 +94,13 @@ export function storageCause(engine: Engine, disk: DiskPart): Cause | undefined 
   }
   if (!isDiskWorking(engine, disk) || engine.nodeList.some((node) => isUp(node) && hasPathToDisk(engine, node, disk)))
     return undefined;
-  return { code: 'storage_paths', name, setting: { kind, name, attribute: values.nodes ? 'nodes' : 'networks' } };
+  return { code: 'storage_paths', name, setting: pathSetting(storage) };
+}
+
+/** Returns the list that limits the paths to a storage, or the storage itself if it has none. */
+export function pathSetting({ kind, name, values }: Storage): Setting {
+  const attribute = (['nodes', 'networks', 'switches'] as const).find((list) => values[list] !== undefined);
+  return { kind, name, attribute };
 }
 
 /** Returns the setting that keeps a replica of a disk or availability group from taking over by itself, if there is one. */

@@ -2,6 +2,7 @@
 import { isAtLeast } from '../../language/schema/version';
 import type { Server, VirtualMachine } from '../../model/elements';
 import { witnessNeedsDomain } from '../../model/quorum';
+import { lacksHost } from '../../model/unclustered';
 import { firstWithoutDomainAccount } from '../rules';
 import type { Engine } from '../state/engine';
 import type { NodeRun } from '../state/records';
@@ -21,6 +22,8 @@ export function reachesServer(engine: Engine, node: NodeRun, server: Server): bo
 /** Checks whether a domain controller serves, and the node reaches it. */
 export function reachesController(engine: Engine, node: NodeRun, controller: Server | VirtualMachine): boolean {
   if (controller.kind === 'server') return reachesServer(engine, node, controller);
+  // No run has it, so nothing stops it. The open questions try it on the nodes.
+  if (lacksHost(controller)) return true;
   const machine = engine.machines.get(controller.key);
   if (machine?.condition !== 'serving') return false;
   // Even its own node looks for it at the old address.

@@ -66,7 +66,7 @@ export interface NodeRun extends Load {
   drain: Drain | undefined;
   /** Its drives in a pool take no writes, from the end of a drain until it is resumed. */
   isInMaintenanceMode: boolean;
-  /** From `crash cluster_service` until `rejoin node`. */
+  /** From `crash cluster_service` until `rejoin node` or a boot. */
   hasServiceCrashed: boolean;
   /** Groups that drains have moved away since it was paused. */
   drainedGroups: readonly GroupRun[];

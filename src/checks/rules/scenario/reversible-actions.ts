@@ -99,6 +99,7 @@ export const reversibleActions: readonly ReversibleAction[] = [
     reverse: 'rejoin node',
     changed: 'has already lost its cluster service',
     normal: 'is running its cluster service',
+    alsoBy: ['repair node', 'shutdown node', 'restart node', ...onLocations],
   },
   {
     action: 'disconnect storage',

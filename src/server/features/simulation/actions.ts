@@ -234,7 +234,7 @@ export function isolationChoices(
     const last = lastPerformed(performed, ['isolate node', 'crash cluster_service', 'rejoin node'], [name]);
     if (last === 'isolate node')
       return choice(`rejoin node ${node}`, `${name} is connected to all cluster networks again`, 'partition');
-    if (last === 'crash cluster_service')
+    if (last === 'crash cluster_service' && lastPerformed(performed, [last, 'repair node'], [name]) === last)
       return choice(`rejoin node ${node}`, `The cluster service of ${name} starts again`, 'partition');
     return [
       choice(`isolate node ${node}`, `${name} is isolated from all cluster networks`, 'partition'),
