@@ -44,8 +44,8 @@ export interface Player {
   launch(given: unknown, done: RunCallback<void>): void;
   /** Starts again with the current design and all actions, unless the launch settings in `given` name other ones. */
   restart(given: unknown, done: RunCallback<void>): void;
-  /** Like `restart`, but goes to the end of the run. */
-  repeat(done: RunCallback<void>): void;
+  /** Like `restart`, but goes to the end of the run. In the background, it reports no stop, which would bring the session to the front. */
+  repeat(done: RunCallback<void>, isInBackground: boolean): void;
   /** Goes to the first stop. */
   begin(): void;
   move(movement: Movement): void;
@@ -145,11 +145,11 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
       locate,
     });
   };
-  const pauseAt = (playback: Playback, next: StopInfo): void => {
+  const pauseAt = (playback: Playback, next: StopInfo, isInBackground = false): void => {
     requireLoaded().playback = playback;
     stopInfo = next;
     show();
-    send(stoppedEvent(next));
+    if (!isInBackground) send(stoppedEvent(next));
   };
   const runAgain = (settings: LaunchSettings, done: RunCallback<void>, then: () => void): void => {
     launchedBy(host, make, settings, (launched) => {
@@ -228,11 +228,11 @@ export function createPlayer(host: SessionHost, { send, showsProgress, end }: Pl
         configured = key;
       });
     },
-    repeat: (done) => {
+    repeat: (done, isInBackground) => {
       runAgain(settingsToRepeat(requireLoaded().playback), done, () => {
         const { recording, settings, steps } = requireLoaded().playback;
         const last = playbackAt(recording, settings, { step: steps });
-        pauseAt(last, stopInfoAt(last, undefined));
+        pauseAt(last, stopInfoAt(last, undefined), isInBackground);
       });
     },
     begin: () => {

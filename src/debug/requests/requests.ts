@@ -106,13 +106,13 @@ function lifecycleHandlers(context: RequestContext): Handlers {
           });
         });
       },
-      repeat: (_, reply) => {
+      repeat: (fields, reply) => {
         player.repeat((ready) => {
           reply(() => {
             ready();
             return {};
           });
-        });
+        }, fields['isInBackground'] === true);
       },
       restart,
       runAgain: restart,

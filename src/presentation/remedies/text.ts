@@ -10,7 +10,12 @@ import { deferred, heading, type Part, type Printout, quoteArgument, unwrapped }
 export function remediesText(next: () => RemedyView | undefined, note: string, mayApply: boolean): Printout {
   const end = (first: RemedyView | undefined): Printout => {
     if (!first) return [`  ${note}`];
-    return mayApply ? [unwrapped(`  To see a change, add: --apply ${quoteArgument(first.title)}`)] : [];
+    return mayApply
+      ? [
+          '  To see a change, repeat the command with its title:',
+          unwrapped(`    --apply ${quoteArgument(first.title)}`),
+        ]
+      : [];
   };
   const rest = (first?: RemedyView): Part =>
     deferred(() => {

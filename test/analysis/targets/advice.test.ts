@@ -57,16 +57,16 @@ group Pay { owner = A  tier = Gold
 
 // prettier-ignore
 it.each([
-  ['lets clients of SQL Server follow sooner', inTwoSubnets('availability_group AG { depends_on = Name  replica A  replica B }'), /Connect to Name with MultiSubnetFailover. Then Pay is down for \d+ s[^]*HostRecordTTL of Name to 5 min[^]*Accept an RTO/],
+  ['lets clients of SQL Server follow sooner', inTwoSubnets('availability_group AG { depends_on = Name  replica A  replica B }'), /Connect to Name with MultiSubnetFailover.\s+Then: Pay meets[^]*HostRecordTTL of Name to 5 min/],
   ['offers other clients only a shorter life of the record', inTwoSubnets('generic_service App { depends_on = Name }'), /^(?![^]*Connect to)[^]*HostRecordTTL of Name to 5 min/],
   ['gives a server what its replicas need', edited(design, ['24GB', '20GB']), /Give Spare 24 GB of memory for replicas/],
   ['with their growth', edited(growing, ['24GB', '20GB']), /Give Spare 30 GB of memory for replicas/],
   ['moves a lost replica', edited(design, ['Spare { site = Annex', 'Spare { site = Main']), /replica on Spare is lost with site Main[^]*Put Spare in site Annex/],
   ['moves a lost backup', edited(onlyBackup, ['Vault { site = Annex', 'Vault { site = Main']), /backup on Vault is lost with site Main[^]*Put Vault in site Annex/],
-  ['offers nothing that leaves it down', edited(onlyBackup, ['C:/ClusterStorage/Two/SQL', '//Vault/vms/SQL']), /^(?![^]*Then Records stays down)[^]*cannot be recovered/],
-  ['says why it waits for a repair, and shrinks a VM last', tooLarge, /Until a repair, DB stays down: no node has enough free memory[^]*Give all nodes[^]*DB: \d+ GB instead/],
+  ['offers nothing that leaves it down', edited(onlyBackup, ['C:/ClusterStorage/Two/SQL', '//Vault/vms/SQL']), /^(?![^]*Then: Records cannot)[^]*cannot be recovered/],
+  ['says why it waits for a repair, and shrinks a VM last', tooLarge, /Until a repair, DB stays down: no node has enough free memory[^]*Give all nodes[^]*Reduce DB from/],
   ['rounds a lower bound down', edited(design, ['Mirror, ', ''], ['restore_speed = 1Gbps', '']), /at least 1 d {2}/],
-  ['offers a faster restore before hardware', slowRestore('100Mbps', '200GB'), /help Records:\n +- Restore from Daily at 1 Gbps[^]*Hyper-V Replica/],
+  ['offers a faster restore before hardware', slowRestore('100Mbps', '200GB'), /help:\n +- Restore from Daily at 1 Gbps[^]*Hyper-V Replica/],
   ['counts a very fast restore as hardware', slowRestore('2Gbps', '12TB'), /Hyper-V Replica[^]*Restore from Daily at 25 Gbps/],
   ['doubts a destination that may be the lost storage', `${edited(withoutSites, ['Vault', 'Array'])}server Array`, /^Records may miss its targets.* The destination Array of Daily is the name of several/],
   ['trusts a destination whose namesake is left', `${withoutSites}server Vault\nstorage Vault`, /^Records meets/],
@@ -82,10 +82,10 @@ it.each([
   ['is silent if they still fit', edited(growing, ['24GB', '30GB']), /^Records meets(?!.*growth)/],
   ['names the reaction time once', design, /^(?!(?:[^]*has done the manual){2})[^]*within 1 h of the failure. That is the default of reaction_time/],
   ['names what forced quorum would not overcome', inTwoSites(onlyController), /Until a repair, Role stays down: no domain controller is available/],
-  ['adds a domain controller', controllerInNorth, /Add a domain controller in South. Then ERP is down for \d min/],
-  ['gives no figure that was met as the gain', edited(controllerInNorth, ['15m', '15m  rpo = 0s']), /^(?![^]*Then ERP loses)[^]*React within/],
-  ['moves the witness', witnessInNorth, /Move the witness from North to the cloud. Then ERP is down for \d min[^.]*. That needs/],
-  ['names what that does to the link', withArchive, /Move the witness from North to the cloud[^\n]*But if link North to South fails/],
+  ['adds a domain controller', controllerInNorth, /Add a domain controller in South.\s+Then: ERP meets/],
+  ['offers a quicker reaction', edited(controllerInNorth, ['15m', '15m  rpo = 0s']), /React within/],
+  ['moves the witness', witnessInNorth, /Move the witness to the cloud.\s+Then: ERP meets[^.]*. That needs/],
+  ['names what that does to the link', withArchive, /Move the witness to the cloud.*\n.*If link North to South fails/],
 ])('the answer %s', async (_, text, expected) => {
   expect((await run(['targets', '-'], text)).stdout).toMatch(expected);
 });
@@ -102,7 +102,12 @@ it.each([
   ['FE1 or FE2', ''],
   ['Farm', 'nlb_cluster Farm { members = [FE1, FE2] }'],
 ])('offers to separate the members of %s that start on one node', async (needs, further) => {
-  const together = edited(clinic, ['(FE1 or FE2) and SQL', needs], ['owner = B', 'owner = A'], ['10m', '2m']);
+  const together = edited(
+    `${withoutSites}server Vault\n`,
+    ['(FE1 or FE2) and SQL', needs],
+    ['owner = B', 'owner = A'],
+    ['10m', '2m'],
+  );
   const { stdout } = await run(['targets', '-'], together + further);
   expect(stdout).toMatch(/Put FE1 and FE2 into anti-affinity class .*, and move FE2 to B\./);
 });

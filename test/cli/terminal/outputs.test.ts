@@ -83,6 +83,9 @@ describe('a terminal of 80 columns shows', () => {
         The runbook has all checks and commands:
           hacluster export - --to runbook -o runbook.md
 
+      What would help:
+        No change was found that helps.
+
       Add --verbose for 9 events, outages, instructions and 1 assumption.
       "
     `);
@@ -147,7 +150,11 @@ describe.each(textCommands)('%s', (...args) => {
   it('begins with a mark, and wraps all but commands', async () => {
     const { stdout } = await runInTerminal([...args, '--verbose'], 70);
     expect(stdout).toMatch(/^[√!×] /);
-    expect(stdout.split('\n').filter((line) => line.length >= 70 && !line.includes(folder))).toEqual([]);
+    expect(
+      stdout
+        .split('\n')
+        .filter((line) => line.length >= 70 && !line.includes(folder) && !line.startsWith('    --apply')),
+    ).toEqual([]);
   });
 
   it('has the layout of a pipe if color is forced', async () => {

@@ -160,6 +160,11 @@ export function createRunControl({ server, designs }: Pick<Services, 'server' | 
     if (!session) throw new UserError('This simulation is over. Start another one with Simulate Failover.');
     return session;
   };
+  /** An original and its branch are compared, so both must have the same design. */
+  const repeatOtherRun = async (session: vscode.DebugSession): Promise<void> => {
+    const other = await server.request(otherRunRequest, { session: session.id });
+    if (other) await requestFromSession(sessionOf(other.session), 'repeat', { isInBackground: true });
+  };
 
   return {
     goToStep: async (id, position) => {
@@ -195,6 +200,7 @@ export function createRunControl({ server, designs }: Pick<Services, 'server' | 
           await session.customRequest(action, { threadId: clusterThread });
           return;
         case 'runAgain':
+          await repeatOtherRun(session);
           await requestFromSession(session, action);
           return;
         case 'stop':
@@ -214,9 +220,7 @@ export function createRunControl({ server, designs }: Pick<Services, 'server' | 
     },
     repeat: async (id) => {
       const session = sessionOf(id);
-      // The panel shows the run that was repeated last.
-      const other = await server.request(otherRunRequest, { session: session.id });
-      if (other) await requestFromSession(sessionOf(other.session), 'repeat');
+      await repeatOtherRun(session);
       await requestFromSession(session, 'repeat');
     },
     endWithoutDesign: async () => {
