@@ -47,8 +47,12 @@ export function answer(mark: AnswerMark, text: string): Part {
 
 /** Returns the sentence that answers the question of a command. */
 export function answerIn(parts: Printout): string {
-  const [first = ''] = parts.flatMap((part) => (typeof part === 'object' && part.kind === 'answer' ? part.text : []));
-  return first;
+  for (const part of parts.filter((other) => typeof other !== 'string')) {
+    if (part.kind === 'answer') return part.text;
+    const inner = part.kind === 'variants' ? answerIn(part.terminal()) : '';
+    if (inner !== '') return inner;
+  }
+  return '';
 }
 
 /** One of several results, such as that of a scenario. */

@@ -7,6 +7,7 @@ import type { Edit } from '../../language/declaration';
 import { writeName, writeString } from '../../language/tokens';
 import type { Design } from '../../model/design';
 import type { ClusterSettings } from '../../model/elements';
+import { quorumSetup } from '../../model/quorum';
 import { siteOf } from '../../model/sites';
 import { present } from '../../util/arrays';
 import { elementsFailedBy } from '../failures/faults';
@@ -48,9 +49,10 @@ function setWitness(
 }
 
 /** Adds a file share witness to a cluster without a witness. Unlike a disk witness, it needs no shared storage. */
-export const addedWitness: RemedyKind = ({ design, cluster: { settings, quorum, profile } }) => {
+export const addedWitness: RemedyKind = ({ design, cluster }) => {
+  const { settings, profile } = cluster;
   const { model, price } = shareWitness;
-  if (!settings || quorum?.values.witness || !profile.quorumModels.includes(model)) return [];
+  if (!settings || quorumSetup(cluster).witness || !profile.quorumModels.includes(model)) return [];
   const edits = setWitness(design, settings, shareWitness);
   return [{ title: 'Use a file share witness on another server', cost: 'setting', price, series: 'witness', edits }];
 };
@@ -58,11 +60,11 @@ export const addedWitness: RemedyKind = ({ design, cluster: { settings, quorum, 
 /** Replaces a witness that fails with something else by a cloud witness or, before 2016, by a share outside all sites. */
 export const witnessElsewhere: RemedyKind = (context) => {
   const { cluster, runs } = context;
-  const { settings, quorum, profile } = cluster;
+  const { settings, profile } = cluster;
   const mayBeLost =
     elementsFailedBy(cluster, faultsOf(context)).hasWitness ||
     runs.some(({ outcome }) => outcome.lost.some(({ why }) => why === 'quorum'));
-  if (!settings || !quorum?.values.witness || !mayBeLost) return [];
+  if (!settings || !quorumSetup(cluster).witness || !mayBeLost) return [];
   const kind = profile.quorumModels.includes(cloudWitness.model) ? cloudWitness : shareWitness;
   const { place, price } = kind;
   const edits = setWitness(context.design, settings, kind);

@@ -1,5 +1,6 @@
 /** The single points of failure and the availability: both follow from the results of failure tolerance. */
 import type { Fault } from '../../analysis/failures/faults';
+import { isCabledNetwork } from '../../analysis/failures/faults';
 import { describeReason, blamedReason } from '../../analysis/failures/losses';
 import { worstFirst } from '../../analysis/failures/outcome';
 import { describeDown, outcomeRow } from '../../analysis/failures/wording';
@@ -31,22 +32,23 @@ function singlePointsIn({ cluster, found }: ToleranceResults): readonly SinglePo
     .sort(worstFirst);
 }
 
+const cablingAdvice = 'Describe its cabling with “Add Switches…”, so that each switch and adapter fails alone.';
+
 function pointFact(results: ToleranceResults, { columns }: TableGrouping, point: SinglePoint): ToleranceFact {
   const { cluster, plan } = results;
   const { id, fault, lost, parts } = point;
   const [first] = lost;
   const column = first && columns.find((one) => one.includes(first.service.position));
   const advice = singlePointAdvice(cluster, fault, lost);
-  const isShortage = fault.kind === 'node' && lost.some((loss) => blamedReason(loss) === 'memory');
   const isAccepted = results.isAccepted(fault);
-  const action = isShortage || advice === undefined || isAccepted ? undefined : 'acceptPoint';
+  const action = advice === undefined || isAccepted ? undefined : 'acceptPoint';
   return {
     name: fault.kind === 'link' ? faultLabel(cluster, fault) : fault.name,
     text: `${outcomeRow(point, plan.services.length)}${isAccepted ? ' · accepted' : ''}`,
     causes: first
       ? [
           `After the loss of ${formatFault(fault)}${parts && ` ${parts}`}, ${describeDown([first.service], lost)}: ${describeReason([first])}.`,
-          ...present(advice),
+          ...present(fault.kind === 'network' && !isCabledNetwork(cluster, fault) ? cablingAdvice : advice),
         ]
       : present(advice),
     cell: column ? { row: id, column: `${column[0] ?? ''}` } : null,
