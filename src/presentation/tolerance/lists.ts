@@ -1,7 +1,6 @@
 /** The single points of failure and the availability: both follow from the results of failure tolerance. */
-import type { Fault } from '../../analysis/failures/faults';
-import { isCabledNetwork } from '../../analysis/failures/faults';
-import { describeReason, blamedReason } from '../../analysis/failures/losses';
+import { type Fault, isCabledNetwork } from '../../analysis/failures/faults';
+import { describeReason } from '../../analysis/failures/losses';
 import { worstFirst } from '../../analysis/failures/outcome';
 import { describeDown, outcomeRow } from '../../analysis/failures/wording';
 import { singlePointAdvice } from '../../analysis/rules/design/single-point-of-failure';
@@ -32,7 +31,7 @@ function singlePointsIn({ cluster, found }: ToleranceResults): readonly SinglePo
     .sort(worstFirst);
 }
 
-const cablingAdvice = 'Describe its cabling with “Add Switches…”, so that each switch and adapter fails alone.';
+const cablingAdvice = 'Describe its cabling with “Add Two Switches”, so that each switch and adapter fails alone.';
 
 function pointFact(results: ToleranceResults, { columns }: TableGrouping, point: SinglePoint): ToleranceFact {
   const { cluster, plan } = results;
