@@ -175,7 +175,7 @@ describe.skipIf(!hasBrowser)('a page of 540 px in a wide font (needs scripts/wor
     run: ['.headline h1', () => panel(text, { view: 'dependencies', faults: [failure] })],
     result: ['.remedies[aria-busy=false]', () => result('three-node-lab', failure)],
     recovery: ['.recovery', () => result('sql-two-sites', '0s fail site London')],
-    targets: ['.target-details ul', () => planning('targets', targets({ ...tiered.strict, ...tiered.noSpeed }))],
+    targets: ['.page-remedies', () => planning('targets', targets({ ...tiered.strict, ...tiered.noSpeed }))],
     questions: [
       '.open-questions',
       () => planning('targets', targets({ memory: '35GB', gold: 'rto = 7m  disaster_rto = 10h  disaster_rpo = 1d' })),

@@ -1,6 +1,6 @@
 /** Prints or writes changes of a design, for `fix` and `--apply`. */
 import { createTwoFilesPatch, FILE_HEADERS_ONLY } from 'diff';
-import { answer, type Part, variants } from '../../presentation/printout';
+import { answer, type Part } from '../../presentation/printout';
 import type { ChangedFile } from '../../protocol/remedies';
 import { type CommandOutcome, exitStatuses, formatJson, printedOutcome } from '../call';
 import { encodeSources, type SourceFile } from '../io/read';
@@ -52,11 +52,7 @@ export function appliedOutcome(
   options: EditOptions,
 ): CommandOutcome {
   const summary = options.write ? 'Applied the change.' : 'Nothing was changed. Add --write to apply the change.';
-  const text = variants(
-    () => [description, diffOf(edited)],
-    () => [answer('none', summary), description, '', diffOf(edited)],
-  );
-  return editOutcome(edited, [applied], [text], options);
+  return editOutcome(edited, [applied], [answer('none', summary), description, '', diffOf(edited)], options);
 }
 
 /** Ignores what copying from a terminal, or a shell, can change: case, spaces, quotation marks and a final period. */
