@@ -123,8 +123,6 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
     expect((await textsOf(page, '.outage')).join(', ')).toMatch(/^\d min[^,]*, \d min[^,]*$/);
     await button(page, 'Set boot_time').click();
     expect(await lastOf(page, 'place')).toMatchObject({ type: 'place' });
-    await button(page, 'Show Change').first().click();
-    expect(await lastOf(page, 'showRemedy')).toMatchObject({ remedy: 0 });
   });
 
   it.each([540, 1100])('opens the first decision of the failover in %d px', async (width) => {
@@ -183,11 +181,11 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
   });
 
   it.each(allThemes)('is accessible in the %s theme', async (theme) => {
-    const page = await open(lab, { theme, faults: failover });
+    const page = await open(lab, { theme, faults: ['0s fail node LAB-03'] });
     await button(page, /^Change the actions/).click();
     await send(page, {
       type: 'refusedChange',
-      change: { id: '0s fail node LAB-02', time: 'x', reason: 'Type a time.' },
+      change: { id: '0s fail node LAB-03', time: 'x', reason: 'Type a time.' },
     });
     await page.getByText('Type a time.').waitFor();
     await button(page, /events in this phase/).click();
@@ -196,8 +194,9 @@ describe.skipIf(!hasBrowser)('the page of a simulation (needs scripts/workbench)
     await button(page, /^Fails over/).click();
     await page.locator('.candidates').waitFor();
     expect(await accessibilityProblems(page)).toEqual([]);
-    await next(page);
-    await page.locator('.remedies li').first().waitFor();
+    await page.locator('.phases button').last().click();
+    await button(page, 'Show Change').first().click();
+    expect(await lastOf(page, 'showRemedy')).toMatchObject({ remedy: 0 });
     expect(await accessibilityProblems(page)).toEqual([]);
   });
 });
