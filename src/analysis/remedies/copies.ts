@@ -113,7 +113,8 @@ function extendedCopy(design: Design, copy: Copy, owners: readonly DataHolder[],
       .filter((owner) => added.has(owner) || copiesOf(cluster, owner).some(isThere))
       .filter((owner) => owner.kind === 'virtual_machine')
       .filter((owner) => !isRestricted(owner) && !isOffByDesign(cluster, owner));
-    const [needed, memory] = [memoryFor(cluster, machines), destination.values.memory ?? Infinity];
+    const needed = memoryFor(cluster, machines);
+    const memory = destination.values.memory ?? Infinity;
     const lacking = sumBy(machines, runningMemory) > memory ? needed - memory : 0;
     const title = `give ${destination.name} ${formatSize(needed)} of memory for replicas`;
     // Replicas that are added have to fit.
@@ -150,7 +151,8 @@ function newCopy(design: Design, kind: Copy['kind'], needed: readonly DataHolder
   const remote = cluster.sites.all.find(({ key }) => !cluster.nodes.all.some((node) => siteOf(cluster, node) === key));
   const site = cluster.sites.all.length > 0 ? (remote?.name ?? unused.name('Recovery')) : undefined;
   const where = site === undefined ? '' : ` in ${remote?.name ?? 'a further site'}`;
-  const [who, memory] = [formatHolders(owners), memoryFor(cluster, owners)];
+  const who = formatHolders(owners);
+  const memory = memoryFor(cluster, owners);
   const { usual, name, server, title, need } = {
     backup: {
       usual: d,

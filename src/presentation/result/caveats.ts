@@ -19,7 +19,9 @@ function describeLateStarts(run: Run): readonly string[] {
 function describeMissingHosts(cluster: Cluster): readonly string[] {
   const names = machinesWithoutHost(cluster).map(({ name }) => name);
   if (names.length === 0) return [];
-  const hasController = domainControllersOf(cluster).some((one) => one.kind === 'virtual_machine' && lacksHost(one));
+  const hasController = domainControllersOf(cluster).some(
+    (application) => application.kind === 'virtual_machine' && lacksHost(application),
+  );
   return [
     `This run leaves out ${formatSome(names)}, which ${names.length === 1 ? 'has' : 'have'} neither a role nor a host.`,
     ...(hasController ? ['A domain controller without a host counts as always available.'] : []),
