@@ -20,7 +20,7 @@ function describeMissingHosts(cluster: Cluster): readonly string[] {
   const names = machinesWithoutHost(cluster).map(({ name }) => name);
   if (names.length === 0) return [];
   const hasController = domainControllersOf(cluster).some(
-    (application) => application.kind === 'virtual_machine' && lacksHost(application),
+    (computer) => computer.kind === 'virtual_machine' && lacksHost(computer),
   );
   return [
     `This run leaves out ${formatSome(names)}, which ${names.length === 1 ? 'has' : 'have'} neither a role nor a host.`,
