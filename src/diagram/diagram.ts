@@ -80,7 +80,7 @@ export interface DiagramOptions {
   readonly unmerged?: boolean | undefined;
   /** The diagram is for a file or the report, where nothing can be selected or unfolded. */
   readonly isImage?: boolean | undefined;
-  /** The image stands beside tables of the elements, so it need not name them all. */
+  /** The image appears beside tables of the elements, so it need not name them all. */
   readonly isSummary?: boolean | undefined;
 }
 

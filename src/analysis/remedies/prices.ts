@@ -13,7 +13,7 @@ const relocation = { cost: 'hardware', price: 'The hardware has to move there.',
 const movedFiles = { cost: 'setting', price: 'The files have to be moved there first.', mustStay: true } as const;
 
 /**
- * By `block.attribute`, by attribute, or by the keyword of a new block. A fix that changes anything else is no remedy:
+ * By `block.attribute`, by attribute, or by the keyword of a new block. A fix that changes anything else is not a remedy:
  * requirements, measured times and the needs of services stay as they are.
  */
 export const attributePrices = {

@@ -9,7 +9,7 @@ import { distinct } from '../../util/arrays';
  */
 export const startAttempts_ms = 30 * durationUnits.m;
 
-/** Returns the time from the first wait for storage to the end of the last. Failed attempts can lie in between. */
+/** Returns the time from the first wait for storage to the end of the last. Failed attempts can be in between. */
 function timeWithoutStorage({ waits, to_ms }: Outage): number {
   const first = waits.find(({ why }) => why === 'disk' || why === 'no_path');
   if (!first || to_ms === null) return 0;

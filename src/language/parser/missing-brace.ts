@@ -93,7 +93,7 @@ class BraceSearch {
       const change = this.itemCost(item, outer) - this.itemCost(item, parents);
       cost += change + (item === firstResource && fitsIn(item, block) ? costs.emptyRole : 0);
       next = item;
-      // An unknown attribute alone is no reason to end a block.
+      // An unknown attribute alone is not a reason to end a block.
       if (change < 0 || item.kind === 'block' || fitsIn(item, outer[0]))
         this.places.push({ offset: item.span.start, next, cost });
     }

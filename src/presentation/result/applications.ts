@@ -109,7 +109,7 @@ export function leadWithApplications(
     describeState(state, formatApplications(subjects, 1), names.length) + but + loss,
   );
 
-  // A guessed start time can stand between a figure and this sentence.
+  // A guessed start time can appear between a figure and this sentence.
   const who = isDown && names.length === 1 && but + loss === '' ? 'It' : names[0];
   const isSameLength = affected.length > 1 && affected[0]?.outage_ms === longest?.outage_ms;
   // The reservation names one service and counts more; the headline of the services names up to two.

@@ -82,7 +82,7 @@ function failuresOf(cluster: Cluster, verdict: TargetsVerdict): Failures {
   return { runs, missed };
 }
 
-/** Saving the data of a service that never runs again is no gain. */
+/** Saving the data of a service that never runs again is not a gain. */
 function isLost({ status, downtime: { status: ofDowntime, option } }: TargetResult): boolean {
   const staysDown = ofDowntime !== 'met' && option.downtime.ms === Infinity && !option.downtime.missing;
   return status === 'unrecoverable' || staysDown;

@@ -1,4 +1,4 @@
-/** Finds storages that are said to be both in one rack and mirrored between several. */
+/** Finds storages that are declared as both in one rack and mirrored between several. */
 import type { Storage } from '../../../model/elements';
 import { removeValues } from '../../edits/value-fixes';
 import { elementsIn } from '../../queries/elements';
