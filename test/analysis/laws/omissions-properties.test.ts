@@ -13,6 +13,7 @@ import { questionViews } from '../../../src/presentation/questions/view';
 import { verificationAssumptions } from '../../../src/presentation/tolerance/text';
 import { groupBy } from '../../../src/util/arrays';
 import { runToEnd } from '../../../src/util/slices';
+import { expectCompared } from '../../support/compared';
 import { clusterOf, designOf } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
 import { twoLocations } from '../../support/questions';
@@ -73,6 +74,7 @@ const examples = ['site', 'rack'].flatMap((kind) =>
 );
 
 it('a service that stayed down still does, or is not tested, when a fact is left out', () => {
+  let compared = 0;
   const property = fc.property(anyDesignAndChoices, ([text, choices]) => {
     const byAttribute = groupBy(shuffled(omissionsIn(text), choices), ({ what }) => what);
     const tried = shuffled([...byAttribute.values()], choices).slice(0, 3);
@@ -94,7 +96,9 @@ it('a service that stayed down still does, or is not tested, when a fact is left
         return back.map((name) => `without ${what}, ${name} survives ${failure}`);
       });
       expect(lookingSafer, less).toEqual([]);
+      if (after.failures.size > 0) compared++;
     }
   });
   fc.assert(property, { numRuns: propertyRuns(20) + examples.length, examples });
+  expectCompared(compared, 60);
 });

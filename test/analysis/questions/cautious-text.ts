@@ -16,6 +16,7 @@ import { siteOf, sitesOfNodes } from '../../../src/model/sites';
 import { type AnyElement, isStated } from '../../../src/model/stated';
 import { changingSubnet } from '../../../src/model/subnet-changes';
 import { reactionTimeOf } from '../../../src/model/tiers';
+import { lacksHost } from '../../../src/model/unclustered';
 import { isOffByDesign } from '../../../src/run/applications';
 import { present } from '../../../src/util/arrays';
 import { editedDesign } from '../../support/design';
@@ -79,7 +80,7 @@ function locationOf(cluster: Cluster, element: Storage | Switch | Server, choice
   return rack && cluster.sites.all.length === 0 ? { rack: writeName(rack.name) } : {};
 }
 
-/** `choice` selects the domain controller, and the location of the witness and the equipment. `withTimes`: for an answer that judges times. */
+/** `choice` selects the domain controller, the hosts, and the location of the witness and the equipment. `withTimes`: for an answer that judges times. */
 export function withCautiousText(design: Design, choice: number, withTimes = true): Design {
   const { cluster } = design;
   const { nodes, servers, virtualMachines, workloads, resources, storages, disks, quorum, settings } = cluster;
@@ -94,6 +95,7 @@ export function withCautiousText(design: Design, choice: number, withTimes = tru
   const hasUndeclaredWitness =
     isSharePath(quorum?.values.witness?.text ?? '') && providersOfWitness(cluster, quorum).length === 0;
   const site = hasUndeclaredWitness ? pick(sitesOfNodes(cluster)) : undefined;
+  const host = pick(nodes.all.filter(({ values }) => values.state === 'up'));
   return editedDesign(design, [
     ...present(settings).flatMap((own) =>
       write(own, {
@@ -112,7 +114,12 @@ export function withCautiousText(design: Design, choice: number, withTimes = tru
       ...cluster.switches.all,
       ...storages.all.filter((storage) => !isPool(storage) && !storage.values.mirrored),
     ].flatMap((element) => write(element, locationOf(cluster, element, choice))),
-    ...virtualMachines.all.flatMap((machine) => write(machine, valuesOfMachine(cluster, machine))),
+    ...virtualMachines.all.flatMap((machine) =>
+      write(machine, {
+        ...valuesOfMachine(cluster, machine),
+        ...(host && lacksHost(machine) && { host: writeName(host.name) }),
+      }),
+    ),
     ...storages.all
       .filter(isPool)
       .filter(() => disks.all.every(({ values }) => values.resiliency !== 'four_copies'))

@@ -16,6 +16,7 @@ import { hasLiveMigration } from '../../../src/model/workgroup';
 import { answerEdits } from '../../../src/server/features/questions';
 import { present } from '../../../src/util/arrays';
 import { runToEnd } from '../../../src/util/slices';
+import { expectCompared } from '../../support/compared';
 import { clusterOf, designOf, editedDesign } from '../../support/design';
 import { propertyRuns } from '../../support/property-runs';
 import {
@@ -70,6 +71,10 @@ const anyUnplacedEquipment = fc.constantFrom('site', 'rack').chain((kind) => {
     );
 });
 
+const anyMachineWithoutHost = fc
+  .constantFrom(8, 24, 48, 64)
+  .map((gb) => `${fullNodes([[48], [24], [64]])}virtual_machine Loose { memory = ${gb}GB }\n`);
+
 const anySizes = fc.array(fc.tuple(fc.constantFrom(32, 40, 48), fc.constantFrom(8, 16, 24)), {
   minLength: 3,
   maxLength: 4,
@@ -99,20 +104,25 @@ it('a design that survives asks about the order exactly if it fails with the sma
   });
 });
 
-/** Each checks that one answer, if it is green without a question, is still green with the cautious values. */
+/**
+ * Each checks that one answer, if it is green without a question, is still green with the cautious values.
+ * It returns whether there was such an answer.
+ */
 const laws = Object.entries({
-  'verify and targets'(text: string, choice: number): void {
+  'verify and targets'(text: string, choice: number): boolean {
     const design = designOf(text);
     const today = answersOf(design.cluster);
-    if (today.survives && today.survivedFailures > 0 && today.ofSurvival.length === 0)
-      expect(answersOf(withCautiousText(design, choice, false).cluster).survives).toBe(true);
-    if (today.met.length > 0 && today.ofTargets.length === 0)
+    const survives = today.survives && today.survivedFailures > 0 && today.ofSurvival.length === 0;
+    if (survives) expect(answersOf(withCautiousText(design, choice, false).cluster).survives).toBe(true);
+    const meetsTargets = today.met.length > 0 && today.ofTargets.length === 0;
+    if (meetsTargets)
       expect(answersOf(withCautiousText(design, choice).cluster).met).toEqual(expect.arrayContaining(today.met));
+    return survives || meetsTargets;
   },
-  maintenance(text: string, choice: number): void {
+  maintenance(text: string, choice: number): boolean {
     const design = designOf(text);
     const today = maintenanceOf(design.cluster);
-    if (!today.plan.isPossible || today.questions.length > 0) return;
+    if (!today.plan.isPossible || today.questions.length > 0) return false;
     const { cluster } = withCautiousText(design, choice);
     const { plan } = maintenanceOf(cluster);
     const harmOf = ({ missedRtos, interrupted, steps }: typeof plan): string[] => [
@@ -122,13 +132,14 @@ const laws = Object.entries({
     ];
     expect(plan.isPossible).toBe(true);
     expect(harmOf(today.plan)).toEqual(expect.arrayContaining(harmOf(plan)));
+    return true;
   },
-  capacity(text: string, choice: number): void {
+  capacity(text: string, choice: number): boolean {
     const design = designOf(text);
     const { needed, questions } = capacityOf(design.cluster);
-    if (needed.count === undefined || questions.length > 0) return;
+    if (needed.count === undefined || questions.length > 0) return false;
     const used = runToEnd(useNodes(design, needed));
-    if (!('design' in used)) return;
+    if (!('design' in used)) return false;
     const cautious = withCautiousText(used.design, choice, false);
     const { cluster } = cautious;
     const findLimit = createLimitFinder({ failures: needed.failures, kinds: needed.kinds });
@@ -139,8 +150,23 @@ const laws = Object.entries({
     expect(
       limit && (limit.why === 'memory' || isOvercommitted) ? runToEnd(findLimit(unplaced)) : limit,
     ).toBeUndefined();
+    return true;
   },
 });
+
+/** Returns the number of designs that the law has compared. */
+function checkLaw(
+  law: (text: string, choice: number) => boolean,
+  anyText: fc.Arbitrary<string>,
+  numRuns: number,
+): number {
+  let compared = 0;
+  const property = fc.property(anyText, fc.nat(99), (text, choice) => {
+    if (law(text, choice)) compared++;
+  });
+  fc.assert(property, { numRuns });
+  return compared;
+}
 
 /** Returns the elements of all collections, and those inside them. */
 function elementsOf(cluster: Cluster): readonly AnyElement[] {
@@ -167,6 +193,7 @@ const changing: Readonly<Record<string, string>> = {
   failover_mode: 'manual',
   anti_affinity_class_names: '',
   priority: '',
+  host: 'N0',
 };
 
 const actions = {
@@ -179,15 +206,18 @@ const actions = {
   change: 'addMemory',
 } as const;
 
+// The last column has the least number of designs that each law compares. Maintenance always asks for a missing host.
 describe.each([
-  ['with little to spare', anyTightDesign, 60],
-  ['with a pool in racks', anyPoolInRacks, 12],
-  ['with equipment in no location', anyUnplacedEquipment, 12],
-  ['with full nodes', anyFullNodes, 12],
-  ['of any kind', anyDesignWithTargets.map(([text]) => text), 30],
-])('a random design %s', (_, anyText, runs) => {
-  it.each(laws)('stays green in %s with the cautious values, if it has no open question', (_name, staysGreen) => {
-    fc.assert(fc.property(anyText, fc.nat(99), staysGreen), { numRuns: propertyRuns(runs) });
+  ['with little to spare', anyTightDesign, 60, [30, 20, 30]],
+  ['with a pool in racks', anyPoolInRacks, 12, [2, 8, 8]],
+  ['with equipment in no location', anyUnplacedEquipment, 12, [1, 8, 1]],
+  ['with full nodes', anyFullNodes, 12, [2, 3, 8]],
+  ['with a virtual machine on no host', anyMachineWithoutHost, 12, [2, 0, 8]],
+  ['of any kind', anyDesignWithTargets.map(([text]) => text), 30, [12, 10, 5]],
+])('a random design %s', (_, anyText, runs, leastCompared) => {
+  const cases = laws.map(([name, law], index) => [name, law, leastCompared[index] ?? runs] as const);
+  it.each(cases)('stays green in %s with the cautious values, if it has no open question', (_name, law, atLeast) => {
+    expectCompared(checkLaw(law, anyText, propertyRuns(runs)), atLeast);
   });
 
   it('gets every cautious value that is tried', () => {
@@ -241,6 +271,6 @@ const examples = path.resolve(import.meta.dirname, '../../../examples');
 describe.each(readdirSync(examples).filter((file) => file.endsWith('.hacluster')))('%s', (file) => {
   it.each(laws)('stays green in %s with the cautious values', (_name, staysGreen) => {
     const text = fc.constant(readFileSync(path.join(examples, file), 'utf8'));
-    fc.assert(fc.property(text, fc.nat(99), staysGreen), { numRuns: 1 });
+    checkLaw(staysGreen, text, 1);
   });
 });
