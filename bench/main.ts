@@ -1,7 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { parseArgs } from 'node:util';
-import { measureCapacityPage } from './capacity';
 import { measureCommands, measureLargeCommands } from './commands';
 import { damage } from './damage';
 import { measureDiagrams } from './diagrams';
@@ -10,14 +9,12 @@ import { generateWith } from './generate';
 import { measureMachineTable } from './machine-table';
 import { tableOf, type Figure, type Places } from './measure';
 import { pageOf } from './page';
-import { measureProperties } from './properties';
 import { measureQuestions } from './questions';
 import { measureRemedies } from './remedies';
 import { measurePacemaker } from './rivals/pacemaker';
 import { measureScram } from './rivals/scram';
 import { measureServing } from './serving';
 import { measureTolerance } from './tolerance';
-import { measureUpdate } from './update';
 
 type Part = (nodes: number, machines: number, places: Places) => readonly Figure[] | Promise<readonly Figure[]>;
 
@@ -26,20 +23,16 @@ const pageParts: Readonly<Record<string, Part>> = {
   commands: measureCommands,
   questions: measureQuestions,
   remedies: measureRemedies,
-  capacity: measureCapacityPage,
   large: measureLargeCommands,
   server: measureServing,
-  properties: measureProperties,
   table: measureMachineTable,
-  update: measureUpdate,
-  simulation: measureFaults,
   diagrams: measureDiagrams,
   tolerance: measureTolerance,
   pacemaker: measurePacemaker,
 };
 
 /** The further parts, like `fuzz`, only run if `--only` names them. */
-const parts: Readonly<Record<string, Part>> = { ...pageParts, scram: measureScram };
+const parts: Readonly<Record<string, Part>> = { ...pageParts, simulation: measureFaults, scram: measureScram };
 
 async function main(): Promise<void> {
   // Node.js reads these certificates at each start, which would count in the time of every measured process.

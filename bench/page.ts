@@ -16,37 +16,15 @@ export interface Setting {
 /** Figures on the page: their names in the benchmark, and what readers see. */
 type Headlines = readonly (readonly [name: string, what: string])[];
 
-const usualHeadlines: Headlines = [
-  ['capacity page, hosts', '_Plan Capacity_ in two sites, until it says what you need'],
-  ['capacity page, alternatives', '_Plan Capacity_ in two sites, until all alternatives'],
-  ['300 VMs: keystroke to diagram, dependencies', 'keystroke, until Dependencies is drawn'],
-  ['300 VMs: click to impact graph', 'click on a node, until its impact graph is drawn'],
-];
-
-const largeHeadlines: Headlines = [
+const editorHeadlines: Headlines = [
   ['start of the server process, until the first diagnostics', 'open the design, until its findings appear'],
   ['keystroke anywhere, to published diagnostics', 'keystroke, until its findings appear'],
-  ['selection of a virtual machine, to its form', 'selection, until the server has sent its form'],
-  ['new memory in the form, to its edit', 'change in a form, until the server has sent its edit'],
-  ['table of virtual machines, first rows', 'table of virtual machines, until its rows are ready to be drawn'],
-  ['table of virtual machines, sorting', 'sorting that table, without drawing'],
-  ['table of virtual machines, pasted column', 'pasting a whole column, until the server has sent the new rows'],
-  ['preview of an update', '_Update from Inventory_, until the server has sent the preview'],
-  ['keystroke to diagram, overview', 'keystroke, until the server has drawn the Overview'],
-  ['keystroke to diagram, dependencies', 'keystroke, until the server has drawn Dependencies'],
-  ['keystroke to diagram, storage', 'keystroke, until the server has drawn Storage'],
-  [
-    'keystroke with an error to diagram, overview',
-    'keystroke in a design that breaks a rule, until the Overview is drawn',
-  ],
-  ['click to impact graph', 'click on a node, until the server has drawn its impact graph'],
+  ['keystroke to diagram, dependencies', 'keystroke, until Dependencies is drawn'],
+  ['click to impact graph', 'click on a node, until its impact graph is drawn'],
+  ['step to diagram, overview', 'simulation step, until the Overview is drawn'],
+  ['table of virtual machines, first rows', 'table of virtual machines, until its rows are ready'],
   ['table of failures, first rows', '_Verify Failure Tolerance_ in two sites, until the first rows'],
-  ['list of single faults, first rows', '_If it fails_ in two sites, until the first rows'],
   ['list of single faults', '_If it fails_ in two sites, until all rows'],
-  ['step to diagram, overview', 'simulation step, until the server has drawn the Overview'],
-  ['step to diagram, dependencies', 'simulation step, until the server has drawn Dependencies'],
-  ['step to diagram, storage', 'simulation step, until the server has drawn Storage'],
-  ['the same, processor time', 'simulate the failure of a node (processor time)'],
 ];
 
 const format = (value: number): string =>
@@ -93,19 +71,19 @@ function lossRow(label: string, figures: readonly Figure[]): Row {
   return { label, cells: theirs && ours ? [seconds(theirs), seconds(ours), (theirs / ours).toFixed(1)] : [] };
 }
 
-/** Returns docs/speed.md with the new figures. Rows that were not measured stay as they are on the `former` page. */
+/** Returns docs/speed.md with the new figures. The other rows of the `former` page stay if it names the same processor. */
 export function pageOf({ nodes, machines, machine }: Setting, figures: readonly Figure[], former: string): string {
   const processor = machine.model.replaceAll(/\(R\)| Processor| @/g, '');
+  const measuredOn = `It was measured on ${machine.processors} shared cores (${processor}) with Node.js ${machine.node}.`;
+  const formerLines = former.includes(measuredOn) ? former.split('\n') : [];
   const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
   const formerLine = (label: string): string | undefined =>
-    former.split('\n').find((one) => one.split('|')[1]?.trim() === label);
+    formerLines.find((one) => one.split('|')[1]?.trim() === label);
   const table = (head: readonly string[], rows: readonly Row[]): string =>
     [
-      line([...head, 'processor']),
-      line([...head, ''].map(() => '---')),
-      ...rows.flatMap(({ label, cells }) =>
-        cells.length > 0 ? line([label, ...cells, processor]) : (formerLine(label) ?? []),
-      ),
+      line(head),
+      line(head.map(() => '---')),
+      ...rows.flatMap(({ label, cells }) => (cells.length > 0 ? line([label, ...cells]) : (formerLine(label) ?? []))),
     ].join('\n');
   const commandTable = (labels: readonly string[], commands: readonly string[]): string =>
     table(
@@ -116,18 +94,15 @@ export function pageOf({ nodes, machines, machine }: Setting, figures: readonly 
       ],
       labels.map((label) => commandRow(label, [...commands, 'peak memory'], figures)),
     );
-  const editorTable = (headlines: Headlines): string =>
-    table(['in the editor', 'median', '95th percentile'], headlineRows(headlines, figures));
   const losses = comparedLosses.map((loss) => lossRow(lossLabel(loss), figures));
   return [
     '# Speed',
-    `This page shows how long you wait for an answer. It was measured on ${machine.processors} shared processors with Node.js ${machine.node}. Only compare rows that name the same processor.`,
+    `This page shows how long you wait for an answer. ${measuredOn}`,
     '## 60 and 600 virtual machines',
     'Each time is the processor time of a whole command with its default options: the median of three runs for 60 virtual machines, and one run for 600. `export --to html` writes the report, which includes availability, capacity and maintenance. The headline of `capacity` is the first text that a terminal gets, with its open questions.',
     commandTable(usualDesigns.map(designLabel), measuredCommands),
-    'In two sites, `capacity` simulates the loss of each site and of each storage for every number of nodes that it tries, together with the steps of an administrator. `capacity --no-alternatives` skips the other sizes of nodes. In the editor, the main answer comes first. These times are for a plain design with 300 virtual machines:',
-    editorTable(usualHeadlines),
-    'To find [open questions](open-questions.md), an answer is calculated again with cautious values. These plain designs have 300 virtual machines with dynamic memory, and state none of the guessed values. The figure in parentheses compares the time with that of a design that states them all. `check` runs no such trials.',
+    '`capacity --no-alternatives` is faster, because it skips the other sizes of nodes.',
+    'To find [open questions](open-questions.md), an answer is calculated again with cautious values. These plain designs have 300 virtual machines with dynamic memory, and state none of the guessed values. The figure in parentheses compares the time with that of a design that states them all.',
     table(
       ['design', ...questionCommands.map((command) => `\`${command}\``)],
       Object.keys(questionDesigns).map((label) => questionRow(label, figures)),
@@ -138,16 +113,16 @@ export function pageOf({ nodes, machines, machine }: Setting, figures: readonly 
       remedyDesigns.map(({ label }) => commandRow(label, ['verdict', 'first remedy'], figures)),
     ),
     `## ${formatNumber(machines)} virtual machines`,
-    `The design has ${nodes} nodes. Each command ran once. \`targets\` recovers from every failure a second time, with cautious values, which takes more than half of its time.`,
+    `The design has ${nodes} nodes. Each command ran once.`,
     commandTable([designLabel({ nodes, machines, variant: 'plain' })], largeCommands),
-    editorTable(largeHeadlines),
-    'If a design breaks a rule or leaves an owner open, only a simulated start shows what runs where. With more than 500 roles, that start follows a pause in typing, and is not part of the keystroke.',
+    table(['in the editor', 'median', '95th percentile'], headlineRows(editorHeadlines, figures)),
+    'These times end when the language server has its answer. If a design breaks a rule or leaves an owner open, only a simulated start shows what runs where. With more than 500 roles, that start follows a pause in typing, and is not part of the keystroke.',
     '## Beside Pacemaker',
     'Pacemaker is the cluster manager of Linux. Its `crm_simulate --run` and `hacluster` each read a cluster with the same nodes and virtual machines, and compute the loss of a node. Pacemaker gets one `VirtualDomain` resource for each virtual machine, and nothing else. It decides once where everything goes. `hacluster` also checks the design and follows the failover in time.',
     table(['loss of', '`crm_simulate`', '`hacluster`', 'times as fast'], losses),
     'For one node, the command is `hacluster simulate`. For each node in turn, it is one call of `hacluster verify --kinds node --failures 1`. `crm_simulate` has to be called once for each node, so its figure is the sum of these calls. Each figure is the median processor time of three runs.',
     '## How it is measured',
-    '`npm run bench -- --page docs/speed.md` measures again and updates this page. `--only` selects parts, which `scripts/bench.mjs` lists. No test asserts on time. Instead, `test/cli/work.test.ts` pins the number of runs and events that each command simulates.',
+    '`npm run bench -- --page docs/speed.md` measures again and updates this page. `--only` selects parts, which `scripts/bench.mjs` lists.',
     'The designs with 60 and 600 virtual machines come from `bench/realistic-design.ts`. They have cabling, domain controllers, applications, a start order, guest clusters, dynamic memory, replicas, backups and failure rates. The virtual machines take about 75 % of the memory that is left after the loss of a node, or of a site. In two sites, every volume has a replica in the other site.',
     'The plain designs come from `bench/generate.ts`. They have virtual machines of 1 to 32 GB on Cluster Shared Volumes, and `targets` also gets a tier and a backup.',
     'From Node.js 22.8 on, the command keeps its compiled code in the temporary folder, and starts faster the second time. `NODE_DISABLE_COMPILE_CACHE=1` turns that off.',
