@@ -2,7 +2,7 @@
 
 import type { Edit, Fix } from '../../language/declaration';
 import { blockSchema } from '../../language/schema/schema';
-import { endOfLine, spanTouches } from '../../language/span';
+import { endOfLine, type Span, spanTouches } from '../../language/span';
 import { writeName, writeString } from '../../language/tokens';
 import type { Attribute, Block } from '../../language/tree';
 import { certainAttribute, certainBlock, declarationNaming, misplacedResource } from '../../model/bind/suggestions';
@@ -10,11 +10,13 @@ import type { Cluster } from '../../model/cluster';
 import { correctedSpelling } from '../../util/text';
 import { endWithComments } from '../edits/groups';
 import {
+  commentsIn,
   deeperIndentation,
   editedText,
   indentationOf,
   isBlank,
   isOneLine,
+  leadingComments,
   lineBreakOf,
   lineStartAt,
   removeKeepingComments,
@@ -82,12 +84,19 @@ function roleOfMachine({ groups }: Cluster, at: BlockAt, indentation: string, no
   return roleText(at, block.label.text, indentation, items);
 }
 
-/** Administrators also call the owner of a role its host, so `vm A { host = … }` alone does not show this. */
+/** Administrators also call the owner of a role its host, so `vm A { host = … }` can still be meant as clustered. */
 function isUnclusteredOnPurpose({ settings }: Cluster, block: Block): boolean {
   if (statedAttribute(block, 'virtual_machine', 'configuration_path')) return true;
-  const isTypingError = correctedSpelling(block.keyword.text, ['virtual_machine']) !== undefined;
+  const hasKeyword = correctedSpelling(block.keyword.text, ['virtual_machine']) !== undefined;
   const isController = settings?.values.domain_controllers?.some(({ key }) => key === block.label?.text.toLowerCase());
-  return (isTypingError || isController === true) && statedAttribute(block, 'virtual_machine', 'host') !== undefined;
+  return (hasKeyword || isController === true) && statedAttribute(block, 'virtual_machine', 'host') !== undefined;
+}
+
+/** Returns the text of a virtual machine at the top of a file. `node`: the node in which it was written. */
+function machineAtTop(cluster: Cluster, at: BlockAt, indentation: string, node?: string): string | undefined {
+  if (!isUnclusteredOnPurpose(cluster, at.block)) return roleOfMachine(cluster, at, indentation, node);
+  const lacksHost = node !== undefined && !statedAttribute(at.block, 'virtual_machine', 'host');
+  return reindented(at, indentation, lacksHost ? [setAttribute(at, 'host', node)] : []);
 }
 
 /** Returns the fixes for `vm A` at the top of a file, which `renamings` would leave outside the cluster. */
@@ -135,19 +144,29 @@ function movesIn({ block, declaration }: BlockAt, textOf: (inner: BlockAt) => st
 
 /**
  * Moves blocks out of `parent`, in their order, if `own` is among them. Their keywords have fixes of their own there.
- * A comment after a block goes with it, because it can mark a value as assumed or hide a finding.
+ * The comments above and after a block go with it, because they can mark a value as assumed or hide a finding.
  */
 function movedOut(own: BlockAt, parent: BlockAt, title: string, moves: readonly Move[]): readonly Fix[] {
   const { declaration } = parent;
   if (!moves.some(({ block }) => block === own.block)) return [];
-  const endOf = hasOwnLines(parent) ? endWithComments : ({ block }: BlockAt): number => block.span.end;
-  const texts = moves.map((move) => move.text + declaration.text.slice(move.block.span.end, endOf(move)));
-  const removals = moves.map((move) =>
-    removeStatement(declaration, { start: move.block.span.start, end: endOf(move) }),
-  );
-  // A keyword alone is rather the end of a value, as in `tolerates = 1 site`.
+  const { text } = declaration;
+  const spanOf = hasOwnLines(parent) ? spanWithComments : ({ block }: BlockAt): Span => block.span;
+  const texts = moves.map((move) => {
+    const { start, end } = spanOf(move);
+    const above = text.slice(start, move.block.span.start).replaceAll(/\n[ \t]*/g, `\n${indentationOfBlock(parent)}`);
+    return above + move.text + text.slice(move.block.span.end, end);
+  });
+  const removals = moves.map((move) => removeStatement(declaration, spanOf(move)));
+  // A keyword without a name is more likely a part of a value, as in `tolerates = 1 site`.
   const preferred = moves.every(({ block }) => block.label !== undefined || block.body !== undefined);
   return [{ title, preferred, edits: [...removals, insertBeside(parent, texts)] }];
+}
+
+function spanWithComments(at: BlockAt): Span {
+  const { block, declaration } = at;
+  const above = hasOwnLines(at) ? leadingComments([], declaration, block) : undefined;
+  const [first = block] = above ? commentsIn(declaration, above.span) : [];
+  return { start: first.span.start, end: endWithComments(at) };
 }
 
 function hasOwnLines(at: BlockAt): boolean {
@@ -169,20 +188,20 @@ function startsBefore(first: string, second: string): boolean {
 }
 
 /** Of two nested resources, the one that comes online later depends on the other. */
-function outOfResource(own: BlockAt, parent: BlockAt): readonly Fix[] {
+function outOfResource(cluster: Cluster, own: BlockAt, parent: BlockAt): readonly Fix[] {
   const around = parent.block.keyword.text;
   const resourceOf = ({ block: { keyword, label } }: BlockAt): readonly NewResource[] =>
     label ? [{ keyword: certainBlock(keyword.text, 'group') ?? '', name: label.text }] : [];
   const moves = movesIn(parent, (inner) => {
     const kind = misplacedResource(inner.block.keyword.text, around);
     if (kind === undefined) return undefined;
-    const dependency = dependOn(inner, startsBefore(around, kind) ? resourceOf(parent) : []);
+    const dependency = dependOn(cluster, inner, startsBefore(around, kind) ? resourceOf(parent) : []);
     // Two edits cannot both add the braces of a block. The fix of the keyword writes the path then.
     const path = dependency?.length === 0 || inner.block.body ? sharePathEdits(inner) : [];
     return dependency && reindented(inner, indentationOfBlock(parent), [...path, ...dependency]);
   });
   const providers = moves.flatMap(resourceOf).filter(({ keyword }) => startsBefore(keyword, around));
-  const dependency = dependOn(parent, providers);
+  const dependency = dependOn(cluster, parent, providers);
   if (!dependency) return [];
   const fixes = movedOut(own, parent, `Move it out of the ${around}`, moves);
   return fixes.map((fix) => ({ ...fix, edits: [...dependency, ...fix.edits] }));
@@ -196,16 +215,16 @@ function outOfCluster(cluster: Cluster, own: BlockAt, parent: BlockAt): readonly
   const indentation = indentationOfBlock(parent);
   const moves = movesIn(parent, (inner) => {
     if (!isDeclarationInCluster(inner.block)) return undefined;
-    return isMachine(inner.block) ? roleOfMachine(cluster, inner, indentation) : reindented(inner, indentation);
+    return isMachine(inner.block) ? machineAtTop(cluster, inner, indentation) : reindented(inner, indentation);
   });
   return movedOut(own, parent, 'Move the declarations out of the cluster', moves);
 }
 
 function outOfNode(cluster: Cluster, own: BlockAt, parent: BlockAt, name: string): readonly Fix[] {
   const moves = movesIn(parent, (inner) =>
-    isMachine(inner.block) ? roleOfMachine(cluster, inner, indentationOfBlock(parent), writeName(name)) : undefined,
+    isMachine(inner.block) ? machineAtTop(cluster, inner, indentationOfBlock(parent), writeName(name)) : undefined,
   );
-  return movedOut(own, parent, `Give each virtual machine a role with owner = ${writeName(name)}`, moves);
+  return movedOut(own, parent, 'Move the virtual machines out of the node', moves);
 }
 
 /** Moves blocks that can name their parent, as a storage names its site. One that names another is left to the user. */
@@ -229,7 +248,8 @@ export function blockMoves(cluster: Cluster, [own, parent, outer]: Nesting): rea
   const around = parent?.block.keyword.text;
   const isResource = misplacedResource(keyword, around) !== undefined;
   if (!parent) return isResource ? inOwnRole(own) : undefined;
-  if (outer) return isResource && outer.block.keyword.text === 'group' ? outOfResource(own, parent) : undefined;
+  if (outer)
+    return isResource && outer.block.keyword.text === 'group' ? outOfResource(cluster, own, parent) : undefined;
   if (around === 'cluster' && isDeclarationInCluster(own.block)) return outOfCluster(cluster, own, parent);
   const name = parent.block.label?.text;
   if (name === undefined) return undefined;

@@ -1,10 +1,11 @@
 /** Writes the dependency that a design stated by putting a disk, a name or an address inside a resource. */
 
 import type { Edit } from '../../language/declaration';
-import type { Attribute } from '../../language/tree';
+import type { Attribute, Value } from '../../language/tree';
 import { isDependsOn } from '../../model/bind/suggestions';
+import type { Cluster } from '../../model/cluster';
 import { withParentheses, writeTerm } from '../edits/dependency';
-import { insertion, removeStatement, setAttribute, type BlockAt } from '../edits/text';
+import { removeStatement, replaceKeepingComments, setAttribute, type BlockAt } from '../edits/text';
 import { namesInValue } from '../queries/syntax';
 import { replaceBy } from './beside';
 
@@ -24,11 +25,33 @@ function expressionOf(providers: readonly NewResource[], isWhole: boolean): stri
   return [...others, needsParentheses ? `(${anyAddress})` : anyAddress].join(' and ');
 }
 
+/** Checks whether a term is an address, or several that are joined with `or`. */
+function isAnyAddress(cluster: Cluster, term: Value): boolean {
+  if (term.kind === 'or') return term.operands.every((operand) => isAnyAddress(cluster, operand));
+  return 'text' in term && cluster.resources.get(term.text.toLowerCase())?.kind === 'ip_address';
+}
+
+function writeOperand(term: Value): string {
+  if ('text' in term) return writeTerm(term.text);
+  if (term.kind === 'list') return `[${term.items.map(writeOperand).join(', ')}]`;
+  return `(${term.operands.map(writeOperand).join(` ${term.kind} `)})`;
+}
+
+/** Returns the text of a dependency with further providers. */
+function extendedExpression(cluster: Cluster, value: Value, added: readonly NewResource[]): string {
+  const terms = value.kind === 'and' ? value.operands : [value];
+  const ofAddresses = terms.find((term) => isAnyAddress(cluster, term));
+  const addresses = (ofAddresses ? namesInValue(ofAddresses) : []).map((name) => ({ keyword: 'ip_address', name }));
+  const kept = terms.filter((term) => term !== ofAddresses).map(writeOperand);
+  return [...kept, expressionOf([...addresses, ...added], kept.length === 0)].join(' and ');
+}
+
 /**
  * Adds providers to the dependencies of a resource, and removes `replaced`, the attribute that named them. Undefined
  * while its dependencies cannot be read.
  */
 export function dependOn(
+  cluster: Cluster,
   at: BlockAt,
   providers: readonly NewResource[],
   replaced?: Attribute,
@@ -48,11 +71,6 @@ export function dependOn(
   const named = new Set(namesInValue(value).map((name) => name.toLowerCase()));
   const added = providers.filter(({ name }) => !named.has(name.toLowerCase()));
   if (added.length === 0) return removals;
-  const { start, end } = withParentheses(declaration, value.span);
-  const needsParentheses = value.kind === 'or' && !value.parenthesized;
-  return [
-    ...(needsParentheses ? [insertion(declaration, start, '(')] : []),
-    insertion(declaration, end, `${needsParentheses ? ')' : ''} and ${expressionOf(added, false)}`),
-    ...removals,
-  ];
+  const expression = extendedExpression(cluster, value, added);
+  return [replaceKeepingComments(declaration, withParentheses(declaration, value.span), expression), ...removals];
 }

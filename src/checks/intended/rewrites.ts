@@ -57,9 +57,9 @@ interface WrittenResource extends NewResource {
   readonly body?: string;
 }
 
-/** Replaces an attribute of a role by resources. If it is that of a resource, this resource depends on them. */
+/** Replaces an attribute by resources of its role. A resource that had the attribute depends on the new ones. */
 function asResources(
-  { nesting, attribute }: Unknown,
+  { cluster, nesting, attribute }: Unknown,
   title: string,
   resources: readonly WrittenResource[],
 ): readonly Fix[] {
@@ -75,7 +75,7 @@ function asResources(
   );
   const preferred = !hasMachine && own.block.keyword.text !== 'resource';
   if (role === own) return [{ title, preferred, edits: [replaceBy(own, attribute, texts)] }];
-  const dependency = dependOn(own, resources, attribute);
+  const dependency = dependOn(cluster, own, resources, attribute);
   return dependency ? [{ title, preferred, edits: [...dependency, insertBeside(own, texts)] }] : [];
 }
 

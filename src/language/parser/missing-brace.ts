@@ -59,13 +59,16 @@ function schemaCost(item: Item, parents: Parents): number {
   return cost * (levels < 0 ? 1 : levels);
 }
 
-/** A virtual machine is meant to be in a role, unless it has an attribute such as `host`. */
+/** A virtual machine is meant to have a role of its own, unless it has an attribute such as `host`. */
 function clusteringCost(item: Item, parents: Parents): number {
   if (item.kind !== 'block' || wordOf(item) !== 'virtual_machine') return 0;
   const isUnclustered = item.items.some(
     (inner) => 'isUnclustered' in (attributeSchema(blocks.virtual_machine, wordOf(inner)) ?? {}),
   );
-  return isUnclustered === (parents.length === 0) ? 0 : costs.clustering;
+  const [role] = parents;
+  if (!role) return isUnclustered ? 0 : costs.clustering;
+  const first = role.items.find((inner) => wordOf(inner) === 'virtual_machine') ?? item;
+  return isUnclustered || first.span.start < item.span.start ? costs.clustering : 0;
 }
 
 class BraceSearch {

@@ -24,6 +24,9 @@ it.each([
   ['vm { ram = 1GB  name = V }', 'group V { virtual_machine V { memory = 1GB } }'],
   ['virtual_machin V { host = HV1  memory = 1GB }', 'virtual_machine V { host = HV1  memory = 1GB }'],
   ['node N { memory = 8GB  vm V { ram = 1GB } }', 'node N { memory = 8GB }|group V { owner = N  virtual_machine V { memory = 1GB } }'],
+  ['node N { memory = 8GB  virtual_machine V { host = N  memory = 1GB } }', 'node N { memory = 8GB }|virtual_machine V { host = N  memory = 1GB }'],
+  ['site N {|  # old|  # small|  storage S|}', 'site N {|}|# old|# small|storage S { site = N }'],
+  ['group G { ip_address A { address = "10.0.0.5" }  network_name N { depends_on = A  ip = "10.0.0.6" } }', 'group G { ip_address A { address = "10.0.0.5" }  network_name N { depends_on = A or "IP Address 10.0.0.6" }  ip_address "IP Address 10.0.0.6" { address = "10.0.0.6" } }'],
   ['group G { file_server F { disk = Data } }', 'group G { file_server F { depends_on = Data }  physical_disk Data }'],
   ['group G { file_server F { disk Data } }', 'group G { file_server F { depends_on = Data  }  physical_disk Data }'],
   ['group G { file_server F { depends_on = Data  disk = Data } }', 'group G { file_server F { depends_on = Data }  physical_disk Data }'],
@@ -49,6 +52,7 @@ it('gives a role to a virtual machine that it moves out of the cluster', () => {
 
 it.each([
   ['site M|site N { storage S { site = M } }', 'with site = N.'],
+  ['group G {|virtual_machine V { memory = 1GB }|virtual_machine W { memory = 1GB }', "Expected '}'"],
   ['group V|vm V { memory = 1GB }', 'It is only clustered inside a group.'],
   ['replication R { destination = SAN }', 'write replica STORAGE'],
   ['server S|replication R { destination = S  mode = async }', 'write replica STORAGE'],
