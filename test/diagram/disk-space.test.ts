@@ -57,3 +57,9 @@ it.each([
   expect(shapeOf(diagram, id).accessibleName).toContain(words);
   expect(toSvgText(diagram.drawing)).toContain(words);
 });
+
+it('names an overfull disk among many', async () => {
+  const disks = Array.from({ length: 20 }, (_, index) => `disk D${index} { storage = SAN }`);
+  const { sentence } = await diagramOf([design.replace('800GB', '200GB'), ...disks].join('\n'), { view: 'storage' });
+  expect(sentence.lead).toContain('The files on CSV');
+});

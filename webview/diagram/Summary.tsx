@@ -42,7 +42,7 @@ function Statement({ state: { diagram, findings, singleFaults, version = 0 }, se
       <div>
         <p class="sentence" title={lead + rest}>
           <b>{withUnbrokenFigures(lead)}</b>
-          {rest}
+          {withUnbrokenFigures(rest)}
         </p>
         <p class="quiet">Click anything to see what its failure stops.</p>
       </div>

@@ -1,5 +1,6 @@
 /** The changes that were tried for a red answer, each with its result and its buttons. */
 import type { VNode } from 'preact';
+import { withUnbrokenFigures } from '../../src/diagram/paint/text';
 import type { RemedyView } from '../../src/protocol/remedies';
 import { paragraph } from '../../src/util/text';
 import { Button, LinkButton } from './controls';
@@ -22,7 +23,8 @@ export function RemedyRows({ remedies, onShow, onApply }: RemedyRowsProps): VNod
             <div>
               <b>{title}</b>
               <p class="quiet">
-                {paragraph('Then:', then, remark)} <LinkButton onClick={() => onShow(remedy)}>Show Change</LinkButton>
+                {withUnbrokenFigures(paragraph('Then:', then, remark))}{' '}
+                <LinkButton onClick={() => onShow(remedy)}>Show Change</LinkButton>
               </p>
             </div>
             <Button title={`${verb}: ${title}`} onClick={() => onApply(remedy)}>

@@ -3,6 +3,7 @@
 import { Fragment, type VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { formatDuration } from '../../src/diagram/labels';
+import { withUnbrokenFigures } from '../../src/diagram/paint/text';
 import type { GuessView } from '../../src/protocol/result';
 import type { PhaseView } from '../../src/protocol/timeline';
 import { DiagramColumn, type ColumnParts } from '../diagram/DiagramColumn';
@@ -49,7 +50,7 @@ function phaseOf({ view, currentStep }: RunState): PhaseView | undefined {
 function Guess({ guess, send }: { readonly guess: GuessView; readonly send: SendFromPanel }): VNode {
   return (
     <div class="guess">
-      {guess.text}
+      {withUnbrokenFigures(guess.text)}
       {guess.settings.map(
         ({ attribute, place }) =>
           place && (
@@ -97,9 +98,9 @@ export function Headline({ run, send }: { readonly run: RunState; readonly send:
         )}
         {run.view && (
           <div>
-            <h1>{words?.headline ?? text}</h1>
+            <h1>{withUnbrokenFigures(words?.headline ?? text)}</h1>
             {step === steps && run.result?.guess && <Guess guess={run.result.guess} send={send} />}
-            <p>{words?.sentence ?? position}</p>
+            <p>{withUnbrokenFigures(words?.sentence ?? position)}</p>
           </div>
         )}
       </div>

@@ -189,7 +189,7 @@ export function votesOf(input: ViewInput): ShownVotes {
   return { ...votes, isForced, text: isForced ? 'forced quorum' : count };
 }
 
-/** The same, but in a preview those after the failure. */
+/** Returns the votes after the failure of a preview or, without one, the current votes. */
 export function shownVotesOf(input: ViewInput): ShownVotes {
   return input.afterFailure?.votes ?? votesOf(input);
 }

@@ -29,7 +29,7 @@ const forms: readonly [Form, ...Form[]] = [
   { direction: 'RIGHT', maxBoxWidth: 104, content: 'count' },
 ];
 
-/** Splits applications into the sets that lines connect. A set with more than `maxLines` falls into single cards. */
+/** Splits applications into the sets that lines connect. A set with more than `maxLines` is drawn as single cards. */
 export function connectedApplications(
   applications: readonly Application[],
   maxLines: number,
@@ -119,7 +119,7 @@ export class ApplicationGraph {
       if (to === undefined) return [];
       const { style, emphasis } = this.rows.lookOf({ needs }, false);
       const isAlternative = needs.every(({ gates }) => gates.length > 0);
-      return { from, to, emphasis, style: isAlternative ? 'alternative' : style };
+      return { from, to, emphasis, style: isAlternative && style !== 'unmet' ? 'alternative' : style };
     });
   }
 

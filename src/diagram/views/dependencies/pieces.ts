@@ -33,7 +33,7 @@ export interface PieceSection {
   /** Whether the cards stand for pieces, which a selection opens. */
   readonly isFolded: boolean;
   readonly pieces: readonly Piece[];
-  /** Those that are drawn in the graph of applications. */
+  /** These applications are drawn as one graph. */
   readonly applications?: readonly Application[];
   readonly fold?: SectionFold;
 }
@@ -188,7 +188,7 @@ function applicationSection(all: readonly Application[], input: DependencyInput,
   return { ...others, title: others.isFolded ? titles.applications : '', pieces: [], applications };
 }
 
-/** Folds the volumes of a design with applications, unless only they have something that is selected or found. */
+/** Folds the volumes of a design with applications. They unfold to show a selected or found element. */
 function withVolumesFold(section: PieceSection, others: readonly PieceSection[], input: DependencyInput): PieceSection {
   const { cluster, graph, options, pinnedElements } = input;
   if (cluster.applications.all.length === 0 || input.isComplete || options.isImage === true) return section;

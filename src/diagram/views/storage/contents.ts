@@ -1,5 +1,6 @@
 /** The contents of a disk in the Storage view: the roles that use it, and the files that unfold under it. */
 
+import type { Finding } from '../../../language/declaration';
 import { spanTouches } from '../../../language/span';
 import type { Cluster } from '../../../model/cluster';
 import { sharedVhdsOf } from '../../../model/copies';
@@ -210,13 +211,17 @@ export function lacksFreeSpace(
   return size !== undefined && volumeSizeFor(used, freeSpaceOf(cluster)) > size;
 }
 
-function fillColor(disk: Disk, contents: readonly DiskContent[], { cluster, source }: ViewInput): ColorRole {
-  const finding = source.findings?.find(
+export function overfullFinding(disk: Disk, findings: readonly Finding[] = []): Finding | undefined {
+  return findings.find(
     ({ code, place }) =>
       code === 'storage/volume-overfull' &&
       place.declaration === disk.declaration &&
       spanTouches(disk.block.span, place.span.start),
   );
+}
+
+function fillColor(disk: Disk, contents: readonly DiskContent[], { cluster, source }: ViewInput): ColorRole {
+  const finding = overfullFinding(disk, source.findings);
   if (finding?.severity === 'error') return 'error';
   return finding || lacksFreeSpace(disk, contents, cluster) ? 'warning' : 'edge';
 }

@@ -5,7 +5,7 @@ import { groupBy } from '../../../util/arrays';
 import { formatCount, formatList, formatNumber } from '../../../util/text';
 import { countDisks, diskNoun } from '../elements';
 import type { View } from '../input';
-import { lacksFreeSpace } from './contents';
+import { lacksFreeSpace, overfullFinding } from './contents';
 import { nameOrCount, type Ownership } from './ownership';
 
 function nameOwners(all: readonly (string | undefined)[]): string {
@@ -58,13 +58,19 @@ function summarizeDegraded({ disks }: Ownership): string | undefined {
   return degraded.length > 0 ? `${nameOrCount(degraded)} ${degraded.length === 1 ? 'is' : 'are'} degraded` : undefined;
 }
 
-/** Listing the files of more disks would delay the diagram after a keystroke. */
+/** Listing the files of more disks would delay the diagram after a keystroke, so their findings are used instead. */
 const maxMeasured = 16;
 
 function summarizeSpace(ownership: Ownership): string | undefined {
   const { cluster, source } = ownership.input;
-  if (source.run || ownership.disks.length > maxMeasured) return undefined;
-  const full = ownership.disks.filter(({ disk }) => lacksFreeSpace(disk, ownership.contentsOf(disk.key), cluster));
+  if (source.run) return undefined;
+  const findings = source.findings?.filter(({ code }) => code === 'storage/volume-overfull') ?? [];
+  const byDeclaration = groupBy(findings, ({ place }) => place.declaration);
+  const full = ownership.disks.filter(({ disk }) =>
+    ownership.disks.length > maxMeasured
+      ? overfullFinding(disk, byDeclaration.get(disk.declaration))
+      : lacksFreeSpace(disk, ownership.contentsOf(disk.key), cluster),
+  );
   if (full.length === 0) return undefined;
   return `The files on ${nameOrCount(full)} can take more than ${100 - freeSpaceOf(cluster)} % of the space`;
 }
