@@ -18,7 +18,7 @@ it.each([
   'group A {|VM A {|memory = 1GB|}‹|}›|group B {|VM B {|memory = 1GB|}|}',
   'group A {|VM A {|memory = 1GB‹|}›|VM B {|memory = 1GB|}|}',
   'group A {|VM A {|memory = 1GB‹|}›|priority = high|}',
-  'group A {|VM A {|priority = high|memory = 1GB|colour = red|}‹|}›',
+  'group A {|VM A {|priority = high|memory = 1GB|colour = red|}|resource B‹|}›',
   'group A {|VM A‹|}›|VM B {|host = N|}',
   'group A {|VM A {|host = N|}‹|}›',
   'group A {|VM A {|memory = 1GB‹|}|}›|group B',
