@@ -40,6 +40,7 @@ export function CollectedPage(props: PageProps): VNode {
                 Choose a design to add the domain controllers, the cabling, and what must be survived.
               </p>
             )}
+            <p class="quiet">Checking a real cluster is a preview: it has not run on Windows yet.</p>
             <Assumptions assumptions={content.view.assumptions} />
           </div>
         )}

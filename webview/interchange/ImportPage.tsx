@@ -170,6 +170,9 @@ function Review({ review, choices, send, show }: ReviewProps): VNode {
       />
       <NewClusterFields key={`name of ${cluster}`} review={review} choose={choose} />
       <Remarks remarks={remarks} show={show} />
+      {!review.canChooseStorage && (
+        <p class="quiet">Importing a real cluster is a preview: it has not run on Windows yet.</p>
+      )}
     </div>
   );
 }

@@ -4,7 +4,7 @@ import type { Cluster } from '../../model/cluster';
 import type { Dependency } from '../../model/values';
 import { usedDefinitions } from '../export/powershell/library';
 import { firstCommands, readBackFunctions, requirements } from '../export/powershell/preamble';
-import { commentText, indented, literal, scriptText } from '../export/powershell/text';
+import { commentText, indented, literal, previewComment, scriptText } from '../export/powershell/text';
 import type { FixKind } from './command';
 import { designAndReal, type Comparison, type SettingDifference, type ComparisonSide } from './compare';
 import { oldestRelease } from './releases';
@@ -157,6 +157,7 @@ export function fixScript(
   const functions = usedDefinitions(`${readBackFunctions}\n\n${stepFunction}`, body.join('\n'));
   return scriptText([
     `# Makes the failover cluster ${commentText(name)} as designed${file === undefined ? '' : ` in ${commentText(file)}`}. Written by HA Cluster Designer.`,
+    previewComment,
     '#',
     '# Run this script as administrator in Windows PowerShell on one of the nodes. With -WhatIf, it only lists its steps. It asks before each',
     '# step, unless you add -Confirm:$false. It changes only what the design states, and only creates virtual machines with -CreateMachines.',

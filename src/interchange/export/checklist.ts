@@ -7,7 +7,7 @@ import { isPool } from '../../model/pools';
 import { availabilityResourcesOf, hasAvailabilityGroup } from '../../model/replicas';
 import { checklistFunctions } from './checklist-functions';
 import { firstCommands } from './powershell/preamble';
-import { commentText, indented, literal, scriptText } from './powershell/text';
+import { commentText, indented, literal, previewComment, scriptText } from './powershell/text';
 
 /**
  * The cmdlet that returns the drives of hosts in the releases that need storage maintenance mode. Later ones set it in the drain (Microsoft,
@@ -186,6 +186,7 @@ export function maintenanceChecklist(cluster: Cluster, plan: Maintenance, obstac
   return scriptText([
     `# Maintenance of ${commentText(cluster.name)}. Run or paste all of this in Windows PowerShell 5.1, as administrator on a node of the cluster.`,
     '# It asks before each drain and waits for each update. It stops at the first error, and if nobody answers.',
+    previewComment,
     ...(obstacles.length > 0 ? [`# WARNING: ${outageHeadline(plan)}.`] : []),
     ...obstacles.map((obstacle) => `# ${commentText(obstacle)}.`),
     ...block('&', [

@@ -5,7 +5,7 @@ import { quorumModelOf } from '../../../model/quorum';
 import { hasLiveMigration } from '../../../model/workgroup';
 import { requirements } from './preamble';
 import { defaultBrokerName } from './replication';
-import { commentLines, literal } from './text';
+import { commentLines, literal, previewComment } from './text';
 
 /** What can disturb a cluster that exists, and the code by which a script can cause it. */
 const sideEffects: readonly (readonly [RegExp, string])[] = [
@@ -88,6 +88,7 @@ export function headLines(cluster: Cluster, missing: readonly string[], code: st
     ...commentLines(
       `Builds the failover cluster ${cluster.name} on Windows Server ${cluster.version}. Written by HA Cluster Designer.`,
     ),
+    previewComment,
     '#',
     '# Run this script as administrator in Windows PowerShell on one of the nodes. With -WhatIf, it only lists its steps.',
     '# It asks before each step, unless you add -Confirm:$false, and reads back what it has set. If a step fails, it ends',

@@ -69,6 +69,10 @@ export function commentText(text: string): string {
   return text.replace(control, ' ');
 }
 
+/** A line in the head of each script that changes a real cluster. */
+export const previewComment =
+  '# Preview: such scripts have not run on Windows yet. Try this one on a test cluster first.';
+
 /** The text of a script file. Without the byte order mark, Windows PowerShell would read it as ANSI text. */
 export function scriptText(lines: readonly string[]): string {
   return `\uFEFF${lines.join('\n').replace(/\r?\n/g, '\r\n')}`;
