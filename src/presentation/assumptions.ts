@@ -57,7 +57,8 @@ const gaps: Readonly<Record<UntestedFaults['missing'], Gap>> = {
   },
   database_storage: {
     why: (names) => `${names} can be on a disk that nothing else uses`,
-    advice: 'Set path in a resource, or storage in a guest cluster. Keep replicas on different storages.',
+    advice:
+      'Add the disk to the role, or set path in a resource or storage in a guest cluster. Keep replicas on different storages.',
   },
   cables: {
     why: (names) => `nothing is connected to ${names}`,
@@ -351,12 +352,13 @@ export function designAssumptions(
 /** More failures, or elements that lack something, are counted. */
 const maxNamed = 2;
 
-export function describeGap({ missing, elements }: UntestedFaults): string {
+export function describeGap({ missing, elements, disks }: UntestedFaults): string {
   const names = formatSome(
     elements.map(({ name }) => name),
     maxNamed,
   );
-  return gaps[missing].why(names, elements.length === 1 ? 'names' : 'name');
+  const why = gaps[missing].why(names, elements.length === 1 ? 'names' : 'name');
+  return disks ? `${why} (${formatSome(disks, maxNamed, 'or')})` : why;
 }
 
 /** Says why some faults cannot be judged, and what to do about it. */

@@ -45,7 +45,7 @@ import { distinct, ofEach, unique } from '../../util/arrays';
 import { elementsFailedBy, spansSites, possibleFaults } from './faults';
 import { initiallyRunningMachines } from './services';
 import { isMemoryTight } from './tight-memory';
-import { databasesOnLocalDrives, instancesWithoutStorage } from './unknown-databases';
+import { databasesOnLocalDrives, disksOutsideInstances, instancesWithoutStorage } from './unknown-databases';
 import { withoutFiles } from './unknown-files';
 import { guestsWithUnsuitableHosts } from './unsuitable-hosts';
 
@@ -318,7 +318,10 @@ export function assumptionsOf(cluster: Cluster, kinds: readonly FaultKind[], max
     withUnsuitableHosts: losesNodes ? guestsWithUnsuitableHosts(cluster) : [],
     withoutFiles: hasStorage ? withoutFiles(cluster).flatMap(([one]) => (onlyPlaceOf(cluster, one) ? one : [])) : [],
     onLocalDrives: hasStorage ? databasesOnLocalDrives(cluster) : [],
-    withoutSharedStorage: instancesWithoutStorage(cluster).map(([one]) => one),
+    withoutSharedStorage:
+      losesNodes && disksOutsideInstances(cluster).length > 0
+        ? []
+        : instancesWithoutStorage(cluster).map(([one]) => one),
     changingSubnet: changingSubnet(cluster, initiallyRunningMachines(cluster)),
     stretchedNetworks: kinds.includes('site') ? stretchedNetworks(cluster) : [],
     withoutSiteNetworks: nodes.all.filter(

@@ -44,6 +44,8 @@ export interface UntestedFaults {
     | 'rack';
   /** What it does not say that about. */
   readonly elements: readonly { readonly kind: string; readonly name: string }[];
+  /** The unused disks that can have their data. */
+  readonly disks?: readonly string[];
   /** The services that would be affected. */
   readonly services: readonly Service[];
 }

@@ -95,6 +95,21 @@ export function instancesWithoutStorage(cluster: Cluster): readonly User[] {
     .filter(([, { group }]) => !group?.resources.some(isDiskResource));
 }
 
+/** Returns the unused disks that can have the data of such an instance. They would not fail over with it. */
+export function disksOutsideInstances(cluster: Cluster): readonly Disk[] {
+  return instancesWithoutStorage(cluster).length > 0 ? unusedDisks(cluster) : [];
+}
+
+/** Returns the faults after which an instance may have to fail over without its disk. */
+export function unknownInstanceDisks(cluster: Cluster, kinds: readonly FaultKind[]): readonly UntestedFaults[] {
+  const disks = disksOutsideInstances(cluster).map(({ name }) => name);
+  if (disks.length === 0) return [];
+  const gap = { ...filesGap(instancesWithoutStorage(cluster)), missing: 'database_storage', disks } as const;
+  return possibleFaults(cluster, kinds)
+    .filter((fault) => elementsFailedBy(cluster, [fault]).nodes.size > 0)
+    .map((fault) => ({ ...gap, faults: [fault] }));
+}
+
 /** If the design has no place for the shared data of a SQL Server instance, that data can be in any site with nodes. */
 export function unknownDatabaseSites(cluster: Cluster, kinds: readonly FaultKind[]): readonly UntestedFaults[] {
   const instances = instancesWithoutStorage(cluster);

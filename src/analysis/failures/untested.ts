@@ -10,7 +10,7 @@ import { memoize } from '../../util/memoize';
 import { faultsKey, possibleFaults, type Fault } from './faults';
 import type { UntestedFaults } from './outcome';
 import { servicesOf, storageUserOf, type Service } from './services';
-import { unknownDatabaseSites, unknownDatabases } from './unknown-databases';
+import { unknownDatabaseSites, unknownDatabases, unknownInstanceDisks } from './unknown-databases';
 import { unknownFiles, unknownFilesInPools, unknownShares, unknownStorage } from './unknown-files';
 import { unknownAddressNodes, unknownCables, unknownNetworks } from './unknown-networks';
 
@@ -86,6 +86,7 @@ const searches: readonly (readonly [Search, readonly FaultKind[]])[] = [
   [unknownShares, ['network', 'site', 'rack', 'link']],
   [unknownDatabaseSites, ['site', 'link']],
   [unknownDatabases, ['disk', 'storage', 'switch', 'site', 'rack', 'link']],
+  [unknownInstanceDisks, ['node', 'site', 'rack']],
 ];
 
 /** Runs the searches of a design when they are first needed. */
